@@ -3,7 +3,7 @@
 
 /// One step of a solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Press<'a> {
+pub enum ReaderInput<'a> {
     /// Opens the menu of the server, client or other drawn object whose `data-id` is the first field. Then presses the menu
     /// items in the second field, which has one item for each submenu level, separated by `/`.
     Menu(&'a str, &'a str),
@@ -71,10 +71,10 @@ pub const WAYS_TO_WIN: [(&str, &str); 16] = [
 ];
 
 /// Reads the presses of one entry of [`WAYS_TO_WIN`].
-pub fn presses(way: &str) -> impl Iterator<Item = Press<'_>> {
+pub fn presses(way: &str) -> impl Iterator<Item = ReaderInput<'_>> {
     way.split(' ').map(|word| match word.split_once(':') {
-        Some((thing, lines)) => Press::Menu(thing, lines),
-        None if word == ">" => Press::Next,
-        None => Press::Skip,
+        Some((thing, lines)) => ReaderInput::Menu(thing, lines),
+        None if word == ">" => ReaderInput::Next,
+        None => ReaderInput::Skip,
     })
 }

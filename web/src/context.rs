@@ -55,7 +55,7 @@ pub(crate) struct PageContext {
     /// Whether the lesson is waiting for the answer to a question. Until then, no component may reveal how the run ends.
     pub(crate) asks: bool,
     /// The entry point to the editor, if the page offers one.
-    pub(crate) editor: Option<crate::editor::Entry>,
+    pub(crate) editor: Option<crate::editor::EditorOpener>,
     /// Sends an action to the simulator.
     pub(crate) act: Callback<Action>,
     /// Navigates to the lesson list or to one of its entries.

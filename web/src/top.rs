@@ -12,7 +12,7 @@ use crate::help::Help;
 use crate::invariants::invariants;
 use crate::lab_handle::LabHandle;
 use crate::share::dialog::Share;
-use crate::story::Word as Story;
+use crate::story::Word as StoryWord;
 use crate::widgets::icon::{Icon, icon_button};
 use crate::words::Word;
 
@@ -57,7 +57,7 @@ pub(crate) fn Top(props: &Props) -> Html {
                     { tool(Icon::FullScreen, context.word(Word::FullScreen), "fullscreen", Callback::from(|_| toggle_full_screen())) }
                 }
                 if context.ui == Ui::Full {
-                    { tool(Icon::Story, Story::StoryView.get(context.lang), "story", props.on_story.clone()) }
+                    { tool(Icon::Story, StoryWord::StoryView.get(context.lang), "story", props.on_story.clone()) }
                 }
                 if context.ui != Ui::Min { <Help summons={props.help} /> }
             </div>

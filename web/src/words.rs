@@ -6,7 +6,7 @@
 use zablab_lab::{LINK_MAX, ServerId, Work, WorkKind};
 use zablab_view::Lang;
 use zablab_view::frame::{Cell, CellState, EnsembleView, Phase, Power, Role, ServerRow, Zx};
-use zablab_view::strip::Part;
+use zablab_view::strip::CellSplit;
 
 use crate::browser::place::Complaint;
 
@@ -451,7 +451,7 @@ pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
 }
 
 /// The label of a collapsed range of log entries that are not all in the same state: `on disk up to e1·2`.
-pub(crate) fn held_part(lang: Lang, part: &Part) -> String {
+pub(crate) fn held_part(lang: Lang, part: &CellSplit) -> String {
     let zxid = part.last;
     if !part.rest.state.is_held() {
         return say!(lang, "on disk up to {zxid}", "已落盘至 {zxid}"; zxid);

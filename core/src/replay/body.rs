@@ -10,7 +10,7 @@ use crate::protocol::wire::op;
 use crate::storage::jute::Writer;
 
 /// The JSON arguments of a request in a recorded trace, or of one operation in a multi.
-pub(super) type Args = Map<String, Value>;
+pub(super) type JsonArgs = Map<String, Value>;
 
 /// Why a step cannot be encoded.
 pub(super) type BodyError = String;
@@ -52,7 +52,7 @@ pub(super) fn code(word: &str) -> Option<i32> {
 }
 
 /// Op code and body of a request.
-pub(super) fn request(word: &str, args: &Args) -> Result<(i32, Vec<u8>), BodyError> {
+pub(super) fn request(word: &str, args: &JsonArgs) -> Result<(i32, Vec<u8>), BodyError> {
     let mut out = Writer::new();
     if word == "raw" {
         out.raw(&bytes(args, "body")?.unwrap_or_default());
@@ -63,7 +63,7 @@ pub(super) fn request(word: &str, args: &Args) -> Result<(i32, Vec<u8>), BodyErr
     Ok((op, out.into_bytes()))
 }
 
-fn write(out: &mut Writer, op: i32, args: &Args) -> Result<(), BodyError> {
+fn write(out: &mut Writer, op: i32, args: &JsonArgs) -> Result<(), BodyError> {
     match op {
         op::AUTH => {
             let auth = bytes(args, "auth")?;
@@ -126,7 +126,7 @@ fn write(out: &mut Writer, op: i32, args: &Args) -> Result<(), BodyError> {
     Ok(())
 }
 
-fn operations(out: &mut Writer, args: &Args) -> Result<(), BodyError> {
+fn operations(out: &mut Writer, args: &JsonArgs) -> Result<(), BodyError> {
     let list = args.get("ops").and_then(Value::as_array);
     for operation in list.ok_or("ops must be a list")? {
         let (word, inner) = match operation.as_array().map(Vec::as_slice) {
@@ -140,7 +140,7 @@ fn operations(out: &mut Writer, args: &Args) -> Result<(), BodyError> {
     Ok(())
 }
 
-fn watches(out: &mut Writer, op: i32, args: &Args) -> Result<(), BodyError> {
+fn watches(out: &mut Writer, op: i32, args: &JsonArgs) -> Result<(), BodyError> {
     out.long(number(args, "zxid", 0)?);
     let all = ["data", "exist", "child", "persistent", "recursive"];
     let kinds = if op == op::SET_WATCHES { 3 } else { 5 };
@@ -164,7 +164,7 @@ fn watches(out: &mut Writer, op: i32, args: &Args) -> Result<(), BodyError> {
     Ok(())
 }
 
-fn data(out: &mut Writer, args: &Args) -> Result<(), BodyError> {
+fn data(out: &mut Writer, args: &JsonArgs) -> Result<(), BodyError> {
     match args.get("data") {
         None => out.buffer(Some(&[])),
         Some(_) => out.buffer(bytes(args, "data")?.as_deref()),
@@ -172,7 +172,7 @@ fn data(out: &mut Writer, args: &Args) -> Result<(), BodyError> {
     Ok(())
 }
 
-fn acl(out: &mut Writer, args: &Args) -> Result<(), BodyError> {
+fn acl(out: &mut Writer, args: &JsonArgs) -> Result<(), BodyError> {
     let entries = match args.get("acl") {
         None => {
             out.int(1).int(perms::ALL);
@@ -198,7 +198,7 @@ fn acl(out: &mut Writer, args: &Args) -> Result<(), BodyError> {
 }
 
 /// Writes the string argument `key` to `out`. A missing argument is written as null.
-fn string(out: &mut Writer, args: &Args, key: &str) -> Result<(), BodyError> {
+fn string(out: &mut Writer, args: &JsonArgs, key: &str) -> Result<(), BodyError> {
     let value = args.get(key).unwrap_or(&Value::Null);
     out.buffer(text_bytes(value, key)?.as_deref());
     Ok(())
@@ -243,7 +243,7 @@ fn unescape(text: &str) -> Vec<u8> {
 }
 
 /// The bytes of the argument `key`, which is written as `{"b64": ...}`. `None` if it is null or missing.
-pub(super) fn bytes(args: &Args, key: &str) -> Result<Option<Vec<u8>>, BodyError> {
+pub(super) fn bytes(args: &JsonArgs, key: &str) -> Result<Option<Vec<u8>>, BodyError> {
     match args.get(key) {
         None | Some(Value::Null) => Ok(None),
         Some(value) => decoded(value, key),
@@ -260,7 +260,7 @@ fn decoded(value: &Value, what: &str) -> Result<Option<Vec<u8>>, BodyError> {
 }
 
 /// The integer argument `key`, or `default` if it is missing.
-pub(super) fn number(args: &Args, key: &str, default: i64) -> Result<i64, BodyError> {
+pub(super) fn number(args: &JsonArgs, key: &str, default: i64) -> Result<i64, BodyError> {
     match args.get(key) {
         None => Ok(default),
         Some(Value::Bool(yes)) => Ok(i64::from(*yes)),

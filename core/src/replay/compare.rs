@@ -26,7 +26,7 @@ pub struct Mismatch {
 
 /// The mapping between the values in the trace and those of the simulated server, as learned so far.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Names {
+pub(super) struct ValueMapping {
     /// Maps the recorded session ids to those of the simulated server.
     pub(super) sessions: BTreeMap<i64, i64>,
     /// The time of each zxid, first in the trace and then on the simulated server.
@@ -37,7 +37,7 @@ pub(super) struct Names {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Differences {
     pub(super) found: Vec<Mismatch>,
-    pub(super) names: Names,
+    pub(super) names: ValueMapping,
     pub(super) step: usize,
 }
 

@@ -10,7 +10,7 @@ use crate::base::{ClientId, ConnId, Duration, Instant, ServerId, SessionId};
 use crate::model::{Ensemble, Reply, Request, WatchEvent, Zxid};
 use crate::protocol::zab::Peer;
 use crate::protocol::zab::packet::Packet;
-use crate::protocol::zab::peer::{Cx, Part};
+use crate::protocol::zab::peer::{Cx, RoleState};
 use crate::protocol::{
     ClientPacket, Config, Effect, HaltReason, Input, Outbox, Profile, ServerPacket, Timer,
 };
@@ -130,7 +130,7 @@ impl Lone {
 
     /// Keeps these sessions alive, as if a follower had reported activity on them.
     pub fn keep(&mut self, sessions: impl IntoIterator<Item = SessionId>) {
-        let Part::Leading(leading) = self.peer.part() else {
+        let RoleState::Leading(leading) = self.peer.part() else {
             return;
         };
         let timeout = |session: SessionId| {

@@ -26,5 +26,9 @@ mod trace;
 
 pub use self::compare::Mismatch;
 pub use self::lone::Lone;
-pub use self::play::{Outcome, play};
+pub use self::play::{TraceOutcome, play};
 pub use self::trace::{Trace, TraceError};
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::TraceOutcome as Outcome;

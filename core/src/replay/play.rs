@@ -13,7 +13,7 @@ use super::answer;
 use super::body;
 use super::compare::{Differences, Mismatch};
 use super::lone::{Lone, ServerOutput};
-use super::trace::{Exchange, Heard, Trace, TraceError};
+use super::trace::{Exchange, Trace, TraceError, TracedWatchEvent};
 use crate::base::{ConnId, SessionId};
 use crate::model::session::password;
 use crate::model::{Reply, Request, Zxid};
@@ -27,7 +27,7 @@ const TIMERS_MAX: u32 = 2_500;
 
 /// The result of playing a trace.
 #[derive(Clone, Debug)]
-pub struct Outcome {
+pub struct TraceOutcome {
     /// Requests that were played.
     pub steps: usize,
     /// Differences, in order.
@@ -36,8 +36,8 @@ pub struct Outcome {
 
 /// Plays a trace against a simulated server of the ZooKeeper release `profile`. A step that cannot be encoded as a request is an
 /// error.
-pub fn play(trace: &Trace, profile: Profile) -> Result<Outcome, TraceError> {
-    let mut player = Player::new(trace, profile);
+pub fn play(trace: &Trace, profile: Profile) -> Result<TraceOutcome, TraceError> {
+    let mut player = TracePlayer::new(trace, profile);
     let mut steps = 0;
     for (at, exchange) in trace.exchanges() {
         steps += 1;
@@ -46,7 +46,7 @@ pub fn play(trace: &Trace, profile: Profile) -> Result<Outcome, TraceError> {
             .exchange(exchange)
             .map_err(|why| TraceError::Step { step: at, why })?;
     }
-    Ok(Outcome {
+    Ok(TraceOutcome {
         steps,
         mismatches: player.differences.found,
     })
@@ -54,19 +54,19 @@ pub fn play(trace: &Trace, profile: Profile) -> Result<Outcome, TraceError> {
 
 /// A client connection in the trace.
 #[derive(Clone, Debug)]
-struct Line {
+struct TracedConnection {
     conn: ConnId,
     /// The id that the connection's session has in the trace.
     session: i64,
     open: bool,
     /// Events that have arrived but are not compared yet, each with the zxid that caused it.
-    pending: VecDeque<(Heard, Zxid)>,
+    pending: VecDeque<(TracedWatchEvent, Zxid)>,
 }
 
-struct Player {
+struct TracePlayer {
     lone: Lone,
     differences: Differences,
-    lines: BTreeMap<String, Line>,
+    lines: BTreeMap<String, TracedConnection>,
     next_conn: u64,
     next_cxid: i32,
     /// For each recorded session id, the index of the last step that uses the session.
@@ -87,7 +87,7 @@ struct Got {
     closed: Vec<ConnId>,
 }
 
-impl Player {
+impl TracePlayer {
     fn new(trace: &Trace, profile: Profile) -> Self {
         let asks = |(_, e): (usize, &Exchange)| e.closed.is_some() || e.op == "drop";
         Self {
@@ -188,7 +188,7 @@ impl Player {
         self.next_conn += 1;
         let recorded = recorded_session(&exchange.reply);
         let packet = self.introduction(exchange, recorded)?;
-        let line = Line {
+        let line = TracedConnection {
             conn,
             session: recorded.unwrap_or(0),
             open: true,
@@ -370,7 +370,7 @@ impl Player {
             let mine = acting.filter(|(client, _)| client == name);
             match answer {
                 ServerOutput::Event(event, cause) => {
-                    let heard = Heard {
+                    let heard = TracedWatchEvent {
                         to: name.clone(),
                         kind: event.kind.name().to_owned(),
                         path: answer::on_the_wire(&event.path),
@@ -400,7 +400,7 @@ impl Player {
     /// Compares the watch events with the recorded ones. Their order matters, except among those that one transaction causes at one
     /// client.
     fn compare_events(&mut self, exchange: &Exchange) {
-        let mut expected: BTreeMap<&str, Vec<&Heard>> = BTreeMap::new();
+        let mut expected: BTreeMap<&str, Vec<&TracedWatchEvent>> = BTreeMap::new();
         for heard in &exchange.events {
             expected.entry(&heard.to).or_default().push(heard);
         }
@@ -448,8 +448,13 @@ impl Player {
 }
 
 /// Removes the wanted events from the front of the queue. Returns false if they are not there.
-fn take_events(pending: &mut VecDeque<(Heard, Zxid)>, wanted: &[&Heard]) -> bool {
-    let same = |a: &Heard, b: &Heard| (&a.kind, &a.path, a.zxid) == (&b.kind, &b.path, b.zxid);
+fn take_events(
+    pending: &mut VecDeque<(TracedWatchEvent, Zxid)>,
+    wanted: &[&TracedWatchEvent],
+) -> bool {
+    let same = |a: &TracedWatchEvent, b: &TracedWatchEvent| {
+        (&a.kind, &a.path, a.zxid) == (&b.kind, &b.path, b.zxid)
+    };
     for heard in wanted {
         let Some((_, cause)) = pending.front() else {
             return false;
@@ -510,7 +515,7 @@ const fn connected_len(_: &ServerPacket) -> usize {
     4 + 4 + 8 + 4 + 16 + 1
 }
 
-fn event(heard: &Heard) -> Value {
+fn event(heard: &TracedWatchEvent) -> Value {
     json!({ "type": heard.kind, "path": heard.path, "zxid": heard.zxid })
 }
 

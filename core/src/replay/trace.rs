@@ -13,12 +13,12 @@ pub struct Trace {
     /// A description of the real server and its settings, as written by the recording program.
     pub server: String,
     /// Steps and headings, by their index in the file.
-    pub steps: Vec<Step>,
+    pub steps: Vec<TraceEntry>,
 }
 
 /// One entry of the file.
 #[derive(Clone, Debug)]
-pub enum Step {
+pub enum TraceEntry {
     /// A heading.
     Section,
     /// A request and its reply.
@@ -37,14 +37,14 @@ pub struct Exchange {
     /// The recorded reply.
     pub reply: Map<String, Value>,
     /// The watch events that the clients received, in order for each client.
-    pub events: Vec<Heard>,
+    pub events: Vec<TracedWatchEvent>,
     /// The connections that the server closed, or `None` if the trace does not record them.
     pub closed: Option<Vec<String>>,
 }
 
 /// A watch event that a client received, in the format of the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Heard {
+pub struct TracedWatchEvent {
     /// The client that received it.
     pub to: String,
     /// The event type, such as `NodeCreated`.
@@ -125,15 +125,15 @@ impl Trace {
             .iter()
             .enumerate()
             .filter_map(|(at, step)| match step {
-                Step::Section => None,
-                Step::Request(exchange) => Some((at, &**exchange)),
+                TraceEntry::Section => None,
+                TraceEntry::Request(exchange) => Some((at, &**exchange)),
             })
     }
 }
 
-fn step(value: &Value) -> Result<Step, String> {
+fn step(value: &Value) -> Result<TraceEntry, String> {
     if value.get("section").is_some() {
-        return Ok(Step::Section);
+        return Ok(TraceEntry::Section);
     }
     let object = |key: &str| value.get(key).and_then(Value::as_object);
     let args = object("args").cloned().unwrap_or_default();
@@ -149,7 +149,7 @@ fn step(value: &Value) -> Result<Step, String> {
                 .ok_or("closed must be a list of names")?,
         ),
     };
-    Ok(Step::Request(Box::new(Exchange {
+    Ok(TraceEntry::Request(Box::new(Exchange {
         client: text(value, "client")?,
         op: text(value, "op")?,
         args,
@@ -159,8 +159,8 @@ fn step(value: &Value) -> Result<Step, String> {
     })))
 }
 
-fn heard(value: &Value) -> Result<Heard, String> {
-    Ok(Heard {
+fn heard(value: &Value) -> Result<TracedWatchEvent, String> {
+    Ok(TracedWatchEvent {
         to: text(value, "to")?,
         kind: text(value, "type")?,
         path: text(value, "path")?,

@@ -11,7 +11,7 @@ mod seeds;
 
 use std::collections::BTreeMap;
 
-use zablab_core::lab::course::{Course, CourseFiles, Record, without_waiting};
+use zablab_core::lab::course::{Course, CourseFiles, UnitRecord, without_waiting};
 use zablab_core::lab::homework::HandIn;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Anchor, Shared};
@@ -180,9 +180,9 @@ fn unit(bytes: &[u8]) {
     let Some(course) = reading.course else {
         return assert!(reading.unit.problems.iter().any(|it| it.is_error));
     };
-    let record = Record::read(&course, &texts.next().unwrap_or_default());
+    let record = UnitRecord::read(&course, &texts.next().unwrap_or_default());
     assert!(!course.parts.is_empty(), "an accepted unit has a lesson");
-    assert_eq!(Record::read(&course, &record.text()), record);
+    assert_eq!(UnitRecord::read(&course, &record.text()), record);
 }
 
 /// Parses a URL fragment, which may hold a shared simulation run and a position in it (`at=`).

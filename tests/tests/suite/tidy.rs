@@ -5,7 +5,8 @@
 //! - Size: a folder holds few source files. In the lab crate and the front ends, a type has its methods in few files.
 //! - Determinism: the engine must not depend on hash order, clocks, threads or globals. The `store` and `sim` crates use no
 //!   floats.
-//! - Readability: every file starts with a comment on its purpose, and none has a note about unfinished work.
+//! - Readability: every file starts with a comment on its purpose, and none has a note about unfinished work. No two types have
+//!   the same name.
 //! - Chinese texts use the terms that engineers use.
 //! - Portability: no file names a path on a particular machine, or a host that is not on the allowed list.
 //!
@@ -35,6 +36,9 @@ const FEATURES: [&str; 3] = [LAB, "web/src", "core/src"];
 const SOURCE_ENDINGS: [&str; 3] = [".rs", ".css", ".js"];
 const FILES_IN_FOLDER_MAX: usize = 20;
 const IMPL_FILES_MAX: usize = 3;
+/// The names that several types may have. Yew calls every component's input `Props` and its messages `Msg`. The lab's `Action`
+/// and the script's are both released under that name.
+const SHARED_NAMES: [&str; 3] = ["Action", "Msg", "Props"];
 /// The crates that decide what happens in a run. They may not use floats, so that a run is the same on every platform.
 const WITHOUT_FLOATS: [&str; 2] = ["core/crates/store/", "core/crates/sim/"];
 const CHECKS: &str = "core/crates/sim/src/check/";
@@ -145,9 +149,9 @@ fn no_type_above_the_engine_has_its_methods_in_many_files() {
         for file in all.iter().filter(inside) {
             let code = code_of(&file.text);
             for name in code.lines().filter_map(implemented_type) {
-                // Count the files that hold methods of each type. Types are matched by name, and unrelated ones may share a
-                // name such as `Props`, so all files that declare a type of this name count as one.
-                let home = match declares(&code, name) {
+                // Count the files that hold methods of each type. Types are matched by name, and unrelated ones may have one of
+                // the `SHARED_NAMES`, so all files that declare a type of this name count as one.
+                let home = match code.lines().any(|it| declared_type(it) == Some(name)) {
                     true => "its own file",
                     false => &file.path,
                 };
@@ -164,11 +168,40 @@ fn no_type_above_the_engine_has_its_methods_in_many_files() {
     none(&wrong);
 }
 
-fn declares(code: &str, name: &str) -> bool {
-    let words: Vec<&str> = code.split(|c: char| !c.is_alphanumeric()).collect();
-    words
-        .windows(2)
-        .any(|it| matches!(it[0], "struct" | "enum") && it[1] == name)
+#[test]
+fn no_two_types_have_the_same_name() {
+    let is_product = |it: &&File| {
+        let is_inside = ["core/", "web/"].iter().any(|top| it.path.starts_with(top));
+        it.is_rust() && is_inside && !it.path.contains("/tests")
+    };
+    let mut homes: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for file in files().iter().filter(is_product) {
+        let code = code_of(&file.text);
+        let lines = without_inline_tests(&code).lines();
+        for name in lines.filter_map(declared_type) {
+            let paths = homes.entry(name.to_owned()).or_default();
+            paths.push(file.path.clone());
+        }
+    }
+    for name in SHARED_NAMES {
+        let paths = homes.remove(name).unwrap_or_default();
+        assert!(paths.len() > 1, "{name} is no longer shared");
+    }
+    let shared = homes.iter().filter(|(_, paths)| paths.len() > 1);
+    let wrong =
+        shared.map(|(name, paths)| format!("say in its name which {name} it is: {paths:?}"));
+    none(&wrong.collect::<Vec<_>>());
+}
+
+/// The struct, enum or trait whose declaration starts on this line, at the top level of its file.
+fn declared_type(line: &str) -> Option<&str> {
+    let item = match line.strip_prefix("pub") {
+        Some(rest) => rest.split_once(' ')?.1,
+        None => line,
+    };
+    let (keyword, rest) = item.split_once(' ')?;
+    let name = rest.split(|c: char| !c.is_alphanumeric()).next()?;
+    matches!(keyword, "struct" | "enum" | "trait").then_some(name)
 }
 
 /// The type of an inherent `impl` block that starts on this line.

@@ -16,7 +16,7 @@ use super::story_state::StoryEffect;
 use super::teachers_lesson::TeachersLesson;
 use super::unit_state::UnitEffect;
 use super::{App, Msg, StoryRequest, keyboard};
-use crate::browser::host::Asked;
+use crate::browser::host::HostRequest;
 use crate::browser::place::{self, Ui};
 use crate::browser::saved_run;
 use crate::context::Layout;
@@ -273,7 +273,7 @@ impl App {
         true
     }
 
-    fn on_editor(&mut self, request: editor::Request) {
+    fn on_editor(&mut self, request: editor::EditorRequest) {
         match self.editing.handle(request, &mut self.session) {
             Some(EditorEffect::Open(draft)) => {
                 self.begin_visit();
@@ -290,7 +290,7 @@ impl App {
         }
     }
 
-    fn on_practice(&mut self, request: practice::Request) {
+    fn on_practice(&mut self, request: practice::PracticeRequest) {
         match self.practice.handle(request, &mut self.session) {
             Some(PracticeEffect::Answer(at)) => {
                 self.act(Action::Give(Given::Answer(at)));
@@ -301,7 +301,7 @@ impl App {
         }
     }
 
-    fn on_homework(&mut self, request: homework::Request) {
+    fn on_homework(&mut self, request: homework::HomeworkRequest) {
         match self.homework.handle(request, self.session.place.lang) {
             Some(HomeworkEffect::OpenPart(part)) => self.open_homework_part(part, None),
             Some(HomeworkEffect::Pause) => self.act(Action::Pause),
@@ -309,7 +309,7 @@ impl App {
         }
     }
 
-    fn on_host(&mut self, link: &Scope<Self>, asked: Asked) {
+    fn on_host(&mut self, link: &Scope<Self>, asked: HostRequest) {
         self.frame.note_request();
         if asked.pause || asked.at.is_some() {
             self.act(Action::Pause);
@@ -344,7 +344,7 @@ impl App {
         let opens_lessons = self.session.place.ui != Ui::Embed;
         if self.homework.is_grading() {
             link.send_future(async move {
-                Msg::Homework(homework::Request::Grade(picked.plain_files().await))
+                Msg::Homework(homework::HomeworkRequest::Grade(picked.plain_files().await))
             });
         } else if picked.is_markdown() && opens_lessons {
             link.send_future(TeachersLesson::read(picked));

@@ -7,15 +7,15 @@ use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_view::Lang;
 
-use super::screen::Screen;
-use super::session::{Room, Session};
+use super::screen::RenderState;
+use super::session::{PageSession, WindowSize};
 use crate::browser::focus::focus_on;
 use crate::browser::host;
 use crate::browser::place::Ui;
 use crate::context::PageContext;
 use crate::editor::storage::{self, Stored};
-use crate::editor::{self, Editor, Entry, Request, Start};
-use crate::story::Size;
+use crate::editor::{self, Editor, EditorOpener, EditorRequest, Start};
+use crate::story::SizeClass;
 use crate::widgets::progress::in_next_frame;
 
 #[derive(Default)]
@@ -39,9 +39,9 @@ pub(super) enum EditorEffect {
 impl Editing {
     /// The properties for the buttons that open the editor, or `None` if there are no such buttons. An embedded page has
     /// none, because the embedding site chooses the lesson and may be scoring the answers.
-    pub(super) fn entry(lab: &Lab, ui: Ui, ask: &Callback<Request>) -> Option<Entry> {
+    pub(super) fn entry(lab: &Lab, ui: Ui, ask: &Callback<EditorRequest>) -> Option<EditorOpener> {
         let is_own_page = matches!(ui, Ui::Story | Ui::Full) && host::window().is_none();
-        is_own_page.then(|| Entry {
+        is_own_page.then(|| EditorOpener {
             ask: ask.clone(),
             is_copy: lab.files_to_copy().is_some(),
         })
@@ -68,11 +68,11 @@ impl Editing {
 
     pub(super) fn handle(
         &mut self,
-        request: Request,
-        session: &mut Session,
+        request: EditorRequest,
+        session: &mut PageSession,
     ) -> Option<EditorEffect> {
         match request {
-            Request::Open(start) => {
+            EditorRequest::Open(start) => {
                 let lab = session.lab.borrow();
                 let files = match start {
                     Start::Shown => (lab.files_to_copy().cloned())
@@ -84,8 +84,8 @@ impl Editing {
                     &files.unwrap_or_else(editor::example),
                 )))
             }
-            Request::Preview { .. } if !self.is_open() => None,
-            Request::Preview {
+            EditorRequest::Preview { .. } if !self.is_open() => None,
+            EditorRequest::Preview {
                 lesson,
                 moment,
                 lang,
@@ -95,7 +95,7 @@ impl Editing {
                 session.change(|lab| lab.preview(&lesson, &moment));
                 Some(EditorEffect::Previewed { at_once })
             }
-            Request::Close => {
+            EditorRequest::Close => {
                 self.close();
                 in_next_frame(|| {
                     focus_on("[data-kind=tool]:is([data-id=edit], [data-id=gallery])")
@@ -106,20 +106,20 @@ impl Editing {
     }
 
     /// The size class and the language of the lesson preview, or `None` while the editor is closed.
-    pub(super) fn preview_looks(&self, room: &Room, lang: Lang) -> Option<(Size, Lang)> {
-        let size = match Size::of(room.width, room.height) {
-            Size::Phone => Size::Phone,
-            _ => Size::Frame,
+    pub(super) fn preview_looks(&self, room: &WindowSize, lang: Lang) -> Option<(SizeClass, Lang)> {
+        let size = match SizeClass::of(room.width, room.height) {
+            SizeClass::Phone => SizeClass::Phone,
+            _ => SizeClass::Frame,
         };
         self.is_open().then(|| (size, self.lang.unwrap_or(lang)))
     }
 
     /// Places the rendered lesson inside the editor as its preview. Returns it unchanged while the editor is closed.
-    pub(super) fn around(&self, screen: &Screen, story: Html) -> Html {
+    pub(super) fn around(&self, screen: &RenderState, story: Html) -> Html {
         let Some(first) = &self.first else {
             return story;
         };
-        let Screen {
+        let RenderState {
             session,
             context,
             callbacks,

@@ -4,7 +4,7 @@
 use zablab_lab::{Action, Lab, StoryView};
 
 use super::homework::HomeworkState;
-use super::session::Session;
+use super::session::PageSession;
 use super::unit_state::UnitState;
 use super::{Msg, StoryRequest};
 use crate::browser::host::{self, Reported};
@@ -51,7 +51,7 @@ impl HostFrame {
     }
 
     /// Reopens the scenario that the frame's URL names, because the reader may have switched to another lesson since.
-    pub(super) fn reopen_scenario(session: &Session) {
+    pub(super) fn reopen_scenario(session: &PageSession) {
         let mut lab = session.lab.borrow_mut();
         if let Some(id) = session.place.scenario.clone().or_else(|| lab.scenario()) {
             lab.dispatch(Action::Open(id));

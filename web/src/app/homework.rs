@@ -9,10 +9,10 @@ use zablab_lab::Lab;
 use zablab_view::Lang;
 
 use super::StoryRequest;
-use super::screen::Screen;
-use super::session::Session;
+use super::screen::RenderState;
+use super::session::PageSession;
 use crate::browser::focus::focus_on;
-use crate::homework::{Assigned, Bar, Grading, NameForm, Request};
+use crate::homework::{Assigned, Bar, Grading, HomeworkRequest, NameForm};
 use crate::widgets::progress::in_next_frame;
 
 #[derive(Default)]
@@ -56,21 +56,25 @@ impl HomeworkState {
         self.assigned.iter_mut().for_each(|it| it.note(lab));
     }
 
-    pub(super) fn handle(&mut self, request: Request, lang: Lang) -> Option<HomeworkEffect> {
+    pub(super) fn handle(
+        &mut self,
+        request: HomeworkRequest,
+        lang: Lang,
+    ) -> Option<HomeworkEffect> {
         match (request, &mut self.assigned) {
-            (Request::Grade(files), _) => self.hand_ins = Some(Rc::new(files)),
-            (Request::EndGrading, _) => self.hand_ins = None,
-            (Request::Begin(name), Some(assigned)) => {
+            (HomeworkRequest::Grade(files), _) => self.hand_ins = Some(Rc::new(files)),
+            (HomeworkRequest::EndGrading, _) => self.hand_ins = None,
+            (HomeworkRequest::Begin(name), Some(assigned)) => {
                 assigned.begin(&name, None);
                 in_next_frame(|| focus_on("[data-kind=next]"));
                 return Some(HomeworkEffect::OpenPart(0));
             }
-            (Request::OtherName, Some(assigned)) => {
+            (HomeworkRequest::OtherName, Some(assigned)) => {
                 assigned.ask_for_name();
                 return Some(HomeworkEffect::Pause);
             }
-            (Request::Part(part), Some(_)) => return Some(HomeworkEffect::OpenPart(part)),
-            (Request::HandIn, Some(assigned)) => assigned.hand_in(lang),
+            (HomeworkRequest::Part(part), Some(_)) => return Some(HomeworkEffect::OpenPart(part)),
+            (HomeworkRequest::HandIn, Some(assigned)) => assigned.hand_in(lang),
             (_, None) => {}
         }
         None
@@ -92,14 +96,17 @@ impl HomeworkState {
         &self,
         request: StoryRequest,
         lab: &Lab,
-        ask: &Callback<Request>,
+        ask: &Callback<HomeworkRequest>,
     ) -> bool {
         let Some(assigned) = self.assigned() else {
             return false;
         };
         match (request, assigned.work()) {
             (StoryRequest::NextLesson, Some(work)) => {
-                ask.emit(work.next_part(lab).map_or(Request::HandIn, Request::Part));
+                ask.emit(
+                    work.next_part(lab)
+                        .map_or(HomeworkRequest::HandIn, HomeworkRequest::Part),
+                );
             }
             (StoryRequest::View(_) | StoryRequest::AllLessons, _) | (_, None) => {}
             _ => return false,
@@ -112,7 +119,7 @@ impl HomeworkState {
         &self,
         part: usize,
         chapter: Option<&str>,
-        session: &mut Session,
+        session: &mut PageSession,
     ) -> bool {
         let Some(work) = self.assigned().and_then(Assigned::work) else {
             return false;
@@ -121,7 +128,7 @@ impl HomeworkState {
         true
     }
 
-    pub(super) fn bar(&self, screen: &Screen) -> Option<Html> {
+    pub(super) fn bar(&self, screen: &RenderState) -> Option<Html> {
         let (assigned, callbacks) = (self.assigned()?, screen.callbacks);
         let work = assigned.work().cloned();
         let part = work
@@ -135,7 +142,7 @@ impl HomeworkState {
     }
 
     /// The form that replaces the whole page until the student has entered a name.
-    pub(super) fn name_form(&self, screen: &Screen) -> Option<Html> {
+    pub(super) fn name_form(&self, screen: &RenderState) -> Option<Html> {
         let assigned = self.assigned().filter(|it| it.work().is_none())?;
         Some(html! {
             <div class="app storied" ref={screen.session.root.clone()}>
@@ -145,7 +152,7 @@ impl HomeworkState {
         })
     }
 
-    pub(super) fn grading(&self, screen: &Screen) -> Html {
+    pub(super) fn grading(&self, screen: &RenderState) -> Html {
         let assigned = self.assigned().map(|it| Rc::clone(it.homework()));
         html! {
             if let Some(files) = self.hand_ins.clone() {

@@ -10,7 +10,7 @@ use zablab_lab::{
 use zablab_view::frame::Power;
 use zablab_view::inspect::Operation;
 
-use super::session::Session;
+use super::session::PageSession;
 use super::story_state::open_answers;
 use super::{Msg, StoryRequest};
 use crate::browser::focus::focus_on;
@@ -58,7 +58,7 @@ pub(super) fn has_modifier(event: &KeyboardEvent) -> bool {
 
 /// Returns the shortcut for a key press, and prevents the key's default action unless it is Escape. Returns `None` if the key
 /// is left to the browser, a form field or the embedding page.
-pub(super) fn take_shortcut(event: &KeyboardEvent, session: &Session) -> Option<Shortcut> {
+pub(super) fn take_shortcut(event: &KeyboardEvent, session: &PageSession) -> Option<Shortcut> {
     let (ui, lab) = (session.place.ui, session.lab.borrow());
     let taken = event.default_prevented() || event.alt_key() || !session.place.keys;
     if taken || typing(event) || !is_meant(event, &session.root) {

@@ -6,10 +6,10 @@ use zablab_lab::{Action, ServerId};
 use zablab_view::Target;
 
 use super::{App, StoryRequest};
-use crate::browser::host::Asked;
-use crate::browser::place::Picture;
+use crate::browser::host::HostRequest;
+use crate::browser::place::ServerDisplay;
 use crate::gallery::Destination;
-use crate::lesson_source::Outcome;
+use crate::lesson_source::LoadResult;
 use crate::panels::Panel;
 use crate::upload::Picked;
 use crate::{editor, homework, practice};
@@ -31,7 +31,7 @@ pub enum Msg {
     /// Switches to the other theme.
     Theme,
     /// Chooses whether the full view shows the servers as an animated picture or as a table.
-    Picture(Picture),
+    Picture(ServerDisplay),
     Resized,
     /// Copies a link to the current position in the run.
     Link,
@@ -57,19 +57,19 @@ pub enum Msg {
     /// Files were picked as a lesson.
     TakeLesson(Picked),
     /// The files of a lesson were read.
-    Lesson(Outcome),
+    Lesson(LoadResult),
     /// The fetch of the bundled lesson with this id has ended; true if it succeeded.
     Fetched(String, bool),
     /// The import of uploaded disks has made progress.
     Brought,
     /// A request from the host page.
-    Host(Asked),
+    Host(HostRequest),
     /// A request to open the editor, or from the open editor.
-    Editor(editor::Request),
+    Editor(editor::EditorRequest),
     /// A request from the practice view.
-    Practice(practice::Request),
+    Practice(practice::PracticeRequest),
     /// A request from the homework bar or the grading table.
-    Homework(homework::Request),
+    Homework(homework::HomeworkRequest),
     /// A request from the story view.
     Story(StoryRequest),
 }
@@ -83,7 +83,7 @@ pub(super) struct Callbacks {
     pub(super) show: Callback<Panel>,
     pub(super) lang: Callback<MouseEvent>,
     pub(super) theme: Callback<MouseEvent>,
-    pub(super) picture: Callback<Picture>,
+    pub(super) picture: Callback<ServerDisplay>,
     pub(super) link: Callback<MouseEvent>,
     pub(super) understood: Callback<MouseEvent>,
     pub(super) files: Callback<MouseEvent>,
@@ -91,9 +91,9 @@ pub(super) struct Callbacks {
     pub(super) take_lesson: Callback<Picked>,
     pub(super) brought: Callback<()>,
     pub(super) fetched: Callback<(String, bool)>,
-    pub(super) editor: Callback<editor::Request>,
-    pub(super) practice: Callback<practice::Request>,
-    pub(super) homework: Callback<homework::Request>,
+    pub(super) editor: Callback<editor::EditorRequest>,
+    pub(super) practice: Callback<practice::PracticeRequest>,
+    pub(super) homework: Callback<homework::HomeworkRequest>,
     pub(super) story: Callback<StoryRequest>,
 }
 

@@ -11,7 +11,7 @@
 //!         ──► a slice of lab.work, while a job is under way
 //!   render ──► marks and stages follow the lab (see `motion` and `stage`)
 //! ```
-//! Each feature is a struct with private fields, which gets the [`Session`] or only the lab. No feature changes another
+//! Each feature is a struct with private fields, which gets the [`PageSession`] or only the lab. No feature changes another
 //! one: it returns an effect, and [`App`] carries that out. [`dispatch`] routes the messages, and [`navigation`] switches
 //! from one lesson to another.
 
@@ -47,21 +47,21 @@ use self::looks::Looks;
 use self::messages::Callbacks;
 pub use self::messages::Msg;
 use self::practising::Practising;
-use self::reload::{Autosave, Origin, RecoveryLink};
-use self::screen::{FullView, Screen, story_view};
-use self::session::Session;
+use self::reload::{Autosave, RecoveryLink, RunOwner};
+use self::screen::{FullView, RenderState, story_view};
+use self::session::PageSession;
 pub use self::story_state::StoryRequest;
 use self::story_state::StoryState;
 use self::teachers_lesson::TeachersLesson;
 use self::unit_state::UnitState;
 use self::visits::Visits;
 use crate::browser::listen::listeners;
-use crate::browser::place::{self, Place, Ui};
+use crate::browser::place::{self, Ui, UrlSettings};
 use crate::browser::saved_run;
 use crate::context::PageContext;
 use crate::figure::Figures;
 use crate::gallery::note_done;
-use crate::lesson_source::{Outcome, bundled};
+use crate::lesson_source::{LoadResult, bundled};
 use crate::motion::is_still;
 use crate::panels::Panel;
 use crate::server_table::Definitions;
@@ -72,11 +72,11 @@ use crate::upload;
 pub struct Props {
     /// The result of loading the teacher's lesson that the URL names, if it names one.
     #[prop_or_default]
-    pub(crate) lesson: Option<Outcome>,
+    pub(crate) lesson: Option<LoadResult>,
 }
 
 pub struct App {
-    session: Session,
+    session: PageSession,
     story: StoryState,
     looks: Looks,
     keyboard: Keyboard,
@@ -102,7 +102,7 @@ impl Component for App {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (mut place, complaints) = Place::read();
+        let (mut place, complaints) = UrlSettings::read();
         place.show();
         let scenario = place.scenario.as_deref();
         let mut lab = Lab::open_in(bundled::library(), scenario, place.ui.view() == "story");
@@ -125,7 +125,7 @@ impl Component for App {
         let on_sight = ctx.link().callback(|()| Msg::Seen);
         let mut app = Self {
             autosave: Autosave::new(&lab, disks.clone()),
-            session: Session::new(lab, place, complaints, on_step, on_sight),
+            session: PageSession::new(lab, place, complaints, on_step, on_sight),
             story: StoryState::remembered(),
             looks: Looks::default(),
             keyboard: Keyboard::default(),
@@ -175,7 +175,7 @@ impl Component for App {
         let lab = self.session.lab.borrow();
         self.session.time.begin_drawing(&lab);
         let (frame, context) = (lab.frame(), self.context(&lab));
-        let screen = Screen {
+        let screen = RenderState {
             session: &self.session,
             lab: &lab,
             frame: &frame,
@@ -240,8 +240,8 @@ impl Component for App {
 }
 
 impl App {
-    fn origin<'a>(&'a self, lab: &'a Lab) -> Origin<'a> {
-        Origin {
+    fn origin<'a>(&'a self, lab: &'a Lab) -> RunOwner<'a> {
+        RunOwner {
             lab,
             lesson: &self.lesson,
             unit: self.unit.shown(lab),
@@ -250,7 +250,7 @@ impl App {
     }
 
     fn context(&self, lab: &Lab) -> PageContext {
-        let Session { place, room, .. } = &self.session;
+        let PageSession { place, room, .. } = &self.session;
         let editor = Editing::entry(lab, place.ui, &self.callbacks.editor);
         PageContext {
             lang: place.lang,
@@ -277,7 +277,7 @@ impl App {
         (!self.editing.is_open()).then_some(&self.practice)
     }
 
-    fn main_view(&self, screen: &Screen) -> Html {
+    fn main_view(&self, screen: &RenderState) -> Html {
         match screen.context.ui {
             _ if let Some(view) = self.practising().and_then(|it| it.view(screen)) => view,
             Ui::Story | Ui::Present | Ui::Embed => {

@@ -19,8 +19,8 @@ use crate::browser::saved_run;
 use crate::editor::storage::Stored;
 use crate::gallery::Destination;
 use crate::homework::Assigned;
-use crate::lesson_source::{self, Outcome, bundled};
-use crate::practice::Practice;
+use crate::lesson_source::{self, LoadResult, bundled};
+use crate::practice::PracticeState;
 use crate::share::link;
 use crate::upload;
 
@@ -36,7 +36,7 @@ impl App {
                 if self.session.place.ui != Ui::Embed {
                     self.show_view(Ui::Story);
                 }
-                self.open_practice(Practice::any(kind));
+                self.open_practice(PracticeState::any(kind));
             }
             Destination::Script(script) => {
                 self.begin_visit();
@@ -206,7 +206,7 @@ impl App {
     }
 
     /// Opens a lesson that the reader supplies while the page is open. It starts in the story view.
-    pub(super) fn open_brought_lesson(&mut self, outcome: Outcome) {
+    pub(super) fn open_brought_lesson(&mut self, outcome: LoadResult) {
         // Add a history entry only for a lesson from files. For a lesson in the URL fragment, the browser has already added
         // one.
         if outcome.as_ref().is_ok_and(|it| it.fragment.is_empty()) {
@@ -219,7 +219,7 @@ impl App {
     }
 
     /// Opens a teacher's lesson. On failure it shows the problems and leaves the current lesson open.
-    pub(super) fn open_lesson(&mut self, outcome: Outcome) {
+    pub(super) fn open_lesson(&mut self, outcome: LoadResult) {
         let Some(found) = self.lesson.accept(outcome) else {
             return;
         };
@@ -293,7 +293,7 @@ impl App {
         true
     }
 
-    pub(super) fn open_practice(&mut self, practice: Practice) {
+    pub(super) fn open_practice(&mut self, practice: PracticeState) {
         self.unit.close();
         self.leave_lesson();
         self.practice.open(practice, &self.session);
@@ -311,7 +311,7 @@ impl App {
     }
 }
 
-fn open_when_read(link: &Scope<App>, reading: impl Future<Output = Option<Outcome>> + 'static) {
-    let open = link.batch_callback(|it: Option<Outcome>| it.map(Msg::Lesson));
+fn open_when_read(link: &Scope<App>, reading: impl Future<Output = Option<LoadResult>> + 'static) {
+    let open = link.batch_callback(|it: Option<LoadResult>| it.map(Msg::Lesson));
     spawn_local(async move { open.emit(reading.await) });
 }

@@ -6,44 +6,44 @@ use yew::prelude::*;
 use zablab_lab::{Action, Lab};
 
 use super::StoryRequest;
-use super::screen::Screen;
-use super::session::Session;
+use super::screen::RenderState;
+use super::session::PageSession;
 use crate::browser::place::{self, Complaint, Ui};
 use crate::browser::saved_run;
 use crate::help::shortcuts::Shortcut;
-use crate::practice::{Practice, PracticeView, Request};
-use crate::story::{self, Size};
+use crate::practice::{PracticeRequest, PracticeState, PracticeView};
+use crate::story::{self, SizeClass};
 
 #[derive(Default)]
 pub(super) struct Practising {
     /// The question that was opened last.
-    practice: Option<Practice>,
+    practice: Option<PracticeState>,
 }
 
 /// What the page has to do after a request from the practice view.
 pub(super) enum PracticeEffect {
     /// Submits the answer with this index to the lab, and continues playback.
     Answer(usize),
-    Open(Practice),
+    Open(PracticeState),
 }
 
 impl Practising {
     /// The practice question that the URL names, if any. An invalid name gives a random question and a message for the
     /// reader.
-    pub(super) fn named_in_address() -> Option<(Practice, Option<Complaint>)> {
-        Some(match Practice::named(&place::named_practice()?) {
+    pub(super) fn named_in_address() -> Option<(PracticeState, Option<Complaint>)> {
+        Some(match PracticeState::named(&place::named_practice()?) {
             Ok(practice) => (practice, None),
-            Err(why) => (Practice::any(None), Some(Complaint::Practice(why))),
+            Err(why) => (PracticeState::any(None), Some(Complaint::Practice(why))),
         })
     }
 
     /// The practice question on screen. `None` if something else is open, or the reader has changed the question's run.
-    pub(super) fn shown(&self, lab: &Lab) -> Option<&Practice> {
+    pub(super) fn shown(&self, lab: &Lab) -> Option<&PracticeState> {
         let practice = self.practice.as_ref()?;
         (lab.lesson() == Some(practice.lesson()) && !lab.story_view().own).then_some(practice)
     }
 
-    pub(super) fn open(&mut self, practice: Practice, session: &Session) {
+    pub(super) fn open(&mut self, practice: PracticeState, session: &PageSession) {
         session.time.catch_up();
         let mut lab = session.lab.borrow_mut();
         // Clear the earlier answers. Two seeds can generate the same question, which would otherwise appear as already
@@ -59,18 +59,18 @@ impl Practising {
 
     pub(super) fn handle(
         &mut self,
-        request: Request,
-        session: &mut Session,
+        request: PracticeRequest,
+        session: &mut PageSession,
     ) -> Option<PracticeEffect> {
         let practice = self.practice.as_mut()?;
         let next = match request {
-            Request::Answer(at) if session.lab.borrow().is_asking() => {
+            PracticeRequest::Answer(at) if session.lab.borrow().is_asking() => {
                 practice.answer(at);
                 return Some(PracticeEffect::Answer(at));
             }
-            Request::Answer(_) => return None,
-            Request::Next(level) => practice.next(level),
-            Request::Kind(kind) => Practice::any(kind),
+            PracticeRequest::Answer(_) => return None,
+            PracticeRequest::Next(level) => practice.next(level),
+            PracticeRequest::Kind(kind) => PracticeState::any(kind),
         };
         // Delete the saved run of the question that is being left. Runs are saved per URL and each question has its own, so
         // they would otherwise fill the storage.
@@ -86,27 +86,30 @@ impl Practising {
         shortcut: Shortcut,
         lab: &Lab,
         ui: Ui,
-    ) -> ControlFlow<Option<Request>> {
+    ) -> ControlFlow<Option<PracticeRequest>> {
         let Some(practice) = self.shown_in(lab, ui) else {
             return ControlFlow::Continue(());
         };
         ControlFlow::Break(match shortcut {
-            Shortcut::Chapter(digit) => practice.answer_of_digit(digit).map(Request::Answer),
-            Shortcut::Story(StoryRequest::Choose(letter)) => {
-                practice.lettered_answers().nth(letter).map(Request::Answer)
+            Shortcut::Chapter(digit) => {
+                practice.answer_of_digit(digit).map(PracticeRequest::Answer)
             }
+            Shortcut::Story(StoryRequest::Choose(letter)) => practice
+                .lettered_answers()
+                .nth(letter)
+                .map(PracticeRequest::Answer),
             Shortcut::Story(StoryRequest::Answer | StoryRequest::Next) if lab.is_asking() => None,
-            Shortcut::Story(StoryRequest::Answer) => Some(Request::Next(None)),
+            Shortcut::Story(StoryRequest::Answer) => Some(PracticeRequest::Next(None)),
             Shortcut::Story(StoryRequest::Next) if lab.story_view().is_at_last_chapter() => {
-                Some(Request::Next(None))
+                Some(PracticeRequest::Next(None))
             }
             Shortcut::Story(StoryRequest::More | StoryRequest::Less) => None,
             _ => return ControlFlow::Continue(()),
         })
     }
 
-    pub(super) fn view(&self, screen: &Screen) -> Option<Html> {
-        let Screen {
+    pub(super) fn view(&self, screen: &RenderState) -> Option<Html> {
+        let RenderState {
             session,
             lab,
             context,
@@ -115,7 +118,7 @@ impl Practising {
         } = *screen;
         let practice = self.shown_in(lab, context.ui)?.clone();
         let (story, on_story) = (lab.story_view(), &callbacks.story);
-        let size = Size::of(session.room.width, session.room.height);
+        let size = SizeClass::of(session.room.width, session.room.height);
         let stages = (session.time.stages(), None);
         let pictures = story::pictures(lab, &story, None, context.lang, stages, on_story);
         let is_embedded = context.ui == Ui::Embed;
@@ -130,7 +133,7 @@ impl Practising {
 
     /// The practice question on screen, if the view `ui` supports practice mode. Views that do not support it show the
     /// question as a normal lesson.
-    fn shown_in(&self, lab: &Lab, ui: Ui) -> Option<&Practice> {
+    fn shown_in(&self, lab: &Lab, ui: Ui) -> Option<&PracticeState> {
         self.shown(lab)
             .filter(|_| matches!(ui, Ui::Story | Ui::Embed))
     }

@@ -7,23 +7,23 @@ use zablab_lab::{Lab, StoryView};
 use zablab_view::Lang;
 
 use super::teachers_lesson::TeachersLesson;
-use crate::browser::place::{self, Place, Shown};
+use crate::browser::place::{self, UrlContent, UrlSettings};
 use crate::browser::{host, saved_run};
 use crate::homework::Assigned;
-use crate::lesson_source::{self, Outcome};
-use crate::practice::Practice;
-use crate::share::link::{self, Wanted};
+use crate::lesson_source::{self, LoadResult};
+use crate::practice::PracticeState;
+use crate::share::link::{self, LinkOptions};
 use crate::story::{InUnit, LessonContext};
 
 /// What the run on screen belongs to, such as a lesson or a homework. This decides what is saved for a reload.
-pub(super) struct Origin<'a> {
+pub(super) struct RunOwner<'a> {
     pub(super) lab: &'a Lab,
     pub(super) lesson: &'a TeachersLesson,
     pub(super) unit: Option<InUnit>,
     pub(super) homework: Option<&'a Assigned>,
 }
 
-impl Origin<'_> {
+impl RunOwner<'_> {
     /// Whether the lesson on screen is a teacher's own, or belongs to a teacher's unit (a sequence of lessons).
     pub(super) fn is_teachers(&self) -> bool {
         link::is_teachers(self.lab, self.unit.as_ref())
@@ -46,25 +46,28 @@ impl Origin<'_> {
 
     /// The content that the URL must name, so that a reload shows it again. `practice` is the practice question on screen,
     /// if any.
-    pub(super) fn shown(&self, practice: Option<&Practice>) -> Shown {
+    pub(super) fn shown(&self, practice: Option<&PracticeState>) -> UrlContent {
         if let Some(practice) = practice {
-            return Shown::Practice(practice.name());
+            return UrlContent::Practice(practice.name());
         }
         if let Some(assigned) = self.homework {
-            return Shown::CarriedLesson(assigned.fragment().to_owned());
+            return UrlContent::CarriedLesson(assigned.fragment().to_owned());
         }
         if let Some(InUnit { unit, .. }) = &self.unit {
             return match self.lesson.served().and_then(|home| home.unit.as_ref()) == Some(unit) {
-                true => Shown::ServedLesson,
-                false => Shown::CarriedLesson(unit.fragment.clone()),
+                true => UrlContent::ServedLesson,
+                false => UrlContent::CarriedLesson(unit.fragment.clone()),
             };
         }
         let Some(files) = self.lab.lesson_files() else {
-            return self.lab.scenario().map_or(Shown::Script, Shown::Scenario);
+            return self
+                .lab
+                .scenario()
+                .map_or(UrlContent::Script, UrlContent::Scenario);
         };
         match self.lesson.shows_served_lesson(self.lab) {
-            true => Shown::ServedLesson,
-            false => Shown::CarriedLesson(files.fragment()),
+            true => UrlContent::ServedLesson,
+            false => UrlContent::CarriedLesson(files.fragment()),
         }
     }
 
@@ -106,7 +109,7 @@ impl Autosave {
 
     /// Returns the saved run to restore at startup, unless the URL asks for something else. `lesson` is the teacher's lesson
     /// that the URL names, and `has_run_in_address` says whether the URL contains a run of its own.
-    pub(super) fn read(lesson: Option<&Outcome>, has_run_in_address: bool) -> Option<String> {
+    pub(super) fn read(lesson: Option<&LoadResult>, has_run_in_address: bool) -> Option<String> {
         // Ignore a run that was saved from an older version of the lesson, because restoring it would hide the author's
         // later changes.
         let is_current = |saved: &String| match lesson {
@@ -148,9 +151,9 @@ impl RecoveryLink {
     /// is to be kept. The link is empty for homework and in the editor, because a plain reload restores those.
     pub(super) fn update(
         &self,
-        origin: &Origin,
+        origin: &RunOwner,
         story: &StoryView,
-        place: &Place,
+        place: &UrlSettings,
         is_editing: bool,
     ) -> Option<String> {
         let lab = origin.lab;
@@ -172,9 +175,9 @@ impl RecoveryLink {
             return None;
         }
         self.built_from.set(Some(now));
-        let wanted = Wanted {
+        let wanted = LinkOptions {
             lang: Some(place.lang),
-            ..Wanted::default()
+            ..LinkOptions::default()
         };
         Some(link::address(lab, origin.unit.as_ref(), wanted))
     }

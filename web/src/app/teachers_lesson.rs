@@ -6,22 +6,22 @@ use zablab_lab::Lab;
 
 use super::Msg;
 use crate::browser::place;
-use crate::homework::{self, Request};
-use crate::lesson_source::{self, Found, Outcome, ProblemSheet, Problems};
+use crate::homework::{self, HomeworkRequest};
+use crate::lesson_source::{self, LoadProblems, LoadResult, LoadedLesson, ProblemSheet};
 use crate::upload::Picked;
 
 /// What the page keeps about a teacher's lesson in addition to the simulator's state.
 #[derive(Default)]
 pub(super) struct TeachersLesson {
     /// The lesson that the URL named when the page was opened.
-    home: Option<Found>,
-    problems: Option<Problems>,
+    home: Option<LoadedLesson>,
+    problems: Option<LoadProblems>,
     /// How many attempts were made to open a lesson.
     attempts: u32,
 }
 
 impl TeachersLesson {
-    pub(super) fn new(home: Option<Found>) -> Self {
+    pub(super) fn new(home: Option<LoadedLesson>) -> Self {
         Self {
             home,
             ..Self::default()
@@ -32,17 +32,17 @@ impl TeachersLesson {
     pub(super) async fn read(picked: Picked) -> Msg {
         let files = picked.plain_files().await;
         match homework::has_hand_in(&files).await {
-            true => Msg::Homework(Request::Grade(files)),
+            true => Msg::Homework(HomeworkRequest::Grade(files)),
             false => Msg::Lesson(lesson_source::from_files(files).await),
         }
     }
 
-    pub(super) const fn home(&self) -> Option<&Found> {
+    pub(super) const fn home(&self) -> Option<&LoadedLesson> {
         self.home.as_ref()
     }
 
     /// Keeps the errors or warnings of an attempt to open a lesson, and returns the lesson if there is one.
-    pub(super) fn accept(&mut self, outcome: Outcome) -> Option<Found> {
+    pub(super) fn accept(&mut self, outcome: LoadResult) -> Option<LoadedLesson> {
         let problems = outcome.as_ref().map_or_else(|it| it, |it| &it.warnings);
         self.problems = Some(problems.clone()).filter(|it| !it.is_empty());
         self.attempts += 1;
@@ -61,7 +61,7 @@ impl TeachersLesson {
     }
 
     /// The lesson that was fetched from a server, as long as the URL still names it.
-    pub(super) fn served(&self) -> Option<&Found> {
+    pub(super) fn served(&self) -> Option<&LoadedLesson> {
         let is_named = || place::lesson_files().is_some();
         self.home
             .as_ref()
@@ -70,7 +70,7 @@ impl TeachersLesson {
 
     /// The lesson to open after the URL fragment has changed. `None` if the fragment brings no new lesson, for example
     /// because it only names another position in the current one.
-    pub(super) fn of_new_fragment(&self, lab: &Lab) -> Option<Outcome> {
+    pub(super) fn of_new_fragment(&self, lab: &Lab) -> Option<LoadResult> {
         if lesson_source::is_unit_in_fragment() {
             return None;
         }
@@ -81,7 +81,7 @@ impl TeachersLesson {
             Some(Ok(it)) if is_moment && Some(it.lesson.files()) == lab.lesson_files() => None,
             None if has_run => {
                 let served = self.served()?.clone();
-                Some(Ok(Found { fragment, ..served }))
+                Some(Ok(LoadedLesson { fragment, ..served }))
             }
             carried => carried,
         }

@@ -5,26 +5,26 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 use zablab_lab::Lab;
-use zablab_lab::course::Record;
+use zablab_lab::course::UnitRecord;
 use zablab_lab::lesson::Lesson;
 
 use super::StoryRequest;
 use crate::browser::{host, place};
-use crate::lesson_source::Unit;
+use crate::lesson_source::LoadedUnit;
 use crate::story::{InUnit, UnitSheet};
 
 #[derive(Default)]
 pub(super) struct UnitState {
     /// The unit that was opened last. It counts as open while the lab shows one of its lessons.
-    last: Option<Progress>,
+    last: Option<UnitProgress>,
     /// How often the unit's lesson list was requested. The list dialog opens whenever this count changes, so the count is
     /// not reset when another unit is opened.
     list_requests: u32,
 }
 
-struct Progress {
-    unit: Rc<Unit>,
-    record: Record,
+struct UnitProgress {
+    unit: Rc<LoadedUnit>,
+    record: UnitRecord,
     /// Whether the embedding page stores the student's progress. If so, the progress is kept out of local storage, because
     /// several students may share one browser.
     is_hosted: bool,
@@ -41,7 +41,7 @@ pub(super) enum UnitEffect {
 
 impl UnitState {
     /// Opens `unit`, or closes the open unit for `None`. Opening the same unit again keeps its progress.
-    pub(super) fn open(&mut self, unit: Option<Rc<Unit>>) {
+    pub(super) fn open(&mut self, unit: Option<Rc<LoadedUnit>>) {
         let Some(unit) = unit else {
             return self.close();
         };
@@ -50,8 +50,8 @@ impl UnitState {
             .as_ref()
             .is_some_and(|it| Rc::ptr_eq(&it.unit, &unit))
         {
-            let fresh = || Record::read(&unit.course, "");
-            self.last = Some(Progress {
+            let fresh = || UnitRecord::read(&unit.course, "");
+            self.last = Some(UnitProgress {
                 record: unit.remembered().unwrap_or_else(fresh),
                 unit,
                 is_hosted: false,
@@ -78,7 +78,7 @@ impl UnitState {
     /// Whether a URL fragment refers to the open unit: the fragment either contains this unit or contains no lesson at all.
     pub(super) fn is_meant_by(&self, fragment: &str) -> bool {
         let is_meant =
-            |it: &Progress| !place::carries_lesson() || fragment.ends_with(&it.unit.fragment);
+            |it: &UnitProgress| !place::carries_lesson() || fragment.ends_with(&it.unit.fragment);
         self.last.as_ref().is_some_and(is_meant)
     }
 
@@ -94,7 +94,7 @@ impl UnitState {
 
     /// Adds the student's latest progress to the unit's progress record, and saves the record.
     pub(super) fn note(&mut self, lab: &Lab) {
-        let Some(Progress {
+        let Some(UnitProgress {
             unit,
             record,
             is_hosted,
@@ -125,8 +125,8 @@ impl UnitState {
             StoryRequest::Part(at) if at == shown.at => UnitEffect::Reopen(at),
             StoryRequest::Part(at) => UnitEffect::Visit(at),
             StoryRequest::ClearAnswers => {
-                let Progress { unit, record, .. } = self.last.as_mut()?;
-                *record = Record::read(&unit.course, "");
+                let UnitProgress { unit, record, .. } = self.last.as_mut()?;
+                *record = UnitRecord::read(&unit.course, "");
                 unit.remember(record);
                 lab.forget_answers();
                 UnitEffect::Reopen(0)
@@ -149,7 +149,7 @@ impl UnitState {
         let Some(record) = record else {
             return at;
         };
-        (last.record, last.is_hosted) = (Record::read(&last.unit.course, record), true);
+        (last.record, last.is_hosted) = (UnitRecord::read(&last.unit.course, record), true);
         lab.forget_answers();
         at.or(last.record.next()).or(Some(0))
     }

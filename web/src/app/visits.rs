@@ -11,11 +11,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 use zablab_lab::{Group, Lab};
 
-use super::screen::Screen;
-use crate::browser::history::{self, Entry};
+use super::screen::RenderState;
+use crate::browser::history::{self, HistoryState};
 use crate::browser::place::{self, Ui};
 use crate::gallery::Gallery;
-use crate::lesson_source::{Unit, bundled};
+use crate::lesson_source::{LoadedUnit, bundled};
 use crate::story::InUnit;
 
 /// What the page shows now, which is saved when the reader goes to another lesson.
@@ -32,7 +32,7 @@ const VISITS_MAX: usize = 50;
 /// Where the page is in the browser's history.
 #[derive(Default)]
 pub(super) struct Visits {
-    entry: Option<Entry>,
+    entry: Option<HistoryState>,
     left: Vec<Left>,
     /// How many visit ids have been generated.
     named: u32,
@@ -48,7 +48,7 @@ pub(super) struct Visits {
 pub(super) struct Left {
     visit: String,
     pub(super) run: String,
-    pub(super) unit: Option<Rc<Unit>>,
+    pub(super) unit: Option<Rc<LoadedUnit>>,
     pub(super) ui: Ui,
 }
 
@@ -63,7 +63,7 @@ pub(super) enum HistoryMove {
 
 impl Visits {
     pub(super) fn at_start() -> Self {
-        let entry = Entry::current();
+        let entry = HistoryState::current();
         let shows_list = entry.as_ref().is_some_and(|it| it.is_list);
         Self {
             entry,
@@ -74,9 +74,9 @@ impl Visits {
     }
 
     /// Creates an entry with a new id. The timestamp keeps it distinct from ids generated before a reload.
-    fn new_entry(&mut self) -> Entry {
+    fn new_entry(&mut self) -> HistoryState {
         self.named += 1;
-        Entry {
+        HistoryState {
             visit: format!("{}-{}", js_sys::Date::now() as u64, self.named),
             is_list: false,
         }
@@ -85,11 +85,11 @@ impl Visits {
     /// Stores an id in the current history entry if it has none, so that it can be recognised when the browser returns to it.
     fn name_current_entry(&mut self) {
         if self.entry.is_none() {
-            self.entry = Some(self.new_entry()).filter(Entry::replace);
+            self.entry = Some(self.new_entry()).filter(HistoryState::replace);
         }
     }
 
-    fn push(&mut self, entry: Entry) {
+    fn push(&mut self, entry: HistoryState) {
         if entry.push() {
             self.entry = Some(entry);
         }
@@ -99,9 +99,9 @@ impl Visits {
         self.shows_list = true;
         self.list_calls += 1;
         self.name_current_entry();
-        if let Some(Entry { visit, .. }) = self.entry.clone().filter(|it| !it.is_list) {
+        if let Some(HistoryState { visit, .. }) = self.entry.clone().filter(|it| !it.is_list) {
             let is_list = true;
-            self.push(Entry { visit, is_list });
+            self.push(HistoryState { visit, is_list });
         }
     }
 
@@ -130,7 +130,7 @@ impl Visits {
     }
 
     /// Renders the lesson list, but not before it is first requested.
-    pub(super) fn list(&self, screen: &Screen) -> Html {
+    pub(super) fn list(&self, screen: &RenderState) -> Html {
         html! {
             if self.list_calls > 0 {
                 <Gallery key={self.list_calls} is_open={self.shows_list} shown={screen.lab.scenario()}
@@ -173,7 +173,7 @@ impl Visits {
 
     /// Follows the browser to its current history entry.
     pub(super) fn follow_history(&mut self, current: Current) -> HistoryMove {
-        let (entry, lab) = (Entry::current(), current.lab);
+        let (entry, lab) = (HistoryState::current(), current.lab);
         let visit = entry.as_ref().map(|it| it.visit.clone());
         let is_same = visit.as_ref() == self.entry.as_ref().map(|it| &it.visit);
         if !is_same {

@@ -11,14 +11,14 @@ const LIST: &str = " list";
 
 /// The state that the page stores in a history entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Entry {
+pub(crate) struct HistoryState {
     /// An id that is new each time a lesson is opened. The entry for the lesson list has the same id as the lesson from which
     /// the list was opened.
     pub(crate) visit: String,
     pub(crate) is_list: bool,
 }
 
-impl Entry {
+impl HistoryState {
     /// The current entry, or `None` if it has no state because the browser created it. That happens for the first page load
     /// and for a new URL fragment.
     pub(crate) fn current() -> Option<Self> {

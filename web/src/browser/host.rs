@@ -30,7 +30,7 @@ const WORD_MAX: usize = 200;
 
 /// A request from the host page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Asked {
+pub struct HostRequest {
     /// The position in the run to go to, such as `beat:split` or `commit:1.3`.
     pub(crate) at: Option<String>,
     /// How far to go forward, or back if negative. It counts chapters in the story view, and steps of the run in the full
@@ -94,16 +94,16 @@ pub(crate) fn window() -> Option<Window> {
 }
 
 /// Parses a message. Returns `None` unless it is a request from the host.
-pub(crate) fn read(event: &MessageEvent) -> Option<Asked> {
+pub(crate) fn read(event: &MessageEvent) -> Option<HostRequest> {
     let from: JsValue = event.source()?.into();
     if from != JsValue::from(window()?) {
         return None;
     }
     let data = event.data();
     if data.as_string().is_some_and(|word| word == "slide:stop") {
-        return Some(Asked {
+        return Some(HostRequest {
             pause: true,
-            ..Asked::default()
+            ..HostRequest::default()
         });
     }
     let asked = Reflect::get(&data, &"zablab".into()).ok()?;
@@ -114,7 +114,7 @@ pub(crate) fn read(event: &MessageEvent) -> Option<Asked> {
         (word.len() <= WORD_MAX).then_some(word)
     };
     let step = get("step").and_then(|step| step.as_f64());
-    Some(Asked {
+    Some(HostRequest {
         at: word("at"),
         step: step.map_or(0, |step| step.clamp(-1_000.0, 1_000.0) as i32),
         lang: word("lang"),

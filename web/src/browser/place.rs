@@ -1,4 +1,4 @@
-//! Reads the page's settings from the URL and from local storage into a [`Place`], and writes them back.
+//! Reads the page's settings from the URL and from local storage into a [`UrlSettings`], and writes them back.
 //!
 //! Query keys:
 //! - `s`: the scenario (a bundled lesson).
@@ -117,14 +117,14 @@ impl Ui {
 
 /// How the full view shows the servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Picture {
+pub enum ServerDisplay {
     /// An animated picture, as in the story view.
     Stage,
     /// A row for each server.
     Table,
 }
 
-impl Picture {
+impl ServerDisplay {
     fn from_word(word: &str) -> Option<Self> {
         [Self::Stage, Self::Table]
             .into_iter()
@@ -165,19 +165,19 @@ pub(crate) enum Complaint {
 
 /// The settings that the URL asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct UrlSettings {
     pub(crate) scenario: Option<String>,
     pub(crate) lang: Lang,
     pub(crate) theme: Theme,
     pub(crate) ui: Ui,
-    pub(crate) picture: Picture,
+    pub(crate) picture: ServerDisplay,
     /// Whether keyboard shortcuts are enabled. A host may want all keys for itself.
     pub(crate) keys: bool,
     /// The position in the run to open at, in the syntax of [`zablab_lab::Anchor`].
     pub(crate) at: Option<String>,
 }
 
-impl Place {
+impl UrlSettings {
     /// Reads the URL and the storage. Also returns the invalid values that it found.
     pub(crate) fn read() -> (Self, Vec<Complaint>) {
         let mut wrong = Vec::new();
@@ -205,15 +205,15 @@ impl Place {
         let is_of_table = !is_lesson && (ui == Some(Ui::Full) || at.is_some() || hash.len() > 1);
         let picture = asked(
             "picture",
-            Picture::from_word,
+            ServerDisplay::from_word,
             Complaint::Picture,
             &mut wrong,
         )
-        .or_else(|| Picture::from_word(&remembered("picture")?))
+        .or_else(|| ServerDisplay::from_word(&remembered("picture")?))
         .unwrap_or(if is_of_table {
-            Picture::Table
+            ServerDisplay::Table
         } else {
-            Picture::Stage
+            ServerDisplay::Stage
         });
         let ui = ui.unwrap_or_else(|| match &scenario {
             _ if is_lesson => Ui::Story,
@@ -267,7 +267,7 @@ impl Place {
 
     /// Chooses between the animated picture and the server table in the full view. A `picture` key in the URL is updated
     /// too, or a reload would restore the old choice.
-    pub(crate) fn choose_picture(&mut self, picture: Picture) {
+    pub(crate) fn choose_picture(&mut self, picture: ServerDisplay) {
         self.picture = picture;
         remember("picture", picture.word());
         let window = gloo_utils::window();
@@ -403,7 +403,7 @@ fn asked<T>(
 }
 
 /// What the page shows, as far as the URL records it.
-pub(crate) enum Shown {
+pub(crate) enum UrlContent {
     Scenario(String),
     /// The lesson that `?lesson=` names.
     ServedLesson,
@@ -417,15 +417,15 @@ pub(crate) enum Shown {
 
 /// Writes the current content (`shown`) and view (`ui`) into the URL, so that a reload restores them. A sandboxed frame may
 /// forbid this.
-pub(crate) fn write_address(shown: &Shown, ui: Ui) {
+pub(crate) fn write_address(shown: &UrlContent, ui: Ui) {
     let (id, usual_ui, fragment) = match shown {
-        Shown::Scenario(id) => (Some(id.as_str()), Some(Ui::Story), ""),
-        Shown::ServedLesson | Shown::Practice(_) => (None, Some(Ui::Story), ""),
-        Shown::CarriedLesson(it) if saved().is_some_and(|saved| saved.ends_with(it)) => {
+        UrlContent::Scenario(id) => (Some(id.as_str()), Some(Ui::Story), ""),
+        UrlContent::ServedLesson | UrlContent::Practice(_) => (None, Some(Ui::Story), ""),
+        UrlContent::CarriedLesson(it) if saved().is_some_and(|saved| saved.ends_with(it)) => {
             (None, Some(Ui::Story), "")
         }
-        Shown::CarriedLesson(it) => (None, Some(Ui::Story), it.as_str()),
-        Shown::Script => (None, None, ""),
+        UrlContent::CarriedLesson(it) => (None, Some(Ui::Story), it.as_str()),
+        UrlContent::Script => (None, None, ""),
     };
     let window = gloo_utils::window();
     let search = window.location().search().unwrap_or_default();
@@ -440,10 +440,10 @@ pub(crate) fn write_address(shown: &Shown, ui: Ui) {
         None => query.delete("s"),
     }
     match shown {
-        Shown::Practice(name) => query.set("practice", name),
+        UrlContent::Practice(name) => query.set("practice", name),
         _ => query.delete("practice"),
     }
-    if !matches!(shown, Shown::ServedLesson) {
+    if !matches!(shown, UrlContent::ServedLesson) {
         query.delete("lesson");
         query.delete("translation");
     }

@@ -3,20 +3,20 @@
 use yew::prelude::*;
 
 use super::words::Word;
-use super::{Request, Start, storage};
+use super::{EditorRequest, Start, storage};
 use crate::context::{PageContext, use_page_context};
 use crate::widgets::icon::{Icon, icon_button};
 
 /// What the buttons need to open the editor.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Entry {
-    pub(crate) ask: Callback<Request>,
+pub(crate) struct EditorOpener {
+    pub(crate) ask: Callback<EditorRequest>,
     /// True if the editor would open a copy of the lesson on screen, and false if it would make a new lesson from the user's
     /// own run.
     pub(crate) is_copy: bool,
 }
 
-impl Entry {
+impl EditorOpener {
     fn word(&self) -> Word {
         if self.is_copy {
             Word::EditCopy
@@ -32,7 +32,7 @@ pub(crate) fn edit_button(context: &PageContext, has_words: bool) -> Html {
         return Html::default();
     };
     let name = entry.word().get(context.lang);
-    let onclick = entry.ask.reform(|_| Request::Open(Start::Shown));
+    let onclick = entry.ask.reform(|_| EditorRequest::Open(Start::Shown));
     match has_words {
         true => {
             html! { <button type="button" class="tool" {onclick} data-kind="tool" data-id="edit">{ name }</button> }
@@ -49,7 +49,7 @@ pub(crate) fn WriteButtons() -> Html {
         return Html::default();
     };
     let button = |word: Word, id: &'static str, start: Start| {
-        let onclick = entry.ask.reform(move |_| Request::Open(start));
+        let onclick = entry.ask.reform(move |_| EditorRequest::Open(start));
         html! { <button type="button" class="btn" {onclick} data-kind="gallery" data-id={id}>{ word.get(context.lang) }</button> }
     };
     html! {<div class="gwrite">

@@ -9,7 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, FocusOptions, HtmlTextAreaElement};
 use yew::prelude::*;
 use zablab_lab::editor::{Edit, LineKind, line_kinds};
-use zablab_lab::lesson::Problem;
+use zablab_lab::lesson::LessonProblem;
 use zablab_view::Lang;
 
 #[derive(PartialEq, Properties)]
@@ -23,7 +23,7 @@ pub(super) struct Props {
     pub(super) text: AttrValue,
     pub(super) line: u32,
     /// The errors and warnings for both the lesson file and its translation.
-    pub(super) problems: Rc<[Problem]>,
+    pub(super) problems: Rc<[LessonProblem]>,
     pub(super) lang: Lang,
     pub(super) on_input: Callback<InputEvent>,
     pub(super) on_blur: Callback<FocusEvent>,

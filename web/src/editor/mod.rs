@@ -21,11 +21,13 @@ use gloo_timers::callback::Timeout;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 use zablab_lab::Lab;
-use zablab_lab::editor::{Draft, EXAMPLE, Edit, Facts, Moment, end_of_line, line_at_offset};
-use zablab_lab::lesson::{Lesson, LessonFiles, Problem};
+use zablab_lab::editor::{
+    Draft, EXAMPLE, Edit, PreviewMoment, SuggestedFacts, end_of_line, line_at_offset,
+};
+use zablab_lab::lesson::{Lesson, LessonFiles, LessonProblem};
 use zablab_view::{Lang, Text};
 
-pub(crate) use self::entry::{Entry, WriteButtons, edit_button};
+pub(crate) use self::entry::{EditorOpener, WriteButtons, edit_button};
 use self::storage::Stored;
 use self::words::Word;
 use crate::browser::download;
@@ -53,12 +55,12 @@ pub enum Start {
 
 /// A request from the editor, or for opening it, that the app's root component handles.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
+pub enum EditorRequest {
     Open(Start),
     /// Shows this moment of the lesson in the preview.
     Preview {
         lesson: Arc<Lesson>,
-        moment: Moment,
+        moment: PreviewMoment,
         /// The language of the file that is being edited, if there is a translation.
         lang: Option<Lang>,
         /// Whether to run the lesson's script to its end in one go instead of in time slices, because the author may be
@@ -90,7 +92,7 @@ pub(crate) struct Props {
     pub(crate) shared: LabHandle<()>,
     pub(crate) story: Html,
     pub(crate) lang: Lang,
-    pub(crate) ask: Callback<Request>,
+    pub(crate) ask: Callback<EditorRequest>,
     pub(crate) on_lang: Callback<MouseEvent>,
     pub(crate) on_theme: Callback<MouseEvent>,
 }
@@ -127,7 +129,7 @@ pub(crate) enum Msg {
 }
 
 /// What to do with the text area after the next render.
-enum Pending {
+enum AfterRender {
     Reveal,
     /// Puts the cursor at the end of the editor's current line, `Editor::line`.
     Place {
@@ -143,11 +145,11 @@ pub(crate) struct Editor {
     files: LessonFiles,
     draft: Draft,
     is_read: bool,
-    problems: Rc<[Problem]>,
-    facts: Facts,
+    problems: Rc<[LessonProblem]>,
+    facts: SuggestedFacts,
     /// The position in the lesson that the preview shows. It is `None` if the draft has nothing to play, or while the author
     /// experiments in the preview outside the script.
-    moment: Option<Moment>,
+    moment: Option<PreviewMoment>,
     /// The language that the preview was last asked for.
     preview_lang: Option<Lang>,
     /// The value of `Lab::edition`, the simulator's edit counter, when the preview was last requested.
@@ -162,7 +164,7 @@ pub(crate) struct Editor {
     opened: u32,
     drafts_calls: u32,
     refusal: Option<Text>,
-    pending: Option<Pending>,
+    pending: Option<AfterRender>,
     /// A stack of pending edits, each with a flag that is true if it is for the translation file. They are applied one by
     /// one, because only the visible text area can take an edit.
     edits: Vec<(bool, Edit)>,
@@ -190,7 +192,7 @@ impl Component for Editor {
             draft: Draft::default(),
             is_read: false,
             problems: Rc::default(),
-            facts: Facts::default(),
+            facts: SuggestedFacts::default(),
             moment: None,
             preview_lang: None,
             asked_at: 0,
@@ -230,7 +232,7 @@ impl Component for Editor {
             Msg::Edited => {
                 self.take_text(ctx);
                 self.work(ctx, false);
-                self.pending = Some(Pending::Reveal);
+                self.pending = Some(AfterRender::Reveal);
             }
             Msg::GoTo(line, in_translation) => self.go_to(ctx, line, in_translation),
             Msg::ShowTranslation(wanted) => {
@@ -247,7 +249,7 @@ impl Component for Editor {
                 ctx.link().send_message(Msg::ShowTranslation(false));
             }
             Msg::Download => self.download(ctx.props().lang),
-            Msg::Close if self.may_leave(ctx) => ctx.props().ask.emit(Request::Close),
+            Msg::Close if self.may_leave(ctx) => ctx.props().ask.emit(EditorRequest::Close),
             Msg::ShowDrafts => (self.drafts_calls, self.refusal) = (self.drafts_calls + 1, None),
             Msg::Files(picked) => ctx.link().send_future(async move {
                 Msg::Open(drafts::read(picked).await.map(|it| Stored::of(&it)))
@@ -279,7 +281,7 @@ impl Component for Editor {
             return ctx.link().send_message(Msg::Edited);
         }
         match self.pending.take() {
-            Some(Pending::Place { takes_focus }) => {
+            Some(AfterRender::Place { takes_focus }) => {
                 let end = end_of_line(self.text(), self.line);
                 field::select(&area, end..end);
                 if takes_focus {
@@ -287,7 +289,7 @@ impl Component for Editor {
                 }
                 field::reveal_cursor(&area);
             }
-            Some(Pending::Reveal) => drop(field::reveal_cursor(&area)),
+            Some(AfterRender::Reveal) => drop(field::reveal_cursor(&area)),
             None => {}
         }
     }
@@ -337,7 +339,7 @@ impl Editor {
         self.in_translation =
             self.files.translation.is_some() && self.draft.lang() != ctx.props().lang;
         (self.is_read, self.line, self.shows_preview) = (true, 1, false);
-        self.pending = Some(Pending::Place { takes_focus: true });
+        self.pending = Some(AfterRender::Place { takes_focus: true });
         self.work(ctx, true);
     }
 
@@ -381,7 +383,7 @@ impl Editor {
         let before = std::mem::replace(&mut self.problems, self.draft.problems().into());
         // A longer problem list shrinks the text area, and may now cover the line that is being written.
         if self.problems.len() > before.len() && self.cursor_line().is_some() {
-            self.pending.get_or_insert(Pending::Reveal);
+            self.pending.get_or_insert(AfterRender::Reveal);
         }
     }
 
@@ -402,7 +404,7 @@ impl Editor {
 
     fn go_to(&mut self, ctx: &Context<Self>, line: u32, in_translation: bool) {
         (self.line, self.in_translation, self.shows_preview) = (line, in_translation, false);
-        self.pending = Some(Pending::Place { takes_focus: true });
+        self.pending = Some(AfterRender::Place { takes_focus: true });
         self.follow_cursor(ctx, false);
     }
 
@@ -433,7 +435,7 @@ impl Editor {
         self.find_facts();
         let wanted = self.draft.playable().cloned().zip(self.moment.clone());
         if let Some((lesson, moment)) = wanted.filter(|_| !is_there) {
-            ctx.props().ask.emit(Request::Preview {
+            ctx.props().ask.emit(EditorRequest::Preview {
                 lesson,
                 moment,
                 lang,
@@ -458,7 +460,7 @@ impl Editor {
         let moment = lab.ask(Lab::previewed);
         if moment != self.moment {
             self.moment = moment;
-            self.facts = Facts::default();
+            self.facts = SuggestedFacts::default();
             let line = self
                 .moment
                 .as_ref()
@@ -466,7 +468,7 @@ impl Editor {
             // Never move the cursor while the text area has the focus.
             if let Some(line) = line.filter(|_| self.cursor_line().is_none()) {
                 self.line = line;
-                self.pending = Some(Pending::Place { takes_focus: false });
+                self.pending = Some(AfterRender::Place { takes_focus: false });
             }
         }
         if self.facts.all.is_empty() && !lab.ask(Lab::is_playing) {

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_lab::editor::TrueFact;
-use zablab_lab::lesson::Problem;
+use zablab_lab::lesson::LessonProblem;
 
 use super::drafts::Drafts;
 use super::field::Field;
@@ -13,7 +13,7 @@ use crate::share::dialog::Share;
 use crate::top::logo;
 use crate::upload::Picked;
 use crate::widgets::icon::{Icon, icon_button};
-use crate::words::Word as Page;
+use crate::words::Word as PageWord;
 
 impl Editor {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
@@ -71,8 +71,8 @@ impl Editor {
                     <button type="button" class="btn" onclick={link.callback(|_| Msg::Download)} data-kind="editor" data-id="download">
                         { Icon::Disks.html() }<span>{ Word::Download.get(lang) }</span></button>
                     if let Some(lesson) = self.draft.playable().filter(|_| !is_coming) { <Share title={lesson.title().clone()} lab={props.shared.clone()} /> }
-                    <button type="button" class="tool" onclick={&props.on_lang} lang={lang.other().tag()} data-kind="tool" data-id="lang">{ Page::OtherLanguage.get(lang) }</button>
-                    { icon_button("tool", Icon::Theme.html(), Page::Theme.get(lang), "tool", "theme", props.on_theme.clone()) }
+                    <button type="button" class="tool" onclick={&props.on_lang} lang={lang.other().tag()} data-kind="tool" data-id="lang">{ PageWord::OtherLanguage.get(lang) }</button>
+                    { icon_button("tool", Icon::Theme.html(), PageWord::Theme.get(lang), "tool", "theme", props.on_theme.clone()) }
                     { icon_button("tool", Icon::Close.html(), Word::Close.get(lang), "editor", "close", link.callback(|_| Msg::Close)) }
                 </div>
             </header>
@@ -139,7 +139,7 @@ impl Editor {
         let errors = self.problems.iter().filter(|it| it.is_error).count();
         let warnings = self.problems.len() - errors;
         let is_checked = self.is_settled() && !self.draft.needs_check();
-        let row = |it: &Problem| {
+        let row = |it: &LessonProblem| {
             let (line, in_translation) = (it.line, it.in_translation);
             let place = if in_translation {
                 words::place_in_translation(lang, line)

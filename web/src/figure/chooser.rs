@@ -7,10 +7,10 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::{Lab, RecentMoves};
-use zablab_view::figure::{Figure, Film, Moment, Style, Svg};
+use zablab_view::figure::{Figure, FigureMoment, Film, Style, Svg};
 use zablab_view::{Lang, Text};
 
-use super::{Source, pixels};
+use super::{FigureHandle, pixels};
 use crate::browser::download;
 use crate::browser::focus::focus_on;
 use crate::context::use_page_context;
@@ -43,7 +43,7 @@ crate::words::phrases! {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
+enum FigureForm {
     Moment,
     Chart,
     Animation,
@@ -51,8 +51,8 @@ enum Kind {
 
 /// The options that the reader has chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Chosen {
-    kind: Kind,
+struct FigureChoice {
+    kind: FigureForm,
     is_grey: bool,
     has_caption: bool,
     /// The range to animate, as the first and the last move (a group of similar steps). `None` means the chapter's default
@@ -64,19 +64,19 @@ struct Chosen {
 struct Material {
     title: Text,
     style: Style,
-    moment: Moment,
+    moment: FigureMoment,
     recent: RecentMoves,
 }
 
 /// The picture rendered for the chosen options.
-struct Made {
+struct RenderedFigure {
     svg: Svg,
     address: AttrValue,
     film: Option<Film>,
 }
 
 /// Sets the text of the status line, and whether it reports a failure.
-type Status = UseStateSetter<Option<(String, bool)>>;
+type StatusSetter = UseStateSetter<Option<(String, bool)>>;
 
 impl Material {
     fn of(lab: &Lab) -> Self {
@@ -88,12 +88,12 @@ impl Material {
         }
     }
 
-    fn range(&self, chosen: Chosen) -> (usize, usize) {
+    fn range(&self, chosen: FigureChoice) -> (usize, usize) {
         let last = self.recent.moves.len().saturating_sub(1);
         chosen.range.unwrap_or((self.recent.chapter_start, last))
     }
 
-    fn make(&self, chosen: Chosen, lang: Lang) -> Option<Made> {
+    fn make(&self, chosen: FigureChoice, lang: Lang) -> Option<RenderedFigure> {
         let figure = Figure {
             is_grey: chosen.is_grey,
             has_caption: chosen.has_caption,
@@ -102,12 +102,12 @@ impl Material {
         let (first, last) = self.range(chosen);
         let moves = self.recent.moves.get(first..=last).unwrap_or_default();
         let (svg, film) = match chosen.kind {
-            Kind::Moment => (figure.still(&self.moment), None),
-            Kind::Chart => (figure.chart(moves)?, None),
-            Kind::Animation => figure.film(moves).map(|it| (it.to_svg(), Some(it)))?,
+            FigureForm::Moment => (figure.still(&self.moment), None),
+            FigureForm::Chart => (figure.chart(moves)?, None),
+            FigureForm::Animation => figure.film(moves).map(|it| (it.to_svg(), Some(it)))?,
         };
         let address = pixels::address(&svg).into();
-        Some(Made { svg, address, film })
+        Some(RenderedFigure { svg, address, film })
     }
 }
 
@@ -122,10 +122,10 @@ pub(crate) struct Props {
 pub(crate) fn Chooser(props: &Props) -> Html {
     let context = use_page_context();
     let lang = context.lang;
-    let lab = use_context::<Source>().expect("App provides the lab for figures");
+    let lab = use_context::<FigureHandle>().expect("App provides the lab for figures");
     let material = use_memo((), |()| lab.ask(Material::of));
-    let state = use_state(|| Chosen {
-        kind: Kind::Moment,
+    let state = use_state(|| FigureChoice {
+        kind: FigureForm::Moment,
         is_grey: false,
         has_caption: true,
         range: None,
@@ -141,13 +141,13 @@ pub(crate) fn Chooser(props: &Props) -> Html {
         let presses = Rc::clone(presses);
         move || presses.set(presses.get() + 1)
     });
-    let choose = callback!([state, status, presses], move |to: Chosen| {
+    let choose = callback!([state, status, presses], move |to: FigureChoice| {
         presses.set(presses.get() + 1);
         status.set(None);
         state.set(to);
     });
-    let group = |head: Word, all: &[(&'static str, Word, Chosen)]| {
-        let one = |&(id, word, to): &(&'static str, Word, Chosen)| {
+    let group = |head: Word, all: &[(&'static str, Word, FigureChoice)]| {
+        let one = |&(id, word, to): &(&'static str, Word, FigureChoice)| {
             (id, word.get(lang), to == chosen, choose.reform(move |_| to))
         };
         choices(
@@ -156,9 +156,9 @@ pub(crate) fn Chooser(props: &Props) -> Html {
             all.iter().map(one).collect(),
         )
     };
-    let kind = |kind| Chosen { kind, ..chosen };
-    let grey = |is_grey| Chosen { is_grey, ..chosen };
-    let caption = |has_caption| Chosen {
+    let kind = |kind| FigureChoice { kind, ..chosen };
+    let grey = |is_grey| FigureChoice { is_grey, ..chosen };
+    let caption = |has_caption| FigureChoice {
         has_caption,
         ..chosen
     };
@@ -174,7 +174,7 @@ pub(crate) fn Chooser(props: &Props) -> Html {
                 true => (at, last.max(at)),
                 false => (first.min(at), at),
             });
-            Chosen { range, ..chosen }
+            FigureChoice { range, ..chosen }
         });
         let value = if is_first { first } else { last }.to_string();
         // Choosing one end of the range can move the other end, but a `<select>` that the user has changed ignores the
@@ -204,10 +204,10 @@ pub(crate) fn Chooser(props: &Props) -> Html {
     };
     html! {<>
         <div class="shopts">
-            { group(Word::Shows, &[("moment", Word::Moment, kind(Kind::Moment)), ("chart", Word::Chart, kind(Kind::Chart)), ("animation", Word::Animation, kind(Kind::Animation))]) }
+            { group(Word::Shows, &[("moment", Word::Moment, kind(FigureForm::Moment)), ("chart", Word::Chart, kind(FigureForm::Chart)), ("animation", Word::Animation, kind(FigureForm::Animation))]) }
             { group(Word::Colours, &[("colour", Word::Colour, grey(false)), ("grey", Word::Grey, grey(true))]) }
             { group(Word::Caption, &[("caption", Word::With, caption(true)), ("bare", Word::Without, caption(false))]) }
-            if chosen.kind != Kind::Moment && !material.recent.moves.is_empty() {
+            if chosen.kind != FigureForm::Moment && !material.recent.moves.is_empty() {
                 <div class="shrange">{ end(Word::From, "figure-from", true) }{ end(Word::To, "figure-to", false) }</div>
             }
         </div>
@@ -228,7 +228,7 @@ pub(crate) fn Chooser(props: &Props) -> Html {
 async fn save(
     name: String,
     lang: Lang,
-    (made, presses, status): (Rc<Option<Made>>, Rc<Cell<u32>>, Status),
+    (made, presses, status): (Rc<Option<RenderedFigure>>, Rc<Cell<u32>>, StatusSetter),
 ) {
     let Some(made) = &*made else {
         return;

@@ -7,7 +7,7 @@ use zablab_lab::{HandoutPart, Lab};
 use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
 
-use crate::share::link::{self, Wanted};
+use crate::share::link::{self, LinkOptions};
 use crate::share::single::escaped;
 use crate::story::InUnit;
 
@@ -19,10 +19,10 @@ pub(super) fn show(lab: &Lab, unit: Option<&InUnit>, lang: Lang) {
     let parts = lab.handout();
     let chapters = parts.iter().enumerate();
     let chapters: String = chapters.map(|(nth, it)| part(nth + 1, it, lang)).collect();
-    let wanted = Wanted {
+    let wanted = LinkOptions {
         begin: parts.len() > 1,
         lang: Some(lang),
-        ..Wanted::default()
+        ..LinkOptions::default()
     };
     // Omit a long URL, because nobody can type it from paper. The URL of the user's own run contains the whole script.
     let address = Some(link::address(lab, unit, wanted)).filter(|it| it.len() < 200);

@@ -14,11 +14,11 @@ use crate::lab_handle::LabHandle;
 pub(crate) use chooser::Chooser;
 
 /// A handle to the lab that never triggers a render, because a picture is made only on request.
-type Source = LabHandle<()>;
+type FigureHandle = LabHandle<()>;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    pub(crate) lab: Source,
+    pub(crate) lab: FigureHandle,
     pub(crate) children: Html,
 }
 
@@ -46,5 +46,5 @@ pub(crate) fn Figures(props: &Props) -> Html {
         ];
         move || drop(listeners)
     });
-    html! { <ContextProvider<Source> context={props.lab.clone()}>{ props.children.clone() }</ContextProvider<Source>> }
+    html! { <ContextProvider<FigureHandle> context={props.lab.clone()}>{ props.children.clone() }</ContextProvider<FigureHandle>> }
 }

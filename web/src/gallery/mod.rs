@@ -16,20 +16,20 @@ mod shelves;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::Group;
-use zablab_lab::practice::{Kind, is_sought};
+use zablab_lab::practice::{PracticeKind, is_sought};
 use zablab_view::Text;
 
 use crate::browser::focus::{find_all, focus};
 use crate::browser::listen::is_composing;
 use crate::browser::styles;
 use crate::context::{Layout, PageContext, use_page_context};
-use crate::editor::{Request, Start};
+use crate::editor::{EditorRequest, Start};
 use crate::lesson_source::bundled;
-use crate::story::Word as Story;
+use crate::story::Word as StoryWord;
 use crate::top::logo;
 use crate::widgets::icon::{Icon, icon_button};
 use crate::widgets::sheet::{Sheet, use_controlled_sheet};
-use crate::words::Word as Page;
+use crate::words::Word as PageWord;
 use courses::Courses;
 pub(crate) use courses::note_done;
 use gallery_words::Word;
@@ -51,7 +51,7 @@ pub enum Destination {
     /// All lessons of a bundled course, opened as one sequence.
     Course(Group),
     /// Practice questions of this kind, or of the kind that was practised last.
-    Practice(Option<Kind>),
+    Practice(Option<PracticeKind>),
     /// The simulation that this scenario script describes.
     Script(String),
 }
@@ -60,7 +60,7 @@ pub enum Destination {
 pub(crate) fn list_button(context: &PageContext) -> Html {
     html! {
         <button type="button" class="tool" onclick={context.visit(Destination::List)} aria-haspopup="dialog"
-            data-kind="tool" data-id="gallery">{ Story::AllLessons.get(context.lang) }</button>
+            data-kind="tool" data-id="gallery">{ StoryWord::AllLessons.get(context.lang) }</button>
     }
 }
 
@@ -70,7 +70,7 @@ pub(crate) fn title_button(context: &PageContext, title: &Text) -> Html {
         <h1 class="lesson">
             <button type="button" class="lessonb gbtn" onclick={context.visit(Destination::List)} aria-haspopup="dialog"
                 title={Word::Open.get(context.lang)} data-kind="tool" data-id="gallery">
-                <span class="sr">{ context.word(Page::Scenario) }{ ": " }</span>
+                <span class="sr">{ context.word(PageWord::Scenario) }{ ": " }</span>
                 <span class="gname">{ title.get(context.lang) }</span>{ Icon::Down.at(12) }
             </button>
         </h1>
@@ -131,11 +131,11 @@ pub(crate) fn Gallery(props: &Props) -> Html {
 fn bar(context: &PageContext, props: &Props) -> Html {
     let lang = context.lang;
     let write = context.editor.as_ref();
-    let write = write.map(|it| it.ask.reform(|_| Request::Open(Start::Example)));
+    let write = write.map(|it| it.ask.reform(|_| EditorRequest::Open(Start::Example)));
     html! {<>
         <div class="list-brand">
             <span class="brand">{ logo() }<span>{ "ZabLab" }</span></span>
-            <span class="list-motto">{ Story::Tag.get(lang) }</span>
+            <span class="list-motto">{ StoryWord::Tag.get(lang) }</span>
         </div>
         <div class="list-own">
             { practice::tool(context) }
@@ -147,8 +147,8 @@ fn bar(context: &PageContext, props: &Props) -> Html {
         </div>
         <div class="list-looks">
             <button type="button" class="tool" onclick={&props.on_lang} lang={lang.other().tag()}
-                data-kind="gallery" data-id="lang">{ context.word(Page::OtherLanguage) }</button>
-            { icon_button("tool", Icon::Theme.html(), context.word(Page::Theme), "gallery", "theme", props.on_theme.clone()) }
+                data-kind="gallery" data-id="lang">{ context.word(PageWord::OtherLanguage) }</button>
+            { icon_button("tool", Icon::Theme.html(), context.word(PageWord::Theme), "gallery", "theme", props.on_theme.clone()) }
         </div>
     </>}
 }

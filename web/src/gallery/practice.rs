@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 use zablab_lab::Group;
-use zablab_lab::practice::Kind;
+use zablab_lab::practice::PracticeKind;
 
 use super::Destination;
 use super::gallery_words::{Word, practise};
@@ -19,7 +19,7 @@ pub(super) fn tool(context: &PageContext) -> Html {
 
 /// The practice button below a course. Only the first course has one: it teaches enough to answer these questions.
 pub(super) fn after_course(context: &PageContext, course: Group) -> Html {
-    let (kind, lang) = (Kind::Survival, context.lang);
+    let (kind, lang) = (PracticeKind::Survival, context.lang);
     html! {
         if course == Group::Start {
             <button type="button" class="btn course-practice" onclick={context.visit(Destination::Practice(Some(kind)))}
@@ -30,12 +30,12 @@ pub(super) fn after_course(context: &PageContext, course: Group) -> Html {
 
 /// All kinds of questions, shown as search results.
 pub(super) fn results(context: &PageContext) -> Html {
-    let row = |kind: Kind| {
+    let row = |kind: PracticeKind| {
         html! {
             <li><button type="button" class="list-row" onclick={context.visit(Destination::Practice(Some(kind)))} data-kind="practise" data-id={kind.name()}>
                 <span class="list-names"><b>{ kind.title().get(context.lang) }</b><small>{ Word::AboutPractice.get(context.lang) }</small></span>
             </button></li>
         }
     };
-    html! { <div class="list-results"><ol>{ for Kind::ALL.map(row) }</ol></div> }
+    html! { <div class="list-results"><ol>{ for PracticeKind::ALL.map(row) }</ol></div> }
 }

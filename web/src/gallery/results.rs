@@ -6,7 +6,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::Card;
-use zablab_lab::search::{Found, Index};
+use zablab_lab::search::{Index, SearchResults};
 use zablab_view::Lang;
 
 use super::gallery_words::{best_of, in_course, lessons, none_has, nothing};
@@ -26,7 +26,7 @@ thread_local! {
 /// The search results, or `None` if the query is empty or has only stop words. Typing the first letter starts fetching the
 /// full texts of the lessons. Until they arrive, only what the lesson list already has, such as the titles, is searched.
 #[hook]
-pub(super) fn use_search(query: &str) -> Option<Rc<Found>> {
+pub(super) fn use_search(query: &str) -> Option<Rc<SearchResults>> {
     let redraw = use_force_update();
     let query = query.trim().to_owned();
     let is_whole = WHOLE_INDEX.with_borrow(Option::is_some);
@@ -46,7 +46,7 @@ pub(super) fn use_search(query: &str) -> Option<Rc<Found>> {
     (*found).clone()
 }
 
-fn find(query: &str) -> Found {
+fn find(query: &str) -> SearchResults {
     WHOLE_INDEX.with_borrow(|index| match index {
         Some(index) => index.find(query),
         None => Index::from_cards(&bundled::library().cards()).find(query),
@@ -54,12 +54,12 @@ fn find(query: &str) -> Found {
 }
 
 /// The id of the best result.
-pub(super) fn first(found: &Found) -> Option<String> {
+pub(super) fn first(found: &SearchResults) -> Option<String> {
     found.hits.first().map(|it| it.id.clone())
 }
 
 /// How many lessons were found, and which words were not.
-pub(super) fn status(lang: Lang, found: &Found, query: &str) -> String {
+pub(super) fn status(lang: Lang, found: &SearchResults, query: &str) -> String {
     let number = match found.hits.len() {
         0 => return nothing(lang, query.trim()),
         all if all > RESULTS_MAX => best_of(lang, RESULTS_MAX, all),
@@ -79,7 +79,7 @@ pub(super) fn status(lang: Lang, found: &Found, query: &str) -> String {
 pub(super) fn list(
     context: &PageContext,
     cards: &[Card],
-    found: &Found,
+    found: &SearchResults,
     shown: Option<&str>,
 ) -> Html {
     let lang = context.lang;
@@ -106,7 +106,7 @@ pub(super) fn list(
     }
 }
 
-fn marked(found: &Found, text: &str) -> Html {
+fn marked(found: &SearchResults, text: &str) -> Html {
     let (mut pieces, mut done) = (Vec::new(), 0);
     for range in found.marks(text) {
         if let Some((before, hit)) = text.get(done..range.start).zip(text.get(range.clone())) {

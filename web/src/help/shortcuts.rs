@@ -64,11 +64,11 @@ pub(crate) enum Shortcut {
 
 /// One keyboard shortcut: its keys, its action and its description in the help.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Key {
+pub(crate) struct KeyBinding {
     /// The values of `KeyboardEvent.key` that trigger it.
     pub(crate) keys: &'static [&'static str],
     /// The modifier keys that it needs.
-    pub(crate) held: Held,
+    pub(crate) held: Modifiers,
     pub(crate) shortcut: Shortcut,
     /// The keys as the help shows them.
     pub(crate) shown: &'static str,
@@ -77,7 +77,7 @@ pub(crate) struct Key {
 
 /// The modifier keys of a shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Held {
+pub(crate) enum Modifiers {
     /// With or without Shift, because a symbol needs Shift on some keyboards.
     Any,
     /// No modifier.
@@ -87,7 +87,7 @@ pub(crate) enum Held {
     Ctrl,
 }
 
-impl Key {
+impl KeyBinding {
     /// The description for the help.
     pub(crate) const fn words(&self, lang: Lang) -> &'static str {
         lang.pick(self.words[0], self.words[1])
@@ -100,9 +100,9 @@ const FORWARD: Direction = Direction::Forward;
 macro_rules! keys {
     ($(#[$about:meta])* $table:ident: $($held:ident $keys:expr, $shown:literal => $shortcut:expr, $en:literal, $zh:literal;)*) => {
         $(#[$about])*
-        const $table: &[Key] = &[$(Key {
+        const $table: &[KeyBinding] = &[$(KeyBinding {
             keys: &$keys,
-            held: Held::$held,
+            held: Modifiers::$held,
             shortcut: $shortcut,
             shown: $shown,
             words: [$en, $zh],
@@ -184,14 +184,15 @@ keys! {
 }
 
 /// Every key that does something in a view.
-pub(crate) fn keys(ui: Ui) -> impl Iterator<Item = &'static Key> {
-    let (own, others): (&[Key], &[Key]) = match ui {
+pub(crate) fn keys(ui: Ui) -> impl Iterator<Item = &'static KeyBinding> {
+    let (own, others): (&[KeyBinding], &[KeyBinding]) = match ui {
         Ui::Present => (HALL, STORY),
         Ui::Story | Ui::Embed => (STORY, &[]),
         Ui::Full | Ui::Min => (FULL, &[]),
     };
-    let is_free =
-        move |line: &&Key| !(own.iter()).any(|it| (it.held, it.keys) == (line.held, line.keys));
+    let is_free = move |line: &&KeyBinding| {
+        !(own.iter()).any(|it| (it.held, it.keys) == (line.held, line.keys))
+    };
     own.iter().chain(others.iter().filter(is_free))
 }
 
@@ -209,11 +210,11 @@ pub(crate) fn shortcut(ui: Ui, key: &str, shift: bool, ctrl: bool) -> Option<Sho
             letter - b'a',
         ))));
     }
-    let fits = |held: Held| match held {
-        Held::Ctrl => ctrl,
-        Held::Any => !ctrl,
-        Held::Plain => !ctrl && !shift,
-        Held::Shift => !ctrl && shift,
+    let fits = |held: Modifiers| match held {
+        Modifiers::Ctrl => ctrl,
+        Modifiers::Any => !ctrl,
+        Modifiers::Plain => !ctrl && !shift,
+        Modifiers::Shift => !ctrl && shift,
     };
     let found = keys(ui).find(|line| fits(line.held) && line.keys.contains(&key));
     found.map(|line| line.shortcut)
@@ -228,7 +229,8 @@ mod tests {
         for ui in [Ui::Full, Ui::Story, Ui::Present] {
             for line in keys(ui) {
                 for key in line.keys {
-                    let (shift, ctrl) = (line.held == Held::Shift, line.held == Held::Ctrl);
+                    let (shift, ctrl) =
+                        (line.held == Modifiers::Shift, line.held == Modifiers::Ctrl);
                     assert_eq!(
                         shortcut(ui, key, shift, ctrl),
                         Some(line.shortcut),

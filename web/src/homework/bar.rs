@@ -10,21 +10,21 @@ use zablab_view::{Lang, Text};
 
 use super::assigned::name_of_file;
 use super::words::{self, Word};
-use super::{Request, adopt_style};
+use super::{HomeworkRequest, adopt_style};
 use crate::browser::focus::focus_on;
 use crate::browser::host;
 use crate::context::use_page_context;
 use crate::top::logo;
 use crate::widgets::icon::{Icon, icon_button};
 use crate::widgets::sheet::{Sheet, use_sheet};
-use crate::words::Word as Page;
+use crate::words::Word as PageWord;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct FormProps {
     pub(crate) homework: Rc<Homework>,
     /// The name that was typed last and, if it was rejected, the reason.
     pub(crate) typed: (String, Option<Text>),
-    pub(crate) ask: Callback<Request>,
+    pub(crate) ask: Callback<HomeworkRequest>,
 }
 
 #[component]
@@ -33,7 +33,7 @@ pub(crate) fn NameForm(props: &FormProps) -> Html {
     let name = use_state(|| props.typed.0.clone());
     let onsubmit = callback!([props.ask, name], move |event: SubmitEvent| {
         event.prevent_default();
-        ask.emit(Request::Begin((*name).clone()));
+        ask.emit(HomeworkRequest::Begin((*name).clone()));
     });
     let oninput = callback!([name], move |event: InputEvent| {
         name.set(event.target_unchecked_into::<HtmlInputElement>().value());
@@ -71,7 +71,7 @@ pub(crate) struct BarProps {
     /// How many times the student has handed the work in. The receipt dialog opens whenever this changes to a non-zero
     /// value.
     pub(crate) hand_ins: u32,
-    pub(crate) ask: Callback<Request>,
+    pub(crate) ask: Callback<HomeworkRequest>,
     pub(crate) on_lang: Callback<MouseEvent>,
     pub(crate) on_theme: Callback<MouseEvent>,
 }
@@ -87,16 +87,16 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
         <header class="top homework-bar">
             <span class="brand">{ logo() }<span>{ "ZabLab" }</span></span>
             if let Some(work) = &props.work {
-                <button type="button" class="tool student" disabled={props.is_hosted} onclick={props.ask.reform(|_| Request::OtherName)}
+                <button type="button" class="tool student" disabled={props.is_hosted} onclick={props.ask.reform(|_| HomeworkRequest::OtherName)}
                     title={Word::OtherName.get(lang)} data-kind="homework" data-id="student"><span>{ work.student().name() }</span></button>
                 { parts(lang, work, props) }
-                <button type="button" class={classes!("btn", work.progress().is_complete().then_some("complete"))} onclick={props.ask.reform(|_| Request::HandIn)} aria-haspopup="dialog"
+                <button type="button" class={classes!("btn", work.progress().is_complete().then_some("complete"))} onclick={props.ask.reform(|_| HomeworkRequest::HandIn)} aria-haspopup="dialog"
                     data-kind="homework" data-id="hand-in">{ Word::HandIn.get(lang) }</button>
                 { receipt(lang, work, props.is_hosted, node) }
             }
             <button type="button" class="tool" onclick={props.on_lang.clone()} lang={lang.other().tag()}
-                data-kind="tool" data-id="lang">{ context.word(Page::OtherLanguage) }</button>
-            { icon_button("tool", Icon::Theme.html(), context.word(Page::Theme), "tool", "theme", props.on_theme.clone()) }
+                data-kind="tool" data-id="lang">{ context.word(PageWord::OtherLanguage) }</button>
+            { icon_button("tool", Icon::Theme.html(), context.word(PageWord::Theme), "tool", "theme", props.on_theme.clone()) }
         </header>
     }
 }
@@ -107,7 +107,7 @@ fn parts(lang: Lang, work: &Work, props: &BarProps) -> Html {
     let button = |id: &'static str, word: Word, (done, all): (usize, usize), part: usize| {
         let is_shown = (part == 0) == (props.part == 0);
         html! {
-            <button type="button" class="tool" aria-current={is_shown.then_some("step")} onclick={props.ask.reform(move |_| Request::Part(part))}
+            <button type="button" class="tool" aria-current={is_shown.then_some("step")} onclick={props.ask.reform(move |_| HomeworkRequest::Part(part))}
                 data-kind="homework" data-id={id}>
                 { word.get(lang) }
                 if done == all { { Icon::Tick.html() }<span class="sr">{ Word::Done.get(lang) }</span> } else { <small>{ format!("{done}/{all}") }</small> }

@@ -18,7 +18,7 @@ use zablab_view::{Lang, Text};
 
 use super::table::Table;
 use super::words::{self, Word};
-use super::{Request, adopt_style};
+use super::{HomeworkRequest, adopt_style};
 use crate::browser::download;
 use crate::lesson_source;
 use crate::lesson_source::bundled;
@@ -34,9 +34,9 @@ const SLICE_MS: f64 = 150.0;
 /// How many of the dropped files are inspected to decide whether the drop contains hand-ins (students' submissions).
 const LOOKED_AT_MAX: usize = 30;
 
-type Files = Vec<(String, File)>;
+type HandInFiles = Vec<(String, File)>;
 
-pub(crate) async fn has_hand_in(files: &Files) -> bool {
+pub(crate) async fn has_hand_in(files: &HandInFiles) -> bool {
     let others = files
         .iter()
         .filter(|(path, _)| !is_markdown(path) && !is_hidden(path) && !Lab::wants_file(path));
@@ -88,14 +88,14 @@ pub(crate) fn file_button(
 #[derive(Properties)]
 pub(crate) struct Props {
     /// The most recently dropped files. Files from earlier drops stay in the table of grades.
-    pub(crate) files: Rc<Files>,
+    pub(crate) files: Rc<HandInFiles>,
     /// The current homework, if the page was opened from a homework link.
     pub(crate) assigned: Option<Rc<Homework>>,
     /// The lesson that is open.
     pub(crate) lesson: Option<Arc<Lesson>>,
     pub(crate) lang: Lang,
     pub(crate) take: Callback<Picked>,
-    pub(crate) ask: Callback<Request>,
+    pub(crate) ask: Callback<HomeworkRequest>,
 }
 
 impl PartialEq for Props {
@@ -104,7 +104,7 @@ impl PartialEq for Props {
     }
 }
 
-pub(crate) enum Step {
+pub(crate) enum GradingMsg {
     /// The contents of the dropped files. If a lesson file was among them, also the homework made from it.
     Read(
         Vec<(String, Result<Vec<u8>, Text>)>,
@@ -131,7 +131,7 @@ pub(crate) struct Grading {
 }
 
 impl Component for Grading {
-    type Message = Step;
+    type Message = GradingMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -147,29 +147,30 @@ impl Component for Grading {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, step: Step) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, step: GradingMsg) -> bool {
         match step {
-            Step::Read(files, brought) => {
+            GradingMsg::Read(files, brought) => {
                 self.files.extend(files);
                 self.problem = None;
                 match (brought, self.typical()) {
-                    (Some(brought), _) => ctx.link().send_message(Step::Found(brought)),
+                    (Some(brought), _) => ctx.link().send_message(GradingMsg::Found(brought)),
                     (None, typical) if self.book.is_none() => {
                         let Props {
                             assigned, lesson, ..
                         } = ctx.props();
                         let found = find(typical, assigned.clone(), lesson.clone());
-                        ctx.link().send_future(async { Step::Found(found.await) });
+                        ctx.link()
+                            .send_future(async { GradingMsg::Found(found.await) });
                     }
                     (None, _) => {}
                 }
             }
-            Step::Found(Ok(homework)) => {
+            GradingMsg::Found(Ok(homework)) => {
                 (self.book, self.graded, self.problem) = (Some(Gradebook::new(homework)), 0, None);
             }
-            Step::Found(Err(why)) => self.problem = Some(why),
-            Step::GradeMore => {}
-            Step::SaveCsv => {
+            GradingMsg::Found(Err(why)) => self.problem = Some(why),
+            GradingMsg::GradeMore => {}
+            GradingMsg::SaveCsv => {
                 let lang = ctx.props().lang;
                 if let Some(book) = &self.book {
                     let name = file_name(book.homework().lesson().title().get(lang)) + ".csv";
@@ -194,7 +195,7 @@ impl Component for Grading {
             if homework.is_some() { <span class="homework-pill">{ Word::HandIns.get(lang) }</span> }
             <div class="grades-tools">
                 { file_button(html! {<>{ Icon::Plus.html() }{ Word::AddFiles.get(lang) }</>}, &self.field, take, lang) }
-                <button type="button" class="btn primary" disabled={!is_done} onclick={ctx.link().callback(|_| Step::SaveCsv)}
+                <button type="button" class="btn primary" disabled={!is_done} onclick={ctx.link().callback(|_| GradingMsg::SaveCsv)}
                     data-kind="grades" data-id="csv">{ Word::SaveCsv.get(lang) }</button>
             </div>
         </>};
@@ -204,7 +205,7 @@ impl Component for Grading {
             None => words::files_left(lang, left.max(1)),
         };
         html! {
-            <Sheet node={self.dialog.clone()} id="grades" title={title.to_owned()} {head} on_close={ask.reform(|_| Request::EndGrading)}>
+            <Sheet node={self.dialog.clone()} id="grades" title={title.to_owned()} {head} on_close={ask.reform(|_| HomeworkRequest::EndGrading)}>
                 <p class="grades-status" role="status" data-kind="grades" data-id="status">{ status }</p>
                 if let Some(homework) = homework {
                     <Table rows={Rc::clone(&self.rows)} homework={homework.clone()} />
@@ -233,7 +234,7 @@ impl Grading {
             if now_ms() > until_ms {
                 ctx.link().send_future(async {
                     sleep(Duration::ZERO).await;
-                    Step::GradeMore
+                    GradingMsg::GradeMore
                 });
                 break;
             }
@@ -262,21 +263,22 @@ impl Grading {
     }
 }
 
-async fn read(files: Rc<Files>) -> Step {
+async fn read(files: Rc<HandInFiles>) -> GradingMsg {
     let shown = files.iter().filter(|(path, _)| !is_hidden(path)).cloned();
-    let (lesson, others): (Files, Files) = shown.partition(|(path, _)| is_markdown(path));
+    let (lesson, others): (HandInFiles, HandInFiles) =
+        shown.partition(|(path, _)| is_markdown(path));
     let mut read = Vec::new();
     for (path, file) in others {
         read.push((path, bytes(&file).await));
     }
     if lesson.is_empty() {
-        return Step::Read(read, None);
+        return GradingMsg::Read(read, None);
     }
     let found = lesson_source::from_files(lesson).await;
     let homework = found
         .map_err(|it| it.first_error())
         .and_then(|it| Homework::of(&it.lesson));
-    Step::Read(read, Some(homework))
+    GradingMsg::Read(read, Some(homework))
 }
 
 /// Finds the homework that the submitted files belong to; `typical` is one of them. It tries the open homework link or,

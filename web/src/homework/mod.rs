@@ -18,7 +18,7 @@ pub(crate) use grading::{Grading, file_button, has_hand_in};
 pub(crate) use words::{Word, summary};
 
 /// A request from the student's or the teacher's screens.
-pub enum Request {
+pub enum HomeworkRequest {
     /// Begins or continues the work of the student with this name.
     Begin(String),
     /// Returns to the name form.

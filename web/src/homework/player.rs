@@ -6,31 +6,31 @@ use std::rc::Rc;
 
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_lab::homework::Replay;
+use zablab_lab::homework::AttemptReplay;
 use zablab_lab::{Action, Direction, Lab, Library};
 use zablab_view::Lang;
 
 use super::words::Word;
-use crate::motion::{Clock, Next, is_still};
-use crate::stage::{Stage, Stages};
+use crate::motion::{AnimationClock, NextTick, is_still};
+use crate::stage::{StageComponent, Stages};
 use crate::widgets::icon::Icon;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) replay: Replay,
+    pub(super) replay: AttemptReplay,
     /// The replay plays from the start whenever this counter changes. Until then the player shows the end of the replay.
     pub(super) calls: u32,
     pub(super) lang: Lang,
 }
 
-pub(super) struct Player {
+pub(super) struct AttemptPlayer {
     lab: Rc<RefCell<Lab>>,
     stages: Stages,
-    clock: Clock,
+    clock: AnimationClock,
     root: NodeRef,
 }
 
-impl Component for Player {
+impl Component for AttemptPlayer {
     /// An action for the simulator, or `None` to report that playback has advanced.
     type Message = Option<Action>;
     type Properties = Props;
@@ -48,11 +48,16 @@ impl Component for Player {
                 false => link.send_message(None),
             }
         };
-        let next = move || planning.borrow().wait_us().map_or(Next::Rest, Next::After);
+        let next = move || {
+            planning
+                .borrow()
+                .wait_us()
+                .map_or(NextTick::Rest, NextTick::After)
+        };
         Self {
             lab,
             stages,
-            clock: Clock::new(pass, next),
+            clock: AnimationClock::new(pass, next),
             root: NodeRef::default(),
         }
     }
@@ -109,7 +114,7 @@ impl Component for Player {
         .to_owned();
         html! {
             <div ref={&self.root}>
-                <div class="pictures"><Stage {shot} {label} {lang} stages={self.stages.clone()} on_story={Callback::noop()} /></div>
+                <div class="pictures"><StageComponent {shot} {label} {lang} stages={self.stages.clone()} on_story={Callback::noop()} /></div>
                 <div class="replay-keys">
                     { key("back", Icon::StepBack, Word::MoveBack, step(Direction::Back), task.is_at_start) }
                     { key("play", icon, word, action, false) }
@@ -139,7 +144,7 @@ fn lab_of(props: &Props) -> Lab {
         .unwrap_or_else(|| Lab::open_in(Library::default(), None, true))
 }
 
-impl Player {
+impl AttemptPlayer {
     fn act(&self, action: Action) {
         self.clock.catch_up();
         let mut lab = self.lab.borrow_mut();

@@ -8,20 +8,20 @@ use zablab_lab::Given;
 use zablab_lab::homework::{Homework, Mark, Row, TaskResult};
 use zablab_view::Lang;
 
-use super::player::Player;
+use super::player::AttemptPlayer;
 use super::words::{self, Word};
 use crate::context::{set_to, use_page_context};
 use crate::widgets::icon::{Icon, icon_button};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Filter {
+enum GradeFilter {
     All,
     Solved,
     NotSolved,
     WithNote,
 }
 
-impl Filter {
+impl GradeFilter {
     fn shows(self, row: &Row) -> bool {
         match self {
             Self::All => true,
@@ -41,7 +41,7 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Table(props: &Props) -> Html {
     let (lang, Props { rows, homework }) = (use_page_context().lang, props);
-    let filter = use_state_eq(|| Filter::All);
+    let filter = use_state_eq(|| GradeFilter::All);
     // The file and name of the row selected for replay, and the number of selections so far.
     let chosen = use_state(|| None::<((String, String), u32)>);
     let id = |row: &Row| (row.file.clone(), row.name.clone());
@@ -50,7 +50,7 @@ pub(super) fn Table(props: &Props) -> Html {
     let watched = asked.or_else(|| playable().next());
     let calls = chosen.as_ref().map_or(0, |it| it.1);
     let has_task = homework.lesson().task().is_some();
-    let tab = |id: &'static str, word: Word, of: Filter| {
+    let tab = |id: &'static str, word: Word, of: GradeFilter| {
         let count = rows.iter().filter(|it| of.shows(it)).count();
         html! {
             <button type="button" aria-pressed={(*filter == of).to_string()} onclick={set_to(&filter, of)} data-kind="grades" data-id={id}>
@@ -75,9 +75,9 @@ pub(super) fn Table(props: &Props) -> Html {
         <div class="grades-body">
             <section>
                 <div class="tabs" role="group" aria-label={Word::Show.get(lang)}>
-                    { tab("all", Word::All, Filter::All) }
-                    if has_task { { tab("solved", Word::TabSolved, Filter::Solved) }{ tab("not-solved", Word::TabNotSolved, Filter::NotSolved) } }
-                    { tab("notes", Word::WithNote, Filter::WithNote) }
+                    { tab("all", Word::All, GradeFilter::All) }
+                    if has_task { { tab("solved", Word::TabSolved, GradeFilter::Solved) }{ tab("not-solved", Word::TabNotSolved, GradeFilter::NotSolved) } }
+                    { tab("notes", Word::WithNote, GradeFilter::WithNote) }
                 </div>
                 <div class="grades-rows" role="region" tabindex="0" aria-label={Word::HandIns.get(lang)}>
                     <table><thead>{ head(lang, homework) }</thead><tbody>{ for rows.iter().filter(|it| filter.shows(it)).map(line) }</tbody></table>
@@ -88,7 +88,7 @@ pub(super) fn Table(props: &Props) -> Html {
                 if let Some((row, replay)) = watched.and_then(|it| Some((it, it.replay.clone()?))) {
                     <section data-kind="grades" data-id="player">
                         <h3><bdi>{ &row.name }</bdi><small>{ outcome(lang, row) }</small></h3>
-                        <Player {replay} {calls} {lang} />
+                        <AttemptPlayer {replay} {calls} {lang} />
                     </section>
                 }
                 { class_results(lang, rows, homework) }

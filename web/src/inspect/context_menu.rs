@@ -9,7 +9,7 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent as Key, MouseEvent as Mouse, Node};
+use web_sys::{Element, KeyboardEvent, MouseEvent, Node};
 use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_view::Target;
@@ -36,7 +36,7 @@ pub(crate) struct Props {
 
 /// A request to open the menu: the item that it is for, and where it should appear.
 #[derive(Clone, PartialEq)]
-struct Wanted {
+struct MenuRequest {
     target: Target,
     /// The position in the window, in layout pixels (before the zoom of projector mode is applied).
     x: f64,
@@ -49,7 +49,7 @@ struct Wanted {
 #[component]
 pub(crate) fn ContextMenu(props: &Props) -> Html {
     let context = use_page_context();
-    let wanted = use_state(|| None::<Wanted>);
+    let wanted = use_state(|| None::<MenuRequest>);
     let node = use_node_ref();
     let (lab, want) = (props.lab.clone(), wanted.setter());
     use_effect_with((), move |()| {
@@ -101,7 +101,7 @@ pub(crate) fn ContextMenu(props: &Props) -> Html {
 
 /// The CSS classes that position the menu near the pointer, such as `x3 y12`. They name a cell of a 16 by 16 grid over the
 /// window. The style sheet keeps the menu inside the window.
-fn place(open: &Wanted) -> String {
+fn place(open: &MenuRequest) -> String {
     let (width, height) = window_size();
     let sixteenth = |wish: f64, all: u32| (wish.max(0.0) as u32 * 16 / all.max(1)).min(15);
     let (x, y) = (sixteenth(open.x, width), sixteenth(open.y, height));
@@ -114,38 +114,38 @@ fn is_in_menu(at: &Element) -> bool {
 }
 
 /// Installs the listeners that open the menu. Dropping them removes them.
-fn listeners(lab: LabHandle, wanted: UseStateSetter<Option<Wanted>>) -> Vec<EventListener> {
+fn listeners(lab: LabHandle, wanted: UseStateSetter<Option<MenuRequest>>) -> Vec<EventListener> {
     let document = gloo_utils::document();
     let find = move |at: Element| named::target(&at, &lab.ask(Lab::frame));
     let menu = {
         let (find, wanted) = (find.clone(), wanted.clone());
-        listen(&document, "contextmenu", move |event: &Mouse| {
+        listen(&document, "contextmenu", move |event: &MouseEvent| {
             let at = event.target_dyn_into::<Element>();
             if at.as_ref().is_some_and(is_in_menu) {
                 event.prevent_default();
             } else if let Some((from, target)) = at.and_then(&find) {
                 event.prevent_default();
                 let (x, y) = pointer(event);
-                wanted.set(Some(Wanted { target, x, y, from }));
+                wanted.set(Some(MenuRequest { target, x, y, from }));
             }
         })
     };
     let mut all = long_press(find.clone(), wanted.clone());
-    let key = listen(&document, "keydown", move |event: &Key| {
+    let key = listen(&document, "keydown", move |event: &KeyboardEvent| {
         let asks = event.key() == "ContextMenu" || event.key() == "F10" && event.shift_key();
         let active = gloo_utils::document().active_element().filter(|_| asks);
         if let Some((from, target)) = active.and_then(&find) {
             event.prevent_default();
             let place = from.get_bounding_client_rect();
             let [x, y] = [place.left() + 12.0, place.bottom()].map(projector::own_box);
-            wanted.set(Some(Wanted { target, x, y, from }));
+            wanted.set(Some(MenuRequest { target, x, y, from }));
         }
     });
     all.extend([menu, key]);
     all
 }
 
-fn pointer(event: &Mouse) -> (f64, f64) {
+fn pointer(event: &MouseEvent) -> (f64, f64) {
     let own = |pixels: i32| projector::own(pixels.into());
     (own(event.client_x()), own(event.client_y()))
 }
@@ -153,7 +153,7 @@ fn pointer(event: &Mouse) -> (f64, f64) {
 /// Opens the menu under a resting finger, because iOS has no `contextmenu` event.
 fn long_press(
     find: impl Fn(Element) -> Option<(Element, Target)> + 'static,
-    wanted: UseStateSetter<Option<Wanted>>,
+    wanted: UseStateSetter<Option<MenuRequest>>,
 ) -> Vec<EventListener> {
     let document = gloo_utils::document();
     // Dropping `timer` cancels the long press. From the moment the menu opens until the next press, `lifted` holds a
@@ -175,7 +175,7 @@ fn long_press(
                 // Otherwise lifting the finger would click, which takes the focus from the menu and closes it.
                 let no_click = listen(&gloo_utils::document(), "touchend", Event::prevent_default);
                 lifted.replace(Some(no_click));
-                wanted.set(Some(Wanted { target, x, y, from }));
+                wanted.set(Some(MenuRequest { target, x, y, from }));
             })
         }));
     });

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 use zablab_lab::Action;
 use zablab_view::Target;
-use zablab_view::inspect::{Inspection, PastStep, Reason, Row, Source};
+use zablab_view::inspect::{Citation, Inspection, PastStep, Reason, Row};
 
 use super::operations::operations;
 use super::words::{self, Word};
@@ -99,7 +99,7 @@ fn reason(context: &PageContext, reason: &Reason) -> Html {
                 <p>{ text }</p>
             }
             <small>
-                if let Some(code) = reason.source.code { <code>{ code }</code> } else { { Source::ours().get(context.lang) } }
+                if let Some(code) = reason.source.code { <code>{ code }</code> } else { { Citation::ours().get(context.lang) } }
                 if let Some(paper) = paper { { " · " }{ paper.get(context.lang) } }
             </small>
         </li>

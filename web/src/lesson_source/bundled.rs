@@ -11,7 +11,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::Response;
 use zablab_lab::{Card, Library, USUAL_SCENARIO};
 
-use crate::browser::place::Place;
+use crate::browser::place::UrlSettings;
 use crate::browser::saved_run;
 
 /// The id of the HTML element that holds all lessons when the page has been saved as a single file.
@@ -47,7 +47,10 @@ pub(crate) async fn load_for_address() -> bool {
     {
         load(id).await;
     }
-    let asked = Place::read().0.scenario.filter(|it| card(it).is_some());
+    let asked = UrlSettings::read()
+        .0
+        .scenario
+        .filter(|it| card(it).is_some());
     load(asked.as_deref().unwrap_or(USUAL_SCENARIO)).await
 }
 

@@ -25,11 +25,11 @@ use zablab_lab::homework::Homework;
 use zablab_lab::lesson::{LESSON_BYTES_MAX, Lesson, LessonFiles, is_markdown, text_of, too_large};
 use zablab_view::Text;
 
+pub use self::problems::LoadProblems;
 pub(crate) use self::problems::ProblemSheet;
-pub use self::problems::Problems;
 pub(crate) use self::served::{escaped_path, resolved};
-use self::unit::Source;
-pub(crate) use self::unit::Unit;
+pub(crate) use self::unit::LoadedUnit;
+use self::unit::UnitLocation;
 use crate::browser::place;
 
 /// The maximum number of simulation steps to spend on checking a lesson file, because the check blocks the page. It is enough to run a
@@ -43,7 +43,7 @@ const FILES_MAX: usize = 500;
 
 /// A lesson that was loaded successfully.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct LoadedLesson {
     pub(crate) lesson: Arc<Lesson>,
     /// The URL fragment, which may say which run to open and at which moment.
     pub(crate) fragment: String,
@@ -51,14 +51,14 @@ pub struct Found {
     pub(crate) is_served: bool,
     /// Warnings for the author. They are only collected for a lesson opened from a file, so readers who follow a link
     /// do not see them.
-    pub(crate) warnings: Problems,
+    pub(crate) warnings: LoadProblems,
     /// The unit (a teacher's sequence of lessons) that the lesson belongs to.
-    pub(crate) unit: Option<Rc<Unit>>,
+    pub(crate) unit: Option<Rc<LoadedUnit>>,
     /// The homework, if the link assigns the lesson as one.
     pub(crate) homework: Option<Rc<Homework>>,
 }
 
-impl Found {
+impl LoadedLesson {
     /// Whether the saved run belongs to the current version of this lesson, or of another lesson in its unit.
     pub(crate) fn has_saved_run(&self, saved: &str) -> bool {
         let parts = self.unit.iter().flat_map(|it| &it.course.parts);
@@ -70,7 +70,7 @@ impl Found {
 }
 
 /// The result of loading a lesson: the lesson, or all the problems that prevent it from opening.
-pub type Outcome = Result<Found, Problems>;
+pub type LoadResult = Result<LoadedLesson, LoadProblems>;
 
 /// Whether the URL names or contains a lesson.
 pub(crate) fn is_in_address() -> bool {
@@ -78,14 +78,20 @@ pub(crate) fn is_in_address() -> bool {
 }
 
 /// Loads the lesson that the URL names or contains, if there is one.
-pub(crate) async fn from_address() -> Option<Outcome> {
+pub(crate) async fn from_address() -> Option<LoadResult> {
     let fragment = place::hash();
     if let Some(carried) = CourseFiles::from_fragment(&fragment) {
         return Some(match carried {
             Ok(files) => {
-                unit::read(files.unit.clone(), &CARRIED, Source::Link(&files), fragment).await
+                unit::read(
+                    files.unit.clone(),
+                    &CARRIED,
+                    UnitLocation::Link(&files),
+                    fragment,
+                )
+                .await
             }
-            Err(why) => Err(Problems::one(why).of_unit()),
+            Err(why) => Err(LoadProblems::one(why).of_unit()),
         });
     }
     if let Some(carried) = from_fragment() {
@@ -101,15 +107,15 @@ pub(crate) async fn from_address() -> Option<Outcome> {
 }
 
 /// Loads all lessons of a bundled course as one sequence (a unit).
-pub(crate) async fn from_course(course: Group) -> Option<Outcome> {
+pub(crate) async fn from_course(course: Group) -> Option<LoadResult> {
     let cards = bundled::library().cards();
     let unit = as_unit(&cards, course)?;
     bundled::load_side_by_side(lessons_of(&cards, course).map(|it| &*it.id)).await;
-    let source = Source::Link(&CourseFiles::default());
+    let source = UnitLocation::Link(&CourseFiles::default());
     Some(unit::read(unit, &[course.id(); 2], source, String::new()).await)
 }
 
-async fn from_site(names: &[&str], fragment: String) -> Outcome {
+async fn from_site(names: &[&str], fragment: String) -> LoadResult {
     let asked: Vec<_> = names.iter().map(|name| served::bytes(name)).collect();
     let mut texts = Vec::new();
     for bytes in asked {
@@ -118,13 +124,13 @@ async fn from_site(names: &[&str], fragment: String) -> Outcome {
     let files = both_files(names, texts)?;
     if is_unit(&files.lesson) {
         let address = resolved(names[0], None).unwrap_or_default();
-        return unit::read(files, names, Source::Site(address), fragment).await;
+        return unit::read(files, names, UnitLocation::Site(address), fragment).await;
     }
-    Ok(Found {
+    Ok(LoadedLesson {
         lesson: read(files, names)?,
         fragment,
         is_served: true,
-        warnings: Problems::default(),
+        warnings: LoadProblems::default(),
         unit: None,
         homework: None,
     })
@@ -136,18 +142,18 @@ pub(crate) fn is_unit_in_fragment() -> bool {
 }
 
 /// Parses the lesson in the URL fragment, if there is one.
-pub(crate) fn from_fragment() -> Option<Outcome> {
+pub(crate) fn from_fragment() -> Option<LoadResult> {
     let fragment = place::hash();
-    let files = LessonFiles::from_fragment(&fragment)?.map_err(Problems::one);
+    let files = LessonFiles::from_fragment(&fragment)?.map_err(LoadProblems::one);
     let lesson = files.and_then(|files| read(files, &CARRIED));
     Some(lesson.and_then(|lesson| {
         let homework = Homework::from_fragment(&fragment, &lesson).transpose();
-        Ok(Found {
-            homework: homework.map_err(Problems::one)?.map(Rc::new),
+        Ok(LoadedLesson {
+            homework: homework.map_err(LoadProblems::one)?.map(Rc::new),
             lesson,
             fragment,
             is_served: false,
-            warnings: Problems::default(),
+            warnings: LoadProblems::default(),
             unit: None,
         })
     }))
@@ -155,7 +161,7 @@ pub(crate) fn from_fragment() -> Option<Outcome> {
 
 /// Loads a lesson from a file and an optional translation. The lesson is also simulated and checked, so an author who does
 /// not use the command-line tool still finds out if a stated answer disagrees with the simulation.
-pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
+pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> LoadResult {
     if picked.iter().any(|(path, _)| path.contains('/')) {
         // A folder also holds slides and pictures, and macOS puts a hidden file beside each.
         picked.retain(|(path, _)| {
@@ -172,7 +178,7 @@ pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
     let mut names: Vec<&str> = texts.keys().map(String::as_str).collect();
     names.sort_by_key(|name| name.len());
     if !is_one_lesson(&names) {
-        return Err(Problems::one(text!(
+        return Err(LoadProblems::one(text!(
             "Open one lesson at a time: NAME.md alone, or together with its translation NAME.zh.md. For several lessons, add a unit: a Markdown file with a list of links to them.",
             "一次只能打开一课：单独的 NAME.md，或者连同它的译文 NAME.zh.md。要打开多节课，请再加一个单元文件，在里面用链接列出这些课程。"
         )));
@@ -180,11 +186,11 @@ pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
     let files = both_files(&names, names.iter().map(|it| texts[*it].clone()).collect())?;
     let lesson = read(files, &names)?;
     let checked = lesson.check_within(CHECKED_STEPS);
-    let problems = Problems::in_files(&checked.problems, &names);
+    let problems = LoadProblems::in_files(&checked.problems, &names);
     if checked.problems.iter().any(|it| it.is_error) {
         return Err(problems);
     }
-    Ok(Found {
+    Ok(LoadedLesson {
         warnings: problems,
         lesson,
         fragment: String::new(),
@@ -222,8 +228,11 @@ pub(crate) async fn bytes(file: &File) -> Result<Vec<u8>, Text> {
 }
 
 /// Combines `texts`, a lesson followed by its optional translation, or reports the files that could not be read.
-fn both_files(names: &[&str], texts: Vec<Result<String, Text>>) -> Result<LessonFiles, Problems> {
-    let mut problems = Problems::default();
+fn both_files(
+    names: &[&str],
+    texts: Vec<Result<String, Text>>,
+) -> Result<LessonFiles, LoadProblems> {
+    let mut problems = LoadProblems::default();
     for (name, text) in names.iter().zip(&texts) {
         if let Err(why) = text {
             problems.add((*name).to_owned(), why.clone(), true);
@@ -239,9 +248,9 @@ fn both_files(names: &[&str], texts: Vec<Result<String, Text>>) -> Result<Lesson
     })
 }
 
-fn read(files: LessonFiles, names: &[&str]) -> Result<Arc<Lesson>, Problems> {
+fn read(files: LessonFiles, names: &[&str]) -> Result<Arc<Lesson>, LoadProblems> {
     let lesson = Lesson::read(files).map(Arc::new);
-    lesson.map_err(|all| Problems::in_files(&all, names))
+    lesson.map_err(|all| LoadProblems::in_files(&all, names))
 }
 
 #[cfg(test)]

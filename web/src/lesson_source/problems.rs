@@ -17,20 +17,20 @@ crate::words::words! {
 
 /// The errors and warnings for a lesson, or for a unit (a sequence of lessons) and its lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Problems {
-    all: Vec<Problem>,
+pub struct LoadProblems {
+    all: Vec<LoadProblem>,
     is_of_unit: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Problem {
+struct LoadProblem {
     /// The location of the problem, such as `week7.md:12`. It is empty if the problem does not belong to a file.
     place: String,
     what: Text,
     is_error: bool,
 }
 
-impl Problems {
+impl LoadProblems {
     pub(super) fn one(what: Text) -> Self {
         let mut problems = Self::default();
         problems.add(String::new(), what, true);
@@ -38,7 +38,7 @@ impl Problems {
     }
 
     /// Converts the lesson parser's problems. `names` holds the lesson's file name, then that of its translation.
-    pub(super) fn in_files(all: &[lesson::Problem], names: &[&str]) -> Self {
+    pub(super) fn in_files(all: &[lesson::LessonProblem], names: &[&str]) -> Self {
         let mut problems = Self::default();
         problems.add_in_files(all, names);
         problems
@@ -49,7 +49,7 @@ impl Problems {
         self
     }
 
-    pub(super) fn add_in_files(&mut self, all: &[lesson::Problem], names: &[&str]) {
+    pub(super) fn add_in_files(&mut self, all: &[lesson::LessonProblem], names: &[&str]) {
         for it in all {
             let name = names.get(usize::from(it.in_translation)).unwrap_or(&"");
             self.add(format!("{name}:{}", it.line), it.what.clone(), it.is_error);
@@ -57,7 +57,7 @@ impl Problems {
     }
 
     pub(super) fn add(&mut self, place: String, what: Text, is_error: bool) {
-        self.all.push(Problem {
+        self.all.push(LoadProblem {
             place,
             what,
             is_error,
@@ -79,7 +79,7 @@ impl Problems {
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    pub(crate) problems: Problems,
+    pub(crate) problems: LoadProblems,
     /// A counter of the attempts to load a lesson. The dialog opens whenever it changes to a non-zero value.
     pub(crate) attempt: u32,
 }
@@ -95,7 +95,7 @@ pub(crate) fn ProblemSheet(props: &Props) -> Html {
         (true, true) => Word::UnitTitle,
         (true, false) => Word::UnitOpened,
     };
-    let line = |it: &Problem| {
+    let line = |it: &LoadProblem| {
         html! {
             <li data-kind="problem" data-id={it.place.clone()}>
                 if !it.place.is_empty() { <code>{ &it.place }</code> }

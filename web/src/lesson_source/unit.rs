@@ -5,17 +5,17 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use zablab_lab::course::{self, Course, CourseFiles, Record, Target, is_unit, normalized};
+use zablab_lab::course::{self, Course, CourseFiles, LinkTarget, UnitRecord, is_unit, normalized};
 use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translation_names};
 use zablab_view::Text;
 
-use super::{CHECKED_STEPS, Found, Outcome, Problems, served};
+use super::{CHECKED_STEPS, LoadProblems, LoadResult, LoadedLesson, served};
 use crate::browser::place;
 use crate::lesson_source::bundled;
 
 /// A unit that was loaded successfully.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Unit {
+pub(crate) struct LoadedUnit {
     pub(crate) course: Course,
     /// The unit encoded as the end of a URL fragment. It is cached because compressing is too slow for every render.
     pub(crate) fragment: String,
@@ -24,13 +24,13 @@ pub(crate) struct Unit {
     address: Option<String>,
 }
 
-impl Unit {
+impl LoadedUnit {
     /// The reader's progress in this unit, if local storage has it.
-    pub(crate) fn remembered(&self) -> Option<Record> {
-        place::remembered(&self.key()).map(|text| Record::read(&self.course, &text))
+    pub(crate) fn remembered(&self) -> Option<UnitRecord> {
+        place::remembered(&self.key()).map(|text| UnitRecord::read(&self.course, &text))
     }
 
-    pub(crate) fn remember(&self, record: &Record) {
+    pub(crate) fn remember(&self, record: &UnitRecord) {
         place::remember(&self.key(), &record.text());
     }
 
@@ -46,8 +46,8 @@ impl Unit {
         let unit = self.address.as_ref()?;
         match part.map(|at| &self.course.parts[at].target) {
             None => Some(unit.clone()),
-            Some(Target::File(path)) => Some(served::beside(unit, path)),
-            Some(Target::BuiltIn(_)) => None,
+            Some(LinkTarget::File(path)) => Some(served::beside(unit, path)),
+            Some(LinkTarget::BuiltIn(_)) => None,
         }
     }
 }
@@ -56,7 +56,7 @@ impl Unit {
 pub(super) type Brought = BTreeMap<String, Result<String, Text>>;
 
 /// Where the lessons of a unit are.
-pub(super) enum Source<'a> {
+pub(super) enum UnitLocation<'a> {
     /// On the site, relative to the unit's URL.
     Site(String),
     Link(&'a CourseFiles),
@@ -64,7 +64,7 @@ pub(super) enum Source<'a> {
     Files(&'a Brought, &'a str),
 }
 
-impl course::Source for Source<'_> {
+impl course::UnitSource for UnitLocation<'_> {
     fn file(&self, path: &str) -> impl Future<Output = Result<String, Text>> {
         let asked = match self {
             Self::Site(unit) => Some(served::bytes(&served::beside(unit, path))),
@@ -102,7 +102,7 @@ impl course::Source for Source<'_> {
     }
 }
 
-impl Source<'_> {
+impl UnitLocation<'_> {
     /// Looks up a file by its path, or else by its bare name, because files picked one by one have no folders.
     fn brought(&self, path: &str) -> Option<&Result<String, Text>> {
         let Self::Files(files, unit) = self else {
@@ -118,12 +118,12 @@ impl Source<'_> {
 pub(super) async fn read(
     files: LessonFiles,
     names: &[&str],
-    source: Source<'_>,
+    source: UnitLocation<'_>,
     fragment: String,
-) -> Outcome {
-    let is_brought = matches!(source, Source::Files(..));
+) -> LoadResult {
+    let is_brought = matches!(source, UnitLocation::Files(..));
     let reading = Course::read(files, &source, is_brought.then_some(CHECKED_STEPS)).await;
-    let mut problems = Problems::in_files(&reading.unit.problems, names);
+    let mut problems = LoadProblems::in_files(&reading.unit.problems, names);
     for lesson in &reading.lessons {
         let names: Vec<&str> = lesson.paths.iter().map(String::as_str).collect();
         problems.add_in_files(&lesson.problems, &names);
@@ -131,24 +131,24 @@ pub(super) async fn read(
     let Some(course) = reading.course else {
         return Err(problems.of_unit());
     };
-    let unit = Unit {
+    let unit = LoadedUnit {
         fragment: course.files.fragment(),
         course,
         address: match source {
-            Source::Site(address) => Some(address),
+            UnitLocation::Site(address) => Some(address),
             _ => None,
         },
     };
     let part = unit.course.part_in(&fragment);
     let part = part.or_else(|| unit.remembered()?.next()).unwrap_or(0);
-    Ok(Found {
+    Ok(LoadedLesson {
         lesson: Arc::clone(&unit.course.parts[part].lesson),
         fragment,
         is_served: unit.address.is_some(),
         warnings: if is_brought {
             problems.of_unit()
         } else {
-            Problems::default()
+            LoadProblems::default()
         },
         homework: None,
         unit: Some(Rc::new(unit)),
@@ -156,7 +156,7 @@ pub(super) async fn read(
 }
 
 /// Finds and loads the unit among the dropped or picked files. Returns `None` if there is no unit among them.
-pub(super) async fn among(files: &Brought) -> Option<Outcome> {
+pub(super) async fn among(files: &Brought) -> Option<LoadResult> {
     let texts = files
         .iter()
         .filter_map(|(path, text)| Some((path.as_str(), text.as_ref().ok()?)));
@@ -169,7 +169,7 @@ pub(super) async fn among(files: &Brought) -> Option<Outcome> {
         .filter(|it| !is_translation(it))
         .collect();
     if own.len() > 1 {
-        return Some(Err(Problems::one(text!(
+        return Some(Err(LoadProblems::one(text!(
             "These files hold several units: {names}. Open one at a time, with its lessons.",
             "这些文件里有多个单元：{names}。一次只能打开一个单元和它的课程。"; names = Text::list(own.iter().take(10))
         ))
@@ -185,5 +185,13 @@ pub(super) async fn among(files: &Brought) -> Option<Outcome> {
         translation: translation.map(|(_, text)| (*text).clone()),
     };
     let names = [name, translation.map_or("", |it| it.0)];
-    Some(read(unit, &names, Source::Files(files, name), String::new()).await)
+    Some(
+        read(
+            unit,
+            &names,
+            UnitLocation::Files(files, name),
+            String::new(),
+        )
+        .await,
+    )
 }

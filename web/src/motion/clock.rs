@@ -1,7 +1,7 @@
 //! The playback clock: it advances the time of the lab (the simulator's interface), and sleeps until the next change is
 //! due.
 //!
-//! While the clock runs, it ticks in animation frames. After each tick, a [`Next`] value tells it to tick again in the next
+//! While the clock runs, it ticks in animation frames. After each tick, a [`NextTick`] value tells it to tick again in the next
 //! frame, to set a timer for a longer wait, or to stop.
 //!
 //! Time advances in each animation frame, and also before each user action, so that the action applies to the moment on
@@ -27,7 +27,7 @@ const SOON_US: u64 = 20_000;
 
 /// When the clock should tick next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Next {
+pub(crate) enum NextTick {
     /// Never: the clock stops until it is started again.
     Rest,
     /// In the next frame.
@@ -37,18 +37,18 @@ pub(crate) enum Next {
 }
 
 #[derive(Clone)]
-pub(crate) struct Clock {
+pub(crate) struct AnimationClock {
     inner: Rc<Inner>,
 }
 
 /// The `requestAnimationFrame` callback, which receives the time in milliseconds.
 type OnFrame = Closure<dyn FnMut(f64)>;
 /// Advances the simulation. Receives the elapsed microseconds and the current `performance.now()` time in milliseconds.
-type Pass = Box<dyn Fn(u64, f64)>;
+type AdvanceCallback = Box<dyn Fn(u64, f64)>;
 
 struct Inner {
-    pass: Pass,
-    next: Box<dyn Fn() -> Next>,
+    pass: AdvanceCallback,
+    next: Box<dyn Fn() -> NextTick>,
     /// The `performance.now()` time up to which the simulation has been advanced, or `None` while the clock is stopped.
     stands_ms: Cell<Option<f64>>,
     frame: Cell<Option<i32>>,
@@ -58,12 +58,12 @@ struct Inner {
     me: Weak<Inner>,
 }
 
-impl Clock {
+impl AnimationClock {
     /// Creates a stopped clock. On each tick, `pass` receives the elapsed microseconds and the `performance.now()` time,
     /// and then `next` says when to tick again.
     pub(crate) fn new(
         pass: impl Fn(u64, f64) + 'static,
-        next: impl Fn() -> Next + 'static,
+        next: impl Fn() -> NextTick + 'static,
     ) -> Self {
         let inner = Rc::new_cyclic(|me: &Weak<Inner>| {
             let framed = Weak::clone(me);
@@ -95,7 +95,7 @@ impl Clock {
 
     /// Stops the clock.
     pub(crate) fn rest(&self) {
-        self.inner.come_back(Next::Rest);
+        self.inner.come_back(NextTick::Rest);
     }
 
     /// Advances by the time since the last tick. Does nothing while the clock is stopped.
@@ -122,15 +122,17 @@ impl Inner {
         (self.pass)((passed_ms * 1_000.0) as u64, now_ms);
     }
 
-    fn come_back(&self, next: Next) {
+    fn come_back(&self, next: NextTick) {
         self.timer.take();
         match next {
-            Next::Rest => {
+            NextTick::Rest => {
                 self.forget_frame();
                 self.stands_ms.set(None);
             }
-            Next::After(us) if us > SOON_US => self.ask_timer(us.min(LONGEST_US).div_ceil(1_000)),
-            Next::Frame | Next::After(_) => self.ask_frame(),
+            NextTick::After(us) if us > SOON_US => {
+                self.ask_timer(us.min(LONGEST_US).div_ceil(1_000))
+            }
+            NextTick::Frame | NextTick::After(_) => self.ask_frame(),
         }
     }
 

@@ -21,7 +21,7 @@ const SAME_MS: f64 = 0.5;
 
 #[derive(Default)]
 pub(crate) struct Marks {
-    marks: Vec<Mark>,
+    marks: Vec<MovingMark>,
 }
 
 impl Marks {
@@ -36,7 +36,7 @@ impl Marks {
         }
         for at in 0..found.length() {
             let element = found.item(at).and_then(|node| node.dyn_into().ok());
-            let mark = element.and_then(|element| Mark::of(element, &mut old));
+            let mark = element.and_then(|element| MovingMark::of(element, &mut old));
             self.marks.extend(mark);
         }
     }
@@ -47,7 +47,7 @@ impl Marks {
         let stands_ms = stands_ms.filter(|_| lab.is_playing());
         for mark in &mut self.marks {
             if let Some(flight) = lab.flight(mark.id) {
-                mark.course(Course::of(flight, stands_ms));
+                mark.course(MessageMotion::of(flight, stands_ms));
             }
         }
     }
@@ -55,14 +55,14 @@ impl Marks {
 
 /// How a message's symbol moves along its path.
 #[derive(Clone, Copy, PartialEq)]
-enum Course {
+enum MessageMotion {
     /// It stands still at a position, in thousandths of its path.
     Stands(f64),
     /// It left its start at `left_ms` (a `performance.now()` time) and takes `whole_ms` for the whole path.
     Moves { left_ms: f64, whole_ms: f64 },
 }
 
-impl Course {
+impl MessageMotion {
     fn of(flight: Flight, stands_ms: Option<f64>) -> Self {
         let (gone_us, whole_us) = (flight.gone_us as f64, flight.whole_us as f64);
         match stands_ms {
@@ -95,16 +95,16 @@ impl Course {
     }
 }
 
-struct Mark {
+struct MovingMark {
     id: u64,
     /// The element's `data-way` attribute, which holds its path.
     way: String,
     element: Element,
     animation: Animation,
-    course: Option<Course>,
+    course: Option<MessageMotion>,
 }
 
-impl Mark {
+impl MovingMark {
     /// Returns the message symbol for a DOM element. If `known` has one with the same element and path, it is taken from
     /// there and keeps its animation.
     fn of(element: Element, known: &mut Vec<Self>) -> Option<Self> {
@@ -125,7 +125,7 @@ impl Mark {
     }
 
     /// Applies a motion to the animation, unless it already has that motion.
-    fn course(&mut self, course: Course) {
+    fn course(&mut self, course: MessageMotion) {
         if self.course.is_some_and(|now| now.is(course)) {
             return;
         }
@@ -136,11 +136,11 @@ impl Mark {
         }
         self.course = Some(course);
         match course {
-            Course::Stands(at) => {
+            MessageMotion::Stands(at) => {
                 self.animation.set_start_time(None);
                 self.animation.set_current_time(Some(at));
             }
-            Course::Moves { left_ms, whole_ms } => {
+            MessageMotion::Moves { left_ms, whole_ms } => {
                 self.animation.set_playback_rate(WHOLE / whole_ms);
                 self.animation.set_start_time(Some(left_ms));
             }
@@ -148,7 +148,7 @@ impl Mark {
     }
 }
 
-impl Drop for Mark {
+impl Drop for MovingMark {
     fn drop(&mut self) {
         self.animation.cancel();
     }

@@ -21,13 +21,13 @@ mod size;
 mod wait_line;
 mod way;
 
-pub(crate) use clock::{Clock, Next};
+pub(crate) use clock::{AnimationClock, NextTick};
 pub(crate) use grow::grow;
 pub(crate) use mark::{Marks, Shift};
 pub(crate) use sight::Sight;
-pub(crate) use size::Size;
+pub(crate) use size::SizeObserver;
 pub(crate) use wait_line::WaitLine;
-pub(crate) use way::{Thousandths, Way, percent};
+pub(crate) use way::{MarkPath, Thousandths, percent};
 
 /// Whether the reader prefers reduced motion.
 pub(crate) fn is_still() -> bool {

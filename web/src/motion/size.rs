@@ -11,12 +11,12 @@ use yew::Callback;
 /// The `ResizeObserver` callback.
 type OnSize = Closure<dyn FnMut(Array)>;
 
-pub(crate) struct Size {
+pub(crate) struct SizeObserver {
     observer: Option<ResizeObserver>,
     _on_size: OnSize,
 }
 
-impl Size {
+impl SizeObserver {
     /// Observes `element`. Calls `change` once at the start and whenever its size changes.
     pub(crate) fn of(element: &Element, change: Callback<()>) -> Self {
         let on_size: OnSize = Closure::new(move |_: Array| change.emit(()));
@@ -31,7 +31,7 @@ impl Size {
     }
 }
 
-impl Drop for Size {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         if let Some(observer) = &self.observer {
             observer.disconnect();

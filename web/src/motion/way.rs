@@ -7,7 +7,7 @@ use std::fmt;
 
 /// The horizontal and vertical start and end of a mark's path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Way {
+pub(crate) struct MarkPath {
     across: Leg,
     down: Leg,
 }
@@ -44,7 +44,7 @@ impl Leg {
     }
 }
 
-impl Way {
+impl MarkPath {
     /// A vertical path at `x` pixels, with its ends in thousandths of a percent of the height.
     pub(crate) const fn vertical(x: u32, from: u32, to: u32) -> Self {
         Self {
@@ -91,16 +91,16 @@ impl Way {
     }
 }
 
-/// Parses a `data-way` attribute into the transforms of both ends. It holds a [`Way`] or two CSS positions, such as
+/// Parses a `data-way` attribute into the transforms of both ends. It holds a [`MarkPath`] or two CSS positions, such as
 /// `0px,50%;100%,50%`.
 pub(super) fn ends(text: &str) -> Option<[String; 2]> {
     match text.split_once(';') {
         Some((from, to)) => Some([from, to].map(|place| format!("translate({place})"))),
-        None => Way::parse(text).map(Way::ends),
+        None => MarkPath::parse(text).map(MarkPath::ends),
     }
 }
 
-impl fmt::Display for Way {
+impl fmt::Display for MarkPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let unit = |leg: Leg| if leg.percent { "%" } else { "px" };
         let Self { across, down } = self;
@@ -129,14 +129,14 @@ mod tests {
 
     #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn a_way_survives_its_attribute() {
-        let way = Way::vertical(84, 65_875, 34_125);
-        assert_eq!(Way::parse(&way.to_string()), Some(way));
+        let way = MarkPath::vertical(84, 65_875, 34_125);
+        assert_eq!(MarkPath::parse(&way.to_string()), Some(way));
         assert_eq!(way.at_rest(), ["84.000px", "50.000%"]);
         assert_eq!(
             way.ends(),
             ["translate(84.000px,65.875%)", "translate(84.000px,34.125%)"]
         );
-        assert_eq!(Way::parse("1 2"), None);
+        assert_eq!(MarkPath::parse("1 2"), None);
         assert_eq!(ends(&way.to_string()), Some(way.ends()));
         let words = ends("1px,2%;calc(100% + 3px),4%");
         assert_eq!(

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use zablab_lab::lesson::Lesson;
-use zablab_lab::practice::{Case, Kind, Streak};
+use zablab_lab::practice::{Case, PracticeKind, Streak};
 use zablab_view::Text;
 
 use crate::browser::place;
@@ -16,26 +16,26 @@ pub(crate) use view::PracticeView;
 
 /// A request from the practice view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Request {
+pub enum PracticeRequest {
     /// Submits the answer with this index among the question's answers.
     Answer(usize),
     /// Switches to this kind of question, at the difficulty level that the reader has reached for it. `None` means the kind
     /// that was practised last.
-    Kind(Option<Kind>),
+    Kind(Option<PracticeKind>),
     /// Goes to the next question at this difficulty level. With `None`, the level rises after enough right answers in a row.
     Next(Option<u8>),
 }
 
 /// The current practice question, and the reader's progress with its kind.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Practice {
+pub(crate) struct PracticeState {
     case: Rc<Case>,
     lesson: Arc<Lesson>,
     streak: Streak,
     chosen: Option<usize>,
 }
 
-impl Practice {
+impl PracticeState {
     fn of(case: Case) -> Self {
         let mut streak = remembered_streak(case.kind());
         streak.begin(case.level());
@@ -48,16 +48,16 @@ impl Practice {
     }
 
     /// A new random question of this kind, or of the kind that was practised last.
-    pub(crate) fn any(kind: Option<Kind>) -> Self {
-        let kind = kind.or_else(|| Kind::from_name(&place::remembered("practice")?));
-        let kind = kind.unwrap_or(Kind::Election);
+    pub(crate) fn any(kind: Option<PracticeKind>) -> Self {
+        let kind = kind.or_else(|| PracticeKind::from_name(&place::remembered("practice")?));
+        let kind = kind.unwrap_or(PracticeKind::Election);
         let level = remembered_streak(kind).next_level();
         Self::of(Case::new(kind, level, new_seed()))
     }
 
     /// Parses the value of `?practice=`, which names one question (`election-2-4711`) or a kind of question, or is empty.
     pub(crate) fn named(name: &str) -> Result<Self, Text> {
-        match Kind::from_name(name) {
+        match PracticeKind::from_name(name) {
             None if !name.is_empty() => name.parse().map(Self::of),
             kind => Ok(Self::any(kind)),
         }
@@ -104,11 +104,11 @@ impl Practice {
     }
 }
 
-fn streak_key(kind: Kind) -> String {
+fn streak_key(kind: PracticeKind) -> String {
     format!("practice.{}", kind.name())
 }
 
-fn remembered_streak(kind: Kind) -> Streak {
+fn remembered_streak(kind: PracticeKind) -> Streak {
     let saved = place::remembered(&streak_key(kind));
     saved
         .and_then(|it| Streak::from_saved(&it))

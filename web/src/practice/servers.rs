@@ -12,10 +12,10 @@ use zablab_lab::practice::Case;
 use zablab_view::Target;
 use zablab_view::stage::Shot;
 
-use super::Request;
+use super::PracticeRequest;
 use super::words::Word;
 use crate::context::use_page_context;
-use crate::motion::Size;
+use crate::motion::SizeObserver;
 
 /// The room for the label above a server, in pixels.
 const ABOVE: f32 = 50.0;
@@ -24,7 +24,7 @@ const ABOVE: f32 = 50.0;
 pub(super) struct Props {
     pub(super) case: Rc<Case>,
     pub(super) shot: Arc<Shot>,
-    pub(super) ask: Callback<Request>,
+    pub(super) ask: Callback<PracticeRequest>,
 }
 
 #[component]
@@ -37,7 +37,7 @@ pub(super) fn Servers(props: &Props) -> Html {
             let measured = frame.clone();
             let measure =
                 move |()| set_size.set((measured.client_width(), measured.client_height()));
-            Size::of(&frame, Callback::from(measure))
+            SizeObserver::of(&frame, Callback::from(measure))
         });
         move || drop(watcher)
     });
@@ -59,7 +59,7 @@ pub(super) fn Servers(props: &Props) -> Html {
             buttons.push(html! {
                 <foreignObject key={at} x={whole(area.x * zoom)} y={whole(top)} width={whole(area.width * zoom)}
                     height={whole((area.y + area.height) * zoom - top)}>
-                    <button xmlns="http://www.w3.org/1999/xhtml" type="button" onclick={props.ask.reform(move |_| Request::Answer(at))}
+                    <button xmlns="http://www.w3.org/1999/xhtml" type="button" onclick={props.ask.reform(move |_| PracticeRequest::Answer(at))}
                         aria-keyshortcuts={answer.server.map(|it| it.0.to_string())} data-kind="practice-answer" data-id={thing.id.clone()}>
                         <span xmlns="http://www.w3.org/1999/xhtml">{ answer.text.get(lang) }</span></button>
                 </foreignObject>

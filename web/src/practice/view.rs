@@ -5,31 +5,31 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 use zablab_lab::StoryView;
-use zablab_lab::practice::{Kind, LEVELS, Streak};
+use zablab_lab::practice::{LEVELS, PracticeKind, Streak};
 use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
 
 use super::servers::Servers;
 use super::words::{self as say, Word};
-use super::{Practice, Request};
+use super::{PracticeRequest, PracticeState};
 use crate::app::StoryRequest;
 use crate::browser::focus::focus_on;
 use crate::browser::styles;
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::Destination;
-use crate::story::{Hint, Word as Story, is_on_the_way, paragraph};
+use crate::story::{Hint, Word as StoryWord, is_on_the_way, paragraph};
 use crate::widgets::icon::Icon;
 use crate::widgets::live_region::LiveRegion;
 use crate::widgets::picker::Picker;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    pub(crate) practice: Practice,
+    pub(crate) practice: PracticeState,
     pub(crate) story: StoryView,
     pub(crate) is_open: bool,
     pub(crate) shot: Option<Arc<Shot>>,
     pub(crate) pictures: Html,
-    pub(crate) ask: Callback<Request>,
+    pub(crate) ask: Callback<PracticeRequest>,
     pub(crate) on_story: Callback<StoryRequest>,
 }
 
@@ -77,11 +77,12 @@ pub(crate) fn PracticeView(props: &Props) -> Html {
 }
 
 fn head(lang: Lang, props: &Props) -> Html {
-    let Practice { case, streak, .. } = &props.practice;
-    let kinds = Kind::ALL.map(|it| (it.name().to_owned(), it.title().get(lang).to_owned()));
+    let PracticeState { case, streak, .. } = &props.practice;
+    let kinds = PracticeKind::ALL.map(|it| (it.name().to_owned(), it.title().get(lang).to_owned()));
     let levels = (1..=LEVELS).map(|it| (it.to_string(), say::level(lang, it)));
-    let on_kind = (props.ask).reform(|it: String| Request::Kind(Kind::from_name(&it)));
-    let on_level = (props.ask).reform(|it: String| Request::Next(it.parse().ok()));
+    let on_kind =
+        (props.ask).reform(|it: String| PracticeRequest::Kind(PracticeKind::from_name(&it)));
+    let on_level = (props.ask).reform(|it: String| PracticeRequest::Next(it.parse().ok()));
     let count = match (streak.length(), streak.best()) {
         (0, 0) if case.level() < LEVELS => say::harder_after(lang, Streak::GOAL),
         (0, best @ 1..) => say::best(lang, best),
@@ -108,7 +109,7 @@ fn question(lang: Lang, props: &Props) -> Html {
     let case = &props.practice.case;
     let button = |(at, letter): (usize, char)| {
         html! {
-            <button type="button" class="opt" onclick={props.ask.reform(move |_| Request::Answer(at))} aria-keyshortcuts={letter.to_string()}
+            <button type="button" class="opt" onclick={props.ask.reform(move |_| PracticeRequest::Answer(at))} aria-keyshortcuts={letter.to_string()}
                 data-kind="practice-answer" data-id={letter.to_ascii_lowercase().to_string()}>
                 <kbd aria-hidden="true">{ letter }</kbd><span>{ case.answers()[at].text.get(lang) }</span></button>
         }
@@ -128,7 +129,7 @@ fn question(lang: Lang, props: &Props) -> Html {
 
 /// The three texts shown after an answer: whether it was right or wrong, what happens in the run, and why. The first is
 /// empty if the reader moved past the question in another view without answering it here.
-fn verdict_words(lang: Lang, practice: &Practice) -> [&str; 3] {
+fn verdict_words(lang: Lang, practice: &PracticeState) -> [&str; 3] {
     let case = &practice.case;
     let answer = &case.answers()[practice.chosen.unwrap_or_else(|| case.right())];
     let judged = match practice.chosen {
@@ -155,7 +156,7 @@ fn verdict(context: &PageContext, props: &Props) -> Html {
         false => say::on_to(lang, next_level),
     };
     let (watch, request) = match is_on_the_way(&props.story) {
-        true => (Story::NextStep.get(lang), StoryRequest::Next),
+        true => (StoryWord::NextStep.get(lang), StoryRequest::Next),
         false => (Word::Again.get(lang), StoryRequest::Again),
     };
     let lesson = context.visit(Destination::Lesson(case.kind().lesson_id().to_owned()));
@@ -172,7 +173,7 @@ fn verdict(context: &PageContext, props: &Props) -> Html {
             </div>
         </div>
         <div class="act">
-            <button type="button" class="btn primary onward" onclick={props.ask.reform(|_| Request::Next(None))} data-kind="practice" data-id="next">
+            <button type="button" class="btn primary onward" onclick={props.ask.reform(|_| PracticeRequest::Next(None))} data-kind="practice" data-id="next">
                 <span>{ next }</span>{ Icon::Next.html() }</button>
             <div class="links">
                 <button type="button" class="link" onclick={props.on_story.reform(move |_| request)} data-kind="practice" data-id="watch">{ watch }</button>

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 use zablab_view::Lang;
-use zablab_view::frame::{Phase, PhaseView, Say, counted_first};
+use zablab_view::frame::{Phase, PhaseView, VoterBox, counted_first};
 
 use super::words as say;
 use crate::context::use_page_context;
@@ -58,7 +58,7 @@ fn bar(view: &PhaseView, lang: Lang) -> Html {
     }
 }
 
-fn slot(x: u32, width: u32, slot: &Say) -> Html {
+fn slot(x: u32, width: u32, slot: &VoterBox) -> Html {
     let class = match (slot.counts, slot.says.is_empty()) {
         (true, _) => "counts",
         (false, false) => "says",

@@ -10,11 +10,11 @@
 //! ```
 
 use yew::prelude::*;
-use zablab_view::frame::{Cell, CellState, Damage, InLog};
+use zablab_view::frame::{Cell, CellState, InLog, RecordDamage};
 
 /// The left edge, width and height of a cell. It is vertically centred on the origin.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) struct Shape {
+pub(super) struct CellBox {
     pub(super) x: u32,
     pub(super) w: u32,
     pub(super) h: u32,
@@ -24,8 +24,8 @@ pub(super) struct Shape {
 pub(super) fn look(cell: Cell) -> &'static str {
     match (cell.record, cell.state) {
         _ if cell.displaced => "undone",
-        (InLog::Damaged(Damage::Torn), _) => "torn",
-        (InLog::Damaged(Damage::Corrupt), _) => "corrupt",
+        (InLog::Damaged(RecordDamage::Torn), _) => "torn",
+        (InLog::Damaged(RecordDamage::Corrupt), _) => "corrupt",
         (_, CellState::Missing) => "miss",
         (_, CellState::Truncated) => "trunc",
         (_, CellState::Stray) => "stray",
@@ -37,11 +37,11 @@ pub(super) fn look(cell: Cell) -> &'static str {
 }
 
 /// Draws a cell with its number.
-pub(super) fn draw(shape: Shape, cell: Cell, number: &str) -> Html {
+pub(super) fn draw(shape: CellBox, cell: Cell, number: &str) -> Html {
     if cell.displaced {
         return undone(shape, number);
     }
-    let Shape { x, w, h } = shape;
+    let CellBox { x, w, h } = shape;
     let (half, mid, right) = (h as i32 / 2, x + w / 2, x + w);
     let look = look(cell);
     let applied = cell.state == CellState::Applied && look != "trunc";
@@ -90,8 +90,8 @@ pub(super) fn is_long(number: &str) -> Option<&'static str> {
 }
 
 /// Draws a crossed-out cell for a write that was overwritten by a concurrent write, or discarded on purpose by a restore.
-pub(super) fn undone(shape: Shape, label: &str) -> Html {
-    let Shape { x, w, h } = shape;
+pub(super) fn undone(shape: CellBox, label: &str) -> Html {
+    let CellBox { x, w, h } = shape;
     let (half, mid) = (h as i32 / 2, (x + w / 2) as i32);
     html! {<>
         <rect class="e undone" x={x.to_string()} y={(-half).to_string()} width={w.to_string()} height={h.to_string()} rx="2" />
@@ -101,8 +101,8 @@ pub(super) fn undone(shape: Shape, label: &str) -> Html {
 }
 
 /// The outline of a damaged cell: a jagged right edge if it is torn, and otherwise a rectangle.
-fn outline(shape: Shape, look: &str) -> String {
-    let Shape { x, w, h } = shape;
+fn outline(shape: CellBox, look: &str) -> String {
+    let CellBox { x, w, h } = shape;
     let (half, right) = (h as i32 / 2, x + w);
     if look == "torn" {
         let q = h / 4;

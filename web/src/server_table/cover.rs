@@ -14,14 +14,14 @@ use zablab_view::Target;
 use zablab_view::frame::{BackupView, Frame, ServerRow, SpanView, Zx};
 use zablab_view::strip::{Reach, Strip};
 
-use super::{Metrics, log, words as say};
+use super::{TableMetrics, log, words as say};
 use crate::context::{Layout, PageContext};
 
 /// The height of a backup's line. A click target needs 24 pixels.
 const TIER: u32 = 24;
 
 /// Where a bracket up to `zx` ends, in pixels; `None` when it ends before everything shown.
-fn end(strip: &Strip, m: Metrics, zx: Zx) -> Option<u32> {
+fn end(strip: &Strip, m: TableMetrics, zx: Zx) -> Option<u32> {
     match strip.reach(zx) {
         Reach::Nothing => None,
         Reach::Fold(part) => Some(4 + (m.range - 6) * part / 1_000),
@@ -39,12 +39,12 @@ fn held(strip: &Strip, row: &ServerRow, zx: Zx) -> Zx {
     found.map(|(column, _)| *column).or(older).unwrap_or(zx)
 }
 
-fn start(m: Metrics) -> u32 {
+fn start(m: TableMetrics) -> u32 {
     1 + (m.pitch - m.cell) / 2
 }
 
 /// The snapshots of a server: the newest as a bracket with its name, older ones as ticks on it.
-pub(super) fn spans(row: &ServerRow, strip: &Strip, m: Metrics, lang: Lang) -> Html {
+pub(super) fn spans(row: &ServerRow, strip: &Strip, m: TableMetrics, lang: Lang) -> Html {
     let shown = |span: &SpanView| Some((*span, end(strip, m, held(strip, row, span.zxid))?));
     let all: Vec<(SpanView, u32)> = row.spans.iter().filter_map(shown).collect();
     let Some(((newest, x2), older)) = all.split_first() else {
@@ -95,7 +95,7 @@ pub(super) fn backups(
     context: &PageContext,
     frame: &Frame,
     strip: &Strip,
-    metrics: Metrics,
+    metrics: TableMetrics,
 ) -> Html {
     let shown = shown(context, frame);
     if shown.is_empty() {
@@ -202,7 +202,7 @@ pub(super) fn line(context: &PageContext, frame: &Frame, name: &str) -> u32 {
 }
 
 /// Where a backup's bracket begins and ends, in pixels.
-fn ends(tier: &Tier<'_>, strip: &Strip, m: Metrics) -> (u32, u32) {
+fn ends(tier: &Tier<'_>, strip: &Strip, m: TableMetrics) -> (u32, u32) {
     let backup = tier.backup;
     let x1 = tier
         .root
@@ -213,7 +213,7 @@ fn ends(tier: &Tier<'_>, strip: &Strip, m: Metrics) -> (u32, u32) {
 }
 
 /// Where the column of `zx` begins, or the left edge if it is older than all columns shown.
-fn begin(strip: &Strip, m: Metrics, zx: Zx) -> u32 {
+fn begin(strip: &Strip, m: TableMetrics, zx: Zx) -> u32 {
     match strip.reach(zx) {
         Reach::Column(at) => m.middle(strip, at) - m.cell / 2,
         Reach::Nothing | Reach::Fold(_) => start(m),
@@ -226,7 +226,7 @@ fn bracket(
     tier: &Tier<'_>,
     y: u32,
     strip: &Strip,
-    m: Metrics,
+    m: TableMetrics,
     (beside, room): (Option<&Gap>, u32),
 ) -> Html {
     let (x1, x2) = ends(tier, strip, m);
@@ -269,7 +269,7 @@ fn bracket(
 
 /// How far to the right a backup's label may extend, in pixels. It may pass the end of the log columns, because the rest of
 /// the row is empty.
-const fn room(context: &PageContext, m: Metrics) -> u32 {
+const fn room(context: &PageContext, m: TableMetrics) -> u32 {
     let behind = match context.layout {
         Layout::Cockpit => 150,
         Layout::Embed if context.width >= 760 => 120,
@@ -294,7 +294,7 @@ impl Gap {
     fn new(
         frame: &Frame,
         strip: &Strip,
-        m: Metrics,
+        m: TableMetrics,
         lang: Lang,
         (taken, room): (u32, u32),
     ) -> Option<Self> {

@@ -7,7 +7,7 @@ use zablab_view::Target;
 use zablab_view::frame::{Glyph, MessageFate, MessageView};
 
 use crate::context::PageContext;
-use crate::motion::Way;
+use crate::motion::MarkPath;
 
 /// The SVG patterns and markers, rendered once per page.
 #[component]
@@ -38,7 +38,12 @@ pub(crate) fn Definitions() -> Html {
 /// Renders a message in flight: a moving symbol that opens the inspector when clicked, and `words` beside it. The symbols
 /// are not tab stops of their own, because they overtake each other as they move. Their group is one tab stop, in which
 /// the arrow keys select a symbol.
-pub(super) fn flight(context: &PageContext, message: &MessageView, way: Way, words: Html) -> Html {
+pub(super) fn flight(
+    context: &PageContext,
+    message: &MessageView,
+    way: MarkPath,
+    words: Html,
+) -> Html {
     let number = message.id;
     let title = message.title.get(context.lang).to_owned();
     let (looked, onclick) = context.closely(Target::Message(number));

@@ -2,10 +2,10 @@
 //! occur.
 
 use yew::prelude::*;
-use zablab_view::frame::{Cell, CellState, Damage, Frame, InLog};
+use zablab_view::frame::{Cell, CellState, Frame, InLog, RecordDamage};
 use zablab_view::strip::Strip;
 
-use super::cell::{self, Shape};
+use super::cell::{self, CellBox};
 use super::words as say;
 use crate::context::PageContext;
 use crate::words::Word;
@@ -31,8 +31,8 @@ pub(super) fn legend(context: &PageContext, frame: &Frame, strip: &Strip) -> Htm
         (CellState::Applied, true, Word::ClientTold),
     ];
     let (torn, corrupt) = (
-        InLog::Damaged(Damage::Torn),
-        InLog::Damaged(Damage::Corrupt),
+        InLog::Damaged(RecordDamage::Torn),
+        InLog::Damaged(RecordDamage::Corrupt),
     );
     let rare = [
         (CellState::Truncated, InLog::No, say::Word::Truncated),
@@ -90,7 +90,7 @@ pub(super) fn legend(context: &PageContext, frame: &Frame, strip: &Strip) -> Htm
 
 /// One legend entry. In a narrow window the style sheet hides it unless its state occurs.
 fn sample(cell: Cell, word: &str, occurs: bool) -> Html {
-    let shape = Shape { x: 2, w: 20, h: 15 };
+    let shape = CellBox { x: 2, w: 20, h: 15 };
     let (id, number) = if cell.rival && !cell.displaced {
         ("rival", "n′")
     } else {

@@ -16,13 +16,13 @@ use std::sync::Arc;
 use yew::prelude::*;
 use zablab_lab::{Action, ServerId};
 use zablab_view::frame::{Cell, CellState, Fold, Frame, InLog, ServerRow, Zx};
-use zablab_view::strip::{Bracket, Part, Strip};
+use zablab_view::strip::{Bracket, CellSplit, Strip};
 use zablab_view::{Lang, Target};
 
-use super::cell::{self, Shape};
+use super::cell::{self, CellBox};
 use super::roving::use_roving;
-use super::spot::Spot;
-use super::{Metrics, cover, quorum, words as say};
+use super::spot::HighlightedTargets;
+use super::{TableMetrics, cover, quorum, words as say};
 use crate::context::{PageContext, use_page_context};
 use crate::motion::percent;
 use crate::words;
@@ -31,8 +31,8 @@ use crate::words;
 pub(super) struct Props {
     pub(super) frame: Arc<Frame>,
     pub(super) strip: Rc<Strip>,
-    pub(super) metrics: Metrics,
-    pub(super) spot: Spot,
+    pub(super) metrics: TableMetrics,
+    pub(super) spot: HighlightedTargets,
 }
 
 /// Compares only what the log columns draw, so that other changes in the frame cause no render.
@@ -173,7 +173,7 @@ fn column_head(
     }
 }
 
-fn bracket(bracket: &Bracket, strip: &Strip, metrics: Metrics, lang: Lang) -> Html {
+fn bracket(bracket: &Bracket, strip: &Strip, metrics: TableMetrics, lang: Lang) -> Html {
     let x1 = metrics.middle(strip, bracket.columns.start) - metrics.cell / 2;
     let x2 = metrics.middle(strip, bracket.columns.end - 1) + metrics.cell / 2;
     let mut text = words::epoch(lang, bracket.epoch, bracket.leader);
@@ -197,7 +197,7 @@ pub(super) fn text_width(text: &str) -> u32 {
         + 9
 }
 
-fn next_epoch(strip: &Strip, metrics: Metrics) -> Html {
+fn next_epoch(strip: &Strip, metrics: TableMetrics) -> Html {
     let Some(epoch) = strip.next_epoch.filter(|_| strip.later.is_none()) else {
         return Html::default();
     };
@@ -237,7 +237,7 @@ pub(super) fn LogColumns(props: &Props) -> Html {
                 }
             </svg>
             { for rows.iter().enumerate().map(|(at, row)| {
-                let line = Line { context: &context, row, props };
+                let line = LogRow { context: &context, row, props };
                 html! {
                     <div class={classes!("entries", (!row.power.has_memory()).then_some("dead"))}>
                         { line.cells(|i| roving.stop(at * wide + i, all)) }
@@ -256,13 +256,13 @@ pub(super) fn rule(y: u32) -> Html {
 }
 
 /// One server's cells.
-struct Line<'a> {
+struct LogRow<'a> {
     context: &'a PageContext,
     row: &'a ServerRow,
     props: &'a Props,
 }
 
-impl Line<'_> {
+impl LogRow<'_> {
     fn cells(&self, stop: impl Fn(usize) -> &'static str) -> Html {
         let Props { strip, .. } = self.props;
         let first = usize::from(strip.fold.is_some());
@@ -303,9 +303,9 @@ impl Line<'_> {
         }
     }
 
-    fn fold_shape(&self) -> Shape {
+    fn fold_shape(&self) -> CellBox {
         let m = self.props.metrics;
-        Shape {
+        CellBox {
             w: m.range - (m.pitch - m.cell),
             ..m.shape()
         }
@@ -340,7 +340,7 @@ impl Line<'_> {
     /// The cell that stands for all collapsed newer columns. It shows no state, and a click scrolls towards them.
     fn later(&self, fold: Fold, tabindex: &'static str) -> Html {
         let name = say::newer(self.context.lang, &range_name(fold));
-        let Shape { x, w, h } = self.fold_shape();
+        let CellBox { x, w, h } = self.fold_shape();
         html! {
             <button type="button" class="cell folded" {tabindex} aria-label={format!("{}: {name}", self.row.id)} title={name}
                 data-kind="entry" data-id={format!("{}/later", self.row.id)} onclick={self.context.ask(Action::Columns(Some(4)))}>
@@ -354,7 +354,12 @@ impl Line<'_> {
 }
 
 /// Draws the cell that stands for a collapsed range of log columns. Returns its state, its label and the drawing.
-fn fold_cell(shape: Shape, fold: Fold, cell: Cell, part: Option<Part>) -> (Cell, String, Html) {
+fn fold_cell(
+    shape: CellBox,
+    fold: Fold,
+    cell: Cell,
+    part: Option<CellSplit>,
+) -> (Cell, String, Html) {
     // If the server holds only the first part of the range, the label names that part.
     let alone = part.filter(|part| !part.rest.state.is_held());
     let written = older_name(alone.map_or(fold, |part| part_of(fold, part.last)));

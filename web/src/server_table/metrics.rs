@@ -2,12 +2,12 @@
 
 use zablab_view::strip::Strip;
 
-use super::cell::Shape;
+use super::cell::CellBox;
 use crate::context::Layout;
 
 /// Sizes in pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Metrics {
+pub(crate) struct TableMetrics {
     /// Width of a log cell.
     pub(crate) cell: u32,
     /// Height of a log cell.
@@ -32,7 +32,7 @@ pub(crate) struct Metrics {
     pub(crate) range: u32,
 }
 
-impl Metrics {
+impl TableMetrics {
     /// The sizes for a layout, a window and a number of servers.
     pub(crate) fn of(layout: Layout, width: u32, servers: usize) -> Self {
         let many = servers > 5;
@@ -104,8 +104,8 @@ impl Metrics {
     }
 
     /// The position of a cell within its column.
-    pub(super) const fn shape(self) -> Shape {
-        Shape {
+    pub(super) const fn shape(self) -> CellBox {
+        CellBox {
             x: self.pitch.saturating_sub(self.cell) / 2,
             w: self.cell,
             h: self.cell_h,

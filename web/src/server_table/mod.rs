@@ -21,7 +21,7 @@ mod wires;
 mod words;
 
 pub(crate) use glyph::{Definitions, mark};
-pub(crate) use metrics::Metrics;
+pub(crate) use metrics::TableMetrics;
 pub(crate) use table::ServerTable;
 pub(crate) use token::token;
 pub(crate) use words::gap as gap_words;

@@ -9,7 +9,7 @@
 //! into the server's memory.
 
 use yew::prelude::*;
-use zablab_view::frame::{CargoView, Course, Frame};
+use zablab_view::frame::{CargoView, Frame, TransferDirection};
 
 use super::cover;
 use crate::context::{Layout, PageContext};
@@ -38,10 +38,10 @@ pub(super) fn parcels(context: &PageContext, frame: &Frame) -> Html {
 fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32) -> Html {
     let title = cargo.title.get(context.lang).to_owned();
     let (class, label, state) = match cargo.course {
-        Course::ToVault => ("g copy", plus(cargo.bytes), "to-vault"),
-        Course::FromVault => ("g copy", plus(cargo.bytes), "from-vault"),
-        Course::ToMemory => ("g copy", plus(cargo.bytes), "to-memory"),
-        Course::Waits => {
+        TransferDirection::ToVault => ("g copy", plus(cargo.bytes), "to-vault"),
+        TransferDirection::FromVault => ("g copy", plus(cargo.bytes), "from-vault"),
+        TransferDirection::ToMemory => ("g copy", plus(cargo.bytes), "to-memory"),
+        TransferDirection::Waits => {
             let every = seconds(cargo.due_us - cargo.sent_us);
             ("g copy hollow", every, "waits")
         }
@@ -53,7 +53,7 @@ fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32
     };
     // If the layout has no disk column, the server's end of the path is where the log ends.
     let (across, x, lower) = match context.layout {
-        _ if cargo.course == Course::ToMemory => (0, -i64::from(half), 0),
+        _ if cargo.course == TransferDirection::ToMemory => (0, -i64::from(half), 0),
         // Aim at the bar in the disk column. That bar is below the middle of the row, except in a wide window.
         Layout::Cockpit if context.width >= 1424 => (100, i64::from(half) + 16, 0),
         Layout::Cockpit => (100, i64::from(half) + 16, 9),
@@ -73,9 +73,9 @@ fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32
     // At the backup storage, the path ends left of the log columns, where the parcel covers no bracket or label.
     let bracket = format!("-{}px,calc(100% + {bracket}px)", half + 2);
     let way = match cargo.course {
-        Course::ToVault => [&server, &bracket],
-        Course::FromVault | Course::ToMemory => [&bracket, &server],
-        Course::Waits => [&server, &server],
+        TransferDirection::ToVault => [&server, &bracket],
+        TransferDirection::FromVault | TransferDirection::ToMemory => [&bracket, &server],
+        TransferDirection::Waits => [&server, &server],
     };
     html! {
         <div class="flight parcel" data-id={id} data-way={way.map(String::as_str).join(";")} role="img" aria-label={title.clone()}

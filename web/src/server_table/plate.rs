@@ -4,11 +4,11 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_view::frame::{Damage, Frame, InLog, Phase, Power, Role, ServerRow, SnapshotView};
+use zablab_view::frame::{Frame, InLog, Phase, Power, RecordDamage, Role, ServerRow, SnapshotView};
 use zablab_view::{Lang, Target};
 
 use super::words as say;
-use super::{Metrics, token};
+use super::{TableMetrics, token};
 use crate::context::{Layout, use_page_context};
 use crate::words::{self, Word};
 
@@ -17,7 +17,7 @@ pub(super) struct Props {
     pub(super) frame: Arc<Frame>,
     /// The index of the server's row in `frame.servers`.
     pub(super) at: usize,
-    pub(super) metrics: Metrics,
+    pub(super) metrics: TableMetrics,
 }
 
 /// Compares only what the plate draws, so that other changes in the frame cause no render.
@@ -227,8 +227,8 @@ fn on_disk(row: &ServerRow, lang: Lang) -> String {
         .map(|cell| cell.record)
         .max();
     let word = match (worst, row.reaches) {
-        (Some(InLog::Damaged(Damage::Torn)), _) => Word::DiskTorn,
-        (Some(InLog::Damaged(Damage::Corrupt)), _) => Word::DiskCorrupt,
+        (Some(InLog::Damaged(RecordDamage::Torn)), _) => Word::DiskTorn,
+        (Some(InLog::Damaged(RecordDamage::Corrupt)), _) => Word::DiskCorrupt,
         (_, Some(_)) => Word::DiskIntact,
         (_, None) => Word::NoLog,
     };

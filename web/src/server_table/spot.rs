@@ -11,9 +11,9 @@ use crate::context::PageContext;
 
 /// The highlighted targets.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Spot(Vec<Target>);
+pub(super) struct HighlightedTargets(Vec<Target>);
 
-impl Spot {
+impl HighlightedTargets {
     /// The inspected or highlighted targets, limited to those that the server table draws.
     pub(super) fn of(context: &PageContext, frame: &Frame, pointed: &[Target]) -> Self {
         let drawn = |target: &Target| match target {

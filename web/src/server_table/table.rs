@@ -19,12 +19,12 @@ use super::log::{LogColumns, LogHead};
 use super::parcels::parcels;
 use super::plate::Plate;
 use super::roving::use_roving;
-use super::spot::Spot;
+use super::spot::HighlightedTargets;
 use super::verdict::VerdictLine;
 use super::wires::Wires;
-use super::{Metrics, glyph};
+use super::{TableMetrics, glyph};
 use crate::context::{Layout, PageContext, use_page_context};
-use crate::motion::Way;
+use crate::motion::MarkPath;
 use crate::words::{self, Word};
 
 #[derive(PartialEq, Properties)]
@@ -41,14 +41,14 @@ pub(crate) fn ServerTable(props: &Props) -> Html {
     let context = use_page_context();
     let frame = &*props.frame;
     let rows = frame.servers.len();
-    let metrics = Metrics::of(context.layout, context.width, rows);
+    let metrics = TableMetrics::of(context.layout, context.width, rows);
     let strip = Rc::new(Strip::fit(&frame.columns, metrics.slots));
     let density = if rows > 5 { "many" } else { "few" };
     let narrow = context.layout != Layout::Cockpit;
     // In a narrow layout, the progress of an election or synchronization shares one footer line with the clients. With up to
     // five servers, a client whose request has an unknown outcome takes priority.
     let waits = narrow && rows <= 5 && frame.clients.iter().any(|client| client.unknown > 0);
-    let spot = Spot::of(&context, frame, &props.spotlight);
+    let spot = HighlightedTargets::of(&context, frame, &props.spotlight);
     let whole = &props.frame;
     html! {
         <section class={classes!("server-table", narrow.then_some("sm"), density, format!("n{rows}"), spot.class())}
@@ -118,7 +118,7 @@ fn disk_head(context: &PageContext, frame: &Frame) -> Html {
 }
 
 /// The clients of one server, with their messages to and from it.
-fn clients(context: &PageContext, frame: &Frame, server: ServerId, metrics: Metrics) -> Html {
+fn clients(context: &PageContext, frame: &Frame, server: ServerId, metrics: TableMetrics) -> Html {
     if context.layout != Layout::Cockpit {
         return Html::default();
     }
@@ -156,8 +156,10 @@ fn ClientWire(props: &ClientWireProps) -> Html {
 
 fn client_flight(context: &PageContext, message: &MessageView, server: ServerId) -> Option<Html> {
     let way = match (message.from, message.to) {
-        (EndView::Client(_), EndView::Server(to)) if to == server => Way::horizontal(4, 18),
-        (EndView::Server(from), EndView::Client(_)) if from == server => Way::horizontal(18, 4),
+        (EndView::Client(_), EndView::Server(to)) if to == server => MarkPath::horizontal(4, 18),
+        (EndView::Server(from), EndView::Client(_)) if from == server => {
+            MarkPath::horizontal(18, 4)
+        }
         _ => return None,
     };
     Some(glyph::flight(context, message, way, Html::default()))

@@ -5,7 +5,7 @@ use zablab_view::frame::{Power, Role, ServerRow};
 
 /// Draws the icon at `size` pixels. A small icon has no margin, and the server's name takes up more of it.
 pub(crate) fn token(row: &ServerRow, size: u32) -> Html {
-    let look = Look::of(row);
+    let look = TokenStyle::of(row);
     let small = size < 42;
     let (view, ring) = if small {
         ("-26 -26 52 52", "25.5")
@@ -21,7 +21,7 @@ pub(crate) fn token(row: &ServerRow, size: u32) -> Html {
             { badge(row, look) }
         </svg>
     };
-    if look != Look::Looking {
+    if look != TokenStyle::Looking {
         return tok;
     }
     // The ring is a separate element, so that the browser can rotate it without repainting.
@@ -34,7 +34,7 @@ pub(crate) fn token(row: &ServerRow, size: u32) -> Html {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Look {
+enum TokenStyle {
     Leader,
     Claims,
     Looking,
@@ -43,7 +43,7 @@ enum Look {
     Down,
 }
 
-impl Look {
+impl TokenStyle {
     fn of(row: &ServerRow) -> Self {
         match (&row.power, row.role) {
             (Power::Paused, _) => Self::Paused,
@@ -77,30 +77,34 @@ impl Look {
     }
 }
 
-fn body(row: &ServerRow, look: Look) -> Html {
-    let hatched = matches!(look, Look::Down | Look::Paused);
+fn body(row: &ServerRow, look: TokenStyle) -> Html {
+    let hatched = matches!(look, TokenStyle::Down | TokenStyle::Paused);
     if row.observer {
         return html! {<>
             <rect class="tk body dash" x="-22" y="-18" width="44" height="36" rx="18" />
             if hatched { <rect class="hatch" x="-22" y="-18" width="44" height="36" rx="18" /> }
         </>};
     }
-    let leads = matches!(look, Look::Leader | Look::Claims);
-    let class = classes!("tk", "body", (look == Look::Claims).then_some("broken"));
+    let leads = matches!(look, TokenStyle::Leader | TokenStyle::Claims);
+    let class = classes!(
+        "tk",
+        "body",
+        (look == TokenStyle::Claims).then_some("broken")
+    );
     html! {<>
         <rect {class} x="-20" y="-20" width="40" height="40" rx="7" />
-        if look == Look::Leader { <rect class="tk inner" x="-16" y="-16" width="32" height="32" rx="4" /> }
+        if look == TokenStyle::Leader { <rect class="tk inner" x="-16" y="-16" width="32" height="32" rx="4" /> }
         if leads { <path class="crown" d="M-8 -20V-29L-4 -25 0 -31 4 -25 8 -29V-20Z" /> }
         if hatched { <rect class="hatch" x="-20" y="-20" width="40" height="40" rx="7" /> }
     </>}
 }
 
-fn name(row: &ServerRow, look: Look) -> Html {
+fn name(row: &ServerRow, look: TokenStyle) -> Html {
     let id = row.id.to_string();
-    let eye = row.observer && !matches!(look, Look::Down | Look::Paused);
+    let eye = row.observer && !matches!(look, TokenStyle::Down | TokenStyle::Paused);
     let y = if eye { "-3" } else { "1" };
     html! {<>
-        if matches!(look, Look::Down | Look::Paused) { <text class="tid halo" {y}>{ id.clone() }</text> }
+        if matches!(look, TokenStyle::Down | TokenStyle::Paused) { <text class="tid halo" {y}>{ id.clone() }</text> }
         <text class="tid" {y}>{ id }</text>
         if eye {
             <g class="eye" transform="translate(0 10) scale(.78)">
@@ -110,16 +114,16 @@ fn name(row: &ServerRow, look: Look) -> Html {
     </>}
 }
 
-fn badge(row: &ServerRow, look: Look) -> Html {
+fn badge(row: &ServerRow, look: TokenStyle) -> Html {
     let (circle, sign, path) = match look {
-        Look::Leader | Look::Claims | Look::Follower => return Html::default(),
-        Look::Looking => {
+        TokenStyle::Leader | TokenStyle::Claims | TokenStyle::Follower => return Html::default(),
+        TokenStyle::Looking => {
             return html! {
                 <g transform="translate(21 -21)"><circle class="qb pb" r="8.5" /><text class="q" y=".5">{ "?" }</text></g>
             };
         }
-        Look::Paused => ("xb", "xx", "M-2-3.5V3.5M2-3.5V3.5"),
-        Look::Down => match row.power {
+        TokenStyle::Paused => ("xb", "xx", "M-2-3.5V3.5M2-3.5V3.5"),
+        TokenStyle::Down => match row.power {
             Power::Halted(_) => ("xb bad", "xx", "M0-4.500V1.500M0 4.200V4.400"),
             Power::PowerLost => ("xb", "xx fill", "M1.5-6-4 1H-.5L-1.500 6 4-1H.5Z"),
             _ => ("xb", "xx", "M-4-4 4 4M4-4-4 4"),

@@ -14,19 +14,19 @@ use yew::prelude::*;
 use zablab_lab::{Order, ServerId};
 use zablab_view::Target;
 use zablab_view::frame::{EndView, Frame, Glyph, MessageFate, MessageView, ServerRow};
-use zablab_view::lanes::{self, Bracket, Lanes, ROW};
+use zablab_view::lanes::{self, LaneBracket, Lanes, ROW};
 
 use super::roving::use_roving;
-use super::{Metrics, glyph, log, words as say};
+use super::{TableMetrics, glyph, log, words as say};
 use crate::context::{PageContext, use_page_context};
-use crate::motion::{Way, percent};
+use crate::motion::{MarkPath, percent};
 use crate::widgets::lists::{keyed, list};
 use crate::words::{self, Word};
 
 #[derive(Properties)]
 pub(super) struct Props {
     pub(super) frame: Arc<Frame>,
-    pub(super) metrics: Metrics,
+    pub(super) metrics: TableMetrics,
 }
 
 /// Compares only what the wire column draws, so that other changes in the frame cause no render.
@@ -53,7 +53,7 @@ pub(super) fn Wires(props: &Props) -> Html {
     let ids: Vec<ServerId> = frame.servers.iter().map(|row| row.id).collect();
     let lanes = lanes::lay_out(&messages, &ids);
     let roving = use_roving(1, Callback::noop());
-    let drawing = Drawing {
+    let drawing = WireContext {
         context: &context,
         props,
         frame,
@@ -75,7 +75,7 @@ pub(super) fn Wires(props: &Props) -> Html {
     }
 }
 
-struct Drawing<'a> {
+struct WireContext<'a> {
     context: &'a PageContext,
     props: &'a Props,
     frame: &'a Frame,
@@ -84,7 +84,7 @@ struct Drawing<'a> {
     lanes: &'a Lanes,
 }
 
-impl Drawing<'_> {
+impl WireContext<'_> {
     /// Converts a vertical position, in which a row is `ROW` high, into thousandths of a percent of the column's height.
     fn y(&self, height: u32) -> u32 {
         let rows = self.frame.servers.len().max(1);
@@ -104,13 +104,13 @@ impl Drawing<'_> {
     }
 
     /// A unique key for a bracket (a path that messages of one sender share): the lowest id of its messages.
-    fn key(&self, bracket: &Bracket) -> u64 {
+    fn key(&self, bracket: &LaneBracket) -> u64 {
         let ids = bracket.flights.iter();
         let ids = ids.map(|flight| self.messages[flight.message].id);
         ids.min().unwrap_or_default()
     }
 
-    fn bracket(&self, bracket: &Bracket) -> Html {
+    fn bracket(&self, bracket: &LaneBracket) -> Html {
         let x = self.x(bracket.lane).to_string();
         let (top, bottom) = bracket.span();
         let at = |height| percent(self.y(height));
@@ -130,20 +130,22 @@ impl Drawing<'_> {
     }
 
     /// Draws the symbols of the messages that share one path. If several have the same label, only the last one shows it.
-    fn flights(&self, bracket: &Bracket) -> Vec<Html> {
+    fn flights(&self, bracket: &LaneBracket) -> Vec<Html> {
         let outermost = bracket.lane + 1 == self.lanes.width;
         let room = self.lanes.width <= 2 || self.lanes.width == 3 && outermost;
         let labels = self.props.metrics.labels && room;
         let x = self.x(bracket.lane);
-        let message = |flight: &lanes::Flight| &self.messages[flight.message];
-        let said = |flight: &lanes::Flight| (self.label(message(flight)), message(flight).zxid);
+        let message = |flight: &lanes::BracketMessage| &self.messages[flight.message];
+        let said =
+            |flight: &lanes::BracketMessage| (self.label(message(flight)), message(flight).zxid);
         // Messages that travel together have room for only one label.
-        let times = |flight: &lanes::Flight| (message(flight).sent_us, message(flight).due_us);
-        let mark = |(at, flight): (usize, &lanes::Flight)| {
+        let times =
+            |flight: &lanes::BracketMessage| (message(flight).sent_us, message(flight).due_us);
+        let mark = |(at, flight): (usize, &lanes::BracketMessage)| {
             let ends = [bracket.leaves, flight.enters];
             let aside = self.aside(bracket, flight);
             let [leaves, enters] = ends.map(|at| self.y(at.saturating_add_signed(aside)));
-            let way = Way::vertical(x, leaves, enters);
+            let way = MarkPath::vertical(x, leaves, enters);
             let mut later = bracket.flights[at + 1..].iter();
             let last = !later.any(|it| {
                 said(it) == said(flight) || times(it) == times(flight) || self.is_near(it, flight)
@@ -158,14 +160,14 @@ impl Drawing<'_> {
         };
         // Draw heartbeats first, so that they cover no other mark.
         let all = bracket.flights.iter().enumerate();
-        let is_ping = |(_, it): &(usize, &lanes::Flight)| message(it).glyph == Glyph::Ping;
+        let is_ping = |(_, it): &(usize, &lanes::BracketMessage)| message(it).glyph == Glyph::Ping;
         let others = all.clone().filter(|it| !is_ping(it));
         all.filter(is_ping).chain(others).map(mark).collect()
     }
 
     /// Whether the symbols of two messages on one path would overlap during their whole flight, as when one message waits
     /// behind a delayed one. With reduced motion, all symbols on one path overlap.
-    fn is_near(&self, a: &lanes::Flight, b: &lanes::Flight) -> bool {
+    fn is_near(&self, a: &lanes::BracketMessage, b: &lanes::BracketMessage) -> bool {
         let [one, other] = [a, b].map(|it| &self.messages[it.message]);
         let slack = one.due_us.saturating_sub(one.sent_us) / 4;
         let apart = (one.sent_us.abs_diff(other.sent_us)).max(one.due_us.abs_diff(other.due_us));
@@ -176,8 +178,9 @@ impl Drawing<'_> {
     /// The vertical offset that keeps a message's symbol from covering earlier ones. Messages that are lost together each
     /// get their own offset. Among messages that travel together, the first stays in place and all the others share one
     /// offset.
-    fn aside(&self, bracket: &Bracket, flight: &lanes::Flight) -> i32 {
-        let is_lost = |it: &lanes::Flight| self.messages[it.message].fate == MessageFate::Lost;
+    fn aside(&self, bracket: &LaneBracket, flight: &lanes::BracketMessage) -> i32 {
+        let is_lost =
+            |it: &lanes::BracketMessage| self.messages[it.message].fate == MessageFate::Lost;
         let mut same = bracket.flights.iter().filter(|other| {
             let lost_together = is_lost(other) && is_lost(flight) && other.enters == flight.enters;
             lost_together || self.is_near(other, flight)
@@ -215,7 +218,13 @@ impl Drawing<'_> {
     /// Whether a label fits at this height. It does not fit where the path of a message passes.
     fn has_room(&self, height: u32) -> bool {
         let passes = |(top, bottom)| top < height + ROW / 2 && height < bottom + ROW / 2;
-        self.props.metrics.labels && !self.lanes.brackets.iter().map(Bracket::span).any(passes)
+        self.props.metrics.labels
+            && !self
+                .lanes
+                .brackets
+                .iter()
+                .map(LaneBracket::span)
+                .any(passes)
     }
 
     /// The line above row `at` that shows a network partition, if that row and the one above it are on different sides.

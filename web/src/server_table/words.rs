@@ -3,7 +3,7 @@
 use zablab_lab::ServerId;
 use zablab_view::Lang;
 use zablab_view::frame::{
-    BackupView, Cell, CellState, Damage, InLog, Say, ServerRow, SpanView, Zx,
+    BackupView, Cell, CellState, InLog, RecordDamage, ServerRow, SpanView, VoterBox, Zx,
 };
 
 use crate::words::{self, phrases, plurals, words};
@@ -51,11 +51,11 @@ pub(super) fn cell(lang: Lang, cell: Cell) -> String {
             "another write with the same number",
             "是编号相同的另一条事务",
         ),
-        InLog::Damaged(Damage::Torn) => lang.pick(
+        InLog::Damaged(RecordDamage::Torn) => lang.pick(
             "its record is torn: the end is missing",
             "记录残缺：末尾缺失",
         ),
-        InLog::Damaged(Damage::Corrupt) => lang.pick(
+        InLog::Damaged(RecordDamage::Corrupt) => lang.pick(
             "its record is damaged: the checksum fails",
             "记录损坏：校验和不符",
         ),
@@ -126,8 +126,8 @@ pub(super) fn backup(lang: Lang, backup: &BackupView) -> String {
 }
 
 /// The accessible description of what one voter has sent during election, discovery or synchronization.
-pub(super) fn say(lang: Lang, say: &Say) -> String {
-    let Say { server, says, .. } = say;
+pub(super) fn say(lang: Lang, say: &VoterBox) -> String {
+    let VoterBox { server, says, .. } = say;
     if says.is_empty() {
         return say!(lang, "{server}: nothing yet", "{server}：尚无"; server);
     }

@@ -19,15 +19,15 @@ use crate::context::{set_to, use_page_context};
 use crate::figure::Chooser;
 use crate::homework;
 use crate::lab_handle::LabHandle;
-use crate::share::link::{self, Wanted};
-use crate::share::own_files::Failure;
+use crate::share::link::{self, LinkOptions};
+use crate::share::own_files::CopyError;
 use crate::share::scorm;
 use crate::share::single::{self, Saved};
 use crate::upload::Picked;
 use crate::widgets::icon::Icon;
 use crate::widgets::progress::in_next_frame;
 use crate::widgets::sheet::{self, Sheet, use_sheet};
-use crate::words::Word as Page;
+use crate::words::Word as PageWord;
 
 crate::words::words! {
     Share: "Share", "分享";
@@ -87,7 +87,7 @@ crate::words::phrases! {
 
 /// The result of the last button press.
 #[derive(Clone, PartialEq)]
-struct Outcome {
+struct ButtonResult {
     /// The row that was pressed.
     id: &'static str,
     /// The button's new label.
@@ -96,7 +96,7 @@ struct Outcome {
     reason: Option<String>,
 }
 
-impl Outcome {
+impl ButtonResult {
     const fn fine(id: &'static str, word: Word) -> Option<Self> {
         let reason = None;
         Some(Self { id, word, reason })
@@ -117,8 +117,8 @@ pub(crate) fn Share(props: &Props) -> Html {
     let lang = context.lang;
     let opened = use_state(|| 0_u32);
     let node = use_sheet(*opened);
-    let wanted = use_state(Wanted::default);
-    let done = use_state(|| None::<Outcome>);
+    let wanted = use_state(LinkOptions::default);
+    let done = use_state(|| None::<ButtonResult>);
     let is_picture = use_state(|| false);
     let homework = use_state(|| None::<Result<Rc<Homework>, Text>>);
     let hand_ins = use_node_ref();
@@ -139,7 +139,7 @@ pub(crate) fn Share(props: &Props) -> Html {
         // For a lesson that a teacher wrote, share from the beginning by default. A teacher who has just tried the lesson
         // is at its end, which is not where students should start.
         if was_teachers.replace(is_teachers) != is_teachers {
-            wanted.set(Wanted {
+            wanted.set(LinkOptions {
                 begin: is_teachers,
                 ..*wanted
             });
@@ -171,7 +171,7 @@ pub(crate) fn Share(props: &Props) -> Html {
         .filter(|_| homework.is_none())
         .map_or(&props.title, |it| &it.unit.course.title)
         .get(lang);
-    let address = |wanted: Wanted| {
+    let address = |wanted: LinkOptions| {
         let here = match &*homework {
             Some(Ok(it)) => place::link(None, wanted.lang, false, &it.fragment()),
             _ => props.lab.ask(|lab| link::address(lab, unit, wanted)),
@@ -179,7 +179,7 @@ pub(crate) fn Share(props: &Props) -> Html {
         on_site(here, site.as_deref())
     };
     let link = address(*wanted);
-    let framed = address(Wanted {
+    let framed = address(LinkOptions {
         embed: true,
         ..*wanted
     });
@@ -193,7 +193,7 @@ pub(crate) fn Share(props: &Props) -> Html {
         title,
         &props.lab.ask(|lab| lab.moments_from(wanted.begin)),
     );
-    let choice = |id: &'static str, label: &'static str, to: Wanted| {
+    let choice = |id: &'static str, label: &'static str, to: LinkOptions| {
         let on = *wanted == to;
         let (wanted, done) = (wanted.clone(), done.clone());
         let onclick = move |_: MouseEvent| {
@@ -202,8 +202,8 @@ pub(crate) fn Share(props: &Props) -> Html {
         };
         (id, label, on, Callback::from(onclick))
     };
-    let starts = |begin: bool| Wanted { begin, ..*wanted };
-    let speaks = |lang: Option<Lang>| Wanted { lang, ..*wanted };
+    let starts = |begin: bool| LinkOptions { begin, ..*wanted };
+    let speaks = |lang: Option<Lang>| LinkOptions { lang, ..*wanted };
     let row = |id: &'static str,
                [head, about, usual]: [Word; 3],
                field: Html,
@@ -219,7 +219,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     let picture = row("picture", words, Html::default(), set_to(&is_picture, true));
     if link.is_empty() {
         return sheet(
-            html! { <ul class="shlist"><li>{ context.word(Page::LinkWithoutDisks) }</li>{ picture }</ul> },
+            html! { <ul class="shlist"><li>{ context.word(PageWord::LinkWithoutDisks) }</li>{ picture }</ul> },
         );
     }
     let text = |id: &'static str, head: Word, about: Word, text: String| {
@@ -228,10 +228,10 @@ pub(crate) fn Share(props: &Props) -> Html {
         let field = html! { <input id={field} type="text" readonly=true value={text} aria-label={head.get(lang)} data-kind="share-text" data-id={id} /> };
         row(id, [head, about, Word::Copy], field, copy)
     };
-    let file = |id: &'static str, head: Word, about: Word, wanted: Wanted| {
+    let file = |id: &'static str, head: Word, about: Word, wanted: LinkOptions| {
         let saved = Saved {
             title: title.to_owned(),
-            address: address(Wanted {
+            address: address(LinkOptions {
                 offline: true,
                 ..wanted
             }),
@@ -246,7 +246,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     };
     // A package for a learning platform always starts at the beginning, because the platform scores the whole lesson and
     // treats reaching the last chapter as completion.
-    let package = Wanted {
+    let package = LinkOptions {
         begin: true,
         embed: true,
         ..*wanted
@@ -397,17 +397,17 @@ fn slide(framed: &str, title: &str, moments: &[String]) -> String {
 }
 
 /// A button in a row of choices: its id, its label, whether it is chosen, and what a press does.
-type Choice = (&'static str, &'static str, bool, Callback<MouseEvent>);
+type ChoiceButton = (&'static str, &'static str, bool, Callback<MouseEvent>);
 
 /// A group of mutually exclusive buttons below a heading. `kind` is their `data-kind`.
-pub(crate) fn choices(head: &'static str, kind: &'static str, all: Vec<Choice>) -> Html {
-    let button = |(id, label, on, onclick): Choice| {
+pub(crate) fn choices(head: &'static str, kind: &'static str, all: Vec<ChoiceButton>) -> Html {
+    let button = |(id, label, on, onclick): ChoiceButton| {
         html! { <button type="button" aria-pressed={on.to_string()} {onclick} data-kind={kind} data-id={id}>{ label }</button> }
     };
     html! { <div><span>{ head }</span><div class="conf" role="group" aria-label={head}>{ for all.into_iter().map(button) }</div></div> }
 }
 
-type Done = UseStateSetter<Option<Outcome>>;
+type Done = UseStateSetter<Option<ButtonResult>>;
 
 /// A callback that copies a text. If the clipboard is not allowed, it selects the text instead.
 fn copy(field: String, text: String, id: &'static str, done: Done) -> Callback<MouseEvent> {
@@ -415,13 +415,13 @@ fn copy(field: String, text: String, id: &'static str, done: Done) -> Callback<M
         let (field, text, done) = (field.clone(), text.clone(), done.clone());
         spawn_local(async move {
             if link::copy(&text).await.is_ok() {
-                return done.set(Outcome::fine(id, Word::Copied));
+                return done.set(ButtonResult::fine(id, Word::Copied));
             }
             let field = gloo_utils::document().get_element_by_id(&field);
             if let Some(field) = field.and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
                 field.select();
             }
-            done.set(Outcome::fine(id, Word::Selected));
+            done.set(ButtonResult::fine(id, Word::Selected));
         });
     })
 }
@@ -431,24 +431,24 @@ fn copy(field: String, text: String, id: &'static str, done: Done) -> Callback<M
 fn save(saved: Saved, id: &'static str, lang: Lang, done: Done) -> Callback<MouseEvent> {
     Callback::from(move |_: MouseEvent| {
         let (saved, done) = (saved.clone(), done.clone());
-        done.set(Outcome::fine(id, Word::Saving));
+        done.set(ButtonResult::fine(id, Word::Saving));
         spawn_local(async move {
             let zipped = id == "platform";
             let name = file_name(&saved.title) + if zipped { ".zip" } else { ".html" };
             let (word, reason) = match write(&saved, &name, zipped).await {
                 Ok(()) => (Word::Saved, None),
-                Err(Failure::Missing(file)) => (Word::Failed, Some(not_delivered(lang, &file))),
-                Err(Failure::Browser) => (Word::Failed, Some(download::not_saved(lang, &name))),
+                Err(CopyError::Missing(file)) => (Word::Failed, Some(not_delivered(lang, &file))),
+                Err(CopyError::Browser) => (Word::Failed, Some(download::not_saved(lang, &name))),
             };
-            done.set(Some(Outcome { id, word, reason }));
+            done.set(Some(ButtonResult { id, word, reason }));
         });
     })
 }
 
-async fn write(saved: &Saved, name: &str, zipped: bool) -> Result<(), Failure> {
+async fn write(saved: &Saved, name: &str, zipped: bool) -> Result<(), CopyError> {
     let page = single::file(saved).await?;
     let bytes = match zipped {
-        true => scorm::package(saved, &page).map_err(|_| Failure::Browser)?,
+        true => scorm::package(saved, &page).map_err(|_| CopyError::Browser)?,
         false => page.into_bytes(),
     };
     Ok(download::save_bytes(name, &bytes)?)

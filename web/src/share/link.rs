@@ -15,9 +15,9 @@ use crate::story::InUnit;
 /// A link to the current moment. If it holds an edited run or a teacher's lesson and would be too long, the error holds its
 /// length.
 pub(crate) fn link(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> Result<String, usize> {
-    let wanted = Wanted {
+    let wanted = LinkOptions {
         lang: Some(lang),
-        ..Wanted::default()
+        ..LinkOptions::default()
     };
     let link = address(lab, unit, wanted);
     if (lab.saved().is_some() || is_teachers(lab, unit)) && link.len() > length_max(lab, unit) {
@@ -81,7 +81,7 @@ fn served_lesson() -> Option<String> {
 
 /// Options for building a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Wanted {
+pub(crate) struct LinkOptions {
     /// Start at the beginning instead of the current moment.
     pub(crate) begin: bool,
     /// A fixed language, or `None` for the reader's own.
@@ -94,7 +94,7 @@ pub(crate) struct Wanted {
 
 /// A URL for what is shown. Unlike `link`, this does not check the length. The result is empty if the run uses imported
 /// disks, which no URL can hold.
-pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: Wanted) -> String {
+pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> String {
     if lab.has_disks() {
         return String::new();
     }

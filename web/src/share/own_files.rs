@@ -10,21 +10,21 @@ use web_sys::{CssStyleSheet, Element, Response, Url};
 
 /// Why the page could not be copied.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Failure {
+pub(crate) enum CopyError {
     /// The server did not deliver the file with this name.
     Missing(String),
     /// The browser lacks a required feature, or has run out of memory.
     Browser,
 }
 
-impl From<JsValue> for Failure {
+impl From<JsValue> for CopyError {
     fn from(_: JsValue) -> Self {
         Self::Browser
     }
 }
 
 /// The text of all style sheets, in order. A release build links only one, while `trunk serve` links each source file.
-pub(crate) async fn style() -> Result<String, Failure> {
+pub(crate) async fn style() -> Result<String, CopyError> {
     let mut all = String::new();
     for address in &addresses("link[rel=stylesheet]", "href")? {
         all += &text(address, "text/css").await?;
@@ -48,12 +48,12 @@ pub(crate) fn rules() -> String {
 }
 
 /// Fetches the JavaScript glue code that connects the wasm to the browser.
-pub(crate) async fn code() -> Result<String, Failure> {
+pub(crate) async fn code() -> Result<String, CopyError> {
     text(&first("link[rel=modulepreload]")?, "script").await
 }
 
 /// The main wasm module, and the second module if the build split the code in two.
-pub(crate) async fn wasm() -> Result<(Uint8Array, Option<Uint8Array>), Failure> {
+pub(crate) async fn wasm() -> Result<(Uint8Array, Option<Uint8Array>), CopyError> {
     let first = module(&first("link[rel=preload][as=fetch]")?).await?;
     match addresses("meta[name=zablab-rest]", "content")?.first() {
         Some(rest) => Ok((first, Some(module(rest).await?))),
@@ -61,7 +61,7 @@ pub(crate) async fn wasm() -> Result<(Uint8Array, Option<Uint8Array>), Failure> 
     }
 }
 
-fn first(css: &str) -> Result<String, Failure> {
+fn first(css: &str) -> Result<String, CopyError> {
     let first = addresses(css, "href")?.into_iter().next();
     first.ok_or_else(|| missing(css))
 }
@@ -84,7 +84,7 @@ fn addresses(css: &str, attribute: &str) -> Result<Vec<String>, JsValue> {
 
 /// Fetches a text file, and fails unless its media type contains `kind`. The check is safe with any working server, because
 /// the browser required the same type when it first loaded the file.
-async fn text(address: &str, kind: &str) -> Result<String, Failure> {
+async fn text(address: &str, kind: &str) -> Result<String, CopyError> {
     let (media_type, bytes) = fetched(address).await.ok_or_else(|| missing(address))?;
     let text = String::from_utf8(bytes.to_vec()).unwrap_or_default();
     // Neither CSS nor JavaScript begins with a tag.
@@ -98,7 +98,7 @@ async fn text(address: &str, kind: &str) -> Result<String, Failure> {
 }
 
 /// Fetches a wasm module. Servers send it with all kinds of media types, so its bytes are validated instead.
-async fn module(address: &str) -> Result<Uint8Array, Failure> {
+async fn module(address: &str) -> Result<Uint8Array, CopyError> {
     match fetched(address).await {
         Some((_, bytes)) if WebAssembly::validate(&bytes)? => Ok(bytes),
         _ => Err(missing(address)),
@@ -115,6 +115,6 @@ async fn fetched(address: &str) -> Option<(String, Uint8Array)> {
     Some((media_type, Uint8Array::new(&bytes)))
 }
 
-fn missing(address: &str) -> Failure {
-    Failure::Missing(address.rsplit('/').next().unwrap_or(address).to_owned())
+fn missing(address: &str) -> CopyError {
+    CopyError::Missing(address.rsplit('/').next().unwrap_or(address).to_owned())
 }

@@ -17,7 +17,7 @@ use zablab_view::Lang;
 
 use crate::browser::download::gzip;
 use crate::lesson_source::bundled::{self, SAVED_LESSONS};
-use crate::share::own_files::{self, Failure};
+use crate::share::own_files::{self, CopyError};
 use crate::share::still::still;
 
 /// The opening tag of the element that shows the loading message.
@@ -96,7 +96,7 @@ impl Saved {
 }
 
 /// Builds the HTML file, which opens at the saved URL's moment.
-pub(crate) async fn file(saved: &Saved) -> Result<String, Failure> {
+pub(crate) async fn file(saved: &Saved) -> Result<String, CopyError> {
     let body = saved.body();
     let (style, code, wasm, rest) = match own("zablab-wasm") {
         Some(wasm) => {
@@ -122,7 +122,7 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, Failure> {
         Some(lessons) => lessons,
         None => {
             let all = bundled::all().await;
-            let all = all.ok_or_else(|| Failure::Missing("all.txt".to_owned()))?;
+            let all = all.ok_or_else(|| CopyError::Missing("all.txt".to_owned()))?;
             packed(&all.as_bytes().into()).await?
         }
     };

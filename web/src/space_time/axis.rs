@@ -25,7 +25,7 @@ pub(super) struct Axis {
 }
 
 /// A point: pixels along the time axis, and thousandths of a percent across it.
-pub(super) type Point = (i64, u32);
+pub(super) type PlotPoint = (i64, u32);
 
 impl Axis {
     pub(super) fn of(context: &PageContext) -> Self {
@@ -75,25 +75,25 @@ impl Axis {
         }
     }
 
-    pub(super) fn line(self, class: Classes, from: Point, to: Point) -> Html {
+    pub(super) fn line(self, class: Classes, from: PlotPoint, to: PlotPoint) -> Html {
         let ([x1, y1], [x2, y2]) = (self.place(from), self.place(to));
         html! { <line {class} {x1} {y1} {x2} {y2} /> }
     }
 
     /// A line with an arrow head.
-    pub(super) fn arrow(self, class: Classes, from: Point, to: Point) -> Html {
+    pub(super) fn arrow(self, class: Classes, from: PlotPoint, to: PlotPoint) -> Html {
         let ([x1, y1], [x2, y2]) = (self.place(from), self.place(to));
         html! { <line {class} {x1} {y1} {x2} {y2} marker-end="url(#ah)" /> }
     }
 
     /// Places a small drawing with its origin at `point`.
-    pub(super) fn at(self, point: Point, drawing: Html) -> Html {
+    pub(super) fn at(self, point: PlotPoint, drawing: Html) -> Html {
         let [x, y] = self.place(point);
         html! { <svg class="ov" {x} {y} width="1" height="1">{ drawing }</svg> }
     }
 
     /// Places the shared SVG definition `href` at `point`, with a `<use>` element.
-    pub(super) fn stamp(self, point: Point, href: &'static str, class: Classes) -> Html {
+    pub(super) fn stamp(self, point: PlotPoint, href: &'static str, class: Classes) -> Html {
         let [x, y] = self.place(point);
         html! { <use {href} {x} {y} {class} /> }
     }
@@ -105,7 +105,7 @@ impl Axis {
         html! { <rect {class} {x} {y} {width} {height} /> }
     }
 
-    pub(super) fn place(self, (along, across): Point) -> [String; 2] {
+    pub(super) fn place(self, (along, across): PlotPoint) -> [String; 2] {
         self.turned(along.to_string(), percent(across))
     }
 }

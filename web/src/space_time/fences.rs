@@ -10,7 +10,7 @@ use zablab_view::Lang;
 use zablab_view::space_time::{Column, SpaceTime};
 
 use super::axis::Axis;
-use super::focus::Focus;
+use super::focus::DiagramFocus;
 use crate::words;
 
 /// The position of the row of labels across the time axis, in thousandths of a percent.
@@ -18,7 +18,7 @@ const ROW: u32 = 3_500;
 
 /// Whether a label is drawn before or after its line on the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Side {
+enum LabelSide {
     Before,
     Behind,
 }
@@ -27,8 +27,8 @@ enum Side {
 pub(super) struct Fences<'a> {
     axis: Axis,
     lang: Lang,
-    focus: Option<&'a Focus>,
-    placed: Vec<(&'a Column, Side)>,
+    focus: Option<&'a DiagramFocus>,
+    placed: Vec<(&'a Column, LabelSide)>,
 }
 
 impl<'a> Fences<'a> {
@@ -36,14 +36,14 @@ impl<'a> Fences<'a> {
         picture: &'a SpaceTime,
         axis: Axis,
         lang: Lang,
-        focus: Option<&'a Focus>,
+        focus: Option<&'a DiagramFocus>,
     ) -> Self {
         let columns = picture.tiles.iter().flat_map(|tile| &tile.columns);
         let all: Vec<&Column> = columns
             .filter(|column| column.who.is_none() && column.label.is_some())
             .collect();
         let sides = if axis.down {
-            vec![Some(Side::Behind); all.len()]
+            vec![Some(LabelSide::Behind); all.len()]
         } else {
             let width = |column: &Column| {
                 let label = column.label.as_ref().map(|label| label.get(lang));
@@ -69,12 +69,12 @@ impl<'a> Fences<'a> {
             .collect()
     }
 
-    fn label(&self, column: &Column, side: Side) -> Html {
+    fn label(&self, column: &Column, side: LabelSide) -> Html {
         let dim = self.focus.filter(|focus| !focus.has(column)).map(|_| "dim");
         let (before, x, y) = match (self.axis.down, side) {
             (true, _) => (None, "12", "-12"),
-            (false, Side::Before) => (Some("before"), "-8", ".5"),
-            (false, Side::Behind) => (None, "13", ".5"),
+            (false, LabelSide::Before) => (Some("before"), "-8", ".5"),
+            (false, LabelSide::Behind) => (None, "13", ".5"),
         };
         let text = column.label.as_ref().map(|label| label.get(self.lang));
         let words =
@@ -85,7 +85,7 @@ impl<'a> Fences<'a> {
 
 /// Chooses a side for each label, or `None` if it does not fit. `places` holds the position of each line and the width of
 /// its label, from left to right. `now` is the position of the current moment.
-fn lay_out(places: &[(i64, i64)], now: i64) -> Vec<Option<Side>> {
+fn lay_out(places: &[(i64, i64)], now: i64) -> Vec<Option<LabelSide>> {
     let mut free = i64::MIN;
     let mut sides = Vec::with_capacity(places.len());
     for (at, &(line, width)) in places.iter().enumerate() {
@@ -94,13 +94,13 @@ fn lay_out(places: &[(i64, i64)], now: i64) -> Vec<Option<Side>> {
             .is_none_or(|(next, _)| line + width <= *next);
         let reaches_back = line - width < now && now < line;
         let side = if !clear && line - width >= free && !reaches_back {
-            Some(Side::Before)
+            Some(LabelSide::Before)
         } else {
-            (line >= free).then_some(Side::Behind)
+            (line >= free).then_some(LabelSide::Behind)
         };
         match side {
-            Some(Side::Before) => free = line,
-            Some(Side::Behind) => free = line + width,
+            Some(LabelSide::Before) => free = line,
+            Some(LabelSide::Behind) => free = line + width,
             None => {}
         }
         sides.push(side);
@@ -111,7 +111,7 @@ fn lay_out(places: &[(i64, i64)], now: i64) -> Vec<Option<Side>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use Side::{Before, Behind};
+    use LabelSide::{Before, Behind};
 
     #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn words_stand_behind_their_line_where_there_is_room() {

@@ -5,12 +5,12 @@ use zablab_view::space_time::{Arrow, Column, ConeView, DiskSpan, DiskWork, Life}
 
 /// The part of the diagram that stays bright while the rest is dimmed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Focus {
+pub(super) enum DiagramFocus {
     Cone(ConeView),
     Life(Life),
 }
 
-impl Focus {
+impl DiagramFocus {
     /// Whether the event of this column is highlighted.
     pub(super) fn has(&self, column: &Column) -> bool {
         match self {

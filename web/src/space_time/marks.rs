@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 use zablab_view::frame::Glyph;
-use zablab_view::space_time::Mark;
+use zablab_view::space_time::EventSymbol;
 
 use crate::server_table::mark;
 
@@ -44,22 +44,22 @@ pub(super) const fn hue(glyph: Glyph) -> &'static str {
 }
 
 /// The `href` of the icon for a kind of event.
-pub(super) const fn event(mark: Mark) -> &'static str {
+pub(super) const fn event(mark: EventSymbol) -> &'static str {
     match mark {
-        Mark::Dot | Mark::Fence => "#ev-dot",
-        Mark::Death => "#ev-death",
-        Mark::Start => "#ev-start",
-        Mark::Looking => "#ev-look",
-        Mark::Leads => "#ev-lead",
-        Mark::Quorum => "#ev-quorum",
-        Mark::Told => "#ev-told",
-        Mark::Denied => "#ev-denied",
-        Mark::Unknown => "#ev-unknown",
-        Mark::Cut => "#ev-cut",
-        Mark::Snapshot => "#ev-snap",
-        Mark::Paused => "#ev-pause",
-        Mark::Resumed => "#ev-resume",
-        Mark::Trouble => "#ev-trouble",
+        EventSymbol::Dot | EventSymbol::Fence => "#ev-dot",
+        EventSymbol::Death => "#ev-death",
+        EventSymbol::Start => "#ev-start",
+        EventSymbol::Looking => "#ev-look",
+        EventSymbol::Leads => "#ev-lead",
+        EventSymbol::Quorum => "#ev-quorum",
+        EventSymbol::Told => "#ev-told",
+        EventSymbol::Denied => "#ev-denied",
+        EventSymbol::Unknown => "#ev-unknown",
+        EventSymbol::Cut => "#ev-cut",
+        EventSymbol::Snapshot => "#ev-snap",
+        EventSymbol::Paused => "#ev-pause",
+        EventSymbol::Resumed => "#ev-resume",
+        EventSymbol::Trouble => "#ev-trouble",
     }
 }
 

@@ -23,5 +23,5 @@ mod space_time_words;
 mod view;
 
 pub(crate) use marks::small_marks;
-pub(crate) use run::Run;
+pub(crate) use run::DiagramHandle;
 pub(crate) use view::SpaceTimeView;

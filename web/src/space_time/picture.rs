@@ -11,9 +11,9 @@ use super::axis::height;
 use super::bands::bands;
 use super::columns::TileColumns;
 use super::fences::Fences;
-use super::focus::Focus;
+use super::focus::DiagramFocus;
 use super::life_bar::life_bar;
-use super::plot::{self, Part, TilePlot};
+use super::plot::{self, TileLayer, TilePlot};
 use super::view::{Msg, SpaceTimeView};
 use super::{marks, space_time_words as words};
 use crate::context::Layout;
@@ -29,10 +29,10 @@ impl SpaceTimeView {
     pub(super) fn head(&self, ctx: &Context<Self>) -> Html {
         let (lang, link) = (self.context.lang, ctx.link());
         let life = match self.focus.as_deref() {
-            Some(Focus::Life(life)) => Some(life),
+            Some(DiagramFocus::Life(life)) => Some(life),
             _ => None,
         };
-        let picked = matches!(self.focus.as_deref(), Some(Focus::Cone(_)));
+        let picked = matches!(self.focus.as_deref(), Some(DiagramFocus::Cone(_)));
         if let Some(life) = life {
             let inspects = self.context.inspected.is_some();
             let inspect = self.context.inspect.clone();
@@ -167,7 +167,7 @@ impl SpaceTimeView {
             <svg class="st" {width} {height} role="img" aria-label={name}>
                 { list(self.lanes.iter().filter(|lane| lane.disk.is_none()).map(|lane| self.client(lane, ends))) }
                 // Draw layer by layer, so that a label that extends into the next tile lies above that tile's background.
-                { list([Part::Ground, Part::Messages, Part::Events].into_iter().flat_map(|part| self.tiles(part))) }
+                { list([TileLayer::Ground, TileLayer::Messages, TileLayer::Events].into_iter().flat_map(|part| self.tiles(part))) }
                 { self.open() }
                 { fences.draw(|column| column.at > now) }
                 if ends > along {
@@ -176,7 +176,7 @@ impl SpaceTimeView {
                 }
                 { axis.line(classes!("nowl"), (along, 0), (along, 100_000)) }
                 { keyed(self.flying().map(|arrow| (arrow.id, self.riding(arrow)))) }
-                { list(picture.tiles.iter().map(|tile| plot::events_on_top(&self.props(tile, Part::Events, None), now))) }
+                { list(picture.tiles.iter().map(|tile| plot::events_on_top(&self.props(tile, TileLayer::Events, None), now))) }
                 { fences.draw(|column| column.at <= now) }
                 { self.parting() }
             </svg>
@@ -189,7 +189,7 @@ impl SpaceTimeView {
         self.axis.line(class, (from, lane.at), (ends, lane.at))
     }
 
-    fn props(&self, tile: &Arc<Tile>, part: Part, now: Option<u64>) -> plot::Props {
+    fn props(&self, tile: &Arc<Tile>, part: TileLayer, now: Option<u64>) -> plot::Props {
         plot::Props {
             tile: Arc::clone(tile),
             part,
@@ -202,11 +202,11 @@ impl SpaceTimeView {
     }
 
     /// Renders one layer of every tile.
-    fn tiles(&self, part: Part) -> impl Iterator<Item = Html> {
+    fn tiles(&self, part: TileLayer) -> impl Iterator<Item = Html> {
         let now = self.picture.now.at;
         self.picture.tiles.iter().map(move |tile| {
             let mut arrows = tile.arrows.iter();
-            let flies = part == Part::Messages && arrows.any(|arrow| arrow.crosses(now));
+            let flies = part == TileLayer::Messages && arrows.any(|arrow| arrow.crosses(now));
             let props = self.props(tile, part, flies.then_some(now));
             html! { <TilePlot key={tile.index * 3 + part as u64} ..props /> }
         })
@@ -215,7 +215,7 @@ impl SpaceTimeView {
     fn open(&self) -> Html {
         match self.picture.tiles.last() {
             Some(tile) => {
-                let props = self.props(tile, Part::Messages, Some(self.picture.now.at));
+                let props = self.props(tile, TileLayer::Messages, Some(self.picture.now.at));
                 plot::open_arrows(&props, &self.picture.open)
             }
             None => Html::default(),
@@ -268,7 +268,7 @@ impl SpaceTimeView {
         let here = tiles.iter().any(|tile| has(tile, now).is_some());
         let stop = if here { now } else { first() };
         let picked = match self.focus.as_deref() {
-            Some(Focus::Cone(cone)) => Some(cone.of),
+            Some(DiagramFocus::Cone(cone)) => Some(cone.of),
             _ => None,
         };
         let shown = ctx.props().run.key().step;

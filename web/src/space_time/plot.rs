@@ -12,12 +12,12 @@ use zablab_lab::ServerId;
 use zablab_view::Lang;
 use zablab_view::frame::{EndView, Phase};
 use zablab_view::space_time::{
-    Arrow, ArrowEnd, Band, Column, DiskSpan, DiskWork, Fold, Lane, Mark, Span, Standing, TILE,
-    Tile, Written,
+    Arrow, ArrowEnd, Band, Column, DiagramRole, DiskSpan, DiskWork, EventSymbol, IdleStretch, Lane,
+    Span, TILE, Tile, Written,
 };
 
-use super::axis::{Axis, Point, height};
-use super::focus::Focus;
+use super::axis::{Axis, PlotPoint, height};
+use super::focus::DiagramFocus;
 use super::marks;
 use crate::widgets::lists::keyed;
 use crate::words;
@@ -30,7 +30,7 @@ const CLOSE: u32 = 20_000;
 
 /// The layers of a tile, from bottom to top.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum TileLayer {
     /// The background: phase colours, lines, disk operations, and zigzags where quiet periods are left out.
     Ground,
     /// The arrows of messages.
@@ -42,14 +42,14 @@ pub(super) enum Part {
 #[derive(Clone, Properties)]
 pub(super) struct Props {
     pub(super) tile: Arc<Tile>,
-    pub(super) part: Part,
+    pub(super) part: TileLayer,
     pub(super) lanes: Rc<Vec<Lane>>,
     pub(super) axis: Axis,
     pub(super) lang: Lang,
     /// The position of the current moment in half columns, if this is the layer of messages and one of them is in flight.
     /// Otherwise it is `None`, so that advancing the simulation does not re-render the layer.
     pub(super) now: Option<u64>,
-    pub(super) focus: Option<Rc<Focus>>,
+    pub(super) focus: Option<Rc<DiagramFocus>>,
 }
 
 impl PartialEq for Props {
@@ -71,9 +71,9 @@ impl PartialEq for Props {
 pub(super) fn TilePlot(props: &Props) -> Html {
     let tile = &*props.tile;
     let drawn = match props.part {
-        Part::Ground => ground(props),
-        Part::Messages => props.arrows(&tile.arrows),
-        Part::Events => {
+        TileLayer::Ground => ground(props),
+        TileLayer::Messages => props.arrows(&tile.arrows),
+        TileLayer::Events => {
             let event = |column: &Column| Some((column.at, props.event(column)?));
             keyed(tile.columns.iter().filter_map(event))
         }
@@ -127,7 +127,7 @@ impl Props {
         found.and_then(|lane| lane.disk)
     }
 
-    fn dim(&self, belongs: impl Fn(&Focus) -> bool) -> Option<&'static str> {
+    fn dim(&self, belongs: impl Fn(&DiagramFocus) -> bool) -> Option<&'static str> {
         let focus = self.focus.as_ref()?;
         (!belongs(focus)).then_some("dim")
     }
@@ -148,8 +148,8 @@ impl Props {
         let axis = self.axis;
         let along = axis.along(column.at);
         let class = match column.mark {
-            Mark::Fence => "col fence",
-            Mark::Death => "col hot",
+            EventSymbol::Fence => "col fence",
+            EventSymbol::Death => "col hot",
             _ => "col",
         };
         axis.line(classes!(class), (along, 0), (along, 100_000))
@@ -164,7 +164,7 @@ impl Props {
             axis.line(classes!(class), (from, across), (to, across))
         };
         match span.life {
-            Standing::Down | Standing::Paused => {
+            DiagramRole::Down | DiagramRole::Paused => {
                 let low = disk.unwrap_or(line);
                 let thick = if disk.is_some() {
                     (low - line) / 2
@@ -172,7 +172,7 @@ impl Props {
                     3_000
                 };
                 let (top, high) = (line.saturating_sub(thick), low + thick);
-                let class = if span.life == Standing::Down {
+                let class = if span.life == DiagramRole::Down {
                     "deadband"
                 } else {
                     "deadband paused"
@@ -183,10 +183,10 @@ impl Props {
             }
             life => {
                 let class = match life {
-                    Standing::Leading => "lane lead",
-                    Standing::Claims => "lane lead claims",
-                    Standing::Observing => "lane obs",
-                    Standing::Looking => "lane look",
+                    DiagramRole::Leading => "lane lead",
+                    DiagramRole::Claims => "lane lead claims",
+                    DiagramRole::Observing => "lane obs",
+                    DiagramRole::Looking => "lane look",
                     _ => "lane",
                 };
                 html! {<>{ for disk.map(|disk| draw("dtrack", disk)) }{ draw(class, line) }</>}
@@ -231,7 +231,7 @@ impl Props {
         }
     }
 
-    fn fold(&self, fold: &Fold) -> Html {
+    fn fold(&self, fold: &IdleStretch) -> Html {
         let axis = self.axis;
         let along = axis.along(fold.at);
         let zig = if axis.down { "#ev-zag" } else { "#ev-zig" };
@@ -268,8 +268,8 @@ impl Props {
         &self,
         arrow: &Arrow,
         class: Classes,
-        start: Point,
-        end: Point,
+        start: PlotPoint,
+        end: PlotPoint,
         dim: Option<&'static str>,
     ) -> Html {
         let axis = self.axis;
@@ -383,7 +383,7 @@ impl Props {
 
 /// The start and end points of a message's arrow. `from` and `to` are the positions of the sender's and the receiver's lines
 /// across the time axis.
-fn ends(axis: Axis, arrow: &Arrow, (from, to): (u32, u32)) -> [Point; 2] {
+fn ends(axis: Axis, arrow: &Arrow, (from, to): (u32, u32)) -> [PlotPoint; 2] {
     let across = match arrow.end {
         ArrowEnd::Lost(way) => part(from, to, way),
         ArrowEnd::Arrived | ArrowEnd::Dropped | ArrowEnd::Flying => to,
@@ -393,7 +393,7 @@ fn ends(axis: Axis, arrow: &Arrow, (from, to): (u32, u32)) -> [Point; 2] {
 }
 
 /// The point on a message's arrow that the message has reached at the moment `now`.
-pub(super) fn at_now(axis: Axis, arrow: &Arrow, lines: (u32, u32), now: u64) -> Point {
+pub(super) fn at_now(axis: Axis, arrow: &Arrow, lines: (u32, u32), now: u64) -> PlotPoint {
     let [start, end] = ends(axis, arrow, lines);
     let gone = (axis.along(now) - start.0).max(0);
     let way = gone * 1_000 / (end.0 - start.0).max(1);
@@ -406,7 +406,7 @@ fn part(from: u32, to: u32, way: u32) -> u32 {
     (from + (to - from) * i64::from(way) / 1_000) as u32
 }
 
-fn between(from: Point, to: Point, way: u32) -> Point {
+fn between(from: PlotPoint, to: PlotPoint, way: u32) -> PlotPoint {
     let along = from.0 + (to.0 - from.0) * i64::from(way) / 1_000;
     (along, part(from.1, to.1, way))
 }

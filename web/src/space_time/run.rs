@@ -12,11 +12,11 @@ use crate::lab_handle::LabHandle;
 
 /// A handle for querying the lab about the moment and the branch (one of the run's alternative continuations) that are
 /// shown.
-pub(crate) type Run = LabHandle<Drawn>;
+pub(crate) type DiagramHandle = LabHandle<DiagramInputs>;
 
 /// The state of the lab that the diagram depends on. The diagram is rendered again only when this changes.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Drawn {
+pub(crate) struct DiagramInputs {
     shown: Shown,
     total: u64,
     pub(super) playing: bool,
@@ -27,14 +27,14 @@ pub(crate) struct Drawn {
     differs_from: Option<u64>,
 }
 
-impl Run {
+impl DiagramHandle {
     /// A handle for the branch that is shown. If the branch is compared with another one, the diagram marks their first
     /// difference.
     pub(crate) fn of_shown(lab: &Rc<RefCell<Lab>>) -> Self {
         Self::new(lab, |lab| {
             let (shown, transport) = (lab.shown(), lab.transport());
             let branch = shown.branch;
-            Drawn {
+            DiagramInputs {
                 shown,
                 total: transport.branches.get(branch).map_or(0, |b| b.total),
                 playing: transport.playing,

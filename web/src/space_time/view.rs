@@ -14,10 +14,10 @@ use zablab_view::frame::Zx;
 use zablab_view::space_time::{Lane, SpaceTime, TILE, lanes};
 
 use super::axis::Axis;
-use super::focus::Focus;
-use super::{Run, space_time_words as words};
+use super::focus::DiagramFocus;
+use super::{DiagramHandle, space_time_words as words};
 use crate::context::{Layout, PageContext};
-use crate::motion::{Shift, Size};
+use crate::motion::{Shift, SizeObserver};
 use crate::widgets::progress::in_next_frame;
 use crate::words::Word;
 
@@ -37,7 +37,7 @@ const EASY: (u64, u64) = (12, 80);
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     /// The handle to the run and the moment to draw.
-    pub(crate) run: Run,
+    pub(crate) run: DiagramHandle,
     /// The transaction that the toolbar has a button for, or `None` for no such button. The button highlights all steps of
     /// that transaction.
     pub(crate) offers: Option<Zx>,
@@ -67,8 +67,8 @@ pub(crate) enum Msg {
     Life(Option<Zx>),
 }
 
-/// The inputs of a highlight: the selected step, the selected transaction, and the run's cache key from `Run::age`.
-type Picked = (Option<u64>, Option<Zx>, (u64, usize, u64));
+/// The inputs of a highlight: the selected step, the selected transaction, and the run's cache key from `DiagramHandle::age`.
+type HighlightKey = (Option<u64>, Option<Zx>, (u64, usize, u64));
 
 /// The space-time diagram, which shows servers and clients as lines and messages as arrows.
 pub(crate) struct SpaceTimeView {
@@ -81,7 +81,7 @@ pub(crate) struct SpaceTimeView {
     /// The last known position of the scroll bar, or -1 if it must be set again.
     bar: Cell<i32>,
     /// The observer that reports when the scroll box is resized.
-    size: Option<Size>,
+    size: Option<SizeObserver>,
     pub(super) axis: Axis,
     /// The length of the visible part of the diagram along the time axis, in pixels.
     length: u64,
@@ -97,9 +97,9 @@ pub(crate) struct SpaceTimeView {
     pub(super) lanes: Rc<Vec<Lane>>,
     causes: bool,
     life: Option<Zx>,
-    pub(super) focus: Option<Rc<Focus>>,
+    pub(super) focus: Option<Rc<DiagramFocus>>,
     /// The inputs that `focus` was computed from, so that it is computed again only when they change.
-    picked: Option<Picked>,
+    picked: Option<HighlightKey>,
     /// Whether the current event's button must get the focus after the next render, because a key or a click led to that
     /// event.
     refocus: bool,
@@ -272,7 +272,7 @@ impl SpaceTimeView {
     }
 
     /// Requests the visible tiles from the lab. If `follow` is true, first scrolls the current moment into view.
-    fn look(&mut self, run: &Run, follow: bool) {
+    fn look(&mut self, run: &DiagramHandle, follow: bool) {
         if follow {
             let bare = run.window(0..0);
             self.picture.cells = bare.cells;
@@ -302,7 +302,7 @@ impl SpaceTimeView {
         (first, (self.offset + self.length) / tile + 2)
     }
 
-    fn pull(&mut self, run: &Run) {
+    fn pull(&mut self, run: &DiagramHandle) {
         self.drawn = self.needed();
         let (first, end) = self.drawn;
         self.axis.start = first * TILE * 2;
@@ -318,7 +318,7 @@ impl SpaceTimeView {
         }
     }
 
-    fn scrolled(&mut self, run: &Run) -> bool {
+    fn scrolled(&mut self, run: &DiagramHandle) -> bool {
         let Some(scroll) = self.scroll.cast::<Element>() else {
             return false;
         };
@@ -356,7 +356,7 @@ impl SpaceTimeView {
     fn watch(&mut self, ctx: &Context<Self>) {
         if let Some(scroll) = self.scroll.cast::<Element>() {
             let measured = ctx.link().callback(|()| Msg::Measured);
-            self.size = Some(Size::of(&scroll, measured));
+            self.size = Some(SizeObserver::of(&scroll, measured));
             ctx.link().send_message(Msg::Measured);
         }
     }
@@ -401,7 +401,7 @@ impl SpaceTimeView {
 impl SpaceTimeView {
     /// Goes to the event whose button was pressed. If it is already the current event, toggles the highlight on its causes
     /// and effects.
-    fn press(&mut self, step: u64, run: &Run) {
+    fn press(&mut self, step: u64, run: &DiagramHandle) {
         self.refocus = true;
         if step + 1 != run.key().step {
             self.context.act.emit(Action::Seek(step + 1));
@@ -460,7 +460,7 @@ impl SpaceTimeView {
 
     /// Recomputes which part of the diagram is highlighted, if the run has changed or a different step or transaction is
     /// selected or inspected.
-    fn pick_out(&mut self, run: &Run) {
+    fn pick_out(&mut self, run: &DiagramHandle) {
         let life = match &self.context.inspected {
             Some(Target::Transaction(zx) | Target::Entry(_, zx)) => Some(*zx),
             _ => self.life,
@@ -476,8 +476,8 @@ impl SpaceTimeView {
         }
         self.picked = Some(picked);
         let focus = match (step, life) {
-            (Some(step), _) => run.cone(step).map(Focus::Cone),
-            (None, Some(zx)) => run.life(zx).map(Focus::Life),
+            (Some(step), _) => run.cone(step).map(DiagramFocus::Cone),
+            (None, Some(zx)) => run.life(zx).map(DiagramFocus::Life),
             (None, None) => None,
         };
         if self.focus.as_deref() != focus.as_ref() {

@@ -5,7 +5,7 @@ use std::rc::{Rc, Weak};
 
 use web_sys::Element;
 use zablab_lab::Lab;
-use zablab_view::stage::{Animation, Group};
+use zablab_view::stage::{Animation, SvgGroup};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 /// An animation time that is past the end of any animation.
@@ -86,7 +86,7 @@ pub(super) struct Drawing {
     animation: Option<Animation>,
     shown_ms: Option<u32>,
     view_box: String,
-    groups: Vec<(Group, Element)>,
+    groups: Vec<(SvgGroup, Element)>,
 }
 
 // No DOM call here can fail: the attribute names from `zablab_view` are valid, and all elements are children of the
@@ -150,7 +150,7 @@ impl Drawing {
     }
 }
 
-fn write(element: &Element, before: Option<&Group>, group: &Group) {
+fn write(element: &Element, before: Option<&SvgGroup>, group: &SvgGroup) {
     let had = before.map_or(&[][..], |before| &before.attributes);
     for (name, _) in had {
         if !group.attributes.iter().any(|(kept, _)| kept == name) {
@@ -160,7 +160,7 @@ fn write(element: &Element, before: Option<&Group>, group: &Group) {
     for (name, value) in group.attributes.iter().filter(|it| !had.contains(it)) {
         let _ = element.set_attribute(name, value);
     }
-    let is_same = |before: &Group| {
+    let is_same = |before: &SvgGroup| {
         Rc::ptr_eq(&before.content, &group.content) || before.content == group.content
     };
     if !before.is_some_and(is_same) {

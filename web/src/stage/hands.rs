@@ -15,7 +15,7 @@ use zablab_view::stage::{Animation, Area, Pressable, SiteButton};
 use zablab_view::{Lang, Target};
 
 use super::XHTML;
-use super::menu::{Choice, StageMenu};
+use super::menu::{MenuChoice, StageMenu};
 use crate::browser::focus::focus;
 use crate::browser::listen::listen;
 use crate::context::use_page_context;
@@ -34,14 +34,14 @@ crate::words::words! {
 
 /// The clickable areas of the picture, in pixels relative to the element that contains it.
 #[derive(PartialEq)]
-pub(super) struct Layout {
+pub(super) struct ClickAreas {
     things: Vec<Pressable>,
     power_buttons: Vec<(ServerId, (f32, f32))>,
     site_buttons: Vec<SiteButton>,
     is_small: bool,
 }
 
-impl Layout {
+impl ClickAreas {
     pub(super) fn of(animation: &Animation, (width, height): (u32, u32), lab: &Lab) -> Self {
         let zoom = width as f32 / animation.area().width;
         let mut things = animation.pressables();
@@ -85,14 +85,14 @@ impl Layout {
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) lab: LabHandle<u64>,
-    pub(super) layout: Rc<Layout>,
+    pub(super) layout: Rc<ClickAreas>,
     /// The servers' power buttons, which act at once instead of opening a menu.
     pub(super) tools: Vec<ToolButton>,
 }
 
 /// A menu that is open.
 #[derive(Clone, PartialEq)]
-struct Open {
+struct OpenMenu {
     target: Target,
     /// Whether the run was playing when the menu opened.
     resumes: bool,
@@ -102,7 +102,7 @@ struct Open {
 #[component]
 pub(super) fn Hands(props: &Props) -> Html {
     let (context, root, things) = (use_page_context(), use_node_ref(), &props.layout.things);
-    let open = use_state_eq(|| None::<Open>);
+    let open = use_state_eq(|| None::<OpenMenu>);
     let current = use_state_eq(|| None::<Target>);
     let has_keyboard = use_mut_ref(|| false);
     let (shown, playing) = props.lab.ask(|lab| (lab.shown(), lab.is_playing()));
@@ -155,7 +155,7 @@ pub(super) fn Hands(props: &Props) -> Html {
             }
             let resumes = playing || open.as_ref().is_some_and(|it| it.resumes);
             act.emit(Action::Hold);
-            open.set(Some(Open { target, resumes }));
+            open.set(Some(OpenMenu { target, resumes }));
         }
     );
     let watch = !context.still;
@@ -164,9 +164,9 @@ pub(super) fn Hands(props: &Props) -> Html {
         move |choice| {
             focus_thing(&root, stop);
             match choice {
-                Choice::Nothing => return close.emit(()),
-                Choice::Details => inspect.emit(open.as_ref().map(|it| it.target.clone())),
-                Choice::Does(operation) => act.emit(Action::Act { operation, watch }),
+                MenuChoice::Nothing => return close.emit(()),
+                MenuChoice::Details => inspect.emit(open.as_ref().map(|it| it.target.clone())),
+                MenuChoice::Does(operation) => act.emit(Action::Act { operation, watch }),
             }
             open.set(None);
         }

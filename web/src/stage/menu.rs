@@ -64,7 +64,7 @@ crate::words::words! {
 }
 
 /// What the reader chose in a menu.
-pub(super) enum Choice {
+pub(super) enum MenuChoice {
     Nothing,
     /// Opens the inspector on the object.
     Details,
@@ -79,7 +79,7 @@ pub(super) struct Props {
     /// The area of the object that the menu belongs to, in pixels relative to the picture.
     pub(super) beside: Area,
     pub(super) stage: NodeRef,
-    pub(super) on_choice: Callback<Choice>,
+    pub(super) on_choice: Callback<MenuChoice>,
 }
 
 /// The menu, showing its top level or a submenu.
@@ -96,14 +96,14 @@ pub(super) fn StageMenu(props: &Props) -> Html {
     let page = page_at(&props.menu, &way);
     let choose = callback!([props.menu, props.on_choice, way], move |at: usize| {
         match page_at(&menu, &way).rows.get(at).map(|it| &it.press) {
-            Some(Press::Does(operation)) => on_choice.emit(Choice::Does(operation.clone())),
+            Some(Press::Does(operation)) => on_choice.emit(MenuChoice::Does(operation.clone())),
             Some(Press::Opens(_)) => way.set([&way[..], &[at]].concat()),
             Some(Press::Refused) | None => {}
         }
     });
     let back = callback!([way], move |()| way
         .set(way[..way.len().saturating_sub(1)].to_vec()));
-    let close = props.on_choice.reform(|()| Choice::Nothing);
+    let close = props.on_choice.reform(|()| MenuChoice::Nothing);
     let onkeydown = callback!([node, choose, back, close], move |event: KeyboardEvent| {
         let key = event.key();
         match (&*key, key.parse::<usize>()) {
@@ -134,7 +134,7 @@ pub(super) fn StageMenu(props: &Props) -> Html {
             <div class="menu-head">
                 if !way.is_empty() { { button(Icon::StepBack, Word::Back, "back", back.reform(|_| ())) } }
                 <p><b>{ page.title.get(lang) }</b>{ " " }<span>{ page.about.get(lang) }</span></p>
-                if context.ui.view() == "full" { { button(Icon::Find, Word::Details, "details", props.on_choice.reform(|_| Choice::Details)) } }
+                if context.ui.view() == "full" { { button(Icon::Find, Word::Details, "details", props.on_choice.reform(|_| MenuChoice::Details)) } }
                 { button(Icon::Close, Word::Close, "close", close.reform(|_| ())) }
             </div>
             <div role="menu" aria-label={page.title.get(lang).to_owned()}>{ for page.rows.iter().enumerate().map(|(at, it)| line(it, at, lang, props.shows_costs, &choose)) }</div>

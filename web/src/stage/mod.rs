@@ -22,10 +22,10 @@ use zablab_view::stage::{Area, Shot};
 
 use crate::app::StoryRequest;
 use crate::lab_handle::LabHandle;
-use crate::motion::Size;
+use crate::motion::SizeObserver;
 use drawing::Drawing;
 pub(crate) use drawing::Stages;
-use hands::{Hands, Layout};
+use hands::{ClickAreas, Hands};
 
 const XHTML: &str = "http://www.w3.org/1999/xhtml";
 
@@ -54,7 +54,7 @@ impl PartialEq for Props {
 }
 
 /// A change that the stage detects after it was rendered.
-pub(crate) enum Change {
+pub(crate) enum LayoutChange {
     /// The size of its box may have changed.
     Resized,
     /// The clickable areas have moved.
@@ -71,19 +71,19 @@ struct LaidOut {
 }
 
 /// One run as a picture, with its buttons and its table for screen readers.
-pub(crate) struct Stage {
+pub(crate) struct StageComponent {
     frame: NodeRef,
     svg: NodeRef,
     drawing: Option<Rc<RefCell<Drawing>>>,
     laid_out: Option<LaidOut>,
     view_box: String,
     areas: Vec<(ServerId, Area)>,
-    pressables: Option<Rc<Layout>>,
-    watcher: Option<Size>,
+    pressables: Option<Rc<ClickAreas>>,
+    watcher: Option<SizeObserver>,
 }
 
-impl Component for Stage {
-    type Message = Change;
+impl Component for StageComponent {
+    type Message = LayoutChange;
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
@@ -99,10 +99,10 @@ impl Component for Stage {
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, change: Change) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, change: LayoutChange) -> bool {
         match change {
-            Change::Resized => self.lay_out(ctx.props()),
-            Change::ButtonsMoved => true,
+            LayoutChange::Resized => self.lay_out(ctx.props()),
+            LayoutChange::ButtonsMoved => true,
         }
     }
 
@@ -120,18 +120,18 @@ impl Component for Stage {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if let Some(frame) = self.frame.cast::<Element>().filter(|_| first) {
-            let resized = ctx.link().callback(|()| Change::Resized);
-            self.watcher = Some(Size::of(&frame, resized));
+            let resized = ctx.link().callback(|()| LayoutChange::Resized);
+            self.watcher = Some(SizeObserver::of(&frame, resized));
             let svg = self.svg.cast::<Element>();
             self.drawing = svg.map(|svg| ctx.props().stages.mount(svg));
         }
         if self.lay_out(ctx.props()) {
-            ctx.link().send_message(Change::ButtonsMoved);
+            ctx.link().send_message(LayoutChange::ButtonsMoved);
         }
     }
 }
 
-impl Stage {
+impl StageComponent {
     /// Lays out and draws the picture for the element's current size. Returns true if the buttons must be rendered again.
     fn lay_out(&mut self, props: &Props) -> bool {
         let (Some(frame), Some(drawing)) = (self.frame.cast::<Element>(), &self.drawing) else {
@@ -155,7 +155,7 @@ impl Stage {
         let animation = props.shot.animation(size.0, size.1, props.lang);
         let had_buttons = !self.areas.is_empty();
         self.areas = animation.button_areas();
-        let layout = |lab: &LabHandle<u64>| lab.ask(|lab| Layout::of(&animation, size, lab));
+        let layout = |lab: &LabHandle<u64>| lab.ask(|lab| ClickAreas::of(&animation, size, lab));
         self.pressables = props.hands.as_ref().map(layout).map(Rc::new);
         let mut drawing = drawing.borrow_mut();
         drawing.begin(animation, props.stages.moment_ms());

@@ -35,7 +35,7 @@ pub(crate) use act::Hint;
 pub(crate) use pictures::pictures;
 pub(crate) use present::Present;
 pub(crate) use prose::{formatted, paragraph};
-pub(crate) use size::Size;
+pub(crate) use size::SizeClass;
 pub(crate) use stops::Stops;
 pub(crate) use story_words::Word;
 pub(crate) use top::Top;
@@ -150,7 +150,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) story: StoryView,
-    pub(crate) size: Size,
+    pub(crate) size: SizeClass,
     /// The index of the selected answer, and how sure the reader is of it (0 for a guess, up to 2 for sure).
     pub(crate) chosen: (Option<usize>, Option<usize>),
     pub(crate) playing: bool,
@@ -198,7 +198,7 @@ pub(crate) fn Story(props: &Props) -> Html {
                 if let Some(timeline) = props.timeline.clone() { <section class="timeline">{ timeline }</section> }
             </div>
             <section class="tell" data-kind={end(story)}>
-                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, props.size == Size::Phone) }{ controls.challenge() }</div>
+                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, props.size == SizeClass::Phone) }{ controls.challenge() }</div>
                 { controls.answers() }
                 { controls.act() }
             </section>

@@ -14,7 +14,7 @@ use zablab_view::stage::Shot;
 use super::story_words as say;
 use crate::app::StoryRequest;
 use crate::lab_handle::LabHandle;
-use crate::stage::{Stage, Stages};
+use crate::stage::{StageComponent, Stages};
 use crate::words::seconds;
 
 pub(crate) fn pictures(
@@ -34,7 +34,7 @@ pub(crate) fn pictures(
             "" => story.plain().get(lang).to_owned(),
             line => line.to_owned(),
         };
-        html! { <Stage {shot} {label} {lang} stages={stages.clone()} {tools} {hands} {on_story} /> }
+        html! { <StageComponent {shot} {label} {lang} stages={stages.clone()} {tools} {hands} {on_story} /> }
     };
     let here = stage(lab.shot(), story.tool_buttons.clone(), hands);
     let Some(beside) = beside else {

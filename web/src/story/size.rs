@@ -2,7 +2,7 @@
 
 /// A size class, from which the style sheet takes its dimensions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Size {
+pub(crate) enum SizeClass {
     /// A window that is at least 1,000 pixels high and more than 860 wide.
     Tall,
     /// A laptop window.
@@ -17,7 +17,7 @@ pub(crate) enum Size {
     Card,
 }
 
-impl Size {
+impl SizeClass {
     /// The size class for a window of this size in pixels.
     pub(crate) const fn of(width: u32, height: u32) -> Self {
         match (width, height) {

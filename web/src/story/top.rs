@@ -3,7 +3,7 @@
 use yew::prelude::*;
 use zablab_view::Text;
 
-use super::Size;
+use super::SizeClass;
 use super::story_words::Word;
 use crate::context::use_page_context;
 use crate::editor::edit_button;
@@ -13,11 +13,11 @@ use crate::lab_handle::LabHandle;
 use crate::share::dialog::Share;
 use crate::top::logo;
 use crate::widgets::icon::{Icon, icon_button};
-use crate::words::Word as Page;
+use crate::words::Word as PageWord;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    pub(crate) size: Size,
+    pub(crate) size: SizeClass,
     /// The lesson's title, for the Share dialog.
     pub(crate) title: Text,
     /// A counter of requests to open the help dialog. The dialog opens whenever it changes to a non-zero value.
@@ -37,12 +37,12 @@ pub(crate) fn Top(props: &Props) -> Html {
             <span class="tag">{ Word::Tag.get(context.lang) }</span>
             <div class="tools">
                 { list_button(&context) }
-                if !matches!(props.size, Size::Frame | Size::Phone) { { edit_button(&context, true) } }
+                if !matches!(props.size, SizeClass::Frame | SizeClass::Phone) { { edit_button(&context, true) } }
                 <Share title={props.title.clone()} lab={props.lab.clone()} />
                 <button type="button" class="tool" onclick={props.on_lang.clone()} lang={context.lang.other().tag()}
-                    data-kind="tool" data-id="lang">{ context.word(Page::OtherLanguage) }</button>
-                { icon_button("tool", Icon::Theme.html(), context.word(Page::Theme), "tool", "theme", props.on_theme.clone()) }
-                if props.size != Size::Phone {
+                    data-kind="tool" data-id="lang">{ context.word(PageWord::OtherLanguage) }</button>
+                { icon_button("tool", Icon::Theme.html(), context.word(PageWord::Theme), "tool", "theme", props.on_theme.clone()) }
+                if props.size != SizeClass::Phone {
                     { icon_button("tool", Icon::Screen.html(), Word::Present.get(context.lang), "tool", "present", props.on_present.clone()) }
                     <Help summons={props.help} />
                 }

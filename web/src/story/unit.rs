@@ -4,14 +4,14 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
-use zablab_lab::course::{Part, Record, Score};
+use zablab_lab::course::{Score, UnitEntry, UnitRecord};
 use zablab_view::Lang;
 
 use super::LessonContext;
 use super::prose::formatted;
 use crate::app::StoryRequest;
 use crate::context::{PageContext, set_to, use_page_context};
-use crate::lesson_source::Unit;
+use crate::lesson_source::LoadedUnit;
 use crate::widgets::icon::Icon;
 use crate::widgets::sheet::{self, Sheet, use_sheet};
 
@@ -41,13 +41,13 @@ crate::words::plurals! {
 /// The unit (sequence of lessons) that the open lesson belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct InUnit {
-    pub(crate) unit: Rc<Unit>,
+    pub(crate) unit: Rc<LoadedUnit>,
     /// The index of the open lesson in the unit, from 0.
     pub(crate) at: usize,
 }
 
 impl InUnit {
-    pub(crate) fn next(&self) -> Option<&Part> {
+    pub(crate) fn next(&self) -> Option<&UnitEntry> {
         self.unit.course.parts.get(self.at + 1)
     }
 
@@ -75,10 +75,10 @@ impl InUnit {
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    pub(crate) unit: Rc<Unit>,
+    pub(crate) unit: Rc<LoadedUnit>,
     /// The index of the lesson that is open behind the dialog.
     pub(crate) shown: Option<usize>,
-    pub(crate) record: Record,
+    pub(crate) record: UnitRecord,
     pub(crate) can_clear: bool,
     /// The dialog opens whenever this changes to a non-zero value.
     pub(crate) calls: u32,
@@ -103,7 +103,7 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
             request.into_iter().for_each(|it| to.emit(it));
         })
     };
-    let row = |(at, (part, score)): (usize, (&Part, &Score))| {
+    let row = |(at, (part, score)): (usize, (&UnitEntry, &Score))| {
         let (is_next, is_shown) = (next == Some(at), props.shown == Some(at));
         // A click on the lesson in progress only closes the dialog, so that the lesson continues where the reader left it.
         let onclick = closing((unfinished != Some(at)).then_some(StoryRequest::Part(at)));

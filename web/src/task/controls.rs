@@ -8,7 +8,7 @@ use super::Props;
 use super::words::Word;
 use crate::app::StoryRequest;
 use crate::context::{PageContext, toggle};
-use crate::story::Word as Story;
+use crate::story::Word as StoryWord;
 use crate::widgets::icon::Icon;
 
 pub(super) fn controls(
@@ -32,7 +32,7 @@ pub(super) fn controls(
     let restart = context.ask(Action::Task(TaskAction::Restart));
     let (label, id, onclick) = match task.is_solved {
         false => (
-            Story::NextStep.get(lang),
+            StoryWord::NextStep.get(lang),
             "story",
             press(StoryRequest::Next),
         ),
@@ -46,7 +46,7 @@ pub(super) fn controls(
             press(StoryRequest::NextLesson),
         ),
         true => (
-            Story::BackToLesson.get(lang),
+            StoryWord::BackToLesson.get(lang),
             "back",
             press(StoryRequest::Lesson),
         ),
@@ -60,12 +60,12 @@ pub(super) fn controls(
             </button>
             <div class="task-buttons">
                 if task.is_solved {
-                    { button("again", Icon::Again, Story::Again.get(lang), press(StoryRequest::Again), true) }
+                    { button("again", Icon::Again, StoryWord::Again.get(lang), press(StoryRequest::Again), true) }
                     if !task.shows_solution { { button("another", Icon::Restart, Word::AnotherWay.get(lang), restart, true) } }
                 } else {
                     { button("finish", Icon::NextNotable, Word::Skip.get(lang), press(StoryRequest::Finish), !is_idle) }
-                    { button("undo", Icon::Undo, Story::UndoLast.get(lang), press(StoryRequest::Undo), !task.is_at_start) }
-                    if !task.hints.is_empty() || task.has_solution { { button("hint", Icon::Help, Story::Hint.get(lang), toggle(is_hint_open), true) } }
+                    { button("undo", Icon::Undo, StoryWord::UndoLast.get(lang), press(StoryRequest::Undo), !task.is_at_start) }
+                    if !task.hints.is_empty() || task.has_solution { { button("hint", Icon::Help, StoryWord::Hint.get(lang), toggle(is_hint_open), true) } }
                 }
             </div>
         </div>

@@ -9,7 +9,7 @@ use super::words::{self, Word};
 use super::{Props, fault_mark};
 use crate::app::StoryRequest;
 use crate::context::PageContext;
-use crate::story::Word as Story;
+use crate::story::Word as StoryWord;
 use crate::widgets::icon::Icon;
 
 pub(super) fn footer(context: &PageContext, props: &Props) -> Html {
@@ -37,10 +37,10 @@ pub(super) fn footer(context: &PageContext, props: &Props) -> Html {
             </div>
             <div class="more">
                 if !task.is_at_start {
-                    { button(("move", "back"), Icon::StepBack, Story::StepBack.get(lang), press(StoryRequest::Move(Direction::Back))) }
+                    { button(("move", "back"), Icon::StepBack, StoryWord::StepBack.get(lang), press(StoryRequest::Move(Direction::Back))) }
                     { button(("task", "restart"), Icon::Restart, Word::Restart.get(lang), context.ask(Action::Task(TaskAction::Restart))) }
                 }
-                { button(("story", "lesson"), Icon::Story, Story::BackToLesson.get(lang), press(StoryRequest::Lesson)) }
+                { button(("story", "lesson"), Icon::Story, StoryWord::BackToLesson.get(lang), press(StoryRequest::Lesson)) }
             </div>
         </footer>
     }

@@ -20,7 +20,7 @@ pub(super) struct Props {
 
 /// Whether the main menu or one of its submenus is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Shown {
+enum MenuPage {
     Menu,
     Branches,
     Units,
@@ -33,7 +33,7 @@ enum Shown {
 pub(super) fn More(props: &Props) -> Html {
     let context = use_page_context();
     let lang = context.lang;
-    let shown = use_state(|| Shown::Menu);
+    let shown = use_state(|| MenuPage::Menu);
     let t = &props.transport;
     let (page, first) = (use_node_ref(), use_mut_ref(|| true));
     // The pressed item disappears, so move the focus into the menu or submenu that replaces it.
@@ -42,35 +42,35 @@ pub(super) fn More(props: &Props) -> Html {
             focus_first(&page);
         }
     });
-    let to = |page: Shown| set_to::<_, MouseEvent>(&shown, page);
+    let to = |page: MenuPage| set_to::<_, MouseEvent>(&shown, page);
     let inside = match *shown {
-        Shown::Menu => {
+        MenuPage::Menu => {
             let name = branches::shown(lang, t);
             let (unit, _) = words::unit(lang, t.unit);
-            let item = |page: Shown, id: &'static str, word: &'static str, note: String| {
+            let item = |page: MenuPage, id: &'static str, word: &'static str, note: String| {
                 html! { <Item kind="more" {id} onclick={to(page)} {note} stays=true>{ word }</Item> }
             };
             return html! {<div ref={page}>
-                { item(Shown::Units, "unit", Word::Unit.get(lang), unit.to_owned()) }
-                { item(Shown::Go, "go", Word::GoTo.get(lang), format!("{}/{}", t.step, t.total)) }
-                { item(Shown::Branches, "branch", page::Word::Branch.get(lang), name) }
-                { item(Shown::Breakpoints, "breakpoints", Word::Breakpoints.get(lang), t.breakpoints.to_string()) }
-                { item(Shown::Bookmarks, "bookmarks", Word::Bookmarks.get(lang), String::new()) }
+                { item(MenuPage::Units, "unit", Word::Unit.get(lang), unit.to_owned()) }
+                { item(MenuPage::Go, "go", Word::GoTo.get(lang), format!("{}/{}", t.step, t.total)) }
+                { item(MenuPage::Branches, "branch", page::Word::Branch.get(lang), name) }
+                { item(MenuPage::Breakpoints, "breakpoints", Word::Breakpoints.get(lang), t.breakpoints.to_string()) }
+                { item(MenuPage::Bookmarks, "bookmarks", Word::Bookmarks.get(lang), String::new()) }
                 <hr class="msep" />
                 <Item kind="more" id="link" onclick={props.on_link.clone()}>{ page::Word::CopyLink.get(lang) }</Item>
                 <div class="row">{ edits(&context, t) }</div>
             </div>};
         }
-        Shown::Branches => html! { <BranchTree lab={props.lab.clone()} /> },
-        Shown::Units => unit_list(&context, t.unit),
-        Shown::Breakpoints => {
+        MenuPage::Branches => html! { <BranchTree lab={props.lab.clone()} /> },
+        MenuPage::Units => unit_list(&context, t.unit),
+        MenuPage::Breakpoints => {
             html! { <BreakpointList lab={props.lab.clone()} servers={props.servers} /> }
         }
-        Shown::Bookmarks => html! { <BookmarkList lab={props.lab.clone()} step={t.step} /> },
-        Shown::Go => html! { <GoField lab={props.lab.clone()} step={t.step} /> },
+        MenuPage::Bookmarks => html! { <BookmarkList lab={props.lab.clone()} step={t.step} /> },
+        MenuPage::Go => html! { <GoField lab={props.lab.clone()} step={t.step} /> },
     };
     html! {<div ref={page}>
-        <Item kind="more" id="back" onclick={to(Shown::Menu)} stays=true>{ "‹ " }{ Word::Back.get(lang) }</Item>
+        <Item kind="more" id="back" onclick={to(MenuPage::Menu)} stays=true>{ "‹ " }{ Word::Back.get(lang) }</Item>
         <hr class="msep" />
         { inside }
     </div>}

@@ -7,7 +7,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
-use zablab_lab::{Action, Mark, MarkKind, Scale, Transport};
+use zablab_lab::{Action, MarkKind, Scale, TimelineMark, Transport};
 
 use super::branches;
 use super::cover::covers;
@@ -135,10 +135,10 @@ fn fork(from: u64, to: u64, name: Option<String>) -> Html {
 
 /// The marks to draw on the slider, such as chapters and crashes. Each comes with a flag that says whether its label fits
 /// without touching another.
-fn named<'a>(context: &PageContext, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
+fn named<'a>(context: &PageContext, t: &'a Transport) -> Vec<(&'a TimelineMark, bool)> {
     let track = track(context);
-    let at = |mark: &Mark| t.scale.place(mark.step, track);
-    let span = |mark: &Mark| {
+    let at = |mark: &TimelineMark| t.scale.place(mark.step, track);
+    let span = |mark: &TimelineMark| {
         let width = page::label_width(mark.name.get(context.lang)) * 9 / 8 + 16;
         match near_end(mark, t.scale) {
             true => (at(mark).saturating_sub(width), at(mark) + 10),
@@ -146,14 +146,14 @@ fn named<'a>(context: &PageContext, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
         }
     };
     // Always label the current chapter, because a neighbour's label above the thumb would be mistaken for it.
-    let shown = |mark: &Mark| mark.kind == MarkKind::Beat && mark.step == t.step;
+    let shown = |mark: &TimelineMark| mark.kind == MarkKind::Beat && mark.step == t.step;
     let kept = t.marks.iter().find(|mark| shown(mark)).map(span);
     let mut free = 0;
     let mut last: [Option<u64>; 5] = [None; 5];
     let mut drawn = Vec::new();
     // While a question is open, hide the marks and labels that would reveal what comes next.
-    let hidden = |mark: &Mark| context.asks && mark.step > t.step;
-    let told = |mark: &&Mark| mark.kind == MarkKind::Beat || !hidden(mark);
+    let hidden = |mark: &TimelineMark| context.asks && mark.step > t.step;
+    let told = |mark: &&TimelineMark| mark.kind == MarkKind::Beat || !hidden(mark);
     for mark in t.marks.iter().filter(told) {
         let before = last[mark.kind as usize].replace(at(mark));
         let close = if mark.kind == MarkKind::Crash {
@@ -181,11 +181,11 @@ fn named<'a>(context: &PageContext, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
 }
 
 /// Whether a mark is so near the end that its label goes to its left.
-fn near_end(mark: &Mark, scale: Scale) -> bool {
+fn near_end(mark: &TimelineMark, scale: Scale) -> bool {
     scale.place(mark.step, WHOLE) * 100 > WHOLE * 88
 }
 
-fn draw(context: &PageContext, mark: &Mark, scale: Scale, named: bool) -> Html {
+fn draw(context: &PageContext, mark: &TimelineMark, scale: Scale, named: bool) -> Html {
     let x = place(mark.step, scale);
     let anchor = if near_end(mark, scale) {
         "end"

@@ -24,7 +24,7 @@ const UNSUPPORTED: [&[u8]; 6] = [
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum UploadKind {
     Tar,
     GzippedTar,
     Zip,
@@ -34,7 +34,7 @@ pub(super) enum Kind {
     Plain,
 }
 
-impl Kind {
+impl UploadKind {
     pub(super) fn of(path: &str, head: &[u8]) -> Self {
         let begins = |head: &[u8], all: &[&[u8]]| all.iter().any(|magic| head.starts_with(magic));
         let is_gzip = head.starts_with(GZIP);
@@ -82,7 +82,7 @@ impl Kind {
 /// Whether a file's name looks like that of an archive. A file inside an archive can be judged only by its name, because its
 /// bytes are not read unless it is a file that ZooKeeper would read.
 pub(super) fn is_named_like_archive(path: &str) -> bool {
-    Kind::by_name(path) != Kind::Plain
+    UploadKind::by_name(path) != UploadKind::Plain
 }
 
 fn name(path: &str) -> String {
@@ -102,17 +102,29 @@ mod tests {
         let tar = download.next(512).expect("a header");
         let in_members = [gzipped(&tar[..9]), gzipped(&tar[9..])].concat();
         for name in ["x.tar", "X.TAR.GZ", "x.tar (1).gz", "x.zip", "x", "log.1"] {
-            assert_eq!(Kind::of(name, &tar), Kind::Tar);
-            assert_eq!(Kind::of(name, &gzipped(&tar)), Kind::GzippedTar);
-            assert_eq!(Kind::of(name, &in_members), Kind::GzippedTar);
-            assert_eq!(Kind::of(name, b"PK\x03\x04"), Kind::Zip);
-            assert_eq!(Kind::of(name, b"\xfd7zXZ\0"), Kind::Unsupported);
-            assert_eq!(Kind::of(name, &gzipped(&gzipped(&tar))), Kind::Unsupported);
+            assert_eq!(UploadKind::of(name, &tar), UploadKind::Tar);
+            assert_eq!(UploadKind::of(name, &gzipped(&tar)), UploadKind::GzippedTar);
+            assert_eq!(UploadKind::of(name, &in_members), UploadKind::GzippedTar);
+            assert_eq!(UploadKind::of(name, b"PK\x03\x04"), UploadKind::Zip);
+            assert_eq!(UploadKind::of(name, b"\xfd7zXZ\0"), UploadKind::Unsupported);
+            assert_eq!(
+                UploadKind::of(name, &gzipped(&gzipped(&tar))),
+                UploadKind::Unsupported
+            );
         }
         let snapshot = gzipped(&b"ZKSN".repeat(200));
-        assert_eq!(Kind::of("a.tar/snapshot.5.gz", &snapshot), Kind::Plain);
-        assert_eq!(Kind::of("lib/netty.jar", b"PK\x03\x04"), Kind::Plain);
-        assert_eq!(Kind::of("._x.tar.gz", b"\0\x05\x16\x07"), Kind::Plain);
-        assert_eq!(Kind::of("x.TGZ", b"<html>"), Kind::GzippedTar);
+        assert_eq!(
+            UploadKind::of("a.tar/snapshot.5.gz", &snapshot),
+            UploadKind::Plain
+        );
+        assert_eq!(
+            UploadKind::of("lib/netty.jar", b"PK\x03\x04"),
+            UploadKind::Plain
+        );
+        assert_eq!(
+            UploadKind::of("._x.tar.gz", b"\0\x05\x16\x07"),
+            UploadKind::Plain
+        );
+        assert_eq!(UploadKind::of("x.TGZ", b"<html>"), UploadKind::GzippedTar);
     }
 }

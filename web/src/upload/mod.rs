@@ -24,11 +24,11 @@ use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
-use zablab_lab::{Action, ImportId, Lab, Piece, Unread};
+use zablab_lab::{Action, FileEvent, ImportId, Lab, Unread};
 use zablab_view::Text;
 
 use self::inflate::Inflating;
-use self::kind::Kind;
+use self::kind::UploadKind;
 pub use self::picked::Picked;
 use self::words::{Skipped, Skips};
 use crate::browser::saved_run;
@@ -67,7 +67,7 @@ pub(crate) fn read(
             == 1;
         let sources = files
             .iter()
-            .map(|(path, file)| Source { path, file, alone });
+            .map(|(path, file)| UploadedFile { path, file, alone });
         Upload::new(lab, id, on_progress, skips).all(sources).await;
     });
 }
@@ -81,7 +81,7 @@ pub(crate) fn bring_back(lab: &Rc<RefCell<Lab>>, saved: String, on_progress: Cal
             return on_progress.emit(());
         };
         let id = lab.borrow_mut().begin_return(file.size() as u64, saved);
-        let source = Source {
+        let source = UploadedFile {
             path: "zablab.tar.gz",
             file,
             alone: true,
@@ -93,7 +93,7 @@ pub(crate) fn bring_back(lab: &Rc<RefCell<Lab>>, saved: String, on_progress: Cal
 
 /// One of the dropped or picked files.
 #[derive(Clone, Copy)]
-struct Source<'a> {
+struct UploadedFile<'a> {
     path: &'a str,
     file: &'a Blob,
     /// Whether this is the only file of the import, not counting `.zab` scripts. If it is an archive, the paths inside it
@@ -101,7 +101,7 @@ struct Source<'a> {
     alone: bool,
 }
 
-impl Source<'_> {
+impl UploadedFile<'_> {
     fn len(&self) -> u64 {
         self.file.size() as u64
     }
@@ -117,10 +117,10 @@ impl Source<'_> {
 }
 
 /// The lab has stopped the import and reports the reason itself.
-struct Stopped;
+struct ImportStopped;
 
 /// A callback that receives the next decompressed bytes.
-type See<'a> = &'a mut dyn FnMut(&mut Upload, &[u8]) -> Result<(), Stopped>;
+type BytesCallback<'a> = &'a mut dyn FnMut(&mut Upload, &[u8]) -> Result<(), ImportStopped>;
 
 /// An import in progress.
 struct Upload {
@@ -142,7 +142,7 @@ impl Upload {
         }
     }
 
-    async fn all(mut self, sources: impl Iterator<Item = Source<'_>>) {
+    async fn all(mut self, sources: impl Iterator<Item = UploadedFile<'_>>) {
         for source in sources {
             if self.file(source).await.is_err() {
                 return self.on_progress.emit(());
@@ -154,21 +154,21 @@ impl Upload {
         self.on_progress.emit(());
     }
 
-    async fn file(&mut self, source: Source<'_>) -> Result<(), Stopped> {
+    async fn file(&mut self, source: UploadedFile<'_>) -> Result<(), ImportStopped> {
         let (path, len) = (source.path, source.len());
         let head = self.bytes(source, 0..kind::HEAD).await?;
-        match Kind::of(path, &head) {
-            Kind::Tar => return self.tar(source, Inflating::Stored).await,
-            Kind::GzippedTar => return self.tar(source, Inflating::gzip()).await,
-            Kind::Zip => return self.zip(source).await,
-            Kind::Unsupported => self.skips.add(Skipped::Unsupported, path),
-            Kind::Plain if Lab::wants_file(path) => return self.plain(source).await,
-            Kind::Plain => self.lab(|lab, id| lab.import_left_out(id, path))?,
+        match UploadKind::of(path, &head) {
+            UploadKind::Tar => return self.tar(source, Inflating::Stored).await,
+            UploadKind::GzippedTar => return self.tar(source, Inflating::gzip()).await,
+            UploadKind::Zip => return self.zip(source).await,
+            UploadKind::Unsupported => self.skips.add(Skipped::Unsupported, path),
+            UploadKind::Plain if Lab::wants_file(path) => return self.plain(source).await,
+            UploadKind::Plain => self.lab(|lab, id| lab.import_left_out(id, path))?,
         }
         self.lab(|lab, id| lab.import_progress(id, len))
     }
 
-    async fn plain(&mut self, source: Source<'_>) -> Result<(), Stopped> {
+    async fn plain(&mut self, source: UploadedFile<'_>) -> Result<(), ImportStopped> {
         self.lab(|lab, id| lab.import_file(id, source.path, source.len()))?;
         for at in (0..source.len()).step_by(PIECE as usize) {
             let bytes = self.bytes(source, at..at + PIECE).await?;
@@ -178,7 +178,7 @@ impl Upload {
     }
 
     /// Whether to read a member of an archive. If not, records why it was skipped.
-    fn wants_member(&mut self, path: &str) -> Result<bool, Stopped> {
+    fn wants_member(&mut self, path: &str) -> Result<bool, ImportStopped> {
         if kind::is_named_like_archive(path) {
             self.skips.add(Skipped::Nested, path);
             return Ok(false);
@@ -198,11 +198,11 @@ impl Upload {
     /// damaged.
     async fn unpack(
         &mut self,
-        source: Source<'_>,
+        source: UploadedFile<'_>,
         mut range: Range<u64>,
         inflating: &mut Inflating,
-        see: See<'_>,
-    ) -> Result<bool, Stopped> {
+        see: BytesCallback<'_>,
+    ) -> Result<bool, ImportStopped> {
         while !range.is_empty() {
             let end = range.end.min(range.start.saturating_add(PIECE));
             let packed = self.bytes(source, range.start..end).await?;
@@ -221,7 +221,11 @@ impl Upload {
     }
 
     /// Reads a range of a file. The result is shorter if the file ends first.
-    async fn bytes(&mut self, source: Source<'_>, range: Range<u64>) -> Result<Vec<u8>, Stopped> {
+    async fn bytes(
+        &mut self,
+        source: UploadedFile<'_>,
+        range: Range<u64>,
+    ) -> Result<Vec<u8>, ImportStopped> {
         let (from, to) = (range.start as f64, range.end as f64);
         let read = match source.file.slice_with_f64_and_f64(from, to) {
             Ok(slice) => JsFuture::from(slice.array_buffer()).await,
@@ -231,35 +235,35 @@ impl Upload {
             .map_err(|_| self.unread(source, Unread::File))
     }
 
-    fn piece(&mut self, piece: Piece<'_>) -> Result<(), Stopped> {
+    fn piece(&mut self, piece: FileEvent<'_>) -> Result<(), ImportStopped> {
         self.lab(|lab, id| lab.import_piece(id, piece))
     }
 
-    /// Runs `act` on the simulator, and returns `Stopped` if `act` returns false. Also calls `on_progress`, at most once in
+    /// Runs `act` on the simulator, and returns `ImportStopped` if `act` returns false. Also calls `on_progress`, at most once in
     /// `TELL_MS`.
-    fn lab(&mut self, act: impl FnOnce(&mut Lab, ImportId) -> bool) -> Result<(), Stopped> {
+    fn lab(&mut self, act: impl FnOnce(&mut Lab, ImportId) -> bool) -> Result<(), ImportStopped> {
         let goes_on = act(&mut self.lab.borrow_mut(), self.id);
         let now_ms = now_ms();
         if now_ms - self.last_ms > TELL_MS {
             self.last_ms = now_ms;
             self.on_progress.emit(());
         }
-        goes_on.then_some(()).ok_or(Stopped)
+        goes_on.then_some(()).ok_or(ImportStopped)
     }
 
-    fn unread(&self, source: Source<'_>, why: Unread) -> Stopped {
+    fn unread(&self, source: UploadedFile<'_>, why: Unread) -> ImportStopped {
         self.lab
             .borrow_mut()
             .import_failed(self.id, source.path, why);
-        Stopped
+        ImportStopped
     }
 
     /// Aborts the whole import because one file cannot be read. Without that file, the report on whether its disk can be
     /// recovered would be wrong.
-    fn refuse(&self, source: Source<'_>, why: Text) -> Stopped {
+    fn refuse(&self, source: UploadedFile<'_>, why: Text) -> ImportStopped {
         self.lab
             .borrow_mut()
             .import_refused(self.id, source.path, why);
-        Stopped
+        ImportStopped
     }
 }

@@ -68,7 +68,7 @@ impl Picked {
             Self::Entries(entries) => return walk(entries, skips).await,
             Self::Files(files) => files,
         };
-        let mut names = Names::default();
+        let mut names = UsedNames::default();
         let named = |(path, file): (String, File)| Some((names.unique(&path, true, skips)?, file));
         files.into_iter().filter_map(named).collect()
     }
@@ -92,9 +92,9 @@ fn path_of(file: &File) -> String {
 
 /// The names already used in one drop.
 #[derive(Default)]
-struct Names(BTreeSet<String>);
+struct UsedNames(BTreeSet<String>);
 
-impl Names {
+impl UsedNames {
     /// Makes a name unique. A second `data` or `zk.tar.gz` is taken to come from another server, and is renamed as in `data
     /// (2)`. A second `log.1` is skipped, with the result `None`: ZooKeeper would not read it under another name, and it is
     /// unknown which server it belongs to.
@@ -116,7 +116,7 @@ impl Names {
 
 /// Collects the files of directories recursively.
 async fn walk(entries: Vec<FileSystemEntry>, skips: &mut Skips) -> Vec<(String, File)> {
-    let mut names = Names::default();
+    let mut names = UsedNames::default();
     let named = |entry: FileSystemEntry| {
         Some((names.unique(&entry.name(), entry.is_file(), skips)?, entry))
     };
@@ -179,7 +179,7 @@ mod tests {
 
     #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn equal_names_are_made_different_or_get_a_note() {
-        let (mut names, mut skips) = (Names::default(), Skips::default());
+        let (mut names, mut skips) = (UsedNames::default(), Skips::default());
         for (name, is_file, unique) in [
             ("log.tar", true, Some("log.tar")),
             ("log.tar (2)", false, Some("log.tar (2)")),

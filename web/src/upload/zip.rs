@@ -6,11 +6,11 @@
 use std::io;
 
 use rawzip::{CompressionMethod, MAX_CENTRAL_DIRECTORY_RECORD_SIZE, ReaderAt, ZipLocator};
-use zablab_lab::Piece;
+use zablab_lab::FileEvent;
 
 use super::inflate::Inflating;
 use super::words::{self, Skipped};
-use super::{Source, Stopped, Upload};
+use super::{ImportStopped, Upload, UploadedFile};
 
 /// The central directory must lie within this many bytes of the end, which is enough for some 30,000 members.
 const TAIL: u64 = 4 << 20;
@@ -19,7 +19,7 @@ const TAIL: u64 = 4 << 20;
 const HEADER: u64 = 30;
 
 /// A file in the central directory.
-struct Entry {
+struct ZipEntry {
     path: String,
     header_at: u64,
     packed_len: u64,
@@ -32,12 +32,12 @@ struct Entry {
 
 /// The last bytes of a zip file. They are read in advance, because `rawzip` reads synchronously while a browser reads files
 /// only asynchronously.
-struct Tail {
+struct ZipTail {
     start: u64,
     bytes: Vec<u8>,
 }
 
-impl ReaderAt for Tail {
+impl ReaderAt for ZipTail {
     fn read_at(&self, buffer: &mut [u8], offset: u64) -> io::Result<usize> {
         let offset = offset.checked_sub(self.start);
         self.bytes
@@ -46,7 +46,7 @@ impl ReaderAt for Tail {
 }
 
 /// The files in a zip, or `None` if its central directory is damaged or not entirely in the tail.
-fn entries(tail: &Tail) -> Option<Vec<Entry>> {
+fn entries(tail: &ZipTail) -> Option<Vec<ZipEntry>> {
     let mut buffer = vec![0; MAX_CENTRAL_DIRECTORY_RECORD_SIZE];
     let end = tail.start + tail.bytes.len() as u64;
     let zip = ZipLocator::new()
@@ -54,7 +54,7 @@ fn entries(tail: &Tail) -> Option<Vec<Entry>> {
         .ok()?;
     let (mut list, mut all) = (zip.entries(&mut buffer), Vec::new());
     while let Some(entry) = list.next_entry().ok()? {
-        all.push(Entry {
+        all.push(ZipEntry {
             // Zips made by Windows PowerShell 5 have backslashes in their paths.
             path: String::from_utf8_lossy(entry.file_path().as_bytes()).replace('\\', "/"),
             header_at: entry.local_header_offset(),
@@ -72,10 +72,10 @@ fn entries(tail: &Tail) -> Option<Vec<Entry>> {
 }
 
 impl Upload {
-    pub(super) async fn zip(&mut self, source: Source<'_>) -> Result<(), Stopped> {
+    pub(super) async fn zip(&mut self, source: UploadedFile<'_>) -> Result<(), ImportStopped> {
         let start = source.len().saturating_sub(TAIL);
         let bytes = self.bytes(source, start..source.len()).await?;
-        let Some(entries) = entries(&Tail { start, bytes }) else {
+        let Some(entries) = entries(&ZipTail { start, bytes }) else {
             return Err(self.refuse(source, words::no_zip_list()));
         };
         for entry in &entries {
@@ -84,14 +84,18 @@ impl Upload {
                 self.skips.add(Skipped::Link, &path);
             } else if self.wants_member(&path)? {
                 let len = entry.len;
-                self.piece(Piece::File { path: &path, len })?;
+                self.piece(FileEvent::File { path: &path, len })?;
                 self.zip_member(source, entry).await?;
             }
         }
         Ok(())
     }
 
-    async fn zip_member(&mut self, source: Source<'_>, entry: &Entry) -> Result<(), Stopped> {
+    async fn zip_member(
+        &mut self,
+        source: UploadedFile<'_>,
+        entry: &ZipEntry,
+    ) -> Result<(), ImportStopped> {
         let mut inflating = match entry.method {
             _ if entry.is_encrypted => {
                 return Err(self.refuse(source, words::encrypted(&entry.path)));
@@ -112,7 +116,7 @@ impl Upload {
 
         let (mut offset, mut crc) = (0, crc32fast::Hasher::new());
         let mut see = |upload: &mut Self, bytes: &[u8]| {
-            upload.piece(Piece::Bytes { offset, bytes })?;
+            upload.piece(FileEvent::Bytes { offset, bytes })?;
             crc.update(bytes);
             offset += bytes.len() as u64;
             Ok(())

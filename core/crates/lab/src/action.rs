@@ -5,7 +5,7 @@ use std::sync::Arc;
 use zablab_sim::protocol::Profile;
 use zablab_sim::world::command::Command;
 use zablab_store::base::{ClientId, ServerId};
-use zablab_view::inspect::{Change, Operation};
+use zablab_view::inspect::{Operation, PastChange};
 
 use crate::backup::drill::Plan;
 use crate::lesson::Lesson;
@@ -104,7 +104,7 @@ pub enum Action {
     /// Performs a command at the current step. If that step is in the past, a new branch starts there and the old one is kept.
     Perform(Command),
     /// Changes one past event and replays the user's later commands. The result is a new branch, and the old one is kept.
-    WhatIf(Change),
+    WhatIf(PastChange),
     /// Tries a restore on copies of the run, see [`crate::DrillView`].
     Drill(Plan),
     /// Turns one of the trial restores that `Drill` has run, given by its index, into a branch of the run.

@@ -124,7 +124,7 @@ pub(crate) fn syntax_help(text: &str) -> Text {
 
 /// A named position that the user can choose to go to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Offer {
+pub struct AnchorOffer {
     /// The name, as [`Anchor::parse`] reads it.
     pub anchor: String,
     /// The label for the user.
@@ -132,3 +132,7 @@ pub struct Offer {
     /// The number of steps before the position.
     pub step: u64,
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::AnchorOffer as Offer;

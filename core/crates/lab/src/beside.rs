@@ -18,7 +18,7 @@ use zablab_view::stage::Shot;
 
 use crate::lesson::Lesson;
 use crate::other_rules::with_rules;
-use crate::reader::Reader;
+use crate::reader::ReaderState;
 use crate::run::{BranchIndex, BranchState, Run, ScriptRun};
 use crate::screen::Screen;
 
@@ -57,14 +57,14 @@ pub(crate) struct SideBySide {
 
 #[derive(Clone, Debug)]
 struct OtherRun {
-    origin: Origin,
+    origin: BesideSource,
     names: [Text; 2],
     /// The simulation of the second run. It is created on first use.
     replica: Option<Box<Replica>>,
 }
 
 #[derive(Clone, Debug)]
-enum Origin {
+enum BesideSource {
     /// The second run repeats the main run's commands with different settings. The fields are the options of the script's
     /// `ensemble` line that differ, and the commands that have been repeated so far.
     Rules(String, Vec<Recorded>),
@@ -76,7 +76,7 @@ enum Origin {
 #[derive(Clone, Debug)]
 struct Replica {
     run: Run,
-    reader: Reader,
+    reader: ReaderState,
     screen: Screen,
 }
 
@@ -84,7 +84,7 @@ impl SideBySide {
     /// Sets up the second, side-by-side run if the lesson asks for one.
     pub(crate) fn read_lesson(&mut self, lesson: Option<&Lesson>) {
         self.other = lesson.and_then(|it| it.beside.clone()).map(|it| OtherRun {
-            origin: Origin::Rules(it.rules, Vec::new()),
+            origin: BesideSource::Rules(it.rules, Vec::new()),
             names: it.names,
             replica: None,
         });
@@ -119,7 +119,7 @@ impl SideBySide {
     pub(crate) fn follow(&mut self, run: &Run, now: Instant) {
         if self.shows_corrected(run) != Some(true) {
             self.other
-                .take_if(|it| matches!(it.origin, Origin::Script(_)));
+                .take_if(|it| matches!(it.origin, BesideSource::Script(_)));
         } else if self.other.is_none() {
             self.other = self.corrected.clone().map(OtherRun::corrected);
         }
@@ -163,7 +163,7 @@ impl OtherRun {
     /// Sets up a second run from `scenario`, the version of a lesson in which the demonstrated bug is fixed.
     fn corrected(scenario: Arc<Lesson>) -> Self {
         Self {
-            origin: Origin::Script(scenario),
+            origin: BesideSource::Script(scenario),
             names: [
                 text!("ZooKeeper 3.9.4, as released", "官方版本 3.9.4"),
                 text!("corrected by ZabLab", "ZabLab 修正版"),
@@ -175,10 +175,10 @@ impl OtherRun {
     /// Returns the step that corresponds to a position in the main run, and simulates up to it if necessary.
     fn place(&mut self, first: &Run, at: u64, now: Instant) -> Option<u64> {
         match &mut self.origin {
-            Origin::Rules(rules, done) => {
+            BesideSource::Rules(rules, done) => {
                 play_by_rules(&mut self.replica, (rules, done), first, (at, now))
             }
-            Origin::Script(lesson) => {
+            BesideSource::Script(lesson) => {
                 let replica = self.replica.get_or_insert_with(|| {
                     let (main, _) =
                         ScriptRun::to_end(lesson.script()).expect("built-in scenarios are tested");
@@ -192,7 +192,7 @@ impl OtherRun {
 
 impl Replica {
     fn new(main: BranchState, lesson: Option<Arc<Lesson>>) -> Box<Self> {
-        let (mut run, mut reader) = (Run::new(main), Reader::default());
+        let (mut run, mut reader) = (Run::new(main), ReaderState::default());
         run.set_lesson(lesson);
         reader.read_lesson(&run);
         Box::new(Self {

@@ -7,24 +7,24 @@ use std::sync::Arc;
 
 use zablab_script::scenario::{Images, Problem, ScriptError};
 use zablab_store::base::Text;
-use zablab_view::inspect::Change;
+use zablab_view::inspect::PastChange;
 
 use crate::controls::places;
-use crate::controls::steps::Growth;
+use crate::controls::steps::GrowthJob;
 use crate::disks::import::Imports;
 use crate::gallery::Library;
 use crate::lesson::Lesson;
-use crate::notice::{Notice, NoticeKind, Status};
+use crate::notice::{CurrentNotice, Notice, NoticeKind};
 use crate::player::Player;
 use crate::run::{BranchState, Run, RunState, ScriptRun, Slice, script_notice};
 use crate::share::saved_run::SavedRun;
-use crate::share_link::Arrival;
+use crate::share_link::LinkDestination;
 use crate::what_if::WhatIfReplay;
 use crate::work::{Work, WorkKind};
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Jobs {
-    job: Option<Job>,
+pub(crate) struct LabJobs {
+    job: Option<LabJob>,
 }
 
 /// The player that a job acts on, and the lessons and imported disks that the job's script may need.
@@ -35,22 +35,22 @@ pub(crate) struct JobContext<'a> {
 }
 
 #[derive(Clone, Debug)]
-enum Job {
+enum LabJob {
     /// Runs a script that will replace the current run. `link` is the position to show afterwards, if the script came from a
     /// link.
     Load {
         script: Box<ScriptRun>,
         lesson: Option<Arc<Lesson>>,
-        link: Option<Arrival>,
+        link: Option<LinkDestination>,
     },
     /// Restores a saved run by running the script of each of its branches in turn. The first field is the script that is
     /// running now.
     Restore(Box<ScriptRun>, Box<SavedRun>),
     WhatIf(Box<WhatIfReplay>),
-    Grow(Growth),
+    Grow(GrowthJob),
 }
 
-impl Jobs {
+impl LabJobs {
     pub(crate) const fn is_busy(&self) -> bool {
         self.job.is_some()
     }
@@ -60,21 +60,21 @@ impl Jobs {
     }
 
     pub(crate) fn cancel_growth(&mut self) {
-        self.job.take_if(|job| matches!(job, Job::Grow(_)));
+        self.job.take_if(|job| matches!(job, LabJob::Grow(_)));
     }
 
     /// Starts a background job for the rest of a forward jump, or of a search for the next place to stop, that was too long
     /// to simulate at once. Does nothing for `None`.
-    pub(crate) fn grow(&mut self, growth: Option<Growth>) {
+    pub(crate) fn grow(&mut self, growth: Option<GrowthJob>) {
         if let Some(growth) = growth {
-            self.job = Some(Job::Grow(growth));
+            self.job = Some(LabJob::Grow(growth));
         }
     }
 
-    pub(crate) fn what_if(&mut self, player: &mut Player, change: Change) {
+    pub(crate) fn what_if(&mut self, player: &mut Player, change: PastChange) {
         player.clock.pause();
         match WhatIfReplay::start(&player.run, change) {
-            Ok(replay) => self.job = Some(Job::WhatIf(Box::new(replay))),
+            Ok(replay) => self.job = Some(LabJob::WhatIf(Box::new(replay))),
             Err((kind, why)) => player.status.say(kind, why),
         }
     }
@@ -86,13 +86,13 @@ impl Jobs {
         script: &str,
         images: Images,
         lesson: Option<Arc<Lesson>>,
-        link: Option<Arrival>,
+        link: Option<LinkDestination>,
     ) {
         let mut all = context.imports.images(&context.player.run);
         all.extend(images);
         match ScriptRun::start(script, all).map(Box::new) {
             Ok(script) => {
-                self.job = Some(Job::Load {
+                self.job = Some(LabJob::Load {
                     script,
                     lesson,
                     link,
@@ -103,14 +103,14 @@ impl Jobs {
     }
 
     /// Shows a note once the script that is being loaded has finished. An error in the script takes precedence over the note.
-    pub(crate) fn note_after_script(&mut self, status: &mut Status, text: Text) {
+    pub(crate) fn note_after_script(&mut self, status: &mut CurrentNotice, text: Text) {
         let note = Notice {
             kind: NoticeKind::Limit,
             text,
             place: None,
         };
         match &mut self.job {
-            Some(Job::Load { script, .. } | Job::Restore(script, _)) => script.set_note(note),
+            Some(LabJob::Load { script, .. } | LabJob::Restore(script, _)) => script.set_note(note),
             _ if status.notice().is_none() => status.set_notice(Some(note)),
             _ => {}
         }
@@ -127,10 +127,10 @@ impl Jobs {
     pub(crate) fn progress(&self, run: &Run) -> Option<Work> {
         let timeline = &run.branch().timeline;
         Some(match self.job.as_ref()? {
-            Job::Load { script, .. } => script.work(WorkKind::Script),
-            Job::Restore(script, _) => script.work(WorkKind::Restore),
-            Job::WhatIf(replay) => replay.work(),
-            Job::Grow(_) => Work {
+            LabJob::Load { script, .. } => script.work(WorkKind::Script),
+            LabJob::Restore(script, _) => script.work(WorkKind::Restore),
+            LabJob::WhatIf(replay) => replay.work(),
+            LabJob::Grow(_) => Work {
                 kind: WorkKind::Search,
                 line: 0,
                 lines: 0,
@@ -143,13 +143,13 @@ impl Jobs {
     /// Does at most `steps` steps of the job. True if a newly loaded script has replaced the run.
     pub(crate) fn advance(&mut self, context: JobContext, steps: u64) -> bool {
         match self.job.take() {
-            Some(Job::Load {
+            Some(LabJob::Load {
                 script,
                 lesson,
                 link,
             }) => return self.advance_load(context, *script, lesson, link, steps),
-            Some(Job::Restore(script, mut saved)) => match script.advance(steps) {
-                Slice::More(script) => self.job = Some(Job::Restore(Box::new(script), saved)),
+            Some(LabJob::Restore(script, mut saved)) => match script.advance(steps) {
+                Slice::More(script) => self.job = Some(LabJob::Restore(Box::new(script), saved)),
                 Slice::Done(branch, _) => {
                     saved.add_branch(branch);
                     self.restore_next(context, saved);
@@ -162,11 +162,11 @@ impl Jobs {
                     context.player.status.say(NoticeKind::Refused, why);
                 }
             },
-            Some(Job::WhatIf(mut replay)) => match replay.advance(steps) {
-                true => self.job = Some(Job::WhatIf(replay)),
+            Some(LabJob::WhatIf(mut replay)) => match replay.advance(steps) {
+                true => self.job = Some(LabJob::WhatIf(replay)),
                 false => replay.finish(context.player),
             },
-            Some(Job::Grow(growth)) => self.grow(growth.advance(context.player, steps)),
+            Some(LabJob::Grow(growth)) => self.grow(growth.advance(context.player, steps)),
             None => {}
         }
         false
@@ -177,7 +177,7 @@ impl Jobs {
         context: JobContext,
         script: ScriptRun,
         lesson: Option<Arc<Lesson>>,
-        link: Option<Arrival>,
+        link: Option<LinkDestination>,
         steps: u64,
     ) -> bool {
         let JobContext {
@@ -192,7 +192,7 @@ impl Jobs {
         match script.advance(steps) {
             Slice::More(script) => {
                 let script = Box::new(script);
-                self.job = Some(Job::Load {
+                self.job = Some(LabJob::Load {
                     script,
                     lesson,
                     link,
@@ -222,7 +222,7 @@ impl Jobs {
         } = context;
         if let Some(next) = saved.left.front() {
             match ScriptRun::start(&next.script, imports.images(&player.run)) {
-                Ok(script) => self.job = Some(Job::Restore(Box::new(script), saved)),
+                Ok(script) => self.job = Some(LabJob::Restore(Box::new(script), saved)),
                 Err(_) => player.status.say(NoticeKind::Refused, unreadable()),
             }
             return;
@@ -245,7 +245,7 @@ impl Jobs {
         player.show_replaced_run(lesson.as_ref(), at, library);
         player.reader.set_chapters_turned(reader.chapters_turned);
         // The saved position may lie beyond the end of the script. In that case, simulate the missing steps.
-        self.grow((at > len).then(|| Growth::to(at)));
+        self.grow((at > len).then(|| GrowthJob::to(at)));
     }
 }
 

@@ -84,7 +84,7 @@ mod what_if;
 mod work;
 
 pub use action::{Action, Direction, Speed};
-pub use anchor::{Anchor, Offer};
+pub use anchor::{Anchor, AnchorOffer};
 pub use backup::cover::{Cover, CoverGap};
 pub use backup::drill::{self, DrillView};
 pub use backup::risk;
@@ -107,21 +107,30 @@ pub use lesson_link::LESSON_LINK_MAX;
 pub use playback::flights::{self, Flight};
 pub use reader::Given;
 pub use run::{Bookmark, Shown};
-pub use screen::{Breach, EventFilter, EventKind, EventPage};
+pub use screen::{Breach, EventCategory, EventFilter, EventPage};
 pub use search::Search;
 pub use share_link::{LINK_MAX, Shared};
 pub use staging::MoveProgress;
 pub use story::{Chapter, ChapterCaption, StoryView};
 pub use tools::{Tool, ToolButton};
-pub use transport::{Branch, EventLine, Mark, MarkKind, Notice, NoticeKind, Scale, Transport};
+pub use transport::{
+    Branch, EventLine, MarkKind, Notice, NoticeKind, Scale, TimelineMark, Transport,
+};
 pub use unit::Unit;
 pub use work::{Work, WorkKind};
 pub use zablab_sim::protocol::Profile;
 pub use zablab_sim::world::command::{Command, CrashKind, Endpoint};
 pub use zablab_store::base::{ClientId, Duration, Order, ServerId};
-pub use zablab_store::storage::{Member, Piece, Unpacking};
+pub use zablab_store::storage::{FileEvent, MemberEvent, Unpacking};
 
 /// The earlier name of [`StoryView`], kept for compatibility.
 pub type Telling = StoryView;
 /// The earlier name of [`ChapterCaption`], kept for compatibility.
 pub type Story = ChapterCaption;
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    AnchorOffer as Offer, EventCategory as EventKind, FileEvent as Piece, MemberEvent as Member,
+    TimelineMark as Mark,
+};

@@ -28,12 +28,12 @@ pub enum NoticeKind {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Status {
+pub(crate) struct CurrentNotice {
     notice: Option<Notice>,
     version: u64,
 }
 
-impl Status {
+impl CurrentNotice {
     pub(crate) const fn notice(&self) -> Option<&Notice> {
         self.notice.as_ref()
     }

@@ -28,7 +28,7 @@ pub struct Shared {
 
 /// The moment that a link leads to.
 #[derive(Clone, Debug)]
-pub(crate) enum Arrival {
+pub(crate) enum LinkDestination {
     /// A number of steps, and the hash that the run is expected to have after them.
     Step(u64, u32),
     /// The text of a [`crate::Anchor`].
@@ -125,7 +125,7 @@ pub(crate) fn decoded(text: &str) -> Option<String> {
 pub(crate) fn read_lesson_link(
     fragment: &str,
     own_script: &str,
-) -> Result<Option<(String, Arrival)>, Unreadable> {
+) -> Result<Option<(String, LinkDestination)>, Unreadable> {
     // A lesson supplies its own script, so a link to it may end with the digest without being truncated.
     let last_key = fragment.rsplit('&').next().unwrap_or_default();
     if ends_before_run(fragment) && !last_key.starts_with("digest=") {
@@ -144,8 +144,8 @@ pub(crate) fn read_lesson_link(
     };
     let step = at.strip_prefix("t=").unwrap_or(at).parse().ok();
     let arrival = match step.zip(digest) {
-        Some((step, digest)) => Arrival::Step(step, digest),
-        None => Arrival::Named(at.to_owned()),
+        Some((step, digest)) => LinkDestination::Step(step, digest),
+        None => LinkDestination::Named(at.to_owned()),
     };
     let script = run.unwrap_or_else(|| own_script.to_owned());
     Ok(Some((script, arrival)))

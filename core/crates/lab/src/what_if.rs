@@ -19,7 +19,7 @@ use zablab_script::scenario::print;
 use zablab_sim::history::{MessageTrace, Recorded, StepKind};
 use zablab_sim::world::{Command, Endpoint, Outcome, PacketMatch};
 use zablab_store::base::Instant;
-use zablab_view::inspect::Change;
+use zablab_view::inspect::PastChange;
 use zablab_view::{Text, caption};
 
 use crate::notice::NoticeKind;
@@ -66,17 +66,17 @@ pub(crate) struct Fork {
 
 impl Fork {
     /// Finds where a change forks from the branch. Fails if the branch has no such message or command.
-    pub(crate) fn of(branch: &BranchState, change: Change) -> Result<Self, Text> {
+    pub(crate) fn of(branch: &BranchState, change: PastChange) -> Result<Self, Text> {
         match change {
-            Change::Lost(message) => Self::at_message(branch, message, |packet, said| {
+            PastChange::Lost(message) => Self::at_message(branch, message, |packet, said| {
                 let name = text!("{said} lost", "{said} 丢失"; said);
                 (Command::Lose(packet), name)
             }),
-            Change::Late(message, by) => Self::at_message(branch, message, |packet, said| {
+            PastChange::Late(message, by) => Self::at_message(branch, message, |packet, said| {
                 let name = text!("{said} late by {by}", "{said} 延迟 {by}"; said, by);
                 (Command::Late { packet, by }, name)
             }),
-            Change::Without(step) => {
+            PastChange::Without(step) => {
                 let recording = branch.timeline.recording();
                 let found = recording.commands.iter().find(|c| c.at_step == step);
                 let without = what(&found.ok_or_else(no_command)?.command);
@@ -87,7 +87,7 @@ impl Fork {
                     message: None,
                 })
             }
-            Change::Done { after, command } => Ok(Self {
+            PastChange::Done { after, command } => Ok(Self {
                 after: after.min(branch.timeline.len()),
                 name: what(&command),
                 command: Some(command),
@@ -140,7 +140,7 @@ impl Fork {
 }
 
 impl WhatIfReplay {
-    pub(crate) fn start(run: &Run, change: Change) -> Result<Self, (NoticeKind, Text)> {
+    pub(crate) fn start(run: &Run, change: PastChange) -> Result<Self, (NoticeKind, Text)> {
         run.check_room_for_branch()
             .map_err(|why| (NoticeKind::Limit, why))?;
         let old = run.branch();

@@ -6,7 +6,7 @@
 use super::caption::z;
 use zablab_sim::check::assumption::{BrokenAssumption, DamageKind};
 use zablab_sim::check::breach_detail::{BreachDetail, Difference};
-use zablab_sim::check::history::{Contradiction, Kind, Named};
+use zablab_sim::check::history::{Contradiction, ContradictionKind, OperationName};
 use zablab_sim::check::{REQUESTS_MAX, Unjudged};
 use zablab_sim::world::World;
 use zablab_store::base::{ClientId, ServerId, Text};
@@ -412,17 +412,19 @@ pub fn unjudged(why: Unjudged) -> Text {
 }
 
 fn contradiction(fault: &Contradiction) -> Text {
-    let asked = |it: &Named| {
+    let asked = |it: &OperationName| {
         let request = format!("{} {}", it.word, it.path);
         text!("{request} of client {client}", "客户端 {client} 的 {request}"; request = request.trim_end(), client = it.client)
     };
     match (fault.kind, &fault.first, &fault.second) {
-        (Kind::MissedEvent | Kind::EventOutOfPlace, _, Some(read)) => text!(
-            "Client {client} read a change of {path} that its watch had not reported.",
-            "客户端 {client} 读到了 {path} 的变更，而它的监听没有事先通知。";
-            client = read.client, path = read.path
-        ),
-        (Kind::UnwatchedEvent, ..) => text!(
+        (ContradictionKind::MissedEvent | ContradictionKind::EventOutOfPlace, _, Some(read)) => {
+            text!(
+                "Client {client} read a change of {path} that its watch had not reported.",
+                "客户端 {client} 读到了 {path} 的变更，而它的监听没有事先通知。";
+                client = read.client, path = read.path
+            )
+        }
+        (ContradictionKind::UnwatchedEvent, ..) => text!(
             "A client was notified although it had no such watch.",
             "客户端没有注册监听，却收到了通知。"
         ),

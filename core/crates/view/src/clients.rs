@@ -19,7 +19,7 @@ use super::writes::{Gone, Told, WriteId, Writes};
 use crate::quorum;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::broadcast::Leading;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::Phase;
 use zablab_sim::world::{self, End, Outcome, RecipeState, RequestOutcome, Running, Step, World};
 use zablab_store::base::{ClientId, ServerId, SessionId, Text};
@@ -262,7 +262,7 @@ fn own_leader<'a>(world: &'a World, client: &world::Client) -> Option<&'a Leadin
     let leaders = quorum::two_ensembles(world)?;
     let leader = peer(client.server?)?.status().leader;
     match peer(leader.filter(|it| leaders.contains(it))?)?.part() {
-        Part::Leading(leading) => Some(leading),
+        RoleState::Leading(leading) => Some(leading),
         _ => None,
     }
 }
@@ -271,7 +271,7 @@ fn own_leader<'a>(world: &'a World, client: &world::Client) -> Option<&'a Leadin
 fn leading(world: &World) -> Option<&Leading> {
     let running = world.hosts().iter().filter(|host| !host.paused);
     let leaders = running.filter_map(|host| match host.process.as_ref()?.part() {
-        Part::Leading(leading) if leading.phase == Phase::Broadcast => Some(&**leading),
+        RoleState::Leading(leading) if leading.phase == Phase::Broadcast => Some(&**leading),
         _ => None,
     });
     leaders.max_by_key(|leading| leading.epoch)

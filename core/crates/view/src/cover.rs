@@ -11,11 +11,11 @@ use super::log_index::Snapshot;
 use super::past_decisions::Recall;
 use crate::machines;
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::world::vault::{Backup, BackupKind, Work};
+use zablab_sim::world::vault::{Backup, BackupKind, CopyState};
 use zablab_sim::world::{End, Host, World};
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::{Zx, Zxid};
-use zablab_store::storage::backup::State;
+use zablab_store::storage::backup::ManifestState;
 
 /// The maximum number of snapshots shown per server.
 const SNAPSHOTS: usize = 3;
@@ -118,7 +118,7 @@ pub(super) fn backups(world: &World) -> Vec<BackupView> {
             zxid: backup.zxid.into(),
             from: own_start(backup),
             parent: backup.manifest.parent.as_ref().map(ToString::to_string),
-            runs: matches!(backup.work, Work::Running(_)),
+            runs: matches!(backup.work, CopyState::Running(_)),
             fuzzy_to: fuzzy_to(backup),
             whole: backup.counts(),
             percent: percent(backup),
@@ -134,8 +134,8 @@ pub fn percent_copied(done: u64, all: u64) -> u8 {
 
 fn percent(backup: &Backup) -> Option<u8> {
     match backup.manifest.state {
-        State::Taking { done, all } => Some(percent_copied(done, all)),
-        State::Whole | State::Broken(_) => None,
+        ManifestState::Taking { done, all } => Some(percent_copied(done, all)),
+        ManifestState::Whole | ManifestState::Broken(_) => None,
     }
 }
 

@@ -3,7 +3,7 @@
 
 use zablab_store::base::Text;
 use zablab_store::storage::epochs::EpochRefusal;
-use zablab_store::storage::{Finding, Misplaced, Refusal, Stop, StopWhy};
+use zablab_store::storage::{Finding, Misplaced, StartRefusal, Stop, StopWhy};
 
 /// Whether a finding is anything other than a normal step of recovery.
 pub fn is_unusual(finding: &Finding) -> bool {
@@ -105,19 +105,21 @@ pub fn finding(finding: &Finding) -> Text {
 }
 
 /// Why recovery refuses a disk.
-pub fn refusal(why: &Refusal) -> Text {
+pub fn refusal(why: &StartRefusal) -> Text {
     match why {
-        Refusal::NoUsableSnapshot => text!("no snapshot can be used", "没有可用的快照"),
-        Refusal::NoSnapshot => text!("there are logs but no snapshot", "有事务日志，但没有快照"),
-        Refusal::Corrupt(why) => why.text(),
-        Refusal::Gap(m) => text!("writes are missing: {m}", "缺少写入：{m}"; m = misplaced(m)),
-        Refusal::Disorder(m) => {
+        StartRefusal::NoUsableSnapshot => text!("no snapshot can be used", "没有可用的快照"),
+        StartRefusal::NoSnapshot => {
+            text!("there are logs but no snapshot", "有事务日志，但没有快照")
+        }
+        StartRefusal::Corrupt(why) => why.text(),
+        StartRefusal::Gap(m) => text!("writes are missing: {m}", "缺少写入：{m}"; m = misplaced(m)),
+        StartRefusal::Disorder(m) => {
             text!("writes are in the wrong order: {m}", "写入顺序错误：{m}"; m = misplaced(m))
         }
-        Refusal::Poison(zxid) => {
+        StartRefusal::Poison(zxid) => {
             text!("no server can apply {zxid}", "没有服务器能应用 {zxid}"; zxid = zxid.on_page())
         }
-        Refusal::Damaged(why) => {
+        StartRefusal::Damaged(why) => {
             text!("a record is damaged: {why}", "有一条记录损坏：{why}"; why = stop(why))
         }
     }

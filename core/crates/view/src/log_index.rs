@@ -39,7 +39,7 @@ const MOST_READ: u64 = 1 << 18;
 /// The indexes of all logs.
 #[derive(Clone, Debug, Default)]
 pub struct LogIndex {
-    files: BTreeMap<(ServerId, FileName), Index>,
+    files: BTreeMap<(ServerId, FileName), FileIndex>,
     /// For each snapshot that was checked, its content and whether it is readable.
     read: BTreeMap<(ServerId, FileName), (Content, bool)>,
 }
@@ -50,7 +50,7 @@ pub struct Tail {
     /// The newest records that can be read, ascending.
     pub records: Vec<Shelved>,
     /// The unreadable records among and after `records`.
-    pub damaged: Vec<(Zxid, Damage)>,
+    pub damaged: Vec<(Zxid, RecordDamage)>,
     /// The zxid in the name of the oldest log file. Only set if the log has records older than those in `records`.
     pub first: Option<Zxid>,
     /// The first record that is not in `records` because it is newer than the `until` passed to `LogIndex::tail`.
@@ -82,7 +82,7 @@ pub struct Shelved {
 #[derive(Clone, Debug)]
 pub(super) struct WholeLog {
     /// For each log file, oldest first: its records, and the offset up to which it is durable.
-    files: Vec<(Arc<Vec<Entry>>, u64)>,
+    files: Vec<(Arc<Vec<IndexedRecord>>, u64)>,
     snapshots: Vec<Snapshot>,
 }
 
@@ -93,7 +93,7 @@ pub(super) struct Logged {
     /// A hash that identifies the write, whatever its zxid. It is meaningless if the record is damaged.
     pub(super) stamp: Stamp,
     pub(super) durable: bool,
-    pub(super) damage: Option<Damage>,
+    pub(super) damage: Option<RecordDamage>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -108,7 +108,7 @@ pub struct Snapshot {
 
 /// What is wrong with a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Damage {
+pub enum RecordDamage {
     /// The record was only partly written, so its end is missing.
     Torn,
     /// The record's bytes have changed since they were written, so the checksum fails.
@@ -116,17 +116,17 @@ pub enum Damage {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Index {
+struct FileIndex {
     content: Content,
-    entries: Arc<Vec<Entry>>,
+    entries: Arc<Vec<IndexedRecord>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Entry {
+struct IndexedRecord {
     zxid: Zxid,
     stamp: Stamp,
     end: u64,
-    damage: Option<Damage>,
+    damage: Option<RecordDamage>,
     /// Whether the zxids in the file ascend up to this entry. A buggy release can log an older
     /// write again.
     are_ascending: bool,
@@ -188,7 +188,7 @@ impl WholeLog {
     }
 }
 
-impl Entry {
+impl IndexedRecord {
     const fn logged(&self, durable_end: u64) -> Logged {
         Logged {
             zxid: self.zxid,
@@ -302,14 +302,14 @@ impl LogIndex {
         found
     }
 
-    fn index(&mut self, server: ServerId, name: &FileName, content: &Content) -> &Index {
+    fn index(&mut self, server: ServerId, name: &FileName, content: &Content) -> &FileIndex {
         let index = self.files.entry((server, name.clone())).or_default();
         index.refresh(name, content);
         index
     }
 }
 
-impl Index {
+impl FileIndex {
     fn last_ends(&self, most: usize) -> Vec<u64> {
         let skip = self.entries.len().saturating_sub(most);
         self.entries[skip..].iter().map(|e| e.end).collect()
@@ -347,10 +347,10 @@ impl Index {
                 }
                 Ok(Err(StopWhy::Complete | StopWhy::Padding | StopWhy::Empty)) => return,
                 Ok(Err(why)) => match file.hidden_record(why) {
-                    Some(_) => (Damage::Corrupt, true),
-                    None => (Damage::Torn, false),
+                    Some(_) => (RecordDamage::Corrupt, true),
+                    None => (RecordDamage::Torn, false),
                 },
-                Err(_) => (Damage::Corrupt, true),
+                Err(_) => (RecordDamage::Corrupt, true),
             };
             let frame_end = frame_end(&self.content, at);
             let end = frame_end.unwrap_or(self.content.data_end());
@@ -363,10 +363,10 @@ impl Index {
         }
     }
 
-    fn push(&mut self, (zxid, stamp): (Zxid, Stamp), end: u64, damage: Option<Damage>) {
+    fn push(&mut self, (zxid, stamp): (Zxid, Stamp), end: u64, damage: Option<RecordDamage>) {
         let last = self.entries.last();
         let are_ascending = last.is_none_or(|it| it.are_ascending && it.zxid < zxid);
-        Arc::make_mut(&mut self.entries).push(Entry {
+        Arc::make_mut(&mut self.entries).push(IndexedRecord {
             zxid,
             stamp,
             end,
@@ -415,13 +415,17 @@ fn durable_end(disk: &Disk, name: &FileName) -> u64 {
 /// Whether the whole snapshot file survives a power loss. Its data must be fsynced. So must its directory entry, unless the file
 /// replaces a complete, durable snapshot of the same name.
 fn is_durable(disk: &Disk, name: &FileName) -> bool {
-    let whole = |file: zablab_store::storage::FileView<'_>| file.durable_end() >= file.data_end();
+    let whole = |file: zablab_store::storage::FileRef<'_>| file.durable_end() >= file.data_end();
     let had_it = || {
         let before = disk.durable_content(name);
         before.is_some_and(|content| Packing::of_name(name).looks_whole(content))
     };
     (disk.name_is_durable(name) || had_it()) && disk.file(name).is_some_and(whole)
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::RecordDamage as Damage;
 
 #[cfg(test)]
 mod tests {
@@ -523,7 +527,7 @@ mod tests {
         let z = |counter| Zxid::new(Epoch(1), counter);
         assert_eq!(
             tail.damaged,
-            [(z(2), Damage::Corrupt), (z(5), Damage::Torn)]
+            [(z(2), RecordDamage::Corrupt), (z(5), RecordDamage::Torn)]
         );
         let back = logs.tail(ServerId(1), &whole, 8, NEWEST);
         assert_eq!((back.records.len(), back.damaged.len()), (5, 0));

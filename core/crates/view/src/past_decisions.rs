@@ -29,14 +29,14 @@ const LINGERS: Duration = Duration::from_s(1);
 pub struct PastDecisions {
     cuts: Vec<Cut>,
     election_steps: Vec<ElectionStep>,
-    plans: Vec<Plan>,
+    plans: Vec<SyncDecision>,
     snapshots: Vec<Fuzzy>,
-    losses: Vec<Loss>,
+    losses: Vec<LostBytes>,
 }
 
 /// The log bytes that a server lost in a power loss.
 #[derive(Clone, Copy, Debug)]
-struct Loss {
+struct LostBytes {
     at: u64,
     server: ServerId,
     bytes: u64,
@@ -70,7 +70,7 @@ pub(super) struct ElectionStep {
 
 /// How a leader has decided to synchronise a follower or observer.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Plan {
+pub(super) struct SyncDecision {
     at: u64,
     pub(super) leader: ServerId,
     pub(super) learner: ServerId,
@@ -134,7 +134,7 @@ impl PastDecisions {
                 learner,
                 peer,
                 plan,
-            } => self.plans.push(Plan {
+            } => self.plans.push(SyncDecision {
                 at,
                 leader: server,
                 learner: *learner,
@@ -189,7 +189,7 @@ impl PastDecisions {
                 continue;
             };
             let logs = lost.files.iter().filter(|it| it.file.starts_with("log."));
-            self.losses.push(Loss {
+            self.losses.push(LostBytes {
                 at,
                 server: *server,
                 bytes: logs.map(|it| it.lost).sum(),
@@ -272,7 +272,7 @@ impl<'a> Recall<'a> {
     }
 
     /// How `leader` most recently chose to synchronize `learner`, a follower or observer: by DIFF, TRUNC or SNAP.
-    pub(super) fn plan(&self, leader: ServerId, learner: ServerId) -> Option<&'a Plan> {
+    pub(super) fn plan(&self, leader: ServerId, learner: ServerId) -> Option<&'a SyncDecision> {
         let plans = &self.memory.plans;
         let known = plans.partition_point(|plan| plan.at <= self.at);
         let mut newest = plans[..known].iter().rev();

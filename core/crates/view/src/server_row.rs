@@ -4,7 +4,7 @@
 use serde::Serialize;
 
 use super::cover::SpanView;
-use super::log_index::Damage;
+use super::log_index::RecordDamage;
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_store::base::{ServerId, Text};
@@ -196,7 +196,7 @@ pub enum InLog {
     /// A record that can be read.
     Whole,
     /// A record that cannot be read.
-    Damaged(Damage),
+    Damaged(RecordDamage),
 }
 
 /// How far a transaction has come on one server, from least to most.

@@ -9,8 +9,8 @@ use zablab_core::tree::{DataTree, Database};
 use zablab_core::view::{findings, next_step, text};
 
 use crate::args::DiffOptions;
-use crate::output::tree_json::{self, Node};
-use crate::output::{self, Failure};
+use crate::output::tree_json::{self, NodeJson};
+use crate::output::{self, CliError};
 use crate::recover as verdict;
 use crate::server_files::layout::{self, ServerDirs};
 
@@ -19,18 +19,18 @@ const LISTED_MAX: usize = 1_000;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Comparison {
+struct DiffJson {
     equal: bool,
     zxids: [String; 2],
     difference_count: usize,
-    differences: Vec<Difference>,
+    differences: Vec<NodeDifference>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     notes: Vec<String>,
 }
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Difference {
+enum NodeDifference {
     Only {
         path: String,
         only: &'static str,
@@ -44,13 +44,13 @@ enum Difference {
 }
 
 /// True when the trees are equal.
-pub fn run(options: &DiffOptions) -> Result<bool, Failure> {
+pub fn run(options: &DiffOptions) -> Result<bool, CliError> {
     let places = layout::places(&options.servers(), options.setup.profile)?;
     let mut notes = Vec::new();
     let mut load = |place| load(place, options, &mut notes);
     let (first, second) = (load(&places[0])?, load(&places[1])?);
     let differences = compare(&first.tree, &second.tree)?;
-    let comparison = Comparison {
+    let comparison = DiffJson {
         equal: differences.is_empty(),
         zxids: [&first, &second].map(|db| format!("{:#x}", db.last_zxid.0)),
         difference_count: differences.len(),
@@ -69,7 +69,7 @@ fn load(
     place: &ServerDirs,
     options: &DiffOptions,
     notes: &mut Vec<String>,
-) -> Result<Database, Failure> {
+) -> Result<Database, CliError> {
     let rules = place.rules(RecoverOptions {
         longest: options.servers().longest(),
         ..verdict::release(options.setup.profile)
@@ -81,12 +81,12 @@ fn load(
         let words = text::in_files(&findings::refusal(why));
         let next = next_step::after_recovery(&recovery, None)
             .map_or(String::new(), |next| text::in_files(&next));
-        Failure::Input(format!(
+        CliError::Input(format!(
             "{place}: does not start: {words}\nwhat to do: {next}"
         ))
     };
     if let Some(why) = &found.dir.misplaced {
-        return Err(Failure::Input(format!("{place}: does not start: {why}")));
+        return Err(CliError::Input(format!("{place}: does not start: {why}")));
     }
     match &recovery.outcome {
         Err(why) => Err(refused(why)),
@@ -94,7 +94,7 @@ fn load(
     }
 }
 
-fn compare(first: &DataTree, second: &DataTree) -> Result<Vec<Difference>, Failure> {
+fn compare(first: &DataTree, second: &DataTree) -> Result<Vec<NodeDifference>, CliError> {
     let paths = [first, second].map(|tree| BTreeSet::from_iter(tree_json::compared(tree)));
     let mut differences = Vec::new();
     for path in paths[0].union(&paths[1]) {
@@ -102,7 +102,7 @@ fn compare(first: &DataTree, second: &DataTree) -> Result<Vec<Difference>, Failu
         match (at(first, &paths[0]), at(second, &paths[1])) {
             (Some(a), Some(b)) if a == b => {}
             (Some(a), Some(b)) => differences.extend(fields(path, &a, &b)?),
-            (a, _) => differences.push(Difference::Only {
+            (a, _) => differences.push(NodeDifference::Only {
                 path: path.clone(),
                 only: if a.is_some() { "first" } else { "second" },
             }),
@@ -111,16 +111,20 @@ fn compare(first: &DataTree, second: &DataTree) -> Result<Vec<Difference>, Failu
     Ok(differences)
 }
 
-fn node_at(tree: &DataTree, seen: &BTreeSet<String>, path: &str) -> Option<Node> {
+fn node_at(tree: &DataTree, seen: &BTreeSet<String>, path: &str) -> Option<NodeJson> {
     let node = tree.node(path).filter(|_| seen.contains(path))?;
     Some(tree_json::node(tree, node))
 }
 
 /// The fields in which two znodes differ. Each field of the stat is compared separately.
-fn fields(path: &str, first: &Node, second: &Node) -> Result<Vec<Difference>, Failure> {
-    let json = |node: &Node| {
+fn fields(
+    path: &str,
+    first: &NodeJson,
+    second: &NodeJson,
+) -> Result<Vec<NodeDifference>, CliError> {
+    let json = |node: &NodeJson| {
         serde_json::to_value(node)
-            .map_err(|e| Failure::Input(format!("this node has no JSON form: {e}")))
+            .map_err(|e| CliError::Input(format!("this node has no JSON form: {e}")))
     };
     let (first, second) = (json(first)?, json(second)?);
     let mut found = Vec::new();
@@ -138,8 +142,8 @@ fn fields(path: &str, first: &Node, second: &Node) -> Result<Vec<Difference>, Fa
     Ok(found)
 }
 
-fn field_of(path: &str, field: &str, first: &Value, second: &Value) -> Option<Difference> {
-    (first != second).then(|| Difference::Field {
+fn field_of(path: &str, field: &str, first: &Value, second: &Value) -> Option<NodeDifference> {
+    (first != second).then(|| NodeDifference::Field {
         path: path.to_owned(),
         field: field.to_owned(),
         first: first.clone(),
@@ -147,11 +151,11 @@ fn field_of(path: &str, field: &str, first: &Value, second: &Value) -> Option<Di
     })
 }
 
-fn in_words(comparison: &Comparison) -> String {
+fn in_words(comparison: &DiffJson) -> String {
     let [first, second] = &comparison.zxids;
-    let line = |difference: &Difference| match difference {
-        Difference::Only { path, only } => format!("{path}: only in the {only}\n"),
-        Difference::Field {
+    let line = |difference: &NodeDifference| match difference {
+        NodeDifference::Only { path, only } => format!("{path}: only in the {only}\n"),
+        NodeDifference::Field {
             path,
             field,
             first,

@@ -15,7 +15,7 @@ use zablab_core::storage::{Content, Disk, FileName, ReadFiles};
 
 use crate::args::ExportOptions;
 use crate::boot;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 /// The number of bytes that are written at a time.
 const PIECE: u64 = 1 << 20;
@@ -34,7 +34,7 @@ struct ExportedFile {
 }
 
 /// Returns true if the script passed. The files are written in either case.
-pub fn run(options: &ExportOptions) -> Result<bool, Failure> {
+pub fn run(options: &ExportOptions) -> Result<bool, CliError> {
     let script = output::read_script(&options.path)?;
     let run_options = Options {
         keep: Keep::NoHistory,
@@ -48,7 +48,7 @@ pub fn run(options: &ExportOptions) -> Result<bool, Failure> {
     let hosts = runner.world().hosts();
     let host = hosts.iter().find(|host| host.id == options.server);
     let host = host.ok_or_else(|| {
-        Failure::Input(format!(
+        CliError::Input(format!(
             "zablab export: this ensemble has the servers 1 to {}",
             hosts.len()
         ))
@@ -77,9 +77,10 @@ pub fn write(
     out: &Path,
     server: ServerId,
     files: &BTreeMap<FileName, Content>,
-) -> Result<(), Failure> {
-    let bad =
-        |path: &Path, e: &dyn std::fmt::Display| Failure::Input(format!("{}: {e}", path.display()));
+) -> Result<(), CliError> {
+    let bad = |path: &Path, e: &dyn std::fmt::Display| {
+        CliError::Input(format!("{}: {e}", path.display()))
+    };
     if out.exists()
         && fs::read_dir(out)
             .map_err(|e| bad(out, &e))?
@@ -115,7 +116,7 @@ fn write_file(path: &Path, content: &Content) -> std::io::Result<()> {
     file.set_len(content.len())
 }
 
-fn tell(options: &ExportOptions, files: &BTreeMap<FileName, Content>) -> Result<(), Failure> {
+fn tell(options: &ExportOptions, files: &BTreeMap<FileName, Content>) -> Result<(), CliError> {
     let listed = files.iter().map(|(name, content)| ExportedFile {
         name: name.to_string(),
         bytes: content.len(),

@@ -14,7 +14,7 @@ use zablab_core::view::figure::{Figure, Style};
 
 use crate::args::{FigureKind, FigureOptions};
 use crate::lesson::file::{LessonPaths, is_markdown};
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 const STYLE: &str = concat!(
     include_str!("../../../../static/tokens.css"),
@@ -22,7 +22,7 @@ const STYLE: &str = concat!(
 );
 
 #[derive(Serialize)]
-struct Written {
+struct FigureJson {
     out: String,
     width: u32,
     height: u32,
@@ -30,9 +30,10 @@ struct Written {
 }
 
 /// Returns true if the expectations of the script held. The figure is written in either case.
-pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
+pub fn run(options: &FigureOptions) -> Result<bool, CliError> {
     let (mut lab, title, held) = open(&options.source)?;
-    let wrong = |option: &str, why: &str| Failure::Input(format!("zablab figure: {option}: {why}"));
+    let wrong =
+        |option: &str, why: &str| CliError::Input(format!("zablab figure: {option}: {why}"));
     // Look up `--at` and `--from` in a run of the script without its lesson, because in a lesson an unanswered question hides the
     // moments after it.
     let mut whole = lab.clone();
@@ -66,10 +67,10 @@ pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
     let still = "Only the second of the two runs moves there. Let the figure begin earlier.";
     let svg = svg.ok_or_else(|| wrong("--from", still))?;
     let out = options.out.display().to_string();
-    fs::write(&options.out, &svg.text).map_err(|e| Failure::Input(format!("{out}: {e}")))?;
+    fs::write(&options.out, &svg.text).map_err(|e| CliError::Input(format!("{out}: {e}")))?;
     let (width, height) = svg.size;
     match options.json {
-        true => output::print_json(&Written {
+        true => output::print_json(&FigureJson {
             out,
             width,
             height,
@@ -80,14 +81,14 @@ pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
     Ok(held)
 }
 
-fn open_lesson(paths: &LessonPaths) -> Result<(Lab, Text, bool), Failure> {
+fn open_lesson(paths: &LessonPaths) -> Result<(Lab, Text, bool), CliError> {
     let lesson = std::sync::Arc::new(paths.read()?);
     let place = |line: u32| {
         let line = lesson.line_in_file(line);
         format!("{}:{line}", paths.lesson().display())
     };
     let lab = Lab::open_lesson(lesson.clone());
-    let lab = lab.map_err(|e| Failure::Input(format!("{}: {}", place(e.at.line), e.problem)))?;
+    let lab = lab.map_err(|e| CliError::Input(format!("{}: {}", place(e.at.line), e.problem)))?;
     let failed = lab.notice().filter(|it| it.kind == NoticeKind::Script);
     if let Some(notice) = &failed {
         eprintln!(
@@ -101,7 +102,7 @@ fn open_lesson(paths: &LessonPaths) -> Result<(Lab, Text, bool), Failure> {
 
 /// Opens a lesson, a script or a bundled scenario. Returns the `Lab` that runs it, its title, and whether its expectations hold.
 /// If a script is identical to the script of a bundled lesson, that lesson's texts are used.
-fn open(source: &Path) -> Result<(Lab, Text, bool), Failure> {
+fn open(source: &Path) -> Result<(Lab, Text, bool), CliError> {
     let built_in =
         |scenario: &Scenario| (Lab::open_story(Some(scenario.id)), scenario.title(), true);
     let name = source.to_string_lossy();
@@ -116,7 +117,7 @@ fn open(source: &Path) -> Result<(Lab, Text, bool), Failure> {
         let missing = format!("{name}: there is no such file or scenario; {hint}");
         return Scenario::find(&name)
             .map(built_in)
-            .ok_or(Failure::Input(missing));
+            .ok_or(CliError::Input(missing));
     }
     if is_markdown(source) {
         return open_lesson(&LessonPaths::of(source));

@@ -15,8 +15,8 @@ use zablab_core::tree::{NodeOwner, TreeRules};
 use zablab_core::view::{findings, text};
 
 use crate::args::InspectOptions;
-use crate::output::values::{self, Value};
-use crate::output::{self, Failure};
+use crate::output::values::{self, ZnodeValue};
+use crate::output::{self, CliError};
 use crate::server_files::data_dir;
 use crate::server_files::layout::ServerDirs;
 
@@ -29,14 +29,14 @@ struct Inspected {
 struct InspectedFile {
     file: String,
     kind: &'static str,
-    lines: Vec<Entry>,
+    lines: Vec<InspectedItem>,
     verdict: String,
     whole: bool,
 }
 
 /// One record or node.
 #[derive(Serialize)]
-struct Entry {
+struct InspectedItem {
     #[serde(skip_serializing_if = "Option::is_none")]
     offset: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -46,11 +46,11 @@ struct Entry {
     text: String,
     /// The complete znode values. `text` shows only the beginning of a long value.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    values: Vec<Value>,
+    values: Vec<ZnodeValue>,
 }
 
 /// Which records and nodes are of interest.
-struct Filter<'a> {
+struct InspectFilter<'a> {
     from: Zxid,
     to: Zxid,
     path: Option<&'a str>,
@@ -58,8 +58,8 @@ struct Filter<'a> {
 }
 
 /// Returns true if no file is damaged or ends inside a record.
-pub fn run(options: &InspectOptions) -> Result<bool, Failure> {
-    let filter = Filter::of(options)?;
+pub fn run(options: &InspectOptions) -> Result<bool, CliError> {
+    let filter = InspectFilter::of(options)?;
     let whole_values = options.whole_values || options.path.is_some();
     let (mut files, mut whole, mut is_cut) = (Vec::new(), true, false);
     for named in &options.files {
@@ -84,7 +84,7 @@ pub fn run(options: &InspectOptions) -> Result<bool, Failure> {
 }
 
 /// The files to inspect: the named file or, for a directory, the server's logs and snapshots, oldest first.
-fn files_of(named: &Path) -> Result<Vec<PathBuf>, Failure> {
+fn files_of(named: &Path) -> Result<Vec<PathBuf>, CliError> {
     if named.exists() && !named.is_dir() {
         return Ok(vec![named.to_owned()]);
     }
@@ -94,7 +94,7 @@ fn files_of(named: &Path) -> Result<Vec<PathBuf>, Failure> {
     for dir in std::iter::once(&place.dir).chain(&place.log_dir) {
         let inner = dir.join("version-2");
         let dir = if inner.is_dir() { &inner } else { dir };
-        let unreadable = |e| Failure::Input(format!("{}: {e}", dir.display()));
+        let unreadable = |e| CliError::Input(format!("{}: {e}", dir.display()));
         dir.read_dir().map_err(unreadable)?;
         for name in data_dir::names_in(dir) {
             let zxid = zxid_in_name(&name, "log").max(zxid_in_name(&name, "snapshot"));
@@ -104,7 +104,7 @@ fn files_of(named: &Path) -> Result<Vec<PathBuf>, Failure> {
         }
     }
     if files.is_empty() {
-        return Err(Failure::Input(format!(
+        return Err(CliError::Input(format!(
             "{}: there is no log and no snapshot: name a data directory, its version-2, or a file",
             place.name
         )));
@@ -114,8 +114,8 @@ fn files_of(named: &Path) -> Result<Vec<PathBuf>, Failure> {
     Ok(files.into_iter().map(|(_, path)| path).collect())
 }
 
-impl<'a> Filter<'a> {
-    fn of(options: &'a InspectOptions) -> Result<Self, Failure> {
+impl<'a> InspectFilter<'a> {
+    fn of(options: &'a InspectOptions) -> Result<Self, CliError> {
         let zxid = |word: &Option<String>, open: Zxid| match word {
             None => Ok(open),
             Some(word) => {
@@ -153,7 +153,7 @@ impl<'a> Filter<'a> {
     }
 }
 
-fn inspect(path: &Path, content: Content, filter: &Filter<'_>) -> InspectedFile {
+fn inspect(path: &Path, content: Content, filter: &InspectFilter<'_>) -> InspectedFile {
     let file = path.display().to_string();
     let name = path.file_name().map(|name| name.to_string_lossy());
     let name = name.unwrap_or_default();
@@ -174,7 +174,12 @@ fn inspect(path: &Path, content: Content, filter: &Filter<'_>) -> InspectedFile 
     }
 }
 
-fn log_lines(file: String, name: &str, content: Content, filter: &Filter<'_>) -> InspectedFile {
+fn log_lines(
+    file: String,
+    name: &str,
+    content: Content,
+    filter: &InspectFilter<'_>,
+) -> InspectedFile {
     let mut inspected = InspectedFile {
         file,
         kind: "log",
@@ -223,7 +228,7 @@ fn log_lines(file: String, name: &str, content: Content, filter: &Filter<'_>) ->
             break why;
         }
         damaged += 1;
-        inspected.lines.push(Entry {
+        inspected.lines.push(InspectedItem {
             offset: Some(offset),
             zxid: None,
             checksum: None,
@@ -239,10 +244,10 @@ fn log_lines(file: String, name: &str, content: Content, filter: &Filter<'_>) ->
     inspected
 }
 
-fn record(found: &Found, filter: &Filter<'_>) -> Entry {
-    let mut values = Value::in_txn(&found.record.txn.body);
+fn record(found: &Found, filter: &InspectFilter<'_>) -> InspectedItem {
+    let mut values = ZnodeValue::in_txn(&found.record.txn.body);
     values.retain(|value| filter.takes_path(value.path()));
-    Entry {
+    InspectedItem {
         values,
         offset: Some(found.offset),
         zxid: Some(format!("{:#x}", found.record.zxid().0)),
@@ -255,7 +260,7 @@ fn snapshot_lines(
     file: String,
     name: &str,
     content: &Content,
-    filter: &Filter<'_>,
+    filter: &InspectFilter<'_>,
 ) -> InspectedFile {
     let rules = ReadRules {
         tree: TreeRules::zablab(),
@@ -278,7 +283,7 @@ fn snapshot_lines(
         }
     };
     let db = &loaded.database;
-    let line = |text: String| Entry {
+    let line = |text: String| InspectedItem {
         offset: None,
         zxid: None,
         checksum: None,
@@ -296,9 +301,11 @@ fn snapshot_lines(
             _ => filter.session.is_none(),
         };
         if owned && node.stat.mzxid >= filter.from && node.stat.mzxid <= filter.to {
-            inspected.lines.push(Entry {
+            inspected.lines.push(InspectedItem {
                 zxid: Some(format!("{:#x}", node.stat.mzxid.0)),
-                values: Value::of(path, node.data.as_ref()).into_iter().collect(),
+                values: ZnodeValue::of(path, node.data.as_ref())
+                    .into_iter()
+                    .collect(),
                 ..line(text::node(path, node))
             });
         }
@@ -335,6 +342,6 @@ fn in_words(file: &InspectedFile, whole_values: bool) -> String {
     words
 }
 
-fn expected(what: &str, found: &str) -> Failure {
-    Failure::Input(format!("zablab inspect: expected {what}, found {found:?}"))
+fn expected(what: &str, found: &str) -> CliError {
+    CliError::Input(format!("zablab inspect: expected {what}, found {found:?}"))
 }

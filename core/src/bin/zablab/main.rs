@@ -23,45 +23,45 @@ mod swarm;
 
 use std::process::ExitCode;
 
-use self::args::Verb;
-use self::output::Failure;
+use self::args::CliVerb;
+use self::output::CliError;
 
 fn main() -> ExitCode {
     let done = match args::parse(std::env::args_os().collect()) {
         Ok(verb) => carry_out(verb),
         Err(error) if error.use_stderr() => {
-            Err(Failure::Input(error.to_string().trim_end().to_owned()))
+            Err(CliError::Input(error.to_string().trim_end().to_owned()))
         }
         Err(help) => output::print(&help.to_string()).map(|()| true),
     };
     match done {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
-        Err(Failure::Input(message)) => {
+        Err(CliError::Input(message)) => {
             eprintln!("{message}");
             ExitCode::from(2)
         }
         // The reader has closed the pipe, as `head` does. That is no error.
-        Err(Failure::Closed) => ExitCode::SUCCESS,
+        Err(CliError::Closed) => ExitCode::SUCCESS,
     }
 }
 
 /// Runs the command. Returns false if an expectation, check or comparison failed.
-fn carry_out(verb: Verb) -> Result<bool, Failure> {
+fn carry_out(verb: CliVerb) -> Result<bool, CliError> {
     match verb {
-        Verb::Run(options) => run::run(&options),
-        Verb::Replay(options) => replay::run(&options),
-        Verb::Boot(options) => boot::run(&options),
-        Verb::Export(options) => export::run(&options),
-        Verb::Figure(options) => figure::run(&options),
-        Verb::Inspect(options) => inspect::run(&options),
-        Verb::Diff(options) => diff::run(&options),
-        Verb::Recover(options) => recover::run(&options),
-        Verb::Swarm(options) => swarm::run(&options),
-        Verb::Shrink(options) => shrink::run(&options),
-        Verb::Bench(options) => bench::run(&options),
-        Verb::Backup(verb) => backup::run(&verb),
-        Verb::Lesson(options) => lesson::run(&options),
-        Verb::Completions { shell } => output::print(&args::completions(shell)).map(|()| true),
+        CliVerb::Run(options) => run::run(&options),
+        CliVerb::Replay(options) => replay::run(&options),
+        CliVerb::Boot(options) => boot::run(&options),
+        CliVerb::Export(options) => export::run(&options),
+        CliVerb::Figure(options) => figure::run(&options),
+        CliVerb::Inspect(options) => inspect::run(&options),
+        CliVerb::Diff(options) => diff::run(&options),
+        CliVerb::Recover(options) => recover::run(&options),
+        CliVerb::Swarm(options) => swarm::run(&options),
+        CliVerb::Shrink(options) => shrink::run(&options),
+        CliVerb::Bench(options) => bench::run(&options),
+        CliVerb::Backup(verb) => backup::run(&verb),
+        CliVerb::Lesson(options) => lesson::run(&options),
+        CliVerb::Completions { shell } => output::print(&args::completions(shell)).map(|()| true),
     }
 }

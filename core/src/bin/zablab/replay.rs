@@ -9,7 +9,7 @@ use serde::Serialize;
 use zablab_core::replay::{Mismatch, Trace, play};
 
 use crate::args::ReplayOptions;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 /// Largest trace, in bytes.
 const TRACE_MAX: u64 = 256 << 20;
@@ -21,12 +21,12 @@ struct Replayed {
 }
 
 /// True when nothing differs.
-pub fn run(options: &ReplayOptions) -> Result<bool, Failure> {
+pub fn run(options: &ReplayOptions) -> Result<bool, CliError> {
     let name = options.path.display();
     let text = read(&options.path)?;
-    let trace = Trace::parse(&text).map_err(|e| Failure::Input(format!("{name}:{e}")))?;
+    let trace = Trace::parse(&text).map_err(|e| CliError::Input(format!("{name}:{e}")))?;
     let outcome = play(&trace, options.profile);
-    let outcome = outcome.map_err(|e| Failure::Input(format!("{name}:{e}")))?;
+    let outcome = outcome.map_err(|e| CliError::Input(format!("{name}:{e}")))?;
     let same = outcome.mismatches.is_empty();
     let replayed = Replayed {
         steps: outcome.steps,
@@ -60,8 +60,8 @@ fn in_words(replayed: &Replayed) -> String {
     text
 }
 
-fn read(path: &Path) -> Result<String, Failure> {
-    let bad = |e: &dyn std::fmt::Display| Failure::Input(format!("{}: {e}", path.display()));
+fn read(path: &Path) -> Result<String, CliError> {
+    let bad = |e: &dyn std::fmt::Display| CliError::Input(format!("{}: {e}", path.display()));
     let file = File::open(path).map_err(|e| bad(&e))?;
     let mut bytes = Vec::new();
     let mut limited = file.take(TRACE_MAX + 1);

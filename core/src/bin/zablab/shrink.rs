@@ -9,7 +9,7 @@ use zablab_core::scenario::shrink::shrink;
 use zablab_core::scenario::{Check, Progress, Runner, print};
 
 use crate::args::ShrinkOptions;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 #[derive(Serialize)]
 struct Shrunk {
@@ -20,7 +20,7 @@ struct Shrunk {
 }
 
 /// Shrinks a failing script and prints the result. Returns true only if the script does not fail at all.
-pub fn run(options: &ShrinkOptions) -> Result<bool, Failure> {
+pub fn run(options: &ShrinkOptions) -> Result<bool, CliError> {
     let program = output::read_script(&options.path)?.program;
     let mut first = Runner::new(Arc::new(program.clone()), Options::default());
     if let Progress::Failed(error) = first.finish_with(&mut ()) {

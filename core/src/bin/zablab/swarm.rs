@@ -10,13 +10,13 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 use serde::Serialize;
-use zablab_core::scenario::swarm::{self, Failure as Bad, Tally};
+use zablab_core::scenario::swarm::{self, Failure, Tally};
 
 use crate::args::SwarmOptions;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 #[derive(Serialize)]
-struct Summary {
+struct SwarmSummary {
     seeds: u64,
     class: String,
     steps: u64,
@@ -54,12 +54,12 @@ fn name_seed_on_panic(class: char) {
 }
 
 /// True when no seed failed.
-pub fn run(options: &SwarmOptions) -> Result<bool, Failure> {
+pub fn run(options: &SwarmOptions) -> Result<bool, CliError> {
     name_seed_on_panic(options.class.letter());
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let begun = Instant::now();
     let next = AtomicU64::new(options.seeds.start);
-    let mut summary = Summary {
+    let mut summary = SwarmSummary {
         seeds: 0,
         class: options.class.letter().to_string(),
         steps: 0,
@@ -126,7 +126,7 @@ fn search(
     options: &SwarmOptions,
     begun: Instant,
     next: &AtomicU64,
-    found: mpsc::Sender<Result<Tally, Box<Bad>>>,
+    found: mpsc::Sender<Result<Tally, Box<Failure>>>,
 ) {
     while options.time.is_none_or(|time| begun.elapsed() < time) {
         let seed = next.fetch_add(1, Ordering::Relaxed);
@@ -144,7 +144,7 @@ fn search(
     }
 }
 
-fn report(options: &SwarmOptions, bad: &Bad) -> Result<(), Failure> {
+fn report(options: &SwarmOptions, bad: &Failure) -> Result<(), CliError> {
     match options.json {
         // Print the failure to standard error now, because an interrupted search never gets to write its JSON report.
         true => eprint!("{}", told(bad)),
@@ -154,7 +154,7 @@ fn report(options: &SwarmOptions, bad: &Bad) -> Result<(), Failure> {
     dir.map_or(Ok(()), |dir| save(dir, bad))
 }
 
-fn told(bad: &Bad) -> String {
+fn told(bad: &Failure) -> String {
     let mut text = format!("seed {} class {}\n", bad.seed, bad.class.letter());
     for reason in &bad.reasons {
         text.push_str(&format!("  {reason}\n"));
@@ -162,8 +162,8 @@ fn told(bad: &Bad) -> String {
     text
 }
 
-fn save(dir: &Path, bad: &Bad) -> Result<(), Failure> {
+fn save(dir: &Path, bad: &Failure) -> Result<(), CliError> {
     let path = dir.join(format!("seed_{}_{}.zab", bad.class.letter(), bad.seed));
     let written = std::fs::create_dir_all(dir).and_then(|()| std::fs::write(&path, &bad.script));
-    written.map_err(|e| Failure::Input(format!("{}: {e}", path.display())))
+    written.map_err(|e| CliError::Input(format!("{}: {e}", path.display())))
 }

@@ -1,6 +1,6 @@
 //! Practice questions in the page.
 
-use zablab_core::lab::practice::{Case, Kind};
+use zablab_core::lab::practice::{Case, PracticeKind};
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, of};
@@ -46,7 +46,7 @@ fn practice_is_found_answered_on_the_stage_and_gets_harder() {
         for _ in 0..5 {
             page.keys(ENTER).await;
             let case = asked(&page).await;
-            assert_eq!((case.kind(), case.level()), (Kind::Election, 1));
+            assert_eq!((case.kind(), case.level()), (PracticeKind::Election, 1));
             let right = case.answers()[case.right()].server;
             let key = right.map_or_else(|| "a".to_owned(), |it| it.0.to_string());
             page.keys(&key).await;

@@ -3,7 +3,7 @@
 
 use zablab_core::lab::Library;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
-use zablab_tests::tasks::{Press, WAYS_TO_WIN, presses};
+use zablab_tests::tasks::{ReaderInput, WAYS_TO_WIN, presses};
 
 use super::story::without_motion;
 use crate::{assert_sound, chapters, of, reload};
@@ -26,9 +26,9 @@ async fn enter(browser: &Browser, site: &Site, id: &str, view: View) -> Page {
 async fn play(page: &Page, way: &str) {
     for press in presses(way) {
         match press {
-            Press::Next => page.press("next", "story").await,
-            Press::Skip => page.press("story", "finish").await,
-            Press::Menu(thing, lines) => {
+            ReaderInput::Next => page.press("next", "story").await,
+            ReaderInput::Skip => page.press("story", "finish").await,
+            ReaderInput::Menu(thing, lines) => {
                 page.click(&format!("[data-kind=target][data-id='{thing}'] .knob"))
                     .await;
                 for line in lines.split('/') {

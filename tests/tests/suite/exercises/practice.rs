@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use zablab_core::base::Mix;
-use zablab_core::lab::practice::{Case, Kind, LEVELS};
+use zablab_core::lab::practice::{Case, LEVELS, PracticeKind};
 use zablab_core::lab::{Action, Given, Lab};
 
 /// The number of seeds for each kind and level of question, unless `ZABLAB_SEEDS` asks for more.
@@ -39,9 +39,9 @@ fn seeds() -> u32 {
     std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"))
 }
 
-fn kinds_and_levels() -> impl Iterator<Item = (Kind, u8)> {
+fn kinds_and_levels() -> impl Iterator<Item = (PracticeKind, u8)> {
     let levels = |kind| (1..=LEVELS).map(move |level| (kind, level));
-    Kind::ALL.into_iter().flat_map(levels)
+    PracticeKind::ALL.into_iter().flat_map(levels)
 }
 
 #[test]
@@ -125,14 +125,14 @@ fn a_wrong_name_is_refused_with_an_example() {
 
 #[test]
 fn the_next_case_is_another_one() {
-    let case = Case::new(Kind::Commit, 1, 7);
+    let case = Case::new(PracticeKind::Commit, 1, 7);
     assert_ne!(case.next(1, 7).lesson().script(), case.lesson().script());
     assert_eq!(case.next(2, 7).to_string(), "commit-2-7");
 }
 
 #[test]
 fn each_kind_names_a_bundled_lesson() {
-    for kind in Kind::ALL {
+    for kind in PracticeKind::ALL {
         assert!(Lab::gallery().iter().any(|it| it.id == kind.lesson_id()));
     }
 }

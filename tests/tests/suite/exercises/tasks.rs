@@ -5,9 +5,9 @@ use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::task::{Judge, Outcome, TaskAction};
 use zablab_core::lab::{Action, Direction, Lab, Library};
-use zablab_core::view::inspect::{MenuRow, Operation, Press as Row};
+use zablab_core::view::inspect::{MenuRow, Operation, Press};
 use zablab_core::view::{Lang, Target};
-use zablab_tests::tasks::{Press, WAYS_TO_WIN, presses};
+use zablab_tests::tasks::{ReaderInput, WAYS_TO_WIN, presses};
 
 fn in_task(id: &str) -> Lab {
     let mut lab = Lab::open_story(Some(id));
@@ -43,9 +43,9 @@ fn choose(lab: &mut Lab, thing: &str, lines: &str, watch: bool) -> Result<(), St
             .find(|it| it.id == line)
             .ok_or(format!("no {line} among {ids:?}"))?;
         match row.press.clone() {
-            Row::Opens(page) => rows = page.rows,
-            Row::Does(operation) => lab.dispatch(Action::Act { operation, watch }),
-            Row::Refused => return Err(format!("{line}: {}", row.effect.en)),
+            Press::Opens(page) => rows = page.rows,
+            Press::Does(operation) => lab.dispatch(Action::Act { operation, watch }),
+            Press::Refused => return Err(format!("{line}: {}", row.effect.en)),
         }
     }
     Ok(())
@@ -74,9 +74,9 @@ fn every_bundled_task_is_won_with_the_buttons_with_and_without_motion() {
         for it in presses(way) {
             let mut done = Ok(());
             match it {
-                Press::Next => lab.dispatch(Action::Next { watch }),
-                Press::Skip => lab.dispatch(Action::NextChapter),
-                Press::Menu(thing, lines) => done = choose(&mut lab, thing, lines, watch),
+                ReaderInput::Next => lab.dispatch(Action::Next { watch }),
+                ReaderInput::Skip => lab.dispatch(Action::NextChapter),
+                ReaderInput::Menu(thing, lines) => done = choose(&mut lab, thing, lines, watch),
             }
             log.push(format!("{it:?} {done:?} {}", lab.story_view().text.en));
         }
@@ -119,9 +119,9 @@ fn every_solution_can_be_stepped_through_and_is_nobodys_attempt() {
 
 fn operations(rows: Vec<MenuRow>) -> Vec<Operation> {
     let of = |row: MenuRow| match row.press {
-        Row::Opens(page) => operations(page.rows),
-        Row::Does(operation) => vec![operation],
-        Row::Refused => Vec::new(),
+        Press::Opens(page) => operations(page.rows),
+        Press::Does(operation) => vec![operation],
+        Press::Refused => Vec::new(),
     };
     rows.into_iter().flat_map(of).collect()
 }

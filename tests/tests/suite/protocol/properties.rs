@@ -9,7 +9,7 @@ use proptest::prelude::*;
 use zablab_core::base::{ServerId, SessionId};
 use zablab_core::model::{Ensemble, Epoch, Quorum, Record, Txn, TxnBody, TxnHeader, Zxid};
 use zablab_core::protocol::zab::sync_plan::{self, NoDiskLog, PlannedSync, SyncMode};
-use zablab_core::scenario::ast::{Fact, Target};
+use zablab_core::scenario::ast::{Fact, TxnTarget};
 use zablab_core::scenario::{Action, parse};
 
 // --- zxids ---
@@ -24,7 +24,7 @@ fn read_in_a_script(text: &str) -> Zxid {
     let program = parse(&script).unwrap_or_else(|error| panic!("{text}: {error}"));
     match program.actions().last() {
         Some(Action::Expect(claim)) => match &claim.fact {
-            Fact::Committed(Target::Zxid(zxid)) => *zxid,
+            Fact::Committed(TxnTarget::Zxid(zxid)) => *zxid,
             fact => panic!("{text}: {fact:?}"),
         },
         action => panic!("{text}: {action:?}"),

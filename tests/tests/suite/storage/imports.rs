@@ -10,7 +10,7 @@ use zablab_core::lab::{
     Action, Command, CrashKind, Download, ImportView, Lab, NoticeKind, Profile, ServerId, Unread,
     WorkKind,
 };
-use zablab_core::storage::{Archiving, Content, Piece, RecoverOptions, Unpacking, recover};
+use zablab_core::storage::{Archiving, Content, FileEvent, RecoverOptions, Unpacking, recover};
 use zablab_core::view::frame::{CellState, Phase, Role, ServerRow};
 
 const SCRIPT: &str = "zablab 1
@@ -57,8 +57,8 @@ fn unpacked(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     let mut files: Vec<(String, Vec<u8>)> = Vec::new();
     let mut unpacking = Unpacking::new();
     let pushed = unpacking.push(bytes, &mut |piece| match piece {
-        Piece::File { path, .. } => files.push((path.to_owned(), Vec::new())),
-        Piece::Bytes { bytes, .. } => {
+        FileEvent::File { path, .. } => files.push((path.to_owned(), Vec::new())),
+        FileEvent::Bytes { bytes, .. } => {
             let file = files.last_mut().expect("a file began before its bytes");
             file.1.extend_from_slice(bytes);
         }

@@ -12,7 +12,7 @@ use zablab_core::base::StepId;
 use zablab_core::history::{Beat, Timeline, classify};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Runner, parse};
-use zablab_core::view::moves::{self, Kind, Move};
+use zablab_core::view::moves::{self, Move, MoveKind};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
 use zablab_tests::scripts;
 
@@ -112,9 +112,9 @@ pub(super) fn keep_the_rules(
     // moves that lead up to a step, such as the moment before a fault: they describe a step of the next move. A recovery may
     // have several such moves in a row.
     for (at, part) in moves.iter().enumerate() {
-        let is_of_recovery = |it: &&Move| matches!(it.kind, Kind::Recovery(_));
+        let is_of_recovery = |it: &&Move| matches!(it.kind, MoveKind::Recovery(_));
         let whole = match part.kind {
-            Kind::Silence | Kind::BeforeFault => moves.get(at + 1),
+            MoveKind::Silence | MoveKind::BeforeFault => moves.get(at + 1),
             _ => moves[at..].iter().find(|it| !is_of_recovery(it)),
         };
         let steps = whole.map_or(&[][..], |it| &it.steps);

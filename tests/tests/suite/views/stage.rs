@@ -10,8 +10,8 @@ use zablab_core::model::Zxid;
 use zablab_core::protocol::zab::state::{self, Phase};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::storage::scan::{self, LastLog};
-use zablab_core::view::moves::{Focus, Kind, RecoveryPart};
-use zablab_core::view::stage::{Look, Overlay, Role, Server, Shot, Stage, Story};
+use zablab_core::view::moves::{Focus, MoveKind, RecoveryPart};
+use zablab_core::view::stage::{Overlay, RecordLook, Server, Shot, ShownRole, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{Actor, Host};
 
@@ -204,14 +204,14 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     for (moves, it) in (1..).zip(stage.moves()) {
         for StepId(step) in &it.steps {
             match actors[*step as usize] {
-                _ if it.kind == Kind::Fault => last_of.fill(step + 1),
+                _ if it.kind == MoveKind::Fault => last_of.fill(step + 1),
                 Actor::Server(id) => last_of[usize::from(id.0) - 1] = step + 1,
                 _ => {}
             }
         }
         // Skip these two kinds of move (animation). They end partway through a simulation step, so the engine has no matching
         // state.
-        if !matches!(it.kind, Kind::BeforeFault | Kind::Recovery(_)) {
+        if !matches!(it.kind, MoveKind::BeforeFault | MoveKind::Recovery(_)) {
             wanted.extend(
                 (1..)
                     .zip(&last_of)
@@ -242,7 +242,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
 fn recoveries_end_as_the_engines(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut walk = timeline.walk(0);
     for (moves, pair) in (1..).zip(stage.moves().windows(2)) {
-        let (Kind::Recovery(part), Kind::Plain) = (pair[0].kind, pair[1].kind) else {
+        let (MoveKind::Recovery(part), MoveKind::Plain) = (pair[0].kind, pair[1].kind) else {
             continue;
         };
         let StepId(boot) = pair[0].told[0];
@@ -279,11 +279,11 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
     let status = peer.status();
     let serves = status.phase == Phase::Broadcast;
     let has_role = match shown.role {
-        Role::Leader | Role::Peer => status.role == state::Role::Leading && serves,
-        Role::Elected => status.role == state::Role::Leading && !serves,
-        Role::Follower => status.role == state::Role::Following && serves,
-        Role::Observer => status.role == state::Role::Observing && serves,
-        Role::Joining => {
+        ShownRole::Leader | ShownRole::Peer => status.role == state::Role::Leading && serves,
+        ShownRole::Elected => status.role == state::Role::Leading && !serves,
+        ShownRole::Follower => status.role == state::Role::Following && serves,
+        ShownRole::Observer => status.role == state::Role::Observing && serves,
+        ShownRole::Joining => {
             status.role != state::Role::Leading && status.leader == shown.follows && !serves
         }
         _ => status.role == state::Role::Looking,
@@ -291,14 +291,17 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
     same(has_role, "the role")?;
     let tree = shown.tree.as_ref().ok_or("the memory")?;
     same(tree.difference(&peer.db().tree).is_none(), "the tree")?;
-    if shown.role == Role::Starting {
+    if shown.role == ShownRole::Starting {
         return Ok(());
     }
     same(
         (shown.accepted, shown.current) == (status.accepted, status.current),
         "an epoch",
     )?;
-    let mut applied = shown.records.iter().filter(|it| it.look == Look::Applied);
+    let mut applied = shown
+        .records
+        .iter()
+        .filter(|it| it.look == RecordLook::Applied);
     same(
         applied.all(|it| it.zxid <= status.applied),
         "what is applied",

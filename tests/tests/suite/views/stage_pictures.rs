@@ -6,12 +6,12 @@ use zablab_core::lab::Lab;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::view::Target;
 use zablab_core::view::figure::{Figure, Style};
-use zablab_core::view::stage::{Group, Shot};
+use zablab_core::view::stage::{Shot, SvgGroup};
 
 /// The last frame of the animation of one move (a group of similar steps), with its caption.
 pub(super) struct Seen {
     pub(super) line: String,
-    groups: Vec<Group>,
+    groups: Vec<SvgGroup>,
     is_asking: bool,
 }
 
@@ -24,7 +24,7 @@ impl Seen {
         }
     }
 
-    fn marks(&self, kind: &str) -> impl Iterator<Item = &Group> {
+    fn marks(&self, kind: &str) -> impl Iterator<Item = &SvgGroup> {
         let groups = self.groups.iter();
         groups.filter(move |it| attribute(it, "data-kind") == kind)
     }
@@ -50,7 +50,7 @@ impl Seen {
     }
 }
 
-fn attribute<'a>(group: &'a Group, name: &str) -> &'a str {
+fn attribute<'a>(group: &'a SvgGroup, name: &str) -> &'a str {
     let found = group.attributes.iter().find(|(it, _)| *it == name);
     found.map_or("", |(_, value)| value)
 }

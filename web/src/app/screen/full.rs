@@ -11,10 +11,10 @@ use zablab_lab::{Beside, Lab, Transport};
 use zablab_view::frame::{EnsembleView, Frame};
 use zablab_view::{Lang, Target};
 
-use super::{Screen, lens};
+use super::{RenderState, lens};
 use crate::app::StoryRequest;
 use crate::app::looks::Looks;
-use crate::browser::place::{Picture, Ui};
+use crate::browser::place::{ServerDisplay, Ui};
 use crate::context::{Layout, PageContext};
 use crate::help::hints::Hints;
 use crate::inspect::{ContextMenu, InspectPanel};
@@ -36,7 +36,7 @@ use crate::words::{self, Word};
 const TALL: u32 = 640;
 
 pub(in crate::app) struct FullView<'a> {
-    pub(in crate::app) screen: &'a Screen<'a>,
+    pub(in crate::app) screen: &'a RenderState<'a>,
     pub(in crate::app) looks: &'a Looks,
     /// The indexes of the answer and of the confidence level that the user has selected for the lesson's open question.
     pub(in crate::app) chosen: (Option<usize>, Option<usize>),
@@ -46,7 +46,7 @@ pub(in crate::app) struct FullView<'a> {
 
 impl FullView<'_> {
     pub(in crate::app) fn view(&self) -> Html {
-        let Screen {
+        let RenderState {
             lab,
             frame,
             context,
@@ -121,7 +121,7 @@ impl FullView<'_> {
 
     fn picture_switch(&self) -> Html {
         let lang = self.screen.context.lang;
-        let button = |picture: Picture, name: &'static str| {
+        let button = |picture: ServerDisplay, name: &'static str| {
             html! {
                 <button type="button" aria-pressed={(self.screen.session.place.picture == picture).to_string()} onclick={self.screen.callbacks.picture.reform(move |_| picture)}
                     data-kind="picture" data-id={picture.word()}>{ name }</button>
@@ -129,7 +129,7 @@ impl FullView<'_> {
         };
         html! {
             <div class="conf" role="group" aria-label={lang.pick("Picture", "画面")}>
-                { button(Picture::Stage, lang.pick("Stage", "舞台")) }{ button(Picture::Table, lang.pick("Table", "表格")) }
+                { button(ServerDisplay::Stage, lang.pick("Stage", "舞台")) }{ button(ServerDisplay::Table, lang.pick("Table", "表格")) }
             </div>
         }
     }

@@ -13,17 +13,17 @@ pub(super) use self::full::FullView;
 pub(super) use self::story::story_view;
 use super::StoryRequest;
 use super::messages::Callbacks;
-use super::session::Session;
+use super::session::PageSession;
 use crate::browser::place::Ui;
 use crate::context::PageContext;
 use crate::lab_handle::LabHandle;
 use crate::panels::Panel;
-use crate::space_time::{Run, SpaceTimeView};
-use crate::story::{Size, Top};
+use crate::space_time::{DiagramHandle, SpaceTimeView};
+use crate::story::{SizeClass, Top};
 
 /// The state of the page that the views read during one render.
-pub(super) struct Screen<'a> {
-    pub(super) session: &'a Session,
+pub(super) struct RenderState<'a> {
+    pub(super) session: &'a PageSession,
     pub(super) lab: &'a Lab,
     pub(super) frame: &'a Arc<Frame>,
     pub(super) context: &'a PageContext,
@@ -36,7 +36,7 @@ pub(super) struct Screen<'a> {
     pub(super) shows_script: bool,
 }
 
-impl Screen<'_> {
+impl RenderState<'_> {
     pub(super) fn notice(&self) -> Html {
         let Callbacks {
             act, understood, ..
@@ -52,7 +52,7 @@ impl Screen<'_> {
     }
 
     /// The top bar of the story view and the practice view.
-    pub(super) fn story_top(&self, size: Size, story: &StoryView) -> Html {
+    pub(super) fn story_top(&self, size: SizeClass, story: &StoryView) -> Html {
         html! {
             <Top {size} help={self.help_requests} title={story.title.clone()} lab={self.session.handle(|_| ())}
                 on_lang={&self.callbacks.lang} on_theme={&self.callbacks.theme}
@@ -79,7 +79,7 @@ impl Screen<'_> {
         let judged = self.frame.verdict.as_ref().map(|verdict| verdict.zxid);
         let last = self.frame.columns.shown.last().copied();
         let offers = judged.or(lens(self.frame)).or(last);
-        html! { <SpaceTimeView run={Run::of_shown(&self.session.lab)} {offers} /> }
+        html! { <SpaceTimeView run={DiagramHandle::of_shown(&self.session.lab)} {offers} /> }
     }
 }
 

@@ -3,19 +3,19 @@
 
 use yew::prelude::*;
 
-use super::Screen;
+use super::RenderState;
 use crate::app::editing::Editing;
 use crate::app::homework::HomeworkState;
 use crate::app::story_state::{StoryState, has_next_lesson};
 use crate::browser::place::Ui;
-use crate::share::link::{self, Wanted};
-use crate::story::{self, Present, Size, Stops, Story};
+use crate::share::link::{self, LinkOptions};
+use crate::story::{self, Present, SizeClass, Stops, Story};
 use crate::task::TaskScreen;
 use crate::widgets::live_region::LiveRegion;
 use crate::widgets::toast::veil;
 
 pub(in crate::app) fn story_view(
-    screen: &Screen,
+    screen: &RenderState,
     state: &StoryState,
     editing: &Editing,
     homework: &HomeworkState,
@@ -23,7 +23,7 @@ pub(in crate::app) fn story_view(
     if let Some(form) = homework.name_form(screen) {
         return form;
     }
-    let Screen {
+    let RenderState {
         session,
         lab,
         context,
@@ -40,15 +40,15 @@ pub(in crate::app) fn story_view(
         story.leads_to_list = false;
     }
     let size = if embedded {
-        Size::framed(session.room.width, session.room.height)
+        SizeClass::framed(session.room.width, session.room.height)
     } else {
-        Size::of(session.room.width, session.room.height)
+        SizeClass::of(session.room.width, session.room.height)
     };
     let (size, lang) = editing
         .preview_looks(&session.room, lang)
         .unwrap_or((size, lang));
     // The smallest window size has no room for the side-by-side comparison with a second run.
-    let beside = lab.beside().filter(|_| size != Size::Card);
+    let beside = lab.beside().filter(|_| size != SizeClass::Card);
     let pictures = story::pictures(
         lab,
         &story,
@@ -79,9 +79,9 @@ pub(in crate::app) fn story_view(
         (!embedded && beside.is_none() && !editing.is_open()).then_some(state.shows_timeline());
     let timeline = (shows_timeline == Some(true)).then(|| screen.timeline());
     let whole = embedded.then(|| {
-        let wanted = Wanted {
+        let wanted = LinkOptions {
             lang: Some(lang),
-            ..Wanted::default()
+            ..LinkOptions::default()
         };
         link::address(lab, unit, wanted)
     });

@@ -16,7 +16,7 @@ use zablab_view::inspect::Operation;
 
 use self::notices::Notices;
 use self::time::Time;
-use crate::browser::place::{Complaint, Picture, Place, Ui};
+use crate::browser::place::{Complaint, ServerDisplay, Ui, UrlSettings};
 use crate::context::{Layout, window_size};
 use crate::lab_handle::LabHandle;
 use crate::motion::is_still;
@@ -25,24 +25,24 @@ use crate::widgets::progress::{self, now_ms};
 /// How long a render waits for a lesson's script, in milliseconds. After that the page shows a progress bar.
 const FIRST_WAIT_MS: f64 = 3_000.0;
 
-pub(super) struct Session {
+pub(super) struct PageSession {
     pub(super) lab: Rc<RefCell<Lab>>,
     pub(super) time: Time,
-    pub(super) place: Place,
-    pub(super) room: Room,
+    pub(super) place: UrlSettings,
+    pub(super) room: WindowSize,
     pub(super) notices: Notices,
     /// The root element of the view that is shown.
     pub(super) root: NodeRef,
 }
 
 /// The size of the window and the layout that fits it.
-pub(super) struct Room {
+pub(super) struct WindowSize {
     pub(super) layout: Layout,
     pub(super) width: u32,
     pub(super) height: u32,
 }
 
-impl Room {
+impl WindowSize {
     fn measure(ui: Ui) -> Self {
         let (width, height) = window_size();
         Self {
@@ -53,12 +53,12 @@ impl Room {
     }
 }
 
-impl Session {
+impl PageSession {
     /// `on_step` is called when the clock has something new to render, such as another step, and `on_sight` when the page is
     /// scrolled out of view or back.
     pub(super) fn new(
         lab: Lab,
-        place: Place,
+        place: UrlSettings,
         complaints: Vec<Complaint>,
         on_step: Callback<()>,
         on_sight: Callback<()>,
@@ -67,7 +67,7 @@ impl Session {
         let session = Self {
             time: Time::new(&lab, on_step, on_sight),
             lab,
-            room: Room::measure(place.ui),
+            room: WindowSize::measure(place.ui),
             place,
             notices: Notices::new(complaints),
             root: NodeRef::default(),
@@ -83,12 +83,12 @@ impl Session {
     /// Whether the full view shows the animated picture instead of the server table. A small window always gets the table.
     pub(super) fn shows_stage(&self) -> bool {
         (self.place.ui, self.place.picture, self.room.layout)
-            == (Ui::Full, Picture::Stage, Layout::Cockpit)
+            == (Ui::Full, ServerDisplay::Stage, Layout::Cockpit)
     }
 
     /// Updates the layout after the window size or the view has changed.
     pub(super) fn fit_room(&mut self) {
-        self.room = Room::measure(self.place.ui);
+        self.room = WindowSize::measure(self.place.ui);
         self.time.catch_up();
         self.lab.borrow_mut().show_stage(self.shows_stage());
     }

@@ -8,13 +8,13 @@ use yew::prelude::*;
 use zablab_lab::Lab;
 
 use super::deferred_render::DeferredRender;
-use crate::motion::{Clock, Marks, Next, Sight, WaitLine, is_still};
+use crate::motion::{AnimationClock, Marks, NextTick, Sight, WaitLine, is_still};
 use crate::stage::Stages;
 use crate::widgets::progress;
 
 /// The clock and the animations that it drives.
 pub(crate) struct Time {
-    clock: Clock,
+    clock: AnimationClock,
     marks: Rc<RefCell<Marks>>,
     stages: Stages,
     wait_line: WaitLine,
@@ -134,7 +134,7 @@ fn clock(
     stages: &Stages,
     seen: &Rc<Cell<bool>>,
     deferred: &Rc<DeferredRender>,
-) -> Clock {
+) -> AnimationClock {
     let (late, waiting) = (Rc::clone(deferred), Rc::clone(deferred));
     let (marks, seen, watching) = (Rc::clone(marks), Rc::clone(seen), Rc::clone(seen));
     let (passing, planning) = (Rc::clone(lab), Rc::clone(lab));
@@ -165,16 +165,16 @@ fn clock(
             on_progress.emit(());
         }
         match lab.wait_us() {
-            _ if works => Next::Frame,
+            _ if works => NextTick::Frame,
             // While the picture is animating, request the next frame at once. Such a frame needs no Yew render, so the
             // minimum interval between renders does not apply.
-            Some(0) if watching.get() && lab.motion_ms().is_some() => Next::Frame,
+            Some(0) if watching.get() && lab.motion_ms().is_some() => NextTick::Frame,
             Some(wait_us) if watching.get() => {
                 let due_us = wait_us.min(waiting.due_us().unwrap_or(u64::MAX));
-                Next::After(due_us.max(waiting.rest_us()))
+                NextTick::After(due_us.max(waiting.rest_us()))
             }
-            _ => Next::Rest,
+            _ => NextTick::Rest,
         }
     };
-    Clock::new(pass, next)
+    AnimationClock::new(pass, next)
 }

@@ -1,13 +1,13 @@
 //! The selection in the disk panel. It is kept while another panel is shown.
 
 use zablab_view::Target;
-use zablab_view::disk::{Choice, Pick};
+use zablab_view::disk::{FileSelection, Pick};
 
 /// The selected file, the selected part of it (a log record, for example), and how they are shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DiskChoice {
     /// The file and the part of it; by default the newest record of the newest transaction log.
-    pub(crate) shown: Choice,
+    pub(crate) shown: FileSelection,
     /// Whether the parts are shown as a list instead of a row of cells.
     pub(crate) list: bool,
     /// Whether bytes are shown instead of fields, if there is no room for both.
@@ -22,7 +22,7 @@ pub(crate) struct DiskChoice {
 impl DiskChoice {
     /// Selects a part of a file. Without a file name, the file that contains the part is used.
     pub(super) fn open(&mut self, file: Option<String>, pick: Pick) {
-        self.shown = Choice { file, pick };
+        self.shown = FileSelection { file, pick };
         self.first = None;
     }
 }

@@ -5,20 +5,20 @@ use zablab_view::disk::{DiskView, FileRow, Pick};
 
 use super::choice::DiskChoice;
 use super::parts::pager;
-use super::room::Room;
+use super::room::RowCapacity;
 use super::words::{self, Word};
 use crate::context::PageContext;
 use crate::motion::percent;
 use crate::panels::chosen::Chosen;
 use crate::panels::piece::span;
 use crate::widgets::picker::Picker;
-use crate::words::Word as Page;
+use crate::words::Word as PageWord;
 
 pub(super) fn files(
     context: &PageContext,
     view: &DiskView,
     shown: Option<&str>,
-    room: Room,
+    room: RowCapacity,
     choice: &Chosen<DiskChoice>,
 ) -> Html {
     let lang = context.lang;
@@ -53,8 +53,8 @@ pub(super) fn files(
             <thead><tr>
                 <th scope="col"><span class="dfhead">{ "version-2/" }{ more.unwrap_or_default() }</span></th>
                 <th scope="col">{ span("sr", Word::Filled.get(lang)) }</th>
-                <th scope="col" class="n">{ Page::OnDisk.get(lang) }</th>
-                <th scope="col" class="n">{ Page::Pending.get(lang) }</th>
+                <th scope="col" class="n">{ PageWord::OnDisk.get(lang) }</th>
+                <th scope="col" class="n">{ PageWord::Pending.get(lang) }</th>
             </tr></thead>
             <tbody>{ for window.iter().map(|file| row(context, file, is_shown(file), open(&file.name))) }</tbody>
         </table>
@@ -65,7 +65,7 @@ pub(super) fn files(
 fn listed(context: &PageContext, file: &FileRow) -> String {
     let mut text = format!("{}: {}", file.name, file.durable);
     if file.pending > 0 {
-        let pending = Page::Pending.get(context.lang);
+        let pending = PageWord::Pending.get(context.lang);
         text.push_str(&format!(" + {} {pending}", file.pending));
     }
     text

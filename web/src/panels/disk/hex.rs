@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use yew::prelude::*;
-use zablab_view::disk::{FieldView, FileView, Group, HexView, PartView, Safety, Tone};
+use zablab_view::disk::{FieldGroup, FieldView, FileView, HexView, PartView, Safety, Tone};
 
 use super::parts::safety_class;
 use super::record::{Pointer, pairs};
@@ -42,14 +42,14 @@ pub(super) fn hex(
 }
 
 /// Bytes of one field in one row.
-struct Run {
+struct FieldBytes {
     field: usize,
     bytes: Range<usize>,
     safety: Safety,
 }
 
-fn runs(part: &PartView, hex: &HexView, range: Range<usize>) -> Vec<Run> {
-    let mut runs: Vec<Run> = Vec::new();
+fn runs(part: &PartView, hex: &HexView, range: Range<usize>) -> Vec<FieldBytes> {
+    let mut runs: Vec<FieldBytes> = Vec::new();
     for byte in range {
         let at = hex.from + byte as u64;
         let has_it = |field: &FieldView| (field.at..field.at + field.len).contains(&at);
@@ -58,7 +58,7 @@ fn runs(part: &PartView, hex: &HexView, range: Range<usize>) -> Vec<Run> {
         let safety = safety.map_or(Safety::Durable, |(_, safety)| *safety);
         match runs.last_mut() {
             Some(run) if run.field == field && run.safety == safety => run.bytes.end = byte + 1,
-            _ => runs.push(Run {
+            _ => runs.push(FieldBytes {
                 field,
                 bytes: byte..byte + 1,
                 safety,
@@ -73,7 +73,7 @@ fn bytes(
     part: &PartView,
     hex: &HexView,
     pointer: &Pointer,
-    run: &Run,
+    run: &FieldBytes,
 ) -> Html {
     let Some(field) = part.fields.get(run.field) else {
         return span("", pairs(&hex.bytes[run.bytes.clone()]));
@@ -100,7 +100,7 @@ fn bytes(
     }
 }
 
-fn letters(hex: &HexView, pointer: &Pointer, run: &Run) -> Html {
+fn letters(hex: &HexView, pointer: &Pointer, run: &FieldBytes) -> Html {
     let letter = |byte: &u8| match byte {
         b'!'..=b'~' => char::from(*byte),
         _ => '.',
@@ -116,11 +116,11 @@ fn colour(field: &FieldView) -> &'static str {
     match (field.tone, field.group) {
         (Tone::Bad, _) => "kbad",
         (Tone::Good, _) => "kok",
-        (_, Group::Frame) => "kframe",
-        (_, Group::Head) => "khead",
-        (_, Group::Zxid) => "kzxid",
-        (_, Group::Body) => "kbody",
-        (_, Group::Digest) => "kdigest",
-        (_, Group::Blank) => "kblank",
+        (_, FieldGroup::Frame) => "kframe",
+        (_, FieldGroup::Head) => "khead",
+        (_, FieldGroup::Zxid) => "kzxid",
+        (_, FieldGroup::Body) => "kbody",
+        (_, FieldGroup::Digest) => "kdigest",
+        (_, FieldGroup::Blank) => "kblank",
     }
 }

@@ -29,16 +29,16 @@ pub(crate) use self::choice::DiskChoice;
 use self::files::files;
 use self::parts::{cells, list, switch};
 use self::record::{RecordCard, caption};
-use self::room::Room;
+use self::room::RowCapacity;
 use self::words::Word;
 use super::chosen::use_chosen;
 use super::piece::{line, piece, span};
 use super::tree::server_buttons;
 use crate::context::{PageContext, use_page_context};
 use crate::lab_handle::LabHandle;
-use crate::motion::Size;
+use crate::motion::SizeObserver;
 use crate::widgets::progress::in_next_frame;
-use crate::words::{Word as Page, label_width};
+use crate::words::{Word as PageWord, label_width};
 
 /// How many raw bytes are requested at once. It is more than is shown, so that paging needs no new query.
 const BYTES: u64 = 4_096;
@@ -94,10 +94,10 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
     });
     use_effect_with((node.clone(), disk.is_some()), move |(node, _)| {
         measured.emit(());
-        let size = node.cast().map(|pane| Size::of(&pane, measured));
+        let size = node.cast().map(|pane| SizeObserver::of(&pane, measured));
         move || drop(size)
     });
-    let room = Room::for_panel(&context, *tall, lines(&context, (*outlook).as_ref()));
+    let room = RowCapacity::for_panel(&context, *tall, lines(&context, (*outlook).as_ref()));
     let ask = FileAsk {
         choice: choice.shown.clone(),
         first: choice.first,
@@ -124,7 +124,7 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
     let name = shown.map(|file| file.name.as_str());
     let listed = files(&context, view, name, room, &choice);
     html! {
-        <section ref={node} class="diskpane" aria-label={context.word(Page::Disk)} data-kind="panel" data-id="disk">
+        <section ref={node} class="diskpane" aria-label={context.word(PageWord::Disk)} data-kind="panel" data-id="disk">
             <div class="dtop">
                 { server_buttons(&context, "disk-server", server, rows) }
                 if room.files == 0 { { listed.clone() } }
@@ -155,7 +155,7 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
 /// The disk's status: full, lying (it reports an fsync that it has not done), or else whether `forceSync` is on.
 fn state(context: &PageContext, view: &zablab_view::disk::DiskView) -> Html {
     let (class, word) = if view.full {
-        ("dstate bad", Page::DiskFull.get(context.lang))
+        ("dstate bad", PageWord::DiskFull.get(context.lang))
     } else if view.lying {
         ("dstate bad", Word::Lying.get(context.lang))
     } else if view.force_sync {

@@ -2,10 +2,10 @@
 //! of the server table, or as a list. Both are paged.
 
 use yew::prelude::*;
-use zablab_view::disk::{Choice, FileView, PartRow, Pick, Safety};
+use zablab_view::disk::{FileSelection, FileView, PartRow, Pick, Safety};
 
 use super::choice::DiskChoice;
-use super::room::Room;
+use super::room::RowCapacity;
 use super::words::{self, Word};
 use crate::context::PageContext;
 use crate::panels::chosen::Chosen;
@@ -27,7 +27,11 @@ pub(super) fn cells(context: &PageContext, file: &FileView, choice: &Chosen<Disk
 }
 
 /// The buttons that jump to the newest record, choose between showing fields and bytes, and toggle the list of records.
-pub(super) fn switch(context: &PageContext, room: Room, choice: &Chosen<DiskChoice>) -> Html {
+pub(super) fn switch(
+    context: &PageContext,
+    room: RowCapacity,
+    choice: &Chosen<DiskChoice>,
+) -> Html {
     let one = |word: Word, id: &'static str, now: bool, new: DiskChoice| {
         html! {
             <button type="button" class="dpin" aria-pressed={now.to_string()} onclick={choice.changing(move |choice, _| *choice = new.clone())}
@@ -41,11 +45,11 @@ pub(super) fn switch(context: &PageContext, room: Room, choice: &Chosen<DiskChoi
         ..DiskChoice::clone(choice)
     };
     let newest = DiskChoice {
-        shown: Choice::default(),
+        shown: FileSelection::default(),
         ..show(false, choice.bytes)
     };
     let record = !choice.list;
-    let follows = record && choice.shown == Choice::default();
+    let follows = record && choice.shown == FileSelection::default();
     html! {
         <div class="dswitch">
             { one(Word::Newest, "newest", follows, newest) }
@@ -78,7 +82,7 @@ fn cell(context: &PageContext, row: &PartRow, now: bool, onclick: Callback<Mouse
 pub(super) fn list(
     context: &PageContext,
     file: &FileView,
-    room: Room,
+    room: RowCapacity,
     choice: &Chosen<DiskChoice>,
 ) -> Html {
     let lang = context.lang;

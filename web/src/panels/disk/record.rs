@@ -11,7 +11,7 @@ use zablab_view::frame::Zx;
 
 use super::hex::hex;
 use super::parts::pager;
-use super::room::Room;
+use super::room::RowCapacity;
 use super::words::{self, Word};
 use crate::context::{PageContext, set_to, use_page_context};
 use crate::panels::piece::{piece, span};
@@ -20,7 +20,7 @@ use crate::panels::piece::{piece, span};
 pub(super) struct Props {
     pub(super) file: Rc<Option<FileView>>,
     pub(super) server: ServerId,
-    pub(super) room: Room,
+    pub(super) room: RowCapacity,
     pub(super) lens: Option<Zx>,
     /// Whether to show bytes instead of fields, if there is no room for both.
     pub(super) bytes: bool,

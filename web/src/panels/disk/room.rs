@@ -23,7 +23,7 @@ const LINES: usize = 3;
 
 /// How many rows of each kind fit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Room {
+pub(super) struct RowCapacity {
     /// Rows of files, or 0 if the files are in a drop-down.
     pub(super) files: usize,
     /// How many cells fit in the row that shows a file's parts, such as log records.
@@ -42,7 +42,7 @@ pub(super) struct Room {
     pub(super) low: bool,
 }
 
-impl Room {
+impl RowCapacity {
     /// Computes the rows for a panel of height `tall` whose recovery preview takes `lines` lines.
     pub(super) fn for_panel(context: &PageContext, tall: u32, lines: u32) -> Self {
         match context.layout {

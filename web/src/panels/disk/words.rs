@@ -1,9 +1,9 @@
 //! The disk panel's texts in English and Chinese.
 
 use zablab_view::Lang;
-use zablab_view::disk::{Cause, FileRow, FileView, Outlook, PartRow, Safety};
+use zablab_view::disk::{FileRow, FileView, Outlook, PartRow, RecoveryTrigger, Safety};
 
-use crate::words::Word as Page;
+use crate::words::Word as PageWord;
 
 crate::words::words! {
     File: "File", "文件";
@@ -45,7 +45,7 @@ crate::words::phrases! {
 /// Says whether bytes survive a power loss.
 pub(super) const fn safety(lang: Lang, safety: Safety) -> &'static str {
     match safety {
-        Safety::Durable => Page::OnDisk.get(lang),
+        Safety::Durable => PageWord::OnDisk.get(lang),
         Safety::Pending => lang.pick(
             "not on disk yet: a power loss would lose it",
             "未落盘：此时断电会丢失",
@@ -72,12 +72,12 @@ pub(super) fn file_note(lang: Lang, file: &FileRow) -> Option<String> {
 }
 
 /// The start of a line that predicts a recovery, such as "If it lost power now:".
-pub(super) const fn cause(lang: Lang, cause: Cause) -> &'static str {
+pub(super) const fn cause(lang: Lang, cause: RecoveryTrigger) -> &'static str {
     match cause {
-        Cause::Crash => lang.pick("If it crashed now:", "如果此刻宕机："),
-        Cause::Power => lang.pick("If it lost power now:", "如果此刻断电："),
-        Cause::Process => lang.pick("If only its process died:", "如果只是进程退出："),
-        Cause::Start => lang.pick("When it starts:", "启动时："),
+        RecoveryTrigger::Crash => lang.pick("If it crashed now:", "如果此刻宕机："),
+        RecoveryTrigger::Power => lang.pick("If it lost power now:", "如果此刻断电："),
+        RecoveryTrigger::Process => lang.pick("If only its process died:", "如果只是进程退出："),
+        RecoveryTrigger::Start => lang.pick("When it starts:", "启动时："),
     }
 }
 

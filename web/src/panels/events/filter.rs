@@ -2,7 +2,7 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_lab::{Action, EventFilter, EventKind};
+use zablab_lab::{Action, EventCategory, EventFilter};
 
 use super::words::{Word, kind};
 use crate::context::use_page_context;
@@ -18,10 +18,12 @@ pub(super) struct Props {
 #[component]
 pub(super) fn FilterBar(props: &Props) -> Html {
     let context = use_page_context();
-    let options = EventKind::ALL.map(|k| (k.id().to_owned(), kind(context.lang, k).to_owned()));
+    let options = EventCategory::ALL.map(|k| (k.id().to_owned(), kind(context.lang, k).to_owned()));
     let text = props.filter.text.clone();
     let on_pick = context.pick(move |id| {
-        let kind = EventKind::ALL.into_iter().find(|kind| kind.id() == id)?;
+        let kind = EventCategory::ALL
+            .into_iter()
+            .find(|kind| kind.id() == id)?;
         let text = text.clone();
         Some(Action::FilterEvents(EventFilter { kind, text }))
     });

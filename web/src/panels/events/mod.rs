@@ -13,9 +13,9 @@ use zablab_lab::{Action, EventFilter, EventLine, EventPage};
 use zablab_view::Target;
 
 use self::filter::FilterBar;
-use self::words::{Word as Said, now};
+use self::words::{Word as PanelWord, now};
 use crate::context::{Layout, PageContext, use_page_context};
-use crate::transport::Word as Differs;
+use crate::transport::Word as TransportWord;
 use crate::words::{self as page_words, Word};
 
 #[derive(PartialEq, Properties)]
@@ -102,7 +102,13 @@ pub(crate) fn Events(props: &Props) -> Html {
         .last()
         .is_some_and(|line| line.step >= 9_999 || line.at_us >= 1_000_000_000);
     let here = here.then(|| said("now", Some("here"), now(context.lang, props.step)));
-    let nothing = || said("none", None, Said::Nothing.get(context.lang).to_owned());
+    let nothing = || {
+        said(
+            "none",
+            None,
+            PanelWord::Nothing.get(context.lang).to_owned(),
+        )
+    };
     let rows: Html = past[older..]
         .iter()
         .map(line)
@@ -141,7 +147,7 @@ fn row(context: &PageContext, line: &EventLine, props: &Props) -> Html {
             <td class="w">{ &line.who }</td>
             <td class="ev">
                 <button type="button" class="evb" tabindex="-1" title={text.to_owned()} onclick={show.clone()}>{ text }</button>
-                if props.differs == Some(line.step) { <span class="conc differ">{ Differs::FirstDifference.get(context.lang) }</span> }
+                if props.differs == Some(line.step) { <span class="conc differ">{ TransportWord::FirstDifference.get(context.lang) }</span> }
                 if line.more > 0 { <span class="conc" title={page_words::more_long(context.lang, line.more)} onclick={show}>{ page_words::more(context.lang, line.more) }</span> }
             </td>
             if context.layout == Layout::Cockpit { <td class="chg">{ line.change.get(context.lang) }</td> }

@@ -1,6 +1,6 @@
 //! The event list's texts in English and Chinese.
 
-use zablab_lab::EventKind;
+use zablab_lab::EventCategory;
 use zablab_view::Lang;
 
 crate::words::words! {
@@ -17,14 +17,14 @@ crate::words::phrases! {
     now(step: u64): "now, step {step}", "当前，第 {step} 步";
 }
 
-pub(super) const fn kind(lang: Lang, kind: EventKind) -> &'static str {
+pub(super) const fn kind(lang: Lang, kind: EventCategory) -> &'static str {
     match kind {
-        EventKind::All => lang.pick("all events", "全部事件"),
-        EventKind::NoSmallTalk => lang.pick("no heartbeats", "略去心跳"),
-        EventKind::Turning => lang.pick("turning points", "关键事件"),
-        EventKind::Message => lang.pick("messages", "消息"),
-        EventKind::Disk => lang.pick("disk", "磁盘"),
-        EventKind::Election => lang.pick("election, sync", "选举与数据同步"),
-        EventKind::Client => lang.pick("clients", "客户端"),
+        EventCategory::All => lang.pick("all events", "全部事件"),
+        EventCategory::NoSmallTalk => lang.pick("no heartbeats", "略去心跳"),
+        EventCategory::Turning => lang.pick("turning points", "关键事件"),
+        EventCategory::Message => lang.pick("messages", "消息"),
+        EventCategory::Disk => lang.pick("disk", "磁盘"),
+        EventCategory::Election => lang.pick("election, sync", "选举与数据同步"),
+        EventCategory::Client => lang.pick("clients", "客户端"),
     }
 }

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::{Action, ImportView, Lab, Profile, ServerId};
-use zablab_view::import::{DiskView, VerdictView};
+use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 
 use self::words::Word;
 use super::piece::{line, piece, pressing};
@@ -86,10 +86,10 @@ fn button(
 
 /// The user's assignment of imported disks to servers. The first list holds the index of the disk chosen for each server.
 /// The second holds the names of all disks at the time of that choice, so that the choice is discarded after a new import.
-type Plan = UseStateHandle<(Vec<Option<usize>>, Vec<String>)>;
+type DiskAssignment = UseStateHandle<(Vec<Option<usize>>, Vec<String>)>;
 
 /// The imported disks, and the controls that start an ensemble from them.
-fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &Plan) -> Html {
+fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment) -> Html {
     let names: Vec<String> = view.disks.iter().map(|disk| disk.name.clone()).collect();
     let chosen = match plan.1 == names {
         true => plan.0.clone(),
@@ -148,7 +148,7 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &Plan) -> Html {
 
 /// The card of one imported disk: whether a server could start from it, the recovery report, and the disk's files. `alone`
 /// is true if no other disk was imported.
-fn card(context: &PageContext, disk: &DiskView, alone: bool) -> Html {
+fn card(context: &PageContext, disk: &ImportedDiskView, alone: bool) -> Html {
     let lang = context.lang;
     let bytes = disk.files.iter().map(|file| file.len).sum();
     let verdict = disk.verdict.as_ref();
@@ -177,7 +177,12 @@ fn card(context: &PageContext, disk: &DiskView, alone: bool) -> Html {
 }
 
 /// The result of recovering a disk, and the report that explains it.
-fn findings(context: &PageContext, disk: &DiskView, verdict: &VerdictView, alone: bool) -> Html {
+fn findings(
+    context: &PageContext,
+    disk: &ImportedDiskView,
+    verdict: &ImportVerdictView,
+    alone: bool,
+) -> Html {
     let lang = context.lang;
     // Expand the report if it is the only one or contains something unusual.
     let open = alone || verdict.report.iter().any(|line| line.unusual);

@@ -2,7 +2,7 @@
 
 use zablab_lab::{ImportView, ServerId};
 use zablab_view::Lang;
-use zablab_view::import::{DiskView, VerdictView};
+use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 
 crate::words::words! {
     Bring: "Disks of real servers", "真实服务器的磁盘";
@@ -48,7 +48,7 @@ crate::words::plurals! {
 
 /// What recovery found, and the disk's `myid` if it has one: `snapshot.86, 13 replayed, 0 digest mismatches, acceptedEpoch
 /// 1, currentEpoch 1, myid 2`.
-pub(super) fn facts(lang: Lang, disk: &DiskView, verdict: &VerdictView) -> String {
+pub(super) fn facts(lang: Lang, disk: &ImportedDiskView, verdict: &ImportVerdictView) -> String {
     let [accepted, current] = verdict.epochs.each_ref().map(Option::as_deref);
     let mut parts = Vec::new();
     parts.extend(verdict.snapshot.clone());

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use zablab_lab::{Action, Lab, Notice, NoticeKind};
 use zablab_script::scenario::decode_any;
 
-use self::words::Word as Said;
+use self::words::Word as PanelWord;
 use super::piece::pressing;
 use crate::browser::download;
 use crate::context::{PageContext, use_page_context};
@@ -98,9 +98,12 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
         true => download::offer(lab.ask(Lab::download_run), lang),
         false => download::offer_text("run.zab", &text, lang),
     });
-    let tool = |word: Said, why: Said, id: &'static str, onclick: Callback<MouseEvent>| {
+    let tool = |word: PanelWord,
+                why: PanelWord,
+                id: &'static str,
+                onclick: Callback<MouseEvent>| {
         html! {
-            <button type="button" class="btn" {onclick} disabled={word == Said::Link && draft.is_some()} title={why.get(context.lang)}
+            <button type="button" class="btn" {onclick} disabled={word == PanelWord::Link && draft.is_some()} title={why.get(context.lang)}
                 data-kind="script" data-id={id}>{ word.get(context.lang) }</button>
         }
     };
@@ -125,9 +128,9 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
                 <input ref={file.clone()} class="hide" type="file" onchange={opened}
                     aria-label={context.word(Word::OpenFile)} tabindex="-1" data-kind="script" data-id="file" />
                 <button type="button" class="btn" onclick={pressing(&file)} data-kind="script" data-id="open">{ context.word(Word::OpenFile) }</button>
-                { tool(Said::Download, Said::AboutDownload, "download", save) }
-                { tool(Said::Copy, Said::AboutCopy, "copy", copy) }
-                { tool(Said::Link, Said::AboutLink, "link", props.on_link.clone()) }
+                { tool(PanelWord::Download, PanelWord::AboutDownload, "download", save) }
+                { tool(PanelWord::Copy, PanelWord::AboutCopy, "copy", copy) }
+                { tool(PanelWord::Link, PanelWord::AboutLink, "link", props.on_link.clone()) }
                 <span class="gap" />
                 <button type="button" class="btn" onclick={revert} disabled={draft.is_none()} data-kind="script" data-id="revert">{ context.word(Word::Revert) }</button>
                 <button type="button" class="btn primary" onclick={run} data-kind="script" data-id="run">{ context.word(Word::Run) }</button>

@@ -1,7 +1,7 @@
 //! The English and Chinese texts of the panel for the vault (the simulated backup storage).
 
 use zablab_lab::ServerId;
-use zablab_lab::drill::{Outcome, Plan, Standing, TreeChange, Variation};
+use zablab_lab::drill::{FinalServer, Outcome, Plan, TreeChange, Variation};
 use zablab_view::Lang;
 use zablab_view::cover::percent_copied;
 use zablab_view::frame::{GapView, Role, Zx};
@@ -138,7 +138,7 @@ pub(super) fn serves(lang: Lang, outcome: &Outcome) -> String {
 }
 
 /// A server's state after a trial restore: `S2 leads, at e2·1`.
-pub(super) fn standing(lang: Lang, standing: &Standing) -> String {
+pub(super) fn standing(lang: Lang, standing: &FinalServer) -> String {
     let server = standing.server;
     let does = match standing.role {
         None => lang.pick("down", "已停止"),

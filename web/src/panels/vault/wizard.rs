@@ -44,15 +44,15 @@ pub(super) struct Props {
 
 /// The restore method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Way {
+enum RestoreMethod {
     Joint,
     Files,
     Resync,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-struct Choice {
-    way: Way,
+struct RestoreChoice {
+    way: RestoreMethod,
     /// The target servers and, when files are copied, the backup for each.
     to: BTreeMap<ServerId, String>,
     all_stop: bool,
@@ -60,19 +60,19 @@ struct Choice {
     until: Option<Zx>,
 }
 
-impl Choice {
+impl RestoreChoice {
     fn plan(&self, backup: &str) -> Option<Plan> {
         match self.way {
-            Way::Joint => Some(Plan::Joint {
+            RestoreMethod::Joint => Some(Plan::Joint {
                 backup: backup.to_owned(),
                 until: self.until,
             }),
-            Way::Files if self.to.is_empty() => None,
-            Way::Files => Some(Plan::Files {
+            RestoreMethod::Files if self.to.is_empty() => None,
+            RestoreMethod::Files => Some(Plan::Files {
                 to: self.to.clone(),
                 all_stop: self.all_stop,
             }),
-            Way::Resync => self.to.keys().next().copied().map(Plan::Resync),
+            RestoreMethod::Resync => self.to.keys().next().copied().map(Plan::Resync),
         }
     }
 }
@@ -81,8 +81,8 @@ impl Choice {
 pub(super) fn Wizard(props: &Props) -> Html {
     let context = use_page_context();
     let everybody = props.rows.iter().map(|row| row.id);
-    let at_first = use_mut_ref(|| Choice {
-        way: Way::Joint,
+    let at_first = use_mut_ref(|| RestoreChoice {
+        way: RestoreMethod::Joint,
         to: everybody.map(|id| (id, props.backup.to_string())).collect(),
         all_stop: true,
         until: None,
@@ -134,16 +134,16 @@ pub(super) fn Wizard(props: &Props) -> Html {
                 { line("shint", Word::RestoreHow.get(context.lang)) }
                 <fieldset class="ways">
                     <legend class="sr">{ Word::Way.get(context.lang) }</legend>
-                    { way(&context, &choice, Way::Joint) }
-                    if choice.way == Way::Joint { { until(&context, props, &choice, &points) } }
-                    { way(&context, &choice, Way::Files) }
-                    if choice.way == Way::Files {
+                    { way(&context, &choice, RestoreMethod::Joint) }
+                    if choice.way == RestoreMethod::Joint { { until(&context, props, &choice, &points) } }
+                    { way(&context, &choice, RestoreMethod::Files) }
+                    if choice.way == RestoreMethod::Files {
                         { servers(&context, props, &choice) }
                         if props.whole.len() > 1 { { backups(&context, props, &choice) } }
                         { stop_all(&context, &choice) }
                     }
-                    { way(&context, &choice, Way::Resync) }
-                    if choice.way == Way::Resync { { servers(&context, props, &choice) } }
+                    { way(&context, &choice, RestoreMethod::Resync) }
+                    if choice.way == RestoreMethod::Resync { { servers(&context, props, &choice) } }
                 </fieldset>
                 <div class="wacts">
                     <button type="button" class="btn primary" disabled={go.is_none()} aria-disabled={runs.then_some("true")}
@@ -178,11 +178,11 @@ fn dangers(context: &PageContext, risks: &[Risk]) -> Html {
     }
 }
 
-fn way(context: &PageContext, choice: &Chosen<Choice>, way: Way) -> Html {
+fn way(context: &PageContext, choice: &Chosen<RestoreChoice>, way: RestoreMethod) -> Html {
     let (id, name) = way.names();
     let onchange = choice.changing(move |choice, _: Event| {
         choice.way = way;
-        if way == Way::Resync {
+        if way == RestoreMethod::Resync {
             choice.to = choice.to.pop_first().into_iter().collect();
         }
     });
@@ -209,7 +209,7 @@ fn points(lab: &LabHandle, from: Option<Zx>, to: Zx) -> Vec<(Zx, String)> {
 fn until(
     context: &PageContext,
     props: &Props,
-    choice: &Chosen<Choice>,
+    choice: &Chosen<RestoreChoice>,
     points: &[(Zx, String)],
 ) -> Html {
     let name = Word::Until.get(context.lang);
@@ -224,12 +224,12 @@ fn until(
 }
 
 /// The buttons that select the target servers: several for copying files, one for a resync.
-fn servers(context: &PageContext, props: &Props, choice: &Chosen<Choice>) -> Html {
+fn servers(context: &PageContext, props: &Props, choice: &Chosen<RestoreChoice>) -> Html {
     let way = choice.way;
     let pick = |id: ServerId| {
         let backup = props.backup.to_string();
         choice.changing(move |choice, _: MouseEvent| {
-            if way == Way::Resync {
+            if way == RestoreMethod::Resync {
                 choice.to.clear();
             }
             if choice.to.remove(&id).is_none() {
@@ -238,8 +238,8 @@ fn servers(context: &PageContext, props: &Props, choice: &Chosen<Choice>) -> Htm
         })
     };
     let name = |id: ServerId| match way {
-        Way::Resync => words::resync(context.lang, id),
-        Way::Joint | Way::Files => words::copy_to(context.lang, id),
+        RestoreMethod::Resync => words::resync(context.lang, id),
+        RestoreMethod::Joint | RestoreMethod::Files => words::copy_to(context.lang, id),
     };
     html! {
         <span class="tabs wto" role="group" aria-label={way.names().1.get(context.lang)}>
@@ -252,7 +252,7 @@ fn servers(context: &PageContext, props: &Props, choice: &Chosen<Choice>) -> Htm
 }
 
 /// The pickers that choose a backup for each server.
-fn backups(context: &PageContext, props: &Props, choice: &Chosen<Choice>) -> Html {
+fn backups(context: &PageContext, props: &Props, choice: &Chosen<RestoreChoice>) -> Html {
     let option = |(name, to): &(String, Zx)| (name.clone(), format!("{name} {to}"));
     let options: Vec<(String, String)> = props.whole.iter().map(option).collect();
     let pick = |id: ServerId| {
@@ -270,7 +270,7 @@ fn backups(context: &PageContext, props: &Props, choice: &Chosen<Choice>) -> Htm
     }
 }
 
-impl Way {
+impl RestoreMethod {
     /// The restore method's id, which becomes the `data-id` of its radio button, and its label.
     const fn names(self) -> (&'static str, Word) {
         match self {
@@ -281,7 +281,7 @@ impl Way {
     }
 }
 
-fn stop_all(context: &PageContext, choice: &Chosen<Choice>) -> Html {
+fn stop_all(context: &PageContext, choice: &Chosen<RestoreChoice>) -> Html {
     let onchange = choice.changing(|choice, _: Event| choice.all_stop = !choice.all_stop);
     html! {
         <label class="way wstop"><input type="checkbox" checked={choice.all_stop} {onchange} data-kind="way" data-id="all-stop" />{ Word::AllStop.get(context.lang) }</label>

@@ -5,7 +5,7 @@ use zablab_store::model::Zxid;
 use zablab_view::Frame;
 use zablab_view::frame::Zx;
 
-use crate::run::{Run, Span};
+use crate::run::{CopySpan, Run};
 
 /// A backup as the timeline draws it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub struct CoverGap {
 pub(crate) fn covers(run: &Run) -> Vec<Cover> {
     let branch = run.branch();
     let copies = branch.index.coverage.copies().iter();
-    let cover = |copy: &Span| {
+    let cover = |copy: &CopySpan| {
         let zxid = copy.end.and_then(|(_, zxid)| zxid);
         Cover {
             name: copy.name.to_string(),

@@ -19,7 +19,7 @@ use zablab_script::scenario::print;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::command::{Command, CrashKind};
-use zablab_sim::world::vault::{Point, RestoreOrder, VaultOrder};
+use zablab_sim::world::vault::{RestoreOrder, RestorePoint, VaultOrder};
 use zablab_sim::world::{Host, World};
 use zablab_store::base::{ClientId, Duration, Gather, Instant, ServerId, StepId};
 use zablab_store::model::Zxid;
@@ -30,7 +30,7 @@ use zablab_view::ledger::{Fate, LedgerRow, LedgerView};
 use zablab_view::machines;
 use zablab_view::{LogIndex, Text};
 
-use crate::notice::{NoticeKind, Status};
+use crate::notice::{CurrentNotice, NoticeKind};
 use crate::player::Player;
 use crate::run::{BranchState, Run, Shown};
 
@@ -94,7 +94,7 @@ pub struct TrialOutcome {
     /// The invariants that are violated after the trial and were not before it.
     pub red: Vec<String>,
     /// The state of each server at the end.
-    pub servers: Vec<Standing>,
+    pub servers: Vec<FinalServer>,
     /// How the data tree that clients can read has changed. `None` if no server was serving before the trial, or none after it.
     pub tree: Option<TreeChange>,
 }
@@ -122,7 +122,7 @@ pub struct LostWrite {
 
 /// A server at the end of a trial.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct FinalServer {
     pub server: ServerId,
     /// `None` if the server is down.
     pub role: Option<Role>,
@@ -167,17 +167,17 @@ struct Drill {
     /// The position in the run at which the drill started.
     of: Shown,
     view: DrillView,
-    before: Before,
+    before: StateBeforeDrill,
     parts: Vec<PlanStep>,
     /// The extra failure (a crash or a late start) of each trial, in the order in which the trials run.
     variations: Vec<Variation>,
-    now: Option<Trial>,
+    now: Option<DrillTrial>,
     kept: Vec<Arc<BranchState>>,
 }
 
 /// The state before the drill, so that earlier damage is not blamed on the plan.
 #[derive(Clone, Debug)]
-struct Before {
+struct StateBeforeDrill {
     lost: BTreeSet<(ClientId, u32)>,
     lost_count: u64,
     violated: BTreeSet<String>,
@@ -188,7 +188,7 @@ struct Before {
 
 /// A running trial.
 #[derive(Clone, Debug)]
-struct Trial {
+struct DrillTrial {
     variation: Variation,
     branch: BranchState,
     parts: VecDeque<PlanStep>,
@@ -217,7 +217,7 @@ impl Drills {
             return;
         };
         let lost = ledger.rows.iter().filter(|row| is_lost(row));
-        let before = Before {
+        let before = StateBeforeDrill {
             lost: lost.map(|row| (row.client, row.entry)).gather(),
             lost_count: ledger.lost,
             violated: violated(run.branch().timeline.monitor(), run.at()),
@@ -255,7 +255,7 @@ impl Drills {
     }
 
     /// Simulates the trial restores for at most `steps` steps. Returns true while there is more to do.
-    pub(crate) fn advance(&mut self, run: &Run, status: &mut Status, steps: u64) -> bool {
+    pub(crate) fn advance(&mut self, run: &Run, status: &mut CurrentNotice, steps: u64) -> bool {
         let shown = run.shown_moment();
         let Some(mut drill) = self.current.take_if(|drill| drill.view.runs()) else {
             return false;
@@ -270,7 +270,7 @@ impl Drills {
             left -= u64::from(drill.now.is_none());
             let mut trial = drill.now.take().unwrap_or_else(|| {
                 let variation = drill.variations[drill.view.done.len()];
-                Trial {
+                DrillTrial {
                     variation,
                     branch: run.branch().fork(run.at(), String::new()),
                     parts: varied(variation, &drill.parts),
@@ -315,7 +315,7 @@ impl Drills {
 }
 
 impl Drill {
-    fn finish_trial(&mut self, trial: Trial) {
+    fn finish_trial(&mut self, trial: DrillTrial) {
         self.view.done.push(self.before.compare(&trial));
         let mut branch = trial.branch;
         branch.title = text!(
@@ -327,7 +327,7 @@ impl Drill {
     }
 }
 
-impl Trial {
+impl DrillTrial {
     /// Runs the trial for at most `left` steps, and subtracts the steps used from `left`. Returns true while there is more
     /// to do, or the reason if a command of the plan is refused.
     fn go(&mut self, left: &mut u64) -> Result<bool, Text> {
@@ -370,8 +370,8 @@ impl Trial {
     }
 }
 
-impl Before {
-    fn compare(&self, trial: &Trial) -> TrialOutcome {
+impl StateBeforeDrill {
+    fn compare(&self, trial: &DrillTrial) -> TrialOutcome {
         let timeline = &trial.branch.timeline;
         let ledger = LedgerView::of(
             &trial.branch.writes(timeline.world()),
@@ -441,9 +441,9 @@ fn violated(monitor: &zablab_sim::check::Monitor, steps: u64) -> BTreeSet<String
         .gather()
 }
 
-fn standing(host: &Host) -> Standing {
+fn standing(host: &Host) -> FinalServer {
     let status = host.process.as_ref().map(|peer| peer.status());
-    Standing {
+    FinalServer {
         server: host.id,
         role: status.map(|status| status.role),
         zxid: status.map(|status| status.applied.into()),
@@ -495,7 +495,7 @@ fn order(plan: &Plan, world: &World) -> Option<RestoreOrder> {
     };
     let all = machines::in_service(world).map(|host| host.id).collect();
     Some(RestoreOrder {
-        until: until.map(|zx| Point::Zxid(zx.into())),
+        until: until.map(|zx| RestorePoint::Zxid(zx.into())),
         ..RestoreOrder::whole(backup, all)
     })
 }
@@ -557,3 +557,7 @@ fn gone() -> Text {
         "当前时刻已变，请重新演练。"
     )
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::FinalServer as Standing;

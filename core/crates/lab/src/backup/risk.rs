@@ -42,7 +42,7 @@ struct DiskEnd {
 }
 
 /// Acknowledged writes that the backup does not contain.
-struct Told {
+struct WritesAtRisk {
     writes: Vec<Zx>,
     clients: Vec<String>,
 }
@@ -116,7 +116,7 @@ impl RiskContext<'_> {
         backup.manifest.is_whole().then(|| backup.zxid.into())
     }
 
-    fn told_beyond(&self, point: Option<Zx>) -> Told {
+    fn told_beyond(&self, point: Option<Zx>) -> WritesAtRisk {
         let (mut writes, mut clients) = (Vec::new(), Vec::new());
         for row in &self.ledger.rows {
             let stands = row.told.is_some() && !matches!(row.fate, Fate::Lost(_));
@@ -130,7 +130,7 @@ impl RiskContext<'_> {
         }
         writes.reverse();
         clients.reverse();
-        Told { writes, clients }
+        WritesAtRisk { writes, clients }
     }
 
     /// Returns the clients that have seen a zxid above `point`.
@@ -186,7 +186,12 @@ fn is_majority(some: usize, ends: &[DiskEnd]) -> bool {
 }
 
 /// The risk that restored servers forget acknowledged writes. It names the servers that still have them.
-fn forgotten(ends: &[DiskEnd], new: &[ServerId], told: &Told, point: Option<Zx>) -> Option<Risk> {
+fn forgotten(
+    ends: &[DiskEnd],
+    new: &[ServerId],
+    told: &WritesAtRisk,
+    point: Option<Zx>,
+) -> Option<Risk> {
     let last = told.writes.last()?;
     let has = |end: &&DiskEnd| end.at.is_some_and(|at| at >= *last);
     let keepers: Vec<ServerId> = ends.iter().filter(has).map(|e| e.server).collect();
@@ -236,7 +241,7 @@ fn forgotten(ends: &[DiskEnd], new: &[ServerId], told: &Told, point: Option<Zx>)
 }
 
 /// Describes the acknowledged writes that a joint restore (a rollback of all servers) discards on purpose.
-fn declared(told: &Told, point: Option<Zx>) -> Option<Risk> {
+fn declared(told: &WritesAtRisk, point: Option<Zx>) -> Option<Risk> {
     told.writes.last()?;
     let (writes, point) = (told.words(), point?);
     Some(Risk {
@@ -329,7 +334,7 @@ fn client_ahead(ahead: &[(String, Zx)], point: Zx, joint: bool) -> Option<Risk> 
     })
 }
 
-impl Told {
+impl WritesAtRisk {
     /// Formats the writes, as in `e1·3 … e1·4 (2 writes with OK for a)`, where `a` is the client that got the acknowledgements.
     fn words(&self) -> Text {
         let count = self.writes.len();

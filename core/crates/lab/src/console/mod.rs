@@ -16,7 +16,7 @@ mod terminal;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use zablab_script::console::{Completion, Run as Effect, complete};
+use zablab_script::console::{Completion, ShellAction, complete};
 use zablab_sim::world::{Client, Command, World};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::Request;
@@ -215,14 +215,14 @@ impl ConsoleControl<'_> {
             entered.run
         });
         match entered.flatten() {
-            Some(Effect::Task(task)) => {
+            Some(ShellAction::Task(task)) => {
                 let ask = self.at_console(id, |terminal, _| terminal.begin(*task));
                 if let Some(request) = ask.flatten() {
                     self.ask(id, request, true);
                 }
             }
-            Some(Effect::Close) => self.close(id),
-            Some(Effect::Quit) => {
+            Some(ShellAction::Close) => self.close(id),
+            Some(ShellAction::Quit) => {
                 self.close(id);
                 self.advise(
                     id,
@@ -232,8 +232,8 @@ impl ConsoleControl<'_> {
                     ),
                 );
             }
-            Some(Effect::Connect { host }) => self.connect_again(id, host.as_deref()),
-            Some(Effect::FourLetter { word, server }) => self.four_letters(id, word, server),
+            Some(ShellAction::Connect { host }) => self.connect_again(id, host.as_deref()),
+            Some(ShellAction::FourLetter { word, server }) => self.four_letters(id, word, server),
             None => {}
         }
     }

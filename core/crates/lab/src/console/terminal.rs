@@ -1,6 +1,6 @@
 //! The console of one client: its printed lines and its running command.
 //!
-//! The `Shell` parses an entered line into a `Task`, which yields requests one at a time. The simulation sends each request,
+//! The `Shell` parses an entered line into a `ConsoleTask`, which yields requests one at a time. The simulation sends each request,
 //! which adds an entry to the client's history. `hear` checks that entry for a reply, a lost connection or an expired session,
 //! and passes the result back to the task.
 //!
@@ -14,7 +14,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use zablab_script::console::{Next, Shell, Task, wording};
+use zablab_script::console::{ConsoleTask, Next, Shell, wording};
 use zablab_sim::world::client::RequestOutcome;
 use zablab_sim::world::{Client, ClientState};
 use zablab_store::base::{Instant, Text};
@@ -57,7 +57,7 @@ pub(super) struct Terminal {
     pub(super) shell: Shell,
     pub(super) lines: VecDeque<ConsoleLine>,
     printed: u64,
-    task: Option<Task>,
+    task: Option<ConsoleTask>,
     asked: Option<PendingRequest>,
     ahead: VecDeque<String>,
     state: ClientState,
@@ -194,7 +194,7 @@ impl Terminal {
     }
 
     /// Starts a command and returns its first request.
-    pub(super) fn begin(&mut self, task: Task) -> Option<Request> {
+    pub(super) fn begin(&mut self, task: ConsoleTask) -> Option<Request> {
         self.task = Some(task);
         self.go_on(None)
     }

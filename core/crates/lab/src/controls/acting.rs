@@ -9,7 +9,7 @@ use zablab_sim::world::Command;
 use zablab_store::base::Text;
 use zablab_view::frame::Phase;
 use zablab_view::inspect::Operation;
-use zablab_view::moves::Position;
+use zablab_view::moves::MovePosition;
 
 use super::{moves, next};
 use crate::notice::NoticeKind;
@@ -50,7 +50,7 @@ pub(crate) fn act(player: &mut Player, operation: &Operation, watch: bool) {
 
 /// Shows the effects of an edit that was made at position `from`. The run continues until no server or write changes its
 /// state any more.
-pub(crate) fn play_out(player: &mut Player, from: Position, watch: bool) {
+pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
     // The story view (the page's mode for lessons) hides that runs can fork, so the notice about a new branch is dropped.
     if player.reader.is_story()
         && player
@@ -119,7 +119,7 @@ pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
     end > at
 }
 
-fn show_way(player: &mut Player, from: Position, end: u64, watch: bool) {
+fn show_way(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
     if watch && player.staging().is_some() {
         // Clear the summary of the previous action's result, which would hide the captions of the steps that are played now.
         player.reader.set_consequence(None);

@@ -1,7 +1,7 @@
 //! Navigation through the moves of the stage (the animated picture): one move forward, one back, or playback at reading pace up
 //! to a given step. A move is a group of similar steps with a one-line caption.
 
-use zablab_view::moves::Position;
+use zablab_view::moves::MovePosition;
 
 use super::{next, playing, questions, say_quiet};
 use crate::player::Player;
@@ -67,7 +67,7 @@ pub(super) fn resume(player: &mut Player) {
 
 /// Animates the steps from position `from` to step `end`. Outside the story view (the page's mode for lessons), it stops
 /// earlier at a breakpoint or a violated invariant.
-pub(super) fn play(player: &mut Player, from: Position, end: u64) {
+pub(super) fn play(player: &mut Player, from: MovePosition, end: u64) {
     let end = first_halt(player, from.steps, end).unwrap_or(end);
     if let Some((first, last)) = player.stage_way(from, end) {
         begin_move(player, first, true, Some(last));
@@ -114,7 +114,7 @@ pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
 
 /// Prepares more moves (animated groups of steps) after the last one has been shown, and shows the first of them. Simulates more
 /// steps if necessary.
-fn step_beyond(player: &mut Player, position: Position, watch: bool) {
+fn step_beyond(player: &mut Player, position: MovePosition, watch: bool) {
     let next_stop =
         |branch: &BranchState, at| branch.next_news(at).or(branch.next_stop(Unit::Beat, at));
     if player.run.is_at_head() && player.look_ahead(next_stop).is_none() {

@@ -1,13 +1,13 @@
 //! Navigation to a named position: a chapter, an anchor (a name such as `crash:S1` or `t=14`) or the target of a link.
 
-use zablab_view::moves::Position;
+use zablab_view::moves::MovePosition;
 
 use super::questions;
 use crate::anchor::Anchor;
 use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::share::links;
-use crate::share_link::Arrival;
+use crate::share_link::LinkDestination;
 use crate::unit::Direction;
 
 /// Goes to the position with this name, and skips any unanswered question before it. If the name cannot be resolved, a notice
@@ -18,7 +18,7 @@ pub(crate) fn go(player: &mut Player, name: &str) {
         (Ok(step), anchor) => {
             player.jump(step);
             match anchor {
-                Some(Anchor::Part(steps, part)) => player.stage_at(Position { steps, part }),
+                Some(Anchor::Part(steps, part)) => player.stage_at(MovePosition { steps, part }),
                 Some(Anchor::Beat(name)) => turn_to(player, &name),
                 _ => {}
             }
@@ -101,10 +101,10 @@ pub(crate) fn go_to_opening(player: &mut Player) {
 }
 
 /// Shows the position that a link names, and warns if replaying the link gave a different run than the one that was shared.
-pub(crate) fn arrive(player: &mut Player, arrival: Arrival) {
+pub(crate) fn arrive(player: &mut Player, arrival: LinkDestination) {
     let (at, digest) = match arrival {
-        Arrival::Step(at, digest) => (at, digest),
-        Arrival::Named(name) => return go(player, &name),
+        LinkDestination::Step(at, digest) => (at, digest),
+        LinkDestination::Named(name) => return go(player, &name),
     };
     questions::skip_to(player, &Anchor::Step(at).to_string());
     player.jump(at);

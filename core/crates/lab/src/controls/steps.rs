@@ -1,7 +1,7 @@
 //! Stepping by a count, by a unit (such as a message or a chapter), or to a breakpoint.
 //!
 //! A stop is a step at which stepping ends. Among the steps simulated so far, the next stop is looked up in the branch's index.
-//! Beyond them, more steps are simulated until a stop is found. If that takes long, these functions return a [`Growth`] that the
+//! Beyond them, more steps are simulated until a stop is found. If that takes long, these functions return a [`GrowthJob`] that the
 //! caller runs in slices. Stepping forward by any unit also stops at a breakpoint.
 
 use std::sync::Arc;
@@ -19,7 +19,7 @@ const SEARCH_MAX: u64 = 10_000;
 
 /// An unfinished job that extends the current branch of the run up to step `to`, a slice at a time.
 #[derive(Clone, Debug)]
-pub(crate) struct Growth {
+pub(crate) struct GrowthJob {
     to: u64,
     /// A search that ends the job early when it finds a step to stop at, and a copy of the branch from before the search.
     /// The copy is put back if the search finds nothing.
@@ -38,7 +38,7 @@ enum StopSearch {
     },
 }
 
-impl Growth {
+impl GrowthJob {
     pub(crate) const fn to(steps: u64) -> Self {
         Self {
             to: steps,
@@ -85,7 +85,7 @@ impl StopSearch {
         }
     }
 
-    fn start(self, player: &mut Player) -> Option<Growth> {
+    fn start(self, player: &mut Player) -> Option<GrowthJob> {
         if player.run.is_at_head() && player.run.branch().rest.is_some() {
             questions::say_answer_first(player);
             return None;
@@ -103,25 +103,25 @@ impl StopSearch {
                 return None;
             }
         }
-        Some(Growth {
+        Some(GrowthJob {
             to: before.timeline.len() + SEARCH_MAX,
             search: Some((self, before)),
         })
     }
 }
 
-pub(crate) fn by_count(player: &mut Player, count: i64) -> Option<Growth> {
+pub(crate) fn by_count(player: &mut Player, count: i64) -> Option<GrowthJob> {
     player.clock.pause();
     let to = player.run.at().saturating_add_signed(count);
     if to > player.run.branch().timeline.len() + AT_ONCE {
-        return Some(Growth::to(to));
+        return Some(GrowthJob::to(to));
     }
     player.grow_to(to);
     player.jump(to);
     None
 }
 
-pub(crate) fn by_unit(player: &mut Player, unit: Unit, direction: Direction) -> Option<Growth> {
+pub(crate) fn by_unit(player: &mut Player, unit: Unit, direction: Direction) -> Option<GrowthJob> {
     player.clock.pause();
     let (branch, since) = (player.run.branch(), player.run.at());
     if direction == Direction::Back {
@@ -156,7 +156,7 @@ pub(crate) fn by_unit(player: &mut Player, unit: Unit, direction: Direction) -> 
     growth
 }
 
-pub(crate) fn to_breakpoint(player: &mut Player, direction: Direction) -> Option<Growth> {
+pub(crate) fn to_breakpoint(player: &mut Player, direction: Direction) -> Option<GrowthJob> {
     player.clock.pause();
     let since = player.run.at();
     if direction == Direction::Forward {

@@ -10,7 +10,7 @@ use crate::action::Action;
 use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::run::BranchState;
-use crate::task::{Attempt, Session, TaskAction, TaskView, request_arrival};
+use crate::task::{Attempt, TaskAction, TaskSession, TaskView, request_arrival};
 use crate::unit::Direction;
 
 /// The state of the lesson's task (its exercise) at the current step, or `None` if the user is not working on it.
@@ -77,7 +77,7 @@ pub(crate) fn replay_attempt(player: &mut Player, attempt: &Attempt) {
         acting::begin_free_play(player);
         update(player);
     }
-    let Some(judge) = player.reader.session(&player.run).map(Session::judge) else {
+    let Some(judge) = player.reader.session(&player.run).map(TaskSession::judge) else {
         return;
     };
     let replay = match judge.read(attempt) {
@@ -209,7 +209,7 @@ fn replace_attempt(player: &mut Player, branch: BranchState) {
 }
 
 fn show_solution(player: &mut Player, watch: bool) {
-    let Some(judge) = player.reader.session(&player.run).map(Session::judge) else {
+    let Some(judge) = player.reader.session(&player.run).map(TaskSession::judge) else {
         return;
     };
     match (judge.start(), judge.solution()) {

@@ -9,7 +9,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{COURSE_BYTES_MAX, Course, CourseFiles, Source, bundled, is_unit};
+use super::{COURSE_BYTES_MAX, Course, CourseFiles, UnitSource, bundled, is_unit};
 use crate::lesson::{Lesson, LessonFiles};
 use crate::lesson_link::{packed, unpacked};
 use crate::share_link::value;
@@ -40,7 +40,7 @@ impl CourseFiles {
     }
 }
 
-impl Source for CourseFiles {
+impl UnitSource for CourseFiles {
     async fn file(&self, path: &str) -> Result<String, Text> {
         self.lessons.get(path).cloned().ok_or_else(|| {
             text!(

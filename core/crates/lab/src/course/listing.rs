@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-use super::{LESSONS_MAX, Target};
+use super::{LESSONS_MAX, LinkTarget};
 use crate::lesson::{
-    Element, Introduction, Node, Problem, is_markdown, too_large, with_plain_line_ends,
+    Element, Introduction, LessonProblem, Node, is_markdown, too_large, with_plain_line_ends,
 };
 use crate::share_link::{decoded, value};
 use zablab_store::base::{Order, Text};
@@ -19,7 +19,7 @@ const PROBLEMS_MAX: usize = 100;
 pub(super) struct Listing {
     pub(super) introduction: Introduction,
     pub(super) entries: Vec<ListedLesson>,
-    pub(super) problems: Vec<Problem>,
+    pub(super) problems: Vec<LessonProblem>,
 }
 
 /// An item that links to a lesson.
@@ -28,17 +28,17 @@ pub(super) struct ListedLesson {
     pub(super) line: u32,
     pub(super) title: String,
     pub(super) note: String,
-    pub(super) target: Target,
+    pub(super) target: LinkTarget,
 }
 
 /// An item of a Markdown list, whether or not it links to a lesson.
 #[derive(Default)]
-struct Item {
+struct ListItem {
     line: u32,
     /// Identifies the list that contains the item. The lists of a file are numbered from 1.
     list: usize,
     /// The target of the item's first link to a lesson.
-    link: Option<Link>,
+    link: Option<ListLink>,
     is_in_link: bool,
     title: String,
     /// The text after that link, or all of the item's text if it has no link.
@@ -48,15 +48,15 @@ struct Item {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-enum Link {
-    Lesson(Target),
+enum ListLink {
+    Lesson(LinkTarget),
     /// A link to a Markdown file by an absolute path or URL.
     Absolute,
 }
 
 /// Whether `text` is the file of a unit (a sequence of lessons): it has no script, and has a list with a link to a lesson.
 pub fn is_unit(text: &str) -> bool {
-    let is_link = |it: &Item| it.link.is_some() || it.has_broken_link();
+    let is_link = |it: &ListItem| it.link.is_some() || it.has_broken_link();
     Introduction::read(text).is_some_and(|it| !it.has_script) && items(text).iter().any(is_link)
 }
 
@@ -117,10 +117,10 @@ impl Listing {
         listing
     }
 
-    fn add_item(&mut self, item: Item) {
+    fn add_item(&mut self, item: ListItem) {
         let line = item.line;
         match item.link {
-            Some(Link::Lesson(target)) => {
+            Some(ListLink::Lesson(target)) => {
                 let mut earlier = self.entries.iter().take(LESSONS_MAX);
                 if let Some(first) = earlier.find(|it| it.target == target) {
                     return self.add(line, false, text!(
@@ -136,7 +136,7 @@ impl Listing {
                     target,
                 });
             }
-            Some(Link::Absolute) => self.add(line, true, text!(
+            Some(ListLink::Absolute) => self.add(line, true, text!(
                 "A lesson must be on the same site as its unit. Write an address that counts from the unit, such as week1.md.",
                 "课程必须和单元放在同一个网站上。请写相对于单元文件的地址，例如 week1.md。"
             )),
@@ -155,7 +155,7 @@ impl Listing {
     pub(super) fn add(&mut self, line: u32, is_error: bool, what: Text) {
         // Errors get twice the limit of warnings, so that warnings cannot crowd out the error that keeps the file from opening.
         if self.problems.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
-            self.problems.push(Problem {
+            self.problems.push(LessonProblem {
                 in_translation: false,
                 line,
                 is_error,
@@ -165,7 +165,7 @@ impl Listing {
     }
 }
 
-impl Item {
+impl ListItem {
     /// Whether the item has a malformed link to a lesson. For example, Markdown reads `[Title](week 1.md)` as plain text because
     /// of the space.
     fn has_broken_link(&self) -> bool {
@@ -175,15 +175,15 @@ impl Item {
     }
 
     fn is_meant_as_lesson(&self) -> bool {
-        matches!(self.link, Some(Link::Lesson(_))) || self.has_broken_link()
+        matches!(self.link, Some(ListLink::Lesson(_))) || self.has_broken_link()
     }
 }
 
 /// The items of all lists, in the order of their lines.
-fn items(text: &str) -> Vec<Item> {
+fn items(text: &str) -> Vec<ListItem> {
     let text = with_plain_line_ends(text);
     let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
-    let (mut all, mut open) = (Vec::new(), Vec::<Item>::new());
+    let (mut all, mut open) = (Vec::new(), Vec::<ListItem>::new());
     let (mut lists, mut list_count) = (Vec::new(), 0);
     let options = Options::ENABLE_TASKLISTS | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
     for (event, range) in Parser::new_ext(&text, options).into_offset_iter() {
@@ -194,10 +194,10 @@ fn items(text: &str) -> Vec<Item> {
                 lists.push(list_count);
             }
             (Event::End(TagEnd::List(_)), _) => drop(lists.pop()),
-            (Event::Start(Tag::Item), _) => open.push(Item {
+            (Event::Start(Tag::Item), _) => open.push(ListItem {
                 line: ends.partition_point(|end| *end < range.start) as u32 + 1,
                 list: lists.last().copied().unwrap_or_default(),
-                ..Item::default()
+                ..ListItem::default()
             }),
             (Event::End(TagEnd::Item), _) => all.extend(open.pop()),
             (Event::Start(Tag::Link { dest_url, .. }), Some(item)) if item.link.is_none() => {
@@ -233,13 +233,13 @@ fn is_lesson_file(path: &str) -> bool {
 }
 
 /// Parses the address of a Markdown link. Returns `None` if it does not lead to a lesson.
-fn link(address: &str) -> Option<Link> {
+fn link(address: &str) -> Option<ListLink> {
     let address = address.split('#').next().unwrap_or_default();
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     // A link copied from ZabLab's Share dialog is a full URL of the page. Only the lesson id in its `s` parameter is used.
     let is_page = path.is_empty() || path.ends_with('/') || path.ends_with(".html");
     if let Some(id) = value(query, "s").filter(|_| is_page) {
-        return Some(Link::Lesson(Target::BuiltIn(id.to_owned())));
+        return Some(ListLink::Lesson(LinkTarget::BuiltIn(id.to_owned())));
     }
     // `decoded` would read `+` as a space and `~` as a line break, but in a path they are literal characters.
     let plain = decoded(&path.replace('+', "%2B").replace('~', "%7E"));
@@ -249,8 +249,8 @@ fn link(address: &str) -> Option<Link> {
         .replace('\\', "/");
     let is_absolute = path.starts_with('/') || path.contains(':');
     is_lesson_file(&path).then(|| match is_absolute {
-        true => Link::Absolute,
-        false => Link::Lesson(Target::File(normalized(&path))),
+        true => ListLink::Absolute,
+        false => ListLink::Lesson(LinkTarget::File(normalized(&path))),
     })
 }
 
@@ -259,7 +259,7 @@ fn link(address: &str) -> Option<Link> {
 pub(super) fn around_lists(text: &[Node]) -> [Vec<Node>; 2] {
     fn has_lesson(node: &Node) -> bool {
         match node {
-            Node::Element(Element::Link(to), _) => matches!(link(to), Some(Link::Lesson(_))),
+            Node::Element(Element::Link(to), _) => matches!(link(to), Some(ListLink::Lesson(_))),
             Node::Element(_, inner) => inner.iter().any(has_lesson),
             _ => false,
         }

@@ -2,7 +2,7 @@
 //! the name [`crate::Unit`] is taken by the step size of playback.
 //!
 //! `listing` parses the unit's file (`unit.md` and its translation) into links to lessons. `reading` loads these lessons from a
-//! [`Source`], such as a folder, a web site or a link, and builds the [`Course`]. A [`Record`] holds one reader's progress in it.
+//! [`UnitSource`], such as a folder, a web site or a link, and builds the [`Course`]. A [`UnitRecord`] holds one reader's progress in it.
 
 mod built_in;
 mod link;
@@ -17,8 +17,8 @@ use std::sync::Arc;
 
 pub use built_in::{as_unit, lessons_of, recommended};
 pub use listing::{is_unit, normalized};
-pub use reading::{Reading, Report, Source, bundled, without_waiting};
-pub use record::{Record, Score};
+pub use reading::{FileReport, Reading, UnitSource, bundled, without_waiting};
+pub use record::{Score, UnitRecord};
 
 use crate::lesson::{Lesson, LessonFiles, Prose};
 use zablab_store::base::Text;
@@ -41,26 +41,26 @@ pub struct Course {
     /// The text below the list of lessons, up to the first `##` heading.
     pub below: Prose,
     /// The lessons in order. There is at least one.
-    pub parts: Vec<Part>,
+    pub parts: Vec<UnitEntry>,
     /// The files that the unit was read from.
     pub files: CourseFiles,
 }
 
 /// One entry of a unit: a lesson, with the title and note that the unit gives it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct UnitEntry {
     /// The text of the link to the lesson.
     pub title: Text,
     /// The text that follows the link in the unit's list.
     pub note: Text,
     /// Where the link leads.
-    pub target: Target,
+    pub target: LinkTarget,
     pub lesson: Arc<Lesson>,
 }
 
 /// What a link in a teacher's list of lessons points to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Target {
+pub enum LinkTarget {
     /// A path relative to the unit's folder.
     File(String),
     /// The id of a built-in lesson, such as `leader-dies` in the link `?s=leader-dies`.
@@ -86,3 +86,10 @@ impl Course {
         same.or_else(|| lessons().position(|it| it == lesson))
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    FileReport as Report, LinkTarget as Target, UnitEntry as Part, UnitRecord as Record,
+    UnitSource as Source,
+};

@@ -6,14 +6,16 @@ use std::sync::Arc;
 use std::task::{Context, Poll, Waker};
 
 use super::listing::{ListedLesson, Listing, around_lists, is_unit};
-use super::{COURSE_BYTES_MAX, Course, CourseFiles, Part, Target};
+use super::{COURSE_BYTES_MAX, Course, CourseFiles, LinkTarget, UnitEntry};
 use crate::gallery::Library;
-use crate::lesson::{Introduction, Lesson, LessonFiles, Problem, original_name, translation_names};
+use crate::lesson::{
+    Introduction, Lesson, LessonFiles, LessonProblem, original_name, translation_names,
+};
 use zablab_store::base::{Order, Text};
 use zablab_view::Lang;
 
 /// Where the files of a unit (a teacher's sequence of lessons) come from. Paths are relative to the unit's folder.
-pub trait Source {
+pub trait UnitSource {
     /// Returns the text of a file. All listed files are requested before the first is awaited, so a source can fetch them
     /// concurrently.
     fn file(&self, path: &str) -> impl Future<Output = Result<String, Text>>;
@@ -32,18 +34,18 @@ pub struct Reading {
     /// `None` if any file has an error.
     pub course: Option<Course>,
     /// The report on the unit's own file.
-    pub unit: Report,
+    pub unit: FileReport,
     /// The report on each lesson file that was found.
-    pub lessons: Vec<Report>,
+    pub lessons: Vec<FileReport>,
 }
 
 /// What is wrong with a file and its translation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Report {
+pub struct FileReport {
     /// The path of the file, then that of its translation if it has one. The list is empty in the report on the unit's own file.
     pub paths: Vec<String>,
     /// The problems, in the order of their lines.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<LessonProblem>,
     /// Whether the files have no error, and none of the lesson's `expect` assertions has failed.
     pub holds: bool,
 }
@@ -76,7 +78,7 @@ struct Loader<'a, S> {
     listing: Listing,
     translation: Option<Listing>,
     fetched: BTreeMap<String, Result<String, Text>>,
-    reports: Vec<Report>,
+    reports: Vec<FileReport>,
 }
 
 impl Course {
@@ -85,7 +87,7 @@ impl Course {
     /// [`Lesson::check_within`].
     pub async fn read(
         unit: LessonFiles,
-        source: &impl Source,
+        source: &impl UnitSource,
         check_steps: Option<u64>,
     ) -> Reading {
         let mut reader = Loader {
@@ -106,8 +108,8 @@ impl Course {
         let mut parts = Vec::new();
         for (pair, paths) in pairs().zip(paths) {
             let lesson = match &pair.0.target {
-                Target::File(_) => reader.lesson_file(pair, paths, steps).await,
-                Target::BuiltIn(id) => source.built_in(id).await.map(Some),
+                LinkTarget::File(_) => reader.lesson_file(pair, paths, steps).await,
+                LinkTarget::BuiltIn(id) => source.built_in(id).await.map(Some),
             };
             match lesson {
                 Ok(lesson) => parts.extend(lesson.map(|it| reader.part(pair, it))),
@@ -120,12 +122,12 @@ impl Course {
 }
 
 /// An item of the list of lessons, with the corresponding item of the translated list if there is one.
-type Pair<'a> = (&'a ListedLesson, Option<&'a ListedLesson>);
+type TranslatedItem<'a> = (&'a ListedLesson, Option<&'a ListedLesson>);
 
-impl<S: Source> Loader<'_, S> {
+impl<S: UnitSource> Loader<'_, S> {
     /// Drops the translated list of lessons if its length differs from the original's, because its titles would be attached to
     /// the wrong lessons. Returns the problems of the dropped translation.
-    fn drop_unfit_translation(&mut self) -> Vec<Problem> {
+    fn drop_unfit_translation(&mut self) -> Vec<LessonProblem> {
         let ours = self.listing.entries.len();
         let Some(mut unfit) = self.translation.take_if(|it| it.entries.len() != ours) else {
             return Vec::new();
@@ -140,12 +142,12 @@ impl<S: Source> Loader<'_, S> {
 
     /// Returns the path of a listed lesson's file, followed by the path of its translation if there is one. The translation is
     /// the file linked from the translated list, or else a file such as `NAME.zh.md` next to the lesson.
-    fn paths(&self, (entry, translated): Pair) -> Vec<String> {
-        let Target::File(path) = &entry.target else {
+    fn paths(&self, (entry, translated): TranslatedItem) -> Vec<String> {
+        let LinkTarget::File(path) = &entry.target else {
             return Vec::new();
         };
         let translation = match translated.map(|it| &it.target) {
-            Some(Target::File(other)) if other != path => Some(other.clone()),
+            Some(LinkTarget::File(other)) if other != path => Some(other.clone()),
             _ => (translation_names(path).into_iter()).find(|it| self.source.has(it)),
         };
         std::iter::once(path.clone()).chain(translation).collect()
@@ -168,7 +170,7 @@ impl<S: Source> Loader<'_, S> {
     /// the lesson itself has an error, which is in its own report.
     async fn lesson_file(
         &mut self,
-        (entry, translated): Pair<'_>,
+        (entry, translated): TranslatedItem<'_>,
         mut paths: Vec<String>,
         check_steps: Option<u64>,
     ) -> Result<Option<Arc<Lesson>>, Text> {
@@ -206,7 +208,7 @@ impl<S: Source> Loader<'_, S> {
             (Ok(lesson), None) => (lesson.warnings().to_vec(), true),
             (Err(problems), _) => (problems.clone(), false),
         };
-        self.reports.push(Report {
+        self.reports.push(FileReport {
             paths,
             problems,
             holds,
@@ -222,9 +224,9 @@ impl<S: Source> Loader<'_, S> {
         }
     }
 
-    fn part(&self, pair: Pair, lesson: Arc<Lesson>) -> Part {
+    fn part(&self, pair: TranslatedItem, lesson: Arc<Lesson>) -> UnitEntry {
         let [en, zh] = self.by_language(pair);
-        Part {
+        UnitEntry {
             title: or_else([&en.title, &zh.title], lesson.title()),
             note: Text::new(&en.note, &zh.note),
             target: pair.0.target.clone(),
@@ -235,8 +237,8 @@ impl<S: Source> Loader<'_, S> {
     fn finish(
         mut self,
         unit: LessonFiles,
-        parts: Vec<Part>,
-        of_translation: Vec<Problem>,
+        parts: Vec<UnitEntry>,
+        of_translation: Vec<LessonProblem>,
     ) -> Reading {
         let found = std::mem::take(&mut self.fetched).into_iter();
         let lessons: BTreeMap<_, _> = found
@@ -246,13 +248,13 @@ impl<S: Source> Loader<'_, S> {
             self.listing.add(1, true, super::link::too_large_together());
         }
         let mut problems = std::mem::take(&mut self.listing.problems);
-        problems.extend(of_translation.into_iter().map(|it| Problem {
+        problems.extend(of_translation.into_iter().map(|it| LessonProblem {
             in_translation: true,
             is_error: false,
             ..it
         }));
         problems.order_by_key(|it| (it.in_translation, it.line));
-        let has_error = |all: &[Problem]| all.iter().any(|it| it.is_error);
+        let has_error = |all: &[LessonProblem]| all.iter().any(|it| it.is_error);
         let holds = !has_error(&problems);
         let opens = holds && !self.reports.iter().any(|it| has_error(&it.problems));
         let own = &self.listing.introduction;
@@ -270,7 +272,7 @@ impl<S: Source> Loader<'_, S> {
                 parts,
                 files: CourseFiles { unit, lessons },
             }),
-            unit: Report {
+            unit: FileReport {
                 paths: Vec::new(),
                 problems,
                 holds,

@@ -6,12 +6,12 @@
 //! The key comes from the lesson's link, so a teacher can add and reorder lessons. The text is short because a SCORM 1.2
 //! platform keeps only 4,096 characters.
 
-use super::{Course, Part, Target};
+use super::{Course, LinkTarget, UnitEntry};
 use crate::{Lab, StoryView};
 
 /// One reader's progress in a unit, with one entry for each lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Record(Vec<LessonRecord>);
+pub struct UnitRecord(Vec<LessonRecord>);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct LessonRecord {
@@ -44,11 +44,11 @@ impl Score {
     }
 }
 
-impl Record {
+impl UnitRecord {
     /// Parses what [`Self::text`] wrote. A lesson's progress is reset if the text has no entry for it, or if its number of
     /// questions has changed.
     pub fn read(course: &Course, text: &str) -> Self {
-        let lesson = |part: &Part| {
+        let lesson = |part: &UnitEntry| {
             let (key, count) = (key(&part.target), question_ids(part).count());
             let mut kept = text.split(',').filter_map(|it| it.split_once(':'));
             let kept = kept.find(|it| it.0 == key).map(|it| it.1);
@@ -132,13 +132,13 @@ fn score(lessons: &[LessonRecord]) -> Score {
     }
 }
 
-fn question_ids(part: &Part) -> impl Iterator<Item = &str> {
+fn question_ids(part: &UnitEntry) -> impl Iterator<Item = &str> {
     let questions = part.lesson.guide.iter().flat_map(|it| &it.questions);
     questions.map(|it| it.at.as_str())
 }
 
-fn key(target: &Target) -> String {
-    let (Target::File(name) | Target::BuiltIn(name)) = target;
+fn key(target: &LinkTarget) -> String {
+    let (LinkTarget::File(name) | LinkTarget::BuiltIn(name)) = target;
     let mut sum = flate2::Crc::new();
     sum.update(name.as_bytes());
     format!("{:08x}", sum.sum())

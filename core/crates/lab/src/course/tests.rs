@@ -30,7 +30,7 @@ fn week(unit: &str, translation: Option<&str>) -> CourseFiles {
     files(unit, translation, &lessons)
 }
 
-fn read_from(unit: &LessonFiles, source: &impl Source) -> Reading {
+fn read_from(unit: &LessonFiles, source: &impl UnitSource) -> Reading {
     without_waiting(Course::read(unit.clone(), source, None)).expect("nothing waits")
 }
 
@@ -44,7 +44,7 @@ fn course(files: &CourseFiles) -> Course {
     reading.course.expect("it opens")
 }
 
-fn assert_problems(report: &Report, expected: &[(u32, bool, &str)]) {
+fn assert_problems(report: &FileReport, expected: &[(u32, bool, &str)]) {
     assert_eq!(report.problems.len(), expected.len(), "{report:#?}");
     for (it, (line, is_error, words)) in report.problems.iter().zip(expected) {
         assert_eq!((it.line, it.is_error), (*line, *is_error), "{it:?}");
@@ -54,7 +54,7 @@ fn assert_problems(report: &Report, expected: &[(u32, bool, &str)]) {
 
 /// Plays lesson `at` to its end. `answers` says for each question whether to answer it correctly. Any further questions are
 /// skipped.
-fn play(course: &Course, at: usize, answers: &[bool], record: &mut Record) {
+fn play(course: &Course, at: usize, answers: &[bool], record: &mut UnitRecord) {
     let mut lab = Lab::open_lesson(Arc::clone(&course.parts[at].lesson)).expect("it runs");
     let mut answers = answers.iter();
     while !lab.story_view().is_at_last_chapter() {
@@ -88,7 +88,7 @@ fn a_unit_has_its_title_its_text_and_its_lessons_in_order() {
 
 #[test]
 fn ordinary_ways_to_write_the_list_give_the_same_lessons() {
-    let targets = |unit: &str| -> Vec<Target> {
+    let targets = |unit: &str| -> Vec<LinkTarget> {
         let parts = course(&week(unit, None)).parts.into_iter();
         parts.map(|it| it.target).collect()
     };
@@ -150,7 +150,7 @@ fn a_unit_keeps_its_limits() {
 #[test]
 fn a_web_site_is_asked_only_for_files_that_a_link_names() {
     struct Site(CourseFiles);
-    impl Source for Site {
+    impl UnitSource for Site {
         async fn file(&self, path: &str) -> Result<String, Text> {
             Ok(self.0.lessons[path].clone())
         }
@@ -205,7 +205,7 @@ fn a_link_carries_the_whole_unit_and_never_opens_when_it_is_cut() {
 #[test]
 fn only_first_answers_count_and_the_record_outlives_a_new_order() {
     let unit = course(&week(UNIT, None));
-    let mut record = Record::read(&unit, "");
+    let mut record = UnitRecord::read(&unit, "");
     play(&unit, 0, &[true], &mut record);
     play(&unit, 2, &[false], &mut record);
     assert_eq!(
@@ -223,12 +223,12 @@ fn only_first_answers_count_and_the_record_outlives_a_new_order() {
         lessons: 3,
     };
     assert_eq!((record.score(), record.next()), (whole, None));
-    assert_eq!(Record::read(&unit, &record.text()), record);
+    assert_eq!(UnitRecord::read(&unit, &record.text()), record);
 
     let mut changed = week("# W\n- [a](more/short.md)\n- [b](two-disks.md)\n", None);
     let longer = format!("{SHORT}### R?\n- [x] yes\n");
     changed.lessons.insert("more/short.md".to_owned(), longer);
-    let scores = Record::read(&course(&changed), &record.text()).scores();
+    let scores = UnitRecord::read(&course(&changed), &record.text()).scores();
     let results: Vec<_> = scores
         .iter()
         .map(|it| (it.right, it.answered, it.finished))

@@ -22,7 +22,9 @@ use zablab_store::storage::{
     Anatomy, Content, Disk, FileKind, FileName, ReadFiles, RecoverOptions, Recovering, Recovery,
     scan,
 };
-use zablab_view::disk::{Cause, DiskView, FileAsk, FileView, Outlook, OutlookView, Pick, ends_of};
+use zablab_view::disk::{
+    DiskView, FileAsk, FileView, Outlook, OutlookView, Pick, RecoveryTrigger, ends_of,
+};
 use zablab_view::machines;
 
 use crate::run::Run;
@@ -37,13 +39,13 @@ const BYTES_PLAYED: u64 = 256 << 10;
 /// The maximum number of parsed files in the cache.
 const KEPT: usize = 12;
 
-type Files = BTreeMap<FileName, Content>;
+type FileContents = BTreeMap<FileName, Content>;
 
 /// Caches parsed files and recovery results, including unfinished ones, which the next call continues.
 #[derive(Default)]
 pub(crate) struct DiskCache {
     anatomies: BTreeMap<(ServerId, FileName), Anatomy>,
-    judged: BTreeMap<(ServerId, bool), Judged>,
+    judged: BTreeMap<(ServerId, bool), DiskRecovery>,
 }
 
 impl Clone for DiskCache {
@@ -59,8 +61,8 @@ impl fmt::Debug for DiskCache {
 }
 
 /// A running or finished recovery of a set of files.
-struct Judged {
-    files: Files,
+struct DiskRecovery {
+    files: FileContents,
     options: RecoverOptions,
     state: RecoveryState,
 }
@@ -172,13 +174,13 @@ fn wanted(disk: &Disk, ask: &FileAsk, view: DiskView) -> Option<FileName> {
     chosen.or_else(holding).or_else(newest)
 }
 
-fn files(disk: &Disk) -> Files {
+fn files(disk: &Disk) -> FileContents {
     let names = disk.names().into_iter();
     let contents = names.filter_map(|name| Some((name.clone(), disk.content(&name)?.clone())));
     contents.gather()
 }
 
-fn are_same(a: &Files, b: &Files) -> bool {
+fn are_same(a: &FileContents, b: &FileContents) -> bool {
     let mut pairs = a.iter().zip(b.iter());
     a.len() == b.len()
         && pairs.all(|((name, one), (other, two))| {
@@ -190,18 +192,18 @@ fn are_same(a: &Files, b: &Files) -> bool {
 /// afterwards `None`. The flag in `key` is true for the files as the server sees them, and false for what a power loss would
 /// leave.
 fn judge(
-    judged: &mut BTreeMap<(ServerId, bool), Judged>,
+    judged: &mut BTreeMap<(ServerId, bool), DiskRecovery>,
     key: (ServerId, bool),
-    files: Files,
+    files: FileContents,
     options: RecoverOptions,
 ) -> Option<(u64, u64)> {
-    let known = |j: &Judged| j.options == options && are_same(&j.files, &files);
+    let known = |j: &DiskRecovery| j.options == options && are_same(&j.files, &files);
     if !judged.get(&key).is_some_and(known) {
         let work = Recovering::new(&files, &options);
         let state = RecoveryState::Working(Box::new(work));
         judged.insert(
             key,
-            Judged {
+            DiskRecovery {
                 files,
                 options,
                 state,
@@ -214,7 +216,7 @@ fn judge(
             let progress = work.progress();
             return Some((progress.done, progress.done + progress.left));
         }
-        let nothing = Recovering::new(&Files::new(), &options);
+        let nothing = Recovering::new(&FileContents::new(), &options);
         let done = std::mem::replace(&mut **work, nothing).finish();
         one.state = RecoveryState::Done(Box::new(done));
     }
@@ -222,13 +224,13 @@ fn judge(
 }
 
 fn lines(
-    judged: &BTreeMap<(ServerId, bool), Judged>,
+    judged: &BTreeMap<(ServerId, bool), DiskRecovery>,
     host: &Host,
     world: &World,
     pending: bool,
 ) -> Vec<Outlook> {
     let done = |seen: bool| match judged.get(&(host.id, seen)) {
-        Some(Judged {
+        Some(DiskRecovery {
             state: RecoveryState::Done(done),
             files,
             ..
@@ -238,7 +240,7 @@ fn lines(
     let Some((all, files)) = done(true) else {
         return Vec::new();
     };
-    let line = |cause, recovery: &Recovery, files: &Files| {
+    let line = |cause, recovery: &Recovery, files: &FileContents| {
         let epochs = epochs_of(world, host, recovery, files);
         let outlook = Outlook::of(cause, recovery, epochs.as_ref(), files);
         match host.ensemble().contains(host.id) {
@@ -247,13 +249,13 @@ fn lines(
         }
     };
     let cause = match (host.is_up(), pending) {
-        (false, _) => Cause::Start,
-        (true, false) => Cause::Crash,
-        (true, true) => Cause::Process,
+        (false, _) => RecoveryTrigger::Start,
+        (true, false) => RecoveryTrigger::Crash,
+        (true, true) => RecoveryTrigger::Process,
     };
     let mut lines = Vec::new();
     if let Some((durable, kept)) = done(false).filter(|_| pending) {
-        let power = line(Cause::Power, durable, kept);
+        let power = line(RecoveryTrigger::Power, durable, kept);
         lines.push(power.less_than(ends_of(durable), all));
     }
     lines.push(line(cause, all, files));
@@ -266,7 +268,7 @@ fn epochs_of(
     world: &World,
     host: &Host,
     recovery: &Recovery,
-    files: &Files,
+    files: &FileContents,
 ) -> Option<Result<Epochs, EpochRefusal>> {
     let config = world.config();
     let is_standalone = config.standalone && host.ensemble().servers().count() == 1;

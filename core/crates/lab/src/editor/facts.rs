@@ -1,8 +1,8 @@
 //! The facts that the lesson editor suggests at a position in the run. A fact is a statement that a script can wait for or
 //! expect, such as `stored /x on=5`. Each candidate is checked against the run, and kept if it is true.
 
-use super::played::Checkpoint;
-use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};
+use super::played::RunnerCheckpoint;
+use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, TxnTarget};
 use zablab_script::scenario::print;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::client::{ClientState, RequestOutcome};
@@ -30,7 +30,7 @@ impl TrueFact {
 
 /// The facts (true statements about the run) that the editor suggests for the line that the cursor is on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Facts {
+pub struct SuggestedFacts {
     /// The chapter at which the facts hold. It is set only if the cursor is on an answer to a question, and that answer's
     /// `expect` is checked in a different chapter than the question's.
     pub checked_at: Option<String>,
@@ -39,8 +39,8 @@ pub struct Facts {
 }
 
 /// Returns the facts that hold in this state: first those about writes, then about clients, then about servers.
-pub(super) fn true_facts(replay: &Checkpoint) -> Vec<TrueFact> {
-    let mut list = List {
+pub(super) fn true_facts(replay: &RunnerCheckpoint) -> Vec<TrueFact> {
+    let mut list = FactList {
         replay,
         all: Vec::new(),
     };
@@ -60,12 +60,12 @@ pub(super) fn true_facts(replay: &Checkpoint) -> Vec<TrueFact> {
     list.all
 }
 
-struct List<'a> {
-    replay: &'a Checkpoint,
+struct FactList<'a> {
+    replay: &'a RunnerCheckpoint,
     all: Vec<TrueFact>,
 }
 
-impl List<'_> {
+impl FactList<'_> {
     fn offer(&mut self, fact: Fact, words: Text) {
         self.offer_claim(Claim { not: false, fact }, words);
     }
@@ -93,7 +93,7 @@ impl List<'_> {
     }
 
     fn add_write(&mut self, path: &str) {
-        let target = || Target::Path(path.to_owned());
+        let target = || TxnTarget::Path(path.to_owned());
         self.offer_where(
             |on| Fact::Stored { target: target(), on },
             |on| text!("The last write to {path} is on disk at {on}", "对 {path} 的最后一次写入已在 {on} 落盘"; path, on),

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::played::STEPS_MAX;
 use crate::lesson::{LessonFiles, escaped};
-use crate::reader::Reader;
+use crate::reader::ReaderState;
 use crate::run::Run;
 use zablab_script::scenario::ast::{Claim, Fact};
 use zablab_script::scenario::runner::CALM;
@@ -18,7 +18,7 @@ const CHAPTERS_MAX: usize = 12;
 const HEADING_CHARS_MAX: usize = 48;
 
 /// A parsed script line with its source text.
-type Written = (Action, String);
+type WrittenAction = (Action, String);
 
 #[derive(Default)]
 struct ChapterDraft {
@@ -39,7 +39,7 @@ pub(crate) fn files_to_copy(run: &Run) -> Option<&LessonFiles> {
 }
 
 /// Converts the current run to a lesson, with placeholder text in `lang` for the author to replace.
-pub(crate) fn as_lesson(run: &Run, reader: &Reader, lang: Lang) -> LessonFiles {
+pub(crate) fn as_lesson(run: &Run, reader: &ReaderState, lang: Lang) -> LessonFiles {
     let branch = run.branch().whole();
     let actions = branch.source.as_deref().and_then(as_written);
     let actions = actions.unwrap_or_else(|| {
@@ -49,8 +49,9 @@ pub(crate) fn as_lesson(run: &Run, reader: &Reader, lang: Lang) -> LessonFiles {
             false => program.actions().map(printed).collect(),
         }
     });
-    let begins_story = |(action, _): &Written| matches!(action, Action::Beat(_)) || is_deed(action);
-    let is_ensemble = |(action, _): &&Written| matches!(action, Action::Ensemble(_));
+    let begins_story =
+        |(action, _): &WrittenAction| matches!(action, Action::Beat(_)) || is_deed(action);
+    let is_ensemble = |(action, _): &&WrittenAction| matches!(action, Action::Ensemble(_));
     let first = actions.iter().position(begins_story);
     let (set_up, story) =
         actions.split_at(first.unwrap_or(actions.iter().filter(is_ensemble).count()));
@@ -111,7 +112,7 @@ fn is_deed(action: &Action) -> bool {
 
 /// Splits the script's actions into chapters. A chapter ends at each `beat` line (a named moment). After the last `beat`, a new
 /// chapter starts at each command that follows a wait.
-fn chapters(story: &[Written]) -> Vec<ChapterDraft> {
+fn chapters(story: &[WrittenAction]) -> Vec<ChapterDraft> {
     let last_beat = story
         .iter()
         .rposition(|(it, _)| matches!(it, Action::Beat(_)));
@@ -158,12 +159,12 @@ fn chapters(story: &[Written]) -> Vec<ChapterDraft> {
     all
 }
 
-fn printed(action: &Action) -> Written {
+fn printed(action: &Action) -> WrittenAction {
     (action.clone(), print::action(action) + "\n")
 }
 
 /// Parses a script into actions, each with its original source text and the comments above it.
-fn as_written(script: &str) -> Option<Vec<Written>> {
+fn as_written(script: &str) -> Option<Vec<WrittenAction>> {
     let program = parse(script).ok()?;
     let lines: Vec<&str> = script.lines().map(str::trim_end).collect();
     let mut next = 0;
@@ -185,7 +186,7 @@ fn as_written(script: &str) -> Option<Vec<Written>> {
 
 /// Replaces each `at` line with an equivalent relative wait, where one exists. A recorded script gives the absolute time of each
 /// command, which would break as soon as the author adds a line above it.
-fn with_relative_waits(program: &Program) -> Vec<Written> {
+fn with_relative_waits(program: &Program) -> Vec<WrittenAction> {
     let start = Program::of([Action::Ensemble(program.config())]);
     let mut runner = Runner::new(Arc::new(start), Options::default());
     let place = |it: &Runner| (it.timeline().len(), it.timeline().now());

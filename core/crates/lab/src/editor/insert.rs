@@ -15,7 +15,7 @@ use super::lines::{Edit, LineRole, Selected};
 use super::moments::counterpart;
 use super::played::Played;
 use super::problems::is_ticked;
-use super::{Draft, Moment};
+use super::{Draft, PreviewMoment};
 use zablab_script::scenario::ast::{Claim, Line};
 use zablab_script::scenario::{Action, print};
 use zablab_store::base::{Duration, Lang};
@@ -27,7 +27,7 @@ const SEARCHED_STEPS_MAX: u64 = 2_000;
 const USUAL_WAIT: Duration = Duration::from_s(60);
 
 /// The place in the lesson's text that corresponds to a position in the run.
-enum Spot<T> {
+enum InsertionPoint<T> {
     /// After all commands of the chapter that occupies these lines.
     EndOf(Range<u32>),
     /// At the explicit `beat` (the script command that marks where a chapter pauses) on this line. More commands follow it.
@@ -48,14 +48,14 @@ struct Split {
 impl Draft {
     /// Returns the edit that inserts a new chapter ending at this moment. If a chapter already ends there, the new one follows it
     /// and has an empty script.
-    pub fn insert_chapter(&self, moment: &Moment) -> Option<Edit> {
+    pub fn insert_chapter(&self, moment: &PreviewMoment) -> Option<Edit> {
         let heading = heading(self.lang);
         Some(self.chapter(&self.spot(moment)?, "", Selected::Words(heading)))
     }
 
     /// Returns the edit that inserts a question at this moment. Between two chapters, it also inserts a new chapter for the
     /// question.
-    pub fn insert_question(&self, moment: &Moment) -> Option<Edit> {
+    pub fn insert_question(&self, moment: &PreviewMoment) -> Option<Edit> {
         let (question, stem) = (question(self.lang), Selected::Words(stem(self.lang)));
         let spot = self.spot(moment)?;
         Some(match self.section_that_ends_at(&spot) {
@@ -65,10 +65,12 @@ impl Draft {
     }
 
     /// Returns the lines of the chapter that ends at this spot, if there is one.
-    fn section_that_ends_at<T>(&self, spot: &Spot<T>) -> Option<Range<u32>> {
+    fn section_that_ends_at<T>(&self, spot: &InsertionPoint<T>) -> Option<Range<u32>> {
         match spot {
-            Spot::EndOf(section) if self.written_stop(section).is_none() => Some(section.clone()),
-            Spot::Beat(line) => Some(self.lines.section(*line)),
+            InsertionPoint::EndOf(section) if self.written_stop(section).is_none() => {
+                Some(section.clone())
+            }
+            InsertionPoint::Beat(line) => Some(self.lines.section(*line)),
             _ => None,
         }
     }
@@ -76,7 +78,7 @@ impl Draft {
     /// Returns the edit that inserts one of [`Self::facts`] as an `expect` assertion. It goes into the answer on `line` if there
     /// is one, and otherwise into the script at this moment. For a wrong answer the fact is negated, because the assertion of a
     /// wrong answer has to fail.
-    pub fn insert_fact(&self, moment: &Moment, line: u32, fact: &TrueFact) -> Option<Edit> {
+    pub fn insert_fact(&self, moment: &PreviewMoment, line: u32, fact: &TrueFact) -> Option<Edit> {
         if let Some(answer) = self.answer_at(moment, line) {
             let text = self.lines.text(answer).trim_end();
             let claim = print::claim(&Claim {
@@ -88,12 +90,12 @@ impl Draft {
         }
         let claim = format!("expect {}", fact.code());
         let (replaced, text) = match self.spot(moment)? {
-            Spot::Inside(it) => (
+            InsertionPoint::Inside(it) => (
                 it.line..it.line + 1,
                 format!("{}{claim}\n{}\n", it.before, it.after),
             ),
-            Spot::Beat(line) => (line..line, format!("{claim}\n")),
-            Spot::EndOf(section) => {
+            InsertionPoint::Beat(line) => (line..line, format!("{claim}\n")),
+            InsertionPoint::EndOf(section) => {
                 let mut script = self.lines.of_kind(LineRole::Script, section.clone());
                 let Some(last) = script.next_back() else {
                     let block = format!("```zab\n{claim}\n```\n");
@@ -113,11 +115,11 @@ impl Draft {
 
     /// Whether anything can be inserted at this moment. That is not possible at an error, or beyond the steps that the editor
     /// simulates.
-    pub fn can_insert_at(&self, moment: &Moment) -> bool {
+    pub fn can_insert_at(&self, moment: &PreviewMoment) -> bool {
         self.rough_spot(moment).is_some()
     }
 
-    fn rough_spot(&self, moment: &Moment) -> Option<Spot<(usize, &Line)>> {
+    fn rough_spot(&self, moment: &PreviewMoment) -> Option<InsertionPoint<(usize, &Line)>> {
         let step = self.step_of(moment)?;
         let mut here = (self.stops_of(self.lines.all())).filter(|it| it.step == Some(step));
         let stop = here.find(|it| moment.chapter().is_none_or(|shown| shown == it.id));
@@ -129,7 +131,7 @@ impl Draft {
             let is_watched =
                 self.lines.kind(self.lines.section(line.at.line).start) == LineRole::Chapter;
             return (is_watched && self.steps_of(index).is_some())
-                .then_some(Spot::Inside((index, line)));
+                .then_some(InsertionPoint::Inside((index, line)));
         }
         let section = self
             .lines
@@ -140,7 +142,7 @@ impl Draft {
         let written = self
             .written_stop(&section)
             .filter(|it| stop.is_some_and(|stop| stop.line == *it));
-        is_whole.then_some(written.map_or(Spot::EndOf(section), Spot::Beat))
+        is_whole.then_some(written.map_or(InsertionPoint::EndOf(section), InsertionPoint::Beat))
     }
 
     fn written_stop(&self, section: &Range<u32>) -> Option<u32> {
@@ -148,11 +150,11 @@ impl Draft {
         lines.find(|it| self.lines.kind(*it) == LineRole::Script)
     }
 
-    fn spot(&self, moment: &Moment) -> Option<Spot<Split>> {
+    fn spot(&self, moment: &PreviewMoment) -> Option<InsertionPoint<Split>> {
         let (index, line) = match self.rough_spot(moment)? {
-            Spot::EndOf(section) => return Some(Spot::EndOf(section)),
-            Spot::Beat(line) => return Some(Spot::Beat(line)),
-            Spot::Inside(open) => open,
+            InsertionPoint::EndOf(section) => return Some(InsertionPoint::EndOf(section)),
+            InsertionPoint::Beat(line) => return Some(InsertionPoint::Beat(line)),
+            InsertionPoint::Inside(open) => open,
         };
         let step = self.step_of(moment)?;
         let (_, run) = self.run()?;
@@ -180,7 +182,7 @@ impl Draft {
             }
             steps => format!("step {steps}\n"),
         };
-        Some(Spot::Inside(Split {
+        Some(InsertionPoint::Inside(Split {
             line: line.at.line,
             before,
             after,
@@ -189,7 +191,7 @@ impl Draft {
 
     /// Returns the edit that inserts a new chapter at `spot`. `question` is its question in Markdown, which must either be empty
     /// or begin with a blank line.
-    fn chapter(&self, spot: &Spot<Split>, question: &str, selected: Selected) -> Edit {
+    fn chapter(&self, spot: &InsertionPoint<Split>, question: &str, selected: Selected) -> Edit {
         let (heading, prose) = (format!("## {}", heading(self.lang)), prose(self.lang));
         let lines = &self.lines;
         let with_break = |line: u32| format!("{}\n", lines.text(line));
@@ -223,15 +225,15 @@ impl Draft {
             lines.replace(rest, &text, selected)
         };
         let split = match spot {
-            Spot::EndOf(section) => {
+            InsertionPoint::EndOf(section) => {
                 let text = format!("{heading}\n\n```zab\n```\n\n{words}");
                 return self.lines.append(section, &text, selected);
             }
-            Spot::Beat(stop) => {
+            InsertionPoint::Beat(stop) => {
                 let after = script_of(stop + 1..lines.section(*stop).end);
                 return behind_stop(*stop, String::new(), after);
             }
-            Spot::Inside(split) => split,
+            InsertionPoint::Inside(split) => split,
         };
         let section = lines.section(split.line);
         if let Some(stop) = self.written_stop(&section).filter(|it| *it < split.line) {
@@ -276,16 +278,16 @@ impl Draft {
     /// Returns the edit of the translation that matches [`Self::insert_question`] if `is_question` is set, and
     /// [`Self::insert_chapter`] otherwise. Returns `None` if the translation is missing or does not match the lesson's current
     /// structure.
-    pub fn insert_in_translation(&self, moment: &Moment, is_question: bool) -> Option<Edit> {
+    pub fn insert_in_translation(&self, moment: &PreviewMoment, is_question: bool) -> Option<Edit> {
         if self.playable()?.lang().is_some() {
             return None;
         }
         let (lang, lines) = (self.lang.other(), &self.translated_lines);
         let spot = self.rough_spot(moment)?;
         let line = match &spot {
-            Spot::EndOf(section) => section.start,
-            Spot::Beat(line) => *line,
-            Spot::Inside((_, it)) => it.at.line,
+            InsertionPoint::EndOf(section) => section.start,
+            InsertionPoint::Beat(line) => *line,
+            InsertionPoint::Inside((_, it)) => it.at.line,
         };
         let original = self.lines.section(line);
         let section = lines.section(counterpart(original.start, &self.lines, lines));
@@ -299,7 +301,7 @@ impl Draft {
         let chapter =
             |settings: &str| format!("## {}\n\n{settings}{}\n{asked}", heading(lang), prose(lang));
         let stop = self.written_stop(&original);
-        if !matches!(spot, Spot::Inside(_)) || stop.is_some_and(|it| it < line) {
+        if !matches!(spot, InsertionPoint::Inside(_)) || stop.is_some_and(|it| it < line) {
             return Some(lines.append(&section, &chapter(""), selected));
         }
         // The new chapter is inserted before the existing one, and the `button` setting moves into it.

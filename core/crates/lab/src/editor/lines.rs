@@ -34,7 +34,7 @@ pub enum LineRole {
 
 /// The kind of each line of a text whose lines end in `\n`.
 pub fn line_kinds(text: &str) -> Vec<LineRole> {
-    Lines::of(text).kinds
+    LessonLines::of(text).kinds
 }
 
 /// An edit of the lesson's text. It is a single replacement, so that one undo reverts it. The ranges count UTF-16 code units, as
@@ -68,12 +68,12 @@ fn units(text: &str) -> u32 {
 
 /// The lines of a lesson's text, each with its role. Line numbers count from 1.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Lines {
+pub(super) struct LessonLines {
     texts: Vec<String>,
     kinds: Vec<LineRole>,
 }
 
-impl Lines {
+impl LessonLines {
     pub(super) fn of(text: &str) -> Self {
         let texts: Vec<String> = text.split('\n').map(str::to_owned).collect();
         let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();

@@ -4,7 +4,7 @@
 //! lesson for `Lab::preview`, cut off before any error. [`Draft::check`] checks its `expect` lines, also with other seeds, and
 //! [`Draft::problems`] lists the results.
 //!
-//! The line of the cursor maps to a [`Moment`] of the run and back. For a moment, the editor suggests facts (true statements that
+//! The line of the cursor maps to a [`PreviewMoment`] of the run and back. For a moment, the editor suggests facts (true statements that
 //! a script can wait for or expect), and computes the [`Edit`] that inserts a chapter, a question or a fact.
 //!
 //! The page owns the text, and nothing here changes it. A change to the prose alone does not run the script again.
@@ -21,12 +21,12 @@ mod tests;
 
 use std::sync::Arc;
 
-use crate::lesson::{Lesson, LessonFiles, Problem, with_plain_line_ends};
-pub use facts::{Facts, TrueFact};
+use crate::lesson::{Lesson, LessonFiles, LessonProblem, with_plain_line_ends};
+pub use facts::{SuggestedFacts, TrueFact};
 pub(crate) use from_run::{as_lesson, files_to_copy};
-use lines::Lines;
+use lines::LessonLines;
 pub use lines::{Edit, LineRole, end_of_line, line_at_offset, line_kinds};
-pub use moments::Moment;
+pub use moments::PreviewMoment;
 use played::{Played, STEPS_MAX};
 use problems::{CheckResult, judged};
 use zablab_script::scenario::Program;
@@ -50,11 +50,11 @@ const STEM_CHARS_MAX: usize = 40;
 #[derive(Clone, Debug, Default)]
 pub struct Draft {
     title: String,
-    lines: Lines,
-    translated_lines: Lines,
+    lines: LessonLines,
+    translated_lines: LessonLines,
     lang: Lang,
     /// The problems that the parser found in the text, and the run-time error of the script if it has one.
-    problems: Vec<Problem>,
+    problems: Vec<LessonProblem>,
     playable: Option<Playable>,
     ends_before: Option<u32>,
     /// Cached runs of the script. The last one is the newest, and belongs to the lesson in `playable`.
@@ -67,7 +67,7 @@ struct Playable {
     lesson: Arc<Lesson>,
     /// The parsed script, with the line numbers of the draft's Markdown.
     program: Program,
-    lines: Lines,
+    lines: LessonLines,
 }
 
 impl LessonFiles {
@@ -91,8 +91,8 @@ impl LessonFiles {
 impl Draft {
     /// Parses the current text, see [`LessonFiles::normalized`]. [`Self::work`] must be called afterwards.
     pub fn read(&mut self, files: LessonFiles) {
-        self.lines = Lines::of(&files.lesson);
-        self.translated_lines = Lines::of(files.translation.as_deref().unwrap_or_default());
+        self.lines = LessonLines::of(&files.lesson);
+        self.translated_lines = LessonLines::of(files.translation.as_deref().unwrap_or_default());
         self.ends_before = None;
         let read = Lesson::read(files.clone());
         self.problems = read
@@ -121,7 +121,7 @@ impl Draft {
         let Some(what) = run.failure() else {
             return false;
         };
-        let failed = Problem {
+        let failed = LessonProblem {
             in_translation: false,
             line: playable.program.lines[run.last_line()].at.line,
             is_error: true,
@@ -140,7 +140,7 @@ impl Draft {
     }
 
     /// Makes a lesson from as much of the files as can be parsed, and starts running it.
-    fn salvage(&mut self, mut files: LessonFiles, mut read: Result<Lesson, Vec<Problem>>) {
+    fn salvage(&mut self, mut files: LessonFiles, mut read: Result<Lesson, Vec<LessonProblem>>) {
         for _ in 0..ATTEMPTS_MAX {
             let Err(problems) = &read else {
                 break;
@@ -156,7 +156,7 @@ impl Draft {
             Some(Playable {
                 program: lesson.program().ok()?,
                 lesson: Arc::new(lesson),
-                lines: Lines::of(&files.lesson),
+                lines: LessonLines::of(&files.lesson),
             })
         });
         let Some(Playable { program, .. }) = &self.playable else {
@@ -238,17 +238,21 @@ impl Draft {
     }
 
     /// Returns all problems that have been found so far, sorted by line.
-    pub fn problems(&self) -> Vec<Problem> {
+    pub fn problems(&self) -> Vec<LessonProblem> {
         let mut all = self.problems.clone();
         if let Some((playable, run)) = self.run() {
             let (numbers, judged) = judged(&playable.lines);
             let checked = self.verdict_on(&judged).into_iter();
-            all.extend(checked.flat_map(|it| &it.problems).map(|(at, it)| Problem {
-                line: numbers.get(*at).copied().unwrap_or(it.line),
-                ..it.clone()
-            }));
+            all.extend(
+                checked
+                    .flat_map(|it| &it.problems)
+                    .map(|(at, it)| LessonProblem {
+                        line: numbers.get(*at).copied().unwrap_or(it.line),
+                        ..it.clone()
+                    }),
+            );
             if run.is_cut_short() {
-                all.push(Problem {
+                all.push(LessonProblem {
                     in_translation: false,
                     line: playable.program.lines[run.last_line()].at.line,
                     is_error: false,
@@ -263,3 +267,7 @@ impl Draft {
         all
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{PreviewMoment as Moment, SuggestedFacts as Facts};

@@ -5,8 +5,8 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::Draft;
-use super::facts::{Facts, TrueFact, true_facts};
-use super::lines::{LineRole, Lines};
+use super::facts::{SuggestedFacts, TrueFact, true_facts};
+use super::lines::{LessonLines, LineRole};
 use crate::anchor::Anchor;
 use crate::story::StoryView;
 use zablab_script::scenario;
@@ -18,7 +18,7 @@ const OFFERED_MAX: usize = 16;
 
 /// A position in a lesson that the editor's preview can show.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Moment {
+pub enum PreviewMoment {
     /// The end of the chapter with this id. Its question, if it has one, is still unanswered.
     Chapter(String),
     /// The end of the chapter with this id, after the answer with this index was given.
@@ -27,7 +27,7 @@ pub enum Moment {
     Step(u64),
 }
 
-impl Moment {
+impl PreviewMoment {
     pub(super) fn chapter(&self) -> Option<&str> {
         match self {
             Self::Chapter(id) | Self::Reply(id, _) => Some(id),
@@ -61,7 +61,7 @@ impl Moment {
 /// one for each question after the chapter's first. These get the line number of their heading. An author may also write a
 /// chapter's `beat` explicitly.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Stop<'a> {
+pub(super) struct LessonPause<'a> {
     pub(super) id: &'a str,
     pub(super) line: u32,
     /// The step of the `beat`, or `None` if it lies beyond the steps that the editor simulates.
@@ -74,10 +74,10 @@ impl Draft {
         lines.unwrap_or_default().iter().enumerate()
     }
 
-    pub(super) fn stops(&self) -> impl DoubleEndedIterator<Item = Stop<'_>> {
+    pub(super) fn stops(&self) -> impl DoubleEndedIterator<Item = LessonPause<'_>> {
         self.program_lines()
             .filter_map(|(index, it)| match &it.action {
-                scenario::Action::Beat(id) => Some(Stop {
+                scenario::Action::Beat(id) => Some(LessonPause {
                     id,
                     line: it.at.line,
                     step: self.steps_of(index).map(|it| it.start),
@@ -92,9 +92,9 @@ impl Draft {
         Some(start.step..end.step)
     }
 
-    pub(super) fn step_of(&self, moment: &Moment) -> Option<u64> {
+    pub(super) fn step_of(&self, moment: &PreviewMoment) -> Option<u64> {
         match moment {
-            Moment::Step(steps) => Some(*steps),
+            PreviewMoment::Step(steps) => Some(*steps),
             _ => {
                 self.stops()
                     .find(|it| moment.chapter() == Some(it.id))?
@@ -105,16 +105,16 @@ impl Draft {
 
     /// Returns the pauses of one chapter: at its end and at each of its questions. `section` is the chapter's range of lines
     /// in the Markdown file. A `beat` line (a named moment of the script) counts only if its name is the id of a chapter.
-    pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
+    pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = LessonPause<'_>> {
         let lesson = self.playable().map(Arc::as_ref);
         let is_of_heading =
-            move |it: &Stop| lesson.is_some_and(|all| all.chapters.contains_key(it.id));
+            move |it: &LessonPause| lesson.is_some_and(|all| all.chapters.contains_key(it.id));
         (self.stops().filter(is_of_heading)).filter(move |it| section.contains(&it.line))
     }
 
     /// Returns the moment to preview while the cursor is on `line`: just after the command on that line, or else the end of the
     /// chapter that contains it.
-    pub fn moment_at(&self, line: u32, in_translation: bool) -> Option<Moment> {
+    pub fn moment_at(&self, line: u32, in_translation: bool) -> Option<PreviewMoment> {
         let lines = &self.playable.as_ref()?.lines;
         let line = match in_translation {
             true => counterpart(line, &self.translated_lines, &self.lines),
@@ -126,7 +126,7 @@ impl Draft {
         let Some(stop) = of_section.take(questions.count().max(1)).last() else {
             let before = self.stops().rfind(|it| it.line <= line);
             let nearest = before.or_else(|| self.stops().next())?;
-            return Some(Moment::Chapter(nearest.id.to_owned()));
+            return Some(PreviewMoment::Chapter(nearest.id.to_owned()));
         };
         let is_watched = lines.kind(section.start) == LineRole::Chapter;
         let id = stop.id.to_owned();
@@ -138,7 +138,7 @@ impl Draft {
                 });
                 let steps = last.and_then(|(index, _)| self.steps_of(index));
                 let on_the_way = steps.filter(|it| Some(it.end) != stop.step);
-                on_the_way.map_or(Moment::Chapter(id), |it| Moment::Step(it.end))
+                on_the_way.map_or(PreviewMoment::Chapter(id), |it| PreviewMoment::Step(it.end))
             }
             // A question's `explained-at` setting postpones the feedback on its answers to a later chapter, so that feedback
             // cannot be previewed here.
@@ -149,14 +149,14 @@ impl Draft {
                         .all(|it| lines.setting(it, "explained-at").is_none()) =>
             {
                 let answers = lines.of_kind(LineRole::Answer, question.start..line);
-                Moment::Reply(id, answers.count().saturating_sub(1))
+                PreviewMoment::Reply(id, answers.count().saturating_sub(1))
             }
-            _ => Moment::Chapter(id),
+            _ => PreviewMoment::Chapter(id),
         })
     }
 
     /// Returns the line of the draft that corresponds to a moment: a chapter's text, a question, a reply, or the running command.
-    pub fn line_of(&self, moment: &Moment, in_translation: bool) -> Option<u32> {
+    pub fn line_of(&self, moment: &PreviewMoment, in_translation: bool) -> Option<u32> {
         let line = self.line_in_lesson(moment)?;
         Some(match in_translation {
             true => counterpart(line, &self.lines, &self.translated_lines),
@@ -164,7 +164,7 @@ impl Draft {
         })
     }
 
-    fn line_in_lesson(&self, moment: &Moment) -> Option<u32> {
+    fn line_in_lesson(&self, moment: &PreviewMoment) -> Option<u32> {
         let lines = &self.playable.as_ref()?.lines;
         let Some(id) = moment.chapter() else {
             let step = self.step_of(moment)?;
@@ -182,7 +182,7 @@ impl Draft {
             let first = prose.find(|it| *it > stop.line && !lines.text(*it).trim().is_empty());
             return first.or(Some(stop.line));
         };
-        let Moment::Reply(_, given) = moment else {
+        let PreviewMoment::Reply(_, given) = moment else {
             return Some(question);
         };
         let mut answers = lines.of_kind(LineRole::Answer, question..section.end);
@@ -191,15 +191,17 @@ impl Draft {
     }
 
     /// Returns the facts to suggest while the cursor is on `line` of the lesson and the preview shows `moment`.
-    pub fn facts(&self, moment: &Moment, line: u32) -> Facts {
+    pub fn facts(&self, moment: &PreviewMoment, line: u32) -> SuggestedFacts {
         let checked_at = self.answer_at(moment, line).and_then(|answer| {
             let mut question = self.lines.question(answer)?.rev();
             let id = question.find_map(|it| self.lines.setting(it, "checked-at"))?;
             Some(id.trim_matches(['#', '"']).to_owned())
         });
-        let moment = checked_at.clone().map_or(moment.clone(), Moment::Chapter);
+        let moment = checked_at
+            .clone()
+            .map_or(moment.clone(), PreviewMoment::Chapter);
         let all = self.step_of(&moment).and_then(|it| self.facts_after(it));
-        Facts {
+        SuggestedFacts {
             checked_at,
             all: all.unwrap_or_default(),
         }
@@ -221,7 +223,7 @@ impl Draft {
     }
 
     /// If `line` is within an answer to the question that is asked at this moment, returns the first line of that answer.
-    pub(super) fn answer_at(&self, moment: &Moment, line: u32) -> Option<u32> {
+    pub(super) fn answer_at(&self, moment: &PreviewMoment, line: u32) -> Option<u32> {
         let is_in_answer = matches!(self.lines.kind(line), LineRole::Answer | LineRole::Reply);
         let is_shown = self.moment_at(line, false)?.chapter() == moment.chapter();
         let mut answers = self.lines.of_kind(LineRole::Answer, 1..line + 1);
@@ -230,8 +232,8 @@ impl Draft {
 }
 
 /// Maps a line of a lesson to the matching line of its translation, or the reverse, by counting headings and answers.
-pub(super) fn counterpart(line: u32, from: &Lines, to: &Lines) -> u32 {
-    fn landmarks(lines: &Lines) -> impl Iterator<Item = u32> {
+pub(super) fn counterpart(line: u32, from: &LessonLines, to: &LessonLines) -> u32 {
+    fn landmarks(lines: &LessonLines) -> impl Iterator<Item = u32> {
         let kinds = [LineRole::Chapter, LineRole::Question, LineRole::Answer];
         lines
             .all()

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use zablab_script::scenario::ast::Line;
 use zablab_script::scenario::book::Book;
-use zablab_script::scenario::claim::Scene;
+use zablab_script::scenario::claim::ClaimContext;
 use zablab_script::scenario::{Options, Program, Progress, Runner, Witness};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Effect;
@@ -28,7 +28,7 @@ pub(super) struct RunPoint {
 #[derive(Clone, Debug)]
 pub(super) struct Played {
     /// A copy of the run every [`SLICE`] steps, starting at 0. The last one is the furthest point reached.
-    checkpoints: Vec<Checkpoint>,
+    checkpoints: Vec<RunnerCheckpoint>,
     /// The position in the run at which each line of the program begins, for the lines that have been run so far.
     beginnings: Vec<RunPoint>,
     progress: Progress,
@@ -36,13 +36,13 @@ pub(super) struct Played {
 
 /// A copy of the run at one step, from which it can be continued or `expect` assertions can be evaluated.
 #[derive(Clone, Debug)]
-pub(super) struct Checkpoint {
+pub(super) struct RunnerCheckpoint {
     runner: Runner,
-    notes: Notes,
+    notes: PlayNotes,
 }
 
 #[derive(Clone, Debug, Default)]
-struct Notes {
+struct PlayNotes {
     book: Book,
     steps: u64,
     /// The znodes that were written last, the newest first.
@@ -51,7 +51,7 @@ struct Notes {
     beginnings: Vec<RunPoint>,
 }
 
-impl Witness for Notes {
+impl Witness for PlayNotes {
     fn line(&mut self, now: Instant, _: &Line) {
         let step = self.steps;
         self.beginnings.push(RunPoint { step, now });
@@ -73,13 +73,13 @@ impl Witness for Notes {
     }
 }
 
-impl Checkpoint {
+impl RunnerCheckpoint {
     pub(super) fn advance(&mut self, steps: u64) -> Progress {
         self.runner.advance_with(steps, &mut self.notes)
     }
 
-    pub(super) fn scene(&self) -> Scene<'_> {
-        Scene {
+    pub(super) fn scene(&self) -> ClaimContext<'_> {
+        ClaimContext {
             world: self.runner.world(),
             monitor: self.runner.timeline().monitor(),
             book: &self.notes.book,
@@ -102,15 +102,15 @@ impl Checkpoint {
 impl Played {
     pub(super) fn begin(program: Program) -> Self {
         let runner = Runner::new(Arc::new(program), Options::default()).without_causes();
-        let notes = Notes::default();
+        let notes = PlayNotes::default();
         Self {
-            checkpoints: vec![Checkpoint { runner, notes }],
+            checkpoints: vec![RunnerCheckpoint { runner, notes }],
             beginnings: Vec::new(),
             progress: Progress::More,
         }
     }
 
-    fn head(&self) -> &Checkpoint {
+    fn head(&self) -> &RunnerCheckpoint {
         &self.checkpoints[self.checkpoints.len() - 1]
     }
 
@@ -155,7 +155,7 @@ impl Played {
 
     /// The run right after this many steps, before any further time has passed. `None` if it has not been simulated that
     /// far.
-    pub(super) fn after(&self, steps: u64) -> Option<Checkpoint> {
+    pub(super) fn after(&self, steps: u64) -> Option<RunnerCheckpoint> {
         let reached = self.checkpoints.get((steps / SLICE) as usize);
         let mut replay = reached
             .filter(|_| steps <= self.head().place().step)?

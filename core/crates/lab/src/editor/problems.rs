@@ -1,20 +1,20 @@
 //! Caches the problems that checking a draft (the lesson being edited) has found, and removes the parts with errors so that the
 //! rest can be previewed.
 
-use super::lines::{LineRole, Lines};
-use crate::lesson::{LessonFiles, Problem};
+use super::lines::{LessonLines, LineRole};
+use crate::lesson::{LessonFiles, LessonProblem};
 
 /// The cached result of checking a draft's `expect` assertions. It stays valid as long as the author changes only prose.
 #[derive(Clone, Debug)]
 pub(super) struct CheckResult {
     pub(super) judged: Vec<String>,
     /// Each problem with the index of its line in `judged`. A line number would become stale as the author types.
-    pub(super) problems: Vec<(usize, Problem)>,
+    pub(super) problems: Vec<(usize, LessonProblem)>,
 }
 
 /// Returns the numbers of the lines that affect the check of the `expect` assertions, and the relevant part of each line. If
 /// those parts are unchanged, the check need not be repeated.
-pub(super) fn judged(lines: &Lines) -> (Vec<u32>, Vec<String>) {
+pub(super) fn judged(lines: &LessonLines) -> (Vec<u32>, Vec<String>) {
     let essence = |line: u32| {
         let text = lines.text(line);
         Some(match lines.kind(line) {
@@ -47,9 +47,9 @@ pub(super) fn is_ticked(answer: &str) -> bool {
 /// which the lesson had to be cut off, if any.
 pub(super) fn without_errors(
     files: &LessonFiles,
-    problems: &[Problem],
+    problems: &[LessonProblem],
 ) -> (LessonFiles, Option<u32>) {
-    let lines = Lines::of(&files.lesson);
+    let lines = LessonLines::of(&files.lesson);
     let mut left: Vec<&str> = files.lesson.split('\n').collect();
     let mut cut = None;
     let errors = problems

@@ -78,12 +78,14 @@ fn random_lesson(seed: u64) -> String {
 }
 
 /// Returns the moments at which the lesson pauses, and `count` steps that are evenly spread over the run after its set-up.
-fn moments(draft: &Draft, count: u64) -> Vec<Moment> {
+fn moments(draft: &Draft, count: u64) -> Vec<PreviewMoment> {
     let steps: Vec<u64> = draft.stops().filter_map(|it| it.step).collect();
     let end = lab_of(draft).run().branch().whole().timeline.len();
     let len = end - steps[0];
-    let spread = (0..count.min(len)).map(|n| Moment::Step(end - n * len / count.min(len)));
-    let stops = draft.stops().map(|it| Moment::Chapter(it.id.to_owned()));
+    let spread = (0..count.min(len)).map(|n| PreviewMoment::Step(end - n * len / count.min(len)));
+    let stops = draft
+        .stops()
+        .map(|it| PreviewMoment::Chapter(it.id.to_owned()));
     stops.take(count as usize).chain(spread).collect()
 }
 
@@ -216,7 +218,7 @@ fn a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds() 
             source(&draft),
             draft.stops().next_back().expect("it has a chapter"),
         );
-        let moment = Moment::Chapter(last.id.to_owned());
+        let moment = PreviewMoment::Chapter(last.id.to_owned());
         let fact = &draft.facts(&moment, 1).all[0];
         for edit in [
             draft.insert_chapter(&moment),
@@ -261,7 +263,7 @@ fn a_translation_gets_the_same_chapters_and_questions_and_keeps_its_words_at_the
                 (wanted, &[][..]),
                 "{moment:?}"
             );
-            let is_kept = |(id, it): (&String, &crate::lesson::Beat)| {
+            let is_kept = |(id, it): (&String, &crate::lesson::LessonChapter)| {
                 after.chapters[id].caption == it.caption
             };
             assert!(before.iter().all(is_kept), "{moment:?}");
@@ -278,12 +280,14 @@ fn a_translation_gets_the_same_chapters_and_questions_and_keeps_its_words_at_the
 fn a_split_waits_for_a_fact_where_it_can_and_takes_the_button_along() {
     let draft = read(EXAMPLE);
     let start = draft
-        .step_of(&Moment::Chapter("start".to_owned()))
+        .step_of(&PreviewMoment::Chapter("start".to_owned()))
         .expect("it was played");
     let split = |step| {
         apply(
             EXAMPLE,
-            &draft.insert_chapter(&Moment::Step(step)).expect("a place"),
+            &draft
+                .insert_chapter(&PreviewMoment::Step(step))
+                .expect("a place"),
         )
         .0
     };
@@ -341,7 +345,7 @@ fn a_change_of_words_plays_nothing_again_and_keeps_the_warnings_on_their_lines()
     assert_eq!(lines, [line(&reworded, "[x] Never")]);
     lab.preview(
         draft.playable().expect("it plays"),
-        &Moment::Chapter("two-disks".to_owned()),
+        &PreviewMoment::Chapter("two-disks".to_owned()),
     );
     assert!(lab.working().is_none() && lab.story_view().text.en.contains("More"));
     draft.read(files(EXAMPLE));
@@ -404,7 +408,10 @@ fn a_long_run_is_played_in_slices_and_only_so_far() {
     let slices = std::iter::from_fn(|| draft.work().then_some(())).count();
     assert!((50..200).contains(&slices) && draft.is_cut_short());
     assert!(matches!(&draft.problems()[..], [it] if it.line == 7 && !it.is_error));
-    assert_eq!(draft.insert_chapter(&Moment::Chapter("a".to_owned())), None);
+    assert_eq!(
+        draft.insert_chapter(&PreviewMoment::Chapter("a".to_owned())),
+        None
+    );
 }
 
 #[test]
@@ -417,12 +424,12 @@ fn the_cursor_in_a_translation_leads_to_the_same_moments() {
     });
     while draft.work() {}
     assert_eq!((draft.problems(), draft.lang()), (Vec::new(), Lang::En));
-    let reply = Moment::Reply("two-disks".to_owned(), 1);
+    let reply = PreviewMoment::Reply("two-disks".to_owned(), 1);
     assert_eq!(draft.line_of(&reply, true), Some(9));
     assert_eq!(draft.moment_at(9, true), Some(reply));
     assert_eq!(
         draft.moment_at(17, true),
-        Some(Moment::Chapter("healed".to_owned()))
+        Some(PreviewMoment::Chapter("healed".to_owned()))
     );
 }
 

@@ -8,7 +8,7 @@ pub mod scenarios;
 
 use zablab_store::base::{Order, Text};
 
-use crate::lesson::Head;
+use crate::lesson::FrontMatter;
 
 pub use self::library::{Library, USUAL_SCENARIO};
 pub use crate::group::Group;
@@ -50,7 +50,7 @@ pub enum Badge {
 impl Card {
     /// Reads only the text before the first chapter, so that the page can list lessons which it has not fetched.
     pub(crate) fn read(id: &str, texts: [&str; 2]) -> Self {
-        let [head, translation] = texts.map(Head::read);
+        let [head, translation] = texts.map(FrontMatter::read);
         let number = |key| head.setting(key).parse().ok();
         let badge = match head.profile() {
             Some(release) => Badge::Shipped(release.to_owned()),

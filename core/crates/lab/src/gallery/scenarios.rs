@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Card;
 use super::USUAL_SCENARIO;
-pub use crate::lesson::Beat;
+pub use crate::lesson::LessonChapter;
 use crate::lesson::script::beat_of;
 use crate::lesson::{Flaw, Lesson, house_rules};
 use zablab_store::base::Text;
@@ -61,7 +61,7 @@ impl Scenario {
     }
 
     /// The lesson's chapters, keyed by the name of the `beat` line that marks each chapter in the script.
-    pub fn beats(&self) -> BTreeMap<String, Beat> {
+    pub fn beats(&self) -> BTreeMap<String, LessonChapter> {
         self.lesson().chapters
     }
 
@@ -92,3 +92,7 @@ impl Scenario {
             .or(first.map(|it| format!("beat:{it}")))
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::LessonChapter as Beat;

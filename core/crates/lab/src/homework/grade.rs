@@ -68,18 +68,18 @@ pub struct GradeRow {
     /// Remarks for the teacher, such as why the file could not be graded.
     pub notes: Vec<Text>,
     /// The student's actions in the task, or `None` if there are none that can be replayed.
-    pub replay: Option<Replay>,
+    pub replay: Option<AttemptReplay>,
     student_key: Option<String>,
 }
 
 /// A student's actions in the task, with the variant of the lesson in which they were performed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Replay {
+pub struct AttemptReplay {
     lesson: Arc<Lesson>,
     attempt: Attempt,
 }
 
-impl Replay {
+impl AttemptReplay {
     /// Returns a new lab that shows the end of the student's actions.
     pub fn lab(&self) -> Option<Lab> {
         let mut lab = Lab::open_lesson(Arc::clone(&self.lesson)).ok()?;
@@ -291,7 +291,7 @@ fn replay(
     if !hand_in.actions.is_empty() {
         let attempt = Attempt::parse(&hand_in.actions)?;
         let outcome = judge.replay(&attempt)?;
-        row.replay = Some(Replay {
+        row.replay = Some(AttemptReplay {
             lesson: Arc::clone(lesson),
             attempt,
         });

@@ -24,13 +24,13 @@ use crate::lesson::guide::Question;
 use crate::lesson::script::beat_of;
 use crate::lesson::{Lesson, LessonFiles};
 use crate::share_link::value;
-pub use grade::{GradeRow, Gradebook, QuestionResult, Replay, TaskResult};
+pub use grade::{AttemptReplay, GradeRow, Gradebook, QuestionResult, TaskResult};
 pub use hand_in::{HAND_IN_BYTES_MAX, HandIn};
-use practice::Practice;
+use practice::PracticeSetting;
 pub use search::Variants;
 pub use student::Student;
 use variant::Variant;
-pub use work::{Assignment, Progress};
+pub use work::{Assignment, AssignmentProgress};
 
 /// The earlier name of [`QuestionResult`], kept for compatibility.
 pub type Mark = QuestionResult;
@@ -47,13 +47,15 @@ pub struct Homework {
     /// The server numberings that students get; there is at least one. The homework's URL lists them, because finding the valid
     /// ones requires the exercise's solution, which the URL leaves out.
     variants: Vec<Variant>,
-    practice: Practice,
+    practice: PracticeSetting,
 }
 
 impl Homework {
     /// Whether the lesson has anything to grade: a question, a task with a goal, or a `practice` setting.
     pub fn can_be_made_of(lesson: &Lesson) -> bool {
-        lesson.task().is_some() || !questions(lesson).is_empty() || Practice::is_asked(lesson)
+        lesson.task().is_some()
+            || !questions(lesson).is_empty()
+            || PracticeSetting::is_asked(lesson)
     }
 
     /// Makes homework from a lesson. Each numbering of its servers is simulated, and those under which the lesson plays out the
@@ -74,7 +76,7 @@ impl Homework {
 
     /// What is wrong with the lesson's `practice` line, if anything is.
     pub fn practice_problem(lesson: &Lesson) -> Option<Text> {
-        Practice::of(lesson).err()
+        PracticeSetting::of(lesson).err()
     }
 
     /// Reads the homework from a URL fragment, given the lesson from the same fragment. Returns `None` if the fragment holds only
@@ -94,7 +96,7 @@ impl Homework {
 
     fn with(lesson: Arc<Lesson>, variants: Vec<Variant>) -> Result<Self, Text> {
         Ok(Self {
-            practice: Practice::of(&lesson)?,
+            practice: PracticeSetting::of(&lesson)?,
             lesson,
             variants,
         })
@@ -175,3 +177,7 @@ fn read(files: LessonFiles) -> Result<Lesson, Text> {
         first.map(|it| it.what).unwrap_or_default()
     })
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{AssignmentProgress as Progress, AttemptReplay as Replay};

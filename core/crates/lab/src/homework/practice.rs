@@ -4,20 +4,20 @@ use zablab_store::base::Text;
 
 use super::Student;
 use super::student::half_width;
-use crate::lesson::{Head, Lesson};
-use crate::practice::{Case, Kind, LEVELS};
+use crate::lesson::{FrontMatter, Lesson};
+use crate::practice::{Case, LEVELS, PracticeKind};
 
 const COUNT_MAX: usize = 20;
 
 /// The `practice` setting of a lesson. For example, `practice: 6 election, sync` asks for six generated questions, alternating
 /// between these two kinds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Practice {
+pub(super) struct PracticeSetting {
     pub(super) count: usize,
-    kinds: Vec<Kind>,
+    kinds: Vec<PracticeKind>,
 }
 
-impl Practice {
+impl PracticeSetting {
     pub(super) fn is_asked(lesson: &Lesson) -> bool {
         !line(lesson).is_empty()
     }
@@ -30,16 +30,16 @@ impl Practice {
             return Ok(Self::default());
         };
         let count = count.parse().ok().filter(|it| (1..=COUNT_MAX).contains(it));
-        let kinds: Option<Vec<Kind>> = words.map(Kind::from_name).collect();
+        let kinds: Option<Vec<PracticeKind>> = words.map(PracticeKind::from_name).collect();
         let (count, kinds) = count.zip(kinds).ok_or_else(|| {
             text!(
                 "The practice line cannot be read. Write a number from 1 to {most}, and perhaps kinds, as in “practice: 4 election, sync”. The kinds are: {all}.",
                 "practice 这一行读不懂。请写 1 到 {most} 的数字，后面可以跟题型，如“practice: 4 election, sync”。现有题型：{all}。";
-                most = COUNT_MAX, all = Text::list(Kind::ALL.map(Kind::name))
+                most = COUNT_MAX, all = Text::list(PracticeKind::ALL.map(PracticeKind::name))
             )
         })?;
         let kinds = if kinds.is_empty() {
-            Kind::ALL.to_vec()
+            PracticeKind::ALL.to_vec()
         } else {
             kinds
         };
@@ -63,5 +63,5 @@ impl Practice {
 }
 
 fn line(lesson: &Lesson) -> String {
-    Head::read(&lesson.files().lesson).setting("practice")
+    FrontMatter::read(&lesson.files().lesson).setting("practice")
 }

@@ -327,7 +327,7 @@ fn the_first_answer_and_the_best_attempt_are_kept_and_come_back() {
     let watched = row
         .replay
         .as_ref()
-        .and_then(Replay::lab)
+        .and_then(AttemptReplay::lab)
         .expect("it has actions");
     assert!(watched.shot().is_some() && watched.task().is_some_and(|it| it.is_solved));
     assert_eq!(

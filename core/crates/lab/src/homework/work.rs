@@ -21,7 +21,7 @@ pub struct Assignment {
 
 /// How much of an assignment is done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Progress {
+pub struct AssignmentProgress {
     /// How many of the lesson's questions were answered or skipped, and their total number.
     pub questions: (usize, usize),
     /// How many practice questions were answered or skipped, and their total number.
@@ -30,7 +30,7 @@ pub struct Progress {
     pub is_solved: Option<bool>,
 }
 
-impl Progress {
+impl AssignmentProgress {
     /// Is nothing left to do?
     pub fn is_complete(&self) -> bool {
         let all = |(done, all): (usize, usize)| done == all;
@@ -138,9 +138,9 @@ impl Assignment {
         self.next_practice().or(is_lesson_open.then_some(0))
     }
 
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> AssignmentProgress {
         let count = |all: &[Option<Given>]| (all.iter().flatten().count(), all.len());
-        Progress {
+        AssignmentProgress {
             questions: count(&self.hand_in.answers),
             practice: count(&self.hand_in.practice),
             is_solved: self.parts[0].task().map(|_| self.solved_with.is_some()),

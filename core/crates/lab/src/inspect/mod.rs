@@ -18,7 +18,7 @@ use zablab_sim::world::{Actor, Command, Outcome, Step, World};
 use zablab_store::base::{Order, ServerId};
 use zablab_view::inspect::concern::{concerns, explains};
 use zablab_view::inspect::{
-    Change, Inspection, Look, Menu, Offers, Operation, PastStep, Seen, offers,
+    InspectContext, Inspection, Menu, Offers, Operation, PastChange, PastStep, Seen, offers,
 };
 use zablab_view::machines;
 use zablab_view::writes::WriteState;
@@ -122,12 +122,12 @@ impl InspectInput<'_> {
         &self,
         target: &Target,
         cache: &InspectCache,
-        make: impl FnOnce(&Look<'_>) -> Option<R>,
+        make: impl FnOnce(&InspectContext<'_>) -> Option<R>,
     ) -> Option<R> {
         let branch = self.run.branch();
         let moment = branch.timeline.here()?;
         let (frame, write) = (self.screen.frame(), self.write_of(target));
-        let look = Look {
+        let look = InspectContext {
             world: &moment.world,
             frame,
             at: self.run.at(),
@@ -323,12 +323,12 @@ impl InspectInput<'_> {
         }
     }
 
-    fn try_change(&self, change: &Change, cache: &mut InspectCache) -> Result<String, Text> {
+    fn try_change(&self, change: &PastChange, cache: &mut InspectCache) -> Result<String, Text> {
         let fork = Fork::of(self.run.branch(), change.clone())?;
         let Some(command) = fork.command else {
             return Ok(String::new());
         };
-        if !matches!(change, Change::Done { .. }) {
+        if !matches!(change, PastChange::Done { .. }) {
             return Ok(print::command(&command));
         }
         let mut known = cache.trials.iter();

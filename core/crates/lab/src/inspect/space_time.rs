@@ -47,13 +47,13 @@ pub(crate) struct SpaceTimes {
 /// The cached tiles of one branch of the run. A tile is a fixed-width section of the diagram's time axis.
 #[derive(Clone, Debug, Default)]
 struct Tiles {
-    made: BTreeMap<u64, Made>,
+    made: BTreeMap<u64, CachedTile>,
     pending: Option<PendingTile>,
 }
 
 /// A cached tile (a fixed-width section of the diagram), with the data needed to tell whether it is still valid.
 #[derive(Clone, Debug)]
-struct Made {
+struct CachedTile {
     tile: Arc<Tile>,
     /// The total number of steps drawn in the diagram (one column each) when the tile was built.
     cells: u64,
@@ -199,7 +199,7 @@ impl SpaceTimes {
     fn tiles(&mut self, number: usize, branch: &BranchState, edition: u64) -> &mut Tiles {
         if std::mem::replace(&mut self.edition, edition) != edition {
             let old = std::mem::take(&mut self.branches).into_values();
-            let same = |(tile, it): &(u64, Made)| {
+            let same = |(tile, it): &(u64, CachedTile)| {
                 it.digest.is_some() && it.digest == digest_behind(*tile, branch)
             };
             let kept = old.flat_map(|tiles| tiles.made).filter(same);
@@ -288,7 +288,7 @@ impl Tiles {
             };
             let (pending, done) = pending.build(timeline, &mut left);
             if let Some(weaver) = pending.weaver.as_ref().filter(|_| done) {
-                let made = Made {
+                let made = CachedTile {
                     tile: Arc::new(weaver.tile(cells)),
                     cells,
                     digest: digest_behind(tile, branch),

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use zablab_script::scenario::Images;
 use zablab_sim::world::Command;
 use zablab_store::base::Text;
-use zablab_store::storage::Piece;
-use zablab_view::inspect::{Change, Operation};
-use zablab_view::moves::Position;
+use zablab_store::storage::FileEvent;
+use zablab_view::inspect::{Operation, PastChange};
+use zablab_view::moves::MovePosition;
 
 use super::Lab;
 use crate::action::Action;
@@ -17,16 +17,16 @@ use crate::console::Consoles;
 use crate::controls::{
     self, acting, history, moves, next, places, playing, questions, steps, task,
 };
-use crate::disks::import::{ImportId, Imported, Unread, Upload};
-use crate::editor::Moment;
+use crate::disks::import::{ImportHandle, ImportId, Imported, Unread};
+use crate::editor::PreviewMoment;
 use crate::inspect::compare::ComparedBranches;
 use crate::inspect::panels;
-use crate::jobs::{JobContext, Jobs};
+use crate::jobs::{JobContext, LabJobs};
 use crate::lesson::Lesson;
 use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::reader::Given;
-use crate::share_link::{Arrival, Unreadable, read_lesson_link};
+use crate::share_link::{LinkDestination, Unreadable, read_lesson_link};
 use crate::unit::Direction;
 use crate::what_if::Fork;
 
@@ -141,14 +141,14 @@ impl Lab {
             }
             Action::Load(script) => self.load(&script, None, None),
             Action::Follow(shared) => {
-                let arrival = Arrival::Step(shared.at, shared.digest);
+                let arrival = LinkDestination::Step(shared.at, shared.digest);
                 self.follow_link(shared.scenario, &shared.script, arrival);
             }
             Action::LoadAt {
                 scenario,
                 script,
                 at,
-            } => self.follow_link(scenario, &script, Arrival::Named(at)),
+            } => self.follow_link(scenario, &script, LinkDestination::Named(at)),
             Action::Restore(saved) => self.with_jobs(|jobs, it| jobs.restore(it, &saved)),
             Action::Stop if self.jobs.is_busy() => self.jobs.cancel(),
             Action::Stop => self.imports.stop(),
@@ -276,7 +276,7 @@ impl Lab {
     }
 
     /// Shows a draft of a lesson at the given moment. If its script has changed, a job runs it again; see [`Lab::work`].
-    pub fn preview(&mut self, lesson: &Arc<Lesson>, moment: &Moment) {
+    pub fn preview(&mut self, lesson: &Arc<Lesson>, moment: &PreviewMoment) {
         let (anchor, player) = (moment.anchor().to_string(), &mut self.player);
         let main = player.run.branches()[0].whole();
         if player.run.branches().len() > 1 || main.source.as_deref() != Some(lesson.script()) {
@@ -285,13 +285,13 @@ impl Lab {
             return self.load(
                 lesson.script(),
                 Some(lesson.clone()),
-                Some(Arrival::Named(anchor)),
+                Some(LinkDestination::Named(anchor)),
             );
         }
         self.jobs.cancel();
         questions::restart_lesson(player, lesson, &self.library);
         self.dispatch(Action::Go(anchor));
-        if let Moment::Reply(_, answer) = moment {
+        if let PreviewMoment::Reply(_, answer) = moment {
             self.dispatch(Action::Give(Given::Answer(*answer)));
         }
     }
@@ -315,7 +315,7 @@ impl Lab {
 
     /// Starts a new file in the import. Returns false if the import has ended.
     pub fn import_file(&mut self, id: ImportId, path: &str, len: u64) -> bool {
-        self.upload(id).piece(Piece::File { path, len })
+        self.upload(id).piece(FileEvent::File { path, len })
     }
 
     /// Adds bytes to the current file. Returns false if the import has ended.
@@ -346,7 +346,7 @@ impl Lab {
 
     /// Adds a piece of a file from an archive that the front end unpacks itself. It does not count as progress; see
     /// [`Lab::import_progress`]. Returns false if the import has ended.
-    pub fn import_piece(&mut self, id: ImportId, piece: Piece<'_>) -> bool {
+    pub fn import_piece(&mut self, id: ImportId, piece: FileEvent<'_>) -> bool {
         self.upload(id).piece(piece)
     }
 
@@ -371,7 +371,7 @@ impl Lab {
         self.upload(id).end_with(notes);
     }
 
-    fn upload(&mut self, id: ImportId) -> Upload<'_> {
+    fn upload(&mut self, id: ImportId) -> ImportHandle<'_> {
         self.imports.upload(&mut self.player.status, id)
     }
 
@@ -391,7 +391,7 @@ impl Lab {
         self.imports.is_judging() || self.jobs.is_busy()
     }
 
-    fn with_jobs<T>(&mut self, act: impl FnOnce(&mut Jobs, JobContext) -> T) -> T {
+    fn with_jobs<T>(&mut self, act: impl FnOnce(&mut LabJobs, JobContext) -> T) -> T {
         let context = JobContext {
             player: &mut self.player,
             library: &self.library,
@@ -400,16 +400,16 @@ impl Lab {
         act(&mut self.jobs, context)
     }
 
-    fn load(&mut self, script: &str, lesson: Option<Arc<Lesson>>, link: Option<Arrival>) {
+    fn load(&mut self, script: &str, lesson: Option<Arc<Lesson>>, link: Option<LinkDestination>) {
         self.with_jobs(|jobs, it| jobs.load(it, script, Images::new(), lesson, link));
     }
 
-    fn follow_link(&mut self, scenario: Option<String>, script: &str, arrival: Arrival) {
+    fn follow_link(&mut self, scenario: Option<String>, script: &str, arrival: LinkDestination) {
         let lesson = scenario.and_then(|id| self.library.lesson(&id));
         self.load_link(script, lesson, arrival);
     }
 
-    fn load_link(&mut self, script: &str, lesson: Option<Arc<Lesson>>, arrival: Arrival) {
+    fn load_link(&mut self, script: &str, lesson: Option<Arc<Lesson>>, arrival: LinkDestination) {
         let is_carried = lesson.as_ref().is_none_or(|it| it.script() != script);
         self.load(script, lesson, Some(arrival));
         // The script came from a link and was not written by the reader, so the parser's message alone would not help.
@@ -437,14 +437,14 @@ impl Lab {
 
     /// Changes a past event and replays the run from there in a new branch. If the replay finishes at once, the branch is shown
     /// from its fork point until nothing more happens.
-    fn change_past(&mut self, change: Change, watch: bool) {
+    fn change_past(&mut self, change: PastChange, watch: bool) {
         self.player.clock.end_tour();
         let edition = self.edition();
         let after = Fork::of(self.player.run.branch(), change.clone()).map_or(0, |it| it.after);
         self.jobs.what_if(&mut self.player, change);
         self.work(REPLAYED_AT_ONCE);
         if self.edition() != edition {
-            let from = Position::after(after.min(self.player.run.at()));
+            let from = MovePosition::after(after.min(self.player.run.at()));
             acting::play_out(&mut self.player, from, watch);
         }
     }

@@ -5,7 +5,7 @@
 
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
-use zablab_view::figure::Moment;
+use zablab_view::figure::FigureMoment;
 
 use super::Lab;
 use crate::action::Action;
@@ -21,7 +21,7 @@ pub const FIGURE_MOVES_MAX: usize = 60;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecentMoves {
     /// The most recent moves, up to the end of the current chapter.
-    pub moves: Vec<Moment>,
+    pub moves: Vec<FigureMoment>,
     /// The index of the first move that leads to the current chapter.
     pub chapter_start: usize,
 }
@@ -32,7 +32,7 @@ pub struct HandoutPart {
     /// The name of the chapter, or empty for a position between chapters.
     pub name: Text,
     /// The chapter's picture, and its text without the question.
-    pub moment: Moment,
+    pub moment: FigureMoment,
     /// The question that is asked at this chapter.
     pub question: Option<Question>,
 }
@@ -78,7 +78,7 @@ impl Storyboard {
         }
     }
 
-    pub(super) fn moves_since(mut self, name: Option<&str>) -> Result<Vec<Moment>, Text> {
+    pub(super) fn moves_since(mut self, name: Option<&str>) -> Result<Vec<FigureMoment>, Text> {
         let (end, last) = (self.lab.position(), self.present());
         match name {
             Some(name) => {
@@ -143,7 +143,7 @@ impl Storyboard {
             let text = story.text.clone();
             HandoutPart {
                 name,
-                moment: Moment {
+                moment: FigureMoment {
                     text,
                     ..self.present()
                 },
@@ -160,13 +160,13 @@ impl Storyboard {
         self.lab.position() != before
     }
 
-    pub(super) fn present(&self) -> Moment {
+    pub(super) fn present(&self) -> FigureMoment {
         let shot = self.lab.shot().expect("the story view has a stage");
         let beside = self.lab.beside();
         let beside = beside.and_then(|it| Some(([it.here, it.there], it.shot?)));
         let other_ms = beside.as_ref().map_or(0, |(_, it)| it.motion_ms());
         let line = self.lab.player.move_line().unwrap_or_default();
-        Moment {
+        FigureMoment {
             hold_ms: reading_ms(&line).max(shot.motion_ms().max(other_ms) + AFTER_MOTION_MS),
             text: self.lab.story_view().plain(),
             shot,

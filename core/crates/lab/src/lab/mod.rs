@@ -25,7 +25,7 @@ use crate::gallery::{Library, USUAL_SCENARIO, sandbox};
 use crate::inspect::Inspector;
 use crate::inspect::compare::ComparedBranches;
 use crate::inspect::space_time::SpaceTimes;
-use crate::jobs::Jobs;
+use crate::jobs::LabJobs;
 use crate::lesson::Lesson;
 use crate::player::Player;
 use crate::run::ScriptRun;
@@ -37,7 +37,7 @@ pub use self::figure::{FIGURE_MOVES_MAX, HandoutPart, RecentMoves};
 pub struct Lab {
     player: Player,
     library: Library,
-    jobs: Jobs,
+    jobs: LabJobs,
     consoles: Consoles,
     inspector: Inspector,
     compared: ComparedBranches,
@@ -57,7 +57,7 @@ impl Lab {
         Ok(Self {
             player,
             library: Library::default(),
-            jobs: Jobs::default(),
+            jobs: LabJobs::default(),
             consoles: Consoles::default(),
             inspector: Inspector::default(),
             compared: ComparedBranches::default(),

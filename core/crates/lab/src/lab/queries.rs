@@ -8,11 +8,11 @@ use std::sync::Arc;
 use zablab_store::base::{ServerId, Text};
 use zablab_view::difference::TreeDifference;
 use zablab_view::disk::{DiskView, FileAsk, FileView, OutlookView};
-use zablab_view::figure::Moment;
+use zablab_view::figure::FigureMoment;
 use zablab_view::frame::{InvariantView, Zx};
 use zablab_view::inspect::{Inspection, Menu, Offers};
 use zablab_view::ledger::LedgerView;
-use zablab_view::moves::Position;
+use zablab_view::moves::MovePosition;
 use zablab_view::space_time::{ConeView, Life, SpaceTime};
 use zablab_view::stage::Shot;
 use zablab_view::tree::TreeView;
@@ -22,7 +22,7 @@ use zablab_view::{Frame, Lang, Target};
 
 use super::Lab;
 use super::figure::{HandoutPart, RecentMoves, Storyboard};
-use crate::anchor::{Anchor, Offer};
+use crate::anchor::{Anchor, AnchorOffer};
 use crate::backup::drill::{DrillView, Plan};
 use crate::backup::risk;
 use crate::backup::risk::Risk;
@@ -189,7 +189,7 @@ impl Lab {
     }
 
     /// The chapters and crashes that the user can jump to, in step order.
-    pub fn places(&self) -> Vec<Offer> {
+    pub fn places(&self) -> Vec<AnchorOffer> {
         transport::places(&self.player)
     }
 
@@ -305,7 +305,7 @@ impl Lab {
     }
 
     /// The current position: the step, and how many parts of the next step's animation have been shown.
-    pub fn position(&self) -> Position {
+    pub fn position(&self) -> MovePosition {
         self.player.position()
     }
 
@@ -575,12 +575,12 @@ impl Lab {
     }
 
     /// The moment that the editor's preview shows, or `None` if the user has left the lesson's scripted run.
-    pub fn previewed(&self) -> Option<editor::Moment> {
-        editor::Moment::of(self.story_view(), self.player.run.at())
+    pub fn previewed(&self) -> Option<editor::PreviewMoment> {
+        editor::PreviewMoment::of(self.story_view(), self.player.run.at())
     }
 
     /// The current picture and its text, to be exported as a figure.
-    pub fn present_moment(&self) -> Moment {
+    pub fn present_moment(&self) -> FigureMoment {
         Storyboard::of(self).present()
     }
 
@@ -592,7 +592,7 @@ impl Lab {
 
     /// The moves (animated groups of steps) from the named position to the current one, or the reason why that range is invalid.
     /// Without a name, they begin at the previous chapter.
-    pub fn moves_since(&self, name: Option<&str>) -> Result<Vec<Moment>, Text> {
+    pub fn moves_since(&self, name: Option<&str>) -> Result<Vec<FigureMoment>, Text> {
         Storyboard::of(self).moves_since(name)
     }
 

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use super::check::AnswerClaims;
 use super::guide::{Choice, Guide, Question};
 use super::markdown::is_chinese;
-use super::outline::{self, Outline, Section};
-use super::problem::{Problem, Problems};
+use super::outline::{self, LessonOutline, Section};
+use super::problem::{LessonProblem, Problems};
 use super::prose::{Element, Explained, Node, Prose, plain};
-use super::script::{Script, beat_of};
+use super::script::{LessonScript, beat_of};
 use super::settings::{Setting, Settings};
 use super::task_block::TaskLines;
 use super::translation::{language, read_translation};
-use super::{Beat, Lesson, LessonFiles, LessonSource};
+use super::{Lesson, LessonChapter, LessonFiles, LessonSource};
 use zablab_script::scenario::Program;
 use zablab_script::scenario::parser::is_name;
 use zablab_store::base::Text;
@@ -24,13 +24,13 @@ const ANSWERS_MAX: usize = 8;
 const OPENING: &str = "start";
 
 /// A part of the lesson, with the same part of the translation if there is one.
-pub(super) type Pair<'a, T> = (&'a T, Option<&'a T>);
+pub(super) type WithTranslation<'a, T> = (&'a T, Option<&'a T>);
 
 pub(super) struct Assembly {
     lang: Lang,
     pub(super) lesson: Lesson,
     pub(super) guide: Guide,
-    pub(super) script: Script,
+    pub(super) script: LessonScript,
     pub(super) task_lines: TaskLines,
     claims: Vec<AnswerClaims>,
     explained: Explained,
@@ -44,9 +44,9 @@ pub(super) struct Assembly {
     pub(super) problems: Problems,
 }
 
-pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
+pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
     let mut problems = Problems::default();
-    let Some(outline) = Outline::read(&files.lesson, &mut problems) else {
+    let Some(outline) = LessonOutline::read(&files.lesson, &mut problems) else {
         return Err(problems.sorted());
     };
     let translation = files.translation.as_deref();
@@ -119,7 +119,7 @@ impl Assembly {
     /// value falls back to the original, so each comes with the language that it is actually written in.
     pub(super) fn both<T, U: Default + PartialEq>(
         &self,
-        (own, other): Pair<T>,
+        (own, other): WithTranslation<T>,
         of: impl Fn(&T) -> U,
     ) -> [(Lang, U); 2] {
         let translated = other.map(&of).filter(|it| *it != U::default());
@@ -131,12 +131,12 @@ impl Assembly {
         }
     }
 
-    pub(super) fn text<T>(&self, pair: Pair<T>, of: impl Fn(&T) -> String) -> Text {
+    pub(super) fn text<T>(&self, pair: WithTranslation<T>, of: impl Fn(&T) -> String) -> Text {
         let [(_, en), (_, zh)] = self.both(pair, of);
         Text::new(en, zh)
     }
 
-    fn add_sections(&mut self, (outline, other): Pair<Outline>) {
+    fn add_sections(&mut self, (outline, other): WithTranslation<LessonOutline>) {
         let sections = outline.sections.iter().enumerate();
         let sections = sections.map(|(at, it)| (it, other.map(|other| &other.sections[at])));
         let (tasks, chapters): (Vec<_>, Vec<_>) = sections.partition(|(it, _)| it.task.is_some());
@@ -224,7 +224,13 @@ impl Assembly {
 
     /// Adds a chapter. A `beat` (the script command that marks where a chapter pauses) can have only one question, so each
     /// further question gets its own `beat` at the same step.
-    fn add_chapter(&mut self, pair: Pair<Section>, mut id: String, name: Text, is_last: bool) {
+    fn add_chapter(
+        &mut self,
+        pair: WithTranslation<Section>,
+        mut id: String,
+        name: Text,
+        is_last: bool,
+    ) {
         let section = pair.0;
         let pace = section.settings.get("pace");
         let goes_by_moves = pace.is_some_and(|it| it.value.eq_ignore_ascii_case("move"));
@@ -247,7 +253,7 @@ impl Assembly {
             self.both(pair, |it| with_takeaway(&it.prose, is_last)),
             &mut self.explained,
         );
-        let mut chapter = Beat {
+        let mut chapter = LessonChapter {
             name,
             caption: prose.plain(),
             prose,
@@ -281,7 +287,7 @@ impl Assembly {
         }
     }
 
-    fn add_question(&mut self, pair: Pair<outline::QuestionOutline>, chapter: &str) {
+    fn add_question(&mut self, pair: WithTranslation<outline::QuestionOutline>, chapter: &str) {
         let (question, count) = (pair.0, pair.0.answers.len());
         let right = question.answers.iter().filter(|it| it.is_right).count();
         if right != 1 {
@@ -348,7 +354,7 @@ impl Assembly {
         });
     }
 
-    fn add_top(&mut self, pair: Pair<Section>, program: Option<&Program>) {
+    fn add_top(&mut self, pair: WithTranslation<Section>, program: Option<&Program>) {
         let settings = &pair.0.settings;
         self.lesson.title = self.text(pair, |it| it.heading.clone());
         if pair.0.heading.is_empty() {

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::problem::{Problem, Problems};
-use super::script::{Script, beat_of};
+use super::problem::{LessonProblem, Problems};
+use super::script::{LessonScript, beat_of};
 use super::{Lesson, LessonSource};
 use zablab_script::scenario::{Action, Options, Program, Progress, Runner, ScriptError};
 use zablab_store::base::Text;
@@ -30,7 +30,7 @@ pub(super) struct AnswerClaims {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Checked {
     /// The problems found by running the lesson, and the parser's warnings, sorted by line.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<LessonProblem>,
     /// Whether the script ran without an error with its own seed, and all checks of that run and of the exercise passed. A
     /// failure with another seed is only a warning, and reaching the step limit is not a failure.
     pub holds: bool,
@@ -55,7 +55,7 @@ impl Lesson {
     pub fn program(&self) -> Result<Program, ScriptError> {
         let source = &self.source;
         let lines = [&source.script.lines[..], &source.checks.lines].concat();
-        Script { lines }.program()
+        LessonScript { lines }.program()
     }
 
     /// Runs the lesson with its own seed. If all claims hold, it runs it again with each of [`OTHER_SEEDS`] other seeds.
@@ -133,8 +133,8 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
 
 /// Inserts the `expect` assertions of each answer into the script, just before the `beat` line (the pause) of the chapter at
 /// which they are checked. Returns that script, and a map from each inserted line to its answer.
-fn with_claims(source: &LessonSource) -> (Script, BTreeMap<u32, &AnswerClaims>) {
-    let (mut script, mut answers) = (Script::default(), BTreeMap::new());
+fn with_claims(source: &LessonSource) -> (LessonScript, BTreeMap<u32, &AnswerClaims>) {
+    let (mut script, mut answers) = (LessonScript::default(), BTreeMap::new());
     for line in source.script.lines.iter().chain(&source.checks.lines) {
         if let Some(chapter) = beat_of(&line.1) {
             for answer in source.claims.iter().filter(|it| it.chapter == chapter) {
@@ -151,7 +151,7 @@ fn with_claims(source: &LessonSource) -> (Script, BTreeMap<u32, &AnswerClaims>) 
 
 fn failures(
     program: Program,
-    script: &Script,
+    script: &LessonScript,
     answers: &BTreeMap<u32, &AnswerClaims>,
     steps_left: &mut u64,
 ) -> Failures {

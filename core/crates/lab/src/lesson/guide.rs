@@ -13,7 +13,7 @@ use zablab_view::followed::Follow;
 pub(crate) struct Guide {
     /// The client writes that the lesson tracks, the main one first. Their client is shown as "you". The list is empty if the
     /// lesson only has questions.
-    pub(crate) writes: Vec<Write>,
+    pub(crate) writes: Vec<FollowedWrite>,
     /// The questions, in the order of their chapters.
     pub(crate) questions: Vec<Question>,
     /// The display name of each client, by its name in the script. An empty name means "you".
@@ -38,7 +38,7 @@ pub(crate) struct Guide {
 
 /// A write that a lesson is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Write {
+pub(crate) struct FollowedWrite {
     pub(crate) follow: Follow,
     /// A description of the write in plain words.
     pub(crate) name: Text,

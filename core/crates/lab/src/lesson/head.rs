@@ -1,17 +1,17 @@
 //! The part of a lesson file before its first chapter, which is all that a list of lessons needs.
 
-use super::outline::{Outline, Section};
+use super::outline::{LessonOutline, Section};
 use super::problem::Problems;
 use super::prose::plain;
 
-pub(crate) struct Head(Section);
+pub(crate) struct FrontMatter(Section);
 
-impl Head {
+impl FrontMatter {
     /// Parses the text up to its first chapter, so the rest of the file may be missing. Problems are ignored here, and reported
     /// when the whole lesson is read.
     pub(crate) fn read(text: &str) -> Self {
         let head = text.split("\n## ").next().unwrap_or_default();
-        let outline = Outline::read(head, &mut Problems::default());
+        let outline = LessonOutline::read(head, &mut Problems::default());
         Self(outline.unwrap_or_default().top)
     }
 

@@ -19,7 +19,7 @@ pub(crate) fn characters(text: &str) -> usize {
     words.sum::<usize>() + text.chars().filter(|c| !is_latin(*c) && *c != ' ').count()
 }
 
-impl super::Beat {
+impl super::LessonChapter {
     /// The texts of this chapter to which the length limits apply.
     pub(crate) fn passages(&self) -> Vec<Text> {
         match self.prose.is_empty() {

@@ -1,7 +1,7 @@
 //! The title of a Markdown file and its text before the first `##`, parsed as in a lesson. They form the introduction of a unit
 //! (a file that lists lessons).
 
-use super::outline::Outline;
+use super::outline::LessonOutline;
 use super::problem::Problems;
 use super::prose::{Explained, Node, Prose};
 use super::translation::language;
@@ -20,7 +20,7 @@ impl Introduction {
     /// Parses the introduction of a Markdown file. Returns `None` if the file is too large.
     pub(crate) fn read(text: &str) -> Option<Self> {
         let unheard = &mut Problems::default();
-        let outline = Outline::read(text, unheard)?;
+        let outline = LessonOutline::read(text, unheard)?;
         let mut sections = std::iter::once(&outline.top).chain(&outline.sections);
         Some(Self {
             has_script: sections.any(|it| it.script.has_commands()),

@@ -36,10 +36,10 @@ pub use file::{is_markdown, original_name, text_of, too_large, translation_names
 #[cfg(feature = "embedded")]
 pub use folder::{check_lesson, convert_lesson};
 use guide::Guide;
-pub(crate) use head::Head;
+pub(crate) use head::FrontMatter;
 pub(crate) use introduction::Introduction;
 pub(crate) use markdown::{escaped, with_plain_line_ends};
-pub use problem::{Flaw, Problem};
+pub use problem::{Flaw, LessonProblem};
 pub use prose::{Element, Node, Prose};
 use task::Task;
 use zablab_store::base::Text;
@@ -71,7 +71,7 @@ pub struct Lesson {
     /// The picture leaves out data trees and counts, for beginners who have not learned about them yet.
     pub(crate) is_bare: bool,
     /// The chapters by their names in the script.
-    pub(crate) chapters: BTreeMap<String, Beat>,
+    pub(crate) chapters: BTreeMap<String, LessonChapter>,
     /// The lesson's English texts in lower case. The picture shows epochs, snapshots and files only if the texts mention them.
     pub(crate) wording: String,
     pub(crate) beside: Option<OtherRules>,
@@ -84,7 +84,7 @@ pub struct Lesson {
 
 /// A chapter: a named position in the run with the author's texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Beat {
+pub struct LessonChapter {
     pub name: Text,
     /// The chapter's text without formatting.
     pub caption: Text,
@@ -115,13 +115,13 @@ pub(crate) struct OtherRules {
 struct LessonSource {
     files: LessonFiles,
     lang: Option<Lang>,
-    script: script::Script,
+    script: script::LessonScript,
     /// The script lines from code blocks tagged `zab check`. They check the lesson, and are left out of the script that is
     /// played.
-    checks: script::Script,
+    checks: script::LessonScript,
     claims: Vec<check::AnswerClaims>,
     task_lines: task_block::TaskLines,
-    warnings: Vec<Problem>,
+    warnings: Vec<LessonProblem>,
 }
 
 impl Lesson {
@@ -129,7 +129,7 @@ impl Lesson {
     ///
     /// # Errors
     /// All its errors and warnings, in the order of their lines, if there is an error among them.
-    pub fn read(files: LessonFiles) -> Result<Self, Vec<Problem>> {
+    pub fn read(files: LessonFiles) -> Result<Self, Vec<LessonProblem>> {
         assemble::lesson(files)
     }
 
@@ -138,7 +138,7 @@ impl Lesson {
     pub(crate) fn read_bundled(
         id: &str,
         [lesson, translation]: [&str; 2],
-    ) -> Result<Self, Vec<Problem>> {
+    ) -> Result<Self, Vec<LessonProblem>> {
         let mut lesson = Self::read(LessonFiles {
             lesson: lesson.to_owned(),
             translation: Some(translation.to_owned()),
@@ -181,7 +181,7 @@ impl Lesson {
     }
 
     /// The warnings from parsing.
-    pub fn warnings(&self) -> &[Problem] {
+    pub fn warnings(&self) -> &[LessonProblem] {
         &self.source.warnings
     }
 
@@ -190,3 +190,7 @@ impl Lesson {
         self.source.script.line_in_file(line)
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{LessonChapter as Beat, LessonProblem as Problem};

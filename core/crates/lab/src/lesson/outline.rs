@@ -5,18 +5,18 @@ use super::LESSON_BYTES_MAX;
 use super::markdown::{self, AnswerItem, Block};
 use super::problem::Problems;
 use super::prose::{Element, Node};
-use super::script::Script;
+use super::script::LessonScript;
 use super::settings::{SettingScope, Settings};
 
 #[derive(Debug, Default)]
-pub(super) struct Outline {
+pub(super) struct LessonOutline {
     /// The section before the first `##`. Its heading is the lesson's title, and its script is the set-up, which runs before the
     /// reader sees anything.
     pub(super) top: Section,
     pub(super) sections: Vec<Section>,
     /// The script lines from code blocks tagged `zab check`. They check the lesson, and are left out of the script that is
     /// played.
-    pub(super) checks: Script,
+    pub(super) checks: LessonScript,
 }
 
 /// A chapter or a task.
@@ -27,13 +27,13 @@ pub(super) struct Section {
     /// The `{#id}` after the heading.
     pub(super) id: Option<String>,
     pub(super) settings: Settings,
-    pub(super) script: Script,
+    pub(super) script: LessonScript,
     pub(super) prose: Vec<Node>,
     pub(super) questions: Vec<QuestionOutline>,
     /// The settings of the exercise, if the section has a code block tagged `task`.
     pub(super) task: Option<Settings>,
     /// The script that solves the exercise, from the section's code blocks tagged `zab solution`.
-    pub(super) solution: Script,
+    pub(super) solution: LessonScript,
     /// The client writes that the lesson tracks, each as the line number and settings of a code block tagged `write`. Only the
     /// section before the first chapter has any.
     pub(super) writes: Vec<(u32, Settings)>,
@@ -49,7 +49,7 @@ pub(super) struct QuestionOutline {
     pub(super) explanation: Vec<Node>,
 }
 
-impl Outline {
+impl LessonOutline {
     pub(super) fn read(text: &str, problems: &mut Problems) -> Option<Self> {
         if text.len() > LESSON_BYTES_MAX {
             problems.error(1, super::too_large());

@@ -10,7 +10,7 @@ const PROBLEMS_MAX: usize = 100;
 
 /// An error or a warning.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct LessonProblem {
     /// Whether `line` refers to the translation instead of the lesson's own file.
     pub in_translation: bool,
     /// The line number, counted from 1.
@@ -25,7 +25,7 @@ pub struct Problem {
 #[derive(Debug, Default)]
 pub(super) struct Problems {
     pub(super) in_translation: bool,
-    pub(super) all: Vec<Problem>,
+    pub(super) all: Vec<LessonProblem>,
 }
 
 impl Problems {
@@ -40,7 +40,7 @@ impl Problems {
     fn add(&mut self, line: u32, is_error: bool, what: Text) {
         // Errors get twice the limit of warnings, so that warnings cannot crowd out the error that keeps the lesson from opening.
         if self.all.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
-            self.all.push(Problem {
+            self.all.push(LessonProblem {
                 in_translation: self.in_translation,
                 line,
                 is_error,
@@ -53,7 +53,7 @@ impl Problems {
         self.all.iter().any(|it| it.is_error)
     }
 
-    pub(super) fn sorted(mut self) -> Vec<Problem> {
+    pub(super) fn sorted(mut self) -> Vec<LessonProblem> {
         self.all.order_by_key(|it| (it.in_translation, it.line));
         self.all
     }
@@ -75,7 +75,7 @@ impl fmt::Display for Flaw {
 }
 
 #[cfg(feature = "embedded")]
-impl Problem {
+impl LessonProblem {
     pub(crate) fn in_lesson(&self, id: &str) -> Flaw {
         let ending = if self.in_translation { "zh.md" } else { "md" };
         Flaw {

@@ -7,11 +7,11 @@ use zablab_script::scenario::{Program, ScriptError, parse};
 const ERRORS_MAX: usize = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Script {
+pub(super) struct LessonScript {
     pub(super) lines: Vec<(u32, String)>,
 }
 
-impl Script {
+impl LessonScript {
     /// Adds the lines of a Markdown code block. `fence` is the line number of its opening fence.
     pub(super) fn add_block(&mut self, fence: u32, text: &str) {
         let lines = text.lines().map(str::to_owned);

@@ -8,11 +8,11 @@ use zablab_sim::world::Command;
 use zablab_store::base::Text;
 
 use super::Lesson;
-use super::assemble::{Assembly, Pair};
+use super::assemble::{Assembly, WithTranslation};
 use super::outline::Section;
 use super::problem::Problems;
 use super::prose::{Explained, Prose, plain};
-use super::script::{Script, beat_of};
+use super::script::{LessonScript, beat_of};
 use super::settings::Settings;
 use super::task::judge::Judge;
 use super::task::rules::Allowed;
@@ -36,7 +36,7 @@ pub(super) struct TaskLines {
 
 impl Assembly {
     /// Adds a task section to the lesson. A task without a goal just lets the reader experiment from its starting chapter.
-    pub(super) fn add_task(&mut self, pair: Pair<Section>, is_first: bool) {
+    pub(super) fn add_task(&mut self, pair: WithTranslation<Section>, is_first: bool) {
         let section = pair.0;
         if !is_first {
             let what = text!(
@@ -68,20 +68,20 @@ impl Assembly {
     }
 
     /// Returns the `nth` value of a task setting that may be repeated, in both languages.
-    fn task_text(&self, pair: Pair<Section>, key: &str, nth: usize) -> Text {
+    fn task_text(&self, pair: WithTranslation<Section>, key: &str, nth: usize) -> Text {
         self.text(pair, |it| {
             let setting = it.task.as_ref().and_then(|it| it.all(key).nth(nth));
             setting.map(|it| it.value.clone()).unwrap_or_default()
         })
     }
 
-    fn read_task(&mut self, pair: Pair<Section>, keys: &Settings) -> Option<Task> {
+    fn read_task(&mut self, pair: WithTranslation<Section>, keys: &Settings) -> Option<Task> {
         let lines = &self.script.lines;
         let from = self.guide.from.as_deref();
         let is_start = |line: &str| beat_of(line).is_some_and(|it| from.is_none_or(|id| id == it));
         let last = lines.iter().position(|(_, it)| is_start(it))?;
         let (before, after) = lines.split_at(last + 1);
-        let [preamble, rest] = [before, after].map(|it| Script { lines: it.to_vec() }.text());
+        let [preamble, rest] = [before, after].map(|it| LessonScript { lines: it.to_vec() }.text());
         let mut task = Task {
             title: self.text(pair, |it| without_task_word(&it.heading)),
             prose: Prose::new(
@@ -126,7 +126,7 @@ impl Assembly {
     /// Each `goal` line after the last label is a goal by itself.
     fn read_goals(
         &mut self,
-        pair: Pair<Section>,
+        pair: WithTranslation<Section>,
         keys: &Settings,
         task: &Task,
     ) -> Option<Vec<Goal>> {

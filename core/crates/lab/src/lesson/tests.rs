@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::prose::plain;
-use super::{Element, LESSON_BYTES_MAX, Lesson, LessonFiles, Node, Problem};
+use super::{Element, LESSON_BYTES_MAX, Lesson, LessonFiles, LessonProblem, Node};
 use crate::{Action, Given, Lab};
 use zablab_view::Lang;
 
@@ -11,7 +11,7 @@ const EXAMPLE: &str = include_str!("../../../../../static/examples/two-disks.md"
 /// The first six lines of a lesson: a title, and a script that starts an ensemble and connects a client.
 const TOP: &str = "# T\n```zab\nuntil quiet\nclient a server=3\nuntil quiet\n```\n";
 
-fn try_read(lesson: &str, translation: Option<&str>) -> Result<Lesson, Vec<Problem>> {
+fn try_read(lesson: &str, translation: Option<&str>) -> Result<Lesson, Vec<LessonProblem>> {
     Lesson::read(LessonFiles {
         lesson: lesson.to_owned(),
         translation: translation.map(str::to_owned),
@@ -31,8 +31,8 @@ fn next(lab: &mut Lab) {
 }
 
 #[track_caller]
-fn assert_problems(found: &[Problem], expected: &[(u32, &str)]) {
-    let fits = |(it, (line, words)): (&Problem, &(u32, &str))| {
+fn assert_problems(found: &[LessonProblem], expected: &[(u32, &str)]) {
+    let fits = |(it, (line, words)): (&LessonProblem, &(u32, &str))| {
         it.line == *line && it.what.en.contains(words)
     };
     assert!(

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::OtherRules;
-use super::assemble::{Assembly, Pair};
-use super::guide::Write;
+use super::assemble::{Assembly, WithTranslation};
+use super::guide::FollowedWrite;
 use super::outline::Section;
 use super::settings::Settings;
 use crate::group::Group;
@@ -17,7 +17,7 @@ use zablab_store::base::Text;
 use zablab_view::followed::Follow;
 
 impl Assembly {
-    pub(super) fn add_settings(&mut self, pair: Pair<Section>, program: &Program) {
+    pub(super) fn add_settings(&mut self, pair: WithTranslation<Section>, program: &Program) {
         let settings = &pair.0.settings;
         if let Some(group) = settings.get("group") {
             self.lesson.group = Group::named(&group.value.to_ascii_lowercase());
@@ -44,7 +44,7 @@ impl Assembly {
         }
     }
 
-    fn add_beside(&mut self, pair: Pair<Section>, program: &Program) {
+    fn add_beside(&mut self, pair: WithTranslation<Section>, program: &Program) {
         let Some(beside) = pair.0.settings.get("beside") else {
             return;
         };
@@ -64,7 +64,7 @@ impl Assembly {
     }
 
     /// Returns the name and the text of each setting of the form `KEY NAME: text`, such as `name b: Colleague`.
-    fn named(&self, pair: Pair<Section>, key: &str) -> Vec<(String, Text)> {
+    fn named(&self, pair: WithTranslation<Section>, key: &str) -> Vec<(String, Text)> {
         let names = self.both(pair, |it| {
             let all = it.settings.all(key);
             all.map(|it| (it.subject.clone(), it.value.clone()))
@@ -77,7 +77,7 @@ impl Assembly {
         named.collect()
     }
 
-    fn add_names(&mut self, pair: Pair<Section>, program: &Program) {
+    fn add_names(&mut self, pair: WithTranslation<Section>, program: &Program) {
         let clients = commands(program).filter_map(|command| match command {
             Command::Client { name, .. } => Some(name.as_str()),
             _ => None,
@@ -108,7 +108,7 @@ impl Assembly {
         }
     }
 
-    fn add_write(&mut self, pair: Pair<(u32, Settings)>, program: &Program) {
+    fn add_write(&mut self, pair: WithTranslation<(u32, Settings)>, program: &Program) {
         let (line, settings) = pair.0;
         let (client, path) = (settings.value("client"), settings.value("path"));
         let is_it = |command: &Command| {
@@ -122,7 +122,7 @@ impl Assembly {
             ));
         }
         let data = settings.get("data").map(|it| it.value.clone());
-        let write = Write {
+        let write = FollowedWrite {
             follow: Follow { client, path, data },
             name: self.text(pair, |it| it.1.value("name")),
             head: self.text(pair, |it| it.1.value("row")),

@@ -1,12 +1,12 @@
 //! Which language a lesson is written in, and whether its translation matches it.
 
 use super::markdown::is_chinese;
-use super::outline::{Outline, Section};
+use super::outline::{LessonOutline, Section};
 use super::problem::Problems;
 use super::prose::plain;
 use zablab_view::Lang;
 
-pub(super) fn language(outline: &Outline, problems: &mut Problems) -> Lang {
+pub(super) fn language(outline: &LessonOutline, problems: &mut Problems) -> Lang {
     let said = outline.top.settings.get("lang");
     if let Some(lang) = said.and_then(|it| Lang::from_tag(&it.value)) {
         return lang;
@@ -33,14 +33,14 @@ pub(super) fn language(outline: &Outline, problems: &mut Problems) -> Lang {
 /// to the wrong answers.
 pub(super) fn read_translation(
     text: &str,
-    outline: &Outline,
+    outline: &LessonOutline,
     problems: &mut Problems,
-) -> Option<Outline> {
+) -> Option<LessonOutline> {
     let mut own = Problems {
         in_translation: true,
         all: Vec::new(),
     };
-    let translation = Outline::read(text, &mut own).filter(|it| {
+    let translation = LessonOutline::read(text, &mut own).filter(|it| {
         let shape = |section: &Section| -> Vec<usize> {
             section.questions.iter().map(|it| it.answers.len()).collect()
         };

@@ -8,7 +8,7 @@ use crate::run::Run;
 use crate::unit::Unit;
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Clock {
+pub(crate) struct PlaybackClock {
     is_playing: bool,
     speed: Speed,
     /// The unit by which the step buttons move, if the reader has chosen one.
@@ -20,7 +20,7 @@ pub(crate) struct Clock {
     tour_end: Option<u64>,
 }
 
-impl Clock {
+impl PlaybackClock {
     pub(crate) const fn is_playing(&self) -> bool {
         self.is_playing
     }

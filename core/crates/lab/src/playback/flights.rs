@@ -79,7 +79,7 @@ pub(super) fn journeys(frame: &Frame) -> impl Iterator<Item = Journey> {
 /// The position of one message, as a linear function of the playback clock. When the arrival time changes, `leaves_us` is
 /// recomputed so that the message does not jump, and may become negative.
 #[derive(Clone, Copy, Debug)]
-struct Line {
+struct Trajectory {
     sent_us: u64,
     leaves_us: i64,
     arrives_us: i64,
@@ -90,14 +90,14 @@ struct Line {
 /// The paths of all messages in flight, by message id.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flights {
-    lines: BTreeMap<u64, Line>,
+    lines: BTreeMap<u64, Trajectory>,
 }
 
 impl Flights {
     /// Records that a message leaves. Its arrival is not planned yet.
     pub(super) fn leave(&mut self, message: u64, at_us: u64) {
         let leaves_us = signed(at_us);
-        let line = Line {
+        let line = Trajectory {
             sent_us: at_us,
             leaves_us,
             arrives_us: leaves_us + signed(FLIGHT_US),
@@ -123,7 +123,7 @@ impl Flights {
 
     /// Drops the messages that have arrived or were lost by `now_us`.
     pub(super) fn pass(&mut self, now_us: u64) {
-        let flies = |line: &Line| line.ends_us.is_none_or(|ends_us| ends_us > now_us);
+        let flies = |line: &Trajectory| line.ends_us.is_none_or(|ends_us| ends_us > now_us);
         self.lines.retain(|_, line| flies(line));
     }
 
@@ -144,7 +144,7 @@ impl Flights {
     }
 }
 
-impl Line {
+impl Trajectory {
     /// Changes the arrival time and keeps the current position. A message that has reached its destination waits there.
     fn bend(&mut self, arrives_us: i64, now_us: i64) {
         let left_us = self.arrives_us - now_us;

@@ -28,13 +28,13 @@ use zablab_sim::history::classify::{self, Topic, Weight, is_background};
 use zablab_sim::protocol::Effect;
 use zablab_sim::world::vault::VaultEvent;
 use zablab_sim::world::{Actor, Cause, Outcome, Step, World};
-use zablab_store::base::{Instant, ServerId, WriteId};
+use zablab_store::base::{FsyncId, Instant, ServerId};
 use zablab_view::Frame;
 use zablab_view::backup_transfers::{self, Pace};
 
 use self::flights::{Flight, Flights, Journey, journeys};
 
-pub(crate) use self::clock::Clock;
+pub(crate) use self::clock::PlaybackClock;
 pub use self::speed::Speed;
 
 /// How long a message is in flight on the playback clock. An idle period is also shown for at most this long.
@@ -67,7 +67,7 @@ pub struct Playback {
     /// The positions of messages in presentation time.
     flights: Flights,
     /// When each pending fsync was requested.
-    syncs: BTreeMap<(ServerId, WriteId), u64>,
+    syncs: BTreeMap<(ServerId, FsyncId), u64>,
     /// The id of the transfer in flight for each backup.
     cargo: BTreeMap<Arc<str>, u64>,
     /// The earliest time at which the next step may be shown, so that a backup transfer can finish its animation.

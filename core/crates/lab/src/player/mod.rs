@@ -16,9 +16,9 @@ use crate::beside::SideBySide;
 use crate::breakpoints::Breakpoints;
 use crate::gallery::Library;
 use crate::lesson::Lesson;
-use crate::notice::{NoticeKind, Status};
-use crate::playback::Clock;
-use crate::reader::Reader;
+use crate::notice::{CurrentNotice, NoticeKind};
+use crate::playback::PlaybackClock;
+use crate::reader::ReaderState;
 use crate::run::{BranchState, Run};
 use crate::screen::Screen;
 use crate::staging::Staging;
@@ -31,12 +31,12 @@ const AHEAD: u64 = 4_000;
 #[derive(Clone, Debug)]
 pub(crate) struct Player {
     pub(crate) run: Run,
-    pub(crate) reader: Reader,
+    pub(crate) reader: ReaderState,
     pub(crate) screen: Screen,
     pub(crate) beside: SideBySide,
-    pub(crate) clock: Clock,
+    pub(crate) clock: PlaybackClock,
     pub(crate) breakpoints: Breakpoints,
-    pub(crate) status: Status,
+    pub(crate) status: CurrentNotice,
     staging: Option<Staging>,
     /// Whether the stage (the animated picture) is wanted in all views. The story view (the mode for lessons) always has it.
     wants_stage: bool,
@@ -47,12 +47,12 @@ impl Player {
     pub(crate) fn new(main: BranchState) -> Self {
         let mut player = Self {
             run: Run::new(main),
-            reader: Reader::default(),
+            reader: ReaderState::default(),
             screen: Screen::default(),
             beside: SideBySide::default(),
-            clock: Clock::default(),
+            clock: PlaybackClock::default(),
             breakpoints: Breakpoints::default(),
-            status: Status::default(),
+            status: CurrentNotice::default(),
             staging: None,
             wants_stage: false,
         };
@@ -148,7 +148,7 @@ impl Player {
         self.read_lesson(before.as_ref(), library);
     }
 
-    /// Loads the texts and questions of the run's lesson into [`Reader`]. The answers are kept if the lesson is the same as
+    /// Loads the texts and questions of the run's lesson into [`ReaderState`]. The answers are kept if the lesson is the same as
     /// `before`.
     pub(crate) fn read_lesson(&mut self, before: Option<&Arc<Lesson>>, library: &Library) {
         let lesson = self.run.lesson().map(Arc::as_ref);

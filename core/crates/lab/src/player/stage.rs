@@ -2,7 +2,7 @@
 
 use zablab_store::base::{ServerId, Text};
 use zablab_view::guarantee;
-use zablab_view::moves::Position;
+use zablab_view::moves::MovePosition;
 use zablab_view::stage::Overlay;
 
 use super::Player;
@@ -39,9 +39,9 @@ impl Player {
     }
 
     /// The current position: the step, and how many parts of the next step's animation have been shown.
-    pub(crate) fn position(&self) -> Position {
+    pub(crate) fn position(&self) -> MovePosition {
         self.current_staging()
-            .map_or(Position::after(self.run.at()), Staging::position)
+            .map_or(MovePosition::after(self.run.at()), Staging::position)
     }
 
     /// The step at which the current sequence of animations will end. It is also set while playback is paused.
@@ -77,7 +77,7 @@ impl Player {
     }
 
     /// Shows a position in the animated picture, without animating the way there. Does nothing if the view has no such picture.
-    pub(crate) fn stage_at(&mut self, position: Position) {
+    pub(crate) fn stage_at(&mut self, position: MovePosition) {
         if self.needs_stage() {
             let old = self.staging.take();
             self.staging = Some(Staging::at(&mut self.stage_input(), old, position));
@@ -86,7 +86,7 @@ impl Player {
 
     /// Prepares the moves (animated groups of steps) from a position to step `end`. Returns the indices of the first and the last
     /// move, or `None` if there are none.
-    pub(crate) fn stage_way(&mut self, from: Position, end: u64) -> Option<(usize, usize)> {
+    pub(crate) fn stage_way(&mut self, from: MovePosition, end: u64) -> Option<(usize, usize)> {
         self.stage_at(from);
         let mut staging = self.staging.take()?;
         let way = staging.prepare_way(&mut self.stage_input(), end);
@@ -114,7 +114,7 @@ impl Player {
         {
             self.clock.pause();
             let position = Some(self.position()).filter(|it| it.steps == self.run.at());
-            self.stage_at(position.unwrap_or(Position::after(self.run.at())));
+            self.stage_at(position.unwrap_or(MovePosition::after(self.run.at())));
         }
         let overlay = Overlay {
             is_safe_again: self.is_safe_again(),
@@ -136,7 +136,8 @@ impl Player {
     fn overlay(&self) -> Overlay {
         let (run, reader, at) = (&self.run, &self.reader, self.position());
         let chapters = run.branch().timeline.recording().beats.iter();
-        let mut ahead = chapters.filter(|it| run.shown() == 0 && Position::after(it.at_step) >= at);
+        let mut ahead =
+            chapters.filter(|it| run.shown() == 0 && MovePosition::after(it.at_step) >= at);
         // An unanswered question at the next chapter already counts as open here, so that the animations which lead up to it
         // do not reveal the answer.
         let open = ahead.next().and_then(|it| reader.open_question(&it.name));

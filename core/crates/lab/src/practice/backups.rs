@@ -1,22 +1,22 @@
 //! The practice question "Which backups restore this moment?". There are full and incremental backups, and one may be lost.
 
-use super::trial::{CaseRun, Ensemble, ScriptBuilder, ids};
-use super::{Answer, CaseQuestion, listed};
+use super::trial::{CaseRun, PracticeEnsemble, ScriptBuilder, ids};
+use super::{CaseQuestion, PracticeAnswer, listed};
 use crate::gallery::Group;
-use zablab_sim::world::vault::{Point, RestoreOrder};
+use zablab_sim::world::vault::{RestoreOrder, RestorePoint};
 use zablab_sim::world::{Refusal, World};
 use zablab_store::base::{Dice, Text};
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::backup::NotThere;
 
 /// A backup's name, and that of its parent if it is incremental.
-type Backup = (&'static str, Option<&'static str>);
+type NameAndParent = (&'static str, Option<&'static str>);
 /// The names of backups that a restore uses together. The last one is the one to restore.
 type Set = &'static [&'static str];
 
-const CHAIN: &[Backup] = &[("B1", None), ("B2", Some("B1")), ("B3", Some("B2"))];
-const FORK: &[Backup] = &[("B1", None), ("B2", Some("B1")), ("B3", Some("B1"))];
-const TWO_CHAINS: &[Backup] = &[
+const CHAIN: &[NameAndParent] = &[("B1", None), ("B2", Some("B1")), ("B3", Some("B2"))];
+const FORK: &[NameAndParent] = &[("B1", None), ("B2", Some("B1")), ("B3", Some("B1"))];
+const TWO_CHAINS: &[NameAndParent] = &[
     ("B1", None),
     ("B2", Some("B1")),
     ("B3", None),
@@ -93,17 +93,17 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
             Err(_) if fewest.is_none() => why.clone(),
             Err(obstacle) => text!("{obstacle} {why}", "{obstacle}{why}"; obstacle, why),
         };
-        Answer {
+        PracticeAnswer {
             is_right,
             why,
-            ..Answer::new(Text::same(set.join(" + ")), fact)
+            ..PracticeAnswer::new(Text::same(set.join(" + ")), fact)
         }
     };
-    let mut answers: Vec<Answer> = tried.into_iter().map(answer).collect();
-    answers.push(Answer {
+    let mut answers: Vec<PracticeAnswer> = tried.into_iter().map(answer).collect();
+    answers.push(PracticeAnswer {
         is_right: fewest.is_none(),
         why: why.clone(),
-        ..Answer::new(text!("None can", "都不行"), [])
+        ..PracticeAnswer::new(text!("None can", "都不行"), [])
     });
     CaseQuestion {
         setup: setup.into_text(),
@@ -123,8 +123,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
 
 /// Returns the script that makes the backups, and the values of `/x` that a question may ask to restore. The list starts
 /// with one restorable value per backup, followed by values that no backup can restore.
-fn setup(backups: &[Backup], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
-    let mut script = Ensemble::new(dice, 3, "").script;
+fn setup(backups: &[NameAndParent], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
+    let mut script = PracticeEnsemble::new(dice, 3, "").script;
     script.line("a create /x \"1\"");
     let (mut value, mut inside, mut outside) = (1, Vec::new(), Vec::new());
     for (name, parent) in backups {
@@ -179,7 +179,7 @@ fn try_restore(world: &World, set: &[&str], moment: Zxid) -> Result<(), Text> {
 
 fn forecast(world: &World, name: &str, moment: Zxid) -> Result<(), Text> {
     let order = RestoreOrder {
-        until: Some(Point::Zxid(moment)),
+        until: Some(RestorePoint::Zxid(moment)),
         ..RestoreOrder::whole(name, world.config().ensemble.voters.clone())
     };
     let why = match world.forecast(&order) {

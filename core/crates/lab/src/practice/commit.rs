@@ -1,10 +1,10 @@
 //! The practice question "May the leader commit?". A proposal is on some disks, and their ACKs are in flight.
 
-use super::trial::{CaseRun, Ensemble, ScriptBuilder, ids};
-use super::{Answer, CaseQuestion, explained, listed, some_of, without};
+use super::trial::{CaseRun, PracticeEnsemble, ScriptBuilder, ids};
+use super::{CaseQuestion, PracticeAnswer, explained, listed, some_of, without};
 use crate::gallery::Group;
 use zablab_sim::protocol::Decision;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_store::base::{Dice, Order, ServerId};
 
 pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
@@ -12,8 +12,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     let mut trial = CaseRun::new(&setup);
     let zxid = trial.process(leader).status().logged;
     let mut answers = vec![
-        Answer::new(text!("Yes", "可以"), [format!("committed {zxid}")]),
-        Answer::new(
+        PracticeAnswer::new(text!("Yes", "可以"), [format!("committed {zxid}")]),
+        PracticeAnswer::new(
             text!("Not yet", "还不行"),
             [format!("not committed {zxid}")],
         ),
@@ -27,7 +27,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         _ => None,
     });
     let mut acks = counted.unwrap_or_else(|| match trial.process(leader).part() {
-        Part::Leading(it) => it.outstanding.get(&zxid).map_or_else(Vec::new, |it| {
+        RoleState::Leading(it) => it.outstanding.get(&zxid).map_or_else(Vec::new, |it| {
             it.acks.iter().copied().collect::<Vec<ServerId>>()
         }),
         _ => Vec::new(),
@@ -74,12 +74,12 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         2 => dice.pick(&[(4, 0), (4, 0), (5, 0), (6, 0)]),
         _ => dice.pick(&[(3, 2), (3, 2), (4, 1), (4, 2), (5, 0), (5, 1)]),
     };
-    let Ensemble {
+    let PracticeEnsemble {
         mut script,
         voters,
         leader,
         followers,
-    } = Ensemble::new(dice, count, &format!("observers={observers}"));
+    } = PracticeEnsemble::new(dice, count, &format!("observers={observers}"));
     // The number of servers that get the proposal on disk in time is exactly a quorum, or one less. Anything else would be too
     // obvious.
     let disks = u64::from(count / 2) + dice.below(2);

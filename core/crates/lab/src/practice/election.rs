@@ -1,21 +1,21 @@
 //! The practice question "Who wins this election?". Servers stop with different logs, and some of them restart together.
 
-use super::trial::{CaseRun, Ensemble, ScriptBuilder};
-use super::{Answer, CaseQuestion, explained, listed, some_of, without};
+use super::trial::{CaseRun, PracticeEnsemble, ScriptBuilder};
+use super::{CaseQuestion, PracticeAnswer, explained, listed, some_of, without};
 use crate::gallery::Group;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_store::base::{Dice, ServerId, Text};
 
 pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     let (setup, starting) = setup(level, dice);
-    let wins = |server: &ServerId| Answer {
+    let wins = |server: &ServerId| PracticeAnswer {
         server: Some(*server),
-        ..Answer::new(
+        ..PracticeAnswer::new(
             text!("{server} wins", "{server} 当选"; server),
             [format!("role {} leading", server.0)],
         )
     };
-    let mut answers = vec![Answer::new(
+    let mut answers = vec![PracticeAnswer::new(
         text!("Nobody can win", "无人能当选"),
         starting.iter().map(|it| format!("role {} looking", it.0)),
     )];
@@ -77,12 +77,12 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, Vec<ServerId>) {
         2 => *dice.pick(&[4, 5, 5]),
         _ => 5,
     };
-    let Ensemble {
+    let PracticeEnsemble {
         mut script,
         voters,
         leader,
         followers,
-    } = Ensemble::new(dice, count, "");
+    } = PracticeEnsemble::new(dice, count, "");
     let has_second_epoch = level == 3 && dice.chance(3, 4);
     let mut running = voters.clone();
     for path in ["/a", "/b", "/c"] {

@@ -4,7 +4,7 @@ use zablab_store::base::Text;
 
 /// The subject of a practice question. The discriminants select the random streams, so they must never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum PracticeKind {
     /// Who wins this election?
     Election = 0,
     /// May the leader commit?
@@ -19,7 +19,7 @@ pub enum Kind {
     Backups = 5,
 }
 
-impl Kind {
+impl PracticeKind {
     /// All kinds, in the order in which the page offers them.
     pub const ALL: [Self; 6] = [
         Self::Election,

@@ -1,17 +1,17 @@
 //! Writes a generated practice question as a Markdown lesson and its translation.
 
-use super::{Answer, CaseQuestion, Kind};
+use super::{CaseQuestion, PracticeAnswer, PracticeKind};
 use crate::lesson::{LessonFiles, escaped};
 use zablab_store::base::Lang;
 
-pub(super) fn files(kind: Kind, question: &CaseQuestion) -> LessonFiles {
+pub(super) fn files(kind: PracticeKind, question: &CaseQuestion) -> LessonFiles {
     LessonFiles {
         lesson: file(kind, question, Lang::En),
         translation: Some(file(kind, question, Lang::Zh)),
     }
 }
 
-fn file(kind: Kind, question: &CaseQuestion, lang: Lang) -> String {
+fn file(kind: PracticeKind, question: &CaseQuestion, lang: Lang) -> String {
     // Scripts and `expect` assertions go only into the English file, because a translation holds only text.
     let in_original = |text: String| match lang {
         Lang::En => text,
@@ -21,7 +21,7 @@ fn file(kind: Kind, question: &CaseQuestion, lang: Lang) -> String {
         "" => String::new(),
         lines => format!("```{tag}\n{lines}\n```"),
     };
-    let answer = |it: &Answer| {
+    let answer = |it: &PracticeAnswer| {
         let facts = it.facts.iter().map(|fact| format!(" `expect {fact}`"));
         format!(
             "- [{}] {}{}\n  > {}\n",

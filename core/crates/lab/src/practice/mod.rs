@@ -24,7 +24,7 @@ use std::str::FromStr;
 
 use crate::gallery::Group;
 use crate::lesson::Lesson;
-pub use kind::Kind;
+pub use kind::PracticeKind;
 pub use search::is_sought;
 pub use streak::Streak;
 use zablab_store::base::rng::Subject;
@@ -37,7 +37,7 @@ pub const LEVELS: u8 = 3;
 /// `election-2-4711`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
-    kind: Kind,
+    kind: PracticeKind,
     level: u8,
     seed: u32,
     question: CaseQuestion,
@@ -45,7 +45,7 @@ pub struct Case {
 
 /// One of the answers that a case offers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct PracticeAnswer {
     /// The label of the answer's button.
     pub text: Text,
     /// The explanation that the student reads after choosing this answer.
@@ -73,22 +73,22 @@ struct CaseQuestion {
     situation: Text,
     stem: Text,
     summary: Text,
-    answers: Vec<Answer>,
+    answers: Vec<PracticeAnswer>,
 }
 
 impl Case {
     /// Generates a case and simulates it once to find the right answer. `level` is clamped to the range from 1 to [`LEVELS`].
-    pub fn new(kind: Kind, level: u8, seed: u32) -> Self {
+    pub fn new(kind: PracticeKind, level: u8, seed: u32) -> Self {
         let level = level.clamp(1, LEVELS);
         let stream = (kind as u64) << 8 | u64::from(level);
         let dice = &mut Dice::numbered(seed.into(), Subject::Generator, stream);
         let question = match kind {
-            Kind::Election => election::question(level, dice),
-            Kind::Commit => commit::question(level, dice),
-            Kind::Sync => sync::question(level, dice),
-            Kind::Survival => survival::question(level, dice),
-            Kind::Restart => restart::question(level, dice),
-            Kind::Backups => backups::question(level, dice),
+            PracticeKind::Election => election::question(level, dice),
+            PracticeKind::Commit => commit::question(level, dice),
+            PracticeKind::Sync => sync::question(level, dice),
+            PracticeKind::Survival => survival::question(level, dice),
+            PracticeKind::Restart => restart::question(level, dice),
+            PracticeKind::Backups => backups::question(level, dice),
         };
         Self {
             kind,
@@ -108,7 +108,7 @@ impl Case {
     }
 
     /// The kind of question that this case asks.
-    pub const fn kind(&self) -> Kind {
+    pub const fn kind(&self) -> PracticeKind {
         self.kind
     }
 
@@ -133,7 +133,7 @@ impl Case {
     }
 
     /// The answers, in the order in which they are offered. Exactly one is right.
-    pub fn answers(&self) -> &[Answer] {
+    pub fn answers(&self) -> &[PracticeAnswer] {
         &self.question.answers
     }
 
@@ -164,19 +164,23 @@ impl FromStr for Case {
             let (kind, rest) = name.split_once('-')?;
             let (level, seed) = rest.split_once('-')?;
             let level = level.parse().ok().filter(|it| (1..=LEVELS).contains(it))?;
-            Some(Self::new(Kind::from_name(kind)?, level, seed.parse().ok()?))
+            Some(Self::new(
+                PracticeKind::from_name(kind)?,
+                level,
+                seed.parse().ok()?,
+            ))
         };
         read().ok_or_else(|| {
             text!(
                 "There is no practice question “{name}”. A name looks like election-2-4711: a kind ({kinds}), a level from 1 to {last}, and a number.",
                 "没有名为“{name}”的练习题。名称形如 election-2-4711：题型（{kinds}）、难度（1 到 {last}）和编号。";
-                name, kinds = Text::list(Kind::ALL.map(Kind::name)), last = LEVELS
+                name, kinds = Text::list(PracticeKind::ALL.map(PracticeKind::name)), last = LEVELS
             )
         })
     }
 }
 
-impl Answer {
+impl PracticeAnswer {
     /// Creates an answer without a verdict or an explanation. Both are filled in after the simulation.
     fn new(text: Text, facts: impl IntoIterator<Item = String>) -> Self {
         Self {
@@ -190,7 +194,10 @@ impl Answer {
 }
 
 /// Gives all answers the same explanation, made of these sentences.
-fn explained(mut answers: Vec<Answer>, sentences: impl IntoIterator<Item = Text>) -> Vec<Answer> {
+fn explained(
+    mut answers: Vec<PracticeAnswer>,
+    sentences: impl IntoIterator<Item = Text>,
+) -> Vec<PracticeAnswer> {
     let why = Text::joined(sentences, " ", "");
     for answer in &mut answers {
         answer.why = why.clone();
@@ -222,3 +229,7 @@ fn without(servers: &[ServerId], left_out: &[ServerId]) -> Vec<ServerId> {
     let rest = servers.iter().filter(|it| !left_out.contains(it));
     rest.copied().collect()
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{PracticeAnswer as Answer, PracticeKind as Kind};

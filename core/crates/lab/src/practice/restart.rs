@@ -1,7 +1,7 @@
 //! The practice question "What is left after a restart?". A server's writes are in a snapshot, in its log, or not yet on disk.
 
-use super::trial::{CaseRun, Ensemble, ScriptBuilder};
-use super::{Answer, CaseQuestion, explained};
+use super::trial::{CaseRun, PracticeEnsemble, ScriptBuilder};
+use super::{CaseQuestion, PracticeAnswer, explained};
 use crate::gallery::Group;
 use zablab_sim::protocol::Decision;
 use zablab_store::base::{Dice, ServerId, Text};
@@ -11,7 +11,7 @@ const PATHS: [&str; 4] = ["/a", "/b", "/c", "/d"];
 const LOG: &str = "log.100000001";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Damage {
+enum DamagedPart {
     Snapshot,
     Record,
 }
@@ -23,7 +23,7 @@ struct RestartPlan {
     committed: usize,
     on_disk: usize,
     loses_power: bool,
-    damage: Option<Damage>,
+    damage: Option<DamagedPart>,
 }
 
 /// The zxid of the n-th write. Its counter is n + 1, because the first transaction creates the client's session.
@@ -39,12 +39,15 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         let lacks = PATHS.get(writes);
         let lacks = lacks.map(|path| format!("absent {path} on={}", server.0));
         let text = text!("Up to {zxid}", "到 {zxid} 为止"; zxid = zxid_of(writes).on_page());
-        Answer::new(text, [has].into_iter().chain(lacks))
+        PracticeAnswer::new(text, [has].into_iter().chain(lacks))
     };
-    let mut answers: Vec<Answer> = (1..=PATHS.len()).map(holds).collect();
+    let mut answers: Vec<PracticeAnswer> = (1..=PATHS.len()).map(holds).collect();
     if level == 3 {
         let text = text!("It refuses to start", "拒绝启动");
-        answers.push(Answer::new(text, [format!("started {} no", server.0)]));
+        answers.push(PracticeAnswer::new(
+            text,
+            [format!("started {} no", server.0)],
+        ));
     }
     let mut trial = CaseRun::new(&setup);
     let before = trial.process(server).status();
@@ -106,11 +109,15 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
 
 fn plan(level: u8, dice: &mut Dice) -> RestartPlan {
     let damage = match level {
-        3 => *dice.pick(&[None, Some(Damage::Snapshot), Some(Damage::Record)]),
+        3 => *dice.pick(&[None, Some(DamagedPart::Snapshot), Some(DamagedPart::Record)]),
         _ => None,
     };
     // A damaged record must be followed by another one, or recovery could take it for a torn write at the end of the log.
-    let after_snapshot = if damage == Some(Damage::Record) { 2 } else { 0 };
+    let after_snapshot = if damage == Some(DamagedPart::Record) {
+        2
+    } else {
+        0
+    };
     let loses_power = level == 1 || dice.chance(3, 4);
     let most = PATHS.len() as u64 - u64::from(!loses_power);
     let on_disk = dice.between(1 + after_snapshot, most);
@@ -130,12 +137,12 @@ fn plan(level: u8, dice: &mut Dice) -> RestartPlan {
 
 /// Returns the script that sets up the situation, and the server that will restart.
 fn setup(plan: &RestartPlan, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
-    let Ensemble {
+    let PracticeEnsemble {
         mut script,
         voters,
         leader,
         followers,
-    } = Ensemble::new(dice, 3, "");
+    } = PracticeEnsemble::new(dice, 3, "");
     // A write that is on disk but uncommitted requires the server to be a leader that is cut off from its followers.
     let is_cut_off = plan.committed < plan.on_disk;
     let server = match is_cut_off {
@@ -146,7 +153,7 @@ fn setup(plan: &RestartPlan, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
     for (done, path) in PATHS.into_iter().enumerate() {
         if done == plan.in_snapshot {
             script.each("snapshot #\nrun 100ms", &[server]);
-            if plan.damage == Some(Damage::Record) {
+            if plan.damage == Some(DamagedPart::Record) {
                 let trial = CaseRun::new(&script);
                 let log = trial.world().host(server).disk.file(LOG);
                 end_of_snapshots_records = log.map_or(0, |it| it.data_end());
@@ -162,8 +169,8 @@ fn setup(plan: &RestartPlan, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
     }
     // Each offset skips a header (of the snapshot file, or of the log record), so that the damage hits the content.
     let place = plan.damage.map(|it| match it {
-        Damage::Snapshot => format!("snapshot.{:x} offset=40", zxid_of(plan.in_snapshot)),
-        Damage::Record => format!("{LOG} offset={}", end_of_snapshots_records + 46),
+        DamagedPart::Snapshot => format!("snapshot.{:x} offset=40", zxid_of(plan.in_snapshot)),
+        DamagedPart::Record => format!("{LOG} offset={}", end_of_snapshots_records + 46),
     });
     if let Some(place) = place {
         script.each(&format!("disk # flip file={place} bit=0"), &[server]);
@@ -187,11 +194,11 @@ fn situation(plan: &RestartPlan, server: ServerId) -> Text {
         None => {
             text!("{server} has a snapshot up to {snapshot}.", "{server} 有一份到 {snapshot} 的快照。"; server, snapshot)
         }
-        Some(Damage::Snapshot) => text!(
+        Some(DamagedPart::Snapshot) => text!(
             "{server} has its first, empty snapshot and a damaged one up to {snapshot}.",
             "{server} 有最初的空快照，还有一份到 {snapshot} 的快照，但已损坏。"; server, snapshot
         ),
-        Some(Damage::Record) => text!(
+        Some(DamagedPart::Record) => text!(
             "{server} has a snapshot up to {snapshot}, and a bit of {record} has flipped in its log.",
             "{server} 有一份到 {snapshot} 的快照，日志里 {record} 翻转了一位。";
             server, snapshot, record = zxid_of(plan.in_snapshot + 1).on_page()

@@ -1,8 +1,8 @@
 //! The practice question "Does this write survive?". The write has reached some servers when all of them stop, and only some
 //! restart to elect the next leader.
 
-use super::trial::{CaseRun, Ensemble, ScriptBuilder, ids};
-use super::{Answer, CaseQuestion, explained, listed, some_of, without};
+use super::trial::{CaseRun, PracticeEnsemble, ScriptBuilder, ids};
+use super::{CaseQuestion, PracticeAnswer, explained, listed, some_of, without};
 use crate::gallery::Group;
 use zablab_store::base::{Dice, ServerId, Text};
 
@@ -19,7 +19,7 @@ struct SurvivalPlan {
 }
 
 pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
-    let mut ensemble = Ensemble::new(dice, if level == 1 { 3 } else { 5 }, "");
+    let mut ensemble = PracticeEnsemble::new(dice, if level == 1 { 3 } else { 5 }, "");
     let plan = plan(level, dice, &ensemble);
     let (setup, leader) = (&mut ensemble.script, ensemble.leader);
     let unreached = without(&without(&ensemble.voters, &plan.on_disk), &plan.unforced);
@@ -42,11 +42,11 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     outcome.each("until synced #", &plan.returning);
     let on = ids(&plan.returning);
     let mut answers = vec![
-        Answer::new(
+        PracticeAnswer::new(
             text!("It survives", "保得住"),
             [format!("data /x \"1\" on={on}")],
         ),
-        Answer::new(
+        PracticeAnswer::new(
             text!("It is gone", "保不住"),
             [format!("absent /x on={on}")],
         ),
@@ -88,7 +88,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     }
 }
 
-fn plan(level: u8, dice: &mut Dice, ensemble: &Ensemble) -> SurvivalPlan {
+fn plan(level: u8, dice: &mut Dice, ensemble: &PracticeEnsemble) -> SurvivalPlan {
     let majority = ensemble.voters.len() as u64 / 2 + 1;
     let returning = some_of(dice, &ensemble.voters, majority);
     let key = *dice.pick(&returning);

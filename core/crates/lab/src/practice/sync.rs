@@ -1,7 +1,7 @@
 //! The practice question "DIFF, TRUNC or SNAP?". A server rejoins with too few entries in its log, or with too many.
 
-use super::trial::{CaseRun, Ensemble, ScriptBuilder};
-use super::{Answer, CaseQuestion, explained};
+use super::trial::{CaseRun, PracticeEnsemble, ScriptBuilder};
+use super::{CaseQuestion, PracticeAnswer, explained};
 use crate::gallery::Group;
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncReason};
@@ -18,7 +18,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     let (setup, server, leader) = setup(level, dice);
     let answer = |mode: SyncMode| {
         let fact = format!("sync {} {}", server.0, mode.word());
-        Answer::new(Text::same(mode.word()), [fact])
+        PracticeAnswer::new(Text::same(mode.word()), [fact])
     };
     let mut answers = [SyncMode::Diff, SyncMode::Trunc, SyncMode::Snap].map(answer);
     let (mut trial, wait) = (CaseRun::new(&setup), format!("until synced {}", server.0));
@@ -63,12 +63,12 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
 /// Returns the script that sets up the situation, the server that rejoins, and the leader that it finds.
 fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId, ServerId) {
     let settings = format!("commit-log={COMMIT_LOG} snap-count={SNAP_COUNT}");
-    let Ensemble {
+    let PracticeEnsemble {
         mut script,
         leader,
         followers,
         ..
-    } = Ensemble::new(dice, 3, &settings);
+    } = PracticeEnsemble::new(dice, 3, &settings);
     let few = dice.between(1, COMMIT_LOG - 1);
     let many = dice.between(SNAP_COUNT + 3, SNAP_COUNT + 5);
     let tail = dice.between(1, 2);

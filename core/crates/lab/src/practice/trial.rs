@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Answer, without};
+use super::{PracticeAnswer, without};
 use zablab_script::scenario::{Action, Options, Program, Runner, Witness, parse};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::zab::election::Vote;
@@ -41,14 +41,14 @@ pub(super) fn ids(servers: &[ServerId]) -> String {
 
 /// The starting point of a practice question: an ensemble in its first epoch, with client `a` connected to the leader. All
 /// delays are fixed, so that no answer depends on luck.
-pub(super) struct Ensemble {
+pub(super) struct PracticeEnsemble {
     pub(super) script: ScriptBuilder,
     pub(super) voters: Vec<ServerId>,
     pub(super) leader: ServerId,
     pub(super) followers: Vec<ServerId>,
 }
 
-impl Ensemble {
+impl PracticeEnsemble {
     pub(super) fn new(dice: &mut Dice, voters: u8, settings: &str) -> Self {
         let leader = ServerId(dice.between(u64::from(voters / 2 + 1), voters.into()) as u8);
         let voters: Vec<ServerId> = (1..=voters).map(ServerId).collect();
@@ -119,7 +119,12 @@ impl CaseRun {
     }
 
     /// Runs `lines` and then `wait`. Afterwards, an answer is marked as right if all conditions in its `facts` hold.
-    pub(super) fn judge(&mut self, lines: &ScriptBuilder, wait: &str, answers: &mut [Answer]) {
+    pub(super) fn judge(
+        &mut self,
+        lines: &ScriptBuilder,
+        wait: &str,
+        answers: &mut [PracticeAnswer],
+    ) {
         self.script.0.push_str(&lines.0);
         self.script.line(wait);
         let facts = || answers.iter().flat_map(|it| &it.facts);

@@ -5,15 +5,15 @@ use zablab_sim::world::Command;
 use zablab_store::model::Zxid;
 use zablab_view::frame::Zx;
 
-use super::Reader;
-use crate::lesson::guide::Write;
+use super::ReaderState;
+use crate::lesson::guide::FollowedWrite;
 use crate::run::Run;
-use crate::screen::Focus;
+use crate::screen::HighlightedWrites;
 
-impl Reader {
-    pub(crate) fn focus(&self, run: &Run, steps: u64) -> Focus {
+impl ReaderState {
+    pub(crate) fn focus(&self, run: &Run, steps: u64) -> HighlightedWrites {
         let writes = self.guide.iter().flat_map(|it| &it.writes);
-        Focus {
+        HighlightedWrites {
             current: self.write_at(run, steps).map(|it| it.follow.clone()),
             named: writes.map(|it| it.follow.clone()).collect(),
             pointed_at: self.pointed_at(run, steps),
@@ -22,10 +22,10 @@ impl Reader {
 
     /// Returns the client write that the lesson tracks after `steps` steps. It starts with its first write, and switches to a
     /// later one once the run passes the chapter in that write's `after` setting.
-    fn write_at(&self, run: &Run, steps: u64) -> Option<&Write> {
+    fn write_at(&self, run: &Run, steps: u64) -> Option<&FollowedWrite> {
         let writes = &self.guide.as_ref()?.writes;
         let beats = &run.branch().timeline.recording().beats;
-        let has_begun = |write: &&Write| {
+        let has_begun = |write: &&FollowedWrite| {
             let mut passed = beats.iter().filter(|beat| beat.at_step < steps);
             passed.any(|beat| beat.name == write.after)
         };
@@ -38,7 +38,7 @@ impl Reader {
         let lesson = self.guide.as_ref().filter(|it| it.has_write())?;
         let main = run.branches()[0].whole();
         let commands = &main.timeline.recording().commands;
-        let asked = |write: &Write| {
+        let asked = |write: &FollowedWrite| {
             let mut asked = commands.iter().filter(|recorded| match &*recorded.command {
                 Command::Invoke { client, request } => {
                     *client == write.follow.client

@@ -19,7 +19,7 @@ use crate::group::Group;
 use crate::lesson;
 use crate::lesson::guide::{Guide, Question};
 use crate::run::{BranchState, Run};
-use crate::task::Session;
+use crate::task::TaskSession;
 use crate::unit::Unit;
 
 pub(crate) use self::focus::writes_in_spotlight;
@@ -33,7 +33,7 @@ pub enum Given {
     Skipped,
 }
 
-/// The part of [`Reader`] that is saved with the run.
+/// The part of [`ReaderState`] that is saved with the run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ReaderProgress {
     /// The reader's answers, each keyed by the id of the chapter that asks the question.
@@ -44,23 +44,23 @@ pub(crate) struct ReaderProgress {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Reader {
+pub(crate) struct ReaderState {
     /// Whether the page is in its mode for lessons, the story view. Other views ask only the questions of a lesson that tracks a
     /// client's write.
     is_story: bool,
     /// The author's texts for each chapter, by the chapter's name in the script.
-    chapters: BTreeMap<String, lesson::Beat>,
+    chapters: BTreeMap<String, lesson::LessonChapter>,
     group: Option<Group>,
     /// The lesson's questions and its display names for clients, znodes and backups. `None` if the current view does not use
     /// them.
     guide: Option<Guide>,
     progress: ReaderProgress,
-    task: Option<Session>,
+    task: Option<TaskSession>,
     /// A summary of what the reader's own commands caused, such as a lost write, as of the last pause.
     consequence: Option<Consequence>,
 }
 
-impl Reader {
+impl ReaderState {
     pub(crate) const fn is_story(&self) -> bool {
         self.is_story
     }
@@ -102,7 +102,7 @@ impl Reader {
         self.group
     }
 
-    pub(crate) fn chapter(&self, name: &str) -> Option<&lesson::Beat> {
+    pub(crate) fn chapter(&self, name: &str) -> Option<&lesson::LessonChapter> {
         self.chapters.get(name)
     }
 

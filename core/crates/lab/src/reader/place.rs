@@ -5,14 +5,14 @@
 
 use zablab_sim::history::Beat;
 
-use super::{Given, Reader};
+use super::{Given, ReaderState};
 use crate::lesson::guide::Question;
 use crate::run::Run;
 
 #[derive(Clone, Copy)]
 pub(crate) struct ReaderPlace<'a> {
     pub(crate) run: &'a Run,
-    pub(crate) reader: &'a Reader,
+    pub(crate) reader: &'a ReaderState,
     /// Whether the picture is still animating the steps that lead to the current position.
     pub(crate) is_on_the_way: bool,
 }

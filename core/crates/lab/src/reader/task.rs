@@ -5,12 +5,12 @@
 
 use zablab_sim::world::Command;
 
-use super::Reader;
+use super::ReaderState;
 use crate::lesson::Lesson;
 use crate::run::Run;
-use crate::task::{Judge, Session};
+use crate::task::{Judge, TaskSession};
 
-impl Reader {
+impl ReaderState {
     /// If the reader is attempting the lesson's exercise, returns the step at which the exercise starts.
     pub(crate) fn task_start(&self, run: &Run) -> Option<u64> {
         let task = run.lesson()?.task().filter(|_| self.is_story)?;
@@ -24,15 +24,15 @@ impl Reader {
         self.task_start(run).is_some()
     }
 
-    pub(crate) fn session(&self, run: &Run) -> Option<&Session> {
+    pub(crate) fn session(&self, run: &Run) -> Option<&TaskSession> {
         self.task_start(run).and(self.task.as_ref())
     }
 
     /// Sets up the state for checking attempts at the lesson's exercise, unless it exists already.
     pub(crate) fn enter_task(&mut self, lesson: &Lesson) {
-        let is_current = |it: &Session| lesson.task.as_ref().is_some_and(|task| it.is_of(task));
+        let is_current = |it: &TaskSession| lesson.task.as_ref().is_some_and(|task| it.is_of(task));
         if !self.task.as_ref().is_some_and(is_current) {
-            self.task = Judge::new(lesson).ok().map(Session::new);
+            self.task = Judge::new(lesson).ok().map(TaskSession::new);
         }
     }
 

@@ -9,14 +9,14 @@ use zablab_store::model::Zxid;
 /// When backups of one branch were copied.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coverage {
-    copies: Vec<Span>,
+    copies: Vec<CopySpan>,
     /// Each time that an operator copied a backup onto a server: the step count, the server and the name of the backup.
     put: Vec<(u64, ServerId, Arc<str>)>,
 }
 
 /// The steps during which one backup was copied.
 #[derive(Clone, Debug)]
-pub(crate) struct Span {
+pub(crate) struct CopySpan {
     pub(crate) name: Arc<str>,
     pub(crate) from: u64,
     /// The step at which copying ended, with the backup's last zxid if it is complete. `None` while it is still being copied.
@@ -55,7 +55,7 @@ impl Coverage {
     fn begin(&mut self, name: &Arc<str>, from: u64) {
         match self.copy_named(name) {
             Some(copy) => copy.end = None,
-            None => self.copies.push(Span {
+            None => self.copies.push(CopySpan {
                 name: Arc::clone(name),
                 from,
                 end: None,
@@ -69,7 +69,7 @@ impl Coverage {
         }
     }
 
-    fn copy_named(&mut self, name: &Arc<str>) -> Option<&mut Span> {
+    fn copy_named(&mut self, name: &Arc<str>) -> Option<&mut CopySpan> {
         self.copies.iter_mut().find(|copy| copy.name == *name)
     }
 
@@ -92,7 +92,7 @@ impl Coverage {
         kept
     }
 
-    pub(crate) fn copies(&self) -> &[Span] {
+    pub(crate) fn copies(&self) -> &[CopySpan] {
         &self.copies
     }
 }

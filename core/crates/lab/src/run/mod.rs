@@ -30,7 +30,7 @@ pub use self::bookmarks::Bookmark;
 pub(crate) use self::bookmarks::tidy_name;
 pub(crate) use self::branch::BranchState;
 pub(crate) use self::branch_index::BranchIndex;
-pub(crate) use self::coverage::Span;
+pub(crate) use self::coverage::CopySpan;
 pub use self::events::EventLine;
 pub(crate) use self::events::{event, events};
 pub(crate) use self::script_run::{ScriptRun, Slice, script_notice};

@@ -25,7 +25,7 @@ pub(crate) struct Recoveries {
     done: Vec<(u64, RecoveryView)>,
     /// For each server id, that server's progress after each step that changed it. The earlier entries are kept because a
     /// fork may begin in the middle of a recovery.
-    progress: Vec<Vec<(u64, Progress)>>,
+    progress: Vec<Vec<(u64, RestartProgress)>>,
     /// The step and time at which each outage ended. An outage here means that a server's files were restored while no server was
     /// serving. It ends when that server serves again.
     outages: Vec<(u64, Instant)>,
@@ -33,7 +33,7 @@ pub(crate) struct Recoveries {
 
 /// How far a server has come on the way from a crash to serving clients again.
 #[derive(Clone, Debug, Default)]
-struct Progress {
+struct RestartProgress {
     /// Whether the server has crashed and not restarted. The first start of a server is not a recovery.
     is_dead: bool,
     /// The files that an operator has put on the server's disk since it crashed.
@@ -87,7 +87,7 @@ impl Recoveries {
     }
 
     /// Adds an entry for `step` to the server's progress, as a copy of the previous one, and returns it to be changed.
-    fn progress_mut(&mut self, step: &Step, server: ServerId) -> &mut Progress {
+    fn progress_mut(&mut self, step: &Step, server: ServerId) -> &mut RestartProgress {
         let at = usize::from(server.0);
         if self.progress.len() <= at {
             self.progress.resize_with(at + 1, Vec::new);

@@ -14,7 +14,7 @@ use zablab_store::base::Mix;
 use crate::unit::{Unit, step_size};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Trace {
+struct StepSummary {
     digest: u32,
     size: Unit,
     /// The type of the delivered message: its index in [`words`] plus one, or 0 if there is none.
@@ -57,7 +57,7 @@ fn is_news(step: &Step) -> bool {
 /// One summary for each step of a branch.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Traces {
-    steps: Vec<Trace>,
+    steps: Vec<StepSummary>,
 }
 
 impl Traces {
@@ -69,7 +69,7 @@ impl Traces {
             // The world's digest covers only the effects of a command, so the command itself is hashed too.
             digest = digest.bytes(print::command(command).as_bytes());
         }
-        self.steps.push(Trace {
+        self.steps.push(StepSummary {
             digest: (digest.value() >> 32) as u32,
             size: step_size(weight),
             word: word(step),

@@ -24,7 +24,7 @@ const TEXT_MAX: usize = 100;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventFilter {
-    pub kind: EventKind,
+    pub kind: EventCategory,
     /// Words that must all occur in the step's captions (its descriptions, in English or Chinese), in the name of the server
     /// or client that acts, or in that server's change of state, such as `following → looking`.
     pub text: String,
@@ -33,13 +33,13 @@ pub struct EventFilter {
 impl EventFilter {
     /// Whether the filter lets every event through.
     pub fn is_open(&self) -> bool {
-        self.kind == EventKind::All && self.text.trim().is_empty()
+        self.kind == EventCategory::All && self.text.trim().is_empty()
     }
 }
 
 /// The kinds of events by which the list can be filtered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum EventKind {
+pub enum EventCategory {
     /// Every step.
     #[default]
     All,
@@ -57,7 +57,7 @@ pub enum EventKind {
     Client,
 }
 
-impl EventKind {
+impl EventCategory {
     pub const ALL: [Self; 7] = [
         Self::All,
         Self::NoSmallTalk,

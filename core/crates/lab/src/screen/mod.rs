@@ -19,17 +19,17 @@ use zablab_view::{Frame, FrameInput, LogIndex};
 use self::breaches::BreachCache;
 use self::event_filter::EventSearch;
 use self::invariants::invariants;
-use crate::notice::Status;
+use crate::notice::CurrentNotice;
 use crate::run::{EventLine, Run, event, events};
 
 pub use self::breaches::Breach;
-pub use self::event_filter::{EventFilter, EventKind, EventPage};
+pub use self::event_filter::{EventCategory, EventFilter, EventPage};
 
 /// The length of the list of events.
 const EVENTS: usize = 40;
 
 /// The client writes to highlight when the state of the servers, logs and messages is drawn.
-pub(crate) struct Focus {
+pub(crate) struct HighlightedWrites {
     /// The write that the lesson currently follows.
     pub(crate) current: Option<Follow>,
     /// All writes that the lesson names.
@@ -55,8 +55,8 @@ pub(crate) struct Screen {
 
 impl Screen {
     /// Seeks to the moment after `steps` steps and builds its frame: the state of servers, logs and messages, ready for display.
-    pub(crate) fn show(&mut self, run: &mut Run, steps: u64, focus: Focus) {
-        let Focus {
+    pub(crate) fn show(&mut self, run: &mut Run, steps: u64, focus: HighlightedWrites) {
+        let HighlightedWrites {
             current,
             named,
             pointed_at,
@@ -192,7 +192,7 @@ impl Screen {
     }
 
     /// Searches one more chunk of the run for events that pass the filter. Returns true while there is more to search.
-    pub(crate) fn search_events(&mut self, run: &Run, status: &mut Status) -> bool {
+    pub(crate) fn search_events(&mut self, run: &Run, status: &mut CurrentNotice) -> bool {
         let timeline = &run.branch().timeline;
         let Some(search) = self
             .search

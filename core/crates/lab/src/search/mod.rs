@@ -1,7 +1,7 @@
 //! The search of the lessons, in both languages at once.
 //!
 //! The [`Index`] holds the words of each lesson, field by field, read from `all.txt`, the file that holds all bundled lessons. A
-//! query is split into terms: its words, its pairs of Chinese characters, and their synonyms. The result, [`Found`], has the
+//! query is split into terms: its words, its pairs of Chinese characters, and their synonyms. The result, [`SearchResults`], has the
 //! matching lessons, the unknown words and the matching glossary entries.
 //!
 //! The bundled lessons are few, so a search reads all of their words. That is quicker to set up than an inverted index,
@@ -35,7 +35,7 @@ pub struct Index {
 
 /// The answer to a query.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Found {
+pub struct SearchResults {
     /// The matching lessons, best first.
     pub hits: Vec<Hit>,
     /// The words of the query, as they were typed, that occur neither in a lesson nor in the glossary.
@@ -89,7 +89,7 @@ impl Index {
 
     /// Ranks the lessons by how many terms of the query they contain, then by the fields that match and by how rare the terms
     /// are. A lesson with fewer than half as many terms as the best one is left out.
-    pub fn find(&self, query: &str) -> Found {
+    pub fn find(&self, query: &str) -> SearchResults {
         let query = Query::read(query);
         let mut totals: Vec<(PartSet, u32)> = vec![(0, 0); self.entries.len()];
         for term in &query.terms {
@@ -113,7 +113,7 @@ impl Index {
         hits.order_by_key(|it| Reverse((it.matched, it.score)));
         let best = hits.first().map_or(0, |it| it.matched);
         hits.retain(|it| it.score > 0 && 2 * it.matched >= best);
-        Found {
+        SearchResults {
             hits,
             unknown: query.typed_except(in_lessons | explained),
             is_complete: query.typed_except(in_lessons).is_empty(),
@@ -123,7 +123,7 @@ impl Index {
     }
 }
 
-impl Found {
+impl SearchResults {
     /// Whether the query was empty or had only stop words.
     pub const fn is_blank(&self) -> bool {
         self.forms.is_empty()
@@ -157,3 +157,7 @@ impl Found {
         marks
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::SearchResults as Found;

@@ -5,7 +5,7 @@
 //! run, and of a second run shown for comparison, into one sequence. `timer` times the animation of one move and the reading of
 //! its caption.
 //!
-//! The run's own position is kept at the step of the move's [`Position`], so panels, links and faults work as in every other
+//! The run's own position is kept at the step of the move's [`MovePosition`], so panels, links and faults work as in every other
 //! view.
 
 mod story;
@@ -15,13 +15,13 @@ mod turns;
 use std::sync::Arc;
 
 use zablab_store::base::Text;
-use zablab_view::moves::Position;
+use zablab_view::moves::MovePosition;
 use zablab_view::stage::{Overlay, Shot};
 
-use self::timer::Timer;
+use self::timer::MoveTimer;
 use self::turns::Turns;
 use crate::beside::SideBySide;
-use crate::reader::Reader;
+use crate::reader::ReaderState;
 use crate::run::Run;
 
 pub(crate) use self::timer::{AFTER_MOTION_MS, reading_ms};
@@ -47,7 +47,7 @@ pub struct MoveProgress {
 /// The inputs from which the moves (animated groups of steps) are built.
 pub(crate) struct StageInput<'a> {
     pub(crate) run: &'a Run,
-    pub(crate) reader: &'a Reader,
+    pub(crate) reader: &'a ReaderState,
     /// The second run that is shown for comparison. It is mutable because it is simulated on demand, as far as the animations
     /// require.
     pub(crate) beside: &'a mut SideBySide,
@@ -61,7 +61,7 @@ pub(crate) struct Staging {
     at: usize,
     /// Whether the run has jumped to another step, so that `at` is out of date.
     is_stale: bool,
-    timer: Timer,
+    timer: MoveTimer,
     /// The index of the move (animation) at which automatic playback ends, or `None` outside automatic playback.
     way_end: Option<usize>,
     shot: Option<Arc<Shot>>,
@@ -71,13 +71,13 @@ pub(crate) struct Staging {
 impl Staging {
     /// Creates the animated picture, standing still at `position`. If no move (animated group of steps) ends there, the move that
     /// contains `position` is split in two. The moves of `old` are reused if they are still valid.
-    pub(crate) fn at(input: &mut StageInput, old: Option<Self>, position: Position) -> Self {
+    pub(crate) fn at(input: &mut StageInput, old: Option<Self>, position: MovePosition) -> Self {
         let (turns, at) = Turns::around(input, old.map(|it| it.turns), position);
         Self {
             turns,
             at,
             is_stale: false,
-            timer: Timer::default(),
+            timer: MoveTimer::default(),
             way_end: None,
             shot: None,
             other_shot: None,
@@ -97,7 +97,7 @@ impl Staging {
         !self.is_stale && self.turns.is_of(run, beside) && self.position().steps == run.at()
     }
 
-    pub(crate) fn position(&self) -> Position {
+    pub(crate) fn position(&self) -> MovePosition {
         self.turns.all[self.at].position
     }
 
@@ -143,7 +143,7 @@ impl Staging {
             turns.is_stop(*at)
                 && chapters
                     .iter()
-                    .any(|it| Position::after(it.at_step) == position)
+                    .any(|it| MovePosition::after(it.at_step) == position)
         };
         let before = if self.way_end == Some(at) { at } else { at + 1 };
         let start = (0..before).rfind(is_chapter).unwrap_or(0);
@@ -161,7 +161,7 @@ impl Staging {
         }
     }
 
-    pub(crate) const fn timer(&self) -> &Timer {
+    pub(crate) const fn timer(&self) -> &MoveTimer {
         &self.timer
     }
 
@@ -208,7 +208,7 @@ impl Staging {
         self.at = all.partition_point(|it| it.position <= from) - 1;
         let last = self
             .turns
-            .find(Position::after(end))
+            .find(MovePosition::after(end))
             .unwrap_or(all.len() - 1);
         (self.at < last).then_some((self.at + 1, last))
     }
@@ -220,7 +220,7 @@ impl Staging {
 
     /// Ends the animation and automatic playback.
     pub(crate) fn rest(&mut self) {
-        (self.timer, self.way_end) = (Timer::default(), None);
+        (self.timer, self.way_end) = (MoveTimer::default(), None);
     }
 
     /// Starts showing the move (animation) with index `at`. `way_end` is the index of the move at which automatic playback
@@ -241,7 +241,7 @@ impl Staging {
         let line = &self.turns.all[at].line;
         let mut earlier = self.turns.all[at.saturating_sub(REMEMBERED)..at].iter();
         let is_known = skims && earlier.any(|it| is_alike(&it.line, line));
-        self.timer = Timer::new(motion_ms, if is_known { 0 } else { reading_ms(line) });
+        self.timer = MoveTimer::new(motion_ms, if is_known { 0 } else { reading_ms(line) });
         (self.at, self.way_end) = (at, way_end);
     }
 

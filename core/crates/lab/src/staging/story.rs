@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use zablab_sim::history::{Beat as Chapter, Timeline};
+use zablab_sim::history::{Beat, Timeline};
 use zablab_sim::protocol::Switch;
 use zablab_sim::world::{Command, DiskFault, Outcome, Step};
 use zablab_store::base::{ServerId, Text};
@@ -41,7 +41,7 @@ impl StageInput<'_> {
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
         }
         let mut asked_before = None;
-        let mentioned = |chapter: &Chapter| {
+        let mentioned = |chapter: &Beat| {
             let authored = self.reader.chapter(&chapter.name).into_iter();
             let mut questions = self.reader.questions();
             let asked = questions.find(|it| it.at == chapter.name);
@@ -129,7 +129,7 @@ impl StageInput<'_> {
     }
 
     /// Returns what the author highlights in a chapter (the words of its `show` setting), except for znode paths.
-    fn things_shown_at(&self, chapter: &Chapter) -> Vec<String> {
+    fn things_shown_at(&self, chapter: &Beat) -> Vec<String> {
         let authored = self.reader.chapter(&chapter.name).into_iter();
         let words = authored.flat_map(|it| it.spotlight.split_whitespace());
         let things = words.filter(|it| !it.starts_with('/'));

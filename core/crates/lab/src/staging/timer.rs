@@ -10,14 +10,14 @@ const CHARACTER_MS: u32 = 170;
 pub(crate) const AFTER_MOTION_MS: u32 = 400;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Timer {
+pub(crate) struct MoveTimer {
     passed_us: u64,
     motion_ms: u32,
     /// The time from the start of this move until the next one begins, during automatic playback.
     hold_ms: u32,
 }
 
-impl Timer {
+impl MoveTimer {
     pub(super) fn new(motion_ms: u32, reading_ms: u32) -> Self {
         Self {
             passed_us: 0,

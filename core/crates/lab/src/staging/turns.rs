@@ -8,7 +8,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use zablab_store::base::{Instant, Order, Text};
-use zablab_view::moves::{Move, Position};
+use zablab_view::moves::{Move, MovePosition};
 use zablab_view::stage::{Overlay, Shot, Stage};
 
 use super::StageInput;
@@ -30,7 +30,7 @@ pub(super) struct Turns {
     /// The steps at which an animation must end: the chapters, and any other step at which the reader has paused.
     stops: Vec<u64>,
     /// All turns. The first one is the start, before any move.
-    pub(super) all: Vec<Turn>,
+    pub(super) all: Vec<PlaybackTurn>,
     /// Whether the run has earlier steps than those that these turns cover.
     pub(super) continues_earlier: bool,
 }
@@ -48,10 +48,10 @@ struct TurnsKey {
 
 /// One unit of playback when two runs are compared: a move (animated group of steps) of either run, or one of each at once.
 #[derive(Clone, Debug)]
-pub(super) struct Turn {
+pub(super) struct PlaybackTurn {
     /// The number of moves so far in the main run and in the side-by-side run.
     moves: (usize, usize),
-    pub(super) position: Position,
+    pub(super) position: MovePosition,
     pub(super) line: Text,
 }
 
@@ -73,7 +73,7 @@ impl Turns {
     pub(super) fn around(
         input: &mut StageInput,
         kept: Option<Arc<Self>>,
-        position: Position,
+        position: MovePosition,
     ) -> (Arc<Self>, usize) {
         let (source, span) = (
             TurnsKey::of(input.run, input.beside),
@@ -97,7 +97,7 @@ impl Turns {
         let turns = kept
             .filter(is_usable)
             .unwrap_or_else(|| Arc::new(Self::new(input, span.clone(), stops)));
-        let whole = Position::after(position.steps);
+        let whole = MovePosition::after(position.steps);
         if let Some(at) = turns.find(position).or_else(|| turns.find(whole)) {
             return (turns, at);
         }
@@ -153,7 +153,7 @@ impl Turns {
         self.source == TurnsKey::of(run, beside)
     }
 
-    pub(super) fn find(&self, position: Position) -> Option<usize> {
+    pub(super) fn find(&self, position: MovePosition) -> Option<usize> {
         self.all
             .binary_search_by_key(&position, |it| it.position)
             .ok()
@@ -185,7 +185,7 @@ impl Turns {
     }
 
     /// Builds the animations of the side-by-side run, if there is one, and merges them with those of the main run.
-    fn merged(&mut self, input: &mut StageInput) -> Vec<Turn> {
+    fn merged(&mut self, input: &mut StageInput) -> Vec<PlaybackTurn> {
         let seen = input.run.branch().timeline.len();
         let stops: Vec<u64> = self
             .stops
@@ -215,14 +215,14 @@ impl Turns {
             self.stage.moves(),
             self.other.as_ref().map_or(&[][..], Stage::moves),
         );
-        let mut turns = vec![Turn {
+        let mut turns = vec![PlaybackTurn {
             moves: (0, 0),
             position: self.stage.position(0),
             line: Text::default(),
         }];
         let (mut here, mut there) = (0, 0);
         for (way, ends) in self.stops.windows(2).enumerate() {
-            let up_to = |stop: u64| move |it: &Move| it.position <= Position::after(stop);
+            let up_to = |stop: u64| move |it: &Move| it.position <= MovePosition::after(stop);
             let last_here = own.partition_point(up_to(ends[1]));
             let last_there = places
                 .get(way + 1)
@@ -258,9 +258,9 @@ impl Turns {
                 );
                 let last = turns[turns.len() - 1].position;
                 let position = Some(self.stage.position(here)).filter(|it| *it > last);
-                turns.push(Turn {
+                turns.push(PlaybackTurn {
                     moves: (here, there),
-                    position: position.unwrap_or(Position {
+                    position: position.unwrap_or(MovePosition {
                         part: last.part + 1,
                         ..last
                     }),

@@ -71,7 +71,7 @@ pub struct ActionView {
 
 /// The [`Judge`] of the current lesson's task, with the cached result of the last attempt that it checked.
 #[derive(Clone, Debug)]
-pub(crate) struct Session {
+pub(crate) struct TaskSession {
     judge: Judge,
     /// The number of steps and the hash of the run that was checked last. `goals` and `problem` are the results of that check.
     judged: Option<(u64, u64)>,
@@ -80,7 +80,7 @@ pub(crate) struct Session {
     shows_solution: bool,
 }
 
-impl Session {
+impl TaskSession {
     pub(crate) fn new(judge: Judge) -> Self {
         Self {
             judge,

@@ -114,7 +114,8 @@ fn the_check_proves_the_solution_and_names_the_line_of_what_is_wrong() {
         ),
     ] {
         let checked = lesson(keys, solution).check();
-        let is_it = |it: &crate::lesson::Problem| it.line == line && it.what.en.contains(said);
+        let is_it =
+            |it: &crate::lesson::LessonProblem| it.line == line && it.what.en.contains(said);
         assert!(checked.problems.iter().any(is_it), "{said}: {checked:?}");
         assert_eq!(checked.holds, holds, "{said}");
     }

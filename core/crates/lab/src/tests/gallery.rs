@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::lesson::Head;
+use crate::lesson::FrontMatter;
 use crate::lesson::house_rules::{CHARACTERS_MAX, WORDS_MAX, characters};
 use crate::scenarios::{SCENARIOS, Scenario};
 use crate::{Action, Badge, ChapterCaption, Given, Group, Lab, glossary, sandbox};
@@ -171,7 +171,7 @@ fn every_scenario_has_a_place_in_the_gallery() {
     for card in &cards {
         let id = &card.id;
         let lesson = Scenario::find(id).map(Scenario::lesson).expect("it is one");
-        let head = Head::read(&lesson.files().lesson);
+        let head = FrontMatter::read(&lesson.files().lesson);
         for key in ["group", "order", "minutes"] {
             if head.setting(key).is_empty() {
                 wrong.push(format!("{id} has no {key}"));

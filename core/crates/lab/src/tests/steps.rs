@@ -155,7 +155,7 @@ fn every_breakpoint_is_hit_in_some_scenario_and_stops_there() {
                     let at = lab.frame().step;
                     assert!(at > 0, "{id}: {condition} {hit}");
                     let flags = lab.transport().marks;
-                    let near = |m: &&Mark| m.kind == MarkKind::Flag && m.step <= at;
+                    let near = |m: &&TimelineMark| m.kind == MarkKind::Flag && m.step <= at;
                     assert!(flags.iter().any(|m| near(&m)), "{id}: {condition}");
                 }
                 missing.retain(|left| *left != condition);
@@ -261,7 +261,7 @@ fn pings_of_servers_and_clients_are_no_stops_and_no_events() {
     };
     assert!(pings(&lab) > 0, "{:?}", lab.events());
     lab.dispatch(Action::FilterEvents(EventFilter {
-        kind: EventKind::NoSmallTalk,
+        kind: EventCategory::NoSmallTalk,
         text: String::new(),
     }));
     finish(&mut lab);

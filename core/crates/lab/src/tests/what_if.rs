@@ -4,7 +4,7 @@
 use super::*;
 use zablab_sim::history::{Arrival, Recorded};
 use zablab_sim::world::{Cause, CrashPoint, Outcome};
-use zablab_view::inspect::Change;
+use zablab_view::inspect::PastChange;
 
 /// A run with commands after the writes: a crash, a restart and another write.
 const LONG: &str = "zablab 1
@@ -86,7 +86,7 @@ fn a_lost_message_of_the_past_starts_a_branch_that_keeps_the_later_commands() {
         "notification",
     ] {
         let number = *messages(&lab, word).last().expect("there is one");
-        lab.dispatch(Action::WhatIf(Change::Lost(number)));
+        lab.dispatch(Action::WhatIf(PastChange::Lost(number)));
         assert_eq!(lab.working().map(|w| w.kind), Some(WorkKind::Branch));
         finish(&mut lab);
         let (transport, notice) = (lab.transport(), lab.notice().expect("it is told"));
@@ -146,7 +146,10 @@ fn a_late_message_delays_its_channel_and_the_script_says_so() {
         trace.expect("it was sent").message
     };
     let due = sent(&lab).due;
-    lab.dispatch(Action::WhatIf(Change::Late(number, Duration::from_ms(200))));
+    lab.dispatch(Action::WhatIf(PastChange::Late(
+        number,
+        Duration::from_ms(200),
+    )));
     finish(&mut lab);
     let late = sent(&lab);
     assert!(late.due.since(due) >= Duration::from_ms(190), "{late:?}");
@@ -163,7 +166,7 @@ fn what_is_no_longer_possible_is_left_out_and_named() {
     let found = recorded.iter().find(is_crash);
     let at_step = found.expect("the script has one").at_step;
     // Insert a crash of S2 just before the script's own crash of S2. The script's crash is then refused, and reported.
-    lab.dispatch(Action::WhatIf(Change::Done {
+    lab.dispatch(Action::WhatIf(PastChange::Done {
         after: at_step - 1,
         command: crash(2, CrashKind::Process),
     }));
@@ -182,7 +185,7 @@ fn what_is_no_longer_possible_is_left_out_and_named() {
     assert!(commands(&lab).iter().any(|l| l == "restart 2"));
     // Without the crash, the server is still up, so the later restart is refused.
     lab.dispatch(Action::SwitchBranch(0));
-    lab.dispatch(Action::WhatIf(Change::Without(at_step)));
+    lab.dispatch(Action::WhatIf(PastChange::Without(at_step)));
     finish(&mut lab);
     let notice = lab.notice().expect("it is told").text;
     assert!(
@@ -201,11 +204,11 @@ fn what_cannot_be_is_told_and_changes_nothing() {
     let mut lab = at_end(LONG);
     let before = lab.frame();
     for change in [
-        Change::Lost(0),
-        Change::Lost(u64::MAX),
-        Change::Late(u64::MAX, Duration::from_ms(1)),
-        Change::Without(0),
-        Change::Done {
+        PastChange::Lost(0),
+        PastChange::Lost(u64::MAX),
+        PastChange::Late(u64::MAX, Duration::from_ms(1)),
+        PastChange::Without(0),
+        PastChange::Done {
             after: u64::MAX,
             command: Command::Restart(ServerId(1)),
         },
@@ -231,7 +234,7 @@ fn an_unchanged_future_is_done_again_step_by_step() {
         point: CrashPoint::DuringSnapshot,
         zxid: None,
     };
-    lab.dispatch(Action::WhatIf(Change::Done {
+    lab.dispatch(Action::WhatIf(PastChange::Done {
         after: 20,
         command: never,
     }));

@@ -2,7 +2,7 @@
 
 use zablab_store::base::{Order, Text};
 
-use super::{Mark, MarkKind};
+use super::{MarkKind, TimelineMark};
 use crate::anchor::Anchor;
 use crate::player::Player;
 
@@ -10,18 +10,23 @@ use crate::player::Player;
 const FLAGS: u64 = 240;
 
 /// Returns all marks in step order.
-pub(super) fn marks(player: &Player) -> Vec<Mark> {
+pub(super) fn marks(player: &Player) -> Vec<TimelineMark> {
     let branch = player.run.branch();
-    let beats = branch.timeline.recording().beats.iter().map(|beat| Mark {
-        step: beat.at_step,
-        kind: MarkKind::Beat,
-        name: player.reader.title_of(beat),
-        anchor: Some(Anchor::Beat(beat.name.clone()).to_string()),
-    });
+    let beats = branch
+        .timeline
+        .recording()
+        .beats
+        .iter()
+        .map(|beat| TimelineMark {
+            step: beat.at_step,
+            kind: MarkKind::Beat,
+            name: player.reader.title_of(beat),
+            anchor: Some(Anchor::Beat(beat.name.clone()).to_string()),
+        });
     let deaths = branch.index.deaths().iter().map(|(step, (_, name))| {
         let died = branch.index.death_at(*step);
         let anchor = died.map(|(server, time)| Anchor::Crash(server, time).to_string());
-        Mark {
+        TimelineMark {
             step: *step,
             kind: MarkKind::Crash,
             name: name.clone(),
@@ -37,14 +42,14 @@ pub(super) fn marks(player: &Player) -> Vec<Mark> {
     let broken = broken.min_by_key(|mark| mark.step);
     let bookmarks = player.run.visible_bookmarks().into_iter();
     let bookmarks = bookmarks.map(|it| mark(it.step, MarkKind::Bookmark, it.text));
-    let mut marks: Vec<Mark> = beats.chain(deaths).chain(broken).chain(bookmarks).collect();
+    let mut marks: Vec<TimelineMark> = beats.chain(deaths).chain(broken).chain(bookmarks).collect();
     marks.extend(thin_flags(player));
     marks.order_by_key(|mark| mark.step);
     marks
 }
 
 /// Divides the run into [`FLAGS`] equal parts, and returns a mark for the first breakpoint hit in each.
-fn thin_flags(player: &Player) -> Vec<Mark> {
+fn thin_flags(player: &Player) -> Vec<TimelineMark> {
     let total = player.run.branch().timeline.len().max(1);
     let mut last = None;
     let begins_part = |(step, _): &(u64, _)| {
@@ -57,8 +62,8 @@ fn thin_flags(player: &Player) -> Vec<Mark> {
 }
 
 /// Creates a slider mark without an anchor (a position's name in URLs), so no link can refer to it.
-fn mark(step: u64, kind: MarkKind, name: Text) -> Mark {
-    Mark {
+fn mark(step: u64, kind: MarkKind, name: Text) -> TimelineMark {
+    TimelineMark {
         step,
         kind,
         name,

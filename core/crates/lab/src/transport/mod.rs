@@ -9,7 +9,7 @@ use std::sync::Arc;
 use zablab_store::base::Text;
 
 use self::marks::marks;
-use crate::anchor::Offer;
+use crate::anchor::AnchorOffer;
 use crate::backup::cover::{Cover, CoverGap, cover_gap, covers};
 use crate::inspect::compare::ComparedBranches;
 use crate::playback::Speed;
@@ -47,7 +47,7 @@ pub struct Transport {
     /// The branches that are compared.
     pub compared: Option<(usize, usize)>,
     /// The marks on the timeline, in step order.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<TimelineMark>,
     /// The backups, each with the range of steps during which it was copied.
     pub covers: Vec<Cover>,
     /// The writes that no backup covers at the current step.
@@ -64,7 +64,7 @@ pub struct Transport {
 
 /// A marker on the timeline slider, such as for a chapter or a crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub struct TimelineMark {
     /// The number of steps before the mark.
     pub step: u64,
     pub kind: MarkKind,
@@ -130,9 +130,9 @@ pub(crate) fn transport(player: &Player, compared: &ComparedBranches) -> Transpo
 }
 
 /// Returns the chapters and crashes that the user can jump to, up to the first [`OFFERED`] of them.
-pub(crate) fn places(player: &Player) -> Vec<Offer> {
-    let offer = |mark: Mark| {
-        Some(Offer {
+pub(crate) fn places(player: &Player) -> Vec<AnchorOffer> {
+    let offer = |mark: TimelineMark| {
+        Some(AnchorOffer {
             anchor: mark.anchor?,
             text: mark.name,
             step: mark.step,
@@ -153,3 +153,7 @@ fn branches(run: &Run) -> Vec<Branch> {
     };
     run.branches().iter().map(listed).collect()
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::TimelineMark as Mark;

@@ -16,11 +16,11 @@ pub const LINE_MAX: usize = 64 * 1024;
 pub struct ConsoleError {
     /// Warnings that `zkCli.sh` prints before the error.
     pub notices: Vec<String>,
-    pub problem: Problem,
+    pub problem: ConsoleProblem,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Problem {
+pub enum ConsoleProblem {
     /// The line is longer than [`LINE_MAX`].
     TooLong {
         /// The length of the line.
@@ -51,8 +51,8 @@ pub const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
 pub const INDEX_OUT_OF_BOUNDS: &str = "java.lang.ArrayIndexOutOfBoundsException";
 pub const NULL_POINTER: &str = "java.lang.NullPointerException";
 
-impl From<Problem> for ConsoleError {
-    fn from(problem: Problem) -> Self {
+impl From<ConsoleProblem> for ConsoleError {
+    fn from(problem: ConsoleProblem) -> Self {
         Self {
             notices: Vec::new(),
             problem,
@@ -62,20 +62,20 @@ impl From<Problem> for ConsoleError {
 
 impl From<OptionError> for ConsoleError {
     fn from(error: OptionError) -> Self {
-        Problem::Options(error).into()
+        ConsoleProblem::Options(error).into()
     }
 }
 
 impl ConsoleError {
     /// An error that `zkCli.sh` reports in one line.
     pub fn said(line: impl Into<String>) -> Self {
-        Problem::Said(vec![line.into()]).into()
+        ConsoleProblem::Said(vec![line.into()]).into()
     }
 
     /// An exception that `zkCli.sh` does not catch, so it exits.
     pub fn uncaught(exception: &'static str, message: impl Into<String>) -> Self {
         let message = message.into();
-        Problem::Uncaught { exception, message }.into()
+        ConsoleProblem::Uncaught { exception, message }.into()
     }
 
     /// An uncaught `NumberFormatException`.
@@ -90,7 +90,7 @@ impl ConsoleError {
             .iter()
             .copied()
             .find(|known| known.eq_ignore_ascii_case(word));
-        Problem::NotFound {
+        ConsoleProblem::NotFound {
             word: word.to_owned(),
             nearest: same.or_else(|| nearest(word, words)),
         }
@@ -116,7 +116,7 @@ impl ConsoleError {
     }
 }
 
-impl Problem {
+impl ConsoleProblem {
     /// The lines that `zkCli.sh` prints.
     pub fn lines(&self) -> Vec<String> {
         match self {
@@ -177,13 +177,17 @@ pub fn for_input(text: &str) -> String {
     format!("For input string: \"{text}\"")
 }
 
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ConsoleProblem as Problem;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn near(word: &str) -> Option<&'static str> {
         match ConsoleError::not_found(word).problem {
-            Problem::NotFound { nearest, .. } => nearest,
+            ConsoleProblem::NotFound { nearest, .. } => nearest,
             other => panic!("{other:?}"),
         }
     }
@@ -208,12 +212,12 @@ mod tests {
     #[test]
     fn advice_comes_in_both_languages() {
         let problems = [
-            Problem::TooLong { bytes: 70_000 },
-            Problem::NotFound {
+            ConsoleProblem::TooLong { bytes: 70_000 },
+            ConsoleProblem::NotFound {
                 word: String::new(),
                 nearest: Some("ls"),
             },
-            Problem::NoServer("x".to_owned()),
+            ConsoleProblem::NoServer("x".to_owned()),
             ConsoleError::no_number("x").problem,
         ];
         for problem in problems {

@@ -14,7 +14,7 @@
 use super::command::{ConsoleCommand, Limit};
 use super::quota::{LIMITS, ROOT, Track, limit_path, quota_path, stat_path};
 use super::request::{create, delete, exists, get_children, get_data, set_data};
-use super::task::Turn;
+use super::task::TaskStep;
 use super::wording::refused;
 use zablab_store::base::Order;
 use zablab_store::model::request::CreateMode;
@@ -38,7 +38,7 @@ impl Limits {
         }
     }
 
-    pub fn turn(&mut self, reply: Option<&Reply>) -> Turn {
+    pub fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
         self.heard.extend(reply.cloned());
         let mut talk = Talk {
             heard: self.heard.iter(),
@@ -53,15 +53,15 @@ impl Limits {
         let print = talk.said.split_off(self.printed);
         self.printed += print.len();
         let ask = match ended {
-            Err(Stop::Ask(request)) => Some(*request),
-            Err(Stop::Done) | Ok(()) => None,
+            Err(PassEnd::Ask(request)) => Some(*request),
+            Err(PassEnd::Done) | Ok(()) => None,
         };
-        Turn { print, ask }
+        TaskStep { print, ask }
     }
 }
 
 /// Why one pass through a quota command stopped. The command is run again from its start after each reply.
-enum Stop {
+enum PassEnd {
     /// This request has no reply yet.
     Ask(Box<Request>),
     /// The command has ended early, and has printed why.
@@ -74,7 +74,7 @@ struct Talk<'a> {
 }
 
 impl<'a> Talk<'a> {
-    fn list(&mut self, path: &str) -> Result<(), Stop> {
+    fn list(&mut self, path: &str) -> Result<(), PassEnd> {
         let limits = self.quota_of(path, &limit_path(path))?;
         let used = self.quota_of(path, &stat_path(path))?;
         self.said.push(format!("Output quota for {path} {limits}"));
@@ -82,7 +82,7 @@ impl<'a> Talk<'a> {
         Ok(())
     }
 
-    fn remove(&mut self, path: &str, limit: Option<Limit>) -> Result<(), Stop> {
+    fn remove(&mut self, path: &str, limit: Option<Limit>) -> Result<(), PassEnd> {
         let limits = limit_path(path);
         if !self.exists(&limits)? {
             return self.end(format!("Quota does not exist for {path}"));
@@ -96,7 +96,7 @@ impl<'a> Talk<'a> {
     }
 
     /// Deletes the limits and stats znodes, and any ancestors that become empty.
-    fn remove_nodes(&mut self, path: &str) -> Result<(), Stop> {
+    fn remove_nodes(&mut self, path: &str) -> Result<(), PassEnd> {
         let mut node = quota_path(path);
         for child in self.children_for(path, &node)? {
             let child = join(&node, &child);
@@ -112,7 +112,7 @@ impl<'a> Talk<'a> {
         Ok(())
     }
 
-    fn set(&mut self, path: &str, limit: Limit, value: i64) -> Result<(), Stop> {
+    fn set(&mut self, path: &str, limit: Limit, value: i64) -> Result<(), PassEnd> {
         if !self.exists(path)? {
             return self.end(format!("{path} does not exist."));
         }
@@ -146,7 +146,7 @@ impl<'a> Talk<'a> {
 
     /// The first descendant of `root` that has limits. Like `zkCli.sh`, this lists the children of each znode twice: once to check
     /// the znode, and once to descend into it.
-    fn quota_below(&mut self, root: &str) -> Result<Option<String>, Stop> {
+    fn quota_below(&mut self, root: &str) -> Result<Option<String>, PassEnd> {
         match self.ask(get_data(root, false))?.error {
             ErrorCode::Ok => {}
             ErrorCode::NoNode => return Ok(None),
@@ -172,7 +172,7 @@ impl<'a> Talk<'a> {
     }
 
     /// The first ancestor of `path` that has limits.
-    fn quota_above(&mut self, path: &str) -> Result<Option<String>, Stop> {
+    fn quota_above(&mut self, path: &str) -> Result<Option<String>, PassEnd> {
         for (slash, _) in path.match_indices('/').skip(1) {
             let parent = &path[..slash];
             let node = quota_path(parent);
@@ -194,7 +194,7 @@ impl<'a> Talk<'a> {
     }
 
     /// Creates a znode unless it exists.
-    fn make(&mut self, node: &str) -> Result<(), Stop> {
+    fn make(&mut self, node: &str) -> Result<(), PassEnd> {
         if self.exists(node)? {
             return Ok(());
         }
@@ -204,7 +204,7 @@ impl<'a> Talk<'a> {
         }
     }
 
-    fn exists(&mut self, node: &str) -> Result<bool, Stop> {
+    fn exists(&mut self, node: &str) -> Result<bool, PassEnd> {
         match self.ask(exists(node, false))?.error {
             ErrorCode::Ok => Ok(true),
             ErrorCode::NoNode => Ok(false),
@@ -212,7 +212,7 @@ impl<'a> Talk<'a> {
         }
     }
 
-    fn track(&mut self, node: &str) -> Result<Track, Stop> {
+    fn track(&mut self, node: &str) -> Result<Track, PassEnd> {
         let reply = self.ask(get_data(node, false))?;
         match reply.error {
             ErrorCode::Ok => self.read(reply),
@@ -222,43 +222,43 @@ impl<'a> Talk<'a> {
 
     /// Reads the limits or the usage stored in `node`, like [`Self::track`]. If `node` is missing, reports that `path` has no
     /// quota.
-    fn quota_of(&mut self, path: &str, node: &str) -> Result<Track, Stop> {
+    fn quota_of(&mut self, path: &str, node: &str) -> Result<Track, PassEnd> {
         let reply = self.ask(get_data(node, false))?;
         self.check_for(path, node, reply)?;
         self.read(reply)
     }
 
-    fn read(&mut self, reply: &Reply) -> Result<Track, Stop> {
+    fn read(&mut self, reply: &Reply) -> Result<Track, PassEnd> {
         let data = match &reply.body {
             ReplyBody::Data { data, .. } => data.as_deref(),
             _ => None,
         };
         Track::read(data).map_err(|error| {
             self.said.extend(error.lines());
-            Stop::Done
+            PassEnd::Done
         })
     }
 
-    fn done(&mut self, node: &str, request: Request) -> Result<(), Stop> {
+    fn done(&mut self, node: &str, request: Request) -> Result<(), PassEnd> {
         match self.ask(request)?.error {
             ErrorCode::Ok => Ok(()),
             error => self.end(refused(error, Some(node))),
         }
     }
 
-    fn done_for(&mut self, path: &str, node: &str, request: Request) -> Result<(), Stop> {
+    fn done_for(&mut self, path: &str, node: &str, request: Request) -> Result<(), PassEnd> {
         let reply = self.ask(request)?;
         self.check_for(path, node, reply)
     }
 
-    fn children_for(&mut self, path: &str, node: &str) -> Result<Vec<String>, Stop> {
+    fn children_for(&mut self, path: &str, node: &str) -> Result<Vec<String>, PassEnd> {
         let reply = self.ask(get_children(node, false))?;
         self.check_for(path, node, reply)?;
         Ok(names(reply))
     }
 
     /// Ends the command if `reply` is an error. A missing `node` is reported as `path` having no quota.
-    fn check_for(&mut self, path: &str, node: &str, reply: &Reply) -> Result<(), Stop> {
+    fn check_for(&mut self, path: &str, node: &str, reply: &Reply) -> Result<(), PassEnd> {
         match reply.error {
             ErrorCode::Ok => Ok(()),
             ErrorCode::NoNode => self.end(format!("quota for {path} does not exist.")),
@@ -266,14 +266,14 @@ impl<'a> Talk<'a> {
         }
     }
 
-    fn ask(&mut self, request: Request) -> Result<&'a Reply, Stop> {
+    fn ask(&mut self, request: Request) -> Result<&'a Reply, PassEnd> {
         let reply = self.heard.next();
-        reply.ok_or_else(|| Stop::Ask(Box::new(request)))
+        reply.ok_or_else(|| PassEnd::Ask(Box::new(request)))
     }
 
-    fn end<T>(&mut self, line: String) -> Result<T, Stop> {
+    fn end<T>(&mut self, line: String) -> Result<T, PassEnd> {
         self.said.push(line);
-        Err(Stop::Done)
+        Err(PassEnd::Done)
     }
 }
 

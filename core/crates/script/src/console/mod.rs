@@ -11,7 +11,7 @@
 //! words, suggestions for unknown commands, and a limit on the length of a line. [`shell`] lists the deliberate
 //! differences. Also, `deleteall` waits for each multi, while the real tool has up to ten in flight.
 //!
-//! The console has no access to the simulated world. A [`Task`] returns requests, and the front end sends them through a client.
+//! The console has no access to the simulated world. A [`ConsoleTask`] returns requests, and the front end sends them through a client.
 //! Four-letter commands are parsed here and answered elsewhere.
 //!
 //! # Guarantees
@@ -50,8 +50,12 @@ pub use command::{ConsoleCommand, ParsedLine};
 pub use complete::{Completion, complete};
 pub use error::{ConsoleError, LINE_MAX};
 pub use parse::parse;
-pub use shell::{Entered, Run, Shell};
-pub use task::{Next, Task};
+pub use shell::{Entered, Shell, ShellAction};
+pub use task::{ConsoleTask, Next};
 
 /// An alias of [`ParsedLine`], kept because an earlier release used this name.
 pub use ParsedLine as Entry;
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{ConsoleTask as Task, ShellAction as Run};

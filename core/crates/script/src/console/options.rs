@@ -19,12 +19,12 @@ pub struct Spec {
     /// The options that take one value.
     pub valued: &'static [&'static str],
     /// Whether the options exclude each other.
-    pub group: Group,
+    pub group: OptionGroup,
 }
 
 /// Whether the options of a command exclude each other.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Group {
+pub enum OptionGroup {
     /// The options do not exclude each other.
     #[default]
     Free,
@@ -36,13 +36,13 @@ pub enum Group {
 
 /// The words of a command, split into options and the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Taken {
+pub struct ParsedOptions {
     options: Vec<(&'static str, String)>,
     /// The words that are not options. The first is the command.
     pub words: Vec<String>,
 }
 
-impl Taken {
+impl ParsedOptions {
     pub fn has(&self, option: &str) -> bool {
         self.value(option).is_some()
     }
@@ -105,10 +105,10 @@ impl fmt::Display for OptionError {
 }
 
 /// Takes the options out of the words of a command.
-pub fn take(words: &[String], spec: &Spec) -> Result<Taken, OptionError> {
-    let mut reader = Reader {
+pub fn take(words: &[String], spec: &Spec) -> Result<ParsedOptions, OptionError> {
+    let mut reader = OptionParser {
         spec,
-        taken: Taken::default(),
+        taken: ParsedOptions::default(),
         open: None,
     };
     let mut words = words.iter();
@@ -122,14 +122,14 @@ pub fn take(words: &[String], spec: &Spec) -> Result<Taken, OptionError> {
     reader.finish()
 }
 
-struct Reader<'a> {
+struct OptionParser<'a> {
     spec: &'a Spec,
-    taken: Taken,
+    taken: ParsedOptions,
     /// The option that was just read and whose value is expected in the next word.
     open: Option<&'static str>,
 }
 
-impl Reader<'_> {
+impl OptionParser<'_> {
     fn word(&mut self, word: &str) -> Result<(), OptionError> {
         if self.open.is_some() && !self.is_option(word) {
             self.value(unquoted(word));
@@ -144,10 +144,10 @@ impl Reader<'_> {
         }
     }
 
-    fn finish(self) -> Result<Taken, OptionError> {
+    fn finish(self) -> Result<ParsedOptions, OptionError> {
         self.nothing_is_open()?;
         match self.spec.group {
-            Group::ExactlyOne(list) if self.taken.options.is_empty() => {
+            OptionGroup::ExactlyOne(list) if self.taken.options.is_empty() => {
                 Err(OptionError::MissingOption(list))
             }
             _ => Ok(self.taken),
@@ -205,7 +205,7 @@ impl Reader<'_> {
         self.nothing_is_open()?;
         let other = self.taken.options.iter().find(|(given, _)| *given != name);
         match (self.spec.group, other) {
-            (Group::OneAtMost | Group::ExactlyOne(_), Some((selected, _))) => {
+            (OptionGroup::OneAtMost | OptionGroup::ExactlyOne(_), Some((selected, _))) => {
                 Err(OptionError::AlreadySelected {
                     option: name,
                     selected,
@@ -242,6 +242,10 @@ fn unquoted(value: &str) -> &str {
     inner.filter(|v| !v.contains('"')).unwrap_or(value)
 }
 
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{OptionGroup as Group, ParsedOptions as Taken};
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -249,10 +253,10 @@ mod tests {
     const SET: Spec = Spec {
         flags: &["s"],
         valued: &["v", "add"],
-        group: Group::Free,
+        group: OptionGroup::Free,
     };
 
-    fn taken(line: &str, spec: &Spec) -> Result<Taken, OptionError> {
+    fn taken(line: &str, spec: &Spec) -> Result<ParsedOptions, OptionError> {
         let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
         take(&words, spec)
     }
@@ -303,14 +307,14 @@ mod tests {
             group,
             ..Spec::default()
         };
-        let needed = spec(Group::ExactlyOne("-n, -b"));
+        let needed = spec(OptionGroup::ExactlyOne("-n, -b"));
         assert_eq!(
             taken("q /a", &needed),
             Err(OptionError::MissingOption("-n, -b"))
         );
         assert!(taken("q -n 1 -n 2 /a", &needed).is_ok());
-        assert!(taken("q /a", &spec(Group::OneAtMost)).is_ok());
-        for group in [Group::OneAtMost, Group::ExactlyOne("")] {
+        assert!(taken("q /a", &spec(OptionGroup::OneAtMost)).is_ok());
+        for group in [OptionGroup::OneAtMost, OptionGroup::ExactlyOne("")] {
             let both = taken("q -n 1 -b 2 /a", &spec(group));
             let (option, selected) = ("b", "n");
             assert_eq!(both, Err(OptionError::AlreadySelected { option, selected }));

@@ -6,8 +6,8 @@
 
 use super::acl;
 use super::command::{ConsoleCommand, Limit, ParsedLine, Reconfig};
-use super::error::{ConsoleError, ILLEGAL_ARGUMENT, LINE_MAX, NUMBER_FORMAT, Problem};
-use super::options::{Taken, take};
+use super::error::{ConsoleError, ConsoleProblem, ILLEGAL_ARGUMENT, LINE_MAX, NUMBER_FORMAT};
+use super::options::{ParsedOptions, take};
 use super::path;
 use super::quota;
 use super::verbs::{FOUR_LETTER_WORDS, HELP, Verb, verb};
@@ -31,7 +31,7 @@ const LS_HELP: [&str; 5] = [
 
 pub fn parse(line: &str) -> Result<ParsedLine, ConsoleError> {
     if line.len() > LINE_MAX {
-        return Err(Problem::TooLong { bytes: line.len() }.into());
+        return Err(ConsoleProblem::TooLong { bytes: line.len() }.into());
     }
     let words = words(line);
     let mut notices = Vec::new();
@@ -62,7 +62,7 @@ fn command(words: Vec<String>, notices: &mut Vec<String>) -> Result<ConsoleComma
         "get" | "ls" | "stat" => read_and_watch(verb, words, notices),
         _ => {
             let taken = take(&words, &verb.spec)?;
-            let line = Line {
+            let line = CommandLine {
                 verb,
                 taken,
                 notices,
@@ -85,7 +85,7 @@ fn server(text: &str) -> Result<ServerId, ConsoleError> {
     let number = text.parse::<u8>().ok().filter(|number| *number > 0);
     number
         .map(ServerId)
-        .ok_or_else(|| Problem::NoServer(text.to_owned()).into())
+        .ok_or_else(|| ConsoleProblem::NoServer(text.to_owned()).into())
 }
 
 /// Parses the commands that ignore all options, even invalid ones.
@@ -165,13 +165,13 @@ fn checked(path: &str) -> Result<String, ConsoleError> {
 }
 
 /// A line whose options have been parsed.
-struct Line<'a> {
+struct CommandLine<'a> {
     verb: &'static Verb,
-    taken: Taken,
+    taken: ParsedOptions,
     notices: &'a mut Vec<String>,
 }
 
-impl Line<'_> {
+impl CommandLine<'_> {
     fn command(self) -> Result<ConsoleCommand, ConsoleError> {
         match self.verb.name {
             "addWatch" => self.add_watch(),
@@ -284,7 +284,7 @@ impl Line<'_> {
         })?;
         if acl.is_empty() {
             let said = ["KeeperErrorCode = InvalidACL", "Acl is not valid : null"];
-            return Err(Problem::Said(said.map(str::to_owned).to_vec()).into());
+            return Err(ConsoleProblem::Said(said.map(str::to_owned).to_vec()).into());
         }
         Ok(ConsoleCommand::Create {
             path,

@@ -1,6 +1,6 @@
 //! The state that a client's console keeps between lines: the history, and whether watch events are printed.
 //!
-//! The shell itself handles the commands that need no server. It returns every other command as a [`Run`], which the front end
+//! The shell itself handles the commands that need no server. It returns every other command as a [`ShellAction`], which the front end
 //! executes with the console's client.
 //!
 //! It differs from the real tool in four ways. A blank line does nothing. An uncaught exception does not end the
@@ -9,9 +9,9 @@
 //! In ZooKeeper: `ZooKeeperMain.executeLine`, `processZKCmd`.
 
 use super::command::{ConsoleCommand, ParsedLine};
-use super::error::{ConsoleError, Problem, help_advice};
+use super::error::{ConsoleError, ConsoleProblem, help_advice};
 use super::parse::parse;
-use super::task::Task;
+use super::task::ConsoleTask;
 use super::verbs;
 use zablab_store::base::{ServerId, Text};
 
@@ -40,14 +40,14 @@ pub struct Entered {
     /// For an unknown command, the most similar known one.
     pub nearest: Option<&'static str>,
     /// What to run after the lines are printed.
-    pub run: Option<Run>,
+    pub run: Option<ShellAction>,
 }
 
 /// What the front end does for a line.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Run {
+pub enum ShellAction {
     /// The client sends the task's requests.
-    Task(Box<Task>),
+    Task(Box<ConsoleTask>),
     /// The client closes its session.
     Close,
     /// The client closes its session, if it has one, and opens another.
@@ -101,7 +101,7 @@ impl Shell {
         let parsed = parse(line);
         let skipped = match &parsed {
             Ok(entry) => entry.command == ConsoleCommand::Nothing,
-            Err(error) => matches!(error.problem, Problem::TooLong { .. }),
+            Err(error) => matches!(error.problem, ConsoleProblem::TooLong { .. }),
         };
         if !skipped {
             self.lines.push(line.to_owned());
@@ -125,20 +125,22 @@ impl Shell {
                 advice: Some(help_advice()),
                 ..Entered::default()
             },
-            ConsoleCommand::FourLetter { word, server } => run(Run::FourLetter { word, server }),
-            ConsoleCommand::Quit => run(Run::Quit),
-            ConsoleCommand::Connect { host } => run(Run::Connect { host }),
+            ConsoleCommand::FourLetter { word, server } => {
+                run(ShellAction::FourLetter { word, server })
+            }
+            ConsoleCommand::Quit => run(ShellAction::Quit),
+            ConsoleCommand::Connect { host } => run(ShellAction::Connect { host }),
             ConsoleCommand::History => checked(self.last_lines(), alive),
             ConsoleCommand::PrintWatches { on } => checked(self.choose(on), alive),
             ConsoleCommand::Redo { index } => self.redo(index, alive),
             _ if !alive => checked(Vec::new(), alive),
-            ConsoleCommand::Close => run(Run::Close),
+            ConsoleCommand::Close => run(ShellAction::Close),
             ConsoleCommand::Version => {
                 checked(vec![format!("ZooKeeper CLI version: {RELEASE}")], alive)
             }
             command => Entered {
                 print: notices,
-                run: Task::new(command).map(|task| Run::Task(Box::new(task))),
+                run: ConsoleTask::new(command).map(|task| ShellAction::Task(Box::new(task))),
                 ..Entered::default()
             },
         }
@@ -209,7 +211,9 @@ fn checked(mut print: Vec<String>, alive: bool) -> Entered {
 fn refused(error: &ConsoleError, alive: bool) -> Entered {
     let at_the_first_word = matches!(
         error.problem,
-        Problem::TooLong { .. } | Problem::NotFound { .. } | Problem::NoServer(_)
+        ConsoleProblem::TooLong { .. }
+            | ConsoleProblem::NotFound { .. }
+            | ConsoleProblem::NoServer(_)
     );
     if !alive && !at_the_first_word {
         return checked(Vec::new(), alive);
@@ -219,9 +223,13 @@ fn refused(error: &ConsoleError, alive: bool) -> Entered {
         advice: error.advice(),
         refused: true,
         nearest: match error.problem {
-            Problem::NotFound { nearest, .. } => nearest,
+            ConsoleProblem::NotFound { nearest, .. } => nearest,
             _ => None,
         },
         run: None,
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ShellAction as Run;

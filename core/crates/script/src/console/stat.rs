@@ -2,16 +2,16 @@
 //!
 //! In ZooKeeper: `StatPrinter`; the dates are those of Java's `Date.toString`.
 
-use zablab_store::base::Moment;
+use zablab_store::base::DateTime;
 use zablab_store::model::Stat;
 
 /// The eleven lines that `zkCli.sh` prints for a stat.
 pub fn lines(stat: &Stat) -> Vec<String> {
     vec![
         format!("cZxid = 0x{:x}", stat.czxid),
-        format!("ctime = {}", Moment::of_ms(stat.ctime)),
+        format!("ctime = {}", DateTime::of_ms(stat.ctime)),
         format!("mZxid = 0x{:x}", stat.mzxid),
-        format!("mtime = {}", Moment::of_ms(stat.mtime)),
+        format!("mtime = {}", DateTime::of_ms(stat.mtime)),
         format!("pZxid = 0x{:x}", stat.pzxid),
         format!("cversion = {}", stat.cversion),
         format!("dataVersion = {}", stat.version),

@@ -20,13 +20,13 @@ use super::answer::answer;
 use super::command::ConsoleCommand;
 use super::limits::Limits;
 use super::request::request;
-use super::walk::{DeleteAll, Visit, Walk};
+use super::walk::{DeleteAll, RecursiveCommand, Visit};
 use zablab_store::model::{Reply, Request};
 
 /// The next action of a task.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Next {
-    /// The caller must send this request and pass its reply to [`Task::next`].
+    /// The caller must send this request and pass its reply to [`ConsoleTask::next`].
     Ask(Request),
     Print(Vec<String>),
     Done,
@@ -34,22 +34,22 @@ pub enum Next {
 
 /// A command under way.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Task {
-    program: Program,
+pub struct ConsoleTask {
+    program: TaskState,
     started: bool,
-    turn: Turn,
+    turn: TaskStep,
 }
 
 /// What a command does next after a reply: lines to print, and possibly another request. Without a request, the command is done.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Turn {
+pub(super) struct TaskStep {
     /// The lines to print first.
     pub print: Vec<String>,
     /// The request to send after printing.
     pub ask: Option<Request>,
 }
 
-impl Turn {
+impl TaskStep {
     pub fn ask(request: Request) -> Self {
         Self {
             print: Vec::new(),
@@ -67,14 +67,14 @@ impl Turn {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Program {
+enum TaskState {
     One(ConsoleCommand),
-    Walk(Walk),
+    Walk(RecursiveCommand),
     DeleteAll(DeleteAll),
     Limits(Limits),
 }
 
-impl Task {
+impl ConsoleTask {
     /// The task for a command, or `None` if the command sends no request.
     pub fn new(command: ConsoleCommand) -> Option<Self> {
         let program = match command {
@@ -83,29 +83,33 @@ impl Task {
                 watch,
                 recursive: true,
                 ..
-            } => Program::Walk(Walk::new(path, watch, Visit::Print)),
+            } => TaskState::Walk(RecursiveCommand::new(path, watch, Visit::Print)),
             ConsoleCommand::SetAcl {
                 path,
                 acl,
                 version,
                 recursive: true,
                 ..
-            } => Program::Walk(Walk::new(path, false, Visit::SetAcl { acl, version })),
+            } => TaskState::Walk(RecursiveCommand::new(
+                path,
+                false,
+                Visit::SetAcl { acl, version },
+            )),
             ConsoleCommand::DeleteAll { path, batch } => {
-                Program::DeleteAll(DeleteAll::new(path, batch))
+                TaskState::DeleteAll(DeleteAll::new(path, batch))
             }
             ConsoleCommand::ListQuota { .. }
             | ConsoleCommand::DelQuota { .. }
-            | ConsoleCommand::SetQuota { .. } => Program::Limits(Limits::new(command)),
+            | ConsoleCommand::SetQuota { .. } => TaskState::Limits(Limits::new(command)),
             command => {
                 request(&command)?;
-                Program::One(command)
+                TaskState::One(command)
             }
         };
         Some(Self {
             program,
             started: false,
-            turn: Turn::default(),
+            turn: TaskStep::default(),
         })
     }
 
@@ -129,15 +133,15 @@ impl Task {
     }
 }
 
-impl Program {
-    fn turn(&mut self, reply: Option<&Reply>) -> Turn {
+impl TaskState {
+    fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
         match self {
             Self::One(command) => match reply {
-                Some(reply) => Turn {
+                Some(reply) => TaskStep {
                     print: answer(command, reply),
                     ask: None,
                 },
-                None => Turn {
+                None => TaskStep {
                     print: Vec::new(),
                     ask: request(command),
                 },
@@ -148,3 +152,7 @@ impl Program {
         }
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ConsoleTask as Task;

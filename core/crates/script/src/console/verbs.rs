@@ -5,7 +5,7 @@
 //!
 //! In ZooKeeper: `ZooKeeperMain.commandMap`, `CommandFactory`.
 
-use super::options::{Group, Spec};
+use super::options::{OptionGroup, Spec};
 use zablab_store::base::Order;
 
 /// A command of zkCli.sh.
@@ -75,7 +75,7 @@ const fn options(flags: &'static [&'static str], valued: &'static [&'static str]
     Spec {
         flags,
         valued,
-        group: Group::Free,
+        group: OptionGroup::Free,
     }
 }
 
@@ -102,7 +102,7 @@ pub const VERBS: [Verb; 28] = [
         "delquota",
         "[-n|-b|-N|-B] path",
         Spec {
-            group: Group::OneAtMost,
+            group: OptionGroup::OneAtMost,
             ..flags(QUOTA)
         },
     ),
@@ -141,7 +141,7 @@ pub const VERBS: [Verb; 28] = [
         "setquota",
         "-n|-b|-N|-B val path",
         Spec {
-            group: Group::ExactlyOne(
+            group: OptionGroup::ExactlyOne(
                 "-n num soft quota, -b bytes soft quota, -N num hard quota, -B bytes hard quota",
             ),
             ..options(&[], QUOTA)

@@ -12,7 +12,7 @@
 use std::collections::VecDeque;
 
 use super::request::{delete, get_children, get_data, set_acl};
-use super::task::Turn;
+use super::task::TaskStep;
 use super::wording::{keeper_error, refused};
 use zablab_store::base::Order;
 use zablab_store::model::{Acl, ErrorCode, Reply, ReplyBody, Request};
@@ -34,10 +34,10 @@ pub(super) enum Visit {
 
 /// The state of a running `ls -R` or `setAcl -R`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Walk {
+pub(super) struct RecursiveCommand {
     watch: bool,
     visit: Visit,
-    asked: Asked,
+    asked: WalkRequest,
     /// A stack of the znodes whose children are still to be listed.
     to_list: Vec<String>,
     /// Nodes whose access control list is to be set.
@@ -48,58 +48,57 @@ pub(super) struct Walk {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Asked {
+enum WalkRequest {
     Nothing(String),
     Root(String),
     Children(String),
     SetAcl(String),
 }
 
-impl Walk {
+impl RecursiveCommand {
     pub fn new(root: String, watch: bool, visit: Visit) -> Self {
         Self {
             watch,
             visit,
-            asked: Asked::Nothing(root),
+            asked: WalkRequest::Nothing(root),
             to_list: Vec::new(),
             to_set: VecDeque::new(),
             line: String::new(),
         }
     }
 
-    pub fn turn(&mut self, reply: Option<&Reply>) -> Turn {
+    pub fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
         let error = reply.map_or(ErrorCode::Ok, |reply| reply.error);
         match (self.asked.clone(), error) {
-            (Asked::Nothing(root), _) => {
+            (WalkRequest::Nothing(root), _) => {
                 let request = get_data(&root, self.watch);
-                self.asked = Asked::Root(root);
-                Turn::ask(request)
+                self.asked = WalkRequest::Root(root);
+                TaskStep::ask(request)
             }
-            (Asked::Root(root), ErrorCode::Ok) => {
+            (WalkRequest::Root(root), ErrorCode::Ok) => {
                 self.to_list.push(root.clone());
                 self.visit(vec![root])
             }
-            (Asked::Children(node), ErrorCode::Ok) => {
+            (WalkRequest::Children(node), ErrorCode::Ok) => {
                 let children = children_of(&node, reply);
                 self.to_list.extend(children.iter().rev().cloned());
                 self.visit(children)
             }
-            (Asked::Children(_), ErrorCode::NoNode) | (Asked::SetAcl(_), ErrorCode::Ok) => {
-                self.visit(Vec::new())
-            }
-            (Asked::SetAcl(node), error) => {
+            (WalkRequest::Children(_), ErrorCode::NoNode)
+            | (WalkRequest::SetAcl(_), ErrorCode::Ok) => self.visit(Vec::new()),
+            (WalkRequest::SetAcl(node), error) => {
                 self.line += &keeper_error(error, Some(&node));
                 self.visit(Vec::new())
             }
-            (Asked::Root(node) | Asked::Children(node), error) => {
+            (WalkRequest::Root(node) | WalkRequest::Children(node), error) => {
                 let line = std::mem::take(&mut self.line);
-                Turn::last(line + &refused(error, Some(&node)))
+                TaskStep::last(line + &refused(error, Some(&node)))
             }
         }
     }
 
     /// Visits these znodes. Returns the lines to print and the next request, if there is one.
-    fn visit(&mut self, nodes: Vec<String>) -> Turn {
+    fn visit(&mut self, nodes: Vec<String>) -> TaskStep {
         let mut print = Vec::new();
         match &self.visit {
             Visit::Print => print = nodes,
@@ -113,19 +112,19 @@ impl Walk {
         if ask.is_none() && !self.line.is_empty() {
             print.push(std::mem::take(&mut self.line));
         }
-        Turn { print, ask }
+        TaskStep { print, ask }
     }
 
     fn next_request(&mut self) -> Option<Request> {
         if let (Visit::SetAcl { acl, version }, Some(node)) = (&self.visit, self.to_set.pop_front())
         {
             let request = set_acl(&node, acl, *version);
-            self.asked = Asked::SetAcl(node);
+            self.asked = WalkRequest::SetAcl(node);
             return Some(request);
         }
         let node = self.to_list.pop()?;
         let request = get_children(&node, self.watch);
-        self.asked = Asked::Children(node);
+        self.asked = WalkRequest::Children(node);
         Some(request)
     }
 }
@@ -151,29 +150,29 @@ impl DeleteAll {
         }
     }
 
-    pub fn turn(&mut self, reply: Option<&Reply>) -> Turn {
+    pub fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
         let listing = (1..=self.nodes.len()).contains(&self.listed);
         match reply {
             Some(reply) if listing => {
                 let node = self.nodes[self.listed - 1].clone();
                 if reply.error != ErrorCode::Ok {
-                    return Turn::last(refused(reply.error, Some(&node)));
+                    return TaskStep::last(refused(reply.error, Some(&node)));
                 }
                 self.nodes.extend(children_of(&node, Some(reply)));
             }
             Some(reply) if reply.outcome() != ErrorCode::Ok => {
                 let said = "Failed to delete some node(s) in the subtree!";
-                return Turn::last(said.to_owned());
+                return TaskStep::last(said.to_owned());
             }
             _ => {}
         }
         self.go_on()
     }
 
-    fn go_on(&mut self) -> Turn {
+    fn go_on(&mut self) -> TaskStep {
         if let Some(node) = self.nodes.get(self.listed) {
             self.listed += 1;
-            return Turn::ask(get_children(node, false));
+            return TaskStep::ask(get_children(node, false));
         }
         // All znodes are listed. Set `listed` out of range, so that later calls go straight to deleting.
         self.listed = usize::MAX;
@@ -181,10 +180,10 @@ impl DeleteAll {
             .nodes
             .split_off(self.nodes.len().saturating_sub(self.batch));
         if batch.is_empty() {
-            return Turn::default();
+            return TaskStep::default();
         }
         let deletes = batch.iter().rev().map(|node| delete(node, -1));
-        Turn::ask(Request::Multi(deletes.collect()))
+        TaskStep::ask(Request::Multi(deletes.collect()))
     }
 }
 

@@ -108,14 +108,14 @@ pub enum Fact {
     Absent { path: String, on: On },
     /// The target is committed. If the target is a path, at least one write to that znode is committed, and no client is
     /// waiting for an uncommitted one.
-    Committed(Target),
+    Committed(TxnTarget),
     /// The target is applied on these servers. If the target is a path, this applies to all committed writes to that znode.
-    Applied { target: Target, on: On },
+    Applied { target: TxnTarget, on: On },
     /// The transaction, or the newest write to the znode, is durable on disk in a complete log record or a snapshot.
     /// The server may be down.
-    Stored { target: Target, on: On },
+    Stored { target: TxnTarget, on: On },
     /// `Some`: this write is lost although a client was told that it succeeded. `None`: no acknowledged write is lost.
-    Lost(Option<Target>),
+    Lost(Option<TxnTarget>),
     /// Whether one of the six displayed safety invariants, `I1` to `I6`, holds. Scripts call an invariant a `lamp`. An
     /// invariant that has no verdict yet counts as `green`, because it is not broken.
     Lamp {
@@ -226,7 +226,7 @@ pub enum Fact {
     /// At least this percentage of a backup's bytes is copied.
     BackupProgress(String, u8),
     /// A backup has copied its files of this kind.
-    BackupHas(String, FileKind),
+    BackupHas(String, BackupFileKind),
     /// The last verification found that the backup can be restored. If a zxid is given, it must be the last one that can be
     /// restored.
     Verified(String, Option<Zxid>),
@@ -278,7 +278,7 @@ pub enum On {
 
 /// A transaction, named by its zxid or by the znode that it writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Target {
+pub enum TxnTarget {
     Zxid(Zxid),
     /// The transactions that write to this znode.
     Path(String),
@@ -286,14 +286,14 @@ pub enum Target {
 
 /// The kinds of file that a backup copies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FileKind {
+pub enum BackupFileKind {
     /// `snapshot.*`
     Snapshot,
     /// `log.*`
     Log,
 }
 
-impl FileKind {
+impl BackupFileKind {
     /// The kind's name in scripts, which is also the prefix of such files' names.
     pub const fn word(self) -> &'static str {
         match self {
@@ -388,3 +388,7 @@ impl PartialEq for Program {
 }
 
 impl Eq for Program {}
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{BackupFileKind as FileKind, TxnTarget as Target};

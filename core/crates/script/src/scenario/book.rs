@@ -27,14 +27,14 @@ pub struct Book {
 /// type. The entries are sorted by kind. Most messages are heartbeats, so the index stays small.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Messages {
-    kinds: Vec<(Kind, Seen)>,
+    kinds: Vec<(MessageKey, SeenMessages)>,
     commands: u64,
 }
 
-type Kind = (End, End, &'static str);
+type MessageKey = (End, End, &'static str);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Seen {
+struct SeenMessages {
     /// The number of commands that had been performed when the last message of this kind was seen.
     after_commands: u64,
     /// The zxids in the messages of this kind, in ascending order and without duplicates.
@@ -45,7 +45,7 @@ impl Messages {
     fn note(&mut self, message: &Message) {
         let kind = (message.from, message.to, message.payload.word());
         let at = self.find(kind).unwrap_or_else(|at| {
-            self.kinds.insert(at, (kind, Seen::default()));
+            self.kinds.insert(at, (kind, SeenMessages::default()));
             at
         });
         let seen = &mut self.kinds[at].1;

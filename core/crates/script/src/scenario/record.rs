@@ -16,25 +16,25 @@ use zablab_store::base::{Instant, Order};
 /// The run so far as a script.
 pub fn recorded(timeline: &Timeline) -> Program {
     if timeline.briefs().len() == timeline.len() {
-        return Page::written(timeline);
+        return ScriptWriter::written(timeline);
     }
     // This timeline has not kept all its steps, so the number of events at each simulated time is unknown. Replay the run to get
     // them.
     let (recording, steps) = (timeline.recording(), timeline.len());
-    Page::written(&Timeline::replay(recording, steps, Keep::Everything))
+    ScriptWriter::written(&Timeline::replay(recording, steps, Keep::Everything))
 }
 
 /// A script being written: its lines so far, and the point of the run that they reach.
-struct Page<'a> {
+struct ScriptWriter<'a> {
     timeline: &'a Timeline,
     actions: Vec<Action>,
     here: Option<Action>,
 }
 
-impl<'a> Page<'a> {
+impl<'a> ScriptWriter<'a> {
     fn written(timeline: &'a Timeline) -> Program {
         let recording = timeline.recording();
-        let mut page = Page {
+        let mut page = ScriptWriter {
             timeline,
             actions: vec![Action::Ensemble(Arc::clone(&recording.config))],
             here: None,

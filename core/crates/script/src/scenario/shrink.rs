@@ -20,7 +20,7 @@ pub const TRIES_MAX: u32 = 2_000;
 /// The smallest program found whose finished run satisfies `fails`. If the original does not fail, it is returned
 /// unchanged.
 pub fn shrink(program: &Program, fails: &dyn Fn(&Runner) -> bool) -> Program {
-    let mut search = Search { fails, tries: 0 };
+    let mut search = Shrinker { fails, tries: 0 };
     let Some(mut best) = search.attempt(program.lines.clone()) else {
         return program.clone();
     };
@@ -38,12 +38,12 @@ pub fn shrink(program: &Program, fails: &dyn Fn(&Runner) -> bool) -> Program {
     Program::of(best.into_iter().map(|l| l.action))
 }
 
-struct Search<'a> {
+struct Shrinker<'a> {
     fails: &'a dyn Fn(&Runner) -> bool,
     tries: u32,
 }
 
-impl Search<'_> {
+impl Shrinker<'_> {
     /// Splits the lines into `pieces` parts, and tries to leave out each part, starting with the last. Returns the first
     /// remainder that still fails.
     fn without_one_piece(&mut self, lines: &[Line], pieces: usize) -> Option<Vec<Line>> {

@@ -17,12 +17,12 @@ use super::error::{Phrase, Position, Problem, ScriptError};
 pub struct Token {
     /// Column, from 1, in characters.
     pub column: u32,
-    pub kind: Kind,
+    pub kind: TokenKind,
 }
 
 /// The kinds of token.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum TokenKind {
     /// A run of characters without blanks or quotes.
     Word(String),
     /// Text in double quotes, with its escapes resolved.
@@ -30,7 +30,7 @@ pub enum Kind {
     /// `key=value`.
     Pair {
         key: String,
-        value: Value,
+        value: TokenValue,
         /// Column of the value.
         column: u32,
     },
@@ -38,7 +38,7 @@ pub enum Kind {
 
 /// The value of a pair.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Value {
+pub enum TokenValue {
     /// Written without quotes.
     Word(String),
     /// Written in double quotes.
@@ -49,16 +49,16 @@ impl Token {
     /// The token's text for an error message.
     pub fn shown(&self) -> &str {
         match &self.kind {
-            Kind::Word(word) => word,
-            Kind::Text(text) => text,
-            Kind::Pair { key, .. } => key,
+            TokenKind::Word(word) => word,
+            TokenKind::Text(text) => text,
+            TokenKind::Pair { key, .. } => key,
         }
     }
 }
 
 /// The tokens of one line, comments left out.
 pub fn tokens(text: &str, line: u32) -> Result<Vec<Token>, ScriptError> {
-    let mut reader = Reader {
+    let mut reader = Tokenizer {
         rest: text,
         line,
         column: 1,
@@ -70,19 +70,19 @@ pub fn tokens(text: &str, line: u32) -> Result<Vec<Token>, ScriptError> {
     Ok(found)
 }
 
-struct Reader<'a> {
+struct Tokenizer<'a> {
     rest: &'a str,
     line: u32,
     column: u32,
 }
 
-impl Reader<'_> {
+impl Tokenizer<'_> {
     fn token(&mut self) -> Result<Option<Token>, ScriptError> {
         self.skip_blanks();
         let column = self.column;
         let kind = match self.peek() {
             None | Some('#') => return Ok(None),
-            Some('"') => Kind::Text(self.quoted()?),
+            Some('"') => TokenKind::Text(self.quoted()?),
             Some(_) => self.word_or_pair()?,
         };
         match self.peek() {
@@ -98,7 +98,7 @@ impl Reader<'_> {
         Ok(Some(Token { column, kind }))
     }
 
-    fn word_or_pair(&mut self) -> Result<Kind, ScriptError> {
+    fn word_or_pair(&mut self) -> Result<TokenKind, ScriptError> {
         let word = self.bare()?;
         let pair = word
             .split_once('=')
@@ -109,21 +109,21 @@ impl Reader<'_> {
                     "a blank before the quoted text",
                     "引号文本之前的空格"
                 ))),
-                _ => Ok(Kind::Word(word)),
+                _ => Ok(TokenKind::Word(word)),
             };
         };
         let column = self.column - value.chars().count() as u32;
         let value = match self.peek() {
-            Some('"') if value.is_empty() => Value::Text(self.quoted()?),
+            Some('"') if value.is_empty() => TokenValue::Text(self.quoted()?),
             Some('"') => {
                 return Err(self.error(sentence!(
                     "a blank before the quoted text",
                     "引号文本之前的空格"
                 )));
             }
-            _ => Value::Word(value.to_owned()),
+            _ => TokenValue::Word(value.to_owned()),
         };
-        Ok(Kind::Pair { key, value, column })
+        Ok(TokenKind::Pair { key, value, column })
     }
 
     /// Everything up to a blank or a quote.
@@ -265,24 +265,24 @@ pub fn quote(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn kinds(text: &str) -> Vec<Kind> {
+    fn kinds(text: &str) -> Vec<TokenKind> {
         let tokens = tokens(text, 1).expect("a good line");
         tokens.into_iter().map(|t| t.kind).collect()
     }
 
-    fn word(s: &str) -> Kind {
-        Kind::Word(s.to_owned())
+    fn word(s: &str) -> TokenKind {
+        TokenKind::Word(s.to_owned())
     }
 
     #[test]
     fn words_texts_pairs_and_comments() {
         let found = kinds("  a create /p=q#r \"two \\\"words\\\"\" ttl=60s # rest \"");
-        let pair = Kind::Pair {
+        let pair = TokenKind::Pair {
             key: "ttl".to_owned(),
-            value: Value::Word("60s".to_owned()),
+            value: TokenValue::Word("60s".to_owned()),
             column: 39,
         };
-        let text = Kind::Text("two \"words\"".to_owned());
+        let text = TokenKind::Text("two \"words\"".to_owned());
         assert_eq!(
             found,
             [word("a"), word("create"), word("/p=q#r"), text, pair]
@@ -311,7 +311,7 @@ mod tests {
     #[test]
     fn quoted_text_comes_back() {
         for text in ["", "a b", "\"\\\n\t\r\u{1}\u{7f}é😀"] {
-            assert_eq!(kinds(&quote(text)), [Kind::Text(text.to_owned())]);
+            assert_eq!(kinds(&quote(text)), [TokenKind::Text(text.to_owned())]);
         }
     }
 }

@@ -28,12 +28,12 @@ pub struct Transcript {
     filter: Filter,
     text: String,
     seen: Verdicts,
-    alike: Option<Alike>,
+    alike: Option<SimilarLines>,
 }
 
 /// Consecutive script lines at the same instant that differ only in their data.
 #[derive(Clone, Debug)]
-struct Alike {
+struct SimilarLines {
     at: Instant,
     /// Their common prefix, up to the data.
     start: String,
@@ -103,7 +103,7 @@ impl Transcript {
             return alike.count > ALIKE_MAX;
         }
         self.end_alike();
-        self.alike = Some(Alike {
+        self.alike = Some(SimilarLines {
             at,
             start: start.to_owned(),
             count: 1,
@@ -112,7 +112,7 @@ impl Transcript {
     }
 
     fn end_alike(&mut self) {
-        if let Some(Alike { at, start, count }) = self.alike.take()
+        if let Some(SimilarLines { at, start, count }) = self.alike.take()
             && count > ALIKE_MAX
         {
             let more = count - ALIKE_MAX;

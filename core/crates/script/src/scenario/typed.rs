@@ -30,7 +30,7 @@ pub fn as_meant(text: &str) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     let mut out = String::with_capacity(text.len());
-    let (mut place, mut before) = (Place::Between, '\n');
+    let (mut place, mut before) = (CharContext::Between, '\n');
     let mut signs = text.chars().peekable();
     while let Some(sign) = signs.next() {
         let meant = match sign {
@@ -59,7 +59,7 @@ pub fn decode_any(bytes: &[u8]) -> String {
 
 /// The context of a character in a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum CharContext {
     /// Between two words.
     Between,
     /// In a word of the language.
@@ -72,7 +72,7 @@ enum Place {
     Quote { opens: bool, curly: bool },
 }
 
-impl Place {
+impl CharContext {
     const fn is_free(self) -> bool {
         matches!(
             self,

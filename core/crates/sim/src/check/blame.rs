@@ -110,7 +110,7 @@ impl Monitor {
             };
             let assumptions = &self.findings.assumptions;
             let done = assumptions.commanded();
-            let search = Search {
+            let search = CauseSearch {
                 violation,
                 config,
                 known: assumptions.damages(),
@@ -135,7 +135,7 @@ impl Monitor {
 }
 
 /// The search for the cause of one violation.
-struct Search<'a> {
+struct CauseSearch<'a> {
     violation: &'a Violation,
     config: &'a Config,
     /// The damage that the monitor has recorded.
@@ -146,7 +146,7 @@ struct Search<'a> {
     replay: Replay<'a>,
 }
 
-impl Search<'_> {
+impl CauseSearch<'_> {
     fn cause(&self) -> Option<BrokenAssumption> {
         let suspect = self.violation.assumption.clone();
         let all = self.factors();

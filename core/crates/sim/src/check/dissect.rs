@@ -18,7 +18,7 @@ use super::observable::Observable;
 use super::properties::client;
 use super::properties::leadership::Leadership;
 use super::properties::{durability, order, tree};
-use super::replay::Replay;
+use super::replay::ExpectedDatabases;
 use super::verdict::Property;
 use crate::protocol::zab::packet::Packet;
 use crate::protocol::zab::state::{Phase, Role, Status};
@@ -432,7 +432,7 @@ impl Monitor {
             self.ghost.begin_at(origin);
             let mut base = database.clone();
             base.last_zxid = origin;
-            self.replay = Replay::starting_from(base);
+            self.replay = ExpectedDatabases::starting_from(base);
         }
     }
 

@@ -17,7 +17,7 @@ use super::properties::leadership::Leadership;
 use super::properties::liveness::Liveness;
 use super::properties::restore::Restores;
 use super::properties::{durability, tree};
-use super::replay::Replay;
+use super::replay::ExpectedDatabases;
 use super::verdict::{Invariant, Verdict, Verdicts};
 use crate::protocol::Config;
 use crate::world::World;
@@ -30,7 +30,7 @@ use zablab_store::tree::Database;
 #[derive(Clone, Debug)]
 pub struct Monitor {
     pub(super) ghost: Ghost,
-    pub(super) replay: Replay,
+    pub(super) replay: ExpectedDatabases,
     pub(super) leadership: Leadership,
     pub(super) clients: ClientOrder,
     pub(super) liveness: Liveness,
@@ -63,7 +63,7 @@ impl Monitor {
         let servers = config.machines().count();
         Self {
             ghost: Ghost::new(&config.ensemble, servers),
-            replay: Replay::new(),
+            replay: ExpectedDatabases::new(),
             leadership: Leadership::new(servers),
             clients: ClientOrder::new(),
             liveness: Liveness::new(servers),

@@ -27,12 +27,12 @@ pub(super) trait Observable {
         None
     }
     /// The reply to a client's request, if it has arrived.
-    fn told(&self, client: ClientId, entry: u32) -> Option<Told<'_>>;
+    fn told(&self, client: ClientId, entry: u32) -> Option<ObservedReply<'_>>;
 }
 
 /// An answer that reached a client.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Told<'a> {
+pub(super) struct ObservedReply<'a> {
     pub session: SessionId,
     pub request: &'a Request,
     pub reply: &'a Reply,
@@ -61,13 +61,13 @@ impl Observable for World {
         Some(&self.host(server).member_files.membership)
     }
 
-    fn told(&self, client: ClientId, entry: u32) -> Option<Told<'_>> {
+    fn told(&self, client: ClientId, entry: u32) -> Option<ObservedReply<'_>> {
         let client = self.clients().get(usize::from(client.0))?;
         let invocation = client.history.get(entry as usize)?;
         let RequestOutcome::Told { reply, txn, .. } = &invocation.outcome else {
             return None;
         };
-        Some(Told {
+        Some(ObservedReply {
             session: invocation.session,
             request: &invocation.request,
             reply,

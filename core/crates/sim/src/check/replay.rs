@@ -24,19 +24,19 @@ const LAG_MAX: usize = 256;
 
 /// The expected databases at the positions of the committed sequence.
 #[derive(Clone, Debug)]
-pub(super) struct Replay {
+pub(super) struct ExpectedDatabases {
     /// The database after `places` transactions of the sequence.
     head: Database,
     places: usize,
     /// The checkpoints: a copy of the database after every [`MARK_EVERY`] transactions.
     marks: VectorSync<Arc<Database>>,
     /// The positions at which a restore from a backup replaced the rest of the sequence.
-    turns: VectorSync<Turn>,
+    turns: VectorSync<RestorePosition>,
 }
 
 /// A position at which a restore from a backup replaced the rest of the committed sequence.
 #[derive(Clone, Debug)]
-struct Turn {
+struct RestorePosition {
     places: usize,
     /// The database at this position before any restore.
     before: Arc<Database>,
@@ -44,7 +44,7 @@ struct Turn {
     after: Arc<Database>,
 }
 
-impl Replay {
+impl ExpectedDatabases {
     pub(super) fn new() -> Self {
         Self::starting_from(Database::new())
     }
@@ -85,7 +85,7 @@ impl Replay {
         if places.is_multiple_of(MARK_EVERY) {
             self.marks.push_back_mut(Arc::clone(&after));
         }
-        self.turns.push_back_mut(Turn {
+        self.turns.push_back_mut(RestorePosition {
             places,
             before,
             after,
@@ -116,7 +116,7 @@ impl Replay {
         }
         let mark = places / MARK_EVERY;
         let since = mark * MARK_EVERY;
-        let near = |turn: &&Turn| (since..=places).contains(&turn.places);
+        let near = |turn: &&RestorePosition| (since..=places).contains(&turn.places);
         let turn = self.turns.iter().rev().find(near);
         let marked = || (since, &self.marks[mark]);
         let (from, start) = turn.map_or_else(marked, |turn| (turn.places, &turn.after));
@@ -142,7 +142,7 @@ impl Replay {
 /// transactions that it holds, committed or not. Returns `None` if `zxid` predates the run.
 pub(super) fn expected(
     ghost: &mut Ghost,
-    replay: &mut Replay,
+    replay: &mut ExpectedDatabases,
     server: ServerId,
     zxid: Zxid,
 ) -> Option<Database> {

@@ -22,14 +22,14 @@ pub(super) struct Survey {
     /// The zxid of the newest snapshot that would survive a power loss.
     pub base_durable: Zxid,
     /// The log records after the older of `base` and `base_durable`, in order.
-    pub log: Vec<Found>,
+    pub log: Vec<SurveyedRecord>,
     /// The database that recovery produces, if it accepts the disk.
     pub database: Option<Database>,
 }
 
 /// A record found in a log.
 #[derive(Clone, Debug)]
-pub(super) struct Found {
+pub(super) struct SurveyedRecord {
     pub record: Arc<Record>,
     /// True if it would survive a power loss.
     pub durable: bool,
@@ -79,10 +79,10 @@ fn durable_snapshot(disk: &Disk, tmp: bool) -> Zxid {
 }
 
 /// Every record after `base` that can be read, up to the first damage.
-fn read_log(disk: &Disk, base: Zxid) -> Vec<Found> {
+fn read_log(disk: &Disk, base: Zxid) -> Vec<SurveyedRecord> {
     let found = scan::records(disk, base.next(), LastLog::MayBeTorn).map_while(Result::ok);
     found
-        .map(|f| Found {
+        .map(|f| SurveyedRecord {
             durable: disk.name_is_durable(&f.file)
                 && disk.file(&f.file).is_some_and(|d| d.durable_end() >= f.end),
             record: f.record,

@@ -50,13 +50,13 @@ const OUTCOMES: usize = 4_096;
 
 /// Tracks the activity since the last checkpoint, to estimate the size of the next one.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Growth {
+pub(super) struct CheckpointGrowth {
     bytes: usize,
     sent: usize,
     outcomes: usize,
 }
 
-impl Growth {
+impl CheckpointGrowth {
     pub(super) fn count(&mut self, step: &Step) {
         self.outcomes += step.outcomes.len();
         for outcome in &step.outcomes {

@@ -76,23 +76,23 @@ pub enum Milestone {
 
 /// The classification of one cause or outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Class {
+pub struct Classification {
     pub topic: Topic,
     pub weight: Weight,
     /// The kind of breakpoint that this cause or outcome triggers, if any.
     pub milestone: Option<Milestone>,
 }
 
-const fn class(topic: Topic, weight: Weight) -> Class {
-    Class {
+const fn class(topic: Topic, weight: Weight) -> Classification {
+    Classification {
         topic,
         weight,
         milestone: None,
     }
 }
 
-const fn named(topic: Topic, milestone: Milestone) -> Class {
-    Class {
+const fn named(topic: Topic, milestone: Milestone) -> Classification {
+    Classification {
         topic,
         weight: Weight::Milestone,
         milestone: Some(milestone),
@@ -100,7 +100,7 @@ const fn named(topic: Topic, milestone: Milestone) -> Class {
 }
 
 /// The class of a decision.
-pub const fn decision(decision: &Decision) -> Class {
+pub const fn decision(decision: &Decision) -> Classification {
     use Topic::{Client, Disk, Election, Write};
     use Weight::{Detail, Event, Phase};
     match decision {
@@ -160,7 +160,7 @@ pub const fn decision(decision: &Decision) -> Class {
 }
 
 /// The class of one outcome of a step.
-pub fn outcome(outcome: &Outcome) -> Class {
+pub fn outcome(outcome: &Outcome) -> Classification {
     use Topic::{Client, Disk, Fault};
     use Weight::{Background, Event, Phase};
     match outcome {
@@ -207,7 +207,7 @@ pub fn outcome(outcome: &Outcome) -> Class {
     }
 }
 
-const fn of_effect(effect: &Effect) -> Class {
+const fn of_effect(effect: &Effect) -> Classification {
     use Topic::{Client, Disk, Election, Fault, Write};
     use Weight::{Background, Event, Phase};
     match effect {
@@ -227,7 +227,7 @@ const fn of_effect(effect: &Effect) -> Class {
 }
 
 /// The class of a message that is sent, lost, or arrives.
-fn of_message(message: &Message) -> Class {
+fn of_message(message: &Message) -> Classification {
     let weight = match is_background_message(&message.payload) {
         true => Weight::Background,
         false => Weight::Event,
@@ -284,7 +284,7 @@ pub const fn recipe(state: RecipeState) -> Weight {
 }
 
 /// The class of a step's cause, without regard to the step's outcomes.
-fn cause(step: &Step) -> Class {
+fn cause(step: &Step) -> Classification {
     use Topic::{Client, Disk, Election, Fault};
     use Weight::{Background, Event};
     match &step.cause {
@@ -320,7 +320,7 @@ const fn is_asked_of_client(command: &Command) -> bool {
 }
 
 /// The classes of a step's cause and of all its outcomes.
-pub fn classes(step: &Step) -> impl Iterator<Item = Class> {
+pub fn classes(step: &Step) -> impl Iterator<Item = Classification> {
     let outcomes = step.outcomes.iter().map(outcome);
     std::iter::once(cause(step)).chain(outcomes)
 }
@@ -351,3 +351,7 @@ pub fn is_background_message(payload: &Payload) -> bool {
         Payload::ToServer(_) | Payload::ToClient(_) => false,
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::Classification as Class;

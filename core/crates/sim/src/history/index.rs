@@ -62,7 +62,7 @@ pub struct StepBrief {
 
 /// One step, packed into sixteen bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Packed {
+struct PackedStep {
     at_us: u64,
     /// The number of the step that sent the arriving message, plus one, or 0 if there is none. A run has at most a million steps,
     /// so 32 bits are enough.
@@ -82,11 +82,11 @@ const ACTOR_WORLD: u16 = 1 << 15;
 /// Summaries of all steps, and the sending step of each message in flight.
 #[derive(Clone, Debug, Default)]
 pub struct StepIndex {
-    full: Vec<Arc<[Packed]>>,
+    full: Vec<Arc<[PackedStep]>>,
     /// For each full chunk, the running total of cells (slots on the time axis of the space-time diagram) up to the end of
     /// that chunk.
     cells: Vec<u64>,
-    open: Vec<Packed>,
+    open: Vec<PackedStep>,
     senders: Ordered<u64, u32>,
     /// The time of the last step that was not background activity.
     loud_at: Option<Instant>,
@@ -157,7 +157,7 @@ impl StepIndex {
             flags |= LOUD | silent.map_or(0, |silent| if silent > fold { FOLDED } else { 0 });
             self.loud_at = Some(step.at);
         }
-        self.open.push(Packed {
+        self.open.push(PackedStep {
             at_us: step.at.0,
             sender: sender.map_or(0, |s| s + 1),
             actor: pack_actor(subject(step)),
@@ -237,10 +237,10 @@ impl StepIndex {
     /// The approximate memory use of the index in bytes.
     pub fn bytes(&self) -> usize {
         let packed = self.full.len() * CHUNK + self.open.capacity();
-        packed * size_of::<Packed>() + self.cells.len() * 8 + self.senders.len() * 16
+        packed * size_of::<PackedStep>() + self.cells.len() * 8 + self.senders.len() * 16
     }
 
-    fn packed(&self, step: u64) -> Option<&Packed> {
+    fn packed(&self, step: u64) -> Option<&PackedStep> {
         let step = step as usize;
         match self.full.get(step / CHUNK) {
             Some(chunk) => chunk.get(step % CHUNK),
@@ -249,11 +249,11 @@ impl StepIndex {
     }
 }
 
-fn count(steps: &[Packed]) -> u64 {
+fn count(steps: &[PackedStep]) -> u64 {
     steps.iter().map(|packed| packed.cells()).sum()
 }
 
-impl Packed {
+impl PackedStep {
     /// How many slots this step takes on the time axis of the space-time diagram: one if it is drawn, plus one if a long idle
     /// period precedes it.
     const fn cells(self) -> u64 {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::checkpoint::{Checkpoint, Checkpoints, Growth};
+use super::checkpoint::{Checkpoint, CheckpointGrowth, Checkpoints};
 use super::index::{StepBrief, StepIndex};
 use super::recording::{Beat, Recorded, Recording};
 use super::trial;
@@ -36,11 +36,11 @@ pub enum Keep {
 pub struct Timeline {
     recording: Recording,
     keep: Keep,
-    head: Head,
+    head: TimelineHead,
     last: Option<Step>,
     index: StepIndex,
     checkpoints: Checkpoints,
-    growth: Growth,
+    growth: CheckpointGrowth,
     view: View,
     /// Whether the timeline searches for the cause of a property violation as soon as it occurs, by replaying its recording.
     finds_causes: bool,
@@ -48,7 +48,7 @@ pub struct Timeline {
 
 /// The latest state of a run, and the monitor that checks its invariants.
 #[derive(Clone, Debug)]
-struct Head {
+struct TimelineHead {
     world: World,
     monitor: Monitor,
 }
@@ -77,14 +77,14 @@ impl Timeline {
         let mut timeline = Self {
             recording: Recording::new(config.clone()),
             keep,
-            head: Head {
+            head: TimelineHead {
                 world: World::new(config),
                 monitor,
             },
             last: None,
             index: StepIndex::default(),
             checkpoints: Checkpoints::default(),
-            growth: Growth::default(),
+            growth: CheckpointGrowth::default(),
             view: View::default(),
             finds_causes: true,
         };
@@ -249,14 +249,14 @@ impl Timeline {
         let mut fork = Self {
             recording: self.recording.before(steps),
             keep: self.keep,
-            head: Head {
+            head: TimelineHead {
                 world: start.world.clone(),
                 monitor: start.monitor.clone(),
             },
             last: None,
             index: self.index_before(start),
             checkpoints: self.checkpoints.before(steps),
-            growth: Growth::default(),
+            growth: CheckpointGrowth::default(),
             view: View {
                 here: None,
                 close: self.view.close.up_to(steps).to_vec(),
@@ -324,7 +324,7 @@ impl Timeline {
     }
 
     fn add_step(&mut self, step: Step) -> &Step {
-        let Head { world, monitor } = &mut self.head;
+        let TimelineHead { world, monitor } = &mut self.head;
         monitor.observe(&step, world);
         if self.finds_causes && monitor.has_untested_breach() {
             let (recording, end) = (&self.recording, world.now());

@@ -14,7 +14,7 @@ const GOES_ON: Duration = Duration::from_s(10);
 /// is placed by its recorded step number, which reproduces the original order as long as the two runs match.
 pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
     let config = trial.config(&recording.config);
-    let mut replay = Replay {
+    let mut replay = TrialRun {
         monitor: Monitor::new(&config),
         world: World::new(config),
         trial,
@@ -27,13 +27,13 @@ pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
 
 /// A replay in progress. Its methods return `None` to stop it early, once the property under test is broken or the step
 /// limit is reached.
-struct Replay<'a> {
+struct TrialRun<'a> {
     world: World,
     monitor: Monitor,
     trial: &'a mut Trial,
 }
 
-impl Replay<'_> {
+impl TrialRun<'_> {
     fn commands(&mut self, recording: &Recording) -> Option<()> {
         for recorded in &recording.commands {
             self.up_to(recorded.at, recorded.at_step)?;

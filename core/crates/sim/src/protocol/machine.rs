@@ -5,11 +5,11 @@ use std::sync::Arc;
 use super::decision::Decision;
 use super::membership::Membership;
 use super::zab::packet::Packet;
-use zablab_store::base::{ClientId, ConnId, Duration, ServerId, SessionId, WriteId};
+use zablab_store::base::{ClientId, ConnId, Duration, FsyncId, ServerId, SessionId};
 use zablab_store::model::session::Password;
 use zablab_store::model::{Record, Reply, Request, WatchEvent, Zxid};
 use zablab_store::storage::epochs::EpochRefusal;
-use zablab_store::storage::{FileOp, Refusal, SyncTarget};
+use zablab_store::storage::{FileOp, StartRefusal, SyncTarget};
 use zablab_store::tree::Database;
 
 /// An event that the world passes to a server's state machine.
@@ -32,7 +32,7 @@ pub enum Input {
     /// A timer ran out.
     Fired(Timer),
     /// An fsync finished.
-    Synced(WriteId),
+    Synced(FsyncId),
     /// A write was refused by the disk: no space left.
     DiskFailed,
     /// A packet arrived from a client: either the connect request that opens a connection, or a later request.
@@ -143,7 +143,7 @@ pub enum Effect {
     /// Requests an fsync. The server receives [`Input::Synced`] when the fsync has finished.
     Sync {
         /// Identifies this fsync in [`Input::Synced`].
-        id: WriteId,
+        id: FsyncId,
         /// What must become durable.
         target: SyncTarget,
     },
@@ -222,7 +222,7 @@ impl Timer {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum HaltReason {
     /// Recovery refused the disk.
-    Refused(Refusal),
+    Refused(StartRefusal),
     /// The epoch files contradict the log or each other.
     Epochs(EpochRefusal),
     /// A COMMIT did not match the oldest pending proposal. ZooKeeper: exit code 12.

@@ -18,9 +18,9 @@ macro_rules! switches {
             /// Every switch, in the order of the list.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            pub const fn card(self) -> Card {
+            pub const fn card(self) -> SwitchDescription {
                 match self {
-                    $(Self::$variant => Card {
+                    $(Self::$variant => SwitchDescription {
                         name: $name, issue: $issue, property: $property, lesson: $lesson,
                     },)*
                 }
@@ -31,7 +31,7 @@ macro_rules! switches {
 
 /// The description of a switch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Card {
+pub struct SwitchDescription {
     /// Its name in scripts.
     pub name: &'static str,
     /// The ZooKeeper issue that this fix belongs to. Instead of an issue, it is "own" if only ZabLab has the fix, or "classic" if
@@ -256,6 +256,10 @@ impl Profile {
         off.fold(Switches::all_on(), |s, w| s.with(*w, false))
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::SwitchDescription as Card;
 
 #[cfg(test)]
 mod tests {

@@ -80,7 +80,7 @@ pub fn decode(op: i32, body: &[u8], rules: TreeRules) -> Request {
 
 /// Why a body cannot be decoded.
 #[derive(Clone, Copy)]
-enum Fault {
+enum DecodeError {
     /// It ends early, or has an invalid length.
     Bytes,
     /// A required field is null.
@@ -91,7 +91,7 @@ enum Fault {
     Unexpected,
 }
 
-impl From<Corrupt> for Fault {
+impl From<Corrupt> for DecodeError {
     fn from(_: Corrupt) -> Self {
         Self::Bytes
     }
@@ -103,7 +103,7 @@ struct Body<'a> {
 }
 
 impl Body<'_> {
-    fn malformed(&self, op: i32, fault: Fault) -> Request {
+    fn malformed(&self, op: i32, fault: DecodeError) -> Request {
         let write = matches!(
             op,
             op::CREATE
@@ -117,23 +117,23 @@ impl Body<'_> {
                 | op::CHECK
         );
         let zxid = match (op, fault) {
-            (op::MULTI, Fault::Null) if !self.rules.decodes_before_zxid => Taken::Lost,
-            (_, Fault::Unexpected) => Taken::Nothing,
+            (op::MULTI, DecodeError::Null) if !self.rules.decodes_before_zxid => Taken::Lost,
+            (_, DecodeError::Unexpected) => Taken::Nothing,
             (op::MULTI | op::CREATE_SESSION, _) => Taken::Logged,
-            (_, Fault::Bytes) if write && self.rules.decodes_before_zxid => Taken::Nothing,
+            (_, DecodeError::Bytes) if write && self.rules.decodes_before_zxid => Taken::Nothing,
             _ if write => Taken::Logged,
             _ => Taken::Nothing,
         };
         Request::Malformed { zxid }
     }
 
-    fn request(&mut self, op: i32) -> Result<Request, Fault> {
+    fn request(&mut self, op: i32) -> Result<Request, DecodeError> {
         Ok(match op {
             op::CREATE | op::CREATE2 | op::CREATE_CONTAINER | op::CREATE_TTL => self.create(op)?,
             op::DELETE => {
                 let (path, version) = self.path_and_int()?;
                 Request::Delete {
-                    path: path.ok_or(Fault::Null)?,
+                    path: path.ok_or(DecodeError::Null)?,
                     version,
                 }
             }
@@ -171,7 +171,7 @@ impl Body<'_> {
         })
     }
 
-    fn read(&mut self, op: i32) -> Result<Request, Fault> {
+    fn read(&mut self, op: i32) -> Result<Request, DecodeError> {
         Ok(match op {
             op::EXISTS => {
                 let (path, watch) = self.path_and_watch()?;
@@ -199,11 +199,11 @@ impl Body<'_> {
         })
     }
 
-    fn watch(&mut self, op: i32) -> Result<Request, Fault> {
+    fn watch(&mut self, op: i32) -> Result<Request, DecodeError> {
         Ok(match op {
             op::ADD_WATCH => {
                 let (path, mode) = self.path_and_int()?;
-                let mode = WatchMode::from_code(mode).ok_or(Fault::Word)?;
+                let mode = WatchMode::from_code(mode).ok_or(DecodeError::Word)?;
                 let path = path.unwrap_or_else(|| NOWHERE.to_owned());
                 Request::AddWatch { path, mode }
             }
@@ -236,7 +236,7 @@ impl Body<'_> {
         })
     }
 
-    fn create(&mut self, op: i32) -> Result<Request, Fault> {
+    fn create(&mut self, op: i32) -> Result<Request, DecodeError> {
         let path = self.text()?;
         let data = self.reader.buffer()?.map(Arc::from);
         let acl = self.acl()?;
@@ -255,7 +255,7 @@ impl Body<'_> {
             (Some(path), _) => path,
             // The server checks the flags before the path.
             (None, CreateMode::Other(_)) => String::new(),
-            (None, _) => return Err(Fault::Null),
+            (None, _) => return Err(DecodeError::Null),
         };
         Ok(Request::Create {
             path,
@@ -268,7 +268,7 @@ impl Body<'_> {
 
     /// Decodes a `deleteContainer`. Before 3.9, ZooKeeper does not read its path from the body. The path is then left empty,
     /// so that the server rejects the request.
-    fn delete_container(&mut self) -> Result<Request, Fault> {
+    fn delete_container(&mut self) -> Result<Request, DecodeError> {
         if !self.rules.decodes_before_zxid {
             let path = String::new();
             return Ok(Request::DeleteContainer { path });
@@ -277,7 +277,7 @@ impl Body<'_> {
         Ok(Request::DeleteContainer { path })
     }
 
-    fn reconfig(&mut self) -> Result<Request, Fault> {
+    fn reconfig(&mut self) -> Result<Request, DecodeError> {
         Ok(Request::ChangeMembers(Arc::new(MemberChange {
             joining: self.text()?,
             leaving: self.text()?,
@@ -287,7 +287,7 @@ impl Body<'_> {
     }
 
     /// Decodes an unused int, the scheme and the credentials. Null credentials fail authentication.
-    fn auth(&mut self) -> Result<Request, Fault> {
+    fn auth(&mut self) -> Result<Request, DecodeError> {
         self.reader.int()?;
         let scheme = self.text()?.unwrap_or_default();
         let proof = self.reader.buffer()?.map(<[u8]>::to_vec);
@@ -298,7 +298,7 @@ impl Body<'_> {
         Ok(Request::Auth { scheme, auth })
     }
 
-    fn multi(&mut self) -> Result<Vec<Request>, Fault> {
+    fn multi(&mut self) -> Result<Vec<Request>, DecodeError> {
         let (mut operations, mut null) = (Vec::new(), false);
         while let Some(op) = self.next_operation()? {
             let operation = match op {
@@ -306,28 +306,28 @@ impl Body<'_> {
                     self.create_in_multi(op)
                 }
                 op::DELETE | op::SET_DATA | op::CHECK => self.with_path(op),
-                _ => return Err(Fault::Word),
+                _ => return Err(DecodeError::Word),
             };
             match operation {
-                Err(Fault::Null) => null = true,
+                Err(DecodeError::Null) => null = true,
                 operation => operations.push(operation?),
             }
         }
         if null {
-            return Err(Fault::Null);
+            return Err(DecodeError::Null);
         }
         Ok(operations)
     }
 
     /// Decodes a multi-read. Its reads never set watches. A read without a path becomes malformed, and the reply ends before
     /// it. If all operations are writes, each becomes malformed too, but mixing reads and writes is a decoding error.
-    fn multi_read(&mut self) -> Result<Vec<Request>, Fault> {
+    fn multi_read(&mut self) -> Result<Vec<Request>, DecodeError> {
         let mut reads = Vec::new();
         let mut writes = false;
         while let Some(op) = self.next_operation()? {
             let is_read = matches!(op, op::GET_DATA | op::GET_CHILDREN);
             if !reads.is_empty() && is_read == writes {
-                return Err(Fault::Word);
+                return Err(DecodeError::Word);
             }
             writes = !is_read;
             let read = match op {
@@ -336,13 +336,13 @@ impl Body<'_> {
                     self.create_in_multi(op)
                 }
                 op::DELETE | op::CHECK | op::SET_DATA => self.request(op),
-                _ => return Err(Fault::Word),
+                _ => return Err(DecodeError::Word),
             };
             let watch = false;
             reads.push(match read {
                 Ok(Request::GetData { path, .. }) => Request::GetData { path, watch },
                 Ok(Request::GetChildren { path, .. }) => Request::GetChildren { path, watch },
-                Ok(_) | Err(Fault::Null) => Request::Malformed {
+                Ok(_) | Err(DecodeError::Null) => Request::Malformed {
                     zxid: Taken::Nothing,
                 },
                 Err(fault) => return Err(fault),
@@ -352,7 +352,7 @@ impl Body<'_> {
     }
 
     /// The header of the next operation of a multi: its type, or `None` at the end.
-    fn next_operation(&mut self) -> Result<Option<i32>, Fault> {
+    fn next_operation(&mut self) -> Result<Option<i32>, DecodeError> {
         let op = self.reader.int()?;
         let done = self.reader.bool()?;
         self.reader.int()?;
@@ -360,29 +360,29 @@ impl Body<'_> {
     }
 
     /// An operation of a multi, whose path must not be null.
-    fn with_path(&mut self, op: i32) -> Result<Request, Fault> {
+    fn with_path(&mut self, op: i32) -> Result<Request, DecodeError> {
         let is_null = matches!(self.reader.clone().buffer(), Ok(None));
         let operation = self.request(op);
         match operation {
-            Ok(_) if is_null => Err(Fault::Null),
+            Ok(_) if is_null => Err(DecodeError::Null),
             operation => operation,
         }
     }
 
     /// Decodes a create inside a multi, where the flags decide which kind of create it is.
-    fn create_in_multi(&mut self, op: i32) -> Result<Request, Fault> {
+    fn create_in_multi(&mut self, op: i32) -> Result<Request, DecodeError> {
         let no_acl = self.is_acl_null();
         let mut request = self.with_path(op)?;
         let Request::Create { mode, op: kind, .. } = &mut request else {
-            return Err(Fault::Word);
+            return Err(DecodeError::Word);
         };
         let lives = matches!(mode, CreateMode::Ttl(_) | CreateMode::TtlSequential(_));
         let early = self.rules.decodes_before_zxid && !matches!(kind, CreateOp::Ttl(_));
         if early && no_acl {
-            return Err(Fault::Unexpected);
+            return Err(DecodeError::Unexpected);
         }
         if early && (lives || matches!(mode, CreateMode::Other(_))) {
-            return Err(Fault::Word);
+            return Err(DecodeError::Word);
         }
         *kind = match (*mode, *kind) {
             (CreateMode::Container, _) => CreateOp::Container,
@@ -400,59 +400,59 @@ impl Body<'_> {
         skipped && ahead.int().is_ok_and(|count| count < 0)
     }
 
-    fn path_and_watch(&mut self) -> Result<(String, bool), Fault> {
+    fn path_and_watch(&mut self) -> Result<(String, bool), DecodeError> {
         let path = self.text()?;
         let watch = self.reader.bool()?;
-        Ok((path.ok_or(Fault::Null)?, watch))
+        Ok((path.ok_or(DecodeError::Null)?, watch))
     }
 
-    fn path_and_int(&mut self) -> Result<(Option<String>, i32), Fault> {
+    fn path_and_int(&mut self) -> Result<(Option<String>, i32), DecodeError> {
         Ok((self.text()?, self.reader.int()?))
     }
 
-    fn path_and_kind(&mut self) -> Result<(Option<String>, WatchKind), Fault> {
+    fn path_and_kind(&mut self) -> Result<(Option<String>, WatchKind), DecodeError> {
         let (path, kind) = self.path_and_int()?;
-        let kind = WatchKind::from_code(kind).ok_or(Fault::Word)?;
+        let kind = WatchKind::from_code(kind).ok_or(DecodeError::Word)?;
         let by_mode = matches!(kind, WatchKind::Persistent | WatchKind::Recursive);
         if by_mode && !self.rules.watch_modes_are_independent {
-            return Err(Fault::Word);
+            return Err(DecodeError::Word);
         }
         Ok((path, kind))
     }
 
     /// Replaces a null watch path with `NOWHERE`, a path whose watches never fire. Before ZooKeeper 3.9 a null path is an error.
-    fn or_nowhere(&self, path: Option<String>) -> Result<String, Fault> {
+    fn or_nowhere(&self, path: Option<String>) -> Result<String, DecodeError> {
         match path {
             None if self.rules.decodes_before_zxid => Ok(NOWHERE.to_owned()),
-            path => path.ok_or(Fault::Null),
+            path => path.ok_or(DecodeError::Null),
         }
     }
 
-    fn path(&mut self) -> Result<String, Fault> {
-        self.text()?.ok_or(Fault::Null)
+    fn path(&mut self) -> Result<String, DecodeError> {
+        self.text()?.ok_or(DecodeError::Null)
     }
 
     /// A string, or null.
-    fn text(&mut self) -> Result<Option<String>, Fault> {
+    fn text(&mut self) -> Result<Option<String>, DecodeError> {
         let bytes = self.reader.buffer()?;
         Ok(bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned()))
     }
 
     /// Decodes a vector of strings. Neither the vector nor any of its strings may be null.
-    fn texts(&mut self) -> Result<Vec<String>, Fault> {
+    fn texts(&mut self) -> Result<Vec<String>, DecodeError> {
         let is_null = self.reader.clone().int()? < 0;
         let texts = self.reader.vector(|r| {
             let bytes = r.buffer()?;
             Ok(bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned()))
         })?;
         let texts: Option<Vec<String>> = texts.into_iter().collect();
-        texts.filter(|_| !is_null).ok_or(Fault::Null)
+        texts.filter(|_| !is_null).ok_or(DecodeError::Null)
     }
 
     /// Decodes a vector of paths. The vector must not be null, and a null element becomes `NOWHERE`.
-    fn texts_or_nowhere(&mut self) -> Result<Vec<String>, Fault> {
+    fn texts_or_nowhere(&mut self) -> Result<Vec<String>, DecodeError> {
         if self.reader.clone().int()? < 0 {
-            return Err(Fault::Null);
+            return Err(DecodeError::Null);
         }
         Ok(self.reader.vector(|r| {
             let bytes = r.buffer()?.map(String::from_utf8_lossy);
@@ -461,7 +461,7 @@ impl Body<'_> {
     }
 
     /// Decodes an ACL. A null list reads as empty, and each scheme and id may be null.
-    fn acl(&mut self) -> Result<Vec<Acl>, Fault> {
+    fn acl(&mut self) -> Result<Vec<Acl>, DecodeError> {
         Ok(self.reader.vector(|r| {
             let perms = r.int()?;
             let scheme = r.buffer()?.map(String::from_utf8_lossy);

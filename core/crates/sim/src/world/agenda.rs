@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use super::message::Message;
 use crate::protocol::Timer;
-use zablab_store::base::{ClientId, ConnId, Instant, Ordered, ServerId, WriteId};
+use zablab_store::base::{ClientId, ConnId, FsyncId, Instant, Ordered, ServerId};
 use zablab_store::model::Record;
 use zablab_store::storage::SyncTicket;
 
 /// An event's key in the queue: its time and a sequence number.
-pub type Slot = (Instant, u64);
+pub type EventKey = (Instant, u64);
 
 /// A scheduled event. It happens unless it is cancelled.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub struct SyncDone {
     pub server: ServerId,
     /// Identifies the server process that requested the fsync, so that a restarted process is not notified.
     pub incarnation: u64,
-    pub id: WriteId,
+    pub id: FsyncId,
     /// The changes that this fsync makes durable.
     pub ticket: SyncTicket,
     /// The log records that it makes durable.
@@ -74,25 +74,25 @@ pub enum Signal {
     /// The disk refused a write.
     DiskFailed,
     /// An fsync finished while the process was paused.
-    Synced(WriteId),
+    Synced(FsyncId),
 }
 
 /// The queue of scheduled events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Agenda {
-    events: Ordered<Slot, Event>,
+    events: Ordered<EventKey, Event>,
     planned: u64,
 }
 
 impl Agenda {
-    pub fn plan(&mut self, at: Instant, event: Event) -> Slot {
+    pub fn plan(&mut self, at: Instant, event: Event) -> EventKey {
         self.planned += 1;
         let slot = (at, self.planned);
         self.events.insert(slot, event);
         slot
     }
 
-    pub fn cancel(&mut self, slot: Slot) {
+    pub fn cancel(&mut self, slot: EventKey) {
         self.events.remove(&slot);
     }
 
@@ -115,7 +115,7 @@ impl Agenda {
     pub fn take_due(&mut self, at: Instant, wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
         let due = self.events.iter().take_while(|((due, _), _)| *due <= at);
         let wanted = due.filter(|((due, _), e)| *due == at && wanted(e));
-        let slots: Vec<Slot> = wanted.map(|(slot, _)| *slot).collect();
+        let slots: Vec<EventKey> = wanted.map(|(slot, _)| *slot).collect();
         let taken = slots.into_iter().filter_map(|s| self.events.remove(&s));
         taken.collect()
     }
@@ -128,7 +128,7 @@ impl Agenda {
     /// Removes and returns, in order, the events that match `wanted`.
     pub fn take(&mut self, wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
         let found = self.events.iter().filter(|(_, event)| wanted(event));
-        let slots: Vec<Slot> = found.map(|(slot, _)| *slot).collect();
+        let slots: Vec<EventKey> = found.map(|(slot, _)| *slot).collect();
         let taken = slots.into_iter().filter_map(|s| self.events.remove(&s));
         taken.collect()
     }
@@ -148,3 +148,7 @@ impl Agenda {
         self.events.retain(|_, e| !gone(e));
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::EventKey as Slot;

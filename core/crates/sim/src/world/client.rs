@@ -23,7 +23,7 @@ use std::sync::Arc;
 use rpds::VectorSync;
 use serde::Serialize;
 
-use super::agenda::{Event, Slot};
+use super::agenda::{Event, EventKey};
 use super::programs::Running;
 use super::watching::ClientWatches;
 use zablab_store::base::{
@@ -104,7 +104,7 @@ pub enum RequestOutcome {
 
 /// A watch event that a client received.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Notice {
+pub struct ReceivedEvent {
     pub event: Arc<WatchEvent>,
     pub at: Instant,
     pub server: ServerId,
@@ -171,7 +171,7 @@ pub struct Client {
     /// All its requests and their outcomes.
     pub history: VectorSync<Arc<Invocation>>,
     /// All watch events that it received.
-    pub events: VectorSync<Arc<Notice>>,
+    pub events: VectorSync<Arc<ReceivedEvent>>,
     pub watches: ClientWatches,
     /// Whether the client accepts a server in read-only mode.
     pub accepts_read_only: bool,
@@ -206,7 +206,7 @@ pub struct Client {
     pub(super) last_heard: Instant,
     /// When a server last sent anything or accepted a connection.
     pub(super) last_sign: Instant,
-    pub(super) wake: Option<Slot>,
+    pub(super) wake: Option<EventKey>,
 }
 
 impl Client {
@@ -352,3 +352,7 @@ impl Client {
         }
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ReceivedEvent as Notice;

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
-use super::agenda::{Event, Slot};
+use super::agenda::{Event, EventKey};
 use super::client::{
-    AUTH_XID, Client, ClientState, Connection, Invocation, Notice, Obstacle, PING_XID,
+    AUTH_XID, Client, ClientState, Connection, Invocation, Obstacle, PING_XID, ReceivedEvent,
     RequestOutcome, SET_WATCHES_XID,
 };
 use super::dice::Drawer;
@@ -41,7 +41,7 @@ impl World {
         if let Some(slot) = self.client_mut(id).wake.take() {
             self.agenda.cancel(slot);
         }
-        let slot: Slot = self.agenda.plan(self.now + after, Event::ClientWake(id));
+        let slot: EventKey = self.agenda.plan(self.now + after, Event::ClientWake(id));
         self.client_mut(id).wake = Some(slot);
     }
 
@@ -274,7 +274,7 @@ impl World {
         let server = client.server.unwrap_or(ServerId(0));
         client.watches.fired(&event);
         let entry = client.events.len() as u32;
-        client.events.push_back_mut(Arc::new(Notice {
+        client.events.push_back_mut(Arc::new(ReceivedEvent {
             event: Arc::clone(&event),
             at,
             server,

@@ -19,7 +19,7 @@ use crate::protocol::config::Range;
 use crate::protocol::zab::Packet;
 use crate::protocol::zab::peer::Cx;
 use crate::protocol::{Decision, Effect, Input, Outbox, Timer};
-use zablab_store::base::{ConnId, Duration, Instant, Queue, ServerId, StepId, WriteId};
+use zablab_store::base::{ConnId, Duration, FsyncId, Instant, Queue, ServerId, StepId};
 use zablab_store::model::Record;
 use zablab_store::storage::{FileName, FileOp, SyncTarget};
 
@@ -190,7 +190,7 @@ impl World {
         }
     }
 
-    fn sync(&mut self, id: ServerId, write: WriteId, target: &SyncTarget) {
+    fn sync(&mut self, id: ServerId, write: FsyncId, target: &SyncTarget) {
         let Range { lo, hi } = self.config.fsync;
         let latency = self.dice.of(Drawer::Disk(id)).duration(lo, hi);
         let now = self.now;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::agenda::{Event, Slot};
+use super::agenda::{Event, EventKey};
 use super::members::MemberFiles;
 use crate::protocol::zab::Peer;
 use crate::protocol::{HaltReason, Membership, Timer};
@@ -51,7 +51,7 @@ pub struct Host {
     pub(super) disk_free_at: Instant,
     pub(super) disk_failed: bool,
     pub(super) epoch_renamed: bool,
-    pub(super) timers: [Option<Slot>; Timer::ALL.len()],
+    pub(super) timers: [Option<EventKey>; Timer::ALL.len()],
     pub(super) held: Queue<Event>,
     pub(super) unsynced: Queue<(FileName, Arc<Record>)>,
 }

@@ -57,6 +57,10 @@ pub use programs::Running;
 pub use recipe::{Recipe, RecipeState, Standing};
 pub use refusal::Refusal;
 pub use step::{Actor, Cause, Outcome, Step};
-pub use store::{Store, StoreWrite};
+pub use store::{ExternalStore, StoreWrite};
 pub use vault::{Backup, BackupKind, RestoreOrder, Vault, VaultEvent, VaultOrder};
 pub use world::World;
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ExternalStore as Store;

@@ -7,7 +7,7 @@ use super::agenda::{Event, Signal};
 use super::client::CLIENTS_MAX;
 use super::command::{Command, CrashKind, CrashPoint, DiskFault, Endpoint};
 use super::host::DownReason;
-use super::links::network::{Channel, Conn, Held};
+use super::links::network::{Channel, Conn, HeldEvent};
 use super::message::{End, Message};
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
@@ -383,7 +383,7 @@ impl World {
         });
         let me = End::Server(id);
         self.lose(|m| m.to == me || power && m.from == me, outcomes);
-        let kept = |held: &Held| held.to != me && held.from != me;
+        let kept = |held: &HeldEvent| held.to != me && held.from != me;
         self.network.held.retain(kept);
         let conns: Vec<Conn> = self.conns_of(id);
         for conn in conns {

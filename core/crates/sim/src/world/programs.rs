@@ -6,9 +6,11 @@
 
 use std::sync::Arc;
 
-use super::agenda::{Event, Slot};
+use super::agenda::{Event, EventKey};
 use super::client::Client;
-use super::recipe::{Program, ProgramEffect, ProgramEvent, Recipe, RecipeState, Standing, Tag};
+use super::recipe::{
+    ProgramEffect, ProgramEvent, Recipe, RecipeProgram, RecipeState, Standing, Tag,
+};
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
 use super::world::World;
@@ -25,11 +27,11 @@ pub struct Running {
     pub standing: Standing,
     /// When it entered that state.
     pub since: Instant,
-    program: Program,
+    program: RecipeProgram,
     /// The recipe's unanswered requests. Each is an index into the client's request history, and the tag (id) that the
     /// recipe gave the request.
     asked: Vec<(u32, Tag)>,
-    pub(super) wake: Option<Slot>,
+    pub(super) wake: Option<EventKey>,
 }
 
 impl Running {
@@ -68,7 +70,7 @@ impl World {
             return Err(Refusal::RunsRecipe(client.name.clone()));
         }
         client.runs += 1;
-        let program = Program::new(recipe, path, &client.name, client.runs);
+        let program = RecipeProgram::new(recipe, path, &client.name, client.runs);
         client.running = Some(Box::new(Running {
             recipe,
             path: path.into(),

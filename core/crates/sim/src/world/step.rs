@@ -12,7 +12,7 @@ use super::recipe::{Recipe, Standing};
 use super::vault::VaultEvent;
 use crate::protocol::zab::state::Status;
 use crate::protocol::{Effect, Timer};
-use zablab_store::base::{ClientId, Instant, Mix, ServerId, StepId, WriteId};
+use zablab_store::base::{ClientId, FsyncId, Instant, Mix, ServerId, StepId};
 use zablab_store::model::{Record, Zxid};
 use zablab_store::storage::PowerLoss;
 
@@ -57,7 +57,7 @@ pub enum Cause {
     Timer(Timer),
     /// An fsync finished.
     Synced {
-        id: WriteId,
+        id: FsyncId,
         /// The log records that became durable, in order.
         records: Vec<Arc<Record>>,
     },

@@ -23,7 +23,7 @@ pub struct StoreWrite {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Store {
+pub struct ExternalStore {
     fencing: bool,
     writes: VectorSync<StoreWrite>,
     highest: Option<Zxid>,
@@ -31,7 +31,7 @@ pub struct Store {
     refused: u32,
 }
 
-impl Default for Store {
+impl Default for ExternalStore {
     fn default() -> Self {
         Self {
             fencing: false,
@@ -43,7 +43,7 @@ impl Default for Store {
     }
 }
 
-impl Store {
+impl ExternalStore {
     /// Whether the store rejects a write whose token is lower than one it has seen.
     pub const fn fencing(&self) -> bool {
         self.fencing
@@ -97,17 +97,21 @@ impl Store {
     }
 }
 
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ExternalStore as Store;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn write(store: &mut Store, client: u16, token: i64) -> bool {
+    fn write(store: &mut ExternalStore, client: u16, token: i64) -> bool {
         store.write(ClientId(client), Zxid(token), Instant::ZERO)
     }
 
     #[test]
     fn without_fencing_an_old_token_is_taken_and_noted() {
-        let mut store = Store::default();
+        let mut store = ExternalStore::default();
         assert!(write(&mut store, 0, 5) && write(&mut store, 1, 9) && store.is_in_order());
         assert!(write(&mut store, 0, 5));
         assert!(!store.is_in_order());
@@ -117,7 +121,7 @@ mod tests {
 
     #[test]
     fn with_fencing_an_old_token_is_refused_and_the_same_one_is_not() {
-        let mut store = Store::default();
+        let mut store = ExternalStore::default();
         store.set_fencing(true);
         assert!(write(&mut store, 0, 5) && write(&mut store, 0, 5) && write(&mut store, 1, 9));
         assert!(!write(&mut store, 0, 5));

@@ -13,16 +13,16 @@ use zablab_store::base::Gather;
 use zablab_store::model::watch::{WatchKind, WatchList, WatchMode};
 use zablab_store::model::{ErrorCode, EventKind, Request, WatchEvent};
 
-type Paths = BTreeSet<Arc<str>>;
+type WatchedPaths = BTreeSet<Arc<str>>;
 
 /// A client's watches, by kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientWatches {
-    data: Paths,
-    exist: Paths,
-    children: Paths,
-    persistent: Paths,
-    recursive: Paths,
+    data: WatchedPaths,
+    exist: WatchedPaths,
+    children: WatchedPaths,
+    persistent: WatchedPaths,
+    recursive: WatchedPaths,
 }
 
 impl ClientWatches {
@@ -52,7 +52,7 @@ impl ClientWatches {
 
     /// The watches to send on a new connection.
     pub fn list(&self) -> WatchList {
-        let strings = |paths: &Paths| paths.iter().map(|path| path.to_string()).collect();
+        let strings = |paths: &WatchedPaths| paths.iter().map(|path| path.to_string()).collect();
         WatchList {
             data: strings(&self.data),
             exist: strings(&self.exist),
@@ -118,7 +118,7 @@ impl ClientWatches {
     }
 }
 
-fn add(paths: &mut Paths, path: &str) {
+fn add(paths: &mut WatchedPaths, path: &str) {
     paths.insert(path.into());
 }
 

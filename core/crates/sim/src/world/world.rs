@@ -12,9 +12,9 @@ use super::links::network::Network;
 use super::message::{End, Message, Payload};
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
-use super::store::Store;
+use super::store::ExternalStore;
 use super::traps::Traps;
-use super::vault::{Restoring, Vault};
+use super::vault::{JointRestore, Vault};
 use crate::protocol::config::Config;
 use crate::protocol::zab::peer::Peer;
 use crate::protocol::zab::state::{Phase, Status};
@@ -34,9 +34,9 @@ pub struct World {
     pub(super) members: Arc<Members>,
     pub(super) network: Network,
     pub(super) clients: Vec<Client>,
-    pub(super) store: Store,
+    pub(super) store: ExternalStore,
     pub(super) vault: Vault,
-    pub(super) restoring: Option<Arc<Restoring>>,
+    pub(super) restoring: Option<Arc<JointRestore>>,
     pub(super) traps: Traps,
     pub(super) dice: AllDice,
     pub(super) messages: u64,
@@ -56,7 +56,7 @@ impl World {
             members: first.active,
             network: Network::default(),
             clients: Vec::new(),
-            store: Store::default(),
+            store: ExternalStore::default(),
             vault: Vault::default(),
             restoring: None,
             traps: Traps::default(),
@@ -129,7 +129,7 @@ impl World {
     }
 
     /// The external store that lock holders write to, see [`super::store`].
-    pub const fn store(&self) -> &Store {
+    pub const fn store(&self) -> &ExternalStore {
         &self.store
     }
 

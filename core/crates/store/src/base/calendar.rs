@@ -10,7 +10,7 @@ const MONTHS: [&str; 12] = [
 
 /// A UTC date and time. It is displayed like Java's `Date`: `Fri Nov 20 09:48:26 UTC 2026`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct DateTime {
     pub year: i64,
     /// Month, 1 to 12.
     pub month: i64,
@@ -23,7 +23,7 @@ pub struct Moment {
     weekday: usize,
 }
 
-impl Moment {
+impl DateTime {
     /// The moment `ms` milliseconds after the start of 1970.
     pub fn of_ms(ms: i64) -> Self {
         let seconds = ms.div_euclid(1_000);
@@ -40,7 +40,7 @@ impl Moment {
     }
 }
 
-impl fmt::Display for Moment {
+impl fmt::Display for DateTime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (weekday, month) = (DAYS[self.weekday], MONTHS[(self.month - 1) as usize]);
         let ([hour, minute, second], day, year) = (self.time, self.day, self.year);
@@ -69,6 +69,10 @@ fn civil(days: i64) -> (i64, i64, i64) {
     (year, month, day)
 }
 
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::DateTime as Moment;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -87,9 +91,9 @@ mod tests {
             (4_107_542_400_000, "Mon Mar 01 00:00:00 UTC 2100"),
             (253_402_300_799_000, "Fri Dec 31 23:59:59 UTC 9999"),
         ] {
-            assert_eq!(Moment::of_ms(ms).to_string(), text, "{ms}");
+            assert_eq!(DateTime::of_ms(ms).to_string(), text, "{ms}");
         }
-        assert_eq!(Moment::of_ms(-1).ms, 999);
+        assert_eq!(DateTime::of_ms(-1).ms, 999);
     }
 
     /// Checks `civil` against a simple day-by-day count over 400 years.
@@ -117,7 +121,7 @@ mod tests {
     #[test]
     fn no_time_is_too_far_away() {
         for ms in [i64::MIN, i64::MAX] {
-            assert!(Moment::of_ms(ms).to_string().contains(" UTC "));
+            assert!(DateTime::of_ms(ms).to_string().contains(" UTC "));
         }
     }
 }

@@ -28,7 +28,7 @@ pub struct StepId(pub u64);
 
 /// Identifies an fsync request. Numbering restarts at 1 each time the server starts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct WriteId(pub u64);
+pub struct FsyncId(pub u64);
 
 /// Identifies a connection. Numbering starts at 1, and a number is never reused within a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -51,3 +51,7 @@ impl fmt::Display for StepId {
         write!(f, "#{}", self.0)
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::FsyncId as WriteId;

@@ -15,9 +15,9 @@ pub mod rng;
 pub mod step_log;
 pub mod time;
 
-pub use calendar::Moment;
+pub use calendar::DateTime;
 pub use hash::Mix;
-pub use id::{ClientId, ConnId, ServerId, SessionId, StepId, WriteId};
+pub use id::{ClientId, ConnId, FsyncId, ServerId, SessionId, StepId};
 pub use lang::{Lang, Text};
 pub use order::{Gather, Order};
 pub use ordered::Ordered;
@@ -25,3 +25,7 @@ pub use queue::Queue;
 pub use rng::Dice;
 pub use step_log::StepLog;
 pub use time::{Duration, Instant};
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{DateTime as Moment, FsyncId as WriteId};

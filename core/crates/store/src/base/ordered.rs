@@ -14,13 +14,13 @@ use std::sync::Arc;
 /// The maximum number of entries in a chunk.
 const CHUNK: usize = 32;
 
-type Chunk<K, V> = Arc<Vec<(K, V)>>;
+type MapChunk<K, V> = Arc<Vec<(K, V)>>;
 
 /// A sorted map with copy-on-write chunks.
 #[derive(Clone, Debug)]
 pub struct Ordered<K, V> {
     /// The entries in descending key order, both across chunks and within each chunk. No chunk is empty.
-    chunks: Vec<Chunk<K, V>>,
+    chunks: Vec<MapChunk<K, V>>,
     len: usize,
 }
 
@@ -101,7 +101,7 @@ impl<K: Ord, V> Ordered<K, V> {
         K: std::borrow::Borrow<Q>,
         Q: Ord + ?Sized,
     {
-        let larger = |chunk: &Chunk<K, V>| chunk.last().is_some_and(|(k, _)| k.borrow() > key);
+        let larger = |chunk: &MapChunk<K, V>| chunk.last().is_some_and(|(k, _)| k.borrow() > key);
         self.chunks.partition_point(larger)
     }
 }

@@ -46,7 +46,9 @@ impl Members {
     /// Parses the data of a `reconfig` transaction. Returns `None` if it is malformed or describes a hierarchical quorum.
     pub fn parse(data: &[u8]) -> Option<Self> {
         let (lines, version) = std::str::from_utf8(data).ok()?.rsplit_once("version=")?;
-        let members = lines.lines().map(|line| Some(Line::parse(line)?.member));
+        let members = lines
+            .lines()
+            .map(|line| Some(MemberLine::parse(line)?.member));
         Some(Self {
             ensemble: Ensemble::of(members.collect::<Option<Vec<_>>>()?),
             version: Zxid(i64::from_str_radix(version.trim(), 16).ok()?),
@@ -79,7 +81,7 @@ impl Member {
 
     /// Reads a line of the form that [`Self::line`] writes, with any address.
     pub fn parse(line: &str) -> Option<Self> {
-        Line::parse(line).map(|line| line.member)
+        MemberLine::parse(line).map(|line| line.member)
     }
 }
 
@@ -164,7 +166,7 @@ impl MemberChange {
             members.retain(|member| i64::from(member.id.0) != id);
         }
         for line in self.joining.iter().flat_map(|lines| entries(lines)) {
-            let line = Line::parse(line).filter(|line| line.has_client_port)?;
+            let line = MemberLine::parse(line).filter(|line| line.has_client_port)?;
             if members.iter().any(|other| line.takes_address_of(other.id)) {
                 return None;
             }
@@ -180,14 +182,14 @@ fn entries(list: &str) -> impl Iterator<Item = &str> {
 }
 
 /// A parsed line of a member list, such as `server.4=host:2888:3888:observer;2181`.
-struct Line<'a> {
+struct MemberLine<'a> {
     member: Member,
     host: &'a str,
     ports: [&'a str; 2],
     has_client_port: bool,
 }
 
-impl<'a> Line<'a> {
+impl<'a> MemberLine<'a> {
     fn parse(line: &'a str) -> Option<Self> {
         let (key, value) = line.split_once('=')?;
         let id = key.rsplit('.').next()?.trim().parse().ok()?;

@@ -19,7 +19,7 @@ use serde::Serialize;
 
 use super::content::Content;
 use super::corrupt::{Corrupt, Why};
-use super::fields::{Field, Name, Notes, Value};
+use super::fields::{Field, Name, RecordedFields, Value};
 use super::log_reader::{LogFile, StopWhy};
 use super::op::FileName;
 use super::scan::zxid_in_name;
@@ -148,10 +148,10 @@ pub struct Anatomy {
     kind: FileKind,
     /// Where each part starts; it ends where the next one starts.
     starts: Vec<(u64, PartKind)>,
-    work: Work,
+    work: AnatomyPhase,
 }
 
-enum Work {
+enum AnatomyPhase {
     Log(LogFile),
     Snapshot(Box<Items>),
     Done,
@@ -164,7 +164,7 @@ impl Anatomy {
         let mut anatomy = Self {
             kind,
             starts: Vec::new(),
-            work: Work::Done,
+            work: AnatomyPhase::Done,
             name,
             content,
         };
@@ -191,7 +191,7 @@ impl Anatomy {
                 log.go_to(end);
                 self.starts.truncate(whole);
                 self.content = content.clone();
-                self.work = Work::Log(log);
+                self.work = AnatomyPhase::Log(log);
                 self
             }
             _ => Self::new(self.name, content.clone()),
@@ -202,21 +202,21 @@ impl Anatomy {
     pub fn advance(&mut self, bytes: u64) -> bool {
         let until = self.done().saturating_add(bytes);
         while self.done() < until {
-            match std::mem::replace(&mut self.work, Work::Done) {
-                Work::Log(log) => self.pass_record(log),
-                Work::Snapshot(items) => self.pass_item(items),
-                Work::Done => break,
+            match std::mem::replace(&mut self.work, AnatomyPhase::Done) {
+                AnatomyPhase::Log(log) => self.pass_record(log),
+                AnatomyPhase::Snapshot(items) => self.pass_item(items),
+                AnatomyPhase::Done => break,
             }
         }
-        matches!(self.work, Work::Done)
+        matches!(self.work, AnatomyPhase::Done)
     }
 
     /// The number of bytes scanned so far.
     pub fn done(&self) -> u64 {
         match &self.work {
-            Work::Log(log) => log.offset(),
-            Work::Snapshot(items) => items.position(),
-            Work::Done => self.content.len(),
+            AnatomyPhase::Log(log) => log.offset(),
+            AnatomyPhase::Snapshot(items) => items.position(),
+            AnatomyPhase::Done => self.content.len(),
         }
     }
 
@@ -278,7 +278,7 @@ impl Anatomy {
     pub fn dissect(&self, part: &Part) -> (Vec<Field>, PartStatus) {
         let Part { at, kind } = part;
         let covered = |name| {
-            let mut notes = Notes::from(at.start);
+            let mut notes = RecordedFields::from(at.start);
             notes.cover(name, at.end);
             notes.into_fields()
         };
@@ -295,7 +295,7 @@ impl Anatomy {
             PartKind::Packed => (covered(Name::Packed), PartStatus::Whole),
             PartKind::Text => {
                 let text = String::from_utf8_lossy(&self.content.read(at.clone())).into_owned();
-                let mut notes = Notes::from(at.start);
+                let mut notes = RecordedFields::from(at.start);
                 notes.add(Name::Text, at.end, Value::Text(text));
                 (notes.into_fields(), self.verdict_of_text())
             }
@@ -310,7 +310,7 @@ impl Anatomy {
             FileKind::Log => match LogFile::open(self.name.clone(), self.content.clone()) {
                 Ok(log) => {
                     self.starts.push((0, PartKind::Header));
-                    self.work = Work::Log(log);
+                    self.work = AnatomyPhase::Log(log);
                 }
                 Err(corrupt) if corrupt.why == Why::End => {
                     self.starts.push((0, PartKind::Header));
@@ -322,7 +322,7 @@ impl Anatomy {
                 let items = Items::open(packing, self.content.clone(), true);
                 match items {
                     Ok(items) if packing == Packing::Plain => {
-                        self.work = Work::Snapshot(Box::new(items));
+                        self.work = AnatomyPhase::Snapshot(Box::new(items));
                     }
                     _ => self.starts.push((0, PartKind::Packed)),
                 }
@@ -338,7 +338,7 @@ impl Anatomy {
                 self.starts.push((at, PartKind::Record(passed.zxid)));
                 // A record that lacks its end-of-record byte ends the log, unless a valid record follows it.
                 if passed.ended || matches!(log.clone().next_record(), Ok(Ok(_))) {
-                    self.work = Work::Log(log);
+                    self.work = AnatomyPhase::Log(log);
                 } else {
                     self.end_at(passed.end, PartKind::Unread);
                 }
@@ -354,7 +354,7 @@ impl Anatomy {
             Ok(Some(item)) => {
                 let kind = PartKind::Item(kind_of(&item), place);
                 self.starts.push((place.at(), kind));
-                self.work = Work::Snapshot(items);
+                self.work = AnatomyPhase::Snapshot(items);
             }
             Ok(None) => self.end_at(place.at(), PartKind::Unread),
             Err(Corrupt { why, .. }) => {
@@ -401,7 +401,7 @@ impl Anatomy {
         };
         if matches!(verdict, PartStatus::Torn(_)) {
             // Do not show fields decoded from bytes that were never written.
-            let mut notes = Notes::from(at.start);
+            let mut notes = RecordedFields::from(at.start);
             for field in fields.into_iter().filter(|field| field.at.end <= data_end) {
                 notes.add(field.name, field.at.end, field.value);
             }
@@ -418,7 +418,7 @@ impl Anatomy {
             Err(Corrupt { why: Why::End, .. }) => PartStatus::Torn(at.end - at.start),
             Err(corrupt) => PartStatus::Damaged(corrupt.why),
         };
-        let mut notes = Notes::from(at.start);
+        let mut notes = RecordedFields::from(at.start);
         for field in items.into_fields() {
             notes.add(field.name, field.at.end, field.value);
         }

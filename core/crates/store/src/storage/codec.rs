@@ -17,7 +17,7 @@
 use std::sync::Arc;
 
 use super::corrupt::{Corrupt, Why};
-use super::fields::{Name, Named};
+use super::fields::{FieldReader, Name};
 use super::jute::Writer;
 use crate::base::SessionId;
 use crate::model::{Record, Txn, TxnBody, TxnHeader, Zxid, txn::Data};
@@ -58,11 +58,11 @@ pub fn encode_txn(txn: &Txn) -> Arc<[u8]> {
 
 /// Decodes the payload of a log record.
 pub fn decode_txn(payload: &[u8]) -> Result<Txn, Corrupt> {
-    read_txn(&mut Named::new(payload))
+    read_txn(&mut FieldReader::new(payload))
 }
 
 /// Decodes a payload. The reader `r` is told the name of each field, so that a file viewer can label the bytes.
-pub fn read_txn(r: &mut Named<'_, '_>) -> Result<Txn, Corrupt> {
+pub fn read_txn(r: &mut FieldReader<'_, '_>) -> Result<Txn, Corrupt> {
     let header = read_header(r)?;
     let code = r.int(Name::Type)?;
     let body = match code {
@@ -83,11 +83,11 @@ pub fn read_txn(r: &mut Named<'_, '_>) -> Result<Txn, Corrupt> {
 
 /// Reads the zxid from a payload. Only the header needs to be present.
 pub fn zxid_of(start: &[u8]) -> Option<Zxid> {
-    let header = read_header(&mut Named::new(start)).ok()?;
+    let header = read_header(&mut FieldReader::new(start)).ok()?;
     Some(header.zxid)
 }
 
-fn read_header(r: &mut Named<'_, '_>) -> Result<TxnHeader, Corrupt> {
+fn read_header(r: &mut FieldReader<'_, '_>) -> Result<TxnHeader, Corrupt> {
     Ok(TxnHeader {
         session: SessionId(r.long(Name::Session)?),
         cxid: r.int(Name::Cxid)?,
@@ -182,7 +182,7 @@ fn write_body(w: &mut Writer, body: &TxnBody) {
 
 /// Reads one operation of a multi. Invalid content is not an error here, because servers only examine it
 /// when they apply it.
-fn read_part(r: &mut Named<'_, '_>) -> Result<TxnBody, Corrupt> {
+fn read_part(r: &mut FieldReader<'_, '_>) -> Result<TxnBody, Corrupt> {
     let code = r.int(Name::PartType)?;
     let Some(bytes) = r.counted(Name::PartLength)? else {
         return Ok(TxnBody::Unread { code, bytes: None });
@@ -201,7 +201,7 @@ fn read_part(r: &mut Named<'_, '_>) -> Result<TxnBody, Corrupt> {
     }))
 }
 
-fn read_body(r: &mut Named<'_, '_>, code: i32) -> Result<TxnBody, Corrupt> {
+fn read_body(r: &mut FieldReader<'_, '_>, code: i32) -> Result<TxnBody, Corrupt> {
     Ok(match code {
         1 | 15 => {
             let (path, data, acl) = read_node(r)?;
@@ -287,7 +287,7 @@ fn read_body(r: &mut Named<'_, '_>, code: i32) -> Result<TxnBody, Corrupt> {
 }
 
 fn read_node(
-    r: &mut Named<'_, '_>,
+    r: &mut FieldReader<'_, '_>,
 ) -> Result<(String, Option<Data>, Vec<crate::model::Acl>), Corrupt> {
     Ok((
         r.string(Name::Path)?,
@@ -296,7 +296,7 @@ fn read_node(
     ))
 }
 
-fn read_set(r: &mut Named<'_, '_>) -> Result<(String, Option<Data>, i32), Corrupt> {
+fn read_set(r: &mut FieldReader<'_, '_>) -> Result<(String, Option<Data>, i32), Corrupt> {
     Ok((
         r.string(Name::Path)?,
         r.buffer(Name::Data)?.map(Data::from),
@@ -304,7 +304,7 @@ fn read_set(r: &mut Named<'_, '_>) -> Result<(String, Option<Data>, i32), Corrup
     ))
 }
 
-fn read_digest(r: &mut Named<'_, '_>) -> Option<i64> {
+fn read_digest(r: &mut FieldReader<'_, '_>) -> Option<i64> {
     let (version, digest) = r.digest(Name::Digest)?;
     (version == DIGEST_VERSION).then_some(digest)
 }

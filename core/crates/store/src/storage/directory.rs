@@ -27,17 +27,17 @@ pub enum NameChange {
     },
 }
 
-type Names = BTreeMap<FileName, FileId>;
+type NameTable = BTreeMap<FileName, FileId>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Directory {
-    seen: Names,
-    durable: Names,
-    pending: Vec<Pending>,
+    seen: NameTable,
+    durable: NameTable,
+    pending: Vec<PendingNameChange>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Pending {
+struct PendingNameChange {
     seq: Seq,
     change: NameChange,
     file: FileId,
@@ -53,7 +53,7 @@ impl NameChange {
 
     /// Applies the change to `names`. Returns true if it removed or replaced a name, so that some file may now be
     /// unreferenced and can be freed.
-    fn apply(&self, names: &mut Names, file: FileId) -> bool {
+    fn apply(&self, names: &mut NameTable, file: FileId) -> bool {
         match self {
             Self::Create { name } => names.insert(name.clone(), file).is_some(),
             Self::Rename { from, to } => {
@@ -66,11 +66,11 @@ impl NameChange {
 }
 
 impl Directory {
-    pub(super) fn seen(&self) -> &Names {
+    pub(super) fn seen(&self) -> &NameTable {
         &self.seen
     }
 
-    pub(super) fn durable(&self) -> &Names {
+    pub(super) fn durable(&self) -> &NameTable {
         &self.durable
     }
 
@@ -101,7 +101,7 @@ impl Directory {
 
     pub(super) fn change(&mut self, seq: Seq, change: NameChange, file: FileId) {
         change.apply(&mut self.seen, file);
-        self.pending.push(Pending { seq, change, file });
+        self.pending.push(PendingNameChange { seq, change, file });
     }
 
     /// Makes every change up to `upto` durable. Returns true if some file may now have no name left, so that it can be
@@ -121,7 +121,7 @@ impl Directory {
     /// Makes the creation of `file` durable, together with the earlier name changes that it depends on. Returns true if some
     /// file may now have no name left, so that it can be freed.
     pub(super) fn sync_creation(&mut self, file: FileId, upto: Seq) -> bool {
-        let is_creation = |p: &Pending| {
+        let is_creation = |p: &PendingNameChange| {
             p.file == file && p.seq <= upto && matches!(p.change, NameChange::Create { .. })
         };
         let creation = self.pending.iter().rposition(is_creation);

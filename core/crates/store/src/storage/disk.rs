@@ -39,7 +39,7 @@ use std::sync::Arc;
 
 use super::content::Content;
 use super::directory::{Directory, NameChange};
-use super::inode::{FileId, Inode, Kept, Seq};
+use super::inode::{FileId, Inode, Seq, SurvivingBytes};
 use super::op::{FileName, FileOp, SyncTarget};
 use crate::base::{Dice, Gather};
 
@@ -100,7 +100,7 @@ pub struct FileLoss {
 
 /// A file as a reader sees it.
 #[derive(Clone, Copy, Debug)]
-pub struct FileView<'a>(&'a Inode);
+pub struct FileRef<'a>(&'a Inode);
 
 /// Files that can be listed and read: a simulated disk, a backup, or a real directory that the user loaded into the web page.
 pub trait ReadFiles {
@@ -165,8 +165,8 @@ impl Disk {
     }
 
     /// Looks up a file by name.
-    pub fn file(&self, name: &str) -> Option<FileView<'_>> {
-        self.inode(name).map(FileView)
+    pub fn file(&self, name: &str) -> Option<FileRef<'_>> {
+        self.inode(name).map(FileRef)
     }
 
     /// The content that a file of this name would have if all pending changes, including renames, were lost.
@@ -292,7 +292,7 @@ impl Disk {
                     vanished: true,
                 });
             } else if file.has_pending() {
-                let Kept { kept, lost, torn } = file.crash(keep, dice);
+                let SurvivingBytes { kept, lost, torn } = file.crash(keep, dice);
                 loss.files.push(FileLoss {
                     file: name,
                     lost,
@@ -460,7 +460,7 @@ impl Disk {
     }
 }
 
-impl<'a> FileView<'a> {
+impl<'a> FileRef<'a> {
     /// Length in bytes, preallocated zeros included.
     pub fn len(self) -> u64 {
         self.0.seen.len()
@@ -511,3 +511,7 @@ impl<'a> FileView<'a> {
         &self.0.durable
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::FileRef as FileView;

@@ -1,8 +1,8 @@
-//! Labels the bytes of a file with field names as they are parsed. A `Reader` only decodes values. [`Named`] wraps one, and also
-//! records the name and byte range of each value in [`Notes`].
+//! Labels the bytes of a file with field names as they are parsed. A `Reader` only decodes values. [`FieldReader`] wraps one, and also
+//! records the name and byte range of each value in [`RecordedFields`].
 //!
-//! The UI's hex view of a file and crash recovery must never read the file differently, so both use [`Named`]. The caller names
-//! every value that it reads, and the names are recorded only if the reader was given [`Notes`]. Each field starts where the
+//! The UI's hex view of a file and crash recovery must never read the file differently, so both use [`FieldReader`]. The caller names
+//! every value that it reads, and the names are recorded only if the reader was given [`RecordedFields`]. Each field starts where the
 //! previous one ended, so there are no gaps or overlaps.
 //!
 //! This module makes no decisions, and costs nothing when no notes are taken.
@@ -130,12 +130,12 @@ pub struct Field {
 
 /// The fields that a reader has recorded so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Notes {
+pub struct RecordedFields {
     start: u64,
     fields: Vec<Field>,
 }
 
-impl Notes {
+impl RecordedFields {
     /// Starts empty, with the first field at `start`.
     pub fn from(start: u64) -> Self {
         Self {
@@ -175,14 +175,14 @@ impl Notes {
 
 /// A `Reader` that takes a field name with each read, and can record the name and byte range of each field.
 #[derive(Debug)]
-pub struct Named<'a, 'n> {
+pub struct FieldReader<'a, 'n> {
     reader: Reader<'a>,
     /// The file offset of the reader's first byte.
     base: u64,
-    notes: Option<&'n mut Notes>,
+    notes: Option<&'n mut RecordedFields>,
 }
 
-impl<'a, 'n> Named<'a, 'n> {
+impl<'a, 'n> FieldReader<'a, 'n> {
     /// A reader that does not record the fields.
     pub fn new(bytes: &'a [u8]) -> Self {
         Self {
@@ -193,7 +193,7 @@ impl<'a, 'n> Named<'a, 'n> {
     }
 
     /// A reader that records its fields in `notes`, if given. `base` is the file offset of `bytes`.
-    pub fn noting(bytes: &'a [u8], base: u64, notes: Option<&'n mut Notes>) -> Self {
+    pub fn noting(bytes: &'a [u8], base: u64, notes: Option<&'n mut RecordedFields>) -> Self {
         Self {
             reader: Reader::new(bytes),
             base,
@@ -203,10 +203,14 @@ impl<'a, 'n> Named<'a, 'n> {
 
     /// Calls `read` on `bytes`, which this reader has just consumed, to split them into fields. Bytes that `read` leaves over
     /// are recorded as [`Name::Rest`].
-    pub fn inside<T>(&mut self, bytes: &[u8], read: impl FnOnce(&mut Named<'_, '_>) -> T) -> T {
+    pub fn inside<T>(
+        &mut self,
+        bytes: &[u8],
+        read: impl FnOnce(&mut FieldReader<'_, '_>) -> T,
+    ) -> T {
         let end = self.base + self.reader.position() as u64;
         let notes = self.notes.as_deref_mut();
-        let mut inner = Named::noting(bytes, end - bytes.len() as u64, notes);
+        let mut inner = FieldReader::noting(bytes, end - bytes.len() as u64, notes);
         let read = read(&mut inner);
         if let Some(notes) = inner.notes {
             notes.cover(Name::Rest, end);
@@ -319,3 +323,7 @@ impl<'a, 'n> Named<'a, 'n> {
         }
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{FieldReader as Named, RecordedFields as Notes};

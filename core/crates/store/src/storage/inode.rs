@@ -27,31 +27,31 @@ pub(super) struct Inode {
     /// The content that survives a power loss.
     pub(super) durable: Content,
     /// The changes that turn `durable` into `seen`, oldest first.
-    pending: QueueSync<Pending>,
+    pending: QueueSync<PendingFileChange>,
     /// The sequence number of the newest change.
     last: Seq,
 }
 
 /// How many pending bytes survived a power loss, and how many were lost.
-pub(super) struct Kept {
+pub(super) struct SurvivingBytes {
     pub(super) kept: u64,
     pub(super) lost: u64,
     pub(super) torn: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Pending {
+struct PendingFileChange {
     seq: Seq,
-    change: Change,
+    change: FileChange,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Change {
+enum FileChange {
     Write { offset: u64, bytes: Arc<[u8]> },
     SetLen(u64),
 }
 
-impl Change {
+impl FileChange {
     fn apply(&self, content: &mut Content) {
         match self {
             Self::Write { offset, bytes } => content.write(*offset, bytes),
@@ -112,11 +112,11 @@ impl Inode {
     }
 
     pub(super) fn write(&mut self, seq: Seq, offset: u64, bytes: Arc<[u8]>) {
-        self.change(seq, Change::Write { offset, bytes });
+        self.change(seq, FileChange::Write { offset, bytes });
     }
 
     pub(super) fn set_len(&mut self, seq: Seq, len: u64) {
-        self.change(seq, Change::SetLen(len));
+        self.change(seq, FileChange::SetLen(len));
     }
 
     pub(super) fn has_pending(&self) -> bool {
@@ -130,7 +130,7 @@ impl Inode {
     /// The parts of `range` that were written but are not yet durable, sorted and without overlaps.
     pub(super) fn pending_within(&self, range: &Range<u64>) -> Vec<Range<u64>> {
         let written = self.pending.iter().filter_map(|p| match &p.change {
-            Change::Write { offset, bytes } if p.change.weight() > 0 => {
+            FileChange::Write { offset, bytes } if p.change.weight() > 0 => {
                 let end = offset + bytes.len() as u64;
                 let part = range.start.max(*offset)..range.end.min(end);
                 (part.start < part.end).then_some(part)
@@ -165,7 +165,7 @@ impl Inode {
     /// Simulates a power loss: a prefix of the pending changes becomes durable and the rest is lost. Nothing survives
     /// with probability 1/4, everything with probability 1/4, and otherwise the cut is at a random byte. If `keep` is
     /// given, it decides instead of the RNG.
-    pub(super) fn crash(&mut self, keep: Option<Unsynced>, dice: &mut Dice) -> Kept {
+    pub(super) fn crash(&mut self, keep: Option<Unsynced>, dice: &mut Dice) -> SurvivingBytes {
         let all: u64 = self.pending.iter().map(|p| p.change.cuts()).sum();
         let mut left = match keep {
             Some(Unsynced::None) => 0,
@@ -179,7 +179,7 @@ impl Inode {
         };
         let total = self.pending_bytes();
         let (mut kept, mut torn) = (0, false);
-        for Pending { change, .. } in &self.pending {
+        for PendingFileChange { change, .. } in &self.pending {
             if left >= change.cuts() {
                 left -= change.cuts();
                 kept += change.weight();
@@ -195,7 +195,7 @@ impl Inode {
         }
         self.pending = QueueSync::new_sync();
         self.seen = self.durable.clone();
-        Kept {
+        SurvivingBytes {
             kept,
             lost: total.saturating_sub(kept),
             torn,
@@ -206,7 +206,7 @@ impl Inode {
     /// write, measured as in `cuts`. Returns 0, so that nothing survives, if no write is long enough to be torn.
     fn middle_of_last_write(&self) -> u64 {
         let (mut before, mut middle) = (0, 0);
-        for Pending { change, .. } in &self.pending {
+        for PendingFileChange { change, .. } in &self.pending {
             if change.cuts() > 1 {
                 middle = before + change.cuts() / 2;
             }
@@ -220,23 +220,23 @@ impl Inode {
         alter_content(&mut self.durable, &range, f);
         alter_content(&mut self.seen, &range, f);
         let mut altered = QueueSync::new_sync();
-        for Pending { seq, change } in &self.pending {
+        for PendingFileChange { seq, change } in &self.pending {
             let change = match change {
-                Change::Write { offset, bytes } => Change::Write {
+                FileChange::Write { offset, bytes } => FileChange::Write {
                     offset: *offset,
                     bytes: alter_bytes(*offset, bytes, &range, f),
                 },
-                Change::SetLen(len) => Change::SetLen(*len),
+                FileChange::SetLen(len) => FileChange::SetLen(*len),
             };
-            altered.enqueue_mut(Pending { seq: *seq, change });
+            altered.enqueue_mut(PendingFileChange { seq: *seq, change });
         }
         self.pending = altered;
     }
 
-    fn change(&mut self, seq: Seq, change: Change) {
+    fn change(&mut self, seq: Seq, change: FileChange) {
         change.apply(&mut self.seen);
         self.last = seq;
-        self.pending.enqueue_mut(Pending { seq, change });
+        self.pending.enqueue_mut(PendingFileChange { seq, change });
     }
 }
 

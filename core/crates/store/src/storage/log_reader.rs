@@ -18,7 +18,7 @@ use std::sync::Arc;
 use super::codec;
 use super::content::Content;
 use super::corrupt::{Corrupt, Why};
-use super::fields::{Field, Name, Named, Notes, Value};
+use super::fields::{Field, FieldReader, Name, RecordedFields, Value};
 use super::jute::LENGTH_MAX;
 use super::log_writer::{HEADER_LEN, MAGIC, RECORD_END, RECORD_FRAME};
 use super::op::FileName;
@@ -114,7 +114,7 @@ struct Window {
 }
 
 /// The frame of a record: where its payload and its end byte are.
-enum Frame {
+enum RecordFrame {
     Whole {
         stored: i64,
         payload: Range<u64>,
@@ -127,7 +127,7 @@ impl LogFile {
     /// Opens a log and checks its magic number. Like ZooKeeper, it ignores the version and the database id.
     pub fn open(name: FileName, content: Content) -> Result<Self, Corrupt> {
         let header = content.read(0..HEADER_LEN);
-        let magic = match read_header(&mut Named::new(&header)) {
+        let magic = match read_header(&mut FieldReader::new(&header)) {
             Ok(magic) => magic,
             Err(_) => return Err(Corrupt::at(header.len() as u64, Why::End).within(&name, 0)),
         };
@@ -178,9 +178,9 @@ impl LogFile {
     /// Reads the record at the current offset and advances past it, or returns the reason to stop.
     pub fn next_record(&mut self) -> Read {
         let (stored, payload) = match self.frame(self.offset)? {
-            Frame::None(why) => return Ok(Err(why)),
-            Frame::Whole { ended: false, .. } => return Ok(Err(StopWhy::NoEndByte)),
-            Frame::Whole {
+            RecordFrame::None(why) => return Ok(Err(why)),
+            RecordFrame::Whole { ended: false, .. } => return Ok(Err(StopWhy::NoEndByte)),
+            RecordFrame::Whole {
                 stored, payload, ..
             } => (stored, payload),
         };
@@ -212,7 +212,8 @@ impl LogFile {
     pub fn hidden_record(&self, why: StopWhy) -> Option<Zxid> {
         let mut behind = self.clone();
         let stopped = matches!(why, StopWhy::NoEndByte | StopWhy::Short);
-        let (true, Ok(Frame::Whole { payload, .. })) = (stopped, behind.frame(self.offset)) else {
+        let (true, Ok(RecordFrame::Whole { payload, .. })) = (stopped, behind.frame(self.offset))
+        else {
             return None;
         };
         behind.offset = payload.end + 1;
@@ -228,8 +229,8 @@ impl LogFile {
     /// Skips the record at the current offset, without verifying its checksum or decoding its body.
     pub fn pass(&mut self) -> Result<Result<Passed, StopWhy>, Corrupt> {
         let (payload, ended) = match self.frame(self.offset)? {
-            Frame::None(why) => return Ok(Err(why)),
-            Frame::Whole { payload, ended, .. } => (payload, ended),
+            RecordFrame::None(why) => return Ok(Err(why)),
+            RecordFrame::Whole { payload, ended, .. } => (payload, ended),
         };
         let head = payload.start..payload.end.min(payload.start + TXN_HEADER);
         let zxid = codec::zxid_of(self.window.bytes(&self.content, head));
@@ -245,8 +246,8 @@ impl LogFile {
     /// it.
     pub fn dissect(&mut self, offset: u64) -> (Vec<Field>, Read) {
         self.offset = offset;
-        let mut notes = Notes::from(offset);
-        if let Ok(Frame::Whole {
+        let mut notes = RecordedFields::from(offset);
+        if let Ok(RecordFrame::Whole {
             stored,
             payload,
             ended,
@@ -257,7 +258,11 @@ impl LogFile {
             notes.add(Name::Checksum, offset + 8, Value::Sum(stored, sum));
             notes.add(Name::Length, payload.start, Value::Number(length));
             // The error is ignored because `next_record` reports it below.
-            let _ = codec::read_txn(&mut Named::noting(bytes, payload.start, Some(&mut notes)));
+            let _ = codec::read_txn(&mut FieldReader::noting(
+                bytes,
+                payload.start,
+                Some(&mut notes),
+            ));
             notes.cover(Name::Rest, payload.end);
             notes.add(Name::End, payload.end + 1, Value::Flag(ended));
         }
@@ -266,9 +271,9 @@ impl LogFile {
 
     /// Splits the remains of an incomplete record into fields.
     pub fn remains(content: &Content, range: Range<u64>) -> Vec<Field> {
-        let mut notes = Notes::from(range.start);
+        let mut notes = RecordedFields::from(range.start);
         let bytes = content.read(range.start..range.end.min(range.start + REMAINS));
-        let mut named = Named::noting(&bytes, range.start, Some(&mut notes));
+        let mut named = FieldReader::noting(&bytes, range.start, Some(&mut notes));
         let head = named.long(Name::Checksum).and(named.int(Name::Length));
         if head.is_ok() {
             let _ = codec::read_txn(&mut named);
@@ -280,24 +285,24 @@ impl LogFile {
     /// Splits the file header into fields, even if it is incomplete.
     pub fn header_fields(content: &Content) -> Vec<Field> {
         let bytes = content.read(0..HEADER_LEN);
-        let mut notes = Notes::default();
-        let _ = read_header(&mut Named::noting(&bytes, 0, Some(&mut notes)));
+        let mut notes = RecordedFields::default();
+        let _ = read_header(&mut FieldReader::noting(&bytes, 0, Some(&mut notes)));
         notes.cover(Name::Rest, bytes.len() as u64);
         notes.into_fields()
     }
 
-    fn frame(&mut self, at: u64) -> Result<Frame, Corrupt> {
+    fn frame(&mut self, at: u64) -> Result<RecordFrame, Corrupt> {
         let head = self.window.bytes(&self.content, at..at + 12);
         let Some((stored, len)) = split_head(head) else {
             let whole = head.is_empty();
-            return Ok(Frame::None(if whole {
+            return Ok(RecordFrame::None(if whole {
                 StopWhy::Complete
             } else {
                 StopWhy::Torn
             }));
         };
         if len == 0 {
-            return Ok(Frame::None(StopWhy::Padding));
+            return Ok(RecordFrame::None(StopWhy::Padding));
         }
         let size = match u64::try_from(len) {
             Ok(size) if len <= self.usual || self.is_right(at, stored, size) => size,
@@ -305,10 +310,10 @@ impl LogFile {
         };
         let end = at + RECORD_FRAME + size;
         if self.content.len() < end {
-            return Ok(Frame::None(StopWhy::Torn));
+            return Ok(RecordFrame::None(StopWhy::Torn));
         }
         let last = self.window.bytes(&self.content, at + 12..end).last();
-        Ok(Frame::Whole {
+        Ok(RecordFrame::Whole {
             stored,
             ended: last == Some(&RECORD_END),
             payload: at + 12..end - 1,
@@ -342,7 +347,7 @@ impl Window {
 }
 
 /// Reads a complete file header and returns its magic number.
-fn read_header(r: &mut Named<'_, '_>) -> Result<[u8; 4], Corrupt> {
+fn read_header(r: &mut FieldReader<'_, '_>) -> Result<[u8; 4], Corrupt> {
     let magic = r.take(Name::Magic, 4)?.first_chunk().copied();
     r.int(Name::Format)?;
     r.long(Name::DbId)?;

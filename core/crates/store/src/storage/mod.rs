@@ -48,18 +48,20 @@ pub use anatomy::{Anatomy, FileKind, Part, PartKind, PartStatus};
 pub use codec::{decode_txn, encode_txn, record};
 pub use content::Content;
 pub use corrupt::{Corrupt, Why};
-pub use data_dir::archive::{ArchiveFault, Archiving, BadArchive, Member, Piece, Unpacking};
+pub use data_dir::archive::{
+    ArchiveFault, Archiving, BadArchive, FileEvent, MemberEvent, Unpacking,
+};
 pub use data_dir::image::{Digesting, Image};
 pub use data_dir::myid::MyId;
 pub use data_dir::{archive, image, myid, pairing};
 pub use directory::NameChange;
-pub use disk::{Disk, DiskError, FileLoss, FileView, PowerLoss, ReadFiles, SyncTicket, Unsynced};
+pub use disk::{Disk, DiskError, FileLoss, FileRef, PowerLoss, ReadFiles, SyncTicket, Unsynced};
 pub use fields::{Field, Name, Value};
 pub use log_reader::{Found, LogFile, StopWhy};
 pub use log_writer::LogWriter;
 pub use op::{DiskStep, FileName, FileOp, SyncTarget};
-pub use recovery::{GapRule, Progress, RecoverOptions, Recovering, Recovery, recover};
-pub use report::{Finding, Misplaced, Refusal, Report};
+pub use recovery::{GapRule, RecoverOptions, Recovering, Recovery, RecoveryProgress, recover};
+pub use report::{Finding, Misplaced, Report, StartRefusal};
 pub use scan::{CutRefusal, CutRule, LastLog, LogScan, Stop};
 pub use snapshot::{LoadedSnapshot, Packing, SnapshotPolicy, SnapshotReader, SnapshotWriter};
 
@@ -71,3 +73,10 @@ pub use PartStatus as Verdict;
 
 /// An alias of [`ArchiveFault`], kept because an earlier release used this name.
 pub use ArchiveFault as Fault;
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    FileEvent as Piece, FileRef as FileView, MemberEvent as Member, RecoveryProgress as Progress,
+    StartRefusal as Refusal,
+};

@@ -104,7 +104,7 @@ pub struct Misplaced {
 
 /// Why a server does not start.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Refusal {
+pub enum StartRefusal {
     /// The disk has snapshots, but none of them is usable.
     NoUsableSnapshot,
     /// The disk has logs, but no snapshot to replay them on.
@@ -121,3 +121,7 @@ pub enum Refusal {
     /// The log holds a transaction, with this zxid, that makes the simulated release exit when it is applied.
     Poison(Zxid),
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::StartRefusal as Refusal;

@@ -15,7 +15,7 @@ use crate::tree::{DataTree, Znode};
 
 /// The position of a walk over the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Walk {
+pub(super) struct TreeWalk {
     started: bool,
     open: Vec<Family>,
     visited: u64,
@@ -48,7 +48,7 @@ impl Family {
     }
 }
 
-impl Walk {
+impl TreeWalk {
     pub(super) fn new() -> Self {
         Self {
             started: false,

@@ -25,7 +25,7 @@ impl AclId {
 
 /// A list and its reference count.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Entry {
+struct CountedAcl {
     list: Arc<[Acl]>,
     uses: u32,
 }
@@ -33,7 +33,7 @@ struct Entry {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AclTable {
     open: Arc<[Acl]>,
-    lists: RedBlackTreeMapSync<AclId, Entry>,
+    lists: RedBlackTreeMapSync<AclId, CountedAcl>,
     ids: RedBlackTreeMapSync<Arc<[Acl]>, AclId>,
     highest: AclId,
 }
@@ -86,7 +86,7 @@ impl AclTable {
     pub fn insert_raw(&mut self, id: AclId, list: Arc<[Acl]>) {
         self.reserve(id);
         self.ids.insert_mut(list.clone(), id);
-        self.lists.insert_mut(id, Entry { list, uses: 0 });
+        self.lists.insert_mut(id, CountedAcl { list, uses: 0 });
     }
 
     /// Returns the list's id, assigning one if needed, and increments its reference count.

@@ -26,15 +26,15 @@ use crate::model::acl::perms;
 use crate::model::txn::Data;
 use crate::model::{Acl, Stat};
 
-type Paths = RedBlackTreeSetSync<Arc<str>>;
+type PathSet = RedBlackTreeSetSync<Arc<str>>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DataTree {
     nodes: RedBlackTreeMapSync<Arc<str>, Arc<Znode>>,
     acls: AclTable,
-    ephemerals: RedBlackTreeMapSync<SessionId, Paths>,
+    ephemerals: RedBlackTreeMapSync<SessionId, PathSet>,
     /// The containers and TTL nodes, which the leader checks periodically for deletion.
-    reapable: Paths,
+    reapable: PathSet,
     digest: i64,
     /// The number of nodes below `/zookeeper/quota`.
     quotas: usize,
@@ -139,7 +139,7 @@ impl DataTree {
         self.ephemerals
             .get(&session)
             .into_iter()
-            .flat_map(Paths::iter)
+            .flat_map(PathSet::iter)
     }
 
     /// Sessions that own ephemerals, in order.
@@ -325,7 +325,7 @@ impl DataTree {
                 if let Some(paths) = self.ephemerals.get_mut(&session) {
                     paths.insert_mut(path.clone());
                 } else {
-                    let paths = Paths::new_sync().insert(path.clone());
+                    let paths = PathSet::new_sync().insert(path.clone());
                     self.ephemerals.insert_mut(session, paths);
                 }
             }

@@ -81,7 +81,7 @@ pub(super) fn check(tree: &DataTree, path: &str, nodes: i64, bytes: i64) -> Resu
     };
     let of = |name: &str| {
         let node = tree.node(&format!("{}{limited}/{name}", path::QUOTA));
-        node.map(|node| Numbers::parse(node.data.as_deref()))
+        node.map(|node| QuotaValues::parse(node.data.as_deref()))
     };
     let Some(limits) = of(LIMITS) else {
         return Ok(());
@@ -155,7 +155,7 @@ fn add(tree: &mut DataTree, path: &str, nodes: i64, bytes: i64) {
     let Some(node) = tree.node(&stats) else {
         return;
     };
-    if let Some(mut numbers) = Numbers::parse(node.data.as_deref()) {
+    if let Some(mut numbers) = QuotaValues::parse(node.data.as_deref()) {
         numbers.set("count", numbers.get("count") + nodes);
         numbers.set("bytes", numbers.get("bytes") + bytes);
         tree.put_data_quietly(&stats, numbers.text().into_bytes().into());
@@ -169,7 +169,7 @@ fn recount(tree: &mut DataTree, limited: &str) {
         count += 1;
         bytes += node.data.as_ref().map_or(0, |data| data.len()) as i64;
     }
-    let mut numbers = Numbers::default();
+    let mut numbers = QuotaValues::default();
     numbers.set("count", count);
     numbers.set("bytes", bytes);
     let stats = format!("{}{limited}/{STATS}", path::QUOTA);
@@ -178,9 +178,9 @@ fn recount(tree: &mut DataTree, limited: &str) {
 
 /// The key-value pairs of a quota node, such as `count=5,bytes=10`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Numbers(BTreeMap<String, i64>);
+struct QuotaValues(BTreeMap<String, i64>);
 
-impl Numbers {
+impl QuotaValues {
     /// Returns `None` if the data is null or malformed.
     fn parse(data: Option<&[u8]>) -> Option<Self> {
         let text = String::from_utf8_lossy(data?);
@@ -223,7 +223,7 @@ mod tests {
 
     #[test]
     fn numbers_are_read_and_written_as_a_server_does() {
-        let numbers = |text: &str| Numbers::parse(Some(text.as_bytes()));
+        let numbers = |text: &str| QuotaValues::parse(Some(text.as_bytes()));
         let soft = numbers("count=5,bytes=10").expect("it is well-formed");
         assert_eq!((soft.get("count"), soft.get("bytes")), (5, 10));
         assert_eq!(soft.text(), "count=5,bytes=10");
@@ -237,6 +237,6 @@ mod tests {
         assert_eq!(numbers("").map(|n| n.get("count")), Some(-1));
         assert_eq!(numbers("x"), None);
         assert_eq!(numbers("count=,bytes="), None);
-        assert_eq!(Numbers::parse(None), None);
+        assert_eq!(QuotaValues::parse(None), None);
     }
 }

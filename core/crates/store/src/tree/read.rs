@@ -26,7 +26,7 @@ use crate::model::{Acl, ErrorCode, ReplyBody, Request};
 
 /// The session on whose behalf a read runs.
 #[derive(Clone, Copy, Debug)]
-pub struct Reader<'a> {
+pub struct ReadContext<'a> {
     /// The connection, which owns any watch that the read sets.
     pub conn: ConnId,
     pub session: SessionId,
@@ -39,7 +39,7 @@ pub struct Reader<'a> {
 impl Database {
     /// Executes a read as the super user, without setting a watch. A request that is not a read returns `Unimplemented`.
     pub fn read(&self, request: &Request) -> (ErrorCode, ReplyBody) {
-        let reader = Reader {
+        let reader = ReadContext {
             conn: ConnId(0),
             session: SessionId(0),
             ids: &[AuthId::superuser()],
@@ -52,7 +52,7 @@ impl Database {
     pub fn read_as(
         &self,
         request: &Request,
-        reader: Reader<'_>,
+        reader: ReadContext<'_>,
         watches: &mut Watches,
     ) -> (ErrorCode, ReplyBody) {
         match request {
@@ -71,7 +71,7 @@ impl Database {
     fn answer(
         &self,
         request: &Request,
-        reader: Reader<'_>,
+        reader: ReadContext<'_>,
         watches: &mut Watches,
     ) -> Result<ReplyBody, ErrorCode> {
         let (conn, rules) = (reader.conn, reader.rules);
@@ -122,7 +122,7 @@ impl Database {
     fn several(
         &self,
         reads: &[Request],
-        reader: Reader<'_>,
+        reader: ReadContext<'_>,
         watches: &mut Watches,
     ) -> (ErrorCode, ReplyBody) {
         let mut results = Vec::with_capacity(reads.len());
@@ -135,7 +135,7 @@ impl Database {
         (ErrorCode::Ok, ReplyBody::Multi(results))
     }
 
-    fn existing(&self, path: &str, reader: Reader<'_>) -> Result<Option<&Znode>, ErrorCode> {
+    fn existing(&self, path: &str, reader: ReadContext<'_>) -> Result<Option<&Znode>, ErrorCode> {
         if path.contains('\0') {
             return Err(ErrorCode::BadArguments);
         }
@@ -147,14 +147,14 @@ impl Database {
 
     /// Returns the node if the reader may read it. A node whose ACL is missing from the table
     /// cannot be read by anyone.
-    fn readable(&self, path: &str, reader: Reader<'_>) -> Result<&Znode, ErrorCode> {
+    fn readable(&self, path: &str, reader: ReadContext<'_>) -> Result<&Znode, ErrorCode> {
         let node = self.tree.node(path).ok_or(ErrorCode::NoNode)?;
         let list = self.tree.acl_of(node).ok_or(ErrorCode::MarshallingError)?;
         auth::check(list, perms::READ, reader.ids)?;
         Ok(node)
     }
 
-    fn acl(&self, path: &str, reader: Reader<'_>) -> Result<ReplyBody, ErrorCode> {
+    fn acl(&self, path: &str, reader: ReadContext<'_>) -> Result<ReplyBody, ErrorCode> {
         let node = self.tree.node(path).ok_or(ErrorCode::NoNode)?;
         let list = self.tree.acl_of(node).ok_or(ErrorCode::MarshallingError)?;
         auth::check(list, perms::READ | perms::ADMIN, reader.ids)?;
@@ -186,3 +186,7 @@ fn count_below(tree: &DataTree, path: &str) -> i32 {
         .filter(|(other, _)| path::ancestors(other).any(|parent| parent == path::normal(path)));
     i32::try_from(below.count() + itself).unwrap_or(i32::MAX)
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ReadContext as Reader;

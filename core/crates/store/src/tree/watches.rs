@@ -85,14 +85,14 @@ impl Modes {
 type Watchers = BTreeMap<ConnId, Modes>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Table {
+struct WatchTable {
     paths: RedBlackTreeMapSync<Arc<str>, Watchers>,
     of: RedBlackTreeMapSync<ConnId, RedBlackTreeSetSync<Arc<str>>>,
     /// The number of recursive watches. If it is 0, ancestors need not be checked.
     recursive: u32,
 }
 
-impl Table {
+impl WatchTable {
     fn new() -> Self {
         Self {
             paths: RedBlackTreeMapSync::new_sync(),
@@ -215,15 +215,15 @@ impl Table {
 /// All watches of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Watches {
-    data: Table,
-    children: Table,
+    data: WatchTable,
+    children: WatchTable,
 }
 
 impl Default for Watches {
     fn default() -> Self {
         Self {
-            data: Table::new(),
-            children: Table::new(),
+            data: WatchTable::new(),
+            children: WatchTable::new(),
         }
     }
 }
@@ -377,7 +377,7 @@ impl Watches {
 
     /// Every watched path of a connection, with its modes in the data and in the child table.
     pub fn of(&self, conn: ConnId) -> Vec<(Arc<str>, Modes, Modes)> {
-        let mine = |table: &Table| table.of.get(&conn).cloned().unwrap_or_default();
+        let mine = |table: &WatchTable| table.of.get(&conn).cloned().unwrap_or_default();
         let mut paths: BTreeSet<Arc<str>> = mine(&self.data).iter().cloned().gather();
         paths.extend(mine(&self.children).iter().cloned());
         let both = |path: Arc<str>| {

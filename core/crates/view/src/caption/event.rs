@@ -1,7 +1,7 @@
 //! Turns each `Caption` into a sentence in English and Chinese. The sentences for user commands, protocol decisions and recipes
 //! (client programs such as locks) are in their own files.
 
-use super::{Caption, MessageRef, Run, client, command, decision, recipe, vault, z};
+use super::{Caption, MessageRef, TxnRange, client, command, decision, recipe, vault, z};
 use crate::{Text, findings};
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::{HaltReason, Protocol, Timer};
@@ -340,7 +340,7 @@ fn message_ref(p: &MessageRef) -> String {
     }
 }
 
-fn span(run: &Run) -> Text {
+fn span(run: &TxnRange) -> Text {
     match run.count {
         1 => Text::same(z(run.last).to_string()),
         _ => {

@@ -6,7 +6,7 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use super::{Caption, MessageRef, QuorumRule, Run, answer, members};
+use super::{Caption, MessageRef, QuorumRule, TxnRange, answer, members};
 use crate::{machines, wire};
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::Peer;
@@ -530,8 +530,8 @@ impl<'a> Teller<'a> {
 
     /// Extends the zxid range of the last caption of the kind that `new` builds to include `zxid`. If there is no such
     /// caption yet, adds a new one.
-    fn grow(&mut self, zxid: Zxid, new: impl FnOnce(Run) -> Caption) {
-        let new = new(Run::one(zxid));
+    fn grow(&mut self, zxid: Zxid, new: impl FnOnce(TxnRange) -> Caption) {
+        let new = new(TxnRange::one(zxid));
         let same = |said: &&mut Caption| discriminant(&**said) == discriminant(&new);
         match self.said.iter_mut().rev().find(same).and_then(run_of) {
             Some(run) => *run = run.then(zxid),
@@ -559,7 +559,7 @@ pub(crate) fn subject(word: &str, path: Option<&str>) -> String {
 }
 
 /// The caption's range of transactions, if it is a kind of caption that has one.
-const fn run_of(caption: &mut Caption) -> Option<&mut Run> {
+const fn run_of(caption: &mut Caption) -> Option<&mut TxnRange> {
     match caption {
         Caption::Appended(_, run)
         | Caption::Applied(_, run)
@@ -569,8 +569,8 @@ const fn run_of(caption: &mut Caption) -> Option<&mut Run> {
     }
 }
 
-fn run(zxids: impl Iterator<Item = Zxid>) -> Option<Run> {
-    zxids.fold(None, |run: Option<Run>, zxid| {
-        Some(run.map_or(Run::one(zxid), |run| run.then(zxid)))
+fn run(zxids: impl Iterator<Item = Zxid>) -> Option<TxnRange> {
+    zxids.fold(None, |run: Option<TxnRange>, zxid| {
+        Some(run.map_or(TxnRange::one(zxid), |run| run.then(zxid)))
     })
 }

@@ -101,9 +101,9 @@ pub enum Caption {
         alone: bool,
     },
     /// A server appends to its log.
-    Appended(ServerId, Run),
+    Appended(ServerId, TxnRange),
     /// An fsync of log records finished.
-    Forced(ServerId, Run),
+    Forced(ServerId, TxnRange),
     /// An fsync finished that covered no log records.
     ForcedFile(ServerId),
     /// A server acknowledges records.
@@ -111,7 +111,7 @@ pub enum Caption {
         server: ServerId,
         /// The server that receives the ACK. A leader sends its own ACK to itself.
         leader: ServerId,
-        run: Run,
+        run: TxnRange,
     },
     /// The ACKs for a proposal have reached a quorum.
     Quorum {
@@ -137,12 +137,12 @@ pub enum Caption {
     },
     Committed {
         leader: ServerId,
-        run: Run,
+        run: TxnRange,
         /// Whether the ensemble has observers, which learn of the commit through INFORM.
         observers: bool,
     },
     /// A server applies transactions to its data tree.
-    Applied(ServerId, Run),
+    Applied(ServerId, TxnRange),
     /// A server answers a client.
     Answered {
         server: ServerId,
@@ -268,7 +268,7 @@ pub enum QuorumRule {
 
 /// A range of consecutive transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Run {
+pub struct TxnRange {
     pub first: Zxid,
     pub last: Zxid,
     pub count: usize,
@@ -413,7 +413,7 @@ fn quoted(data: &[u8]) -> String {
     }
 }
 
-impl Run {
+impl TxnRange {
     pub const fn one(zxid: Zxid) -> Self {
         Self {
             first: zxid,
@@ -438,6 +438,10 @@ pub(crate) const fn z(zxid: Zxid) -> Zx {
     zxid.on_page()
 }
 
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::TxnRange as Run;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -454,7 +458,7 @@ mod tests {
         let (s1, s2) = (ServerId(1), ServerId(2));
         let of = |caption: Caption| texts(&caption);
         assert_eq!(
-            of(Caption::Forced(s2, Run::one(zxid))),
+            of(Caption::Forced(s2, TxnRange::one(zxid))),
             [
                 "The disk of S2 reports that e1·3 is stored.",
                 "S2 的磁盘报告 e1·3 已落盘。"
@@ -475,7 +479,7 @@ mod tests {
         assert_eq!(
             of(Caption::Committed {
                 leader: s1,
-                run: Run::one(zxid),
+                run: TxnRange::one(zxid),
                 observers: true
             }),
             [
@@ -488,7 +492,7 @@ mod tests {
     #[test]
     fn a_run_of_several_names_its_ends() {
         let z = |counter| Zxid::new(Epoch(2), counter);
-        let run = Run::one(z(1)).then(z(2)).then(z(3));
+        let run = TxnRange::one(z(1)).then(z(2)).then(z(3));
         let caption = Caption::Applied(ServerId(1), run);
         assert_eq!(caption.text().en, "S1 applies e2·1 to e2·3.");
     }

@@ -2,10 +2,10 @@
 
 use super::z;
 use zablab_sim::world::vault::{
-    BackupKind, CopyOrder, Declared, Held, Point, PolicyOrder, RestoreOrder, StopReason, TakeOrder,
-    VaultEvent, VaultFault, VaultOrder,
+    BackupKind, CopyOrder, Declared, Held, PolicyOrder, RestoreOrder, RestorePoint, StopReason,
+    TakeOrder, VaultEvent, VaultFault, VaultOrder,
 };
-use zablab_store::base::{Moment, ServerId, Text};
+use zablab_store::base::{DateTime, ServerId, Text};
 use zablab_store::model::Zxid;
 
 /// The sentence for an operator's command to the vault.
@@ -129,7 +129,7 @@ fn fault(fault: &VaultFault) -> Text {
 
 fn restore(order: &RestoreOrder) -> Text {
     let until = match order.until {
-        None | Some(Point::End) => Text::default(),
+        None | Some(RestorePoint::End) => Text::default(),
         Some(point) => text!(", {point}", "，{point}"; point = self::point(point)),
     };
     let drops = match order.drop_sessions {
@@ -147,14 +147,14 @@ fn restore(order: &RestoreOrder) -> Text {
 }
 
 /// The point up to which a backup is restored, in words.
-fn point(point: Point) -> Text {
+fn point(point: RestorePoint) -> Text {
     match point {
-        Point::End => text!("up to its end", "到末尾为止"),
-        Point::Zxid(zxid) => {
+        RestorePoint::End => text!("up to its end", "到末尾为止"),
+        RestorePoint::Zxid(zxid) => {
             let zxid = z(zxid);
             text!("up to {zxid}", "到 {zxid} 为止"; zxid)
         }
-        Point::BeforeTime(ms) => {
+        RestorePoint::BeforeTime(ms) => {
             let at = time(ms);
             text!("up to the last transaction before {at}", "到 {at} 之前的最后一条事务为止"; at)
         }
@@ -370,7 +370,7 @@ pub(crate) fn stopped(why: &StopReason) -> Text {
 
 /// Formats milliseconds since 1970 as a UTC time, like `2026-01-01 00:00:05.250`.
 pub(crate) fn time(ms: i64) -> String {
-    let at = Moment::of_ms(ms);
+    let at = DateTime::of_ms(ms);
     let [hour, minute, second] = at.time;
     format!(
         "{:04}-{:02}-{:02} {hour:02}:{minute:02}:{second:02}.{:03}",

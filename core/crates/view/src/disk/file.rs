@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use super::meaning::{self, Group, Reading};
+use super::meaning::{self, FieldContext, FieldGroup};
 use crate::full_view::frame::Zx;
 use zablab_sim::world::World;
 use zablab_store::base::Text;
@@ -27,7 +27,7 @@ pub enum Pick {
 
 /// Selects a file and a part of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Choice {
+pub struct FileSelection {
     /// The name of the file. The newest log is used if there is no such file.
     pub file: Option<String>,
     pub pick: Pick,
@@ -37,7 +37,7 @@ pub struct Choice {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FileAsk {
     /// The selected file, and the selected part of that file.
-    pub choice: Choice,
+    pub choice: FileSelection,
     /// The index of the first part (header, record or snapshot item) to list. By default the list is centered on the selected
     /// part.
     pub first: Option<usize>,
@@ -114,7 +114,7 @@ pub struct FieldView {
     pub meaning: Text,
     /// How the field is highlighted.
     pub tone: Tone,
-    pub group: Group,
+    pub group: FieldGroup,
 }
 
 /// How a field is highlighted.
@@ -155,7 +155,7 @@ pub struct HexView {
 impl FileView {
     /// Builds the requested view of a file.
     pub fn of(world: &World, disk: &Disk, anatomy: &Anatomy, ask: &FileAsk) -> Self {
-        let sheet = Sheet {
+        let sheet = FileContext {
             world,
             disk,
             anatomy,
@@ -184,13 +184,13 @@ impl FileView {
 }
 
 /// A file with the context needed to build its views.
-struct Sheet<'a> {
+struct FileContext<'a> {
     world: &'a World,
     disk: &'a Disk,
     anatomy: &'a Anatomy,
 }
 
-impl Sheet<'_> {
+impl FileContext<'_> {
     fn chosen(&self, pick: &Pick) -> Option<usize> {
         let last = self.anatomy.len().checked_sub(1)?;
         let newest = self.anatomy.newest();
@@ -245,7 +245,7 @@ impl Sheet<'_> {
         let part = self.anatomy.part(number)?;
         let (fields, verdict) = self.anatomy.dissect(&part);
         let row = self.row_of(number, &part, &fields, &verdict);
-        let reading = Reading::new(self.world, &part, &verdict);
+        let reading = FieldContext::new(self.world, &part, &verdict);
         let field = |field: &Field| FieldView {
             at: field.at.start,
             len: field.at.end - field.at.start,
@@ -254,7 +254,7 @@ impl Sheet<'_> {
             head: self.read(field.at.start..field.at.end.min(field.at.start + HEAD)),
             meaning: meaning::meaning(&reading, field),
             tone: meaning::tone(&reading, field),
-            group: Group::of(field.name),
+            group: FieldGroup::of(field.name),
         };
         Some(PartView {
             row,

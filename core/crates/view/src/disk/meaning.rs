@@ -18,7 +18,7 @@ const SECONDS: i64 = 100_000_000;
 
 /// The group of a field. Adjacent fields of one group are shown together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Group {
+pub enum FieldGroup {
     /// The framing around a payload: checksum, length and end byte.
     Frame,
     /// The transaction header: session, time and type.
@@ -33,7 +33,7 @@ pub enum Group {
     Blank,
 }
 
-impl Group {
+impl FieldGroup {
     pub(super) const fn of(name: Name) -> Self {
         match name {
             Name::Magic
@@ -54,13 +54,13 @@ impl Group {
 }
 
 /// The context for describing the fields of one part.
-pub(super) struct Reading<'a> {
+pub(super) struct FieldContext<'a> {
     world: &'a World,
     item: Option<ItemKind>,
     damaged: bool,
 }
 
-impl<'a> Reading<'a> {
+impl<'a> FieldContext<'a> {
     pub(super) fn new(world: &'a World, part: &Part, verdict: &PartStatus) -> Self {
         Self {
             world,
@@ -104,7 +104,7 @@ impl<'a> Reading<'a> {
 }
 
 /// The name of a field: ZooKeeper's own, where it has one.
-pub(super) const fn name(reading: &Reading<'_>, field: &Field) -> &'static str {
+pub(super) const fn name(reading: &FieldContext<'_>, field: &Field) -> &'static str {
     match field.name {
         Name::Magic => "magic",
         Name::Format | Name::Version => "version",
@@ -147,7 +147,7 @@ pub(super) const fn name(reading: &Reading<'_>, field: &Field) -> &'static str {
 }
 
 /// An explanation of this kind of field.
-pub(super) fn about(reading: &Reading<'_>, field: &Field) -> Text {
+pub(super) fn about(reading: &FieldContext<'_>, field: &Field) -> Text {
     match field.name {
         Name::Magic => text!("what every such file starts with", "此类文件的固定开头"),
         Name::Format => text!("version of the format", "格式版本"),
@@ -217,7 +217,7 @@ pub(super) fn about(reading: &Reading<'_>, field: &Field) -> Text {
 }
 
 /// The value of a field in words.
-pub(super) fn meaning(reading: &Reading<'_>, field: &Field) -> Text {
+pub(super) fn meaning(reading: &FieldContext<'_>, field: &Field) -> Text {
     let Value::Number(number) = field.value else {
         return said(&field.value, field);
     };
@@ -263,7 +263,7 @@ fn said(value: &Value, field: &Field) -> Text {
 }
 
 /// How a field is highlighted.
-pub(super) fn tone(reading: &Reading<'_>, field: &Field) -> Tone {
+pub(super) fn tone(reading: &FieldContext<'_>, field: &Field) -> Tone {
     match (&field.value, field.name) {
         (Value::Sum(stored, computed), _) if *stored == i64::from(*computed) => Tone::Good,
         (Value::Flag(true), Name::End) => Tone::Good,

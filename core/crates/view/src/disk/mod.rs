@@ -12,10 +12,10 @@ mod meaning;
 mod outlook;
 
 pub use self::file::{
-    Choice, FieldView, FileAsk, FileView, HexView, PartRow, PartView, Pick, Safety, Tone,
+    FieldView, FileAsk, FileSelection, FileView, HexView, PartRow, PartView, Pick, Safety, Tone,
 };
-pub use self::meaning::Group;
-pub use self::outlook::{Cause, Outlook, OutlookView, ends_of};
+pub use self::meaning::FieldGroup;
+pub use self::outlook::{Outlook, OutlookView, RecoveryTrigger, ends_of};
 use crate::machines;
 use zablab_sim::world::{Host, Outcome, Step, World};
 use zablab_store::base::{Order, ServerId};
@@ -128,3 +128,7 @@ fn number(name: &str) -> i64 {
     let (prefix, _) = name.split_once('.').unwrap_or((name, ""));
     zxid_in_name(name, prefix).0
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{FieldGroup as Group, FileSelection as Choice, RecoveryTrigger as Cause};

@@ -14,7 +14,7 @@ use zablab_store::storage::{Content, Finding, ReadFiles, Recovery, Stop, StopWhy
 
 /// The event that would lead to the recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Cause {
+pub enum RecoveryTrigger {
     /// A power loss or a process crash. Both have the same result, because everything on the disk is fsynced.
     Crash,
     /// A power loss, which discards all pending bytes.
@@ -29,7 +29,7 @@ pub enum Cause {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outlook {
     /// The event whose result is predicted.
-    pub cause: Cause,
+    pub cause: RecoveryTrigger,
     /// A summary of the recovery: the snapshot loaded, the transactions replayed and the bytes
     /// dropped.
     pub story: Text,
@@ -58,7 +58,7 @@ pub struct OutlookView {
 impl Outlook {
     /// Describes a recovery of `files`.
     pub fn of(
-        cause: Cause,
+        cause: RecoveryTrigger,
         recovery: &Recovery,
         epochs: Option<&Result<Epochs, EpochRefusal>>,
         files: &impl ReadFiles,

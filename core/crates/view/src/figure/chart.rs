@@ -3,14 +3,14 @@
 //! Each move (simulation steps of one kind that are shown together, such as all followers acknowledging) gets a numbered band
 //! with one horizontal arrow per message. The legend describes each move in a sentence.
 
-use super::layout::{MARGIN, Part, STAGE, Type, markup};
-use super::{Figure, Moment, Svg};
+use super::layout::{MARGIN, PlacedGroup, STAGE, Type, markup};
+use super::{Figure, FigureMoment, Svg};
 use crate::stage::layout::geometry::{Area, Coarse, area, point, within};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::marks::{role_words, transfer_words};
 use crate::stage::svg::Canvas;
-use crate::stage::tag::Tag;
-use crate::stage::{Animation, Course, Group, Send, Shot};
+use crate::stage::tag::MessageLabel;
+use crate::stage::{Animation, DeliveryState, Send, Shot, SvgGroup};
 use zablab_sim::world::End;
 
 const LEGEND: Type = Type(19.0);
@@ -38,7 +38,7 @@ struct Chart<'a> {
     rows: Canvas,
 }
 
-pub(super) fn of(figure: &Figure, moments: &[Moment]) -> Option<Svg> {
+pub(super) fn of(figure: &Figure, moments: &[FigureMoment]) -> Option<Svg> {
     let shots = moments.iter().map(|it| &*it.shot);
     let shots: Vec<&Shot> = shots.filter(|it| !it.is_still()).collect();
     let stage = shots
@@ -177,13 +177,17 @@ impl<'a> Chart<'a> {
                 roles.push((x, role, if is_down { "hue-loss" } else { "hue-slate" }));
             }
         }
-        self.add_messages(shot, |it| it.course == Course::Arrives && it.phase == 0);
+        self.add_messages(shot, |it| {
+            it.course == DeliveryState::Arrives && it.phase == 0
+        });
         self.add_notes(&deeds);
         self.add_transfers(shot, figure);
-        self.add_messages(shot, |it| it.course == Course::Arrives && it.phase > 0);
+        self.add_messages(shot, |it| {
+            it.course == DeliveryState::Arrives && it.phase > 0
+        });
         self.add_notes(&roles);
-        self.add_messages(shot, |it| it.course == Course::Lost);
-        self.add_messages(shot, |it| it.course == Course::UnderWay && is_last);
+        self.add_messages(shot, |it| it.course == DeliveryState::Lost);
+        self.add_messages(shot, |it| it.course == DeliveryState::UnderWay && is_last);
         if self.y == top {
             let font = regular(self.stage.plan.metrics.small);
             let line = font.shortened(right - left - 2.0 * GUTTER, shot.line.get(figure.lang));
@@ -215,7 +219,7 @@ impl<'a> Chart<'a> {
             } else {
                 (x, vault)
             };
-            self.arrow(ends, Course::Arrives, y, "hue-copy");
+            self.arrow(ends, DeliveryState::Arrives, y, "hue-copy");
             nearest = nearest.max(x);
         }
         let names = transfer_words(first, shot.scene(), &shot.outline.story, figure.lang);
@@ -256,16 +260,16 @@ impl<'a> Chart<'a> {
 
     /// Draws message arrows. Messages with the same label and a common sender or receiver share a row.
     fn add_messages(&mut self, shot: &Shot, is_wanted: impl Fn(&Send) -> bool) {
-        let mut rows: Vec<(Tag, Vec<&Send>)> = Vec::new();
+        let mut rows: Vec<(MessageLabel, Vec<&Send>)> = Vec::new();
         let m = &self.stage.plan.metrics;
-        let look = |tag: &Tag| tag.draw(Area::default(), false, m);
+        let look = |tag: &MessageLabel| tag.draw(Area::default(), false, m);
         for send in shot
             .scene()
             .sends
             .iter()
             .filter(|it| is_wanted(it) && !it.is_earlier)
         {
-            let tag = Tag::of(send, false, (&self.stage.plan, &shot.outline));
+            let tag = MessageLabel::of(send, false, (&self.stage.plan, &shot.outline));
             let shared = rows.iter_mut().find(|(other, sends)| {
                 let is_star = sends.iter().all(|it| it.from == send.from)
                     || sends.iter().all(|it| it.to == send.to);
@@ -290,17 +294,17 @@ impl<'a> Chart<'a> {
         }
     }
 
-    fn arrow(&mut self, (from, to): (f32, f32), course: Course, y: f32, hue: &str) {
+    fn arrow(&mut self, (from, to): (f32, f32), course: DeliveryState, y: f32, hue: &str) {
         let before = |distance: f32| to - within(to - from, -1.0, 1.0) * distance;
         let (c, tip) = (&mut self.rows, point(to, y));
         let ahead = match course {
-            Course::UnderWay => "flow-ahead",
+            DeliveryState::UnderWay => "flow-ahead",
             _ => "",
         };
         c.circle(point(from, y), 4.5, &format!("fill-hue {hue}"));
         let line = [point(from, y), point(before(HEAD), y)];
         c.line(&line, &format!("flow {ahead} {hue}"));
-        if course == Course::Lost {
+        if course == DeliveryState::Lost {
             for rise in [-7.0, 7.0] {
                 let ends = [point(before(19.0), y + rise), point(before(5.0), y - rise)];
                 c.line(&ends, "pen pen-thick hue-loss");
@@ -353,12 +357,12 @@ impl<'a> Chart<'a> {
             let ends = [point(*x, m.tag * 0.85), point(*x, self.y + m.token * 0.7)];
             lines.line(&ends, "connection");
         }
-        let is_network = |it: &Group| {
+        let is_network = |it: &SvgGroup| {
             let is_above = plan.clients_above.is_some() && it.key.starts_with("client");
             is_above || it.key.starts_with("message") || it.key.contains("/link/")
         };
         let groups = self.stage.at(u32::MAX).groups.into_iter();
-        let parts: Vec<Part> = groups
+        let parts: Vec<PlacedGroup> = groups
             .filter(|it| !is_network(it))
             .map(|it| ("scale(1)".into(), it))
             .collect();

@@ -1,8 +1,8 @@
 //! Exports part of a run as an animation: either single frames for a video, or one SVG with CSS keyframes.
 
 use super::keyframes::Tracks;
-use super::layout::{Layout, Placed, markup};
-use super::{Figure, Moment, Svg};
+use super::layout::{FigureLayout, Placed, markup};
+use super::{Figure, FigureMoment, Svg};
 
 /// The interval at which the animated picture is sampled for keyframes. The browser interpolates between samples.
 const SAMPLE_MS: usize = 40;
@@ -21,9 +21,9 @@ pub struct Film {
 }
 
 impl Film {
-    pub(super) fn of(figure: &Figure, moments: &[Moment]) -> Option<Self> {
+    pub(super) fn of(figure: &Figure, moments: &[FigureMoment]) -> Option<Self> {
         let lines: Vec<&str> = moments.iter().map(|it| it.line.get(figure.lang)).collect();
-        let layout = Layout::of(figure, moments.first()?.beside.is_some(), &lines);
+        let layout = FigureLayout::of(figure, moments.first()?.beside.is_some(), &lines);
         let (mut moves, mut start) = (Vec::new(), 0);
         for (moment, line) in moments.iter().zip(&lines) {
             let placed = layout.place(figure, moment, line);

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use super::layout::Part;
+use super::layout::PlacedGroup;
 use super::standalone::number;
 use crate::stage::layout::geometry::{Coarse, Fine};
 
@@ -26,21 +26,21 @@ const TOLERANCE: Pose = [0.05, 1.0, 1.0, 1.0, 1.0, 0.02, 1.0, 1.0];
 /// The SVG groups of all pictures added so far, each with its animation, in a painting order that is valid for every picture.
 #[derive(Default)]
 pub(super) struct Tracks {
-    tracks: Vec<Track>,
+    tracks: Vec<AnimationTrack>,
     /// For each picture: its time in milliseconds, and whether it stays unchanged until the next one instead of being
     /// interpolated.
     pictures: Vec<(u32, bool)>,
 }
 
-struct Track {
+struct AnimationTrack {
     /// The group, with only the attributes that are not animated.
-    part: Part,
+    part: PlacedGroup,
     /// For each picture that contains this SVG group, in order: the picture's index, and the group's opacity and transform there.
     poses: Vec<(usize, Pose)>,
 }
 
 #[derive(Clone, Copy)]
-struct Key {
+struct Keyframe {
     ms: u32,
     pose: Pose,
     /// Whether the pose is held until the next keyframe, instead of being interpolated.
@@ -55,7 +55,7 @@ enum Property {
 }
 
 impl Tracks {
-    pub(super) fn add(&mut self, ms: u32, parts: Vec<Part>, holds: bool) {
+    pub(super) fn add(&mut self, ms: u32, parts: Vec<PlacedGroup>, holds: bool) {
         let (picture, mut next) = (self.pictures.len(), 0);
         self.pictures.push((ms, holds));
         for mut part in parts {
@@ -64,7 +64,7 @@ impl Tracks {
             next += found.unwrap_or(0);
             if found.is_none() {
                 let poses = Vec::new();
-                self.tracks.insert(next, Track { part, poses });
+                self.tracks.insert(next, AnimationTrack { part, poses });
             }
             self.tracks[next].poses.push((picture, pose));
             next += 1;
@@ -72,8 +72,8 @@ impl Tracks {
     }
 
     /// Returns the CSS with the keyframes, and the SVG groups with the opacity and transform that they have in the last picture.
-    pub(super) fn finish(self, duration_ms: u32) -> (String, Vec<Part>) {
-        let (mut rules, mut parts): (Vec<String>, Vec<Part>) = (Vec::new(), Vec::new());
+    pub(super) fn finish(self, duration_ms: u32) -> (String, Vec<PlacedGroup>) {
+        let (mut rules, mut parts): (Vec<String>, Vec<PlacedGroup>) = (Vec::new(), Vec::new());
         for track in &self.tracks {
             let keys = track.keys(&self.pictures);
             let (mut group, mut names) = (track.part.1.clone(), Vec::new());
@@ -106,20 +106,20 @@ impl Tracks {
     }
 }
 
-impl Track {
+impl AnimationTrack {
     /// A keyframe for each picture that contains the group, and a transparent keyframe wherever the group disappears.
-    fn keys(&self, pictures: &[(u32, bool)]) -> Vec<Key> {
+    fn keys(&self, pictures: &[(u32, bool)]) -> Vec<Keyframe> {
         let hidden = |ms: u32, mut pose: Pose| {
             pose[0] = 0.0;
             let holds = true;
-            Key { ms, pose, holds }
+            Keyframe { ms, pose, holds }
         };
         let late = self.poses.first().filter(|(picture, _)| *picture > 0);
         let mut keys = Vec::from_iter(late.map(|(_, pose)| hidden(0, *pose)));
         for (nth, (picture, pose)) in self.poses.iter().enumerate() {
             let leaves = self.poses.get(nth + 1).map(|it| it.0) != Some(picture + 1);
             let (ms, rests) = pictures[*picture];
-            keys.push(Key {
+            keys.push(Keyframe {
                 ms,
                 pose: *pose,
                 holds: rests || leaves,
@@ -172,7 +172,7 @@ impl Property {
     }
 
     /// Whether interpolating from the first key to the last passes close to all keys in between.
-    fn is_straight(self, keys: &[Key]) -> bool {
+    fn is_straight(self, keys: &[Keyframe]) -> bool {
         let (first, last) = (keys[0], keys[keys.len() - 1]);
         keys[..keys.len() - 1].iter().all(|key| {
             let share = (key.ms - first.ms) as f32 / (last.ms - first.ms) as f32;
@@ -185,7 +185,7 @@ impl Property {
     }
 
     /// The body of the `@keyframes` rule, or `None` if the property never changes.
-    fn keyframes(self, keys: &[Key], duration_ms: u32) -> Option<String> {
+    fn keyframes(self, keys: &[Keyframe], duration_ms: u32) -> Option<String> {
         let mut keys = keys.to_vec();
         for at in 1..keys.len() {
             keys[at - 1].holds |= self.is_same(keys[at - 1].pose, keys[at].pose);
@@ -249,10 +249,10 @@ fn transformed(mut pose: Pose, transform: &str) -> Option<Pose> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::Group;
+    use crate::stage::SvgGroup;
 
-    fn part(content: &str, attributes: &[(&'static str, String)]) -> Part {
-        let group = Group {
+    fn part(content: &str, attributes: &[(&'static str, String)]) -> PlacedGroup {
+        let group = SvgGroup {
             key: "mark".into(),
             attributes: attributes.to_vec(),
             content: content.into(),

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use super::{Figure, Moment, wrap};
+use super::{Figure, FigureMoment, wrap};
 use crate::stage::layout::geometry::{Area, Fine, area, point};
 use crate::stage::layout::width::{bold, regular};
-use crate::stage::svg::{Anchor, Canvas, Escaped};
-use crate::stage::{Animation, Group};
+use crate::stage::svg::{Canvas, Escaped, TextAnchor};
+use crate::stage::{Animation, SvgGroup};
 
 pub(super) const MARGIN: f32 = 24.0;
 const TITLE: Type = Type(32.0);
@@ -23,13 +23,13 @@ pub(super) struct Type(pub(super) f32);
 
 /// The positions that stay the same throughout a figure, even if it is animated.
 #[derive(Debug)]
-pub(super) struct Layout {
+pub(super) struct FigureLayout {
     pub(super) size: (f32, f32),
     stages: Vec<Area>,
     text_top: f32,
 }
 
-/// The pictures, title and text of one move (a group of similar steps), positioned by a `Layout`.
+/// The pictures, title and text of one move (a group of similar steps), positioned by a `FigureLayout`.
 #[derive(Debug)]
 pub(super) struct Placed {
     stages: Vec<(Rc<str>, Animation)>,
@@ -38,7 +38,7 @@ pub(super) struct Placed {
 }
 
 /// An SVG group, with the transform that moves it to where its run is drawn in the figure.
-pub(super) type Part = (Rc<str>, Group);
+pub(super) type PlacedGroup = (Rc<str>, SvgGroup);
 
 impl Type {
     pub(super) fn line(self) -> f32 {
@@ -57,7 +57,7 @@ impl Type {
         c.write(format_args!(r#"<g font-family="var(--text)">"#));
         for (nth, line) in lines.iter().enumerate() {
             let at = point(place.x, place.y + self.line() * (nth as f32 + 0.5));
-            c.text(at, Anchor::Start, line, regular(self.0), "");
+            c.text(at, TextAnchor::Start, line, regular(self.0), "");
         }
         c.write(format_args!("</g>"));
         self.line() * lines.len() as f32
@@ -77,7 +77,7 @@ impl Figure {
     }
 }
 
-impl Layout {
+impl FigureLayout {
     /// Computes a layout with room for the longest of `texts`.
     pub(super) fn of(figure: &Figure, is_pair: bool, texts: &[&str]) -> Self {
         let ((width, height), count, name) = match is_pair {
@@ -100,14 +100,14 @@ impl Layout {
         }
     }
 
-    pub(super) fn place(&self, figure: &Figure, moment: &Moment, text: &str) -> Placed {
+    pub(super) fn place(&self, figure: &Figure, moment: &FigureMoment, text: &str) -> Placed {
         let (mut head, mut below) = (Canvas::default(), Canvas::default());
         figure.head(&mut head, self.size.0);
         let names = moment.beside.iter().flat_map(|(names, _)| names);
         for (name, stage) in names.zip(&self.stages) {
             let (at, font) = (point(stage.x, stage.y - NAME / 2.0), bold(19.0));
             let name = font.shortened(stage.width, name.get(figure.lang));
-            head.text(at, Anchor::Start, &name, font, "");
+            head.text(at, TextAnchor::Start, &name, font, "");
         }
         let place = area(MARGIN, self.text_top, self.size.0 - 2.0 * MARGIN, 0.0);
         TEXT.write(&mut below, figure.caption(text), place);
@@ -134,8 +134,8 @@ impl Placed {
     }
 
     /// The SVG groups of the figure at `ms` milliseconds into its animation, in painting order.
-    pub(super) fn at(&self, ms: u32) -> Vec<Part> {
-        let words = [("head", &self.head), ("text", &self.text)].map(|(key, content)| Group {
+    pub(super) fn at(&self, ms: u32) -> Vec<PlacedGroup> {
+        let words = [("head", &self.head), ("text", &self.text)].map(|(key, content)| SvgGroup {
             key: key.into(),
             attributes: Vec::new(),
             content: Rc::clone(content),
@@ -150,7 +150,7 @@ impl Placed {
 }
 
 /// The parts as SVG elements.
-pub(super) fn markup(parts: &[Part]) -> String {
+pub(super) fn markup(parts: &[PlacedGroup]) -> String {
     let mut svg = String::new();
     for stage in parts.chunk_by(|a, b| a.0 == b.0) {
         svg.extend([r#"<g transform=""#, &stage[0].0, r#"">"#]);

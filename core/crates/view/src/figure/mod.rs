@@ -21,12 +21,12 @@ use std::sync::Arc;
 use crate::stage::Shot;
 use crate::{Lang, Text};
 pub use film::Film;
-use layout::Layout;
+use layout::FigureLayout;
 pub use style::Style;
 
 /// One position in a lesson or run, with the move (a group of similar steps) that leads to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct FigureMoment {
     /// The data for the animated picture of the servers and clients.
     pub shot: Arc<Shot>,
     /// If two runs are compared: the names of both, and the data for the picture of the second.
@@ -75,21 +75,25 @@ impl Figure {
     }
 
     /// Draws a still picture of `moment`, as it looks when its animation has ended.
-    pub fn still(&self, moment: &Moment) -> Svg {
+    pub fn still(&self, moment: &FigureMoment) -> Svg {
         let text = moment.text.get(self.lang);
-        let layout = Layout::of(self, moment.beside.is_some(), &[text]);
+        let layout = FigureLayout::of(self, moment.beside.is_some(), &[text]);
         let groups = layout.place(self, moment, text).at(u32::MAX);
         self.file(layout.size, text, &layout::markup(&groups))
     }
 
     /// Draws moves as a numbered sequence chart, above a picture of the servers after the last move. If two runs are compared,
     /// only the first is drawn. Returns `None` if there is no move to draw.
-    pub fn chart(&self, moves: &[Moment]) -> Option<Svg> {
+    pub fn chart(&self, moves: &[FigureMoment]) -> Option<Svg> {
         chart::of(self, moves)
     }
 
     /// Animates the moves one after another, each with the sentence that describes it. Returns `None` if there are no moves.
-    pub fn film(&self, moves: &[Moment]) -> Option<Film> {
+    pub fn film(&self, moves: &[FigureMoment]) -> Option<Film> {
         Film::of(self, moves)
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::FigureMoment as Moment;

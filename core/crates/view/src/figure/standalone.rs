@@ -4,7 +4,7 @@
 //! The parser is minimal, because the markup comes from the stage and all its text is escaped.
 //! Every `<` begins a tag, and every `"` belongs to an attribute.
 
-use super::style::Element;
+use super::style::StyledElement;
 use super::value::plain;
 use super::{Figure, Svg};
 use crate::stage::definitions;
@@ -43,7 +43,7 @@ impl Figure {
         let mut out = String::with_capacity(markup.len() * 2);
         // `path` is the stack of open elements. For each of them, `scopes` records how long `variables` was when the element
         // opened, so that the element's CSS variables can be dropped when it closes.
-        let (mut path, mut scopes) = (Vec::<Element>::new(), Vec::new());
+        let (mut path, mut scopes) = (Vec::<StyledElement>::new(), Vec::new());
         let mut variables: Vec<(&str, &str)> = Vec::new();
         for (tag, text) in markup.split('<').filter_map(|it| it.split_once('>')) {
             let (is_end, is_empty) = (tag.starts_with('/'), tag.ends_with('/'));
@@ -105,7 +105,7 @@ impl Figure {
 }
 
 /// Parses a start tag, given without its angle brackets.
-fn read(tag: &str) -> (Element, Attributes<'_>) {
+fn read(tag: &str) -> (StyledElement, Attributes<'_>) {
     let (name, mut rest) = tag.split_once(' ').unwrap_or((tag, ""));
     let (mut classes, mut attributes) = (Vec::new(), Vec::new());
     while let Some((name, after)) = rest.split_once("=\"") {
@@ -119,7 +119,7 @@ fn read(tag: &str) -> (Element, Attributes<'_>) {
     }
     measure_dashes(&mut attributes);
     let tag = name.to_owned();
-    (Element { tag, classes }, attributes)
+    (StyledElement { tag, classes }, attributes)
 }
 
 /// Removes the `pathLength` attribute, which few SVG viewers support. On a message arrow it equals the real length, so nothing

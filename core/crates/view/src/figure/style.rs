@@ -22,18 +22,18 @@ const PAINTS: [&str; 8] = [
 
 /// The rules of some style sheets, in ascending order of precedence.
 #[derive(Clone, Debug)]
-pub struct Style(Rc<[Rule]>);
+pub struct Style(Rc<[CssRule]>);
 
 #[derive(Clone, Debug)]
-struct Rule {
+struct CssRule {
     /// The patterns for the ancestors, followed by the pattern for the element itself.
-    selector: Vec<Element>,
+    selector: Vec<StyledElement>,
     declarations: Vec<(String, String)>,
 }
 
 /// A tag name and classes. It describes either an element or a selector's pattern for one.
 #[derive(Clone, Debug)]
-pub(super) struct Element {
+pub(super) struct StyledElement {
     pub(super) tag: String,
     pub(super) classes: Vec<String>,
 }
@@ -58,8 +58,11 @@ impl Style {
                 .collect();
             let selectors = split(selectors, ',').into_iter().flat_map(alternatives);
             for selector in selectors.filter(|_| !declarations.is_empty()) {
-                let selector: Option<_> = selector.split_whitespace().map(Element::read).collect();
-                rules.extend(selector.map(|selector| Rule {
+                let selector: Option<_> = selector
+                    .split_whitespace()
+                    .map(StyledElement::read)
+                    .collect();
+                rules.extend(selector.map(|selector| CssRule {
                     selector,
                     declarations: declarations.clone(),
                 }));
@@ -72,21 +75,21 @@ impl Style {
 
     /// The declarations that apply to the last element of `path`, which starts at the root. Later
     /// values override earlier ones.
-    pub(super) fn declared<'a>(&'a self, path: &[Element]) -> Vec<(&'a str, &'a str)> {
+    pub(super) fn declared<'a>(&'a self, path: &[StyledElement]) -> Vec<(&'a str, &'a str)> {
         let rules = self.0.iter().filter(|it| it.matches(path));
         let all = rules.flat_map(|it| &it.declarations);
         all.map(|(name, value)| (&**name, &**value)).collect()
     }
 }
 
-impl Rule {
+impl CssRule {
     fn specificity(&self) -> (usize, usize) {
         let classes = self.selector.iter().map(|it| it.classes.len());
         let tags = self.selector.iter().filter(|it| !it.tag.is_empty());
         (classes.sum(), tags.count())
     }
 
-    fn matches(&self, path: &[Element]) -> bool {
+    fn matches(&self, path: &[StyledElement]) -> bool {
         let (mut asked, mut path) = (self.selector.iter().rev(), path.iter().rev());
         let own = asked.next().zip(path.next());
         own.is_some_and(|(asked, it)| asked.admits(it))
@@ -94,7 +97,7 @@ impl Rule {
     }
 }
 
-impl Element {
+impl StyledElement {
     /// Parses a compound selector like `text.hue-loss`, or returns `None` for an unsupported one like `a:hover`. `:root` is
     /// read as `.stage`, the class of a figure's root element.
     fn read(compound: &str) -> Option<Self> {
@@ -157,7 +160,7 @@ mod tests {
     use super::*;
 
     fn fills(css: &str, path: &str) -> Vec<String> {
-        let path: Vec<Element> = path.split(' ').filter_map(Element::read).collect();
+        let path: Vec<StyledElement> = path.split(' ').filter_map(StyledElement::read).collect();
         let style = Style::of(css);
         let declared = style.declared(&path).into_iter();
         declared.map(|(_, value)| value.to_owned()).collect()

@@ -12,7 +12,7 @@
 
 use serde::Serialize;
 
-use zablab_sim::world::vault::{Transfer, Work};
+use zablab_sim::world::vault::{CopyState, Transfer};
 use zablab_sim::world::{Cause, Command, Outcome, Step, VaultEvent, World};
 use zablab_store::base::{Duration, ServerId, Text};
 
@@ -30,7 +30,7 @@ pub struct CargoView {
     pub backup: String,
     /// The server that sends the bytes to the vault or receives them from it.
     pub server: ServerId,
-    pub course: Course,
+    pub course: TransferDirection,
     pub bytes: u64,
     pub sent_us: u64,
     /// The time at which the bytes arrive, in microseconds.
@@ -40,7 +40,7 @@ pub struct CargoView {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Course {
+pub enum TransferDirection {
     /// From a disk to the vault.
     ToVault,
     /// From the vault to a disk.
@@ -64,7 +64,7 @@ pub enum Pace {
 impl CargoView {
     pub fn pace(&self) -> Pace {
         match self.course {
-            Course::Waits => Pace::Stands,
+            TransferDirection::Waits => Pace::Stands,
             _ if self.sent_us == self.due_us => Pace::AtOnce,
             _ => Pace::Moves,
         }
@@ -94,7 +94,7 @@ pub(crate) fn cargo(world: &World, step: Option<&Step>) -> Vec<CargoView> {
 /// For each running backup, the transfer of the chunk that is being copied.
 fn pieces(world: &World) -> impl Iterator<Item = CargoView> {
     world.vault().iter().filter_map(|(name, backup)| {
-        let Work::Running(job) = &backup.work else {
+        let CopyState::Running(job) = &backup.work else {
             return None;
         };
         let transfer = job.transfer()?;
@@ -104,7 +104,13 @@ fn pieces(world: &World) -> impl Iterator<Item = CargoView> {
             "{file} 的 {bytes} B，从 {server} 发往 {name}";
             bytes, file, server, name
         );
-        Some(carried(transfer, name, server, Course::ToVault, title))
+        Some(carried(
+            transfer,
+            name,
+            server,
+            TransferDirection::ToVault,
+            title,
+        ))
     })
 }
 
@@ -122,7 +128,7 @@ fn ships(world: &World) -> impl Iterator<Item = CargoView> {
             id: CARGO | WAITS | at as u64,
             backup: ship.last.to_string(),
             server,
-            course: Course::Waits,
+            course: TransferDirection::Waits,
             bytes: 0,
             sent_us: ship.next.0.saturating_sub(every.0),
             due_us: ship.next.0,
@@ -146,7 +152,13 @@ fn staged(world: &World) -> impl Iterator<Item = CargoView> {
             "{name} 的 {bytes} B，发往 {server}，旧文件暂时保留";
             bytes = transfer.bytes, name, server
         );
-        Some(carried(transfer, name, server, Course::FromVault, title))
+        Some(carried(
+            transfer,
+            name,
+            server,
+            TransferDirection::FromVault,
+            title,
+        ))
     })
 }
 
@@ -154,7 +166,7 @@ fn carried(
     transfer: Transfer,
     backup: &str,
     server: ServerId,
-    course: Course,
+    course: TransferDirection,
     title: Text,
 ) -> CargoView {
     CargoView {
@@ -182,7 +194,7 @@ fn at_once(outcome: &Outcome, step: &Step) -> Option<CargoView> {
                 "{backup} 的 {bytes} B 替换 {server} 的文件";
                 bytes, backup, server
             );
-            (Course::FromVault, *bytes, title)
+            (TransferDirection::FromVault, *bytes, title)
         }
         VaultEvent::Taken {
             bytes,
@@ -194,7 +206,7 @@ fn at_once(outcome: &Outcome, step: &Step) -> Option<CargoView> {
                 "{server} 同一时刻的 {bytes} B，发往 {backup}";
                 bytes, server, backup
             );
-            (Course::ToVault, *bytes, title)
+            (TransferDirection::ToVault, *bytes, title)
         }
         _ => return None,
     };
@@ -220,7 +232,13 @@ fn streamed(world: &World, step: &Step, name: &str, to: ServerId) -> Option<Carg
         bytes, name, to
     );
     let transfer = in_step(step, bytes);
-    Some(carried(transfer, name, to, Course::ToMemory, title))
+    Some(carried(
+        transfer,
+        name,
+        to,
+        TransferDirection::ToMemory,
+        title,
+    ))
 }
 
 const fn in_step(step: &Step, bytes: u64) -> Transfer {
@@ -231,3 +249,7 @@ const fn in_step(step: &Step, bytes: u64) -> Transfer {
         until: step.at,
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::TransferDirection as Course;

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::frame::{
     self, ByteScale, Columns, EnsembleView, Fold, Frame, InvariantView, ServerRow, Zx,
 };
-use super::rows::Source;
+use super::rows::RowSource;
 use super::{backup_transfers, phase, said, verdict};
 use crate::followed::{Followed, ReadView};
 use crate::log_index::LogIndex;
@@ -50,9 +50,9 @@ impl Frame {
         let until = input.until.unwrap_or(Zxid(i64::MAX));
         let sources = machines::in_service(world).map(|host| {
             let tail = logs.tail(host.id, &host.disk, COLUMNS, until);
-            Source::of(host, tail, writes, logs)
+            RowSource::of(host, tail, writes, logs)
         });
-        let sources: Vec<Source<'_>> = sources.collect();
+        let sources: Vec<RowSource<'_>> = sources.collect();
         let zxids = newest(&input, &sources, until, logs);
         let state = |zxid: &Zxid| writes.state(writes.named_by(*zxid), logs);
         let states: Vec<WriteState> = zxids.iter().map(state).collect();
@@ -148,13 +148,13 @@ fn ensemble(world: &World) -> EnsembleView {
 /// gets a column.
 fn newest(
     input: &FrameInput<'_>,
-    sources: &[Source<'_>],
+    sources: &[RowSource<'_>],
     until: Zxid,
     logs: &mut LogIndex,
 ) -> Vec<Zxid> {
     let writes = input.writes;
     let counts = |zxid: &Zxid| is_transaction(zxid) && *zxid <= until;
-    let logged = sources.iter().flat_map(Source::zxids).filter(counts);
+    let logged = sources.iter().flat_map(RowSource::zxids).filter(counts);
     let mut all: BTreeSet<Zxid> = logged.gather();
     if all.is_empty() {
         let snapshots = sources.iter().filter_map(|source| source.tail.snapshot());
@@ -198,13 +198,13 @@ fn is_transaction(zxid: &Zxid) -> bool {
 
 fn rows(
     writes: &Writes<'_>,
-    sources: &[Source<'_>],
+    sources: &[RowSource<'_>],
     zxids: &[Zxid],
     states: &[WriteState],
     logs: &mut LogIndex,
 ) -> Vec<ServerRow> {
     let folded = last_folded(sources, zxids).map(|last| last_that_counts(writes, last, logs));
-    let row = |source: &Source<'_>| {
+    let row = |source: &RowSource<'_>| {
         let mut row = source.row();
         let columns = zxids.iter().zip(states);
         row.cells = columns
@@ -239,7 +239,7 @@ fn last_that_counts(writes: &Writes<'_>, last: Zxid, logs: &mut LogIndex) -> (Zx
 
 fn columns(
     input: &FrameInput<'_>,
-    sources: &[Source<'_>],
+    sources: &[RowSource<'_>],
     zxids: &[Zxid],
     states: &[WriteState],
     rows: &[ServerRow],
@@ -254,7 +254,7 @@ fn columns(
     let later = input.until.and_then(|until| later(sources, until));
     let is_undecided = states.last().is_some_and(|last| last.fate == Fate::Open);
     let lens = is_undecided && later.is_none();
-    let statuses = || sources.iter().filter_map(Source::status);
+    let statuses = || sources.iter().filter_map(RowSource::status);
     let has_leader = world.config().protocol.has_leader();
     let mut leaders: Vec<(i64, ServerId)> = statuses()
         .filter(|s| s.phase == Phase::Broadcast && has_leader)
@@ -292,11 +292,11 @@ fn columns(
 }
 
 /// If the user has scrolled back to `until`, the later transactions, collapsed into one column.
-fn later(sources: &[Source<'_>], until: Zxid) -> Option<Fold> {
+fn later(sources: &[RowSource<'_>], until: Zxid) -> Option<Fold> {
     let logged = sources.iter().flat_map(|s| [s.tail.next, s.tail.newest]);
     let known = logged
         .flatten()
-        .chain(sources.iter().flat_map(Source::zxids));
+        .chain(sources.iter().flat_map(RowSource::zxids));
     let behind: BTreeSet<Zxid> = known.filter(|z| *z > until && is_transaction(z)).gather();
     Some(folded_into_one(
         *behind.first()?,
@@ -319,7 +319,7 @@ fn folded_into_one(first: Zxid, last: Zxid, known: usize) -> Fold {
 }
 
 /// The newest transaction that is too old for a column of its own, if any server has one.
-fn last_folded(sources: &[Source<'_>], zxids: &[Zxid]) -> Option<Zxid> {
+fn last_folded(sources: &[RowSource<'_>], zxids: &[Zxid]) -> Option<Zxid> {
     let first_shown = *zxids.first()?;
     let last = older(sources, first_shown).last().copied()?;
     Some(if last.epoch() == first_shown.epoch() {
@@ -329,8 +329,8 @@ fn last_folded(sources: &[Source<'_>], zxids: &[Zxid]) -> Option<Zxid> {
     })
 }
 
-fn older(sources: &[Source<'_>], first_shown: Zxid) -> BTreeSet<Zxid> {
-    let known = sources.iter().flat_map(Source::zxids);
+fn older(sources: &[RowSource<'_>], first_shown: Zxid) -> BTreeSet<Zxid> {
+    let known = sources.iter().flat_map(RowSource::zxids);
     let oldest = sources.iter().filter_map(|s| s.tail.first);
     let snapshots = sources.iter().filter_map(|s| s.tail.snapshot());
     // A snapshot from the first column's epoch or a later one contains that epoch's first write, so include that zxid even
@@ -342,7 +342,7 @@ fn older(sources: &[Source<'_>], first_shown: Zxid) -> BTreeSet<Zxid> {
         .gather()
 }
 
-fn fold(sources: &[Source<'_>], zxids: &[Zxid]) -> Option<Fold> {
+fn fold(sources: &[RowSource<'_>], zxids: &[Zxid]) -> Option<Fold> {
     let first_shown = *zxids.first()?;
     let all = older(sources, first_shown);
     let last = last_folded(sources, zxids)?;

@@ -13,15 +13,15 @@ use crate::writes::Place;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 
-pub use super::backup_transfers::{CargoView, Course};
-pub use super::phase::{PhaseView, Say};
+pub use super::backup_transfers::{CargoView, TransferDirection};
+pub use super::phase::{PhaseView, VoterBox};
 pub use crate::clients::{
     BellView, ClientState, ClientView, ClockView, OutcomeView, RecipeView, RequestView,
     SessionView, StoreView, StoreWriteView,
 };
 pub use crate::cover::{BackupView, GapView, SpanView};
 pub use crate::followed::{ClientOutcome, FollowedView, ReadView};
-pub use crate::log_index::Damage;
+pub use crate::log_index::RecordDamage;
 pub use crate::server_row::{
     Ballot, Cell, CellState, DiskRow, InLog, Power, ServerRow, SnapshotView, SyncView, VoteView,
 };
@@ -284,3 +284,7 @@ pub use WriteVerdict as Verdict;
 
 /// An alias of [`ClientOutcome`], kept because a released version of the API uses this name.
 pub use ClientOutcome as Answer;
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{RecordDamage as Damage, TransferDirection as Course, VoterBox as Say};

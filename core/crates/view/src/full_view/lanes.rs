@@ -22,7 +22,7 @@ const SPREAD: u32 = 170;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lanes {
     /// The brackets, ordered from shortest to longest.
-    pub brackets: Vec<Bracket>,
+    pub brackets: Vec<LaneBracket>,
     /// The number of vertical lanes in use.
     pub width: usize,
 }
@@ -30,7 +30,7 @@ pub struct Lanes {
 /// The bracket-shaped path that messages of one sender share: out of the sender's row, along a vertical lane, and into each
 /// receiver's row.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Bracket {
+pub struct LaneBracket {
     /// The index of the bracket's vertical lane, counted from the innermost.
     pub lane: usize,
     /// The height at which the bracket leaves the sender's row.
@@ -38,19 +38,19 @@ pub struct Bracket {
     /// The heights at which the bracket enters the receivers' rows, in ascending order.
     pub enters: Vec<u32>,
     /// The messages that travel along this bracket, oldest first.
-    pub flights: Vec<Flight>,
+    pub flights: Vec<BracketMessage>,
 }
 
 /// One message on a bracket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Flight {
+pub struct BracketMessage {
     /// Index of the message in the frame.
     pub message: usize,
     /// The height at which the message enters its receiver's row.
     pub enters: u32,
 }
 
-impl Bracket {
+impl LaneBracket {
     /// The heights of the bracket's top and bottom ends.
     pub fn span(&self) -> (u32, u32) {
         let ends = self.enters.iter().copied().chain([self.leaves]);
@@ -79,7 +79,7 @@ fn bundled(
     rows_of: impl Fn(&MessageView) -> Option<(usize, usize)>,
     key: impl Fn(&MessageView) -> u64,
 ) -> Lanes {
-    let mut bundles: Vec<Bundle> = Vec::new();
+    let mut bundles: Vec<LaneBundle> = Vec::new();
     for (message, view) in messages.iter().enumerate() {
         let Some((from, to)) = rows_of(view) else {
             continue;
@@ -87,7 +87,7 @@ fn bundled(
         let key = key(view);
         match bundles.iter_mut().find(|b| b.from == from && b.key == key) {
             Some(bundle) => bundle.to.push((message, to)),
-            None => bundles.push(Bundle {
+            None => bundles.push(LaneBundle {
                 from,
                 key,
                 to: vec![(message, to)],
@@ -101,14 +101,14 @@ fn bundled(
     Lanes { brackets, width }
 }
 
-struct Bundle {
+struct LaneBundle {
     from: usize,
     key: u64,
     to: Vec<(usize, usize)>,
     lane: usize,
 }
 
-impl Bundle {
+impl LaneBundle {
     /// The topmost and the bottommost server row that these messages connect.
     fn rows(&self) -> (usize, usize) {
         let rows = self.to.iter().map(|(_, to)| *to).chain([self.from]);
@@ -118,7 +118,7 @@ impl Bundle {
 
     /// Computes the bracket-shaped path of these messages. The outer lanes attach higher in their top row and lower in their
     /// bottom row than the inner lanes, so nested paths do not cross.
-    fn bracket(&self, width: usize) -> Bracket {
+    fn bracket(&self, width: usize) -> LaneBracket {
         let (first, last) = self.rows();
         let port = |row: usize| {
             let middle = at_most_u32(row) * ROW + ROW / 2;
@@ -132,10 +132,10 @@ impl Bundle {
                 middle - SPREAD + outward
             }
         };
-        let flights: Vec<Flight> = self
+        let flights: Vec<BracketMessage> = self
             .to
             .iter()
-            .map(|(message, to)| Flight {
+            .map(|(message, to)| BracketMessage {
                 message: *message,
                 enters: port(*to),
             })
@@ -143,7 +143,7 @@ impl Bundle {
         let mut enters: Vec<u32> = flights.iter().map(|f| f.enters).collect();
         enters.order();
         enters.dedup();
-        Bracket {
+        LaneBracket {
             lane: self.lane,
             leaves: port(self.from),
             enters,
@@ -154,7 +154,7 @@ impl Bundle {
 
 /// Gives each bundle (messages that share a path) the innermost vertical lane that no overlapping bundle uses. Returns the number
 /// of lanes.
-fn assign_lanes(bundles: &mut [Bundle]) -> usize {
+fn assign_lanes(bundles: &mut [LaneBundle]) -> usize {
     let mut width = 0;
     for at in 0..bundles.len() {
         let (first, last) = bundles[at].rows();
@@ -173,6 +173,10 @@ fn assign_lanes(bundles: &mut [Bundle]) -> usize {
 fn at_most_u32(n: usize) -> u32 {
     u32::try_from(n).unwrap_or(u32::MAX)
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{BracketMessage as Flight, LaneBracket as Bracket};
 
 #[cfg(test)]
 mod tests {
@@ -202,7 +206,7 @@ mod tests {
     #[test]
     fn opposite_messages_nest() {
         let lanes = lay_out(&[message(2, 3), message(3, 2)], &rows(4));
-        let spans: Vec<_> = lanes.brackets.iter().map(Bracket::span).collect();
+        let spans: Vec<_> = lanes.brackets.iter().map(LaneBracket::span).collect();
         assert_eq!(lanes.width, 2);
         assert_eq!(spans, [(1_670, 2_330), (1_330, 2_670)]);
     }

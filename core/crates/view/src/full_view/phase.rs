@@ -16,13 +16,13 @@
 use serde::Serialize;
 
 use super::election_step;
-use crate::past_decisions::{Plan, Recall};
+use crate::past_decisions::{Recall, SyncDecision};
 use crate::quorum::{self, followers};
 use crate::server_row::{Ballot, ServerRow, SyncView};
 use zablab_sim::protocol::Membership;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::broadcast::Leading;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncReason};
 use zablab_sim::world::World;
@@ -35,7 +35,7 @@ pub struct PhaseView {
     pub phase: Phase,
     /// One box per voter, in id order. During a reconfiguration, these are the voters of whichever member list, old or new, is
     /// further from its quorum.
-    pub slots: Vec<Say>,
+    pub slots: Vec<VoterBox>,
     /// The number of voters needed for a quorum.
     pub majority: u8,
     /// The main statement, shown in bold.
@@ -45,7 +45,7 @@ pub struct PhaseView {
 
 /// One voter's box in the quorum bar of an election or a synchronisation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Say {
+pub struct VoterBox {
     pub server: ServerId,
     /// The label in the box, like `S3`, `e1` or `DIFF`. It may be empty.
     pub says: String,
@@ -63,13 +63,13 @@ pub(crate) fn phase(world: &World, rows: &[ServerRow], recall: Recall<'_>) -> Op
         // A leader that has lost its quorum is ignored, because the others continue without it.
         let claims = |row: &ServerRow| row.id == host.id && row.claims;
         match peer.part() {
-            Part::Leading(_) if rows.iter().any(claims) => None,
-            Part::Leading(leading) => Some((host.id, peer, leading)),
+            RoleState::Leading(_) if rows.iter().any(claims) => None,
+            RoleState::Leading(leading) => Some((host.id, peer, leading)),
             _ => None,
         }
     });
     let newest = leaders.max_by_key(|(_, peer, leading)| (peer.status().accepted, leading.phase));
-    let scene = Scene {
+    let scene = PhaseContext {
         world,
         rows,
         recall,
@@ -119,21 +119,21 @@ pub(crate) fn syncing(peer: &Peer, recall: Recall<'_>) -> Option<SyncView> {
     recall.plan(leader, peer.id()).map(sync_view)
 }
 
-struct Scene<'a> {
+struct PhaseContext<'a> {
     world: &'a World,
     rows: &'a [ServerRow],
     recall: Recall<'a>,
 }
 
 /// The quorum bar: one box per voter, and the number of voters that make a quorum.
-struct Bar {
-    slots: Vec<Say>,
+struct QuorumBar {
+    slots: Vec<VoterBox>,
     majority: usize,
     /// A suffix such as " (old list)" that says which member list the bar shows. Empty unless a reconfiguration is pending.
     note: Text,
 }
 
-impl Bar {
+impl QuorumBar {
     fn counted(&self) -> usize {
         self.slots.iter().filter(|slot| slot.counts).count()
     }
@@ -149,20 +149,20 @@ impl Bar {
     }
 }
 
-impl Scene<'_> {
+impl PhaseContext<'_> {
     /// The quorum bar for one member list. A member whose machine has not been added to the run yet is shown as down.
-    fn bar_of(&self, list: &Ensemble, say: impl Fn(&ServerRow) -> (String, bool)) -> Bar {
+    fn bar_of(&self, list: &Ensemble, say: impl Fn(&ServerRow) -> (String, bool)) -> QuorumBar {
         let slot = |server: &ServerId| {
             let row = self.rows.iter().find(|row| row.id == *server);
             let (says, counts) = row.map(&say).unwrap_or_default();
-            Say {
+            VoterBox {
                 server: *server,
                 says,
                 counts,
                 down: !row.is_some_and(|row| row.power.has_memory()),
             }
         };
-        Bar {
+        QuorumBar {
             slots: list.voters.iter().map(slot).collect(),
             majority: quorum::votes_needed_in(self.world, list),
             note: Text::default(),
@@ -171,7 +171,7 @@ impl Scene<'_> {
 
     /// The quorum bar for a phase that needs a quorum of each member list in `lists`. It shows the list that is further from its
     /// quorum.
-    fn bar(&self, lists: &Membership, say: impl Fn(&ServerRow) -> (String, bool)) -> Bar {
+    fn bar(&self, lists: &Membership, say: impl Fn(&ServerRow) -> (String, bool)) -> QuorumBar {
         let counted = self.rows.iter().filter(|row| say(row).1);
         let counted: Vec<ServerId> = counted.map(|row| row.id).collect();
         let list = quorum::weakest(lists, &counted);
@@ -180,7 +180,7 @@ impl Scene<'_> {
             Some(_) => text!(" (old list)", "（旧列表）"),
             None => Text::default(),
         };
-        Bar {
+        QuorumBar {
             note,
             ..self.bar_of(list, say)
         }
@@ -329,7 +329,12 @@ impl Scene<'_> {
         Some(bar.view(Phase::Synchronization, fact, reason))
     }
 
-    fn sync_bar(&self, id: ServerId, leading: &Leading, counts: impl Fn(&ServerId) -> bool) -> Bar {
+    fn sync_bar(
+        &self,
+        id: ServerId,
+        leading: &Leading,
+        counts: impl Fn(&ServerId) -> bool,
+    ) -> QuorumBar {
         let reached = followers(self.world, id);
         self.bar(quorum::lists_of(self.world, id), |row| {
             let known = leading.learners.get(&row.id);
@@ -358,8 +363,8 @@ impl Scene<'_> {
     }
 }
 
-fn sync_view(planned: &Plan) -> SyncView {
-    let Plan {
+fn sync_view(planned: &SyncDecision) -> SyncView {
+    let SyncDecision {
         leader,
         learner,
         peer,
@@ -440,3 +445,7 @@ fn range(peer: Zxid, last: Zxid, count: u32) -> String {
 fn small(n: usize) -> u8 {
     u8::try_from(n).unwrap_or(u8::MAX)
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::VoterBox as Say;

@@ -7,7 +7,7 @@ use crate::writes::{WriteState, Writes};
 use crate::{Text, cover, findings, quorum};
 use zablab_sim::protocol::machine::HaltReason;
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::{Phase, Role, Status};
 use zablab_sim::world::Host;
 use zablab_sim::world::host::DownReason;
@@ -16,7 +16,7 @@ use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::epochs;
 
 /// A server with the data from which its row is built.
-pub(crate) struct Source<'a> {
+pub(crate) struct RowSource<'a> {
     pub(crate) host: &'a Host,
     /// The newest records of the server's log. Their zxids become columns of the UI's table of logs.
     pub(crate) tail: Tail,
@@ -25,7 +25,7 @@ pub(crate) struct Source<'a> {
     writes: &'a Writes<'a>,
 }
 
-impl<'a> Source<'a> {
+impl<'a> RowSource<'a> {
     pub(crate) fn of(
         host: &'a Host,
         tail: Tail,
@@ -174,7 +174,7 @@ impl<'a> Source<'a> {
 /// Whether the leader knows that this voter is synchronized with it.
 fn has_acked(leader: Option<&Peer>, voter: ServerId) -> bool {
     leader.is_some_and(|peer| match peer.part() {
-        Part::Leading(leading) => {
+        RoleState::Leading(leading) => {
             let learner = leading.learners.get(&voter);
             peer.id() == voter || learner.is_some_and(|learner| learner.synced)
         }

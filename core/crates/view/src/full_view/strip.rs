@@ -130,7 +130,7 @@ impl Strip {
 /// A split of a server's cell for the collapsed older writes. The server has the writes up to `last` in a safer state (for
 /// example committed and fsynced) than the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct CellSplit {
     pub last: Zx,
     /// The server's cell for the writes up to `last`.
     pub cell: Cell,
@@ -140,7 +140,7 @@ pub struct Part {
 
 impl Strip {
     /// Splits a server's cell for the collapsed older writes in two, if the server does not have them all in the same state.
-    pub fn part(&self, columns: &Columns, row: &ServerRow) -> Option<Part> {
+    pub fn part(&self, columns: &Columns, row: &ServerRow) -> Option<CellSplit> {
         let all = self.fold_of(row);
         if !all.state.is_held() {
             return self.held_part(columns, row, all);
@@ -162,14 +162,14 @@ impl Strip {
             told: false,
             ..cell
         };
-        Some(Part {
+        Some(CellSplit {
             last,
             cell,
             rest: all,
         })
     }
 
-    fn held_part(&self, columns: &Columns, row: &ServerRow, all: Cell) -> Option<Part> {
+    fn held_part(&self, columns: &Columns, row: &ServerRow, all: Cell) -> Option<CellSplit> {
         let hidden = columns.shown.iter().zip(&row.cells).take(self.skip);
         let last = hidden.rev().find(|(_, cell)| cell.state.is_held());
         let last = last.map(|(zx, cell)| {
@@ -193,7 +193,7 @@ impl Strip {
         let last = last.or_else(|| Some((row.reaches.filter(older)?, part)));
         let (last, cell) =
             last.filter(|(at, _)| self.fold.is_some_and(|fold| *at >= fold.first))?;
-        Some(Part {
+        Some(CellSplit {
             last,
             cell,
             rest: Cell::default(),
@@ -251,6 +251,10 @@ fn brackets(columns: &[Zx], leaders: &[(i64, ServerId)]) -> Vec<Bracket> {
     }
     brackets
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::CellSplit as Part;
 
 #[cfg(test)]
 mod tests {

@@ -4,7 +4,7 @@ use super::frame::{CellState, Deciders, Slot, WriteVerdict};
 use crate::quorum::{self, count_in, disks_needed_in};
 use crate::writes::{Fate, Gone, Place, Told, WriteState};
 use zablab_sim::protocol::Protocol;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::{Ensemble, TxnBody, Zxid};
@@ -147,7 +147,7 @@ fn waiting(world: &World, zxid: Zxid, write: &WriteState) -> Text {
     let list = quorum::weakest(&write.lists, &write.durable_on);
     let needed = disks_needed_in(world, list);
     let leading = world.hosts().iter().find_map(|host| {
-        let Part::Leading(leading) = host.process.as_ref()?.part() else {
+        let RoleState::Leading(leading) = host.process.as_ref()?.part() else {
             return None;
         };
         let proposal = leading.outstanding.get(&zxid)?;

@@ -1,7 +1,7 @@
 //! Inspects a client: its session, its requests and its recipe (a program such as a lock or a queue).
 
-use super::source::Source;
-use super::{Inspection, Look, words};
+use super::source::Citation;
+use super::{InspectContext, Inspection, words};
 use crate::caption;
 use crate::full_view::frame::{ClientState, ClockView, Zx};
 use crate::target::Target;
@@ -11,7 +11,7 @@ use zablab_store::base::{ClientId, Text};
 /// The maximum number of requests listed, newest first.
 const REQUESTS: usize = 6;
 
-pub(super) fn inspect(id: ClientId, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(id: ClientId, look: &InspectContext<'_>) -> Option<Inspection> {
     let view = look.frame.clients.iter().find(|c| c.id == id)?;
     let client = look.world.clients().get(usize::from(id.0))?;
     let about = state(view.state, view.paused);
@@ -138,5 +138,5 @@ fn reason(it: &mut Inspection, state: ClientState) {
             "SessionTrackerImpl.run",
         ),
     };
-    it.because(text, Source::code(code));
+    it.because(text, Citation::code(code));
 }

@@ -1,14 +1,14 @@
 //! Inspects a transaction, on one server or on all.
 
-use super::source::{Paper, Source};
-use super::{Inspection, Look, words};
+use super::source::{Citation, Paper};
+use super::{InspectContext, Inspection, words};
 use crate::full_view::frame::{CellState, Zx};
 use crate::quorum;
 use crate::target::Target;
 use crate::text::packet;
 use crate::writes::{Fate, Told, WriteState};
 use zablab_sim::protocol::Protocol;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::Record;
@@ -18,7 +18,7 @@ use zablab_store::storage::codec;
 const FRAME: usize = 13;
 
 /// Builds the inspector panel's content for a transaction in one server's log.
-pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn on_server(server: ServerId, zx: Zx, look: &InspectContext<'_>) -> Option<Inspection> {
     let write = look.write?;
     let place = write.places.iter().find(|it| it.server == server)?;
     let cell = place.cell(write.told);
@@ -46,7 +46,7 @@ pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Ins
 }
 
 /// Builds the inspector panel's content for a transaction across all servers.
-pub(super) fn everywhere(zx: Zx, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn everywhere(zx: Zx, look: &InspectContext<'_>) -> Option<Inspection> {
     let write = look.write?;
     let mut it = Inspection::new(Text::same(zx.to_string()), heading(write));
     general(&mut it, zx, write.record.as_ref()?, write);
@@ -64,7 +64,7 @@ pub(super) fn everywhere(zx: Zx, look: &Look<'_>) -> Option<Inspection> {
             ),
             None => rule(look.world),
         },
-        Source::of_phase("Leader.tryToCommit", Paper::Broadcast),
+        Citation::of_phase("Leader.tryToCommit", Paper::Broadcast),
     );
     for row in &look.frame.servers {
         let server = row.id;
@@ -140,7 +140,7 @@ fn general(it: &mut Inspection, zx: Zx, record: &Record, write: &WriteState) {
 }
 
 /// Adds rows for the disks that hold the write, and for the acknowledgements that a leader has.
-fn holders(it: &mut Inspection, look: &Look<'_>, write: &WriteState) {
+fn holders(it: &mut Inspection, look: &InspectContext<'_>, write: &WriteState) {
     let labels = [
         text!("on disk at", "已落盘的服务器"),
         text!("in the pending list", "待定列表中已落盘的"),
@@ -158,7 +158,7 @@ fn holders(it: &mut Inspection, look: &Look<'_>, write: &WriteState) {
         );
     }
     for host in look.world.hosts() {
-        let Some(Part::Leading(leading)) = host.process.as_ref().map(|p| p.part()) else {
+        let Some(RoleState::Leading(leading)) = host.process.as_ref().map(|p| p.part()) else {
             continue;
         };
         let proposal = write.zxid.and_then(|zxid| leading.outstanding.get(&zxid));
@@ -225,5 +225,5 @@ fn reason(it: &mut Inspection, state: CellState) {
             "FinalRequestProcessor.processRequest",
         ),
     };
-    it.because(text, Source::of_phase(code, Paper::Broadcast));
+    it.because(text, Citation::of_phase(code, Paper::Broadcast));
 }

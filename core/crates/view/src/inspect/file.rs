@@ -1,13 +1,17 @@
 //! Inspects a file on a disk, or a backup in the vault (the simulated backup storage).
 
-use super::source::Source;
-use super::{Inspection, Look, words};
+use super::source::Citation;
+use super::{InspectContext, Inspection, words};
 use crate::machines;
 use crate::target::Target;
 use zablab_sim::world::BackupKind;
 use zablab_store::base::{ServerId, Text};
 
-pub(super) fn inspect(server: ServerId, name: &str, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(
+    server: ServerId,
+    name: &str,
+    look: &InspectContext<'_>,
+) -> Option<Inspection> {
     let host = machines::find(look.world, server)?;
     let file = host.disk.file(name)?;
     let title = text!("{name} on {server}", "{server} 上的 {name}"; name, server);
@@ -35,7 +39,7 @@ pub(super) fn inspect(server: ServerId, name: &str, look: &Look<'_>) -> Option<I
         words::yes_no(durable),
     );
     let (text, code) = kind(name);
-    it.because(text, Source::code(code));
+    it.because(text, Citation::code(code));
     it.near(Text::same(server.to_string()), Target::Server(server));
     Some(it)
 }
@@ -77,7 +81,7 @@ fn kind(name: &str) -> (Text, &'static str) {
     }
 }
 
-pub(super) fn backup(name: &str, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn backup(name: &str, look: &InspectContext<'_>) -> Option<Inspection> {
     let backup = look.world.vault().get(name)?;
     let (kind, source) = (backup.kind, backup.source);
     let title = text!("backup {name}", "备份 {name}"; name);
@@ -96,7 +100,7 @@ pub(super) fn backup(name: &str, look: &Look<'_>) -> Option<Inspection> {
     it.plain(text!("bytes", "字节数"), backup.bytes());
     it.because(
         text!("Server failures do not affect a backup. If all servers are restored to it, all later writes are lost.", "服务器发生故障不影响备份。如果所有服务器都恢复到它，此后的写入会全部丢失。"),
-        Source::code(match kind {
+        Citation::code(match kind {
             BackupKind::Full | BackupKind::Incremental => "zablab backup",
             BackupKind::Cold => "cp -r version-2",
             BackupKind::Hot => "Commands.SnapshotCommand",

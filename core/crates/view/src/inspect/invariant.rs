@@ -1,13 +1,13 @@
 //! Inspects an invariant: what it says, and what broke it.
 
-use super::source::Source;
-use super::{Inspection, Look, Near};
+use super::source::Citation;
+use super::{InspectContext, Inspection, Near};
 use crate::guarantee;
 use crate::target::Target;
 use zablab_sim::check::Property;
 use zablab_store::base::Text;
 
-pub(super) fn inspect(id: &str, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(id: &str, look: &InspectContext<'_>) -> Option<Inspection> {
     let invariant = look
         .frame
         .lamps
@@ -26,7 +26,7 @@ pub(super) fn inspect(id: &str, look: &Look<'_>) -> Option<Inspection> {
         Some(broken) => {
             it.row(text!("what happened", "发生了什么"), broken.what.clone())
                 .bad = true;
-            it.because(broken.what.clone(), Source::code("ZabLab"));
+            it.because(broken.what.clone(), Citation::code("ZabLab"));
             let witness = broken.witness.iter().rev().map(|step| Near {
                 name: text!("step #{step}", "步骤 #{step}"; step = step + 1),
                 target: Target::Step(*step),
@@ -38,7 +38,7 @@ pub(super) fn inspect(id: &str, look: &Look<'_>) -> Option<Inspection> {
                 "It is checked after every step, on all servers and all disks.",
                 "每一步之后都会核对，包括所有服务器和磁盘。"
             ),
-            Source::code("ZabLab"),
+            Citation::code("ZabLab"),
         ),
     }
     Some(it)

@@ -1,7 +1,7 @@
 //! Inspects a link between two servers: cuts, extra latency and messages in flight.
 
-use super::source::Source;
-use super::{Inspection, Look, message, words};
+use super::source::Citation;
+use super::{InspectContext, Inspection, message, words};
 use crate::machines;
 use crate::target::Target;
 use crate::text::packet;
@@ -11,7 +11,7 @@ use zablab_store::base::{Order, ServerId, Text};
 /// The maximum number of messages listed.
 const MESSAGES: usize = 8;
 
-pub(super) fn inspect(a: ServerId, b: ServerId, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(a: ServerId, b: ServerId, look: &InspectContext<'_>) -> Option<Inspection> {
     let there = |id: ServerId| machines::find(look.world, id).is_some();
     if a == b || !there(a) || !there(b) {
         return None;
@@ -50,7 +50,7 @@ pub(super) fn inspect(a: ServerId, b: ServerId, look: &Look<'_>) -> Option<Inspe
     }
     it.because(
         text!("Two servers have two connections, one for votes and one for everything else. Messages arrive in the order in which they were sent. If some are lost because the link is cut, they are sent again when it works.", "两台服务器之间有两条连接，一条传选票，一条传其余消息。消息按发送的顺序到达。链路断开时丢失的消息，恢复后会重新发送。"),
-        Source::code("QuorumCnxManager, LearnerHandler"),
+        Citation::code("QuorumCnxManager, LearnerHandler"),
     );
     for id in [a, b] {
         it.near(Text::same(id.to_string()), Target::Server(id));

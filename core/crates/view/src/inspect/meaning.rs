@@ -1,12 +1,12 @@
 //! Explains each kind of message in a sentence, with a reference to ZooKeeper's code or the Zab paper.
 
-use super::source::{Paper, Source};
+use super::source::{Citation, Paper};
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::protocol::{ClientPacket, ServerPacket};
 use zablab_sim::world::Payload;
 use zablab_store::base::Text;
 
-pub(super) fn of_message(payload: &Payload) -> (Text, Source) {
+pub(super) fn of_message(payload: &Payload) -> (Text, Citation) {
     match payload {
         Payload::Peer(packet) => peer(packet),
         Payload::ToServer(ClientPacket::Connect { .. }) => (
@@ -14,117 +14,117 @@ pub(super) fn of_message(payload: &Payload) -> (Text, Source) {
                 "The client names its session and the newest zxid that it has seen. A server that is behind this zxid refuses it.",
                 "客户端报告自己的会话，以及见过的最新 zxid。落后于该 zxid 的服务器会拒绝它。"
             ),
-            Source::code("ZooKeeperServer.processConnectRequest"),
+            Citation::code("ZooKeeperServer.processConnectRequest"),
         ),
         Payload::ToServer(ClientPacket::Request { .. }) => (
             text!(
                 "A client sends a request. Its server answers reads itself, and sends writes to the leader.",
                 "客户端的请求。它所连的服务器直接响应读请求，把写请求转发给 Leader。"
             ),
-            Source::code("ZooKeeperServer.processPacket"),
+            Citation::code("ZooKeeperServer.processPacket"),
         ),
         Payload::ToClient(ServerPacket::Connected { .. }) => (
             text!(
                 "The server accepts the session and sets its timeout, or says that the session is over.",
                 "服务器接受会话并给出超时时间，或告知会话已结束。"
             ),
-            Source::code("ZooKeeperServer.finishSessionInit"),
+            Citation::code("ZooKeeperServer.finishSessionInit"),
         ),
         Payload::ToClient(ServerPacket::Event(_)) => (
             text!(
                 "A watched znode has changed. The client is notified before it can read the change.",
                 "被监听的 znode 有变化。客户端先收到通知，之后才能读到新值。"
             ),
-            Source::code("WatchManager.triggerWatch"),
+            Citation::code("WatchManager.triggerWatch"),
         ),
         Payload::ToClient(ServerPacket::Reply { .. }) => (
             text!(
                 "The answer. For a write, OK means that it is committed and that this server has applied it.",
                 "响应。对写请求来说，返回成功表示它已提交，而且这台服务器已应用。"
             ),
-            Source::code("FinalRequestProcessor.processRequest"),
+            Citation::code("FinalRequestProcessor.processRequest"),
         ),
     }
 }
 
-fn peer(packet: &Packet) -> (Text, Source) {
+fn peer(packet: &Packet) -> (Text, Citation) {
     match packet {
         Packet::Notification { .. } => (
             text!(
                 "A vote, and the state of its sender. Only the newest vote of each server counts.",
                 "一张选票，附发送者的状态。每台服务器只有最新的一张有效。"
             ),
-            Source::of_phase("FastLeaderElection.sendNotifications", Paper::Oracle),
+            Citation::of_phase("FastLeaderElection.sendNotifications", Paper::Oracle),
         ),
         Packet::FollowerInfo { .. } | Packet::ObserverInfo { .. } => (
             text!(
                 "A server reports the newest epoch that it has accepted. When a majority has reported, the leader chooses a higher one.",
                 "服务器报告自己接受过的最新 epoch。过半的服务器报到后，Leader 选一个更高的。"
             ),
-            Source::of_phase("Learner.registerWithLeader", Paper::Discovery),
+            Citation::of_phase("Learner.registerWithLeader", Paper::Discovery),
         ),
         Packet::LeaderInfo { .. } => (
             text!(
                 "The leader names the new epoch. A server that accepts it no longer follows an older leader.",
                 "Leader 宣布新 epoch。接受它的服务器不再跟随旧 Leader。"
             ),
-            Source::of_phase("LearnerHandler.run", Paper::Discovery),
+            Citation::of_phase("LearnerHandler.run", Paper::Discovery),
         ),
         Packet::AckEpoch { .. } => (
             text!(
                 "The server accepts the epoch and says how far its log reaches.",
                 "服务器接受新 epoch，并报告自己的日志到哪里为止。"
             ),
-            Source::of_phase("Learner.registerWithLeader", Paper::Discovery),
+            Citation::of_phase("Learner.registerWithLeader", Paper::Discovery),
         ),
         Packet::Diff { .. } => (
             text!(
                 "The log is the same as the leader's, but shorter. The leader sends only the missing writes.",
                 "日志与 Leader 的一致，只是较短。Leader 只补发缺少的写入。"
             ),
-            Source::of_phase("LearnerHandler.syncFollower", Paper::Synchronization),
+            Citation::of_phase("LearnerHandler.syncFollower", Paper::Synchronization),
         ),
         Packet::Trunc { .. } => (
             text!(
                 "The server has writes that the leader lacks, so it must cut its log back.",
                 "服务器有 Leader 没有的写入，必须截断日志。"
             ),
-            Source::of_phase("LearnerHandler.syncFollower", Paper::Synchronization),
+            Citation::of_phase("LearnerHandler.syncFollower", Paper::Synchronization),
         ),
         Packet::Snap { .. } => (
             text!(
                 "The server is too far behind, or its log took another course. It gets a full copy of the data.",
                 "服务器落后太多，或日志走了另一条路，需要全量同步。"
             ),
-            Source::of_phase("LearnerHandler.syncFollower", Paper::Synchronization),
+            Citation::of_phase("LearnerHandler.syncFollower", Paper::Synchronization),
         ),
         Packet::NewLeader { .. } => (
             text!(
                 "The server now has the whole log of the leader. It sends its ACK when all of it is on disk.",
                 "服务器已收到 Leader 的全部日志，全部落盘后才回 ACK。"
             ),
-            Source::of_phase("Learner.syncWithLeader", Paper::Synchronization),
+            Citation::of_phase("Learner.syncWithLeader", Paper::Synchronization),
         ),
         Packet::UpToDate => (
             text!(
                 "A majority has the log of the leader, so this server can serve clients.",
                 "过半的服务器已有 Leader 的日志，这台服务器可以开始服务客户端。"
             ),
-            Source::of_phase("Learner.syncWithLeader", Paper::Synchronization),
+            Citation::of_phase("Learner.syncWithLeader", Paper::Synchronization),
         ),
         Packet::Proposal(_) => (
             text!(
                 "The leader sends a write with its zxid. A follower sends its ACK when the write is on disk.",
                 "Leader 发来带有 zxid 的提案。Follower 落盘之后回复 ACK。"
             ),
-            Source::of_phase("Leader.propose", Paper::Broadcast),
+            Citation::of_phase("Leader.propose", Paper::Broadcast),
         ),
         Packet::Ack { .. } => (
             text!(
                 "The sender says that it has this write on disk, and everything before it.",
                 "发送者表示：这次写入及之前的内容都已落盘。"
             ),
-            Source::of_phase("SendAckRequestProcessor.processRequest", Paper::Broadcast),
+            Citation::of_phase("SendAckRequestProcessor.processRequest", Paper::Broadcast),
         ),
         Packet::Commit {
             next_leader: Some(_),
@@ -135,63 +135,63 @@ fn peer(packet: &Packet) -> (Text, Source) {
                 "A majority of the old and of the new member list has the change. The receiver now counts by the new list, under the leader that this message names.",
                 "新旧两份成员列表都有过半的服务器收到了这次变更。接收方从此按新列表计数，并跟随消息中指定的 Leader。"
             ),
-            Source::code("Leader.commitAndActivate"),
+            Citation::code("Leader.commitAndActivate"),
         ),
         Packet::Commit { .. } => (
             text!(
                 "The leader has ACKs from a majority, so the followers can apply the write.",
                 "Leader 已收到过半的 ACK，Follower 可以应用这次写入。"
             ),
-            Source::of_phase("Leader.commit", Paper::Broadcast),
+            Citation::of_phase("Leader.commit", Paper::Broadcast),
         ),
         Packet::Inform(..) => (
             text!(
                 "A committed write for an observer. It has no vote, so it gets no proposal before.",
                 "发给 Observer 的已提交写入。Observer 不投票，所以事先不会收到提案。"
             ),
-            Source::code("Leader.inform"),
+            Citation::code("Leader.inform"),
         ),
         Packet::Ping { .. } | Packet::PingReply { .. } => (
             text!(
                 "A heartbeat. The answer also names the sessions that are still active.",
                 "心跳。回应中还带有仍然活跃的会话。"
             ),
-            Source::code("LearnerHandler.ping"),
+            Citation::code("LearnerHandler.ping"),
         ),
         Packet::Gossip(_) => (
             text!(
                 "Here no leader orders the writes. A server tells a neighbour what is new, and the newer value wins. ZooKeeper has no such message.",
                 "这里没有 Leader 给写入排序。服务器把新内容告诉一个邻居，较新的值胜出。ZooKeeper 没有这种消息。"
             ),
-            Source::code("ZabLab"),
+            Citation::code("ZabLab"),
         ),
         Packet::Stamped(_) => (
             text!(
                 "Here no leader orders the writes. Each one carries the time of the server that took it. ZooKeeper has no such message.",
                 "这里没有 Leader 给写入排序。每次写入都带着接收它的服务器的时间。ZooKeeper 没有这种消息。"
             ),
-            Source::code("ZabLab"),
+            Citation::code("ZabLab"),
         ),
         Packet::Request { .. } => (
             text!(
                 "A client's write on its way to the leader, because only the leader numbers writes.",
                 "客户端的写请求，要转发给 Leader，因为只有 Leader 给写入编号。"
             ),
-            Source::code("Learner.request"),
+            Citation::code("Learner.request"),
         ),
         Packet::Revalidate { .. } | Packet::Revalidated { .. } => (
             text!(
                 "A client has come back with its session. The leader knows whether the session is still open.",
                 "客户端带着原来的会话回来了，会话是否仍有效由 Leader 判断。"
             ),
-            Source::code("Learner.validateSession"),
+            Citation::code("Learner.validateSession"),
         ),
         Packet::Sync { .. } => (
             text!(
                 "A client wants to read nothing older than now. The answer comes after all writes that are under way.",
                 "客户端要求读到的数据不早于此刻。响应排在所有进行中的写入之后。"
             ),
-            Source::code("Leader.processSync"),
+            Citation::code("Leader.processSync"),
         ),
     }
 }

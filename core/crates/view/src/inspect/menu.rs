@@ -4,7 +4,7 @@
 //! the rest go into submenus.
 
 use super::operation::{Offer, Offers, Operation};
-use super::{Inspection, Look, offers, vault};
+use super::{InspectContext, Inspection, offers, vault};
 use crate::full_view::frame::{Phase, Power};
 use crate::machines;
 use crate::target::Target;
@@ -48,17 +48,17 @@ pub enum Press {
 }
 
 /// A callback that returns the reason why an operation cannot be done now, if there is one.
-pub type Judge<'a> = &'a mut dyn FnMut(&Operation) -> Option<Text>;
+pub type RefusalCheck<'a> = &'a mut dyn FnMut(&Operation) -> Option<Text>;
 
 /// The user actions (offers) that have not been placed in the menu yet.
 struct Stock<'a> {
     groups: Vec<Offers>,
-    judge: Judge<'a>,
+    judge: RefusalCheck<'a>,
 }
 
 impl Menu {
     /// The menu of a target, or `None` if the target does not exist at the moment shown.
-    pub fn of(target: &Target, look: &Look<'_>, judge: Judge<'_>) -> Option<Self> {
+    pub fn of(target: &Target, look: &InspectContext<'_>, judge: RefusalCheck<'_>) -> Option<Self> {
         let found = Inspection::of(target, look)?;
         let mut stock = Stock {
             groups: found.offers,
@@ -155,7 +155,7 @@ impl Stock<'_> {
         page("more", text!("More", "更多"), Text::default(), rows)
     }
 
-    fn server(&mut self, id: ServerId, look: &Look<'_>) -> Vec<MenuRow> {
+    fn server(&mut self, id: ServerId, look: &InspectContext<'_>) -> Vec<MenuRow> {
         let mut rows = self.possible(&["restart", "resume"]);
         let is_cut = |peer| look.world.is_cut(End::Server(id), End::Server(peer));
         let heal = self.take("heal");
@@ -202,7 +202,7 @@ impl Stock<'_> {
         rows
     }
 
-    fn link(&mut self, a: ServerId, b: ServerId, look: &Look<'_>) -> Vec<MenuRow> {
+    fn link(&mut self, a: ServerId, b: ServerId, look: &InspectContext<'_>) -> Vec<MenuRow> {
         let ends = (End::Server(a), End::Server(b));
         let is_slow = look.world.slowness(ends.0, ends.1).as_us() > 0;
         let is_cut = look.world.is_cut(ends.0, ends.1);
@@ -233,7 +233,7 @@ impl Stock<'_> {
         rows
     }
 
-    fn vault(&mut self, look: &Look<'_>) -> Vec<MenuRow> {
+    fn vault(&mut self, look: &InspectContext<'_>) -> Vec<MenuRow> {
         let newest = vault::newest_first(look);
         let mut rows = Vec::new();
         if let Some(from) = source(look, newest.first().map(|(_, from)| *from)) {
@@ -280,7 +280,7 @@ impl Stock<'_> {
 
 /// The server to back up. Running servers in the broadcast phase come first. Among those, `last` (the source of the newest
 /// backup) is preferred, so that an incremental backup can continue that backup, and then any follower.
-fn source(look: &Look<'_>, last: Option<ServerId>) -> Option<ServerId> {
+fn source(look: &InspectContext<'_>, last: Option<ServerId>) -> Option<ServerId> {
     let rows = look.frame.servers.iter();
     let best = rows.min_by_key(|it| {
         (

@@ -1,6 +1,6 @@
 //! Inspects a message: its sender and receiver, its content, its timing and its position in the channel.
 
-use super::{Inspection, Look, meaning, words};
+use super::{InspectContext, Inspection, meaning, words};
 use crate::full_view::frame::Zx;
 use crate::target::Target;
 use crate::text::packet;
@@ -9,7 +9,7 @@ use zablab_sim::history::{Arrival, MessageTrace};
 use zablab_sim::world::{End, Message, World};
 use zablab_store::base::Text;
 
-pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
     let trace = look.trace?;
     let message = &*trace.message;
     let zxid = message.payload.zxid().filter(|z| z.0 > 0).map(Zx::from);
@@ -32,7 +32,7 @@ pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
 }
 
 /// Adds rows for when the message was sent and when it arrived, and for its position in the channel.
-fn way(it: &mut Inspection, look: &Look<'_>, trace: &MessageTrace) {
+fn way(it: &mut Inspection, look: &InspectContext<'_>, trace: &MessageTrace) {
     let message = &trace.message;
     let (sent, due) = (message.sent.0, message.due.0);
     let at = |us: u64, step: u64| Text::same(format!("{} (#{})", words::seconds(us), step + 1));

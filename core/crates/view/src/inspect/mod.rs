@@ -1,6 +1,6 @@
 //! Builds the content of the inspector panel for an item that the user has selected, such as a server or a message.
 //!
-//! A [`Target`] names the item, and a [`Look`] holds the moment shown and the item's history. From these, one file per kind of
+//! A [`Target`] names the item, and a [`InspectContext`] holds the moment shown and the item's history. From these, one file per kind of
 //! target builds an [`Inspection`]. Its `rows` list the item's state, `why` explains that state with references ([`source`],
 //! `meaning`), and `offers` lists what the user can do to the item ([`offers`], [`operation`]).
 //!
@@ -27,9 +27,9 @@ mod vault;
 mod words;
 mod znode;
 
-pub use menu::{Judge, Menu, MenuRow, Press};
-pub use operation::{Change, Offer, Offers, Operation};
-pub use source::Source;
+pub use menu::{Menu, MenuRow, Press, RefusalCheck};
+pub use operation::{Offer, Offers, Operation, PastChange};
+pub use source::Citation;
 pub use vault::{undone, vault_is_ours};
 pub use znode::next_write;
 
@@ -80,7 +80,7 @@ pub struct Row {
 pub struct Reason {
     pub text: Text,
     /// Where the rule is documented.
-    pub source: Source,
+    pub source: Citation,
     /// The step in which a server made this decision, if the reason is a decision.
     pub step: Option<u64>,
 }
@@ -103,7 +103,7 @@ pub struct Near {
 }
 
 /// The input from which the inspector panel's content is built.
-pub struct Look<'a> {
+pub struct InspectContext<'a> {
     /// The world that is shown.
     pub world: &'a World,
     /// The display data of `world`, from which the page draws the servers, logs and messages.
@@ -132,7 +132,7 @@ pub struct Seen<'a> {
 
 impl Inspection {
     /// Inspects a target, or returns `None` if it does not exist at that moment.
-    pub fn of(target: &Target, look: &Look<'_>) -> Option<Self> {
+    pub fn of(target: &Target, look: &InspectContext<'_>) -> Option<Self> {
         let mut it = match target {
             Target::Server(id) => server::inspect(*id, look)?,
             Target::Client(id) => client::inspect(*id, look)?,
@@ -185,7 +185,7 @@ impl Inspection {
         self.plain(name, zxid).hex = Some(zxid.hex());
     }
 
-    fn because(&mut self, text: Text, source: Source) {
+    fn because(&mut self, text: Text, source: Citation) {
         self.why.push(Reason {
             text,
             source,
@@ -204,3 +204,9 @@ impl Inspection {
         self.near.push(Near { name, target });
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    Citation as Source, InspectContext as Look, PastChange as Change, RefusalCheck as Judge,
+};

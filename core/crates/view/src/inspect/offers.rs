@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use super::operation::{Change, Offer, Offers, Operation};
-use super::{Look, members, vault, znode};
+use super::operation::{Offer, Offers, Operation, PastChange};
+use super::{InspectContext, members, vault, znode};
 use crate::caption;
 use crate::full_view::frame::Zx;
 use crate::machines;
@@ -21,7 +21,7 @@ const RETAIN: u32 = 3;
 const LATE_MS: [u64; 3] = [20, 200, 2_000];
 
 /// The actions that the user can perform on `target`, in groups.
-pub fn for_target(target: &Target, look: &Look<'_>) -> Vec<Offers> {
+pub fn for_target(target: &Target, look: &InspectContext<'_>) -> Vec<Offers> {
     let mut groups = match target {
         Target::Server(id) => server(*id, look),
         Target::Client(id) => client(*id, look),
@@ -41,7 +41,7 @@ pub fn for_target(target: &Target, look: &Look<'_>) -> Vec<Offers> {
     groups
 }
 
-fn server(id: ServerId, look: &Look<'_>) -> Vec<Offers> {
+fn server(id: ServerId, look: &InspectContext<'_>) -> Vec<Offers> {
     let crash = |kind| Command::Crash { server: id, kind };
     let purge = Command::Purge {
         server: id,
@@ -145,14 +145,14 @@ fn points(name: Text, server: ServerId, kind: CrashKind) -> Offers {
     Offers::new(name, CrashPoint::ALL.iter().map(trap).collect())
 }
 
-fn disk(server: ServerId, look: &Look<'_>) -> Offers {
+fn disk(server: ServerId, look: &InspectContext<'_>) -> Offers {
     let row = look.frame.servers.iter().find(|row| row.id == server);
     let file = row.and_then(|row| row.disk.file.as_deref());
     let all = faults(MenuSection::Disk, server, file, look);
     Offers::new(text!("Disk", "磁盘"), all)
 }
 
-fn file(server: ServerId, name: &str, look: &Look<'_>) -> Offers {
+fn file(server: ServerId, name: &str, look: &InspectContext<'_>) -> Offers {
     let all = faults(MenuSection::File, server, Some(name), look);
     Offers::new(text!("File", "文件"), all)
 }
@@ -162,7 +162,7 @@ fn faults(
     section: MenuSection,
     server: ServerId,
     file: Option<&str>,
-    look: &Look<'_>,
+    look: &InspectContext<'_>,
 ) -> Vec<Offer> {
     let offer = |fault: &Fault, entry: &MenuEntry| {
         let argument = match fault.syntax {
@@ -186,7 +186,11 @@ fn faults(
 }
 
 /// The bit to corrupt in `file`. It is ten bytes before the end of the data, so in a log it damages the last record.
-fn bit_near_end<'a>(server: ServerId, file: &'a str, look: &Look<'_>) -> Option<Argument<'a>> {
+fn bit_near_end<'a>(
+    server: ServerId,
+    file: &'a str,
+    look: &InspectContext<'_>,
+) -> Option<Argument<'a>> {
     let host = machines::find(look.world, server)?;
     let offset = host.disk.file(file)?.content().data_end().checked_sub(10)?;
     Some(Argument::Bit {
@@ -197,7 +201,7 @@ fn bit_near_end<'a>(server: ServerId, file: &'a str, look: &Look<'_>) -> Option<
 }
 
 /// Offers to cut or heal each link of a server.
-fn links(id: ServerId, look: &Look<'_>) -> Offers {
+fn links(id: ServerId, look: &InspectContext<'_>) -> Offers {
     let others = machines::in_service(look.world).filter(|host| host.id != id);
     let one = |peer: ServerId| {
         let (a, b) = (Endpoint::Server(id), Endpoint::Server(peer));
@@ -214,7 +218,7 @@ fn links(id: ServerId, look: &Look<'_>) -> Offers {
     )
 }
 
-fn link(a: ServerId, b: ServerId, look: &Look<'_>) -> Offers {
+fn link(a: ServerId, b: ServerId, look: &InspectContext<'_>) -> Offers {
     let (end_a, end_b) = (Endpoint::Server(a), Endpoint::Server(b));
     let slow = |ms| Command::Slow {
         a: end_a.clone(),
@@ -268,7 +272,7 @@ fn one_way(from: ServerId, to: ServerId) -> Offer {
 
 /// The types of packets from server `from` that the user is offered to lose: the main ones that it sends in its current
 /// role.
-fn words(from: ServerId, look: &Look<'_>) -> &'static [&'static str] {
+fn words(from: ServerId, look: &InspectContext<'_>) -> &'static [&'static str] {
     let row = look.frame.servers.iter().find(|row| row.id == from);
     match row.and_then(|row| row.role) {
         Some(Role::Leading) => &["proposal", "commit", "newleader"],
@@ -279,7 +283,7 @@ fn words(from: ServerId, look: &Look<'_>) -> &'static [&'static str] {
     }
 }
 
-fn client(id: ClientId, look: &Look<'_>) -> Vec<Offers> {
+fn client(id: ClientId, look: &InspectContext<'_>) -> Vec<Offers> {
     let Some(client) = look.world.clients().get(usize::from(id.0)) else {
         return Vec::new();
     };
@@ -348,7 +352,7 @@ fn client(id: ClientId, look: &Look<'_>) -> Vec<Offers> {
     vec![Offers::new(text!("Client", "客户端"), all)]
 }
 
-fn message(id: u64, look: &Look<'_>) -> Vec<Offers> {
+fn message(id: u64, look: &InspectContext<'_>) -> Vec<Offers> {
     let Some(trace) = look.trace else {
         return Vec::new();
     };
@@ -360,7 +364,7 @@ fn message(id: u64, look: &Look<'_>) -> Vec<Offers> {
 }
 
 fn what_if(message: u64) -> Offers {
-    let lost = Operation::WhatIf(Change::Lost(message));
+    let lost = Operation::WhatIf(PastChange::Lost(message));
     let mut all = vec![
         Offer::new("what-if-lost", text!("it got lost?", "它丢失了？"), lost)
             .with_effect(text!("Its connection breaks with it", "连接随之断开")),
@@ -368,7 +372,7 @@ fn what_if(message: u64) -> Offers {
     for ms in LATE_MS {
         let by = Duration::from_ms(ms);
         let label = text!("it came {by} late?", "它晚到 {by}？"; by);
-        let late = Operation::WhatIf(Change::Late(message, by));
+        let late = Operation::WhatIf(PastChange::Late(message, by));
         all.push(
             Offer::new(&format!("what-if-late-{ms}"), label, late)
                 .with_effect(text!("Those behind it wait too", "后面的消息也要等")),
@@ -379,7 +383,7 @@ fn what_if(message: u64) -> Offers {
 
 /// Builds "What if" actions in which the server loses power while handling this transaction, one for each crash point, such
 /// as after the fsync. Each action replays the run and schedules the crash just before the transaction is proposed.
-fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
+fn fates(server: ServerId, zx: Zx, look: &InspectContext<'_>) -> Vec<Offers> {
     let Some(seen) = look.write.and_then(|write| write.proposed_in) else {
         return Vec::new();
     };
@@ -401,7 +405,7 @@ fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
             point,
             zxid: Some(zx.into()),
         };
-        let change = Change::Done {
+        let change = PastChange::Done {
             after: seen - 1,
             command,
         };
@@ -412,7 +416,7 @@ fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
     vec![Offers::new(text!("What if …", "如果……"), all)]
 }
 
-fn step(look: &Look<'_>) -> Vec<Offers> {
+fn step(look: &InspectContext<'_>) -> Vec<Offers> {
     let Some(seen) = look.step else {
         return Vec::new();
     };
@@ -422,7 +426,7 @@ fn step(look: &Look<'_>) -> Vec<Offers> {
         Cause::Command(_) => vec![Offer::new(
             "what-if-without",
             text!("this was not done?", "没有做这一步操作？"),
-            Operation::WhatIf(Change::Without(step.id.0)),
+            Operation::WhatIf(PastChange::Without(step.id.0)),
         )],
         _ => Vec::new(),
     };
@@ -432,7 +436,7 @@ fn step(look: &Look<'_>) -> Vec<Offers> {
             kind: CrashKind::Power,
         };
         let operation = |after| {
-            Operation::WhatIf(Change::Done {
+            Operation::WhatIf(PastChange::Done {
                 after,
                 command: crash.clone(),
             })

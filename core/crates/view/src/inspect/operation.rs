@@ -22,12 +22,12 @@ pub enum Operation {
     /// A new client connects to the given server.
     Connect(ServerId),
     /// Forks the run with one past event changed, and replays the user's later commands in the fork.
-    WhatIf(Change),
+    WhatIf(PastChange),
 }
 
 /// One change to the past. The user's later commands are replayed after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum PastChange {
     /// The message with this id is lost. As with TCP, a connection cannot skip a message, so its connection breaks.
     Lost(u64),
     /// The message with this id is delayed, and so is everything behind it on its channel.
@@ -114,3 +114,7 @@ impl Offers {
         Self { name, all }
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::PastChange as Change;

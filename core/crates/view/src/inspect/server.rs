@@ -1,7 +1,7 @@
 //! Inspects a server: its role, epochs and zxids, timers and disk.
 
-use super::source::{Paper, Source};
-use super::{Inspection, Look, members, words};
+use super::source::{Citation, Paper};
+use super::{InspectContext, Inspection, members, words};
 use crate::caption;
 use crate::full_view::frame::{Power, ServerRow, Zx};
 use crate::machines;
@@ -9,7 +9,7 @@ use crate::target::Target;
 use crate::wire;
 use zablab_sim::protocol::Timer;
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::world::{End, Host};
 use zablab_store::base::{ServerId, Text};
@@ -19,7 +19,7 @@ const CLIENTS: usize = 16;
 /// The maximum number of log files listed.
 const FILES: usize = 3;
 
-pub(super) fn inspect(id: ServerId, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(id: ServerId, look: &InspectContext<'_>) -> Option<Inspection> {
     let row = look.frame.servers.iter().find(|row| row.id == id)?;
     let host = machines::find(look.world, id)?;
     let mut it = Inspection::new(Text::same(id.to_string()), about(row));
@@ -105,7 +105,7 @@ fn numbers(it: &mut Inspection, row: &ServerRow, host: &Host) {
     }
 }
 
-fn memory(it: &mut Inspection, look: &Look<'_>, host: &Host, peer: &Peer) {
+fn memory(it: &mut Inspection, look: &InspectContext<'_>, host: &Host, peer: &Peer) {
     if peer.role() == Role::Looking {
         let vote = peer.vote();
         let zxid: Zx = vote.zxid.into();
@@ -114,7 +114,7 @@ fn memory(it: &mut Inspection, look: &Look<'_>, host: &Host, peer: &Peer) {
         }
         it.plain(text!("round", "轮次"), peer.round());
     }
-    if let Part::Leading(leading) = peer.part() {
+    if let RoleState::Leading(leading) = peer.part() {
         let learners = leading.learners.keys();
         it.row(text!("learners", "学习者"), words::list(learners));
         it.plain(
@@ -185,63 +185,63 @@ fn reason(it: &mut Inspection, row: &ServerRow) {
                 "It is down. Its memory is gone, and only its disk is left.",
                 "它没有运行。内存已丢失，只剩磁盘上的内容。"
             ),
-            Source::code("QuorumPeerMain.runFromConfig"),
+            Citation::code("QuorumPeerMain.runFromConfig"),
         ),
         (Some(_), _) if row.read_only => (
             text!(
                 "It has no leader and goes on voting. Meanwhile it serves reads from its own tree, which may be out of date, and refuses writes.",
                 "它没有 Leader，仍在参加选举。在此期间它用自己的数据树回答读请求，数据可能过时；写请求一律拒绝。"
             ),
-            Source::code("ReadOnlyZooKeeperServer"),
+            Citation::code("ReadOnlyZooKeeperServer"),
         ),
         (Some(Role::Following), Some(Phase::Broadcast)) if !row.counts => (
             text!(
                 "It is no voter in the member list of its leader. It logs proposals and serves clients, but its ACKs do not count.",
                 "在 Leader 的成员列表里，它不是投票服务器。它照常记录提案、服务客户端，但它的 ACK 不算数。"
             ),
-            Source::code("SyncedLearnerTracker.addAck"),
+            Citation::code("SyncedLearnerTracker.addAck"),
         ),
         (Some(Role::Looking), _) => (
             text!(
                 "It has no leader. It collects votes and changes its own to a better one: higher epoch first, then higher zxid, then higher server number.",
                 "它没有 Leader。它收集选票，并改投更优的：先比 epoch，再比 zxid，最后比服务器编号。"
             ),
-            Source::of_phase("FastLeaderElection.lookForLeader", Paper::Oracle),
+            Citation::of_phase("FastLeaderElection.lookForLeader", Paper::Oracle),
         ),
         (Some(Role::Leading), Some(Phase::Broadcast)) => (
             text!(
                 "Enough voters have its whole log, so it can number new writes.",
                 "足够多的服务器已有它的全部日志，所以它可以给新的写入编号。"
             ),
-            Source::of_phase("Leader.lead", Paper::Broadcast),
+            Citation::of_phase("Leader.lead", Paper::Broadcast),
         ),
         (Some(Role::Leading), _) => (
             text!(
                 "It is elected. It must not propose writes before a majority has accepted the new epoch and has its log.",
                 "它已当选。但要等过半的服务器接受新 epoch，并有了它的日志，它才能发出提案。"
             ),
-            Source::of_phase("Leader.lead", Paper::Discovery),
+            Citation::of_phase("Leader.lead", Paper::Discovery),
         ),
         (Some(Role::Following), Some(Phase::Broadcast)) => (
             text!(
                 "It has the log of the leader. It writes proposals to disk, sends its ACKs, and applies what is committed.",
                 "它已有 Leader 的日志。它把提案落盘，回复 ACK，并应用已提交的写入。"
             ),
-            Source::of_phase("Follower.followLeader", Paper::Broadcast),
+            Citation::of_phase("Follower.followLeader", Paper::Broadcast),
         ),
         (Some(Role::Observing), Some(Phase::Broadcast)) => (
             text!(
                 "It has the log of the leader and gets every committed write, but it never votes or sends ACKs.",
                 "它已有 Leader 的日志，也会收到每条已提交的事务，但不投票，也不回 ACK。"
             ),
-            Source::code("Observer.observeLeader"),
+            Citation::code("Observer.observeLeader"),
         ),
         (Some(_), _) => (
             text!(
                 "It has found a leader. It first copies what it lacks, and then serves clients.",
                 "它找到了 Leader，先补齐缺少的数据，再服务客户端。"
             ),
-            Source::of_phase("Learner.syncWithLeader", Paper::Synchronization),
+            Citation::of_phase("Learner.syncWithLeader", Paper::Synchronization),
         ),
     };
     it.because(text, source);

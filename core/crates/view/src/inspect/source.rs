@@ -11,7 +11,7 @@ use zablab_store::base::Text;
 
 /// A reference to the paper or to ZooKeeper's source code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Source {
+pub struct Citation {
     /// A Java method such as `Leader.tryToCommit`, or `None` for a fix of ZabLab's own that no ZooKeeper release has.
     pub code: Option<&'static str>,
     /// The part of the paper.
@@ -44,7 +44,7 @@ impl Paper {
     }
 }
 
-impl Source {
+impl Citation {
     /// A source in the code only, without a part of the paper.
     pub(super) const fn code(code: &'static str) -> Self {
         Self {
@@ -75,10 +75,10 @@ impl Source {
     }
 }
 
-pub const fn of_decision(decision: &Decision) -> Source {
+pub const fn of_decision(decision: &Decision) -> Citation {
     use Paper::{Broadcast, Discovery, Oracle, Synchronization};
     let (code, paper) = match decision {
-        Decision::NeedsSnap | Decision::Restored { durable: true, .. } => return Source::OURS,
+        Decision::NeedsSnap | Decision::Restored { durable: true, .. } => return Citation::OURS,
         Decision::WentLooking { why } => return left(*why),
         Decision::StartedRound { .. }
         | Decision::JoinedRound { .. }
@@ -93,7 +93,7 @@ pub const fn of_decision(decision: &Decision) -> Source {
             ("FastLeaderElection.receivedFollowingNotification", Oracle)
         }
         Decision::NamedOldLeader { .. } => {
-            return Source::code("FastLeaderElection.WorkerReceiver");
+            return Citation::code("FastLeaderElection.WorkerReceiver");
         }
         Decision::RepeatedVote | Decision::TooFewVotes { .. } => {
             ("FastLeaderElection.sendNotifications", Oracle)
@@ -114,9 +114,9 @@ pub const fn of_decision(decision: &Decision) -> Source {
         Decision::QuorumOfAcks { .. } => ("Leader.tryToCommit", Broadcast),
         Decision::LateAck { .. } => ("Leader.processAck", Broadcast),
         Decision::CounterUsedUp => ("Leader.propose", Broadcast),
-        other => return Source::code(beside_the_paper(other)),
+        other => return Citation::code(beside_the_paper(other)),
     };
-    Source::of_phase(code, paper)
+    Citation::of_phase(code, paper)
 }
 
 /// The ZooKeeper method that makes a decision which the Zab paper does not cover.
@@ -148,10 +148,10 @@ const fn beside_the_paper(decision: &Decision) -> &'static str {
     }
 }
 
-const fn left(why: LeaveReason) -> Source {
-    Source::code(match why {
+const fn left(why: LeaveReason) -> Citation {
+    Citation::code(match why {
         LeaveReason::HigherPromise | LeaveReason::NeedsTree | LeaveReason::Restored => {
-            return Source::OURS;
+            return Citation::OURS;
         }
         LeaveReason::NoQuorum | LeaveReason::InitLimit | LeaveReason::CounterUsedUp => {
             "Leader.lead"
@@ -167,3 +167,7 @@ const fn left(why: LeaveReason) -> Source {
         LeaveReason::DiskError => "SyncRequestProcessor.run",
     })
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::Citation as Source;

@@ -1,7 +1,7 @@
 //! The inspection of a step: its cause, what changed, and its outcomes.
 
-use super::source::Source;
-use super::{Inspection, Look, meaning, message, words};
+use super::source::Citation;
+use super::{InspectContext, Inspection, meaning, message, words};
 use crate::caption;
 use crate::target::Target;
 use crate::text::packet;
@@ -12,7 +12,7 @@ use zablab_store::base::Text;
 /// The maximum number of messages listed.
 const MESSAGES: usize = 8;
 
-pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
     let seen = look.step?;
     let step = seen.step;
     let said = caption::captions(step, look.world);
@@ -45,7 +45,7 @@ pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
         );
     } else {
         let (text, code) = why(&step.cause);
-        it.because(text, Source::code(code));
+        it.because(text, Citation::code(code));
     }
     let led = [
         (seen.sender, text!("sent in", "发出于")),

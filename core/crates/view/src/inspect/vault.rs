@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use super::operation::{Offer, Offers};
-use super::{Inspection, Look, Source, words};
+use super::{Citation, InspectContext, Inspection, words};
 use crate::caption;
 use crate::machines;
 use crate::target::Target;
 use zablab_sim::world::vault::{
-    BackupKind, CopyOrder, Declared, Point, PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder,
-    VaultFault, VaultOrder, Work,
+    BackupKind, CopyOrder, CopyState, Declared, PolicyOrder, RATE, RestoreOrder, RestorePoint,
+    ShipOrder, TakeOrder, VaultFault, VaultOrder,
 };
 use zablab_sim::world::{Command, Host, RequestOutcome, World};
 use zablab_store::base::{Duration, Order, ServerId, Text};
@@ -27,13 +27,13 @@ const KEEP: u32 = 2;
 /// The maximum number of discarded writes that the description of a restore lists by name.
 const NAMED: usize = 2;
 
-pub(super) fn vault(look: &Look<'_>) -> Inspection {
+pub(super) fn vault(look: &InspectContext<'_>) -> Inspection {
     let about = text!(
         "kept outside of the ensemble, so server crashes do not affect them",
         "存放在集群之外，服务器宕机不影响备份"
     );
     let mut it = Inspection::new(text!("backups", "备份"), about);
-    it.because(vault_is_ours(), Source::code("zablab backup"));
+    it.because(vault_is_ours(), Citation::code("zablab backup"));
     let count = look.world.vault().iter().count();
     it.plain(text!("backups", "备份数"), count);
     for (name, backup) in look.world.vault().iter() {
@@ -54,12 +54,12 @@ pub fn vault_is_ours() -> Text {
 }
 
 /// The user's actions on the vault: each way to back up each server, and the faults that can be injected into the vault.
-pub(super) fn all(look: &Look<'_>) -> Vec<Offers> {
+pub(super) fn all(look: &InspectContext<'_>) -> Vec<Offers> {
     let servers = machines::in_service(look.world).map(|host| ways_to_take(host, look));
     servers.chain([faults(look)]).collect()
 }
 
-fn ways_to_take(host: &Host, look: &Look<'_>) -> Offers {
+fn ways_to_take(host: &Host, look: &InspectContext<'_>) -> Offers {
     let from = host.id;
     let name = free_name(look, "b");
     let kept = |kind| Command::Backup {
@@ -133,7 +133,11 @@ fn ways_to_take(host: &Host, look: &Look<'_>) -> Offers {
 }
 
 /// The user actions that build on a server's newest backup: an incremental backup, and continuous log shipping.
-fn following(look: &Look<'_>, from: ServerId, take: impl Fn(Arc<str>) -> Command) -> [Offer; 2] {
+fn following(
+    look: &InspectContext<'_>,
+    from: ServerId,
+    take: impl Fn(Arc<str>) -> Command,
+) -> [Offer; 2] {
     let parent = newest_of(look, from);
     let after = parent.as_ref().map_or_else(
         Text::default,
@@ -168,7 +172,7 @@ fn following(look: &Look<'_>, from: ServerId, take: impl Fn(Arc<str>) -> Command
 }
 
 /// The newest backup of a server that can be the parent of an incremental one.
-fn newest_of(look: &Look<'_>, server: ServerId) -> Option<Arc<str>> {
+fn newest_of(look: &InspectContext<'_>, server: ServerId) -> Option<Arc<str>> {
     let theirs = look.world.vault().iter().filter(|(_, backup)| {
         let good = backup.manifest.is_whole() && backup.manifest.end().is_some();
         backup.source == server && good
@@ -178,7 +182,7 @@ fn newest_of(look: &Look<'_>, server: ServerId) -> Option<Arc<str>> {
 }
 
 /// The first unused name that consists of `stem` and a number, such as `b1` or `b2`.
-fn free_name(look: &Look<'_>, stem: &str) -> String {
+fn free_name(look: &InspectContext<'_>, stem: &str) -> String {
     let vault = look.world.vault();
     let names = (1_u32..).map(|n| format!("{stem}{n}"));
     let taken = |name: &str| vault.get(name).is_some() || vault.ships.contains_key(name);
@@ -186,7 +190,7 @@ fn free_name(look: &Look<'_>, stem: &str) -> String {
     free.next().expect("there are more numbers than backups")
 }
 
-fn faults(look: &Look<'_>) -> Offers {
+fn faults(look: &InspectContext<'_>) -> Offers {
     let fault = |fault| Command::Vault(VaultOrder::Fault(fault));
     let mut operations = vec![
         Offer::command(
@@ -227,7 +231,7 @@ fn faults(look: &Look<'_>) -> Offers {
 }
 
 /// The user's actions on a backup: verify, restore, resume, copy to one server, or damage it.
-pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
+pub(super) fn backup(name: &str, look: &InspectContext<'_>) -> Vec<Offers> {
     let servers: Vec<ServerId> = machines::in_service(look.world)
         .map(|host| host.id)
         .collect();
@@ -258,17 +262,17 @@ pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
     whole.splice(1..1, restores(name, &servers, look));
     let backup = look.world.vault().get(name);
     whole.extend(backup.and_then(|backup| match &backup.work {
-        Work::Running(_) => Some(Offer::command(
+        CopyState::Running(_) => Some(Offer::command(
             "stop",
             text!("stop it", "停止"),
             order(VaultOrder::Stop(name.into())),
         )),
-        Work::Stopped(_) => Some(Offer::command(
+        CopyState::Stopped(_) => Some(Offer::command(
             "resume",
             text!("continue where it stopped", "从中断处继续"),
             order(VaultOrder::Resume(name.into())),
         )),
-        Work::Idle => None,
+        CopyState::Idle => None,
     }));
     let one = servers.into_iter().flat_map(|to| {
         let copy = Command::Copy {
@@ -292,7 +296,7 @@ pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
 }
 
 /// The names of the complete backups, newest first, each with its source server.
-pub(super) fn newest_first(look: &Look<'_>) -> Vec<(String, ServerId)> {
+pub(super) fn newest_first(look: &InspectContext<'_>) -> Vec<(String, ServerId)> {
     let all = look.world.vault().iter();
     let mut whole: Vec<_> = all.filter(|(_, it)| it.manifest.is_whole()).collect();
     whole.order_by_key(|(_, it)| it.taken_at);
@@ -328,7 +332,7 @@ pub fn undone(declared: &Declared, world: &World) -> Text {
 
 /// Offers to restore all servers to the end of a backup. If the backup holds a confirmed deletion that its parent backup
 /// does not, also offers to restore them to just before the newest such deletion.
-fn restores(name: &str, servers: &[ServerId], look: &Look<'_>) -> Vec<Offer> {
+fn restores(name: &str, servers: &[ServerId], look: &InspectContext<'_>) -> Vec<Offer> {
     let world = look.world;
     let offer = |id, label, until| {
         let order = RestoreOrder {
@@ -357,7 +361,7 @@ fn restores(name: &str, servers: &[ServerId], look: &Look<'_>) -> Vec<Offer> {
         all.push(offer(
             "restore-before",
             label,
-            Some(Point::Zxid(Zxid(zxid.0 - 1))),
+            Some(RestorePoint::Zxid(Zxid(zxid.0 - 1))),
         ));
     }
     all

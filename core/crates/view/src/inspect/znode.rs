@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::operation::{Offer, Offers, Operation};
-use super::{Inspection, Look};
+use super::{InspectContext, Inspection};
 use crate::machines;
 use crate::target::Target;
 use zablab_sim::world::World;
@@ -29,12 +29,16 @@ pub fn next_write(world: &World) -> Request {
 }
 
 /// The znode's data version, if this server has the znode.
-fn version(server: ServerId, path: &str, look: &Look<'_>) -> Option<i32> {
+fn version(server: ServerId, path: &str, look: &InspectContext<'_>) -> Option<i32> {
     let host = machines::find(look.world, server)?;
     Some(host.process.as_ref()?.db().tree.node(path)?.stat.version)
 }
 
-pub(super) fn inspect(server: ServerId, path: &str, look: &Look<'_>) -> Option<Inspection> {
+pub(super) fn inspect(
+    server: ServerId,
+    path: &str,
+    look: &InspectContext<'_>,
+) -> Option<Inspection> {
     look.frame.servers.iter().find(|it| it.id == server)?;
     let about = text!("znode on {server}", "{server} 上的 znode"; server);
     let mut it = Inspection::new(Text::same(path), about);
@@ -45,7 +49,7 @@ pub(super) fn inspect(server: ServerId, path: &str, look: &Look<'_>) -> Option<I
     Some(it)
 }
 
-pub(super) fn offers(server: ServerId, path: &str, look: &Look<'_>) -> Offers {
+pub(super) fn offers(server: ServerId, path: &str, look: &InspectContext<'_>) -> Offers {
     let ask = |id, label, request| Offer::new(id, label, Operation::Ask(server, Arc::new(request)));
     let value = format!(
         "v{}",

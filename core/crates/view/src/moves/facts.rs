@@ -16,7 +16,7 @@ use zablab_store::model::{Ensemble, Epoch, Record, Request, Zxid};
 
 /// The facts from which the sentence that describes a move is made.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Facts {
+pub(super) struct MoveFacts {
     pub(super) steps: usize,
     /// The move's first step, for sentences that describe a single event.
     pub(super) first: Option<Step>,
@@ -74,20 +74,20 @@ pub(super) struct Facts {
 
 /// The writes that a move is about.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Writes {
+pub(super) struct MoveWrites {
     pub(super) first: Zxid,
     pub(super) last: Zxid,
     /// Whether all of these writes only open or close sessions.
     pub(super) are_of_sessions: bool,
 }
 
-impl Writes {
+impl MoveWrites {
     pub(super) fn contains(self, zxid: Zxid) -> bool {
         (self.first..=self.last).contains(&zxid)
     }
 }
 
-impl Facts {
+impl MoveFacts {
     pub(super) fn add(&mut self, step: &Step) {
         self.steps += 1;
         self.until = self.until.max(step.at);
@@ -202,9 +202,9 @@ impl Facts {
     }
 
     /// The writes that the move's messages, records and fsyncs are about.
-    pub(super) fn writes(&self) -> Option<Writes> {
+    pub(super) fn writes(&self) -> Option<MoveWrites> {
         let (first, last) = widened(self.zxids, self.records)?;
-        Some(Writes {
+        Some(MoveWrites {
             first,
             last,
             are_of_sessions: self.has_sessions && !self.has_data,

@@ -6,9 +6,9 @@
 
 use std::mem::discriminant;
 
-use super::facts::Writes;
-use super::grouping::Draft;
-use super::subject::{Subject, Topic, decided};
+use super::facts::MoveWrites;
+use super::grouping::OpenMove;
+use super::subject::{FoldableActivity, MoveSubject, decided};
 use zablab_store::model::Zxid;
 
 /// If there are more moves than this between two points at which playback stops (such as chapters), less detail is shown, because
@@ -41,7 +41,7 @@ pub struct Focus {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Treatment {
     Shown,
-    Folded(Topic),
+    Folded(FoldableActivity),
     /// The move is not shown, and its steps are added to the next move.
     Skipped,
 }
@@ -61,10 +61,11 @@ impl Focus {
     /// Returns a `Focus` with slightly less detail for the moves in `way`, or `None` if there is no detail left to drop.
     /// Detail is dropped in this order: the setup, all writes but the first, reads, synchronisations, elections, and the
     /// remaining write.
-    fn narrowed(&self, way: &[Draft]) -> Option<Self> {
+    fn narrowed(&self, way: &[OpenMove]) -> Option<Self> {
         let mut next = self.clone();
-        let is_start =
-            |it: &&Draft| it.facts.numbered.is_some() || matches!(it.subject, Subject::Proposal(_));
+        let is_start = |it: &&OpenMove| {
+            it.facts.numbered.is_some() || matches!(it.subject, MoveSubject::Proposal(_))
+        };
         let writes = way
             .iter()
             .filter(is_start)
@@ -96,21 +97,21 @@ impl Focus {
     }
 
     /// Whether the move `way[at]` is shown as it is, merged with its neighbours, or skipped.
-    fn treatment(&self, way: &[Draft], at: usize) -> Treatment {
+    fn treatment(&self, way: &[OpenMove], at: usize) -> Treatment {
         let (earlier, drafts) = way.split_at(at);
         // An ACK does not say whether its write only opens or closes a session, so look that up in the earlier proposal.
-        let is_of_sessions = |writes: Writes| {
+        let is_of_sessions = |writes: MoveWrites| {
             let mut proposals = earlier
                 .iter()
                 .rev()
-                .filter(|it| matches!(it.subject, Subject::Proposal(_)));
+                .filter(|it| matches!(it.subject, MoveSubject::Proposal(_)));
             let own =
                 proposals.find_map(|it| it.facts.writes().filter(|it| it.contains(writes.last)));
             own.unwrap_or(writes).are_of_sessions
         };
         let draft = &drafts[0];
         let Some(topic) = draft.topic() else {
-            let is_read = matches!(draft.subject, Subject::Request(_)) && draft.facts.has_reads;
+            let is_read = matches!(draft.subject, MoveSubject::Request(_)) && draft.facts.has_reads;
             return if is_read && !self.reads {
                 Treatment::Skipped
             } else {
@@ -118,18 +119,20 @@ impl Focus {
             };
         };
         let is_shown = match topic {
-            Topic::Election => self.elections,
-            Topic::CatchUp => {
+            FoldableActivity::Election => self.elections,
+            FoldableActivity::CatchUp => {
                 self.catch_ups && (self.preparations || !draft.facts.is_of_first_epoch())
             }
-            Topic::Session => self.preparations,
-            Topic::Repetition => true,
+            FoldableActivity::Session => self.preparations,
+            FoldableActivity::Repetition => true,
             // A client's request has no zxid yet, so take the zxids from this move or the first later move that has any.
-            Topic::Write => match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
-                (Some(writes), _) if is_of_sessions(writes) => self.preparations,
-                (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
-                _ => true,
-            },
+            FoldableActivity::Write => {
+                match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
+                    (Some(writes), _) if is_of_sessions(writes) => self.preparations,
+                    (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
+                    _ => true,
+                }
+            }
         };
         if is_shown {
             Treatment::Shown
@@ -140,7 +143,7 @@ impl Focus {
 }
 
 /// Merges the moves that `focus` does not show in detail. `way` holds the moves between two points at which playback stops.
-pub(super) fn fold(mut way: Vec<Draft>, focus: &Focus) -> Vec<Draft> {
+pub(super) fn fold(mut way: Vec<OpenMove>, focus: &Focus) -> Vec<OpenMove> {
     if focus.is_strict {
         return joined(grouped(&way, focus), way);
     }
@@ -159,18 +162,18 @@ pub(super) fn fold(mut way: Vec<Draft>, focus: &Focus) -> Vec<Draft> {
 }
 
 /// Merges each group into one move. A group is given as its treatment and its number of consecutive moves in `way`.
-fn joined(groups: Vec<(Treatment, usize)>, way: Vec<Draft>) -> Vec<Draft> {
-    let (mut drafts, mut moves) = (way.into_iter(), Vec::<Draft>::new());
-    let mut skipped: Option<Draft> = None;
+fn joined(groups: Vec<(Treatment, usize)>, way: Vec<OpenMove>) -> Vec<OpenMove> {
+    let (mut drafts, mut moves) = (way.into_iter(), Vec::<OpenMove>::new());
+    let mut skipped: Option<OpenMove> = None;
     for (treatment, count) in groups {
         let Some(mut first) = drafts.next() else {
             break;
         };
         for later in drafts.by_ref().take(count - 1) {
             first.absorb(later);
-            first.subject = Subject::Folded(match treatment {
+            first.subject = MoveSubject::Folded(match treatment {
                 Treatment::Folded(topic) => topic,
-                Treatment::Shown | Treatment::Skipped => Topic::Write,
+                Treatment::Shown | Treatment::Skipped => FoldableActivity::Write,
             });
         }
         skipped
@@ -191,14 +194,16 @@ fn joined(groups: Vec<(Treatment, usize)>, way: Vec<Draft>) -> Vec<Draft> {
 
 /// Splits `way` into groups of consecutive moves that `focus` merges, and returns each group's treatment and number of
 /// moves. Clients connect at any time, so a move that opens a session can merge with neighbours of any topic.
-fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
+fn grouped(way: &[OpenMove], focus: &Focus) -> Vec<(Treatment, usize)> {
     let mut groups: Vec<(Treatment, usize)> = Vec::new();
     for at in 0..way.len() {
         match (groups.last_mut(), focus.treatment(way, at)) {
             (Some((Treatment::Folded(open), count)), Treatment::Folded(topic))
-                if *open == topic || *open == Topic::Session || topic == Topic::Session =>
+                if *open == topic
+                    || *open == FoldableActivity::Session
+                    || topic == FoldableActivity::Session =>
             {
-                *open = if topic == Topic::Session {
+                *open = if topic == FoldableActivity::Session {
                     *open
                 } else {
                     topic
@@ -211,12 +216,12 @@ fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
     // Skip a merged group of write moves that proposes nothing, commits nothing and opens no session, such as a late ACK.
     let mut start = 0;
     for (treatment, count) in &mut groups {
-        let is_news = |it: &Draft| {
+        let is_news = |it: &OpenMove| {
             it.facts.numbered.is_some()
                 || it.facts.committed.is_some()
                 || !it.facts.connected.is_empty()
         };
-        if *treatment == Treatment::Folded(Topic::Write)
+        if *treatment == Treatment::Folded(FoldableActivity::Write)
             && !way[start..start + *count].iter().any(is_news)
         {
             *treatment = Treatment::Skipped;
@@ -228,13 +233,16 @@ fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
 
 /// Groups the moves in which servers only repeat what they have done since the last fault, such as
 /// trying to join a leader.
-fn repetitions(way: &[Draft]) -> Vec<(Treatment, usize)> {
-    let (mut seen, mut repeats): (Vec<&Draft>, Vec<bool>) = (Vec::new(), Vec::new());
+fn repetitions(way: &[OpenMove]) -> Vec<(Treatment, usize)> {
+    let (mut seen, mut repeats): (Vec<&OpenMove>, Vec<bool>) = (Vec::new(), Vec::new());
     for draft in way {
         let is_again = seen.iter().any(|it| is_like(it, draft));
         match () {
             () if draft.is_fault() => seen.clear(),
-            () if !is_again && draft.topic() != Some(Topic::Write) && !draft.facts.has_reads => {
+            () if !is_again
+                && draft.topic() != Some(FoldableActivity::Write)
+                && !draft.facts.has_reads =>
+            {
                 seen.push(draft)
             }
             () => {}
@@ -242,7 +250,7 @@ fn repetitions(way: &[Draft]) -> Vec<(Treatment, usize)> {
         repeats.push(is_again && !draft.is_fault());
     }
     let group = |run: &[bool]| match run[0] && run.len() >= REPEATS_MIN {
-        true => vec![(Treatment::Folded(Topic::Repetition), run.len())],
+        true => vec![(Treatment::Folded(FoldableActivity::Repetition), run.len())],
         false => vec![(Treatment::Shown, 1); run.len()],
     };
     repeats.chunk_by(|a, b| a == b).flat_map(group).collect()
@@ -250,16 +258,16 @@ fn repetitions(way: &[Draft]) -> Vec<(Treatment, usize)> {
 
 /// Whether the same servers do the same thing in both moves. Election rounds and epochs are ignored, but the elected leader must
 /// be the same.
-fn is_like(one: &Draft, other: &Draft) -> bool {
+fn is_like(one: &OpenMove, other: &OpenMove) -> bool {
     one.facts.actors == other.facts.actors
         && match (&one.subject, &other.subject) {
-            (Subject::Alone(one), Subject::Alone(other)) => {
+            (MoveSubject::Alone(one), MoveSubject::Alone(other)) => {
                 match decided(one).zip(decided(other)) {
                     Some((one, other)) => discriminant(one) == discriminant(other),
                     None => one == other,
                 }
             }
-            (Subject::LeaderInfo(one, _), Subject::LeaderInfo(other, _)) => one == other,
+            (MoveSubject::LeaderInfo(one, _), MoveSubject::LeaderInfo(other, _)) => one == other,
             (one, other) => one == other,
         }
 }

@@ -1,16 +1,16 @@
 //! Sorts the simulation's steps into moves. A move is a group of steps that playback shows at once and describes in one sentence.
 //!
-//! Each step has a `Subject`, its kind of event, such as "an ACK reaches leader S3". The step joins the newest move with that
+//! Each step has a `MoveSubject`, its kind of event, such as "an ACK reaches leader S3". The step joins the newest move with that
 //! subject, unless this would show the step before one of its causes. Otherwise it starts a new move.
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::facts::Facts;
+use super::facts::MoveFacts;
 use super::folding::{self, Focus, WAY_MAX};
 use super::lists::ListsInStep;
-use super::recovery::{self, Part};
-use super::subject::{self, Reading, Subject, Subjects, Topic};
-use super::{Kind, Move, Position, line, together};
+use super::recovery::{self, RecoveryMove};
+use super::subject::{self, FoldableActivity, MoveSubject, StepDisplay, Subjects};
+use super::{Move, MoveKind, MovePosition, line, together};
 use zablab_sim::history::classify;
 use zablab_sim::protocol::Effect;
 use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
@@ -31,30 +31,30 @@ pub(super) struct Grouping<'a> {
     stop: (u64, Option<Instant>),
     /// The time of the last step.
     now: Instant,
-    drafts: Vec<Draft>,
+    drafts: Vec<OpenMove>,
     /// The index of the earliest move that a new step may join. It advances at each fault and chapter, so that no move spans one.
     floor: usize,
     /// For each server or client, the index in `drafts` of the move that holds its last step.
     last_move: BTreeMap<Actor, usize>,
     /// Steps that need no sentence of their own, such as sending a message. Each waits here until a move shows one of its
     /// effects, and then joins that move.
-    waiting: BTreeMap<Actor, VecDeque<Waiting>>,
+    waiting: BTreeMap<Actor, VecDeque<WaitingStep>>,
     /// For each step that has been assigned to a move, which move that is.
-    places: BTreeMap<StepId, Place>,
+    places: BTreeMap<StepId, PlaceInMove>,
     /// For each client, the last step in which a server closed its connection.
-    closed_by: BTreeMap<ClientId, Origin>,
+    closed_by: BTreeMap<ClientId, CausingStep>,
     /// For each step in which a server starts, the stages of its recovery, such as loading a snapshot.
-    recoveries: BTreeMap<StepId, Vec<Part>>,
+    recoveries: BTreeMap<StepId, Vec<RecoveryMove>>,
 }
 
 /// A move whose steps are still being collected.
 #[derive(Clone, Debug)]
-pub(super) struct Draft {
+pub(super) struct OpenMove {
     at: Instant,
     steps: Vec<StepId>,
     told: Vec<StepId>,
-    kind: Kind,
-    pub(super) subject: Subject,
+    kind: MoveKind,
+    pub(super) subject: MoveSubject,
     /// The write that the move's messages are about. Different writes get different moves, because "S1 and S2 acknowledge writes
     /// 3 and 4" would be false if each server acknowledged only one of them.
     write: Option<Zxid>,
@@ -62,10 +62,10 @@ pub(super) struct Draft {
     is_first: bool,
     /// If playback stops after this move, for example at a chapter, the number of steps up to that point.
     stop: Option<u64>,
-    pub(super) facts: Facts,
+    pub(super) facts: MoveFacts,
 }
 
-impl Draft {
+impl OpenMove {
     /// Merges the following move into this one.
     pub(super) fn absorb(&mut self, later: Self) {
         self.steps.extend(later.steps);
@@ -82,12 +82,12 @@ impl Draft {
 
     /// Whether this move shows a fault, or the message or fsync that a server was handling when it failed.
     pub(super) const fn is_fault(&self) -> bool {
-        matches!(self.kind, Kind::Fault | Kind::BeforeFault)
+        matches!(self.kind, MoveKind::Fault | MoveKind::BeforeFault)
     }
 
     /// The topic under which the move can be merged with others, or `None` if it is never merged, as for a fault, a read or
     /// a membership change.
-    pub(super) fn topic(&self) -> Option<Topic> {
+    pub(super) fn topic(&self) -> Option<FoldableActivity> {
         self.subject
             .topic(&self.facts)
             .filter(|_| !self.is_fault() && self.facts.list_change.is_none())
@@ -97,13 +97,13 @@ impl Draft {
     /// down.
     fn silence(&self) -> Option<Self> {
         let client = match self.subject {
-            Subject::Expiry(client) => Some(client),
+            MoveSubject::Expiry(client) => Some(client),
             _ => None,
         };
         (self.facts.timed_out || client.is_some()).then(|| Self {
             steps: Vec::new(),
-            kind: Kind::Silence,
-            subject: Subject::Silence(client),
+            kind: MoveKind::Silence,
+            subject: MoveSubject::Silence(client),
             stop: None,
             ..self.clone()
         })
@@ -111,14 +111,14 @@ impl Draft {
 
     /// Returns one move for each stage of a server's recovery, to be played before `self`. `self` is changed to report only the
     /// end of the recovery.
-    fn split(&mut self, parts: Vec<Part>) -> Vec<Self> {
-        if let (Subject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
-            self.subject = Subject::EndOfRecovery(*zxid);
+    fn split(&mut self, parts: Vec<RecoveryMove>) -> Vec<Self> {
+        if let (MoveSubject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
+            self.subject = MoveSubject::EndOfRecovery(*zxid);
         }
-        let part = |it: Part| Self {
+        let part = |it: RecoveryMove| Self {
             steps: Vec::new(),
-            kind: Kind::Recovery(it.what),
-            subject: Subject::PartOfRecovery(it.line),
+            kind: MoveKind::Recovery(it.what),
+            subject: MoveSubject::PartOfRecovery(it.line),
             stop: None,
             ..self.clone()
         };
@@ -128,7 +128,7 @@ impl Draft {
     /// Whether the move `next` describes the same event on the same servers as this move, only for another write.
     fn continues_with(&self, next: &Self) -> bool {
         let are_writes = self.write.is_some() && next.write.is_some();
-        (are_writes || matches!(self.subject, Subject::CatchUp(..)))
+        (are_writes || matches!(self.subject, MoveSubject::CatchUp(..)))
             && !next.is_first
             && !next.is_fault()
             && self.subject == next.subject
@@ -137,7 +137,7 @@ impl Draft {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Place {
+struct PlaceInMove {
     index: usize,
     /// Whether the move's sentence describes this step. If so, and the step sends a message, only a later move may describe that
     /// message's arrival.
@@ -145,14 +145,14 @@ struct Place {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Waiting {
+struct WaitingStep {
     step: StepId,
-    origin: Option<Origin>,
+    origin: Option<CausingStep>,
 }
 
 /// The step of another server or client that caused a given step.
 #[derive(Clone, Copy, Debug)]
-enum Origin {
+enum CausingStep {
     /// The causing step sent the message that arrives, or closed this client's connection.
     Sent(Actor, StepId),
     /// The other actor opened or closed a connection. The exact step is not recorded, so all earlier steps of that actor count as
@@ -195,16 +195,18 @@ impl<'a> Grouping<'a> {
         for outcome in &step.outcomes {
             if let Outcome::Effect(Effect::CloseClient { client, .. }) = outcome {
                 self.closed_by
-                    .insert(*client, Origin::Sent(step.actor, step.id));
+                    .insert(*client, CausingStep::Sent(step.actor, step.id));
             }
         }
-        let own = Waiting {
+        let own = WaitingStep {
             step: step.id,
             origin: self.origin(step),
         };
         let reading = self.subjects.read(step, lists, world, self.focus);
-        if let (Reading::Interrupts(_), Some(subject)) = (&reading, subject::opening(step, world)) {
-            let place = self.open(subject, Kind::BeforeFault, step.at);
+        if let (StepDisplay::Interrupts(_), Some(subject)) =
+            (&reading, subject::opening(step, world))
+        {
+            let place = self.open(subject, MoveKind::BeforeFault, step.at);
             let earlier = self.take_all();
             self.put(earlier, place);
             self.tell(step, None, place);
@@ -212,20 +214,20 @@ impl<'a> Grouping<'a> {
         let actor = acts(step, world);
         self.waiting.entry(actor).or_default().push_back(own);
         let (taken, place) = match reading {
-            Reading::LeadsUp => return,
-            Reading::Interrupts(subject) => {
-                let place = self.open(subject, Kind::Fault, step.at);
+            StepDisplay::LeadsUp => return,
+            StepDisplay::Interrupts(subject) => {
+                let place = self.open(subject, MoveKind::Fault, step.at);
                 self.floor = place + 1;
                 (self.take_all(), place)
             }
-            Reading::Shows(subject) => {
+            StepDisplay::Shows(subject) => {
                 let (taken, earliest) = self.take_causes(actor, step.id);
                 let write = match &step.cause {
                     Cause::Delivered(message) if subject.is_of_writes() => message.payload.zxid(),
                     _ => None,
                 };
                 let place = self.like((&subject, write), step.at, earliest, world);
-                let place = place.unwrap_or_else(|| self.open(subject, Kind::Plain, step.at));
+                let place = place.unwrap_or_else(|| self.open(subject, MoveKind::Plain, step.at));
                 self.drafts[place].write = write;
                 (taken, place)
             }
@@ -234,7 +236,7 @@ impl<'a> Grouping<'a> {
         self.tell(step, lists, place);
         self.places.insert(
             step.id,
-            Place {
+            PlaceInMove {
                 index: place,
                 is_told: true,
             },
@@ -262,7 +264,11 @@ impl<'a> Grouping<'a> {
         }
         if self.drafts.last().is_none_or(|it| it.stop.is_some()) {
             let since = since.unwrap_or(Instant::ZERO);
-            self.open(Subject::Quiet(self.now.since(since)), Kind::Plain, self.now);
+            self.open(
+                MoveSubject::Quiet(self.now.since(since)),
+                MoveKind::Plain,
+                self.now,
+            );
         }
         let (last, rest) = (self.drafts.len() - 1, self.take_all());
         self.put(rest, last);
@@ -274,7 +280,7 @@ impl<'a> Grouping<'a> {
     /// Returns the moves up to the last stop. Consecutive moves that differ only in their write are
     /// merged.
     pub(super) fn finish(mut self, world: &World) -> Vec<Move> {
-        let (mut drafts, mut way) = (Vec::new(), Vec::<Draft>::new());
+        let (mut drafts, mut way) = (Vec::new(), Vec::<OpenMove>::new());
         for draft in self.drafts {
             let ends_way = draft.stop.is_some();
             match way.last_mut() {
@@ -302,12 +308,16 @@ impl<'a> Grouping<'a> {
                 }
                 let mut room = (WAY_MAX + RECOVERY_ROOM).saturating_sub(folded.len());
                 for mut draft in folded {
-                    let is_folded = matches!(draft.subject, Subject::Folded(_));
-                    let kind = if is_folded { Kind::Folded } else { draft.kind };
+                    let is_folded = matches!(draft.subject, MoveSubject::Folded(_));
+                    let kind = if is_folded {
+                        MoveKind::Folded
+                    } else {
+                        draft.kind
+                    };
                     // If a leader times out several followers in a row, show the countdown only once.
                     let silence = draft
                         .silence()
-                        .filter(|it| kind == Kind::Plain && it.facts.actors != waited);
+                        .filter(|it| kind == MoveKind::Plain && it.facts.actors != waited);
                     waited = silence
                         .as_ref()
                         .map_or(waited, |it| it.facts.actors.clone());
@@ -320,12 +330,12 @@ impl<'a> Grouping<'a> {
                         room = room.saturating_sub(parts.len());
                         drafts.extend(draft.split(parts));
                     }
-                    drafts.push(Draft { kind, ..draft });
+                    drafts.push(OpenMove { kind, ..draft });
                 }
             }
         }
         let positions = positions(&drafts);
-        let done = |(mut draft, position): (Draft, Position)| {
+        let done = |(mut draft, position): (OpenMove, MovePosition)| {
             draft.steps.order();
             draft.told.order();
             Move {
@@ -340,8 +350,8 @@ impl<'a> Grouping<'a> {
         drafts.into_iter().zip(positions).map(done).collect()
     }
 
-    fn open(&mut self, subject: Subject, kind: Kind, at: Instant) -> usize {
-        self.drafts.push(Draft {
+    fn open(&mut self, subject: MoveSubject, kind: MoveKind, at: Instant) -> usize {
+        self.drafts.push(OpenMove {
             at,
             steps: Vec::new(),
             told: Vec::new(),
@@ -350,7 +360,7 @@ impl<'a> Grouping<'a> {
             write: None,
             is_first: self.drafts.len() == self.floor,
             stop: None,
-            facts: Facts::default(),
+            facts: MoveFacts::default(),
         });
         self.drafts.len() - 1
     }
@@ -367,7 +377,7 @@ impl<'a> Grouping<'a> {
     /// `at` does not qualify, because a delayed message would then seem to arrive together with those that were on time.
     fn like(
         &self,
-        (subject, write): (&Subject, Option<Zxid>),
+        (subject, write): (&MoveSubject, Option<Zxid>),
         at: Instant,
         earliest: usize,
         world: &World,
@@ -395,11 +405,12 @@ impl<'a> Grouping<'a> {
                 earliest = earliest.max(self.last_move.get(&actor).copied().unwrap_or(0));
                 let is_told = waiting.step == step;
                 let (from, cause, first) = match waiting.origin {
-                    Some(Origin::Sent(from, sent)) => {
-                        let first = |it: &Place| it.index + usize::from(it.is_told && is_told);
+                    Some(CausingStep::Sent(from, sent)) => {
+                        let first =
+                            |it: &PlaceInMove| it.index + usize::from(it.is_told && is_told);
                         (from, sent, self.places.get(&sent).map(first))
                     }
-                    Some(Origin::Signalled(from, now)) => {
+                    Some(CausingStep::Signalled(from, now)) => {
                         (from, now, self.last_move.get(&from).copied())
                     }
                     None => continue,
@@ -411,19 +422,19 @@ impl<'a> Grouping<'a> {
         (taken, earliest)
     }
 
-    fn origin(&self, step: &Step) -> Option<Origin> {
+    fn origin(&self, step: &Step) -> Option<CausingStep> {
         match &step.cause {
             Cause::Delivered(message) | Cause::Dropped(message) | Cause::Passes(message) => {
-                Some(Origin::Sent(message.from.into(), message.step))
+                Some(CausingStep::Sent(message.from.into(), message.step))
             }
             Cause::Opened(peer) | Cause::Closed(peer) => {
-                Some(Origin::Signalled(Actor::Server(*peer), step.id))
+                Some(CausingStep::Signalled(Actor::Server(*peer), step.id))
             }
             Cause::ClientDisconnected(client) if step.actor == Actor::Client(*client) => {
                 self.closed_by.get(client).copied()
             }
             Cause::ClientDisconnected(client) => {
-                Some(Origin::Signalled(Actor::Client(*client), step.id))
+                Some(CausingStep::Signalled(Actor::Client(*client), step.id))
             }
             _ => None,
         }
@@ -442,7 +453,7 @@ impl<'a> Grouping<'a> {
             self.last_move.insert(actor, place);
             self.places.insert(
                 step,
-                Place {
+                PlaceInMove {
                     index: place,
                     is_told: false,
                 },
@@ -453,26 +464,26 @@ impl<'a> Grouping<'a> {
 
 /// Computes the playback position after each move, which is right after the newest step shown so far. Positions must be
 /// distinct, so if several moves would share one, only the last move gets it. The earlier ones are placed one step before
-/// it, with `Position::part` counting 1, 2, and so on.
-fn positions(drafts: &[Draft]) -> Vec<Position> {
+/// it, with `MovePosition::part` counting 1, 2, and so on.
+fn positions(drafts: &[OpenMove]) -> Vec<MovePosition> {
     let mut newest = 0;
-    let end = |draft: &Draft| {
+    let end = |draft: &OpenMove| {
         let first_told = draft.told.iter().min();
         let own = draft.steps.iter().chain(first_told).map(|it| it.0 + 1);
         newest = own.chain(draft.stop).fold(newest, u64::max);
         newest
     };
     let ends: Vec<u64> = drafts.iter().map(end).collect();
-    let mut last = Position::default();
-    let position = |(at, draft): (usize, &Draft)| {
+    let mut last = MovePosition::default();
+    let position = |(at, draft): (usize, &OpenMove)| {
         let steps = ends[at] - 1;
         last = match draft.kind.is_part() || ends.get(at + 1) == Some(&ends[at]) {
-            true if last.steps == steps => Position {
+            true if last.steps == steps => MovePosition {
                 steps,
                 part: last.part + 1,
             },
-            true => Position { steps, part: 1 },
-            false => Position::after(ends[at]),
+            true => MovePosition { steps, part: 1 },
+            false => MovePosition::after(ends[at]),
         };
         last
     };

@@ -17,7 +17,7 @@
 //! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
 //!
 //! A single step can also take several moves to show. For example, a starting server loads a snapshot in one move and replays its
-//! log in the next. A [`Position`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
+//! log in the next. A [`MovePosition`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
 //! next step.
 
 mod facts;
@@ -52,20 +52,20 @@ pub struct Move {
     /// The time of the first event that the move's sentence describes.
     pub at: Instant,
     /// The position in the run after this move. Positions increase from move to move.
-    pub position: Position,
+    pub position: MovePosition,
     /// The move's steps, in the order of the run.
     pub steps: Vec<StepId>,
     /// The steps that the move's sentence describes. The other steps only lead up to these.
     pub told: Vec<StepId>,
     /// Whether the move shows the steps in `told` in full, only one stage of them, or as a summary.
-    pub kind: Kind,
+    pub kind: MoveKind,
     /// What happens and why, in at most 25 words. Only sentences about backups may be longer.
     pub line: Text,
 }
 
 /// Whether a move (a group of steps shown at once) shows its simulation steps in full, only one stage of them, or as a summary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum MoveKind {
     /// The move shows its steps completely.
     Plain,
     /// The move is a fault, or another event that may affect all servers. All earlier steps are in this move or in earlier ones.
@@ -82,7 +82,7 @@ pub enum Kind {
     Folded,
 }
 
-impl Kind {
+impl MoveKind {
     /// Whether the move shows an early stage of a simulation step, such as a timeout counting down. A later move completes that
     /// step.
     pub const fn is_part(self) -> bool {
@@ -92,14 +92,14 @@ impl Kind {
 
 /// A place in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Position {
+pub struct MovePosition {
     /// The number of completed steps.
     pub steps: u64,
     /// How many moves of the next step have been shown. It is 0 unless that step takes several moves to show, as a recovery does.
     pub part: u32,
 }
 
-impl Position {
+impl MovePosition {
     /// The position right after this number of steps.
     pub const fn after(steps: u64) -> Self {
         Self { steps, part: 0 }
@@ -144,7 +144,7 @@ pub fn as_text(moves: &[Move], chapters: &[Beat]) -> String {
     let mut chapters = chapters.iter().peekable();
     let mut text = String::new();
     for it in moves {
-        let is_before = |chapter: &&Beat| Position::after(chapter.at_step) < it.position;
+        let is_before = |chapter: &&Beat| MovePosition::after(chapter.at_step) < it.position;
         while let Some(chapter) = chapters.next_if(is_before) {
             text.push_str(&format!("           > beat {}\n", chapter.name));
         }
@@ -157,3 +157,7 @@ pub fn as_text(moves: &[Move], chapters: &[Beat]) -> String {
     text.extend(chapters.map(|chapter| format!("           > beat {}\n", chapter.name)));
     text
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{MoveKind as Kind, MovePosition as Position};

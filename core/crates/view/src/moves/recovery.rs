@@ -37,7 +37,7 @@ pub enum RecoveryPart {
 
 /// One move of a recovery, with the tree after it.
 #[derive(Clone, Debug)]
-pub(crate) struct Part {
+pub(crate) struct RecoveryMove {
     pub(crate) what: RecoveryPart,
     pub(crate) line: Text,
     pub(crate) tree: DataTree,
@@ -46,7 +46,7 @@ pub(crate) struct Part {
 }
 
 /// The stages of the recovery that `host` has just run, such as loading a snapshot. If it failed, only those before the failure.
-pub(crate) fn parts(host: &Host, config: &Config) -> Vec<Part> {
+pub(crate) fn parts(host: &Host, config: &Config) -> Vec<RecoveryMove> {
     let report = host.recovery.as_deref().map_or(&[][..], Vec::as_slice);
     let is_loaded = |it: &Finding| matches!(it, Finding::SnapshotLoaded { .. });
     let (skipped, used) = report.split_at(report.iter().rposition(is_loaded).unwrap_or(0));
@@ -55,7 +55,7 @@ pub(crate) fn parts(host: &Host, config: &Config) -> Vec<Part> {
         _ => 0,
     });
     let replayed: u64 = replayed.sum();
-    let mut recovery = Recovery {
+    let mut recovery = RecoveryMoves {
         server: host.id,
         config,
         database: Database::new(),
@@ -97,16 +97,16 @@ pub(crate) fn parts(host: &Host, config: &Config) -> Vec<Part> {
     recovery.parts
 }
 
-struct Recovery<'a> {
+struct RecoveryMoves<'a> {
     server: ServerId,
     config: &'a Config,
     database: Database,
-    parts: Vec<Part>,
+    parts: Vec<RecoveryMove>,
 }
 
-impl Recovery<'_> {
-    fn add(&mut self, what: RecoveryPart, line: Text) -> &mut Part {
-        self.parts.push_mut(Part {
+impl RecoveryMoves<'_> {
+    fn add(&mut self, what: RecoveryPart, line: Text) -> &mut RecoveryMove {
+        self.parts.push_mut(RecoveryMove {
             what,
             line,
             tree: self.database.tree.clone(),

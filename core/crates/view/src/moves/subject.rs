@@ -1,12 +1,12 @@
-//! Gives each simulation step a `Subject`, its kind of event, such as "an ACK reaches leader S3". Steps with equal subjects can
+//! Gives each simulation step a `MoveSubject`, its kind of event, such as "an ACK reaches leader S3". Steps with equal subjects can
 //! form one move, which means that playback shows them at once and describes them in one sentence.
 
 use std::collections::BTreeMap;
 
 use super::Focus;
-use super::facts::Facts;
+use super::facts::MoveFacts;
 use super::lists::{ListChange, ListsInStep};
-use super::together::Alike;
+use super::together::SharedEvent;
 use crate::caption::{self, Caption};
 use crate::znode::owner_of;
 use zablab_sim::protocol::decision::LeaveReason;
@@ -22,7 +22,7 @@ use zablab_store::model::{Epoch, Zxid};
 
 /// The kind of event that a move (a group of steps shown at once) describes. An unnamed `ServerId` field is usually the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Subject {
+pub(super) enum MoveSubject {
     /// Requests of one client reach its server.
     Request(End),
     /// A follower or observer forwards writes to its leader.
@@ -102,18 +102,18 @@ pub(super) enum Subject {
     /// Any other event. It gets a move of its own, with this caption.
     Alone(Caption),
     /// The same event happens to these servers at the same instant.
-    Together(Alike, Vec<ServerId>),
+    Together(SharedEvent, Vec<ServerId>),
     /// A timeout runs down: the session timeout of the given client, or the timeouts of servers if there is no client.
     Silence(Option<ClientId>),
     /// Nothing worth describing happens for this long.
     Quiet(Duration),
     /// Several moves of one topic.
-    Folded(Topic),
+    Folded(FoldableActivity),
 }
 
 /// The activities whose consecutive moves can be merged into one summary, to shorten playback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Topic {
+pub(super) enum FoldableActivity {
     Write,
     Election,
     CatchUp,
@@ -122,12 +122,12 @@ pub(super) enum Topic {
 }
 
 /// How a step is shown in playback: only as part of what it causes, as an event of its own, or as an interruption.
-pub(super) enum Reading {
+pub(super) enum StepDisplay {
     /// The step gets no move of its own, because it only sends, connects or repeats something.
     LeadsUp,
-    Shows(Subject),
+    Shows(MoveSubject),
     /// The step may affect all servers, as a fault does. No move may contain steps from both before and after it.
-    Interrupts(Subject),
+    Interrupts(MoveSubject),
 }
 
 /// Classifies steps in order, and remembers the facts that are needed to describe later steps.
@@ -148,7 +148,7 @@ pub(super) struct Subjects {
     refused: Vec<(ServerId, ClientId)>,
 }
 
-impl Subject {
+impl MoveSubject {
     pub(super) const fn is_gathered(&self) -> bool {
         !matches!(self, Self::Alone(_))
     }
@@ -175,10 +175,10 @@ impl Subject {
     }
 
     /// The topic under which moves with this subject can be merged, or `None` if they never are, like faults and reads.
-    pub(super) fn topic(&self, facts: &Facts) -> Option<Topic> {
+    pub(super) fn topic(&self, facts: &MoveFacts) -> Option<FoldableActivity> {
         Some(match self {
             Self::Request(_) | Self::Answer(_) if facts.has_reads => return None,
-            Self::Fsync(..) if facts.catches_up => Topic::CatchUp,
+            Self::Fsync(..) if facts.catches_up => FoldableActivity::CatchUp,
             Self::Request(_)
             | Self::Answer(_)
             | Self::Forward(_)
@@ -188,13 +188,13 @@ impl Subject {
             | Self::OwnAck(_)
             | Self::LateAck(_)
             | Self::Commit(_)
-            | Self::Inform(_) => Topic::Write,
+            | Self::Inform(_) => FoldableActivity::Write,
             Self::FirstStart { .. }
             | Self::Looking(None)
             | Self::Adopted { .. }
             | Self::KeptVote
             | Self::QuorumOfVotes(_)
-            | Self::Elected(_) => Topic::Election,
+            | Self::Elected(_) => FoldableActivity::Election,
             Self::LearnerInfo(_)
             | Self::LeaderInfo(..)
             | Self::AckEpoch(_)
@@ -203,21 +203,23 @@ impl Subject {
             | Self::History(_)
             | Self::NewLeader(_)
             | Self::AckNewLeader(_)
-            | Self::UpToDate(_) => Topic::CatchUp,
-            Self::Connect | Self::Revalidate(_) | Self::Revalidated(_) => Topic::Session,
-            Self::Alone(Caption::Connected { .. } | Caption::WatchesAgain { .. }) => Topic::Session,
-            Self::Alone(Caption::Told { zxid: Some(_), .. }) => Topic::Write,
+            | Self::UpToDate(_) => FoldableActivity::CatchUp,
+            Self::Connect | Self::Revalidate(_) | Self::Revalidated(_) => FoldableActivity::Session,
+            Self::Alone(Caption::Connected { .. } | Caption::WatchesAgain { .. }) => {
+                FoldableActivity::Session
+            }
+            Self::Alone(Caption::Told { zxid: Some(_), .. }) => FoldableActivity::Write,
             Self::Alone(caption) => match decided(caption)? {
                 Decision::TooFewVotes { .. }
                 | Decision::JoinedRound { .. }
-                | Decision::NamedOldLeader { .. } => Topic::Election,
+                | Decision::NamedOldLeader { .. } => FoldableActivity::Election,
                 Decision::Elected { .. }
                 | Decision::JoinedEstablished { .. }
                 | Decision::AcceptedEpochAgain { .. }
                 | Decision::Truncated { .. }
                 | Decision::LoadedSnap { .. }
                 | Decision::Established { .. }
-                | Decision::Serving => Topic::CatchUp,
+                | Decision::Serving => FoldableActivity::CatchUp,
                 _ => return None,
             },
             Self::Looking(Some(_))
@@ -261,10 +263,10 @@ impl Subjects {
         lists: Option<&ListsInStep>,
         world: &World,
         focus: &Focus,
-    ) -> Reading {
+    ) -> StepDisplay {
         let said = caption::captions(step, world);
         let reading = match self.reading(step, lists, &said, world) {
-            Reading::Shows(subject) if self.is_minor(&subject, focus) => Reading::LeadsUp,
+            StepDisplay::Shows(subject) if self.is_minor(&subject, focus) => StepDisplay::LeadsUp,
             reading => reading,
         };
         self.remember(step, said);
@@ -272,25 +274,28 @@ impl Subjects {
     }
 
     /// Whether `subject` is too minor an event to be shown at the level of detail that `focus` selects.
-    fn is_minor(&self, subject: &Subject, focus: &Focus) -> bool {
+    fn is_minor(&self, subject: &MoveSubject, focus: &Focus) -> bool {
         match subject {
-            Subject::KeptVote => !focus.elections,
+            MoveSubject::KeptVote => !focus.elections,
             // An earlier move has already said why the connection broke.
-            Subject::Alone(Caption::Decided(
+            MoveSubject::Alone(Caption::Decided(
                 _,
                 Decision::DroppedLearner {
                     why: LeaveReason::ConnectionLost,
                     ..
                 },
             )) => !focus.is_strict,
-            Subject::Alone(Caption::TurnedAway { .. } | Caption::Lost(_)) => !focus.preparations,
-            Subject::Alone(Caption::Decided(
+            MoveSubject::Alone(Caption::TurnedAway { .. } | Caption::Lost(_)) => {
+                !focus.preparations
+            }
+            MoveSubject::Alone(Caption::Decided(
                 server,
                 Decision::TooFewVotes { leader, votes, .. },
             )) => self.too_few.get(server) == Some(&(*leader, *votes)),
-            Subject::Alone(Caption::Decided(server, Decision::RefusedReadOnly { client, .. })) => {
-                self.refused.contains(&(*server, *client))
-            }
+            MoveSubject::Alone(Caption::Decided(
+                server,
+                Decision::RefusedReadOnly { client, .. },
+            )) => self.refused.contains(&(*server, *client)),
             _ => false,
         }
     }
@@ -301,8 +306,8 @@ impl Subjects {
         lists: Option<&ListsInStep>,
         said: &[Caption],
         world: &World,
-    ) -> Reading {
-        let alone = |caption: Option<&Caption>| caption.cloned().map(Subject::Alone);
+    ) -> StepDisplay {
+        let alone = |caption: Option<&Caption>| caption.cloned().map(MoveSubject::Alone);
         if interrupts(step) {
             let death = said
                 .iter()
@@ -315,13 +320,15 @@ impl Subjects {
                 |it| matches!(it, Caption::Command(it) if matches!(**it, Command::Site { .. })),
             );
             let subject = alone(restore.or(site).or(death).or_else(|| caption::main(said)));
-            return subject.map_or(Reading::LeadsUp, Reading::Interrupts);
+            return subject.map_or(StepDisplay::LeadsUp, StepDisplay::Interrupts);
         }
         let is_voter =
             matches!(step.actor, Actor::Server(id) if lists.is_some_and(|it| it.counts(id)));
         let subject = match &step.cause {
             Cause::Boot if let Some(subject) = recovered(step) => Some(subject),
-            _ if let Some(client) = expired(step, world).next() => Some(Subject::Expiry(client)),
+            _ if let Some(client) = expired(step, world).next() => {
+                Some(MoveSubject::Expiry(client))
+            }
             _ if let Some(subject) = lists.and_then(|it| of_members(step, it)) => Some(subject),
             _ if is_voter && let Some(subject) = self.adopted(step, world) => Some(subject),
             _ if let Some(subject) = looking(step, is_voter) => Some(subject),
@@ -331,12 +338,12 @@ impl Subjects {
                 if let [first, .., last] | [first @ last] = &records[..] =>
             {
                 Some(match (step.actor, commits(step)) {
-                    (Actor::Server(leader), true) => Subject::OwnAck(leader),
-                    _ => Subject::Fsync(first.zxid(), last.zxid()),
+                    (Actor::Server(leader), true) => MoveSubject::OwnAck(leader),
+                    _ => MoveSubject::Fsync(first.zxid(), last.zxid()),
                 })
             }
             Cause::Timer(Timer::Finalize) => decisions(step).find_map(|it| match it {
-                Decision::Elected { leader, .. } => Some(Subject::Elected(*leader)),
+                Decision::Elected { leader, .. } => Some(MoveSubject::Elected(*leader)),
                 _ => None,
             }),
             _ => {
@@ -346,7 +353,7 @@ impl Subjects {
                 alone(news.rev().max_by_key(|it| it.weight()))
             }
         };
-        subject.map_or(Reading::LeadsUp, Reading::Shows)
+        subject.map_or(StepDisplay::LeadsUp, StepDisplay::Shows)
     }
 
     fn arrival(
@@ -355,8 +362,8 @@ impl Subjects {
         said: &[Caption],
         lists: Option<&ListsInStep>,
         is_voter: bool,
-    ) -> Option<Subject> {
-        let alone = || caption::main(said).cloned().map(Subject::Alone);
+    ) -> Option<MoveSubject> {
+        let alone = || caption::main(said).cloned().map(MoveSubject::Alone);
         match (&message.payload, message.from) {
             (Payload::Peer(Packet::Notification { .. }), _) => vote(step, said, is_voter),
             // A server without a vote sends ACKs too, but they do not count towards the quorum.
@@ -369,7 +376,7 @@ impl Subjects {
             (Payload::ToServer(ClientPacket::Request { cxid, .. }), client) => {
                 // Negative cxids are the client library's own requests, which set up authentication
                 // and watches on a new connection.
-                (*cxid >= 0).then_some(Subject::Request(client))
+                (*cxid >= 0).then_some(MoveSubject::Request(client))
             }
             (Payload::ToServer(ClientPacket::Connect { .. }), _) => {
                 let is_refused = step
@@ -378,12 +385,16 @@ impl Subjects {
                     .any(|it| matches!(it, Outcome::Effect(Effect::CloseClient { .. })));
                 let is_read_only =
                     |it: &&Caption| matches!(decided(it), Some(Decision::RefusedReadOnly { .. }));
-                let refusal = said.iter().find(is_read_only).cloned().map(Subject::Alone);
-                refusal.or((!is_refused).then_some(Subject::Connect))
+                let refusal = said
+                    .iter()
+                    .find(is_read_only)
+                    .cloned()
+                    .map(MoveSubject::Alone);
+                refusal.or((!is_refused).then_some(MoveSubject::Connect))
             }
             (Payload::ToClient(ServerPacket::Reply { .. }), _) => match step.outcomes[..] {
                 [] => None,
-                [Outcome::Told { .. }] => Some(Subject::Answer(message.to)),
+                [Outcome::Told { .. }] => Some(MoveSubject::Answer(message.to)),
                 _ => alone(),
             },
             _ => alone(),
@@ -396,7 +407,7 @@ impl Subjects {
         packet: &Packet,
         from: ServerId,
         said: &[Caption],
-    ) -> Option<Subject> {
+    ) -> Option<MoveSubject> {
         let Actor::Server(to) = step.actor else {
             return None;
         };
@@ -404,49 +415,51 @@ impl Subjects {
         let leads = step.before.is_some_and(|it| it.leader == Some(to));
         let has = |wanted: fn(&Decision) -> bool| decisions(step).any(wanted);
         Some(match packet {
-            Packet::Request { .. } => Subject::Forward(to),
+            Packet::Request { .. } => MoveSubject::Forward(to),
             Packet::Proposal(_) | Packet::Commit { .. } | Packet::Inform(..) if !is_serving => {
                 match self.plans.get(&to).filter(|plan| !is_empty_diff(plan)) {
-                    Some(plan) => Subject::CatchUp(to, plan.clone()),
-                    None => Subject::History(from),
+                    Some(plan) => MoveSubject::CatchUp(to, plan.clone()),
+                    None => MoveSubject::History(from),
                 }
             }
-            Packet::Proposal(_) => Subject::Proposal(from),
-            Packet::Commit { .. } => Subject::Commit(from),
-            Packet::Inform(..) => Subject::Inform(from),
+            Packet::Proposal(_) => MoveSubject::Proposal(from),
+            Packet::Commit { .. } => MoveSubject::Commit(from),
+            Packet::Inform(..) => MoveSubject::Inform(from),
             // A follower or observer sends the ACK of NEWLEADER again after UPTODATE, and the leader ignores it.
             Packet::Ack { zxid }
                 if zxid.is_epoch_start() && is_serving && step.outcomes.is_empty() =>
             {
                 return None;
             }
-            Packet::Ack { zxid } if zxid.is_epoch_start() => Subject::AckNewLeader(to),
+            Packet::Ack { zxid } if zxid.is_epoch_start() => MoveSubject::AckNewLeader(to),
             Packet::Ack { .. } if has(|it| matches!(it, Decision::LateAck { .. })) => {
-                Subject::LateAck(to)
+                MoveSubject::LateAck(to)
             }
-            Packet::Ack { .. } => Subject::Ack(to),
-            Packet::FollowerInfo { .. } | Packet::ObserverInfo { .. } => Subject::LearnerInfo(to),
+            Packet::Ack { .. } => MoveSubject::Ack(to),
+            Packet::FollowerInfo { .. } | Packet::ObserverInfo { .. } => {
+                MoveSubject::LearnerInfo(to)
+            }
             Packet::LeaderInfo { epoch }
                 if has(|it| matches!(it, Decision::AcceptedEpoch { .. })) =>
             {
-                Subject::LeaderInfo(from, *epoch)
+                MoveSubject::LeaderInfo(from, *epoch)
             }
-            Packet::LeaderInfo { .. } => Subject::Alone(caption::main(said)?.clone()),
-            Packet::AckEpoch { .. } => Subject::AckEpoch(to),
+            Packet::LeaderInfo { .. } => MoveSubject::Alone(caption::main(said)?.clone()),
+            Packet::AckEpoch { .. } => MoveSubject::AckEpoch(to),
             Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. } => {
                 match self.plans.get(&to)? {
-                    plan if is_empty_diff(plan) => Subject::EmptyDiff(from),
-                    plan => Subject::CatchUp(to, plan.clone()),
+                    plan if is_empty_diff(plan) => MoveSubject::EmptyDiff(from),
+                    plan => MoveSubject::CatchUp(to, plan.clone()),
                 }
             }
-            Packet::NewLeader { .. } => Subject::NewLeader(from),
-            Packet::UpToDate => Subject::UpToDate(from),
-            Packet::Revalidate { .. } => Subject::Revalidate(to),
-            Packet::Revalidated { valid: true, .. } => Subject::Revalidated(from),
-            Packet::Revalidated { .. } => Subject::Alone(caption::main(said)?.clone()),
-            Packet::Sync { .. } if leads => Subject::Sync(to),
-            Packet::Sync { .. } => Subject::SyncDone(from),
-            Packet::Gossip(_) | Packet::Stamped(_) => Subject::Spread(from),
+            Packet::NewLeader { .. } => MoveSubject::NewLeader(from),
+            Packet::UpToDate => MoveSubject::UpToDate(from),
+            Packet::Revalidate { .. } => MoveSubject::Revalidate(to),
+            Packet::Revalidated { valid: true, .. } => MoveSubject::Revalidated(from),
+            Packet::Revalidated { .. } => MoveSubject::Alone(caption::main(said)?.clone()),
+            Packet::Sync { .. } if leads => MoveSubject::Sync(to),
+            Packet::Sync { .. } => MoveSubject::SyncDone(from),
+            Packet::Gossip(_) | Packet::Stamped(_) => MoveSubject::Spread(from),
             Packet::Notification { .. } | Packet::Ping { .. } | Packet::PingReply { .. } => {
                 return None;
             }
@@ -455,7 +468,7 @@ impl Subjects {
 
     /// Classifies a step in which a voter changes its vote, by the last such change. If the election round begins in the same
     /// step, the server's vote for itself counts as the previous vote.
-    fn adopted(&self, step: &Step, world: &World) -> Option<Subject> {
+    fn adopted(&self, step: &Step, world: &World) -> Option<MoveSubject> {
         let config = world.config();
         let Actor::Server(server) = step.actor else {
             return None;
@@ -472,7 +485,7 @@ impl Subjects {
             }
         }
         let (new, old) = change?;
-        Some(Subject::Adopted {
+        Some(MoveSubject::Adopted {
             candidate: new.leader,
             by: new.differs_by(old, config.switches),
             is_enough: decisions(step).any(|it| matches!(it, Decision::QuorumOfVotes { .. })),
@@ -522,12 +535,12 @@ impl Subjects {
 
 /// The subject for a vote that arrives and is not adopted. Returns `None` for a repeated vote that
 /// changes nothing.
-fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<Subject> {
+fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<MoveSubject> {
     let mut subject = None;
     for decision in decisions(step) {
         subject = match decision {
-            Decision::QuorumOfVotes { vote } => Some(Subject::QuorumOfVotes(vote.leader)),
-            Decision::KeptVote { .. } if is_voter => Some(Subject::KeptVote),
+            Decision::QuorumOfVotes { vote } => Some(MoveSubject::QuorumOfVotes(vote.leader)),
+            Decision::KeptVote { .. } if is_voter => Some(MoveSubject::KeptVote),
             // `of_members` handles real changes of membership, so an `ActivatedMembers` here only gives the same member list
             // a new version.
             Decision::ActivatedMembers { .. }
@@ -537,7 +550,7 @@ fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<Subject> {
             | Decision::BetterVoteCame { .. } => subject,
             _ => {
                 let caption = said.iter().find(|it| decided(it) == Some(decision));
-                return caption.cloned().map(Subject::Alone);
+                return caption.cloned().map(MoveSubject::Alone);
             }
         };
     }
@@ -545,7 +558,7 @@ fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<Subject> {
 }
 
 /// The subject for a step in which a server learns the outcome of a reconfiguration.
-fn of_members(step: &Step, lists: &ListsInStep) -> Option<Subject> {
+fn of_members(step: &Step, lists: &ListsInStep) -> Option<MoveSubject> {
     let is_serving = step.before.is_some_and(|it| it.phase == Phase::Broadcast);
     if let Cause::Delivered(message) = &step.cause
         && let (Payload::Peer(packet), End::Server(leader)) = (&message.payload, message.from)
@@ -558,21 +571,21 @@ fn of_members(step: &Step, lists: &ListsInStep) -> Option<Subject> {
             | Packet::Inform(_, Some(next))
                 if is_serving =>
             {
-                return Some(Subject::Activate {
+                return Some(MoveSubject::Activate {
                     word: packet.word(),
                     leader,
                     next,
                 });
             }
             Packet::Notification { .. } if lists.change() == Some(ListChange::Activated) => {
-                return Some(Subject::NewerList);
+                return Some(MoveSubject::NewerList);
             }
             _ => {}
         }
     }
     decisions(step).find_map(|it| match it {
         Decision::SkippedElection { leader } if lists.change().is_none() => {
-            Some(Subject::HandOver(*leader))
+            Some(MoveSubject::HandOver(*leader))
         }
         _ => None,
     })
@@ -604,14 +617,14 @@ pub(crate) fn decisions(step: &Step) -> impl Iterator<Item = &Decision> {
     })
 }
 
-fn recovered(step: &Step) -> Option<Subject> {
+fn recovered(step: &Step) -> Option<MoveSubject> {
     decisions(step).find_map(|it| match *it {
         Decision::Recovered {
             snapshot,
             replayed,
             zxid,
             ..
-        } => Some(Subject::Recovered {
+        } => Some(MoveSubject::Recovered {
             snapshot,
             replayed,
             zxid,
@@ -644,33 +657,33 @@ fn is_empty_diff(caption: &Caption) -> bool {
 }
 
 /// For a step in which a server fails, the subject of what it did before the failure.
-pub(super) fn opening(step: &Step, world: &World) -> Option<Subject> {
+pub(super) fn opening(step: &Step, world: &World) -> Option<MoveSubject> {
     let Actor::Server(server) = step.actor else {
         return None;
     };
     let appends = |it: &Outcome| matches!(it, Outcome::Effect(Effect::Append { .. }));
     match &step.cause {
-        Cause::Synced { records, .. } => Some(Subject::Fsync(
+        Cause::Synced { records, .. } => Some(MoveSubject::Fsync(
             records.first()?.zxid(),
             records.last()?.zxid(),
         )),
         Cause::Delivered(message) => match (&message.payload, message.from) {
             (Payload::Peer(Packet::Ack { zxid }), _) if !zxid.is_epoch_start() => {
-                Some(Subject::LastAck(server))
+                Some(MoveSubject::LastAck(server))
             }
-            (Payload::Peer(Packet::Request { .. }), _) => Some(Subject::Forward(server)),
+            (Payload::Peer(Packet::Request { .. }), _) => Some(MoveSubject::Forward(server)),
             (Payload::Peer(Packet::Proposal(_)), End::Server(leader))
                 if step.outcomes.iter().any(appends) =>
             {
-                Some(Subject::Proposal(leader))
+                Some(MoveSubject::Proposal(leader))
             }
             (Payload::ToServer(ClientPacket::Request { cxid, .. }), client) if *cxid >= 0 => {
-                Some(Subject::Request(client))
+                Some(MoveSubject::Request(client))
             }
             _ => caption::captions(step, world)
                 .into_iter()
                 .find(|it| matches!(it, Caption::Received(_)))
-                .map(Subject::Alone),
+                .map(MoveSubject::Alone),
         },
         _ => None,
     }
@@ -699,15 +712,15 @@ fn interrupts(step: &Step) -> bool {
 
 /// The subject for a server that starts with an empty disk, or for a voter that begins an election and does nothing else worth
 /// describing.
-fn looking(step: &Step, is_voter: bool) -> Option<Subject> {
+fn looking(step: &Step, is_voter: bool) -> Option<MoveSubject> {
     let votes = is_voter && decisions(step).any(|it| matches!(it, Decision::StartedRound { .. }));
     match decisions(step).next()? {
-        Decision::FreshDisk { trusted: true } => Some(Subject::FirstStart { votes }),
+        Decision::FreshDisk { trusted: true } => Some(MoveSubject::FirstStart { votes }),
         _ if !votes => None,
         Decision::WentLooking {
             why: why @ (LeaveReason::Silence | LeaveReason::ConnectionLost),
-        } => Some(Subject::Looking(Some(*why))),
-        Decision::StartedRound { .. } => Some(Subject::Looking(None)),
+        } => Some(MoveSubject::Looking(Some(*why))),
+        Decision::StartedRound { .. } => Some(MoveSubject::Looking(None)),
         _ => None,
     }
 }

@@ -4,8 +4,8 @@
 //! if a chapter would otherwise have too many moves.
 
 use super::folding::WAY_MAX;
-use super::grouping::Draft;
-use super::subject::Subject;
+use super::grouping::OpenMove;
+use super::subject::MoveSubject;
 use crate::caption::Caption;
 use zablab_sim::protocol::Decision;
 use zablab_sim::world::{Command, CrashKind, DiskFault, VaultEvent};
@@ -14,7 +14,7 @@ use zablab_store::model::{Epoch, Zxid};
 
 /// The events that one sentence can describe for several servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Alike {
+pub(super) enum SharedEvent {
     /// The servers crash, and no bytes or file operations on their disks were waiting for an fsync.
     Die(CrashKind),
     AreWiped,
@@ -26,18 +26,18 @@ pub(super) enum Alike {
     EndSnapshot(Zxid),
 }
 
-/// If `first` and `next` are the same kind of event on different servers, such as two crashes, one `Subject` that covers both.
-pub(super) fn joined(first: &Subject, next: &Subject) -> Option<Subject> {
+/// If `first` and `next` are the same kind of event on different servers, such as two crashes, one `MoveSubject` that covers both.
+pub(super) fn joined(first: &MoveSubject, next: &MoveSubject) -> Option<MoveSubject> {
     let ((what, mut servers), (other, more)) = (alike(first)?, alike(next)?);
     let is_further = what == other && more.iter().all(|it| !servers.contains(it));
     servers.extend(more);
-    is_further.then_some(Subject::Together(what, servers))
+    is_further.then_some(MoveSubject::Together(what, servers))
 }
 
-fn alike(subject: &Subject) -> Option<(Alike, Vec<ServerId>)> {
+fn alike(subject: &MoveSubject) -> Option<(SharedEvent, Vec<ServerId>)> {
     let (what, server) = match subject {
-        Subject::Together(what, servers) => return Some((what.clone(), servers.clone())),
-        Subject::Alone(Caption::Died {
+        MoveSubject::Together(what, servers) => return Some((what.clone(), servers.clone())),
+        MoveSubject::Alone(Caption::Died {
             server,
             kind,
             point: None,
@@ -45,21 +45,23 @@ fn alike(subject: &Subject) -> Option<(Alike, Vec<ServerId>)> {
             kept: 0,
             undone: 0,
             ..
-        }) => (Alike::Die(*kind), server),
-        Subject::Alone(Caption::Command(command)) => match &**command {
-            Command::Wipe(server) => (Alike::AreWiped, server),
-            Command::Copy { name, to } => (Alike::GetBackup(name.clone()), to),
+        }) => (SharedEvent::Die(*kind), server),
+        MoveSubject::Alone(Caption::Command(command)) => match &**command {
+            Command::Wipe(server) => (SharedEvent::AreWiped, server),
+            Command::Copy { name, to } => (SharedEvent::GetBackup(name.clone()), to),
             Command::Disk {
                 server,
                 fault: DiskFault::Epoch(epoch),
-            } => (Alike::GetEpoch(*epoch), server),
-            Command::Restart(server) => (Alike::Restart, server),
+            } => (SharedEvent::GetEpoch(*epoch), server),
+            Command::Restart(server) => (SharedEvent::Restart, server),
             _ => return None,
         },
-        Subject::Alone(Caption::Decided(server, decision)) => match *decision {
-            Decision::SnapshotBegun { zxid, walk: true } => (Alike::BeginSnapshot(zxid), server),
+        MoveSubject::Alone(Caption::Decided(server, decision)) => match *decision {
+            Decision::SnapshotBegun { zxid, walk: true } => {
+                (SharedEvent::BeginSnapshot(zxid), server)
+            }
             Decision::SnapshotDone { zxid, fuzzy_to } if zxid == fuzzy_to => {
-                (Alike::EndSnapshot(zxid), server)
+                (SharedEvent::EndSnapshot(zxid), server)
             }
             _ => return None,
         },
@@ -70,11 +72,11 @@ fn alike(subject: &Subject) -> Option<(Alike, Vec<ServerId>)> {
 
 /// If `way`, the moves between two playback stops, is longer than `WAY_MAX`, merges the consecutive moves of each backup into
 /// one. The merged move keeps the last move's sentence.
-pub(super) fn with_short_backups(way: Vec<Draft>) -> Vec<Draft> {
+pub(super) fn with_short_backups(way: Vec<OpenMove>) -> Vec<OpenMove> {
     if way.len() <= WAY_MAX {
         return way;
     }
-    let mut moves: Vec<Draft> = Vec::new();
+    let mut moves: Vec<OpenMove> = Vec::new();
     for draft in way {
         match moves.last_mut() {
             Some(last) if copies_on(&last.subject, &draft.subject) => {
@@ -88,13 +90,13 @@ pub(super) fn with_short_backups(way: Vec<Draft>) -> Vec<Draft> {
     moves
 }
 
-fn copies_on(first: &Subject, next: &Subject) -> bool {
+fn copies_on(first: &MoveSubject, next: &MoveSubject) -> bool {
     use VaultEvent::{Begun, Copying, Taken};
     matches!(
         (first, next),
         (
-            Subject::Alone(Caption::Vault(Begun { backup, .. } | Copying { backup, .. })),
-            Subject::Alone(Caption::Vault(Copying { backup: same, .. } | Taken { backup: same, .. })),
+            MoveSubject::Alone(Caption::Vault(Begun { backup, .. } | Copying { backup, .. })),
+            MoveSubject::Alone(Caption::Vault(Copying { backup: same, .. } | Taken { backup: same, .. })),
         ) if backup == same
     )
 }

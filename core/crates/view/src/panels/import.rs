@@ -1,7 +1,7 @@
 //! Builds the report on a real data directory that the user has imported: its files, and what a given ZooKeeper release would
 //! recover from them.
 //!
-//! [`DiskView`] lists the names and sizes of the files. [`VerdictView`] says whether a server starts from them and at which zxid,
+//! [`ImportedDiskView`] lists the names and sizes of the files. [`ImportVerdictView`] says whether a server starts from them and at which zxid,
 //! and contains the recovery report.
 //!
 //! The verdict is the same as that of `zablab recover`. It ignores the epoch files, because a
@@ -17,20 +17,20 @@ use zablab_store::tree::Database;
 
 /// An imported disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DiskView {
+pub struct ImportedDiskView {
     /// The name by which scripts refer to the disk.
     pub name: String,
     /// The id of the server that the disk was taken from, if it is known.
     pub myid: Option<u8>,
     /// The files on the disk, sorted by name.
-    pub files: Vec<FileView>,
+    pub files: Vec<ImportedFileView>,
     /// The result of recovery, or `None` while that is still running.
-    pub verdict: Option<VerdictView>,
+    pub verdict: Option<ImportVerdictView>,
 }
 
 /// A file on an imported disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FileView {
+pub struct ImportedFileView {
     pub name: String,
     /// The length of the file in bytes.
     pub len: u64,
@@ -40,7 +40,7 @@ pub struct FileView {
 
 /// The result of recovering from a disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct VerdictView {
+pub struct ImportVerdictView {
     /// Whether a server starts from these files.
     pub starts: bool,
     /// A sentence that says from which state the server starts, or why it does not start.
@@ -73,10 +73,10 @@ pub struct ReportLine {
     pub unusual: bool,
 }
 
-impl DiskView {
+impl ImportedDiskView {
     /// Lists the files of a disk image. `verdict`, the result of recovery, is left as `None`.
     pub fn of(image: &Image, myid: Option<u8>) -> Self {
-        let file = |(name, content): (&FileName, &Content)| FileView {
+        let file = |(name, content): (&FileName, &Content)| ImportedFileView {
             name: name.to_string(),
             len: content.len(),
             data_end: content.data_end(),
@@ -90,7 +90,7 @@ impl DiskView {
     }
 }
 
-impl VerdictView {
+impl ImportVerdictView {
     /// Summarises a recovery. `resume` relaxes the check of the epoch files: the log's epoch may then exceed `currentEpoch`, as
     /// after a crash during synchronisation, as long as it does not exceed `acceptedEpoch`.
     pub fn of(image: &Image, recovery: &Recovery, resume: bool) -> Self {
@@ -155,3 +155,9 @@ fn number(image: &Image, file: EpochFile) -> Option<String> {
     let bytes = image.content(file.name())?.read(0..24);
     Some(String::from_utf8_lossy(&bytes).trim().to_owned())
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    ImportVerdictView as VerdictView, ImportedDiskView as DiskView, ImportedFileView as FileView,
+};

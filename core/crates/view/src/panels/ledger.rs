@@ -111,14 +111,14 @@ impl LedgerView {
 }
 
 /// A write that was confirmed or whose outcome is unknown.
-struct Listed<'a> {
+struct LedgerWrite<'a> {
     client: &'a Client,
     entry: u32,
     asked: &'a Invocation,
     at: Instant,
 }
 
-fn listed(world: &World) -> Vec<Listed<'_>> {
+fn listed(world: &World) -> Vec<LedgerWrite<'_>> {
     let mut found = Vec::new();
     for client in world.clients() {
         for (entry, asked) in (0..).zip(client.history.iter()) {
@@ -134,7 +134,7 @@ fn listed(world: &World) -> Vec<Listed<'_>> {
             };
             // Closing a session is not listed, because it writes no data that could be lost.
             if asked.request.is_write() && !matches!(*asked.request, Request::CloseSession) {
-                found.push(Listed {
+                found.push(LedgerWrite {
                     client,
                     entry,
                     asked,
@@ -146,7 +146,7 @@ fn listed(world: &World) -> Vec<Listed<'_>> {
     found
 }
 
-fn row(world: &World, listed: &Listed<'_>, write: &WriteState) -> LedgerRow {
+fn row(world: &World, listed: &LedgerWrite<'_>, write: &WriteState) -> LedgerRow {
     // A restarted server has replayed its whole log into its tree, including uncommitted writes. So a write in the tree only
     // counts as applied if it was committed, or if the server is serving clients from that tree.
     let has_applied = |it: &&Place| {

@@ -8,7 +8,7 @@
 use zablab_store::base::Text;
 use zablab_store::storage::epochs::EpochRefusal;
 use zablab_store::storage::log_writer::HEADER_LEN;
-use zablab_store::storage::{Corrupt, Finding, Recovery, Refusal, Why};
+use zablab_store::storage::{Corrupt, Finding, Recovery, StartRefusal, Why};
 
 /// Advice for a server that does not start because of its files, cannot join because of its epochs, or starts with writes
 /// missing.
@@ -18,7 +18,7 @@ pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Opt
         _ => None,
     });
     match &recovery.outcome {
-        Err(Refusal::NoUsableSnapshot) if too_long.is_some() => too_long,
+        Err(StartRefusal::NoUsableSnapshot) if too_long.is_some() => too_long,
         Err(why) => Some(after(why)),
         Ok(_) => {
             let hole = |finding: &Finding| matches!(finding, Finding::Gap(_));
@@ -31,14 +31,14 @@ pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Opt
 }
 
 /// Advice for files that recovery refuses.
-fn after(why: &Refusal) -> Text {
+fn after(why: &StartRefusal) -> Text {
     match why {
-        Refusal::NoSnapshot => text!(
+        StartRefusal::NoSnapshot => text!(
             "if the logs go back to the first write, start once with snapshot.trust.empty=true",
             "如果日志从第一次写入开始都在，用 snapshot.trust.empty=true 启动一次"
         ),
-        Refusal::Corrupt(corrupt) if let Some(next) = longer(corrupt) => next,
-        Refusal::Corrupt(Corrupt {
+        StartRefusal::Corrupt(corrupt) if let Some(next) = longer(corrupt) => next,
+        StartRefusal::Corrupt(Corrupt {
             file: Some(file),
             offset,
             why: Why::End,

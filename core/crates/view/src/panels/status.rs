@@ -14,11 +14,11 @@ use std::sync::Arc;
 use crate::machines;
 use crate::wire;
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::connections::Connection;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::connections::ServerConnection;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{End, Host, World};
-use zablab_store::base::{ConnId, Gather, Instant, Moment, ServerId};
+use zablab_store::base::{ConnId, DateTime, Gather, Instant, ServerId};
 
 const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests";
 
@@ -31,7 +31,7 @@ pub fn answer(world: &World, server: ServerId, word: &str) -> Vec<String> {
     let Some(peer) = &host.process else {
         return vec!["Connection refused".to_owned()];
     };
-    let status = Status { world, host, peer };
+    let status = StatusContext { world, host, peer };
     match word {
         "ruok" => return vec!["imok".to_owned()],
         "conf" => return status.conf(),
@@ -55,13 +55,13 @@ pub fn answer(world: &World, server: ServerId, word: &str) -> Vec<String> {
     }
 }
 
-struct Status<'a> {
+struct StatusContext<'a> {
     world: &'a World,
     host: &'a Host,
     peer: &'a Peer,
 }
 
-impl Status<'_> {
+impl StatusContext<'_> {
     fn mode(&self) -> &'static str {
         match self.peer.role() {
             _ if self.peer.is_read_only() => "read-only",
@@ -81,7 +81,7 @@ impl Status<'_> {
         self.peer.db().tree.len() + 1
     }
 
-    fn connections(&self) -> Vec<(String, &Connection)> {
+    fn connections(&self) -> Vec<(String, &ServerConnection)> {
         let all = self.peer.service().connections();
         all.map(|(id, connection)| (wire::name(End::Client(id), self.world), connection))
             .collect()
@@ -111,7 +111,7 @@ impl Status<'_> {
     }
 
     fn cons(&self, full: bool) -> Vec<String> {
-        let line = |(name, connection): (String, &Connection)| {
+        let line = |(name, connection): (String, &ServerConnection)| {
             let queued = connection.queue.len();
             match full {
                 true => format!(
@@ -141,7 +141,7 @@ impl Status<'_> {
             ("watch_count", service.watches().len()),
             ("approximate_data_size", data.sum()),
         ];
-        if let Part::Leading(leading) = self.peer.part() {
+        if let RoleState::Leading(leading) = self.peer.part() {
             let synced = |participant: bool| {
                 let serving = leading.learners.values().filter(|l| l.serving);
                 serving.filter(|l| l.participant == participant).count()
@@ -164,9 +164,9 @@ impl Status<'_> {
     }
 
     /// The wall clock of this server at an instant of the run.
-    fn wall(&self, at: Instant) -> Moment {
+    fn wall(&self, at: Instant) -> DateTime {
         let ms = self.world.config().clock_ms + self.host.clock_offset_ms;
-        Moment::of_ms(ms + (at.0 / 1_000).cast_signed())
+        DateTime::of_ms(ms + (at.0 / 1_000).cast_signed())
     }
 
     /// The answer to `dump`. Only the leader tracks session expiry, so a follower or observer lists the sessions that it has
@@ -174,7 +174,7 @@ impl Status<'_> {
     fn dump(&self) -> Vec<String> {
         let mut lines = vec!["SessionTracker dump:".to_owned()];
         match self.peer.part() {
-            Part::Leading(leading) => {
+            RoleState::Leading(leading) => {
                 let mut buckets: BTreeMap<Instant, Vec<i64>> = BTreeMap::new();
                 for (session, tracked) in &leading.sessions {
                     buckets.entry(tracked.expires).or_default().push(session.0);
@@ -187,12 +187,12 @@ impl Status<'_> {
                     lines.extend(sessions.iter().map(|id| format!("\t{id:#x}")));
                 }
             }
-            Part::Learning(learning) => {
+            RoleState::Learning(learning) => {
                 lines.push(format!("Session Touches ({}):", learning.touched.len()));
                 let touched = learning.touched.iter();
                 lines.extend(touched.map(|(session, _)| format!("\t{:#x}", session.0)));
             }
-            Part::Looking => {}
+            RoleState::Looking => {}
         }
         let tree = &self.peer.db().tree;
         lines.push("ephemeral nodes dump:".to_owned());
@@ -210,7 +210,7 @@ impl Status<'_> {
     /// The data watches of each connection. As in ZooKeeper, child watches are not listed.
     fn watched(&self) -> Vec<(ConnId, i64, BTreeSet<Arc<str>>)> {
         let watches = self.peer.service().watches();
-        let of = |(_, connection): (_, &Connection)| {
+        let of = |(_, connection): (_, &ServerConnection)| {
             let paths = watches.of(connection.conn).into_iter();
             let data = paths.filter(|(_, data, _)| !data.is_none());
             let paths: BTreeSet<Arc<str>> = data.map(|(path, ..)| path).gather();

@@ -13,9 +13,9 @@ use crate::full_view::frame::{GapView, Zx};
 use zablab_sim::check::DisasterCost;
 use zablab_sim::world::World;
 pub use zablab_sim::world::vault::BackupKind;
-use zablab_sim::world::vault::{Backup, Held, Vault, Work};
+use zablab_sim::world::vault::{Backup, CopyState, Held, Vault};
 use zablab_store::base::{Duration, Order, ServerId, Text};
-use zablab_store::storage::backup::{CopyOrder, Manifest, State, Tail, Warning, Way};
+use zablab_store::storage::backup::{BackupTail, CopyOrder, Manifest, ManifestState, Warning, Way};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VaultView {
@@ -286,7 +286,7 @@ fn view(vault: &Vault, name: &Arc<str>, backup: &Backup) -> VaultBackup {
             .map(|(name, content)| (name.to_string(), content.data_end()))
             .collect(),
         state: state(backup),
-        tail_may_go: manifest.tail == Tail::MayBeUncommitted,
+        tail_may_go: manifest.tail == BackupTail::MayBeUncommitted,
         verdict: verdict.map(|(verdict, _)| VerdictView {
             range: verdict
                 .restorable
@@ -315,20 +315,20 @@ fn way(way: Way) -> Text {
 
 fn state(backup: &Backup) -> VaultState {
     let (done, all) = match &backup.manifest.state {
-        State::Whole => return VaultState::Whole,
-        State::Broken(why) => return VaultState::Broken(why.text()),
-        State::Taking { done, all } => (*done, (*all).max(*done)),
+        ManifestState::Whole => return VaultState::Whole,
+        ManifestState::Broken(why) => return VaultState::Broken(why.text()),
+        ManifestState::Taking { done, all } => (*done, (*all).max(*done)),
     };
     let stopped = |why| VaultState::Stopped { done, all, why };
     match &backup.work {
-        Work::Running(job) => VaultState::Taking {
+        CopyState::Running(job) => VaultState::Taking {
             done,
             all,
             file: job.file().to_string(),
             eta_us: (all - done) * 1_000_000 / job.rate().max(1),
         },
-        Work::Stopped(why) => stopped(caption::stopped(why)),
-        Work::Idle => stopped(text!("It is not under way.", "没有在进行。")),
+        CopyState::Stopped(why) => stopped(caption::stopped(why)),
+        CopyState::Idle => stopped(text!("It is not under way.", "没有在进行。")),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The text and the symbol of an event in the space-time diagram, where each event has a column.
 
 use super::super::caption::{self, Caption};
-use super::Mark;
+use super::EventSymbol;
 use crate::full_view::frame::{EndView, Role};
 use zablab_sim::protocol::zab::state::Status;
 use zablab_sim::protocol::{Decision, Effect, ServerPacket};
@@ -17,10 +17,10 @@ pub(super) fn sentence(step: &Step, world: &World) -> Text {
 }
 
 /// The short label that the diagram shows beside a crash, or beside an event that belongs to no single server or client.
-pub(super) fn label(step: &Step, world: &World, mark: Mark) -> Option<Text> {
+pub(super) fn label(step: &Step, world: &World, mark: EventSymbol) -> Option<Text> {
     let said = || caption::captions(step, world);
     match mark {
-        Mark::Death if step.actor != Actor::World => {
+        EventSymbol::Death if step.actor != Actor::World => {
             let died = said().into_iter().find_map(|caption| match &caption {
                 Caption::Died { .. } => Some(caption.short()),
                 Caption::Halted(server, _) => {
@@ -31,7 +31,9 @@ pub(super) fn label(step: &Step, world: &World, mark: Mark) -> Option<Text> {
             died.map(|text| text.without_stop())
         }
         // For a command to the whole ensemble, such as a restore, name the command and not the servers that it stops.
-        Mark::Fence | Mark::Death => said().first().map(|caption| caption.short().without_stop()),
+        EventSymbol::Fence | EventSymbol::Death => {
+            said().first().map(|caption| caption.short().without_stop())
+        }
         _ => None,
     }
 }
@@ -50,52 +52,62 @@ pub(super) fn who(step: &Step, actor: Actor, world: &World) -> Option<EndView> {
 
 /// The symbol for a step. `on_a_line` says whether the step belongs to a single server or client, and so is drawn on its
 /// line.
-pub(super) fn mark(step: &Step, on_a_line: bool) -> Mark {
+pub(super) fn mark(step: &Step, on_a_line: bool) -> EventSymbol {
     let by_outcome = step.outcomes.iter().filter_map(|o| of_outcome(step, o));
     by_outcome
         .max()
         .or_else(|| of_cause(&step.cause))
-        .or_else(|| looks(step).then_some(Mark::Looking))
-        .unwrap_or(if on_a_line { Mark::Dot } else { Mark::Fence })
+        .or_else(|| looks(step).then_some(EventSymbol::Looking))
+        .unwrap_or(if on_a_line {
+            EventSymbol::Dot
+        } else {
+            EventSymbol::Fence
+        })
 }
 
-fn of_outcome(step: &Step, outcome: &Outcome) -> Option<Mark> {
+fn of_outcome(step: &Step, outcome: &Outcome) -> Option<EventSymbol> {
     match outcome {
-        Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)) => Some(Mark::Death),
-        Outcome::Unknown { entries, .. } if !entries.is_empty() => Some(Mark::Unknown),
-        Outcome::Expired { .. } => Some(Mark::Denied),
+        Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)) => Some(EventSymbol::Death),
+        Outcome::Unknown { entries, .. } if !entries.is_empty() => Some(EventSymbol::Unknown),
+        Outcome::Expired { .. } => Some(EventSymbol::Denied),
         Outcome::Told { .. } => Some(if is_error(step) {
-            Mark::Denied
+            EventSymbol::Denied
         } else {
-            Mark::Told
+            EventSymbol::Told
         }),
-        Outcome::Refused(_) => Some(Mark::Trouble),
-        Outcome::Vault(event) => (!event.is_progress()).then_some(Mark::Snapshot),
-        Outcome::Stored { accepted, .. } => Some(if *accepted { Mark::Told } else { Mark::Denied }),
+        Outcome::Refused(_) => Some(EventSymbol::Trouble),
+        Outcome::Vault(event) => (!event.is_progress()).then_some(EventSymbol::Snapshot),
+        Outcome::Stored { accepted, .. } => Some(if *accepted {
+            EventSymbol::Told
+        } else {
+            EventSymbol::Denied
+        }),
         Outcome::Effect(Effect::Decide(decision)) => match decision {
-            Decision::Established { .. } => Some(Mark::Leads),
-            Decision::QuorumOfAcks { .. } => Some(Mark::Quorum),
-            Decision::Truncated { .. } => Some(Mark::Cut),
-            Decision::SnapshotBegun { .. } | Decision::SnapshotDone { .. } => Some(Mark::Snapshot),
+            Decision::Established { .. } => Some(EventSymbol::Leads),
+            Decision::QuorumOfAcks { .. } => Some(EventSymbol::Quorum),
+            Decision::Truncated { .. } => Some(EventSymbol::Cut),
+            Decision::SnapshotBegun { .. } | Decision::SnapshotDone { .. } => {
+                Some(EventSymbol::Snapshot)
+            }
             _ => None,
         },
         _ => None,
     }
 }
 
-fn of_cause(cause: &Cause) -> Option<Mark> {
+fn of_cause(cause: &Cause) -> Option<EventSymbol> {
     match cause {
-        Cause::Boot => Some(Mark::Start),
-        Cause::DiskFailed => Some(Mark::Trouble),
+        Cause::Boot => Some(EventSymbol::Start),
+        Cause::DiskFailed => Some(EventSymbol::Trouble),
         Cause::Command(command) => match &**command {
-            Command::Restart(_) | Command::Start(_) => Some(Mark::Start),
-            Command::Pause(_) | Command::PauseClient { .. } => Some(Mark::Paused),
-            Command::Resume(_) | Command::ResumeClient { .. } => Some(Mark::Resumed),
-            Command::Disk { .. } => Some(Mark::Trouble),
-            Command::Fencing(_) => Some(Mark::Fence),
+            Command::Restart(_) | Command::Start(_) => Some(EventSymbol::Start),
+            Command::Pause(_) | Command::PauseClient { .. } => Some(EventSymbol::Paused),
+            Command::Resume(_) | Command::ResumeClient { .. } => Some(EventSymbol::Resumed),
+            Command::Disk { .. } => Some(EventSymbol::Trouble),
+            Command::Fencing(_) => Some(EventSymbol::Fence),
             other => match (other.class(), other.affected()) {
-                (CommandClass::Damage(_), _) => Some(Mark::Trouble),
-                (_, Affected::Link(..) | Affected::AllLinks) => Some(Mark::Fence),
+                (CommandClass::Damage(_), _) => Some(EventSymbol::Trouble),
+                (_, Affected::Link(..) | Affected::AllLinks) => Some(EventSymbol::Fence),
                 _ => None,
             },
         },

@@ -86,7 +86,7 @@ pub struct Tile {
     pub index: u64,
     pub columns: Vec<Column>,
     /// The idle stretches that are collapsed.
-    pub folds: Vec<Fold>,
+    pub folds: Vec<IdleStretch>,
     /// The stretches of time in which the ensemble has the same protocol phase and leader.
     pub bands: Vec<Band>,
     /// The roles of the servers.
@@ -109,7 +109,7 @@ pub struct Column {
     pub at_us: u64,
     /// The server or client on whose line the event is drawn, or `None` for a global event such as a partition.
     pub who: Option<EndView>,
-    pub mark: Mark,
+    pub mark: EventSymbol,
     pub text: Text,
     /// A short label beside the symbol, for crashes and for global events such as a partition.
     pub label: Option<Text>,
@@ -117,7 +117,7 @@ pub struct Column {
 
 /// The symbol of an event. If several apply, the one listed last here wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Mark {
+pub enum EventSymbol {
     /// An ordinary event.
     Dot,
     /// A global event, such as a partition. It is drawn across all lines.
@@ -150,7 +150,7 @@ pub enum Mark {
 
 /// An idle stretch that is collapsed into one cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Fold {
+pub struct IdleStretch {
     /// The middle of the stretch's cell on the time axis, in half cells.
     pub at: u64,
     /// The duration of the stretch, like `1.97 s`.
@@ -188,12 +188,12 @@ pub struct Span {
     pub from: u64,
     /// The end on the time axis, in half cells.
     pub to: u64,
-    pub life: Standing,
+    pub life: DiagramRole,
 }
 
 /// The role of a server, as the diagram shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Standing {
+pub enum DiagramRole {
     Leading,
     /// The server believes that it leads, but another leader is established in a later epoch.
     Claims,
@@ -316,3 +316,7 @@ impl Tile {
         self.index * TILE * 2
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{DiagramRole as Standing, EventSymbol as Mark, IdleStretch as Fold};

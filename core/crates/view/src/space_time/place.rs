@@ -13,7 +13,7 @@ const APART: (i64, i64) = (1_200, 520);
 /// A point in the diagram: `along` the time axis in thousandths of a half cell, and `across` the lanes in thousandths of a
 /// lane.
 #[derive(Clone, Copy, Debug)]
-struct Point {
+struct DiagramPoint {
     along: i64,
     across: i64,
 }
@@ -30,12 +30,12 @@ pub(super) fn place(arrow: &mut Arrow, others: &[Arrow], line: impl Fn(EndView) 
             ArrowEnd::Lost(done) => done * way / 1_000,
             _ => way,
         };
-        Point {
+        DiagramPoint {
             along: part(leaves, ends, way),
             across: part(from, to, down),
         }
     };
-    let taken: Vec<Point> = others
+    let taken: Vec<DiagramPoint> = others
         .iter()
         .map(|other| at(other, other.mark_at))
         .collect();

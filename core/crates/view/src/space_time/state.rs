@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use super::super::quorum;
-use super::{Era, Standing};
+use super::{DiagramRole, Era};
 use crate::full_view::frame::{Phase, Role};
 use crate::machines;
 use zablab_sim::history::{StepIndex, classify};
@@ -17,8 +17,8 @@ use zablab_store::model::Zxid;
 
 /// What the space-time diagram needs to know about the servers and the messages in flight, between two events.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct State {
-    pub(super) servers: BTreeMap<ServerId, Server>,
+pub(super) struct DiagramState {
+    pub(super) servers: BTreeMap<ServerId, ServerLine>,
     pub(super) era: Era,
     /// The messages in flight, by id.
     pub(super) wire: BTreeMap<u64, Flying>,
@@ -26,8 +26,8 @@ pub(super) struct State {
 
 /// A server's role and disk activity, as its line in the diagram shows them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Server {
-    pub(super) life: Standing,
+pub(super) struct ServerLine {
+    pub(super) life: DiagramRole,
     /// The first and last record that are written but not yet fsynced.
     pub(super) written: Option<(Zxid, Zxid)>,
     /// The zxid of the snapshot that the server is writing, if any.
@@ -43,7 +43,7 @@ pub(super) struct Flying {
     pub(super) waits: bool,
 }
 
-impl State {
+impl DiagramState {
     pub(super) fn of(world: &World, index: &StepIndex) -> Self {
         let mut state = Self {
             servers: BTreeMap::new(),
@@ -68,27 +68,27 @@ impl State {
     }
 }
 
-pub(super) fn server(host: &Host, world: &World) -> Server {
-    Server {
+pub(super) fn server(host: &Host, world: &World) -> ServerLine {
+    ServerLine {
         life: standing(host, world),
         written: world.unforced(host.id),
         snapshot: host.process.as_ref().and_then(|p| Some(p.walk()?.zxid)),
     }
 }
 
-fn standing(host: &Host, world: &World) -> Standing {
+fn standing(host: &Host, world: &World) -> DiagramRole {
     let Some(process) = &host.process else {
-        return Standing::Down;
+        return DiagramRole::Down;
     };
     if host.paused {
-        return Standing::Paused;
+        return DiagramRole::Paused;
     }
     let status = process.status();
     match status.role {
-        Role::Looking => Standing::Looking,
-        Role::Following => Standing::Following,
-        Role::Observing => Standing::Observing,
-        Role::Leading if !world.config().protocol.has_leader() => Standing::Following,
+        Role::Looking => DiagramRole::Looking,
+        Role::Following => DiagramRole::Following,
+        Role::Observing => DiagramRole::Observing,
+        Role::Leading if !world.config().protocol.has_leader() => DiagramRole::Following,
         Role::Leading => {
             let newer = world.hosts().iter().filter_map(|h| h.process.as_ref());
             let overtaken = newer.map(|p| p.status()).any(|other| {
@@ -99,9 +99,9 @@ fn standing(host: &Host, world: &World) -> Standing {
             let has_own_ensemble =
                 || quorum::two_ensembles(world).is_some_and(|it| it.contains(&host.id));
             if overtaken && !has_own_ensemble() {
-                Standing::Claims
+                DiagramRole::Claims
             } else {
-                Standing::Leading
+                DiagramRole::Leading
             }
         }
     }

@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 
 use super::super::wire;
-use super::state::{self, Flying, Server, State};
+use super::state::{self, DiagramState, Flying, ServerLine};
 use super::{
-    Arrow, ArrowEnd, Band, Column, DiskSpan, DiskWork, Fold, Span, TILE, Tile, Written, captions,
-    place,
+    Arrow, ArrowEnd, Band, Column, DiskSpan, DiskWork, IdleStretch, Span, TILE, Tile, Written,
+    captions, place,
 };
 use crate::full_view::frame::{EndView, Zx};
 use crate::machines;
@@ -23,7 +23,7 @@ use zablab_store::model::Zxid;
 #[derive(Clone, Debug)]
 pub struct Weaver {
     tile: Tile,
-    state: State,
+    state: DiagramState,
     /// For each server, where its current role and disk activity began in this tile.
     since: BTreeMap<ServerId, Since>,
     era_since: u64,
@@ -40,7 +40,7 @@ struct Since {
 impl Weaver {
     /// Starts the tile with the number `tile`. `world` is the state before the tile's first step.
     pub fn new(tile: u64, world: &World, index: &StepIndex) -> Self {
-        Self::with(tile, State::of(world, index))
+        Self::with(tile, DiagramState::of(world, index))
     }
 
     /// Starts the next tile with the current state.
@@ -49,7 +49,7 @@ impl Weaver {
         Self::with(self.tile.index + 1, self.state)
     }
 
-    fn with(tile: u64, state: State) -> Self {
+    fn with(tile: u64, state: DiagramState) -> Self {
         let tile = Tile {
             index: tile,
             ..Tile::default()
@@ -114,7 +114,7 @@ impl Weaver {
         let Some((last, brief)) = last.and_then(|last| Some((last, index.get(last)?))) else {
             return;
         };
-        self.tile.folds.push(Fold {
+        self.tile.folds.push(IdleStretch {
             at: cell * 2 - 1,
             lasts: lasts(brief.at, step.at),
             quiet: step.id.0 - last - 1,
@@ -172,7 +172,7 @@ impl Weaver {
         self.tile.arrows.push(arrow);
     }
 
-    fn server(&mut self, id: ServerId, now: Server, at: u64, step: &Step) {
+    fn server(&mut self, id: ServerId, now: ServerLine, at: u64, step: &Step) {
         // A spare machine has no entry until it is added, so its line in the diagram begins at that step.
         let since = self.since.entry(id).or_insert(Since {
             life: at,
@@ -186,7 +186,7 @@ impl Weaver {
             self.tile.spans.push(span(id, &before, *since, at));
             since.life = at;
         }
-        let first = |server: &Server| server.written.map(|(first, _)| first);
+        let first = |server: &ServerLine| server.written.map(|(first, _)| first);
         if first(&before) != first(&now) {
             let ends = forced(id, step).map_or(Written::Gone, |zxid| Written::Forced(zxid.into()));
             self.tile
@@ -209,7 +209,7 @@ impl Weaver {
     }
 }
 
-fn span(server: ServerId, what: &Server, since: Since, to: u64) -> Span {
+fn span(server: ServerId, what: &ServerLine, since: Since, to: u64) -> Span {
     Span {
         server,
         from: since.life,
@@ -218,7 +218,13 @@ fn span(server: ServerId, what: &Server, since: Since, to: u64) -> Span {
     }
 }
 
-fn written(id: ServerId, what: &Server, since: Since, to: u64, ends: Written) -> Option<DiskSpan> {
+fn written(
+    id: ServerId,
+    what: &ServerLine,
+    since: Since,
+    to: u64,
+    ends: Written,
+) -> Option<DiskSpan> {
     let (first, last) = what.written?;
     Some(DiskSpan {
         server: id,
@@ -232,7 +238,7 @@ fn written(id: ServerId, what: &Server, since: Since, to: u64, ends: Written) ->
     })
 }
 
-fn snapshot(id: ServerId, what: &Server, since: Since, to: u64) -> Option<DiskSpan> {
+fn snapshot(id: ServerId, what: &ServerLine, since: Since, to: u64) -> Option<DiskSpan> {
     Some(DiskSpan {
         server: id,
         from: since.snapshot,

@@ -5,13 +5,13 @@
 
 use std::collections::BTreeMap;
 
-use super::change::{Change, drawn, paired};
+use super::change::{MarkChange, drawn, paired};
 use super::draw::Shape;
 use super::facts::scene::Scene;
-use super::facts::sends::Course;
-use super::layout::columns::Columns;
+use super::facts::sends::DeliveryState;
+use super::layout::columns::StageColumns;
 use super::layout::geometry::{Area, Coarse, area, point};
-use super::layout::plan::Plan;
+use super::layout::plan::StagePlan;
 use super::marks::{self, Entrance};
 use super::shot::Shot;
 use super::svg::{Label, Picture};
@@ -24,21 +24,21 @@ use zablab_store::base::ServerId;
 /// One move, laid out for a picture size and a language, and ready to be drawn at any time.
 #[derive(Debug)]
 pub struct Animation {
-    pub(crate) plan: Plan,
-    pub(crate) columns: Columns,
+    pub(crate) plan: StagePlan,
+    pub(crate) columns: StageColumns,
     /// The transitions that resize the server columns from their old widths to their new ones. They are animated first,
     /// before the other changes.
-    pan: Vec<Change>,
-    pub(crate) changes: Vec<Change>,
+    pan: Vec<MarkChange>,
+    pub(crate) changes: Vec<MarkChange>,
     pub(crate) wires: Vec<Wire>,
 }
 
 impl Animation {
     pub(crate) fn of(shot: &Shot, size: (f32, f32), lang: Lang) -> Self {
         let (outline, overlay) = (&*shot.outline, &shot.overlay);
-        let plan = Plan::new(outline, size, overlay.buttons, lang);
-        let columns = Columns::of(&plan, &shot.after, outline);
-        let drawn = |columns: &Columns, scene: &Scene| {
+        let plan = StagePlan::new(outline, size, overlay.buttons, lang);
+        let columns = StageColumns::of(&plan, &shot.after, outline);
+        let drawn = |columns: &StageColumns, scene: &Scene| {
             drawn(marks::of(&plan, columns, scene, (outline, overlay)), &plan)
         };
         let (timing, after) = (
@@ -64,7 +64,7 @@ impl Animation {
             animation.wires.iter_mut().for_each(Wire::hurry);
             return animation;
         }
-        let old = Columns::of(&plan, &shot.before, outline);
+        let old = StageColumns::of(&plan, &shot.before, outline);
         let widened = old.widened_like(&animation.columns);
         let before = drawn(&widened, &shot.before);
         if widened != old {
@@ -160,7 +160,7 @@ impl Animation {
     /// reaches `to`. `None` if no message reaches `to` in this move.
     fn arrival(&self, to: End, from: Option<ServerId>) -> Option<f32> {
         let arriving = self.wires.iter().filter(|it| {
-            it.send.to == to && it.send.course == Course::Arrives && !it.send.is_earlier
+            it.send.to == to && it.send.course == DeliveryState::Arrives && !it.send.is_earlier
         });
         let own = arriving
             .clone()
@@ -169,7 +169,7 @@ impl Animation {
             .or_else(|| arriving.map(|it| it.times.1).reduce(f32::max))
     }
 
-    fn schedule(&self, changes: &mut [Change], scene: &Scene, timing: &Timing) {
+    fn schedule(&self, changes: &mut [MarkChange], scene: &Scene, timing: &Timing) {
         let mut records: BTreeMap<End, f32> = BTreeMap::new();
         for change in changes.iter_mut().filter(|it| it.differs()) {
             let Some(mark) = change

@@ -7,14 +7,14 @@ use std::rc::Rc;
 
 use super::draw::{RecordBox, Shape};
 use super::layout::geometry::{Area, Coarse, Fine, mix, point, within};
-use super::layout::plan::Plan;
+use super::layout::plan::StagePlan;
 use super::marks::{Entrance, Mark};
-use super::svg::{Group, Label};
+use super::svg::{Label, SvgGroup};
 use zablab_store::base::Order;
 
 /// A mark (a drawn element of the picture) with its rendered SVG.
 #[derive(Clone, Debug)]
-pub(crate) struct Drawn {
+pub(crate) struct RenderedMark {
     pub(crate) mark: Mark,
     content: Rc<str>,
     pub(crate) labels: Vec<Label>,
@@ -22,9 +22,9 @@ pub(crate) struct Drawn {
 
 /// How one mark (a drawn element) changes during an animation. `from` is `None` if it appears, and `to` if it disappears.
 #[derive(Debug)]
-pub(crate) struct Change {
-    pub(crate) from: Option<Drawn>,
-    pub(crate) to: Option<Drawn>,
+pub(crate) struct MarkChange {
+    pub(crate) from: Option<RenderedMark>,
+    pub(crate) to: Option<RenderedMark>,
     pub(crate) start: f32,
     pub(crate) length: f32,
     /// The area from which a newly appearing element flies in, if a message delivered it or it is read or copied from
@@ -33,7 +33,7 @@ pub(crate) struct Change {
 }
 
 /// Renders the marks (drawn elements) to SVG. An optional mark is dropped if its text would overlap another mark's text.
-pub(crate) fn drawn(marks: Vec<Mark>, plan: &Plan) -> Vec<Drawn> {
+pub(crate) fn drawn(marks: Vec<Mark>, plan: &StagePlan) -> Vec<RenderedMark> {
     let (mut all, mut optional) = (Vec::new(), Vec::new());
     for mark in marks {
         let canvas = mark.shape.draw(mark.area, mark.level, &plan.metrics);
@@ -42,7 +42,7 @@ pub(crate) fn drawn(marks: Vec<Mark>, plan: &Plan) -> Vec<Drawn> {
         } else {
             &mut all
         };
-        list.push(Drawn {
+        list.push(RenderedMark {
             content: canvas.content(),
             labels: canvas.labels,
             mark,
@@ -51,7 +51,7 @@ pub(crate) fn drawn(marks: Vec<Mark>, plan: &Plan) -> Vec<Drawn> {
     for it in optional {
         let covers = |own: &Label| {
             all.iter()
-                .flat_map(|other: &Drawn| &other.labels)
+                .flat_map(|other: &RenderedMark| &other.labels)
                 .any(|other| other.area.overlaps(own.area))
         };
         if !it.labels.iter().any(covers) {
@@ -63,16 +63,16 @@ pub(crate) fn drawn(marks: Vec<Mark>, plan: &Plan) -> Vec<Drawn> {
 
 /// Matches each drawn element in `before` with the one in `after` that has the same key. Returns their transitions in painting
 /// order, without start times yet.
-pub(crate) fn paired(before: Vec<Drawn>, after: Vec<Drawn>) -> Vec<Change> {
-    let mut before: Vec<Option<Drawn>> = before.into_iter().map(Some).collect();
-    let change = |from: Option<Drawn>, to: Option<Drawn>| Change {
+pub(crate) fn paired(before: Vec<RenderedMark>, after: Vec<RenderedMark>) -> Vec<MarkChange> {
+    let mut before: Vec<Option<RenderedMark>> = before.into_iter().map(Some).collect();
+    let change = |from: Option<RenderedMark>, to: Option<RenderedMark>| MarkChange {
         from,
         to,
         start: 0.0,
         length: 0.0,
         source: None,
     };
-    let mut changes: Vec<Change> = Vec::new();
+    let mut changes: Vec<MarkChange> = Vec::new();
     for to in after {
         let from = before
             .iter_mut()
@@ -102,9 +102,9 @@ fn ease_both(share: f32) -> f32 {
     }
 }
 
-impl Drawn {
-    fn group(&self) -> Group {
-        let group = Group {
+impl RenderedMark {
+    fn group(&self) -> SvgGroup {
+        let group = SvgGroup {
             key: Rc::clone(&self.mark.key),
             attributes: Vec::new(),
             content: Rc::clone(&self.content),
@@ -120,7 +120,7 @@ impl Drawn {
     }
 
     /// The SVG group of this mark, drawn at `place` instead of the mark's own area.
-    fn group_in(&self, place: Area, level: f32, plan: &Plan) -> Group {
+    fn group_in(&self, place: Area, level: f32, plan: &StagePlan) -> SvgGroup {
         let own = self.mark.area;
         let is_congruent =
             (own.width - place.width).abs() < 0.1 && (own.height - place.height).abs() < 0.1;
@@ -130,7 +130,7 @@ impl Drawn {
                 "transform",
                 format!("translate({})", point(place.x - own.x, place.y - own.y)),
             ),
-            false => Group {
+            false => SvgGroup {
                 content: self.mark.shape.draw(place, level, &plan.metrics).content(),
                 ..self.group()
             },
@@ -139,10 +139,10 @@ impl Drawn {
 
     /// Turns the group into the half of a cross-fade that fades out. The group that fades in keeps the key and the `data-`
     /// attributes.
-    fn leaving(&self, group: Group) -> Group {
+    fn leaving(&self, group: SvgGroup) -> SvgGroup {
         let mut attributes = group.attributes;
         attributes.retain(|(name, _)| !name.starts_with("data-"));
-        Group {
+        SvgGroup {
             key: format!("{}/before", self.mark.key).into(),
             attributes,
             content: group.content,
@@ -150,7 +150,7 @@ impl Drawn {
     }
 }
 
-impl Change {
+impl MarkChange {
     pub(crate) fn differs(&self) -> bool {
         self.from.as_ref().map(|it| &it.content) != self.to.as_ref().map(|it| &it.content)
     }
@@ -177,7 +177,7 @@ impl Change {
             .is_some_and(|(from, to)| !from.look.is_gone() && to.look.is_gone())
     }
 
-    pub(crate) fn at(&self, ms: f32, is_pan: bool, plan: &Plan, groups: &mut Vec<Group>) {
+    pub(crate) fn at(&self, ms: f32, is_pan: bool, plan: &StagePlan, groups: &mut Vec<SvgGroup>) {
         let share = if ms >= self.start + self.length {
             1.0
         } else {
@@ -189,8 +189,8 @@ impl Change {
             ease_out(share)
         };
         match (&self.from, &self.to) {
-            (_, to) if share >= 1.0 => groups.extend(to.as_ref().map(Drawn::group)),
-            (from, _) if share <= 0.0 => groups.extend(from.as_ref().map(Drawn::group)),
+            (_, to) if share >= 1.0 => groups.extend(to.as_ref().map(RenderedMark::group)),
+            (from, _) if share <= 0.0 => groups.extend(from.as_ref().map(RenderedMark::group)),
             (Some(from), None) => groups.push(from.group().faded(1.0 - share * 1.6)),
             (None, Some(to)) => groups.push(match (to.mark.entrance, self.source) {
                 (Entrance::Grows, _) => to.group_in(to.mark.area, eased, plan),
@@ -224,10 +224,10 @@ impl Change {
 
     fn between(
         &self,
-        (from, to): (&Drawn, &Drawn),
+        (from, to): (&RenderedMark, &RenderedMark),
         (share, eased): (f32, f32),
-        plan: &Plan,
-        groups: &mut Vec<Group>,
+        plan: &StagePlan,
+        groups: &mut Vec<SvgGroup>,
     ) {
         let place = from.mark.area.toward(
             to.mark.area,

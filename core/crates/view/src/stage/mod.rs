@@ -46,12 +46,19 @@ mod words;
 pub use animation::Animation;
 pub use draw::definitions;
 pub use facts::scene::Scene;
-pub use facts::sends::{Course, Send};
-pub use facts::state::{Held, Look, Role, Server, State};
+pub use facts::sends::{DeliveryState, Send};
+pub use facts::state::{RecordLook, Server, ServerWrite, ShownRole, State};
 pub use layout::geometry::Area;
 pub use sequence::Stage;
 pub use shot::Shot;
 pub use story::{NamedWrite, Overlay, Story, Which};
-pub use svg::{Group, Label, Picture};
+pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;
 pub use targets::{Pressable, SiteButton};
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    DeliveryState as Course, RecordLook as Look, ServerWrite as Held, ShownRole as Role,
+    SvgGroup as Group,
+};

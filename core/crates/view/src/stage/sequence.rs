@@ -6,13 +6,13 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::facts::replay::Replay;
+use super::facts::replay::StageReplay;
 use super::facts::scene::Scene;
 use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
 use super::story::{Overlay, Story};
-use crate::moves::{self, Move, Position};
+use crate::moves::{self, Move, MovePosition};
 use crate::writes::{Notes, Writes};
 use zablab_sim::history::Timeline;
 
@@ -36,7 +36,7 @@ impl Stage {
         story: Story,
     ) -> Self {
         let mut moves = moves::within(timeline, span.clone(), stops, &story.focus);
-        let mut replay = Replay::new(timeline, notes, &story);
+        let mut replay = StageReplay::new(timeline, notes, &story);
         let found = replay.run(&span, stops, &moves);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
         let mut scenes = compose::scenes(
@@ -79,9 +79,9 @@ impl Stage {
     }
 
     /// The position in the run after this number of moves.
-    pub fn position(&self, moves: usize) -> Position {
+    pub fn position(&self, moves: usize) -> MovePosition {
         let last = moves.checked_sub(1).map(|at| self.moves[at].position);
-        last.unwrap_or(Position::after(self.span.start))
+        last.unwrap_or(MovePosition::after(self.span.start))
     }
 
     /// The animation of move number `moves`, counted from 1. A move is a group of similar steps. For 0, the result is the initial

@@ -13,12 +13,12 @@ pub struct Picture {
     /// The `viewBox` attribute of the picture's `<svg>` element.
     pub view_box: String,
     /// The SVG groups, in the order in which they are painted.
-    pub groups: Vec<Group>,
+    pub groups: Vec<SvgGroup>,
 }
 
 /// One `<g>` element. When it only moves or fades, its attributes change but its content does not.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Group {
+pub struct SvgGroup {
     /// Unique within a picture, and stable from one picture to the next.
     pub key: Rc<str>,
     /// The attributes of the element as names and values, which are not escaped yet.
@@ -57,7 +57,7 @@ impl Picture {
     }
 }
 
-impl Group {
+impl SvgGroup {
     pub(crate) fn with(mut self, name: &'static str, value: impl ToString) -> Self {
         self.attributes.push((name, value.to_string()));
         self
@@ -73,7 +73,7 @@ impl Group {
 
 /// Whether a text starts at, is centred on or ends at its position, like SVG's `text-anchor`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Anchor {
+pub(crate) enum TextAnchor {
     Start,
     Middle,
     End,
@@ -141,15 +141,22 @@ impl Canvas {
     }
 
     /// Draws a line of text that is vertically centered on `at`.
-    pub(crate) fn text(&mut self, at: Point, anchor: Anchor, text: &str, font: Font, class: &str) {
+    pub(crate) fn text(
+        &mut self,
+        at: Point,
+        anchor: TextAnchor,
+        text: &str,
+        font: Font,
+        class: &str,
+    ) {
         if text.is_empty() {
             return;
         }
         let width = font.width(text);
         let (word, left) = match anchor {
-            Anchor::Start => ("start", at.x),
-            Anchor::Middle => ("middle", at.x - width / 2.0),
-            Anchor::End => ("end", at.x - width),
+            TextAnchor::Start => ("start", at.x),
+            TextAnchor::Middle => ("middle", at.x - width / 2.0),
+            TextAnchor::End => ("end", at.x - width),
         };
         let [x, y, size] = [at.x, at.y + font.size * 0.35, font.size].map(Coarse);
         let weight = if font.is_bold { "text-bold " } else { "" };
@@ -165,7 +172,7 @@ impl Canvas {
     }
 
     pub(crate) fn centered(&mut self, at: Point, text: &str, font: Font, class: &str) {
-        self.text(at, Anchor::Middle, text, font, class);
+        self.text(at, TextAnchor::Middle, text, font, class);
     }
 
     /// Draws a line of text that is rotated to read from bottom to top.

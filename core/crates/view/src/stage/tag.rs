@@ -3,39 +3,39 @@
 
 use std::rc::Rc;
 
-use super::draw::Icon;
+use super::draw::StageIcon;
 use super::facts::sends::Send;
 use super::layout::geometry::{Area, area, point};
 use super::layout::outline::Outline;
-use super::layout::plan::{Metrics, Plan};
+use super::layout::plan::{Metrics, StagePlan};
 use super::layout::width::bold;
-use super::svg::{Anchor, Canvas};
+use super::svg::{Canvas, TextAnchor};
 
 /// The rounded label that shows the name of a message.
-pub(crate) struct Tag {
+pub(crate) struct MessageLabel {
     pub(crate) hue: &'static str,
-    icon: Icon,
+    icon: StageIcon,
     pub(crate) text: String,
     cargo: String,
 }
 
-impl Tag {
-    pub(crate) fn of(send: &Send, is_short: bool, (plan, outline): (&Plan, &Outline)) -> Self {
+impl MessageLabel {
+    pub(crate) fn of(send: &Send, is_short: bool, (plan, outline): (&StagePlan, &Outline)) -> Self {
         let (hue, icon) = match send.word {
-            _ if send.is_bad_news => ("hue-loss", Icon::Cross),
-            "proposal" => ("hue-volatile", Icon::Square),
-            "ack" => ("hue-durable", Icon::Triangle),
+            _ if send.is_bad_news => ("hue-loss", StageIcon::Cross),
+            "proposal" => ("hue-volatile", StageIcon::Square),
+            "ack" => ("hue-durable", StageIcon::Triangle),
             "commit" | "inform" | "commitandactivate" | "informandactivate" => {
-                ("hue-committed", Icon::Diamond)
+                ("hue-committed", StageIcon::Diamond)
             }
             "notification" | "followerinfo" | "observerinfo" | "leaderinfo" | "ackepoch"
-            | "newleader" | "uptodate" => ("hue-lead", Icon::Hexagon),
-            "diff" => ("hue-copy", Icon::Plus),
-            "snap" => ("hue-copy", Icon::Tree),
-            "trunc" => ("hue-loss", Icon::Scissors),
-            "reply" | "connected" => ("hue-committed", Icon::Tick),
-            "event" => ("hue-slate", Icon::Bell),
-            _ => ("hue-slate", Icon::Request),
+            | "newleader" | "uptodate" => ("hue-lead", StageIcon::Hexagon),
+            "diff" => ("hue-copy", StageIcon::Plus),
+            "snap" => ("hue-copy", StageIcon::Tree),
+            "trunc" => ("hue-loss", StageIcon::Scissors),
+            "reply" | "connected" => ("hue-committed", StageIcon::Tick),
+            "event" => ("hue-slate", StageIcon::Bell),
+            _ => ("hue-slate", StageIcon::Request),
         };
         let (name, about) = (send.name.get(plan.lang), send.about.get(plan.lang));
         let text = match () {
@@ -106,7 +106,7 @@ impl Tag {
             c.rect(cargo, 3.0, "record record-committed");
             c.text(
                 cargo.center(),
-                Anchor::Middle,
+                TextAnchor::Middle,
                 &self.cargo,
                 bold(m.small),
                 "",

@@ -2,7 +2,7 @@
 
 use super::animation::Animation;
 use super::draw::Shape;
-use super::layout::columns::Column;
+use super::layout::columns::ServerColumn;
 use super::layout::geometry::{Area, Point, area, point, within};
 use super::marks::Mark;
 use crate::{Lang, Target};
@@ -143,7 +143,7 @@ impl Animation {
     /// The center of each server's power button. It is left of the server's name square, opposite the menu button, or on top of
     /// the disk if the column is too narrow.
     pub fn power_buttons(&self) -> Vec<(ServerId, (f32, f32))> {
-        let place = |column: &Column| match beside_token(column) {
+        let place = |column: &ServerColumn| match beside_token(column) {
             Some((x, y)) => point(column.middle() - x, self.plan.memory_top + y),
             None => point(column.middle(), self.plan.disk_top),
         };
@@ -252,7 +252,7 @@ impl Animation {
 }
 
 /// The offset of a server's menu button from the center of its name square, or `None` if there is no room beside the square.
-fn beside_token(column: &Column) -> Option<(f32, f32)> {
+fn beside_token(column: &ServerColumn) -> Option<(f32, f32)> {
     (column.width >= column.token * 1.7).then_some((column.token * 0.62, column.token * 0.3))
 }
 

@@ -2,7 +2,7 @@
 //! size of the picture, so playback can be planned without a layout.
 
 use super::facts::scene::Scene;
-use super::facts::sends::{Course, Send};
+use super::facts::sends::{DeliveryState, Send};
 use super::layout::columns::{partings, wide};
 use super::layout::outline::Outline;
 use zablab_sim::world::End;
@@ -54,7 +54,7 @@ impl Timing {
             let moves = |it: &&Send| {
                 it.phase == phase
                     && !it.is_earlier
-                    && !(it.resumes && it.course == Course::UnderWay)
+                    && !(it.resumes && it.course == DeliveryState::UnderWay)
             };
             scene
                 .sends

@@ -5,15 +5,15 @@
 
 use std::rc::Rc;
 
-use super::draw::Icon;
-use super::facts::sends::{Course, Send};
+use super::draw::StageIcon;
+use super::facts::sends::{DeliveryState, Send};
 use super::layout::bundles::{bundles, lanes_needed};
-use super::layout::columns::Columns;
+use super::layout::columns::StageColumns;
 use super::layout::geometry::{Area, Coarse, Fine, Point, Route, mix, point, within};
 use super::layout::outline::Outline;
-use super::layout::plan::Plan;
-use super::svg::{Canvas, Group, Label};
-use super::tag::Tag;
+use super::layout::plan::StagePlan;
+use super::svg::{Canvas, Label, SvgGroup};
+use super::tag::MessageLabel;
 use super::timing::{REST, Timing};
 
 /// How far along its arrow a message is drawn while it is still in flight, as a fraction.
@@ -42,7 +42,7 @@ pub(crate) struct Wire {
 /// Lays out the arrows for `sends`. `taken` are the texts that the arrows' labels must not cover.
 pub(crate) fn of(
     sends: &[Send],
-    (plan, columns): (&Plan, &Columns),
+    (plan, columns): (&StagePlan, &StageColumns),
     (outline, timing): (&Outline, &Timing),
     taken: &[Label],
 ) -> Vec<Wire> {
@@ -62,12 +62,14 @@ pub(crate) fn of(
             .filter_map(|it| Some((*it, columns.route(plan, (it.from, it.to), bundle.lane)?)));
         // Omit a message that is still in flight if its arrow would overlap the arrow of a message that arrives or is lost now.
         let is_taken = |route: &Route| {
-            let told = wires.iter().filter(|it| it.send.course != Course::UnderWay);
+            let told = wires
+                .iter()
+                .filter(|it| it.send.course != DeliveryState::UnderWay);
             told.into_iter()
                 .any(|it| it.route.shares_lane(route, plan.metrics.token))
         };
         let routed: Vec<_> = routed
-            .filter(|(send, route)| send.course != Course::UnderWay || !is_taken(route))
+            .filter(|(send, route)| send.course != DeliveryState::UnderWay || !is_taken(route))
             .collect();
         wires.extend(
             routed
@@ -91,7 +93,9 @@ pub(crate) fn of(
             );
         }
     }
-    let lost = wires.iter().filter(|it| it.send.course == Course::Lost);
+    let lost = wires
+        .iter()
+        .filter(|it| it.send.course == DeliveryState::Lost);
     let size = plan.metrics.tag * 0.8;
     let crosses: Vec<Area> = lost
         .map(|it| Area::around(it.route.at(it.distances.1), size, size))
@@ -110,7 +114,7 @@ pub(crate) fn of(
         .filter(|it| it.send.is_earlier)
         .for_each(Wire::hurry);
     // Omit a message that is still in flight if there was no room for its label, since an unlabeled arrow says nothing.
-    wires.retain(|it| it.send.course != Course::UnderWay || it.resting.is_some());
+    wires.retain(|it| it.send.course != DeliveryState::UnderWay || it.resting.is_some());
     wires
 }
 
@@ -118,7 +122,7 @@ pub(crate) fn of(
 fn name(
     wires: &mut [Wire],
     is_mixed: bool,
-    (plan, outline): (&Plan, &Outline),
+    (plan, outline): (&StagePlan, &Outline),
     taken: &mut Vec<Area>,
 ) {
     let (m, rests_from) = (
@@ -130,26 +134,28 @@ fn name(
         return;
     };
     let ends = |it: &Wire| match it.send.course {
-        Course::Lost => [it.route.from.x, it.route.at(it.distances.1).x],
+        DeliveryState::Lost => [it.route.from.x, it.route.at(it.distances.1).x],
         _ => [it.route.from.x, it.route.to.x],
     };
     let mut legs: Vec<f32> = Vec::new();
     // Put the label on the part of the arrow that the message has traveled, so that a lost message does not seem to have arrived.
-    let some_arrive = wires.iter().any(|it| it.send.course == Course::Arrives);
-    let is_lost = !some_arrive && first.send.course == Course::Lost;
+    let some_arrive = wires
+        .iter()
+        .any(|it| it.send.course == DeliveryState::Arrives);
+    let is_lost = !some_arrive && first.send.course == DeliveryState::Lost;
     for x in wires
         .iter()
-        .filter(|it| !some_arrive || it.send.course == Course::Arrives)
+        .filter(|it| !some_arrive || it.send.course == DeliveryState::Arrives)
         .flat_map(ends)
     {
         if legs.iter().all(|it| (it - x).abs() > m.token) {
             legs.insert(legs.partition_point(|it| *it < x), x);
         }
     }
-    let is_under_way = first.send.course == Course::UnderWay;
+    let is_under_way = first.send.course == DeliveryState::UnderWay;
     let fans_in = wires.iter().any(|it| it.send.from != first.send.from);
     let is_star = !fans_in || wires.iter().all(|it| it.send.to == first.send.to);
-    let need = Tag::of(&first.send, false, (plan, outline)).width(m) + m.lane * 1.2;
+    let need = MessageLabel::of(&first.send, false, (plan, outline)).width(m) + m.lane * 1.2;
     let has_room = is_star
         && wires.iter().all(|it| it.send.course == first.send.course)
         && wires.len() <= 4
@@ -201,7 +207,7 @@ fn name(
         let is_long = matches!(wire.send.word, "followerinfo" | "observerinfo" | "ackepoch");
         let hides_wire = is_long && need - m.lane * 0.6 > (to - from).abs();
         for is_short in [is_mixed && !has_room || hides_wire, true] {
-            let tag = Tag::of(&wire.send, is_short, (plan, outline));
+            let tag = MessageLabel::of(&wire.send, is_short, (plan, outline));
             let reach = match () {
                 () if is_under_way => (to - from).abs() / 2.0,
                 () if nth == 0 => plan.width,
@@ -230,7 +236,7 @@ fn name(
 fn free_place(
     wanted: Point,
     (width, reach): (f32, f32),
-    plan: &Plan,
+    plan: &StagePlan,
     taken: &[Area],
 ) -> Option<Area> {
     let shifts = (0..=(reach / 3.0) as u32).flat_map(|it| [it as f32 * 3.0, it as f32 * -3.0]);
@@ -252,7 +258,7 @@ impl Wire {
     fn new(
         send: &Send,
         route: Route,
-        (plan, columns): (&Plan, &Columns),
+        (plan, columns): (&StagePlan, &StageColumns),
         outline: &Outline,
     ) -> Self {
         let (m, length) = (&plan.metrics, route.length());
@@ -263,11 +269,11 @@ impl Wire {
             .filter(|x| (route.from.x - **x) * (route.to.x - **x) < 0.0);
         let at_gap = crossed.map(|x| route.distance_to(*x)).reduce(f32::min);
         let stop = match send.course {
-            Course::Arrives => length,
-            Course::UnderWay => length * HALFWAY,
-            Course::Lost => at_gap.unwrap_or(length - m.lane * 0.55),
+            DeliveryState::Arrives => length,
+            DeliveryState::UnderWay => length * HALFWAY,
+            DeliveryState::Lost => at_gap.unwrap_or(length - m.lane * 0.55),
         };
-        let tag = Tag::of(send, false, (plan, outline));
+        let tag = MessageLabel::of(send, false, (plan, outline));
         let (mut line, mut end, tip) = (Canvas::default(), Canvas::default(), route.at(stop));
         let thick = if send.word == "snap" {
             "flow-thick"
@@ -280,12 +286,12 @@ impl Wire {
             tag.hue
         ));
         match send.course {
-            Course::Arrives | Course::UnderWay => {
+            DeliveryState::Arrives | DeliveryState::UnderWay => {
                 let tip = route.to;
-                if send.course == Course::UnderWay {
+                if send.course == DeliveryState::UnderWay {
                     end.path(&route, &format!("flow flow-ahead {}", tag.hue));
                 }
-                let class = if send.course == Course::Arrives {
+                let class = if send.course == DeliveryState::Arrives {
                     "fill-hue"
                 } else {
                     "pill"
@@ -303,9 +309,9 @@ impl Wire {
                     &format!("{class} {}", tag.hue),
                 );
             }
-            Course::Lost => {
+            DeliveryState::Lost => {
                 end.circle(tip, m.tag * 0.42, "fill-paper");
-                end.icon(Icon::Cross.markup(), tip, m.tag * 0.72, "hue-loss");
+                end.icon(StageIcon::Cross.markup(), tip, m.tag * 0.72, "hue-loss");
             }
         }
         let width = tag.width(m);
@@ -340,7 +346,7 @@ impl Wire {
     }
 
     /// The SVG groups for the wire's line, its end and its tag at time `ms`. They are painted in separate layers.
-    pub(crate) fn at(&self, ms: f32, width: f32) -> [Option<Group>; 3] {
+    pub(crate) fn at(&self, ms: f32, width: f32) -> [Option<SvgGroup>; 3] {
         let (send, (start, stop)) = (&self.send, self.distances);
         let share = if ms >= self.times.1 {
             1.0
@@ -352,15 +358,15 @@ impl Wire {
             )
         };
         let (distance, is_done) = (mix(start, stop, share), share >= 1.0);
-        let group = |part: &str, content: &Rc<str>| Group {
+        let group = |part: &str, content: &Rc<str>| SvgGroup {
             key: format!("message{}/{part}", send.id).into(),
             attributes: Vec::new(),
             content: Rc::clone(content),
         };
-        let named = |group: Group| {
+        let named = |group: SvgGroup| {
             let state = match send.course {
-                Course::Arrives if is_done => "arrived",
-                Course::Lost if is_done => "lost",
+                DeliveryState::Arrives if is_done => "arrived",
+                DeliveryState::Lost if is_done => "lost",
                 _ => "flies",
             };
             group
@@ -369,7 +375,7 @@ impl Wire {
                 .with("data-name", send.word)
                 .with("data-state", state)
         };
-        let drawn = if is_done && send.course == Course::Arrives {
+        let drawn = if is_done && send.course == DeliveryState::Arrives {
             distance - 5.0
         } else {
             distance
@@ -377,10 +383,10 @@ impl Wire {
         let line =
             group("line", &self.line).with("stroke-dasharray", format!("{} 9999", Coarse(drawn)));
         let line = line.faded(if distance > 0.0 { 1.0 } else { 0.0 });
-        let end = (is_done || send.course == Course::UnderWay && distance > 0.0)
+        let end = (is_done || send.course == DeliveryState::UnderWay && distance > 0.0)
             .then(|| group("end", &self.end));
         if !is_done {
-            let arriving = if send.course == Course::UnderWay {
+            let arriving = if send.course == DeliveryState::UnderWay {
                 1.0
             } else {
                 0.35 + (stop - distance) / 50.0
@@ -403,7 +409,7 @@ impl Wire {
         }
         match &self.resting {
             Some((content, _)) => {
-                let shown = if send.course == Course::UnderWay {
+                let shown = if send.course == DeliveryState::UnderWay {
                     1.0
                 } else {
                     (ms - self.rests_from) / REST

@@ -2,8 +2,8 @@
 
 use super::facts::files::{SnapshotFile, SnapshotState};
 use super::facts::members::SiteFaults;
-use super::facts::scene::{Counted, DiskWork};
-use super::facts::state::{DiskFault, Look, Role};
+use super::facts::scene::{Counted, DiskActivity};
+use super::facts::state::{DiskCondition, RecordLook, ShownRole};
 use crate::moves::RecoveryPart;
 use crate::moves::notation::{numbered_member_list, numbers, short_member_list};
 use crate::{Text, caption};
@@ -14,7 +14,7 @@ use zablab_sim::world::Payload;
 use zablab_store::base::Lang;
 use zablab_store::model::txn::TxnBody;
 use zablab_store::model::{Ensemble, ErrorCode, Members, Record, Zxid};
-use zablab_store::storage::Refusal;
+use zablab_store::storage::StartRefusal;
 use zablab_store::storage::epochs::EpochRefusal;
 
 /// Formats a range of zxids: `e1·6`, `e1·2–5` or `e1·5–e2·2`.
@@ -89,25 +89,25 @@ pub(crate) fn message(payload: &Payload) -> (Text, Text) {
     (wire(), about)
 }
 
-pub(crate) const fn role(role: Role, lang: Lang) -> [&'static str; 2] {
+pub(crate) const fn role(role: ShownRole, lang: Lang) -> [&'static str; 2] {
     let long = match role {
-        Role::Leader => lang.pick("leader", "Leader"),
-        Role::Follower => lang.pick("follower", "Follower"),
-        Role::Observer => lang.pick("observer", "Observer"),
-        Role::Looking => lang.pick("looking", "选举中"),
-        Role::Elected => lang.pick("elected", "已当选"),
-        Role::Joining => lang.pick("catching up", "正在同步"),
-        Role::Starting => lang.pick("starting", "正在启动"),
-        Role::Peer => lang.pick("running", "运行中"),
-        Role::NoPower => lang.pick("no power", "断电"),
-        Role::Stopped => lang.pick("stopped", "已停止"),
-        Role::Refuses => lang.pick("refuses to start", "拒绝启动"),
+        ShownRole::Leader => lang.pick("leader", "Leader"),
+        ShownRole::Follower => lang.pick("follower", "Follower"),
+        ShownRole::Observer => lang.pick("observer", "Observer"),
+        ShownRole::Looking => lang.pick("looking", "选举中"),
+        ShownRole::Elected => lang.pick("elected", "已当选"),
+        ShownRole::Joining => lang.pick("catching up", "正在同步"),
+        ShownRole::Starting => lang.pick("starting", "正在启动"),
+        ShownRole::Peer => lang.pick("running", "运行中"),
+        ShownRole::NoPower => lang.pick("no power", "断电"),
+        ShownRole::Stopped => lang.pick("stopped", "已停止"),
+        ShownRole::Refuses => lang.pick("refuses to start", "拒绝启动"),
     };
     let short = match role {
-        Role::Joining => lang.pick("joining", "同步"),
-        Role::NoPower => lang.pick("off", "断电"),
-        Role::Stopped => lang.pick("down", "停止"),
-        Role::Refuses => lang.pick("refuses", "拒绝"),
+        ShownRole::Joining => lang.pick("joining", "同步"),
+        ShownRole::NoPower => lang.pick("off", "断电"),
+        ShownRole::Stopped => lang.pick("down", "停止"),
+        ShownRole::Refuses => lang.pick("refuses", "拒绝"),
         _ => long,
     };
     [long, short]
@@ -116,52 +116,54 @@ pub(crate) const fn role(role: Role, lang: Lang) -> [&'static str; 2] {
 /// The label for the state of a record. The simplified picture for beginners (`is_bare`) does not distinguish committed from
 /// applied.
 pub(crate) const fn look(
-    look: Look,
+    look: RecordLook,
     is_durable: bool,
     is_bare: bool,
     lang: Lang,
 ) -> [&'static str; 2] {
     let (long, short) = match look {
-        Look::Volatile => (
+        RecordLook::Volatile => (
             lang.pick("not on disk yet", "尚未落盘"),
             lang.pick("in memory", "未落盘"),
         ),
-        Look::Durable => (lang.pick("on disk", "已落盘"), ""),
-        Look::Committed | Look::Applied if !is_durable => (
+        RecordLook::Durable => (lang.pick("on disk", "已落盘"), ""),
+        RecordLook::Committed | RecordLook::Applied if !is_durable => (
             lang.pick("committed, not on disk", "已提交，未落盘"),
             lang.pick("committed", "已提交"),
         ),
-        Look::Committed | Look::Applied if is_bare => (lang.pick("final", "已生效"), ""),
-        Look::Committed => (lang.pick("committed", "已提交"), ""),
-        Look::Applied => (lang.pick("applied", "已应用"), ""),
-        Look::InSnapshot => (
+        RecordLook::Committed | RecordLook::Applied if is_bare => {
+            (lang.pick("final", "已生效"), "")
+        }
+        RecordLook::Committed => (lang.pick("committed", "已提交"), ""),
+        RecordLook::Applied => (lang.pick("applied", "已应用"), ""),
+        RecordLook::InSnapshot => (
             lang.pick("in the snapshot", "在快照里"),
             lang.pick("snapshot", "快照"),
         ),
-        Look::Unreachable => (lang.pick("out of reach", "读不到"), ""),
-        Look::Undone => (
+        RecordLook::Unreachable => (lang.pick("out of reach", "读不到"), ""),
+        RecordLook::Undone => (
             lang.pick("undone by the restore", "因恢复备份而撤销"),
             lang.pick("undone", "已撤销"),
         ),
-        Look::Stray => (
+        RecordLook::Stray => (
             lang.pick("only in this tree", "只在这棵树里"),
             lang.pick("stray", "残留"),
         ),
-        Look::Skipped => (
+        RecordLook::Skipped => (
             lang.pick("not in the tree", "不在数据树里"),
             lang.pick("skipped", "未应用"),
         ),
-        Look::Displaced => (lang.pick("overwritten", "已被覆盖"), ""),
-        Look::Torn => (
+        RecordLook::Displaced => (lang.pick("overwritten", "已被覆盖"), ""),
+        RecordLook::Torn => (
             lang.pick("half written", "只写了一半"),
             lang.pick("torn", "残缺"),
         ),
-        Look::Corrupt => (
+        RecordLook::Corrupt => (
             lang.pick("wrong checksum", "校验和错误"),
             lang.pick("damaged", "已损坏"),
         ),
-        Look::Lost => (lang.pick("lost", "已丢失"), ""),
-        Look::Dropped => (lang.pick("dropped", "已丢弃"), ""),
+        RecordLook::Lost => (lang.pick("lost", "已丢失"), ""),
+        RecordLook::Dropped => (lang.pick("dropped", "已丢弃"), ""),
     };
     [long, short]
 }
@@ -289,30 +291,30 @@ pub(crate) const fn criterion(criterion: Criterion, lang: Lang) -> &'static str 
     }
 }
 
-pub(crate) const fn disk_fault(fault: DiskFault, lang: Lang) -> [&'static str; 2] {
+pub(crate) const fn disk_fault(fault: DiskCondition, lang: Lang) -> [&'static str; 2] {
     match fault {
-        DiskFault::Full => [
+        DiskCondition::Full => [
             lang.pick("disk full", "磁盘已满"),
             lang.pick("full", "已满"),
         ],
-        DiskFault::Lying => [
+        DiskCondition::Lying => [
             lang.pick("lying disk", "磁盘谎报落盘"),
             lang.pick("lying", "谎报"),
         ],
-        DiskFault::Empty => [lang.pick("empty disk", "空磁盘"), lang.pick("empty", "空")],
-        DiskFault::Slow => [lang.pick("slow disk", "慢盘"), lang.pick("slow", "慢")],
+        DiskCondition::Empty => [lang.pick("empty disk", "空磁盘"), lang.pick("empty", "空")],
+        DiskCondition::Slow => [lang.pick("slow disk", "慢盘"), lang.pick("slow", "慢")],
     }
 }
 
 /// The label on the top edge of a disk while its files are read or written, in a long and a short form. `None` if this kind
 /// of work has no label.
-pub(crate) const fn disk_work(work: DiskWork, lang: Lang) -> Option<[&'static str; 2]> {
+pub(crate) const fn disk_work(work: DiskActivity, lang: Lang) -> Option<[&'static str; 2]> {
     Some(match work {
-        DiskWork::Recovers(RecoveryPart::LoadsSnapshot) => [lang.pick("↑ load", "↑ 加载"), "↑"],
-        DiskWork::Recovers(RecoveryPart::Replays(..)) => [lang.pick("↑ replay", "↑ 重放"), "↑"],
-        DiskWork::Saves => [lang.pick("↓ snapshot", "↓ 写快照"), "↓"],
-        DiskWork::Purges => [lang.pick("purge", "清理"), ""],
-        DiskWork::Recovers(_) | DiskWork::EndsRecovery => return None,
+        DiskActivity::Recovers(RecoveryPart::LoadsSnapshot) => [lang.pick("↑ load", "↑ 加载"), "↑"],
+        DiskActivity::Recovers(RecoveryPart::Replays(..)) => [lang.pick("↑ replay", "↑ 重放"), "↑"],
+        DiskActivity::Saves => [lang.pick("↓ snapshot", "↓ 写快照"), "↓"],
+        DiskActivity::Purges => [lang.pick("purge", "清理"), ""],
+        DiskActivity::Recovers(_) | DiskActivity::EndsRecovery => return None,
     })
 }
 
@@ -362,21 +364,21 @@ pub(crate) fn refusal(why: &HaltReason, lang: Lang) -> ([&'static str; 2], Optio
         return ([long, lang.pick("bad epoch", "epoch 不对")], None);
     };
     match why {
-        Refusal::NoUsableSnapshot | Refusal::NoSnapshot => {
+        StartRefusal::NoUsableSnapshot | StartRefusal::NoSnapshot => {
             let long = lang.pick("no snapshot to begin with", "没有可用的快照");
             ([long, lang.pick("no snapshot", "没有快照")], None)
         }
-        Refusal::Corrupt(it) => (damaged, it.file.as_deref()),
-        Refusal::Damaged(it) => (damaged, Some(&it.file)),
-        Refusal::Gap(it) => {
+        StartRefusal::Corrupt(it) => (damaged, it.file.as_deref()),
+        StartRefusal::Damaged(it) => (damaged, Some(&it.file)),
+        StartRefusal::Gap(it) => {
             let long = lang.pick("writes are missing", "缺少写入");
             ([long, lang.pick("a gap", "有缺口")], Some(&it.file))
         }
-        Refusal::Disorder(it) => {
+        StartRefusal::Disorder(it) => {
             let long = lang.pick("writes are out of order", "写入顺序错误");
             ([long, lang.pick("disorder", "顺序错")], Some(&it.file))
         }
-        Refusal::Poison(_) => {
+        StartRefusal::Poison(_) => {
             let long = lang.pick("a write cannot be applied", "有写入无法应用");
             ([long, lang.pick("bad write", "无法应用")], None)
         }

@@ -62,7 +62,7 @@ pub fn violation(v: &Violation, world: &World) -> String {
 
 /// The lines of one step that pass `filter`. `world` is the world after the step.
 pub fn step_lines(step: &Step, world: &World, filter: Filter) -> Vec<TextLine> {
-    let mut page = Page {
+    let mut page = StepPrinter {
         step,
         world,
         filter,
@@ -82,14 +82,14 @@ pub fn step_lines(step: &Step, world: &World, filter: Filter) -> Vec<TextLine> {
     page.lines
 }
 
-struct Page<'a> {
+struct StepPrinter<'a> {
     step: &'a Step,
     world: &'a World,
     filter: Filter,
     lines: Vec<TextLine>,
 }
 
-impl Page<'_> {
+impl StepPrinter<'_> {
     fn say(&mut self, kind: Kind, text: impl FnOnce(&Self) -> String) {
         if self.filter.wants(kind) {
             let (at, text) = (self.step.at, text(self));

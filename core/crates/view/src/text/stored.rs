@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use crate::znode::{DataView, acl_line};
-use zablab_store::base::calendar::Moment;
+use zablab_store::base::calendar::DateTime;
 use zablab_store::model::{Acl, Record, TxnBody};
 use zablab_store::tree::{NodeOwner, Znode};
 
@@ -136,7 +136,7 @@ fn data(bytes: Option<&[u8]>) -> String {
 }
 
 fn moment(ms: i64) -> String {
-    let at = Moment::of_ms(ms);
+    let at = DateTime::of_ms(ms);
     let [hour, minute, second] = at.time;
     format!(
         "{:04}-{:02}-{:02}T{hour:02}:{minute:02}:{second:02}.{:03}Z",

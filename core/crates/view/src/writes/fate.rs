@@ -176,7 +176,7 @@ impl WriteState {
 }
 
 /// A write together with one zxid that it was given, and whether the ensemble has committed or discarded it.
-pub(super) struct Txn<'a> {
+pub(super) struct NumberedWrite<'a> {
     pub(super) id: WriteId,
     pub(super) zxid: Zxid,
     pub(super) stamp: Option<Stamp>,
@@ -351,7 +351,7 @@ impl<'a> Writes<'a> {
         told.gather::<BTreeSet<WriteId>>().into_iter().collect()
     }
 
-    pub(super) fn leads_to(&self, txn: &Txn<'_>, end: Zxid) -> bool {
+    pub(super) fn leads_to(&self, txn: &NumberedWrite<'_>, end: Zxid) -> bool {
         self.leads_to_under(txn, end, None)
     }
 
@@ -359,7 +359,7 @@ impl<'a> Writes<'a> {
     /// whose history to use. If `leader` is neither of them, the history of the more recent leader is used.
     pub(super) fn leads_to_under(
         &self,
-        txn: &Txn<'_>,
+        txn: &NumberedWrite<'_>,
         end: Zxid,
         leader: Option<ServerId>,
     ) -> bool {
@@ -371,7 +371,7 @@ impl<'a> Writes<'a> {
             && (txn.zxid.epoch() == end.epoch() || began.is_none_or(|it| began_with(it, txn)))
     }
 
-    pub(super) fn txn(&self, record: &'a Arc<Record>) -> Txn<'a> {
+    pub(super) fn txn(&self, record: &'a Arc<Record>) -> NumberedWrite<'a> {
         let (zxid, stamp) = key(record);
         let (id, steps) = (self.notes.id_of(stamp), self.steps());
         let first = self.notes.records(id, steps).first();
@@ -380,7 +380,7 @@ impl<'a> Writes<'a> {
             proposed_in.is_none() && zxid <= self.notes.commits().inherited_by(steps);
         let was_committed = is_inherited || self.notes.committed_in((zxid, stamp), steps).is_some();
         let is_given_up = self.notes.is_given_up((zxid, stamp), steps);
-        self.with_leader(Txn {
+        self.with_leader(NumberedWrite {
             id,
             zxid,
             stamp: Some(stamp),
@@ -394,9 +394,9 @@ impl<'a> Writes<'a> {
     }
 
     /// Describes a write whose transaction is unknown. Only its zxid is available to decide whether it is committed.
-    pub(super) fn unread(&self, id: WriteId, zxid: Zxid) -> Txn<'a> {
+    pub(super) fn unread(&self, id: WriteId, zxid: Zxid) -> NumberedWrite<'a> {
         let was_committed = zxid <= self.notes.commits().inherited_by(self.steps());
-        self.with_leader(Txn {
+        self.with_leader(NumberedWrite {
             id,
             zxid,
             stamp: match id {
@@ -413,7 +413,7 @@ impl<'a> Writes<'a> {
         })
     }
 
-    fn with_leader(&self, mut txn: Txn<'a>) -> Txn<'a> {
+    fn with_leader(&self, mut txn: NumberedWrite<'a>) -> NumberedWrite<'a> {
         let leaders = self.notes.leaders(self.steps()).iter();
         let newest = leaders.max_by_key(|(_, leader)| leader.epoch);
         let lacks = newest.filter(|it| txn.zxid.epoch() < it.1.epoch && !began_with(it, &txn));
@@ -439,7 +439,7 @@ impl<'a> Writes<'a> {
         })
     }
 
-    fn gone(&self, txn: &Txn<'a>, places: &[Place]) -> Option<Gone> {
+    fn gone(&self, txn: &NumberedWrite<'a>, places: &[Place]) -> Option<Gone> {
         let is_anywhere = places.iter().any(Place::stands);
         if !self.has_leader() {
             // In the protocol that orders writes by timestamp, a server that has not received this write yet will still
@@ -486,21 +486,21 @@ impl<'a> Writes<'a> {
         }
     }
 
-    fn has_committed_rival(&self, txn: &Txn<'a>) -> bool {
+    fn has_committed_rival(&self, txn: &NumberedWrite<'a>) -> bool {
         let mut rivals = self
             .with_zxid(txn.zxid)
             .filter(|it| Some(Stamp::of(it)) != txn.stamp);
         self.has_leader() && rivals.any(|it| self.txn(it).is_committed)
     }
 
-    fn is_newest(&self, txn: &Txn<'a>) -> bool {
+    fn is_newest(&self, txn: &NumberedWrite<'a>) -> bool {
         self.with_zxid(txn.zxid).next().map(|it| Stamp::of(it)) == txn.stamp
     }
 }
 
 /// Whether the history that a leader had when it was established contains the transaction. Comparing zxids is not enough: a
 /// paused leader of an earlier epoch may resume and propose more transactions, which no later leader has.
-fn began_with((since, leader): &(u64, Leader), txn: &Txn<'_>) -> bool {
+fn began_with((since, leader): &(u64, Leader), txn: &NumberedWrite<'_>) -> bool {
     let is_left_out = |stamp| leader.without.contains(&(txn.zxid, stamp));
     txn.zxid <= leader.history
         && txn.proposed_in.is_none_or(|at| at <= *since)

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::log_index::{Damage, LogIndex, Logged, WholeLog};
+use crate::log_index::{LogIndex, Logged, RecordDamage, WholeLog};
 use crate::past_decisions::Recall;
 use zablab_sim::protocol::Config;
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::Status;
 use zablab_sim::world::Host;
 use zablab_store::base::Gather;
@@ -97,7 +97,7 @@ impl<'a> Holder<'a> {
         Some(newest)
     }
 
-    pub(super) fn damage(&self, zxid: Zxid) -> Option<Damage> {
+    pub(super) fn damage(&self, zxid: Zxid) -> Option<RecordDamage> {
         self.log.find(zxid).find_map(|it| it.damage)
     }
 
@@ -135,9 +135,11 @@ impl<'a> Holder<'a> {
 fn queued(peer: &Peer) -> BTreeMap<Zxid, Arc<Record>> {
     let mut records: Vec<&Arc<Record>> = peer.pipeline().queued().map(|it| &it.record).collect();
     match peer.part() {
-        Part::Looking => {}
-        Part::Leading(leading) => records.extend(leading.outstanding.values().map(|it| &it.record)),
-        Part::Learning(learning) => {
+        RoleState::Looking => {}
+        RoleState::Leading(leading) => {
+            records.extend(leading.outstanding.values().map(|it| &it.record))
+        }
+        RoleState::Learning(learning) => {
             records.extend(learning.pending.iter().chain(learning.not_logged.iter()));
         }
     }

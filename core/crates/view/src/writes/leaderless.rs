@@ -13,7 +13,7 @@
 use std::sync::Arc;
 
 use super::Writes;
-use super::fate::Txn;
+use super::fate::NumberedWrite;
 use super::holder::Holder;
 use super::id::WriteId;
 use super::place::Place;
@@ -36,7 +36,7 @@ impl<'a> Writes<'a> {
     pub(super) fn adjust_without_leader(
         &self,
         holder: &Holder<'a>,
-        txn: &Txn<'a>,
+        txn: &NumberedWrite<'a>,
         place: &mut Place,
     ) {
         if holder.status.is_none() {
@@ -53,7 +53,7 @@ impl<'a> Writes<'a> {
         own.map(|(_, it)| &it.record)
     }
 
-    fn is_displaced(&self, holder: &Holder<'a>, txn: &Txn<'a>) -> bool {
+    fn is_displaced(&self, holder: &Holder<'a>, txn: &NumberedWrite<'a>) -> bool {
         let last_writer = || {
             let node = holder
                 .peer()?

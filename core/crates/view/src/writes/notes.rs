@@ -12,7 +12,7 @@ use std::sync::Arc;
 use super::commits::Commits;
 use super::holder::has_in_data;
 use super::id::WriteId;
-use super::transit::Unread;
+use super::transit::UnreadMessages;
 use crate::past_decisions::{PastDecisions, Recall};
 use crate::quorum;
 use crate::stamp::Stamp;
@@ -28,26 +28,26 @@ use zablab_store::base::{Gather, ServerId, StepLog};
 use zablab_store::model::{Epoch, Record, TxnHeader, Zxid};
 
 /// Identifies a transaction by its zxid and by the write that it carries out.
-pub(super) type Key = (Zxid, Stamp);
+pub(super) type TxnKey = (Zxid, Stamp);
 
 /// The facts about a run's history that are needed to tell whether a write was committed or lost. They are recorded step by step.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
     decisions: PastDecisions,
     commits: Commits,
-    unread: Unread,
+    unread: UnreadMessages,
     /// For each transaction, the step count at which it was linked to a client's request, and that request.
     requests: BTreeMap<Stamp, (u64, WriteId)>,
     /// The transactions of each write. A write only has several in protocols without a leader, where each server makes its own.
     records: BTreeMap<WriteId, Vec<(u64, Numbered)>>,
-    committed: BTreeMap<Key, u64>,
-    commit_order: Vec<(u64, Key)>,
+    committed: BTreeMap<TxnKey, u64>,
+    commit_order: Vec<(u64, TxnKey)>,
     answered: BTreeMap<WriteId, u64>,
     leaders: Vec<(u64, Leader)>,
     undone: Vec<(u64, Undone)>,
     /// For each restore of the whole ensemble, its step count and all transactions that count as discarded after it. Each
     /// entry holds the full set, because a later restore can bring some back.
-    given_up: Vec<(u64, Arc<BTreeSet<Key>>)>,
+    given_up: Vec<(u64, Arc<BTreeSet<TxnKey>>)>,
 }
 
 /// A transaction and the server that assigned its zxid, which is `None` if it was found on a loaded
@@ -73,7 +73,7 @@ pub(super) struct Leader {
     /// The last transaction of the leader's initial history.
     pub(super) history: Zxid,
     /// The transactions of earlier epochs that existed when the leader was established, but are not in its initial history.
-    pub(super) without: Arc<BTreeSet<Key>>,
+    pub(super) without: Arc<BTreeSet<TxnKey>>,
 }
 
 impl Notes {
@@ -302,7 +302,7 @@ impl Notes {
         self.decisions.at(steps)
     }
 
-    pub(super) const fn unread(&self) -> &Unread {
+    pub(super) const fn unread(&self) -> &UnreadMessages {
         &self.unread
     }
 
@@ -319,7 +319,7 @@ impl Notes {
         self.records(id, steps).first().map(|(_, it)| &it.record)
     }
 
-    pub(super) fn committed_in(&self, key: Key, steps: u64) -> Option<u64> {
+    pub(super) fn committed_in(&self, key: TxnKey, steps: u64) -> Option<u64> {
         self.committed.get(&key).copied().filter(|at| *at <= steps)
     }
 
@@ -331,7 +331,7 @@ impl Notes {
         self.leaders.up_to(steps)
     }
 
-    pub(super) fn commit_order(&self, steps: u64) -> &[(u64, Key)] {
+    pub(super) fn commit_order(&self, steps: u64) -> &[(u64, TxnKey)] {
         self.commit_order.up_to(steps)
     }
 
@@ -345,18 +345,18 @@ impl Notes {
         self.given_up.up_to(steps).last().map(|(at, _)| *at)
     }
 
-    pub(super) fn given_up(&self, steps: u64) -> impl Iterator<Item = &Key> {
+    pub(super) fn given_up(&self, steps: u64) -> impl Iterator<Item = &TxnKey> {
         let last = self.given_up.up_to(steps).last();
         last.into_iter().flat_map(|(_, ended)| ended.iter())
     }
 
-    pub(super) fn is_given_up(&self, key: Key, steps: u64) -> bool {
+    pub(super) fn is_given_up(&self, key: TxnKey, steps: u64) -> bool {
         let last = self.given_up.up_to(steps).last();
         last.is_some_and(|(_, ended)| ended.contains(&key))
     }
 }
 
-pub(super) fn key(record: &Record) -> Key {
+pub(super) fn key(record: &Record) -> TxnKey {
     (record.zxid(), Stamp::of(record))
 }
 

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::Writes;
-use super::fate::{Told, Txn};
+use super::fate::{NumberedWrite, Told};
 use super::holder::Holder;
 use super::id::WriteId;
-use crate::log_index::{Damage, LogIndex};
+use crate::log_index::{LogIndex, RecordDamage};
 use crate::server_row::{Cell, CellState, InLog};
 use crate::stamp::Stamp;
 use zablab_sim::protocol::zab::Peer;
@@ -185,7 +185,7 @@ impl<'a> Writes<'a> {
 
     /// The transaction that a server has under a zxid. The tree is checked first, because after a
     /// backup is loaded into memory the log may hold a different write.
-    fn own_txn(&self, holder: &Holder<'a>, zxid: Zxid) -> Option<Txn<'a>> {
+    fn own_txn(&self, holder: &Holder<'a>, zxid: Zxid) -> Option<NumberedWrite<'a>> {
         let all = || self.with_zxid(zxid);
         let in_data = || all().find(|it| holder.shows(it) == Some(true));
         let in_memory = || holder.queued.get(&zxid);
@@ -210,7 +210,7 @@ impl<'a> Writes<'a> {
         }
     }
 
-    pub(super) fn place_of(&self, holder: &Holder<'a>, txn: &Txn<'a>) -> Place {
+    pub(super) fn place_of(&self, holder: &Holder<'a>, txn: &NumberedWrite<'a>) -> Place {
         let evidence = self.evidence(holder, txn);
         let is_left_behind = txn
             .overruled
@@ -228,7 +228,7 @@ impl<'a> Writes<'a> {
         place
     }
 
-    fn evidence(&self, holder: &Holder<'a>, txn: &Txn<'a>) -> Evidence {
+    fn evidence(&self, holder: &Holder<'a>, txn: &NumberedWrite<'a>) -> Evidence {
         let zxid = txn.zxid;
         let is_it = |stamp: Stamp| txn.stamp.is_none_or(|own| own == stamp);
         let is_record = |record: &Arc<Record>| is_it(Stamp::of(record));
@@ -282,7 +282,7 @@ struct Evidence {
     is_own: bool,
     /// `None` if the log has no intact record of the write, and otherwise whether that record is durable.
     logged: Option<bool>,
-    damage: Option<Damage>,
+    damage: Option<RecordDamage>,
     in_snapshot: bool,
     in_durable_snapshot: bool,
     queued: bool,
@@ -293,7 +293,7 @@ struct Evidence {
 }
 
 impl Evidence {
-    fn place(&self, holder: &Holder<'_>, txn: &Txn<'_>) -> Place {
+    fn place(&self, holder: &Holder<'_>, txn: &NumberedWrite<'_>) -> Place {
         let has_passed = holder.status.is_some_and(|it| it.applied >= txn.zxid);
         // If the newest leader's history lacks the write, a higher applied zxid does not prove that this server applied it. It
         // then only counts as committed here if the server's tree shows it.
@@ -316,7 +316,7 @@ impl Evidence {
     }
 
     /// The state of a write on a server that has joined a leader whose history lacks the write.
-    fn left_behind(&self, holder: &Holder<'_>, txn: &Txn<'_>) -> Place {
+    fn left_behind(&self, holder: &Holder<'_>, txn: &NumberedWrite<'_>) -> Place {
         let missing = Place::missing(holder.host.id);
         // The log record only counts if it is newer than the snapshot, because recovery never replays older records.
         if self.record() == InLog::Whole && holder.log.snapshot() < Some(txn.zxid) {
@@ -346,7 +346,7 @@ impl Evidence {
 
     const fn record(&self) -> InLog {
         match (self.damage, self.logged) {
-            (None | Some(Damage::Torn), Some(_)) => InLog::Whole,
+            (None | Some(RecordDamage::Torn), Some(_)) => InLog::Whole,
             (Some(damage), _) => InLog::Damaged(damage),
             (None, None) if self.in_snapshot => InLog::Purged,
             (None, None) => InLog::No,

@@ -10,7 +10,7 @@ use super::fate::Fate;
 use super::id::WriteId;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::packet::{Caller, Packet};
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::{ClientPacket, Protocol};
 use zablab_sim::world::{
     Cause, Command, End, Message, Outcome, Payload, RequestOutcome, Step, World,
@@ -20,16 +20,16 @@ use zablab_store::model::Record;
 /// The messages sent to paused servers. They are tracked here because the world no longer lists
 /// them once they have arrived.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Unread(Vec<Waiting>);
+pub(super) struct UnreadMessages(Vec<WaitingMessage>);
 
 #[derive(Clone, Debug)]
-struct Waiting {
+struct WaitingMessage {
     message: Arc<Message>,
     since: u64,
     until: Option<u64>,
 }
 
-impl Unread {
+impl UnreadMessages {
     pub(super) fn note(&mut self, step: &Step, world: &World) {
         let at = step.id.0 + 1;
         let is_paused = |end: End| matches!(end, End::Server(id) if world.host(id).paused);
@@ -47,7 +47,7 @@ impl Unread {
             _ => None,
         });
         let waiting = flying.chain(sent).filter(|it| is_paused(it.to));
-        self.0.extend(waiting.map(|message| Waiting {
+        self.0.extend(waiting.map(|message| WaitingMessage {
             message: Arc::clone(message),
             since: at,
             until: None,
@@ -99,7 +99,7 @@ impl Writes<'_> {
     /// follower that is blocked on its disk.
     pub(super) fn is_being_proposed(&self, record: &Record) -> bool {
         let carries = |packet: &Packet| matches!(packet, Packet::Proposal(it) | Packet::Inform(it, _) if it.hash == record.hash);
-        let is_in_socket = |peer: &Peer| matches!(peer.part(), Part::Learning(it) if it.stalled.iter().any(carries));
+        let is_in_socket = |peer: &Peer| matches!(peer.part(), RoleState::Learning(it) if it.stalled.iter().any(carries));
         let mut messages = self.messages();
         messages.any(|it| matches!(&it.payload, Payload::Peer(packet) if carries(packet)))
             || self.peers().any(is_in_socket)

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{ArgMatches, Args, Subcommand};
 use zablab_core::model::{Epoch, Zxid};
-use zablab_core::storage::backup::{CopyOrder, Keep, Point};
+use zablab_core::storage::backup::{CopyOrder, KeepSessions, RestorePoint};
 
 use super::values;
 use crate::server_files::layout::Servers;
@@ -173,18 +173,18 @@ impl RestoreOptions {
         self.id.as_ref().or(self.bare_id.as_ref())
     }
 
-    pub fn point(&self) -> Point {
+    pub fn point(&self) -> RestorePoint {
         match (self.until, self.before) {
-            (Some(zxid), _) => Point::Zxid(zxid),
-            (None, Some(time)) => Point::BeforeTime(time),
-            (None, None) => Point::End,
+            (Some(zxid), _) => RestorePoint::Zxid(zxid),
+            (None, Some(time)) => RestorePoint::BeforeTime(time),
+            (None, None) => RestorePoint::End,
         }
     }
 
-    pub fn keep(&self) -> Keep {
+    pub fn keep(&self) -> KeepSessions {
         match self.drop_sessions {
-            true => Keep::NoSessions,
-            false => Keep::Sessions,
+            true => KeepSessions::NoSessions,
+            false => KeepSessions::Sessions,
         }
     }
 }

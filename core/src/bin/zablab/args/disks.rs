@@ -39,7 +39,7 @@ impl Setup {
 }
 
 #[derive(Debug, Args)]
-pub struct RecoverOptions {
+pub struct RecoverArgs {
     /// A version-2 directory or its parent, or DIR:LOGDIR; it is never written to
     dir: Option<PathBuf>,
     /// The directory of the log, if it is not in DIR
@@ -76,7 +76,7 @@ pub struct RecoverOptions {
     pub json: bool,
 }
 
-impl RecoverOptions {
+impl RecoverArgs {
     pub fn servers(&self) -> Servers {
         Servers {
             log_dir: self.log_dir.clone(),

@@ -18,7 +18,7 @@ use clap::{Arg, ArgMatches, Command, CommandFactory, FromArgMatches, Parser, Val
 use clap_complete::Shell;
 
 pub use self::backup::{BackupVerb, ListOptions, RestoreOptions, TakeOptions, VerifyOptions};
-pub use self::disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, RecoverOptions};
+pub use self::disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, RecoverArgs};
 pub use self::figure::{FigureKind, FigureOptions};
 pub use self::lesson::{GradeOptions, LessonOptions, LessonVerb};
 pub use self::runs::{BenchOptions, ReplayOptions, RunOptions, ShrinkOptions, SwarmOptions};
@@ -34,7 +34,7 @@ Exit codes:
 /// A ZooKeeper ensemble that can be run, crashed and read
 #[derive(Debug, Parser)]
 #[command(name = "zablab", version, after_help = EPILOGUE, args_override_self = true)]
-pub enum Verb {
+pub enum CliVerb {
     /// Run a script, or every script of a folder, and print what happens
     Run(RunOptions),
     /// Draw a moment, a sequence chart or an animation as SVG
@@ -46,7 +46,7 @@ pub enum Verb {
     /// Run a script and write a server's disk as a real data directory
     Export(ExportOptions),
     /// Tell whether a server starts from a data directory, and with what data
-    Recover(RecoverOptions),
+    Recover(RecoverArgs),
     /// Start a simulated ensemble from real data directories
     Boot(BootOptions),
     /// Print logs and snapshots as text, one record or znode a line
@@ -69,7 +69,7 @@ pub enum Verb {
 
 /// Parses the arguments, of which the first is the program's name. As usual in clap, a request for the help or the
 /// version is returned as an error, too.
-pub fn parse(mut args: Vec<OsString>) -> Result<Verb, clap::Error> {
+pub fn parse(mut args: Vec<OsString>) -> Result<CliVerb, clap::Error> {
     let mut command = command();
     if args.iter().skip(1).all(|arg| arg == "--") {
         args = vec!["zablab".into(), "--help".into()];
@@ -82,7 +82,7 @@ pub fn parse(mut args: Vec<OsString>) -> Result<Verb, clap::Error> {
         }
         other => other,
     }?;
-    let verb = Verb::from_arg_matches(&matches)?;
+    let verb = CliVerb::from_arg_matches(&matches)?;
     let (used, matches) = innermost(&mut command, &matches);
     match verb.check(matches) {
         Ok(()) => Ok(verb),
@@ -106,7 +106,7 @@ pub fn completions(shell: Shell) -> String {
     String::from_utf8_lossy(&script).into_owned()
 }
 
-impl Verb {
+impl CliVerb {
     /// Checks the rules between options that clap cannot express, or cannot explain.
     fn check(&self, matches: &ArgMatches) -> Result<(), &'static str> {
         match self {
@@ -122,7 +122,7 @@ impl Verb {
 }
 
 fn command() -> Command {
-    with_common_settings(Verb::command())
+    with_common_settings(CliVerb::command())
 }
 
 /// Applies the settings that hold for all verbs, at any depth.

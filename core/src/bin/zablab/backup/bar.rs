@@ -9,14 +9,14 @@ const TEMPLATE: &str = "[{bar:24}] {numbers}  {wide_msg}";
 const DRAWS_PER_SECOND: u8 = 10;
 const MEGABYTE: f64 = 1e6;
 
-pub struct Bar {
+pub struct CopyProgress {
     bar: ProgressBar,
     is_shown: bool,
     /// True while the bar is drawn and its line has not been ended with a newline.
     is_open: bool,
 }
 
-impl Bar {
+impl CopyProgress {
     /// The bar is shown if standard error is a terminal, or if it is `forced`. A resumed backup passes the bytes that
     /// it has already copied as `before`, so that they do not count for the speed.
     pub fn new(forced: bool, before: u64) -> Self {
@@ -66,7 +66,7 @@ impl Bar {
     }
 }
 
-impl Drop for Bar {
+impl Drop for CopyProgress {
     fn drop(&mut self) {
         self.close();
     }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use zablab_core::storage::backup::SourceFault;
 
-use crate::output::Failure;
+use crate::output::CliError;
 
 /// Wraps an error as a [`SourceFault`] whose message names the path.
 pub fn failed(path: &Path, why: &dyn Display) -> SourceFault {
@@ -13,17 +13,17 @@ pub fn failed(path: &Path, why: &dyn Display) -> SourceFault {
 }
 
 /// Builds the error that ends the command, with a message that names `path`.
-pub fn ends_at(path: &Path, why: &dyn Display) -> Failure {
+pub fn ends_at(path: &Path, why: &dyn Display) -> CliError {
     words(&failed(path, why))
 }
 
 /// Converts a file system fault into the error that ends the command.
-pub fn words(fault: &SourceFault) -> Failure {
+pub fn words(fault: &SourceFault) -> CliError {
     refused(&fault.to_string())
 }
 
 /// Like `words`, but if the disk is full, the message names `place`, the directory that was being written.
-pub fn words_at(place: &Path, fault: &SourceFault) -> Failure {
+pub fn words_at(place: &Path, fault: &SourceFault) -> CliError {
     match fault {
         SourceFault::Full => ends_at(place, &"no space is left"),
         fault => words(fault),
@@ -31,6 +31,6 @@ pub fn words_at(place: &Path, fault: &SourceFault) -> Failure {
 }
 
 /// Builds the error that ends the command with this reason and exit code 2.
-pub fn refused(why: &str) -> Failure {
-    Failure::Input(format!("zablab backup: {why}"))
+pub fn refused(why: &str) -> CliError {
+    CliError::Input(format!("zablab backup: {why}"))
 }

@@ -3,17 +3,17 @@
 
 use serde::Serialize;
 use zablab_core::model::{Epoch, Zxid};
-use zablab_core::storage::backup::{BackupId, Manifest, State, TrialResult, Verifying};
+use zablab_core::storage::backup::{BackupId, Manifest, ManifestState, TrialResult, Verifying};
 
 use super::PIECE;
-use super::bar::Bar;
+use super::bar::CopyProgress;
 use super::failures::refused;
-use super::vault::{Unreadable, Vault};
+use super::vault::{UnreadableBackup, VaultDir};
 use crate::args::{ListOptions, VerifyOptions};
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 #[derive(Serialize)]
-struct Judged {
+struct VerifiedBackup {
     id: BackupId,
     restorable: bool,
     first: Option<String>,
@@ -27,31 +27,31 @@ struct Judged {
 
 #[derive(Serialize)]
 struct JudgedAll {
-    backups: Vec<Judged>,
+    backups: Vec<VerifiedBackup>,
     /// Backups that are still being taken, and so are not verified.
     taking: Vec<BackupId>,
 }
 
 #[derive(Serialize)]
-struct Listed<'a> {
+struct BackupListJson<'a> {
     backups: Vec<&'a Manifest>,
-    unreadable: &'a [Unreadable],
+    unreadable: &'a [UnreadableBackup],
 }
 
 /// Verifies the named backup or, if none is named, all backups except one that is being taken right now. Returns true if
 /// each of them can be restored, and can reach `--until` if that is given.
-pub fn verify(options: &VerifyOptions) -> Result<bool, Failure> {
-    let vault = Vault::read(&options.vault)?;
+pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
+    let vault = VaultDir::read(&options.vault)?;
     let mut all = JudgedAll {
         backups: Vec::new(),
         taking: Vec::new(),
     };
-    let mut tell = |judged: Judged| {
+    let mut tell = |judged: VerifiedBackup| {
         if !options.json {
             output::print(&in_words(&judged))?;
         }
         all.backups.push(judged);
-        Ok::<(), Failure>(())
+        Ok::<(), CliError>(())
     };
     if let Some(id) = options.id() {
         let id = vault.known(id)?.id.clone();
@@ -66,8 +66,8 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, Failure> {
         for backup in vault.backups().filter(|backup| !vault.is_busy(backup)) {
             tell(judged(&vault, backup.id.clone(), options))?;
         }
-        for Unreadable { name, why } in vault.unreadable() {
-            tell(Judged::refused(
+        for UnreadableBackup { name, why } in vault.unreadable() {
+            tell(VerifiedBackup::refused(
                 name.as_str().into(),
                 format!("it cannot be read: {why}"),
             ))?;
@@ -85,11 +85,11 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, Failure> {
     Ok(all.backups.iter().all(|judged| judged.restorable))
 }
 
-fn judged(vault: &Vault, id: BackupId, options: &VerifyOptions) -> Judged {
+fn judged(vault: &VaultDir, id: BackupId, options: &VerifyOptions) -> VerifiedBackup {
     if let Some(why) = vault.too_long(&id) {
-        return Judged::refused(id, why);
+        return VerifiedBackup::refused(id, why);
     }
-    let mut bar = Bar::new(options.progress, 0);
+    let mut bar = CopyProgress::new(options.progress, 0);
     let verdict = match vault.links(&id) {
         Ok(links) => {
             let mut work = Verifying::new(links);
@@ -109,10 +109,10 @@ fn judged(vault: &Vault, id: BackupId, options: &VerifyOptions) -> Judged {
             epoch: Epoch(0),
         },
     };
-    Judged::of(id, &verdict, options.until)
+    VerifiedBackup::of(id, &verdict, options.until)
 }
 
-impl Judged {
+impl VerifiedBackup {
     /// The result for a backup that cannot be read, or is too large for a trial restore in memory.
     fn refused(id: BackupId, why: String) -> Self {
         Self {
@@ -150,7 +150,7 @@ impl Judged {
     }
 }
 
-fn in_words(judged: &Judged) -> String {
+fn in_words(judged: &VerifiedBackup) -> String {
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let mut words = match &judged.why {
         Some(why) => format!("{}: cannot be restored: {why}\n", judged.id),
@@ -169,10 +169,10 @@ fn in_words(judged: &Judged) -> String {
 }
 
 /// Lists the backups. It checks nothing, so it always returns true.
-pub fn list(options: &ListOptions) -> Result<bool, Failure> {
-    let vault = Vault::read(options.vault())?;
+pub fn list(options: &ListOptions) -> Result<bool, CliError> {
+    let vault = VaultDir::read(options.vault())?;
     if options.json {
-        output::print_json(&Listed {
+        output::print_json(&BackupListJson {
             backups: vault.backups().collect(),
             unreadable: vault.unreadable(),
         })?;
@@ -183,10 +183,10 @@ pub fn list(options: &ListOptions) -> Result<bool, Failure> {
         let parent = backup.parent.as_ref();
         let kind = parent.map_or("full".to_owned(), |parent| format!("after {parent}"));
         let state = match &backup.state {
-            State::Whole => "whole".to_owned(),
-            State::Taking { .. } if vault.is_busy(backup) => "being taken".to_owned(),
-            State::Taking { done, all } => format!("interrupted at {done} of {all} bytes"),
-            State::Broken(why) => format!("given up. {why}"),
+            ManifestState::Whole => "whole".to_owned(),
+            ManifestState::Taking { .. } if vault.is_busy(backup) => "being taken".to_owned(),
+            ManifestState::Taking { done, all } => format!("interrupted at {done} of {all} bytes"),
+            ManifestState::Broken(why) => format!("given up. {why}"),
         };
         let log = backup.log().map_or("-".to_owned(), |log| {
             format!("{:#x}..{:#x}", log.first.0, log.last.0)
@@ -197,7 +197,7 @@ pub fn list(options: &ListOptions) -> Result<bool, Failure> {
             backup.bytes()
         ));
     }
-    for Unreadable { name, why } in vault.unreadable() {
+    for UnreadableBackup { name, why } in vault.unreadable() {
         words.push_str(&format!("{name:<12} not readable: {why}\n"));
     }
     output::print(&words)?;

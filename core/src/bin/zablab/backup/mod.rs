@@ -23,21 +23,21 @@ mod store_dir;
 mod take;
 mod vault;
 
-use zablab_core::storage::backup::{CopyOrder, Kind};
+use zablab_core::storage::backup::{BackupExtent, CopyOrder};
 
 use crate::args::BackupVerb;
-use crate::output::Failure;
+use crate::output::CliError;
 
 /// The bytes that are processed between two progress updates.
 const PIECE: u64 = 256 << 10;
 
 /// Runs the subcommand. Returns false if a backup was given up, failed its verification or could not be restored.
-pub fn run(verb: &BackupVerb) -> Result<bool, Failure> {
+pub fn run(verb: &BackupVerb) -> Result<bool, CliError> {
     match verb {
-        BackupVerb::Full { options, order } => take::run(options, Kind::Full, *order, None),
+        BackupVerb::Full { options, order } => take::run(options, BackupExtent::Full, *order, None),
         BackupVerb::Incremental { options, parent } => take::run(
             options,
-            Kind::Incremental,
+            BackupExtent::Incremental,
             CopyOrder::SnapshotFirst,
             parent.as_deref(),
         ),

@@ -10,7 +10,7 @@ use std::path::{Component, Path, PathBuf};
 
 use super::failures::{ends_at, refused, words};
 use super::store_dir::sync_dir;
-use crate::output::Failure;
+use crate::output::CliError;
 
 /// Creates or truncates a file. A new one is accessible only to its owner.
 pub fn create_file(path: &Path) -> io::Result<File> {
@@ -51,7 +51,7 @@ fn private_dir() -> DirBuilder {
 }
 
 /// Creates a directory and its missing parents. Returns those that it created, the outermost first.
-pub fn make_dirs(path: &Path) -> Result<Vec<PathBuf>, Failure> {
+pub fn make_dirs(path: &Path) -> Result<Vec<PathBuf>, CliError> {
     let missing = path
         .ancestors()
         .take_while(|dir| !dir.as_os_str().is_empty() && !dir.exists());
@@ -89,7 +89,7 @@ pub fn is_there(path: &Path) -> bool {
 
 /// Refuses a vault inside one of `sources`, the directories being backed up, because the backup would then write into that
 /// directory. Also refuses a source inside the vault, where it could be mistaken for a backup.
-pub fn apart(vault: &Path, sources: &[&Path]) -> Result<(), Failure> {
+pub fn apart(vault: &Path, sources: &[&Path]) -> Result<(), CliError> {
     let place = to_be(vault)?;
     for source in sources {
         let source = real(source)?;
@@ -107,16 +107,16 @@ pub fn apart(vault: &Path, sources: &[&Path]) -> Result<(), Failure> {
 }
 
 /// Returns true if `dir`, which need not exist yet, is `of` or lies inside it.
-pub fn is_inside(dir: &Path, of: &Path) -> Result<bool, Failure> {
+pub fn is_inside(dir: &Path, of: &Path) -> Result<bool, CliError> {
     Ok(to_be(dir)?.starts_with(real(of)?))
 }
 
-fn real(path: &Path) -> Result<PathBuf, Failure> {
+fn real(path: &Path) -> Result<PathBuf, CliError> {
     fs::canonicalize(path).map_err(|e| ends_at(path, &e))
 }
 
 /// Canonicalizes a path whose last components need not exist yet.
-fn to_be(path: &Path) -> Result<PathBuf, Failure> {
+fn to_be(path: &Path) -> Result<PathBuf, CliError> {
     let mut known = path;
     while !known.as_os_str().is_empty() && !known.exists() {
         known = known.parent().unwrap_or(Path::new(""));

@@ -10,17 +10,17 @@ use serde::Serialize;
 use zablab_core::storage::backup::{BackupId, NotThere, Restored, Restoring};
 
 use super::PIECE;
-use super::bar::Bar;
+use super::bar::CopyProgress;
 use super::failures::{ends_at, refused, words, words_at};
 use super::places::{is_inside, is_there, make_dirs, remove_made};
 use super::source_dir::listed;
 use super::store_dir::{StoreDir, sync_dir};
-use super::vault::Vault;
+use super::vault::VaultDir;
 use crate::args::RestoreOptions;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 #[derive(Serialize)]
-struct Answer {
+struct RestoreJson {
     restored: bool,
     why: Option<String>,
     backup: BackupId,
@@ -37,8 +37,8 @@ struct Answer {
 }
 
 /// Returns true if the directory was restored.
-pub fn restore(options: &RestoreOptions) -> Result<bool, Failure> {
-    let vault = Vault::read(&options.vault)?;
+pub fn restore(options: &RestoreOptions) -> Result<bool, CliError> {
+    let vault = VaultDir::read(&options.vault)?;
     let id = match options.id() {
         Some(id) => vault.known(id)?.id.clone(),
         None => newest(&vault)?,
@@ -57,7 +57,7 @@ pub fn restore(options: &RestoreOptions) -> Result<bool, Failure> {
 
 /// The newest complete backup. It fails if the vault has complete backups of several data directories, because the choice is
 /// then unclear.
-fn newest(vault: &Vault) -> Result<BackupId, Failure> {
+fn newest(vault: &VaultDir) -> Result<BackupId, CliError> {
     let sources = vault.sources();
     let all = sources.iter().filter_map(|source| vault.newest(source));
     let all: Vec<(&BackupId, &str)> = all.map(|backup| (&backup.id, &*backup.source)).collect();
@@ -73,7 +73,7 @@ fn newest(vault: &Vault) -> Result<BackupId, Failure> {
 }
 
 /// Refuses a target inside the vault, or one where a server's old files would be mixed with the restored ones.
-fn is_free(to: &Path, vault: &Path) -> Result<(), Failure> {
+fn is_free(to: &Path, vault: &Path) -> Result<(), CliError> {
     if is_inside(to, vault)? {
         return Err(refused("a vault is no place to restore to"));
     }
@@ -93,9 +93,9 @@ fn is_free(to: &Path, vault: &Path) -> Result<(), Failure> {
 /// such as a full disk.
 fn place(
     options: &RestoreOptions,
-    vault: &Vault,
+    vault: &VaultDir,
     id: &BackupId,
-) -> Result<Result<Restored, NotThere>, Failure> {
+) -> Result<Result<Restored, NotThere>, CliError> {
     let held = hold(&options.to)?;
     let target = options.to.join("version-2");
     if is_there(&target) {
@@ -119,7 +119,7 @@ fn place(
 }
 
 /// Locks a directory against other restores. Where directories cannot be locked, the restore goes on without a lock.
-fn hold(dir: &Path) -> Result<Option<File>, Failure> {
+fn hold(dir: &Path) -> Result<Option<File>, CliError> {
     let Ok(held) = File::open(dir) else {
         return Ok(None);
     };
@@ -136,10 +136,10 @@ fn hold(dir: &Path) -> Result<Option<File>, Failure> {
 /// Writes the restored files into the staging directory.
 fn write(
     options: &RestoreOptions,
-    vault: &Vault,
+    vault: &VaultDir,
     id: &BackupId,
     staging: &Path,
-) -> Result<Result<Restored, NotThere>, Failure> {
+) -> Result<Result<Restored, NotThere>, CliError> {
     if staging.exists() {
         fs::remove_dir_all(staging).map_err(|e| ends_at(staging, &e))?;
     }
@@ -150,7 +150,7 @@ fn write(
         Err(why) => return Ok(Err(NotThere::Backup(why))),
     };
     let mut work = Restoring::new(links, options.point(), options.keep(), options.epoch);
-    let mut bar = Bar::new(options.progress, 0);
+    let mut bar = CopyProgress::new(options.progress, 0);
     loop {
         match work.advance(&mut store, PIECE) {
             Ok(false) => bar.tell(work.progress(), id),
@@ -169,7 +169,7 @@ fn tell(
     options: &RestoreOptions,
     backup: BackupId,
     done: &Result<Restored, NotThere>,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let dir = options.to.display().to_string();
     let restored = done.as_ref().ok();
     if let Some(r) = restored.filter(|r| r.epoch <= r.verdict.epoch) {
@@ -180,7 +180,7 @@ fn tell(
     }
     let next = restored.map_or(Vec::new(), |_| next(&options.to));
     if options.json {
-        return output::print_json(&Answer {
+        return output::print_json(&RestoreJson {
             next,
             restored: restored.is_some(),
             why: done.as_ref().err().map(ToString::to_string),
@@ -259,6 +259,6 @@ fn is_of_one_owner(_to: &Path) -> bool {
 }
 
 /// Refuses a backup that, together with the backups it builds on, is too large. A restore holds all their files in memory.
-fn fits(vault: &Vault, id: &BackupId) -> Result<(), Failure> {
+fn fits(vault: &VaultDir, id: &BackupId) -> Result<(), CliError> {
     vault.too_long(id).map_or(Ok(()), |why| Err(refused(&why)))
 }

@@ -37,17 +37,17 @@ const FORCED_EVERY: u64 = 32 << 20;
 /// A directory that is written to.
 pub struct StoreDir {
     dir: PathBuf,
-    orders: Option<SyncSender<Order>>,
+    orders: Option<SyncSender<WriterCommand>>,
     digests: bool,
     /// Buffers that the writer has finished with, for reuse.
     spent: Receiver<Vec<u8>>,
     threads: Vec<JoinHandle<()>>,
-    failure: Failure,
+    failure: SharedFault,
 }
 
-type Failure = Arc<Mutex<Option<SourceFault>>>;
+type SharedFault = Arc<Mutex<Option<SourceFault>>>;
 
-enum Order {
+enum WriterCommand {
     Create(PathBuf),
     Write(Vec<u8>),
     /// Asks for the digest of the bytes written since the last `Create`.
@@ -71,7 +71,7 @@ impl StoreDir {
         let (orders, taken) = sync_channel(WAITING);
         let (spend, spent) = sync_channel(2 * WAITING);
         let (force, forced) = sync_channel(FORCING);
-        let failure = Failure::default();
+        let failure = SharedFault::default();
         let place = dir.clone();
         let writer = thread(&failure, move || write_all(&taken, &spend, &force));
         let forcer = thread(&failure, move || force_all(&forced, &place));
@@ -103,20 +103,20 @@ impl StoreDir {
 
     /// Queues a manifest, which is written once all earlier data is on disk.
     pub fn note(&self, manifest: Manifest) -> Result<(), SourceFault> {
-        self.order(Order::Note(Box::new(manifest)))
+        self.order(WriterCommand::Note(Box::new(manifest)))
     }
 
     /// Waits until all files and their directory entries are on disk.
     pub fn settle(&self) -> Result<(), SourceFault> {
         let (tell, told) = sync_channel(1);
-        self.order(Order::Tell(tell))?;
+        self.order(WriterCommand::Tell(tell))?;
         // If a thread has ended early, it has stored its error, which the call to `self.good()` below returns.
         let _ = told.recv();
         self.good()?;
         sync_dir(&self.dir)
     }
 
-    fn order(&self, order: Order) -> Result<(), SourceFault> {
+    fn order(&self, order: WriterCommand) -> Result<(), SourceFault> {
         self.good()?;
         let sent = self.orders.as_ref().map(|orders| orders.send(order));
         match sent {
@@ -142,18 +142,18 @@ impl Drop for StoreDir {
 
 impl Store for StoreDir {
     fn create(&mut self, name: &FileName) -> Result<(), SourceFault> {
-        self.order(Order::Create(self.dir.join(&**name)))
+        self.order(WriterCommand::Create(self.dir.join(&**name)))
     }
 
     fn write(&mut self, _name: &FileName, _at: u64, bytes: &[u8]) -> Result<(), SourceFault> {
         let mut piece = self.spent.try_recv().unwrap_or_default();
         piece.clear();
         piece.extend_from_slice(bytes);
-        self.order(Order::Write(piece))
+        self.order(WriterCommand::Write(piece))
     }
 
     fn finish(&mut self, _name: &FileName) -> Result<(), SourceFault> {
-        self.order(Order::Finish)
+        self.order(WriterCommand::Finish)
     }
 
     fn discard(&mut self, name: &FileName) -> Result<(), SourceFault> {
@@ -182,7 +182,7 @@ impl Store for StoreDir {
 impl Digester for StoreDir {
     fn digest(&mut self) -> Result<String, SourceFault> {
         let (tell, told) = sync_channel(1);
-        self.order(Order::Digest(tell))?;
+        self.order(WriterCommand::Digest(tell))?;
         match told.recv() {
             Ok(digest) => Ok(digest),
             // The hashing thread has ended because the writer or the fsync thread failed.
@@ -194,7 +194,7 @@ impl Digester for StoreDir {
 /// Runs `work` in a thread. An error is stored before the channels in `work` are dropped, so a caller that finds a
 /// channel closed also finds the reason.
 fn thread(
-    failure: &Failure,
+    failure: &SharedFault,
     mut work: impl FnMut() -> Result<(), SourceFault> + Send + 'static,
 ) -> JoinHandle<()> {
     let failure = Arc::clone(failure);
@@ -208,18 +208,18 @@ fn thread(
 }
 
 /// Hashes the bytes and forwards the orders to the writer.
-fn digest_all(orders: &Receiver<Order>, next: &SyncSender<Order>) {
+fn digest_all(orders: &Receiver<WriterCommand>, next: &SyncSender<WriterCommand>) {
     let mut sum = Sum::default();
     while let Ok(order) = orders.recv() {
         match &order {
-            Order::Create(_) => sum = Sum::default(),
-            Order::Write(bytes) => sum.add(bytes),
-            Order::Digest(told) => {
+            WriterCommand::Create(_) => sum = Sum::default(),
+            WriterCommand::Write(bytes) => sum.add(bytes),
+            WriterCommand::Digest(told) => {
                 // The caller may have stopped waiting.
                 let _ = told.send(sum.text());
                 continue;
             }
-            Order::Finish | Order::Note(_) | Order::Tell(_) => {}
+            WriterCommand::Finish | WriterCommand::Note(_) | WriterCommand::Tell(_) => {}
         }
         if next.send(order).is_err() {
             // The writer has ended and stored its error.
@@ -229,24 +229,24 @@ fn digest_all(orders: &Receiver<Order>, next: &SyncSender<Order>) {
 }
 
 /// The file that is being written. `since` counts the bytes since its last fsync was queued.
-struct Open {
+struct FileInProgress {
     path: PathBuf,
     file: File,
     since: u64,
 }
 
 fn write_all(
-    orders: &Receiver<Order>,
+    orders: &Receiver<WriterCommand>,
     spend: &SyncSender<Vec<u8>>,
     force: &SyncSender<Force>,
 ) -> Result<(), SourceFault> {
-    let mut open: Option<Open> = None;
+    let mut open: Option<FileInProgress> = None;
     while let Ok(order) = orders.recv() {
         let mut next = None;
         match order {
-            Order::Create(path) => match create_file(&path) {
+            WriterCommand::Create(path) => match create_file(&path) {
                 Ok(file) => {
-                    open = Some(Open {
+                    open = Some(FileInProgress {
                         path,
                         file,
                         since: 0,
@@ -254,7 +254,7 @@ fn write_all(
                 }
                 Err(e) => return Err(stuck(&path, &e)),
             },
-            Order::Write(bytes) => {
+            WriterCommand::Write(bytes) => {
                 if let Some(open) = &mut open {
                     open.write(&bytes, force)?;
                 }
@@ -262,13 +262,13 @@ fn write_all(
                 let _ = spend.try_send(bytes);
             }
             // The hashing thread answers this order, so the writer has nothing to do.
-            Order::Digest(_) => {}
-            Order::Finish => {
+            WriterCommand::Digest(_) => {}
+            WriterCommand::Finish => {
                 let finished = open.take();
                 next = finished.map(|open| Force::File(open.path, open.file));
             }
-            Order::Note(manifest) => next = Some(Force::Note(manifest)),
-            Order::Tell(told) => next = Some(Force::Tell(told)),
+            WriterCommand::Note(manifest) => next = Some(Force::Note(manifest)),
+            WriterCommand::Tell(told) => next = Some(Force::Tell(told)),
         }
         if let Some(next) = next
             && force.send(next).is_err()
@@ -280,7 +280,7 @@ fn write_all(
     Ok(())
 }
 
-impl Open {
+impl FileInProgress {
     fn write(&mut self, bytes: &[u8], force: &SyncSender<Force>) -> Result<(), SourceFault> {
         let written = self.file.write_all(bytes);
         written.map_err(|e| stuck(&self.path, &e))?;

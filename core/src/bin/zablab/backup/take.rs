@@ -7,19 +7,19 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use serde::Serialize;
 use zablab_core::protocol::Profile;
 use zablab_core::storage::backup::{
-    BackupId, CopyOrder, Heading, Kind, Manifest, Source, State, Step, Stopped, Taking, Way,
-    chain_of,
+    BackupExtent, BackupId, CopyOrder, CopyResult, Heading, Manifest, ManifestState, Source,
+    Stopped, Taking, Way, chain_of,
 };
 
 use super::PIECE;
-use super::bar::Bar;
+use super::bar::CopyProgress;
 use super::failures::{ends_at, refused, words, words_at};
 use super::places::apart;
 use super::source_dir::SourceDir;
 use super::store_dir::StoreDir;
-use super::vault::{Vault, check_name};
+use super::vault::{VaultDir, check_name};
 use crate::args::TakeOptions;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 use crate::server_files::data_dir::version_2;
 use crate::server_files::layout;
 
@@ -30,7 +30,7 @@ const NOTED_EVERY: u64 = 256 << 20;
 
 /// What is printed with `--json`.
 #[derive(Serialize)]
-struct Answer<'a> {
+struct BackupJson<'a> {
     whole: bool,
     resumed: bool,
     zxid: String,
@@ -42,10 +42,10 @@ struct Answer<'a> {
 /// Returns true if the backup was completed.
 pub fn run(
     options: &TakeOptions,
-    kind: Kind,
+    kind: BackupExtent,
     order: CopyOrder,
     parent_id: Option<&str>,
-) -> Result<bool, Failure> {
+) -> Result<bool, CliError> {
     let place = layout::places(&options.server(), Profile::V3_8_0)?.remove(0);
     place.notes.iter().for_each(|note| eprintln!("{note}"));
     let snapshots = version_2(&place.dir)?;
@@ -59,11 +59,11 @@ pub fn run(
     // The canonical path identifies the source, however the user has spelled it.
     let place = fs::canonicalize(&snapshots).map_err(|e| ends_at(&snapshots, &e))?;
     let place = place.display().to_string();
-    if kind == Kind::Incremental && !options.to.exists() {
+    if kind == BackupExtent::Incremental && !options.to.exists() {
         let why = "there is no such vault, and nothing to go on from: take a full one";
         return Err(ends_at(&options.to, &why));
     }
-    let mut vault = Vault::change(&options.to)?;
+    let mut vault = VaultDir::change(&options.to)?;
     let (mut work, resumed) = begin(
         options,
         kind,
@@ -81,7 +81,7 @@ pub fn run(
     }
     let why = stopped.map(|why| why.to_string());
     if options.json {
-        output::print_json(&Answer {
+        output::print_json(&BackupJson {
             whole,
             resumed,
             zxid: format!("{:#x}", manifest.zxid().0),
@@ -96,25 +96,25 @@ pub fn run(
 }
 
 /// A backup in progress, and the directory that it is written to.
-struct Work {
+struct RunningBackup {
     taking: Taking,
     store: StoreDir,
 }
 
 fn begin(
     options: &TakeOptions,
-    kind: Kind,
+    kind: BackupExtent,
     way: Way,
     parent_id: Option<&str>,
-    vault: &mut Vault,
+    vault: &mut VaultDir,
     source: &str,
-) -> Result<(Work, bool), Failure> {
+) -> Result<(RunningBackup, bool), CliError> {
     let known = match &options.id {
         Some(id) => vault.get(id),
         None => vault.interrupted(kind, way, source, parent_id),
     };
     match known.cloned() {
-        Some(known) if matches!(known.state, State::Taking { .. }) => {
+        Some(known) if matches!(known.state, ManifestState::Taking { .. }) => {
             let same = known.source == source && known.kind == kind && known.way == way;
             if !same || parent_id.is_some_and(|id| known.parent.as_deref() != Some(id)) {
                 return Err(refused(&format!(
@@ -128,7 +128,7 @@ fn begin(
             let taking = Taking::resume(known.clone(), &mut store);
             let taking = taking.map_err(|why| refused(&why.to_string()))?;
             let taking = on_its_base(taking, vault, known.parent.as_ref());
-            return Ok((Work { taking, store }, true));
+            return Ok((RunningBackup { taking, store }, true));
         }
         Some(known) if known.is_whole() => {
             return Err(refused(&format!("there is already a backup {}", known.id)));
@@ -137,8 +137,8 @@ fn begin(
         Some(_) | None => {}
     }
     let before = match kind {
-        Kind::Full => None,
-        Kind::Incremental => Some(parent(parent_id, vault, source)?.clone()),
+        BackupExtent::Full => None,
+        BackupExtent::Incremental => Some(parent(parent_id, vault, source)?.clone()),
     };
     vault.clear(source)?;
     let id = options.id.clone();
@@ -160,13 +160,13 @@ fn begin(
     let dir = vault.begin(&taking.manifest(now_ms()))?;
     vault.tell_busy(&id)?;
     let store = StoreDir::digesting(dir);
-    Ok((Work { taking, store }, false))
+    Ok((RunningBackup { taking, store }, false))
 }
 
 /// Tells the incremental backup `taking` which full backup it ultimately builds on. That backup is found by following the
 /// parent links from `parent`. If a backup in the chain is missing, `taking` is returned unchanged, and `backup verify`
 /// reports the problem later.
-fn on_its_base(taking: Taking, vault: &Vault, parent: Option<&BackupId>) -> Taking {
+fn on_its_base(taking: Taking, vault: &VaultDir, parent: Option<&BackupId>) -> Taking {
     let chain = parent.and_then(|parent| chain_of(parent, |id| vault.get(id).cloned()).ok());
     match chain.as_deref() {
         Some([full, ..]) => taking.on_base(full),
@@ -174,7 +174,11 @@ fn on_its_base(taking: Taking, vault: &Vault, parent: Option<&BackupId>) -> Taki
     }
 }
 
-fn parent<'a>(id: Option<&str>, vault: &'a Vault, source: &str) -> Result<&'a Manifest, Failure> {
+fn parent<'a>(
+    id: Option<&str>,
+    vault: &'a VaultDir,
+    source: &str,
+) -> Result<&'a Manifest, CliError> {
     let found = match id {
         Some(id) => vault.get(id).filter(|backup| backup.is_whole()),
         None => vault.newest(source),
@@ -185,21 +189,21 @@ fn parent<'a>(id: Option<&str>, vault: &'a Vault, source: &str) -> Result<&'a Ma
     })
 }
 
-fn nothing_before(source: &str) -> Failure {
+fn nothing_before(source: &str) -> CliError {
     refused(&format!(
         "there is no whole backup of {source} to go on from: take a full one"
     ))
 }
 
-impl Work {
+impl RunningBackup {
     /// Copies all files. Returns `None` when done, or the reason why the backup was given up.
     fn copy(
         &mut self,
         source: &SourceDir,
         options: &TakeOptions,
-    ) -> Result<Option<Box<dyn std::fmt::Display>>, Failure> {
+    ) -> Result<Option<Box<dyn std::fmt::Display>>, CliError> {
         let (before, _) = self.taking.progress();
-        let mut bar = Bar::new(options.progress, before);
+        let mut bar = CopyProgress::new(options.progress, before);
         let started = Instant::now();
         let (mut copied, mut noted) = (0, 0);
         let piece = options
@@ -207,7 +211,7 @@ impl Work {
             .map_or(PIECE, |rate| (rate / 20).clamp(1, PIECE));
         loop {
             match self.taking.advance(source, &mut self.store, piece) {
-                Ok(Step::Copied {
+                Ok(CopyResult::Copied {
                     file,
                     bytes,
                     finished,
@@ -224,11 +228,11 @@ impl Work {
                         std::thread::sleep(due.saturating_sub(started.elapsed()));
                     }
                 }
-                Ok(Step::PassedOver { file }) => {
+                Ok(CopyResult::PassedOver { file }) => {
                     bar.close();
                     eprintln!("{file} is no good snapshot; the next older one is taken");
                 }
-                Ok(Step::Whole) => {
+                Ok(CopyResult::Whole) => {
                     bar.end(self.taking.progress(), "whole");
                     self.end()?;
                     return Ok(None);
@@ -245,13 +249,13 @@ impl Work {
     }
 
     /// Queues a write of the manifest with the progress so far.
-    fn note(&self) -> Result<(), Failure> {
+    fn note(&self) -> Result<(), CliError> {
         let noted = self.store.note(self.taking.manifest(now_ms()));
         noted.map_err(|fault| words(&fault))
     }
 
     /// Waits until all files and the manifest are on disk.
-    fn end(&self) -> Result<(), Failure> {
+    fn end(&self) -> Result<(), CliError> {
         self.note()?;
         self.store.settle().map_err(|fault| words(&fault))
     }
@@ -259,7 +263,7 @@ impl Work {
 
 /// Warns if the log directory has no logs, or if the snapshot directory holds logs that will not be copied. The backup would then
 /// lack the newest writes, and no later check can detect that.
-fn tell_of_logs(source: &SourceDir, snapshots: &Path, logs: &Path) -> Result<(), Failure> {
+fn tell_of_logs(source: &SourceDir, snapshots: &Path, logs: &Path) -> Result<(), CliError> {
     let names = source.names().map_err(|e| words(&e))?;
     if !names.iter().any(|name| name.starts_with("log.")) {
         let dir = logs.display();
@@ -280,8 +284,8 @@ fn tell_of_logs(source: &SourceDir, snapshots: &Path, logs: &Path) -> Result<(),
 
 /// Warns if the backup, together with those it builds on, has become too large to restore, so that the user learns this before a
 /// restore is needed.
-fn tell_of_size(vault: &Path, id: &BackupId) -> Result<(), Failure> {
-    if let Some(why) = Vault::read(vault)?.too_long(id) {
+fn tell_of_size(vault: &Path, id: &BackupId) -> Result<(), CliError> {
+    if let Some(why) = VaultDir::read(vault)?.too_long(id) {
         eprintln!("{why}");
     }
     Ok(())

@@ -20,7 +20,8 @@ use std::time::Duration;
 
 use serde::Serialize;
 use zablab_core::storage::backup::{
-    BackupId, Kind, Link, Links, Manifest, NotRestorable, SourceFault, State, Way, chain_of,
+    BackupExtent, BackupId, Link, Links, Manifest, ManifestState, NotRestorable, SourceFault, Way,
+    chain_of,
 };
 
 use super::failures::{ends_at, failed, refused, words};
@@ -28,7 +29,7 @@ use super::manifest_file::{self, MANIFEST, UNFINISHED};
 use super::places::{is_there, make_dirs, open_lock};
 use super::source_dir::SourceDir;
 use super::store_dir::sync_dir;
-use crate::output::Failure;
+use crate::output::CliError;
 use crate::server_files::data_dir::CONTENT_MAX;
 
 const TAKING: &str = ".taking";
@@ -40,32 +41,32 @@ const NAME_MAX: usize = 64;
 const LOCK_TRIES: u32 = 4;
 const LOCK_WAIT: Duration = Duration::from_millis(25);
 
-pub struct Vault {
+pub struct VaultDir {
     dir: PathBuf,
     /// The backups, sorted by start time.
-    backups: Vec<Kept>,
-    unreadable: Vec<Unreadable>,
+    backups: Vec<StoredBackup>,
+    unreadable: Vec<UnreadableBackup>,
     /// The backup that another process is taking right now.
     busy: Option<String>,
     lock: Option<File>,
 }
 
 /// A backup and its directory.
-struct Kept {
+struct StoredBackup {
     manifest: Manifest,
     dir: PathBuf,
 }
 
 /// A directory that has a manifest but cannot be used as a backup.
 #[derive(Serialize)]
-pub struct Unreadable {
+pub struct UnreadableBackup {
     pub name: String,
     pub why: String,
 }
 
-impl Vault {
+impl VaultDir {
     /// Opens a vault for reading.
-    pub fn read(dir: &Path) -> Result<Self, Failure> {
+    pub fn read(dir: &Path) -> Result<Self, CliError> {
         if !dir.is_dir() {
             return Err(ends_at(dir, &"there is no such vault"));
         }
@@ -76,7 +77,7 @@ impl Vault {
     }
 
     /// Locks a vault for writing, and creates it if needed.
-    pub fn change(dir: &Path) -> Result<Self, Failure> {
+    pub fn change(dir: &Path) -> Result<Self, CliError> {
         if is_there(dir) && !dir.is_dir() {
             return Err(ends_at(dir, &"a vault is a directory, and this is none"));
         }
@@ -105,7 +106,7 @@ impl Vault {
         }
     }
 
-    fn open(dir: &Path) -> Result<Self, Failure> {
+    fn open(dir: &Path) -> Result<Self, CliError> {
         let mut vault = Self {
             dir: dir.to_path_buf(),
             backups: Vec::new(),
@@ -125,7 +126,7 @@ impl Vault {
         for dir in dirs {
             vault.look_at(dir);
         }
-        let order = |kept: &Kept| (kept.manifest.started_ms, kept.manifest.id.clone());
+        let order = |kept: &StoredBackup| (kept.manifest.started_ms, kept.manifest.id.clone());
         vault.backups.sort_by_key(order);
         Ok(vault)
     }
@@ -144,15 +145,15 @@ impl Vault {
             Ok(Some(manifest)) if self.get(&manifest.id).is_some() => {
                 format!("there is a backup {} already", manifest.id)
             }
-            Ok(Some(manifest)) => return self.backups.push(Kept { manifest, dir }),
+            Ok(Some(manifest)) => return self.backups.push(StoredBackup { manifest, dir }),
             Err(why) => format!("{MANIFEST}: {why}"),
         };
-        self.unreadable.push(Unreadable { name, why });
+        self.unreadable.push(UnreadableBackup { name, why });
     }
 
-    fn name_what_is_whole(&mut self) -> Result<(), Failure> {
+    fn name_what_is_whole(&mut self) -> Result<(), CliError> {
         for at in 0..self.backups.len() {
-            let Kept { manifest, dir } = &self.backups[at];
+            let StoredBackup { manifest, dir } = &self.backups[at];
             let named = self.dir.join(&*manifest.id);
             if !manifest.is_whole() || *dir == named {
                 continue;
@@ -173,7 +174,7 @@ impl Vault {
         self.backups.iter().map(|kept| &kept.manifest)
     }
 
-    pub fn unreadable(&self) -> &[Unreadable] {
+    pub fn unreadable(&self) -> &[UnreadableBackup] {
         &self.unreadable
     }
 
@@ -186,7 +187,7 @@ impl Vault {
         self.kept(id).map(|kept| &kept.manifest)
     }
 
-    fn kept(&self, id: &str) -> Option<&Kept> {
+    fn kept(&self, id: &str) -> Option<&StoredBackup> {
         self.backups.iter().find(|kept| &*kept.manifest.id == id)
     }
 
@@ -216,23 +217,23 @@ impl Vault {
     /// The latest interrupted backup with this kind, copy order and source, and with this parent if one is given.
     pub fn interrupted(
         &self,
-        kind: Kind,
+        kind: BackupExtent,
         way: Way,
         source: &str,
         parent: Option<&str>,
     ) -> Option<&Manifest> {
         self.backups().rfind(|backup| {
-            let taking = matches!(backup.state, State::Taking { .. });
+            let taking = matches!(backup.state, ManifestState::Taking { .. });
             let same = backup.kind == kind && backup.way == way && backup.source == source;
             taking && same && parent.is_none_or(|parent| backup.parent.as_deref() == Some(parent))
         })
     }
 
     /// An unused name, such as `full-3`.
-    pub fn free_name(&self, kind: Kind) -> String {
+    pub fn free_name(&self, kind: BackupExtent) -> String {
         let word = match kind {
-            Kind::Full => "full",
-            Kind::Incremental => "inc",
+            BackupExtent::Full => "full",
+            BackupExtent::Incremental => "inc",
         };
         let mut names = (self.backups.len() + 1..).map(|n| format!("{word}-{n}"));
         let free = |name: &String| {
@@ -245,9 +246,9 @@ impl Vault {
     }
 
     /// Removes the permanently failed backups of the data directory `source`. They can never be completed.
-    pub fn clear(&mut self, source: &str) -> Result<(), Failure> {
-        let given_up = |kept: &Kept| {
-            let broken = matches!(kept.manifest.state, State::Broken(_));
+    pub fn clear(&mut self, source: &str) -> Result<(), CliError> {
+        let given_up = |kept: &StoredBackup| {
+            let broken = matches!(kept.manifest.state, ManifestState::Broken(_));
             broken
                 && kept.manifest.source == source
                 && kept.dir == self.taking_dir(&kept.manifest.id)
@@ -264,7 +265,7 @@ impl Vault {
     }
 
     /// Creates the directory of a new backup, with only its manifest in it.
-    pub fn begin(&mut self, manifest: &Manifest) -> Result<PathBuf, Failure> {
+    pub fn begin(&mut self, manifest: &Manifest) -> Result<PathBuf, CliError> {
         let id = &*manifest.id;
         check_name(id)?;
         let (taking, beginning) = (
@@ -293,7 +294,7 @@ impl Vault {
     }
 
     /// Writes the name of the current backup into the lock file, for readers of the vault.
-    pub fn tell_busy(&mut self, id: &str) -> Result<(), Failure> {
+    pub fn tell_busy(&mut self, id: &str) -> Result<(), CliError> {
         let told = self
             .lock
             .as_mut()
@@ -329,9 +330,9 @@ impl Vault {
     }
 }
 
-impl Vault {
+impl VaultDir {
     /// Like `get`, but with an error that says why there is no such backup.
-    pub fn known(&self, id: &str) -> Result<&Manifest, Failure> {
+    pub fn known(&self, id: &str) -> Result<&Manifest, CliError> {
         let mut unreadable = self.unreadable.iter();
         let unreadable = unreadable.find(|one| one.name == id);
         self.get(id).ok_or_else(|| match unreadable {
@@ -363,7 +364,7 @@ fn busy(dir: &Path) -> Option<String> {
 }
 
 /// Refuses a name that is not safe as a directory name in the vault.
-pub fn check_name(id: &str) -> Result<(), Failure> {
+pub fn check_name(id: &str) -> Result<(), CliError> {
     let fits = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     let good = id.len() <= NAME_MAX
         && id.starts_with(|c: char| c.is_ascii_alphanumeric())

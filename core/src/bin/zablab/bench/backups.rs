@@ -20,8 +20,8 @@ use zablab_core::model::{Txn, TxnBody, TxnHeader, Zxid};
 use zablab_core::storage::{encode_txn, log_writer, snapshot};
 use zablab_core::tree::Database;
 
-use super::figure::{Figure, median};
-use crate::output::Failure;
+use super::figure::{Measurement, median};
+use crate::output::CliError;
 
 /// The size of the whole log in bytes.
 const SIZE: u64 = 1_000_000_000;
@@ -31,22 +31,22 @@ const FILE: u64 = 128 << 20;
 const DATA: usize = 1_000;
 
 /// Returns the speeds, their ratios to `cp` and `sync`, and the peak memory.
-pub fn figures(dir: &Path, runs: usize) -> Result<Vec<Figure>, Failure> {
+pub fn figures(dir: &Path, runs: usize) -> Result<Vec<Measurement>, CliError> {
     let room = dir.join("zablab-bench");
     // The folder is deleted afterwards, so it must not be one that the user already has.
     let made = fs::create_dir_all(dir).and_then(|()| fs::create_dir(&room));
     made.map_err(|e| {
         let room = room.display();
-        Failure::Input(format!("cannot create {room}: {e}; name another directory"))
+        CliError::Input(format!("cannot create {room}: {e}; name another directory"))
     })?;
     let done = measured(&room, runs);
     let removed = fs::remove_dir_all(&room);
-    let figures = done.map_err(|e| Failure::Input(format!("{}: {e}", room.display())))?;
-    removed.map_err(|e| Failure::Input(format!("{}: {e}", room.display())))?;
+    let figures = done.map_err(|e| CliError::Input(format!("{}: {e}", room.display())))?;
+    removed.map_err(|e| CliError::Input(format!("{}: {e}", room.display())))?;
     Ok(figures)
 }
 
-fn measured(room: &Path, runs: usize) -> std::io::Result<Vec<Figure>> {
+fn measured(room: &Path, runs: usize) -> std::io::Result<Vec<Measurement>> {
     let source = room.join("source/version-2");
     fs::create_dir_all(&source)?;
     fs::write(source.join("snapshot.0"), snapshot::whole(&Database::new()))?;
@@ -90,8 +90,8 @@ fn measured(room: &Path, runs: usize) -> std::io::Result<Vec<Figure>> {
     let ((verify, verify_memory), (restore, restore_memory)) =
         (measure(&mut tried)?, measure(&mut restored)?);
     let [copy, full, increment] = [copies, fulls, increments].map(|rates| median(&rates));
-    let share = |what, rate| Figure::at_least(what, (rate / copy, "x"), [Some(0.6), None]);
-    let speed = |what, rate| Figure::at_least(what, (rate, "MB/s"), [None, None]);
+    let share = |what, rate| Measurement::at_least(what, (rate / copy, "x"), [Some(0.6), None]);
+    let speed = |what, rate| Measurement::at_least(what, (rate, "MB/s"), [None, None]);
     Ok(vec![
         speed(("copy", "cp and sync, a gigabyte"), copy),
         speed(("full", "full backup of it"), full),
@@ -119,9 +119,13 @@ fn measured(room: &Path, runs: usize) -> std::io::Result<Vec<Figure>> {
     ])
 }
 
-fn mebibytes(what: (&'static str, &'static str), kilobytes: u64, budget: Option<f64>) -> Figure {
+fn mebibytes(
+    what: (&'static str, &'static str),
+    kilobytes: u64,
+    budget: Option<f64>,
+) -> Measurement {
     let value = kilobytes as f64 / 1_024.0;
-    Figure::at_most(what, (value, "MiB"), [budget, None])
+    Measurement::at_most(what, (value, "MiB"), [budget, None])
 }
 
 /// Returns the speed in MB/s and the peak memory in kilobytes.

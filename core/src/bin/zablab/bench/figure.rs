@@ -5,7 +5,7 @@ use serde::Serialize;
 /// One benchmark result, with the limit that it must meet (its budget) and the value that it aims for (its goal).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Figure {
+pub struct Measurement {
     /// The identifier in JSON.
     pub name: &'static str,
     /// The description in the table.
@@ -26,7 +26,7 @@ enum Better {
     Less,
 }
 
-impl Figure {
+impl Measurement {
     /// A figure that must be at least its budget. `limits` holds the budget and the goal, in that order.
     pub fn at_least(
         (name, what): (&'static str, &'static str),

@@ -17,13 +17,13 @@ mod runs;
 use serde::Serialize;
 use zablab_core::history::{Keep, Timeline};
 
-use self::figure::{Figure, fastest, median, percentile};
+use self::figure::{Measurement, fastest, median, percentile};
 use crate::args::BenchOptions;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 #[derive(Serialize)]
-struct Report {
-    figures: Vec<Figure>,
+struct BenchReport {
+    figures: Vec<Measurement>,
     /// True when no budget is missed.
     ok: bool,
 }
@@ -49,18 +49,18 @@ const BYTES: [Option<f64>; 2] = [Some(200.0), Some(64.0)];
 const SEEK: [Option<f64>; 2] = [Some(5.0), Some(5.0)];
 
 /// Runs the benchmarks and prints the results. Always returns true, because a missed budget does not fail the command.
-pub fn run(options: &BenchOptions) -> Result<bool, Failure> {
+pub fn run(options: &BenchOptions) -> Result<bool, CliError> {
     let mut figures = Vec::new();
-    let mut tell = |more: Vec<Figure>| -> Result<(), Failure> {
+    let mut tell = |more: Vec<Measurement>| -> Result<(), CliError> {
         if !options.json {
-            let lines: String = more.iter().map(Figure::line).collect();
+            let lines: String = more.iter().map(Measurement::line).collect();
             output::print(&lines)?;
         }
         figures.extend(more);
         Ok(())
     };
     if !options.json {
-        output::print(&Figure::heading())?;
+        output::print(&Measurement::heading())?;
     }
     if let Some(dir) = &options.backup {
         tell(backups::figures(dir, options.runs)?)?;
@@ -74,13 +74,13 @@ pub fn run(options: &BenchOptions) -> Result<bool, Failure> {
     }
     let ok = figures.iter().all(|f| f.ok != Some(false));
     if options.json {
-        output::print_json(&Report { figures, ok })?;
+        output::print_json(&BenchReport { figures, ok })?;
     }
     Ok(true)
 }
 
 /// Measures the memory needed to keep a run's past steps: in an idle run, with a steady writer, and with a burst of writes.
-fn histories() -> Vec<Figure> {
+fn histories() -> Vec<Measurement> {
     let mut kept = Vec::new();
     let mut figures = Vec::new();
     let mut measure = |(measured, estimate), work: &dyn Fn(&mut Timeline)| {
@@ -92,10 +92,10 @@ fn histories() -> Vec<Figure> {
         let bytes = |all: u64| (all as f64 / full.len() as f64, "B/event");
         if let (Some(with), Some(without)) = (with, without) {
             let value = bytes(with.saturating_sub(without));
-            figures.push(Figure::at_most(measured, value, BYTES));
+            figures.push(Measurement::at_most(measured, value, BYTES));
         }
         let value = bytes(full.bytes_retained() as u64);
-        figures.push(Figure::at_most(estimate, value, BYTES));
+        figures.push(Measurement::at_most(estimate, value, BYTES));
         kept.push((bare, full));
     };
     let idle = |run: &mut Timeline| runs::go_on(run, LONG);
@@ -133,7 +133,7 @@ fn histories() -> Vec<Figure> {
 
 /// Measures events per second in an idle run, with 5,000 znodes, and with a steady writer. The three alternate, so that a busy
 /// machine slows them alike.
-fn speeds(runs: usize) -> Vec<Figure> {
+fn speeds(runs: usize) -> Vec<Measurement> {
     let mut idle = runs::standing();
     let mut full = runs::holding(WRITES);
     let (mut idles, mut fulls, mut writings) = (Vec::new(), Vec::new(), Vec::new());
@@ -148,17 +148,17 @@ fn speeds(runs: usize) -> Vec<Figure> {
     let [idle, full, writing] = [idles, fulls, writings].map(|rates| median(&rates));
     let events = "events/s";
     vec![
-        Figure::at_least(
+        Measurement::at_least(
             ("idle", "5 servers idle, checks and history on"),
             (idle, events),
             [Some(300_000.0), Some(1_000_000.0)],
         ),
-        Figure::at_least(
+        Measurement::at_least(
             ("holding", "the same while holding 5,000 writes"),
             (full, events),
             [None, None],
         ),
-        Figure::at_most(
+        Measurement::at_most(
             (
                 "holding-times",
                 "times slower with 5,000 writes held than without",
@@ -166,7 +166,7 @@ fn speeds(runs: usize) -> Vec<Figure> {
             (idle / full, "x"),
             [Some(2.0), Some(1.2)],
         ),
-        Figure::at_least(
+        Measurement::at_least(
             ("writing", "the same while writing: a write every 20 events"),
             (writing, events),
             [None, None],
@@ -175,7 +175,7 @@ fn speeds(runs: usize) -> Vec<Figure> {
 }
 
 /// The time to seek to a random step, and to step back.
-fn looks() -> Vec<Figure> {
+fn looks() -> Vec<Measurement> {
     let mut steady = runs::standing();
     runs::write_steadily(&mut steady, LONG, 60);
     let mut flood = runs::standing();
@@ -192,7 +192,7 @@ fn looks() -> Vec<Figure> {
     let flooded = fastest(REPEATS, || runs::seeks(&mut flood.clone(), LOOKS));
     let far = fastest(REPEATS, || runs::seeks(&mut longest.clone(), LOOKS));
     let at_most = |what, times: &[f64], hundredths, limits| {
-        Figure::at_most(what, (percentile(times, hundredths), "ms"), limits)
+        Measurement::at_most(what, (percentile(times, hundredths), "ms"), limits)
     };
     vec![
         at_most(
@@ -227,16 +227,16 @@ fn looks() -> Vec<Figure> {
 }
 
 /// How fast a log is replayed, with large and with small records.
-fn replays(runs: usize) -> Vec<Figure> {
+fn replays(runs: usize) -> Vec<Measurement> {
     let speed = |data| median(&(0..runs).map(|_| disks::replay(data)).collect::<Vec<_>>());
     let unit = "MB/s";
     vec![
-        Figure::at_least(
+        Measurement::at_least(
             ("replay", "recovery, 64 MiB of log, 1,000 bytes a record"),
             (speed(1_000), unit),
             [Some(200.0), None],
         ),
-        Figure::at_least(
+        Measurement::at_least(
             (
                 "replay-small",
                 "recovery, 64 MiB of log, 100 bytes a record",
@@ -248,12 +248,12 @@ fn replays(runs: usize) -> Vec<Figure> {
 }
 
 /// Measures the time from inserting a command at a past step, which forks the run, to the first frame of the new branch.
-fn edits() -> Vec<Figure> {
+fn edits() -> Vec<Measurement> {
     let lab = runs::lab(LONG);
     let times = fastest(REPEATS, || runs::edits(&lab, EDITS));
     let limits = [Some(16.0), Some(16.0)];
     vec![
-        Figure::at_most(
+        Measurement::at_most(
             (
                 "edit-p50",
                 "edit in the past to first frame, 100,000 events: p50",
@@ -261,7 +261,7 @@ fn edits() -> Vec<Figure> {
             (median(&times), "ms"),
             limits,
         ),
-        Figure::at_most(
+        Measurement::at_most(
             (
                 "edit-p99",
                 "edit in the past to first frame, 100,000 events: p99",

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use zablab_core::storage::Image;
 
-use super::numbers::Numbers;
-use crate::output::Failure;
-use crate::server_files::layout::{self, Member, ServerDirs};
+use super::numbers::ServerNumbers;
+use crate::output::CliError;
+use crate::server_files::layout::{self, ServerDirs, ServerFolder};
 
 /// The disk of one server.
-pub struct Disk {
+pub struct BootDisk {
     pub image: Arc<Image>,
     pub notes: Vec<String>,
     /// Whether a real server would refuse to start before reading these files, for example because of a configuration error.
@@ -20,17 +20,17 @@ pub struct Disk {
 ///
 /// If every directory has a distinct `myid`, that is its server's number. Otherwise they are numbered in the order
 /// given.
-pub fn read(places: &[ServerDirs]) -> Result<(Numbers, Vec<Disk>), Failure> {
+pub fn read(places: &[ServerDirs]) -> Result<(ServerNumbers, Vec<BootDisk>), CliError> {
     let members = places.iter().map(layout::member);
-    let members: Vec<Member> = members.collect::<Result<_, _>>()?;
+    let members: Vec<ServerFolder> = members.collect::<Result<_, _>>()?;
     let myids: Vec<Option<i64>> = members.iter().map(|member| member.myid).collect();
-    let mut members: Vec<(usize, Member)> = members.into_iter().enumerate().collect();
-    let own = Numbers::of(&myids);
+    let mut members: Vec<(usize, ServerFolder)> = members.into_iter().enumerate().collect();
+    let own = ServerNumbers::of(&myids);
     if own.is_some() {
         members.sort_by_key(|(_, member)| member.myid);
     }
-    let numbers = own.unwrap_or_else(|| Numbers::counted(places.len()));
-    let disk = |(at, (place, member)): (usize, (usize, Member))| {
+    let numbers = own.unwrap_or_else(|| ServerNumbers::counted(places.len()));
+    let disk = |(at, (place, member)): (usize, (usize, ServerFolder))| {
         let name = &places[place].name;
         let mut notes = member.notes;
         let faults = member.faults.iter().map(ToString::to_string);
@@ -52,7 +52,7 @@ pub fn read(places: &[ServerDirs]) -> Result<(Numbers, Vec<Disk>), Failure> {
             }
             _ => {}
         }
-        Disk {
+        BootDisk {
             image: Arc::new(Image::new(name, member.dir.files)),
             notes,
             is_refused: !refusals.is_empty(),
@@ -64,7 +64,7 @@ pub fn read(places: &[ServerDirs]) -> Result<(Numbers, Vec<Disk>), Failure> {
 
 /// The simulation makes each directory one voter and uses majority quorums. Returns a warning if a server's configuration lists
 /// different voters or uses quorum groups.
-pub fn other_members(places: &[ServerDirs], numbers: &Numbers) -> Option<String> {
+pub fn other_members(places: &[ServerDirs], numbers: &ServerNumbers) -> Option<String> {
     let configs = places.iter().filter_map(|place| place.config.as_ref());
     let mut configs = configs.filter(|config| config.is_member);
     let other = configs.find(|config| {

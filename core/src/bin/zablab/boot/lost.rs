@@ -17,7 +17,7 @@ use zablab_core::tree::{DataTree, NodeOwner, NodeStat, Znode, path};
 const NAMED: usize = 20;
 
 /// What a data directory held before the simulated ensemble was started from it.
-pub struct Before {
+pub struct StateBeforeBoot {
     pub number: i64,
     /// `None` if a server cannot start from the directory.
     pub tree: Option<DataTree>,
@@ -28,7 +28,7 @@ pub struct Before {
 /// What became of a znode.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
-enum Kind {
+enum LossKind {
     /// The znode is lost.
     Znode,
     /// The znode is there, and has lost its last value.
@@ -42,8 +42,8 @@ enum Kind {
 /// Znodes that the same servers had, and that suffered the same kind of loss.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Loss {
-    kind: Kind,
+pub struct LostZnodes {
+    kind: LossKind,
     count: usize,
     /// The first `NAMED` paths.
     paths: Vec<String>,
@@ -53,13 +53,13 @@ pub struct Loss {
 }
 
 /// The transactions that the leader is known to have.
-struct History {
+struct LeaderHistory {
     /// The time of each record, which distinguishes it from a record of another ensemble with the same zxid.
     records: BTreeMap<Zxid, i64>,
     snapshots: BTreeSet<Zxid>,
 }
 
-impl Before {
+impl StateBeforeBoot {
     pub fn new(number: i64, tree: Option<DataTree>, files: &impl ReadFiles) -> Self {
         let is_untouched = |tree: &DataTree| {
             let mut stats = tree.iter().filter(|(path, _)| &***path != path::CONFIG);
@@ -76,12 +76,16 @@ impl Before {
 
 /// The data that the directories had and the tree `now` lacks, with the worst losses first. `files` are the files of the server
 /// that holds `now`.
-pub fn losses(before: &[Before], now: &DataTree, files: &impl ReadFiles) -> Vec<Loss> {
-    let history = History {
+pub fn losses(
+    before: &[StateBeforeBoot],
+    now: &DataTree,
+    files: &impl ReadFiles,
+) -> Vec<LostZnodes> {
+    let history = LeaderHistory {
         records: records(files).collect(),
         snapshots: whole_snapshots(files, true).iter().map(|it| it.0).collect(),
     };
-    let mut had: BTreeMap<(Kind, &str), Vec<i64>> = BTreeMap::new();
+    let mut had: BTreeMap<(LossKind, &str), Vec<i64>> = BTreeMap::new();
     for directory in before {
         let Some(tree) = &directory.tree else {
             continue;
@@ -90,26 +94,30 @@ pub fn losses(before: &[Before], now: &DataTree, files: &impl ReadFiles) -> Vec<
             had.entry((kind, path)).or_default().push(directory.number);
         }
     }
-    let mut alike: BTreeMap<(Kind, Vec<i64>), Vec<&str>> = BTreeMap::new();
+    let mut alike: BTreeMap<(LossKind, Vec<i64>), Vec<&str>> = BTreeMap::new();
     for ((kind, path), servers) in had {
         alike.entry((kind, servers)).or_default().push(path);
     }
     let with_data = before.iter().filter(|it| !it.is_empty).count();
-    let loss = |((kind, had_by), paths): ((Kind, Vec<i64>), Vec<&str>)| Loss {
+    let loss = |((kind, had_by), paths): ((LossKind, Vec<i64>), Vec<&str>)| LostZnodes {
         kind,
         count: paths.len(),
         paths: paths.into_iter().take(NAMED).map(str::to_owned).collect(),
-        majority: kind != Kind::Unknown && had_by.len() > with_data / 2,
+        majority: kind != LossKind::Unknown && had_by.len() > with_data / 2,
         had_by,
     };
-    let mut losses: Vec<Loss> = alike.into_iter().map(loss).collect();
+    let mut losses: Vec<LostZnodes> = alike.into_iter().map(loss).collect();
     losses.sort_by_key(|loss| !loss.majority);
     losses
 }
 
 /// Finds the znodes of `then` that `now` has lost or rolled back. Ephemeral znodes are left out, because they end with their
 /// sessions anyway.
-fn fates<'a>(then: &'a DataTree, now: &DataTree, history: &History) -> BTreeMap<&'a str, Kind> {
+fn fates<'a>(
+    then: &'a DataTree,
+    now: &DataTree,
+    history: &LeaderHistory,
+) -> BTreeMap<&'a str, LossKind> {
     let mut fates = BTreeMap::new();
     // The iteration visits a parent before its children, so the parent's result is already known.
     for (path, old) in then.iter() {
@@ -121,12 +129,12 @@ fn fates<'a>(then: &'a DataTree, now: &DataTree, history: &History) -> BTreeMap<
             Some(new) => changed(old, new, history),
             None => {
                 let parent = path::ancestors(path).next().unwrap_or(path::ROOT);
-                let is_lost = fates.get(parent) == Some(&Kind::Znode);
+                let is_lost = fates.get(parent) == Some(&LossKind::Znode);
                 match history.has(old.stat.czxid, old.stat.ctime) {
                     Some(true) => None,
-                    Some(false) => Some(Kind::Znode),
-                    None if is_lost || never_deleted(path, &old.stat, now) => Some(Kind::Znode),
-                    None => Some(Kind::Unknown),
+                    Some(false) => Some(LossKind::Znode),
+                    None if is_lost || never_deleted(path, &old.stat, now) => Some(LossKind::Znode),
+                    None => Some(LossKind::Unknown),
                 }
             }
         };
@@ -140,16 +148,16 @@ fn is_same(old: &NodeStat, new: &NodeStat) -> bool {
     (old.czxid, old.ctime) == (new.czxid, new.ctime)
 }
 
-fn changed(old: &Znode, new: &Znode, history: &History) -> Option<Kind> {
+fn changed(old: &Znode, new: &Znode, history: &LeaderHistory) -> Option<LossKind> {
     let (was, is) = (&old.stat, &new.stat);
     let is_no_later = is.version <= was.version || is.mzxid <= was.mzxid;
     let is_foreign = was.version > 0 && history.has(was.mzxid, was.mtime) == Some(false);
     // Only a value that a transaction wrote can be lost. Quota usage, which each server computes for itself, may differ harmlessly.
     let is_written = was.mzxid > Zxid::ZERO && (was.mzxid, was.mtime) != (is.mzxid, is.mtime);
     if is_written && old.data != new.data && (is_no_later || is_foreign) {
-        Some(Kind::Value)
+        Some(LossKind::Value)
     } else {
-        (is.aversion < was.aversion).then_some(Kind::Acl)
+        (is.aversion < was.aversion).then_some(LossKind::Acl)
     }
 }
 
@@ -169,7 +177,7 @@ fn never_deleted(path: &str, old: &NodeStat, now: &DataTree) -> bool {
     })
 }
 
-impl History {
+impl LeaderHistory {
     /// Whether the leader has this transaction. Returns `None` if its files cannot tell, because the zxid falls in a range
     /// that only a snapshot covers, or in a gap in the log.
     fn has(&self, zxid: Zxid, time_ms: i64) -> Option<bool> {
@@ -206,7 +214,7 @@ fn records(files: &impl ReadFiles) -> impl Iterator<Item = (Zxid, i64)> {
     })
 }
 
-impl Loss {
+impl LostZnodes {
     /// Describes the loss in one line of text.
     pub fn in_words(&self) -> String {
         let mut paths = self.paths.join(", ");
@@ -214,13 +222,13 @@ impl Loss {
             paths.push_str(&format!(" and {} more", self.count - self.paths.len()));
         }
         let what = match self.kind {
-            Kind::Znode | Kind::Unknown => paths,
-            Kind::Value => format!("the last value of {paths}"),
-            Kind::Acl => format!("the last ACL of {paths}"),
+            LossKind::Znode | LossKind::Unknown => paths,
+            LossKind::Value => format!("the last value of {paths}"),
+            LossKind::Acl => format!("the last ACL of {paths}"),
         };
         let who = servers(&self.had_by);
         match (self.kind, self.majority) {
-            (Kind::Unknown, _) => format!(
+            (LossKind::Unknown, _) => format!(
                 "gone: {what}; only {who} had that, and the leader's log does not go back far enough to tell whether it was deleted"
             ),
             (_, true) => format!(
@@ -235,7 +243,7 @@ impl Loss {
 
 /// Returns a warning if the empty servers form a majority. They can then elect one of themselves, whose empty tree replaces all
 /// others.
-pub fn empty_majority(before: &[Before]) -> Option<String> {
+pub fn empty_majority(before: &[StateBeforeBoot]) -> Option<String> {
     let numbers = |is_empty: bool| -> Vec<i64> {
         let alike = before.iter().filter(|it| it.is_empty == is_empty);
         alike.map(|it| it.number).collect()

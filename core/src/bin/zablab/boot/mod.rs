@@ -31,12 +31,12 @@ use zablab_core::world::host::DownReason;
 use zablab_core::world::step::{Actor, Outcome, Step};
 use zablab_core::world::{Command, Host};
 
-use self::disks::Disk;
-use self::lost::{Before, Loss};
-use self::numbers::Numbers;
+use self::disks::BootDisk;
+use self::lost::{LostZnodes, StateBeforeBoot};
+use self::numbers::ServerNumbers;
 use crate::args::BootOptions;
-use crate::output::tree_json::{self, Node};
-use crate::output::{self, Failure};
+use crate::output::tree_json::{self, NodeJson};
+use crate::output::{self, CliError};
 use crate::recover;
 use crate::server_files::layout::{self, ServerDirs};
 
@@ -48,14 +48,14 @@ const LISTED_MAX: usize = 20;
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Booted {
-    servers: BTreeMap<i64, Server>,
+    servers: BTreeMap<i64, BootedServer>,
     trees_equal: bool,
     nodes: Vec<Option<usize>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     differing_paths: Vec<String>,
     /// What a directory had and the ensemble has lost.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    lost: Vec<Loss>,
+    lost: Vec<LostZnodes>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<String>,
     ok: bool,
@@ -63,7 +63,7 @@ struct Booted {
 
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Server {
+struct BootedServer {
     mode: Option<&'static str>,
     zxid: Option<String>,
     epoch_before: [String; 2],
@@ -77,23 +77,23 @@ struct Server {
 }
 
 /// The simulated ensemble, and what has been observed of its start.
-struct Room {
+struct BootRun {
     timeline: Timeline,
-    servers: BTreeMap<ServerId, Server>,
-    numbers: Numbers,
-    before: Vec<Before>,
+    servers: BTreeMap<ServerId, BootedServer>,
+    numbers: ServerNumbers,
+    before: Vec<StateBeforeBoot>,
 }
 
 /// Returns true if every server would start and serve the same tree, with no digest mismatch and without losing data that a
 /// majority of the directories had.
-pub fn run(options: &BootOptions) -> Result<bool, Failure> {
+pub fn run(options: &BootOptions) -> Result<bool, CliError> {
     let places = layout::places(&options.servers(), options.setup.profile)?;
     let (numbers, disks) = disks::read(&places)?;
     let order = options.order.as_ref().map(|order| numbers.order(order));
     let order = order.transpose()?;
     let is_refused = disks.iter().any(|disk| disk.is_refused);
     let other_members = disks::other_members(&places, &numbers);
-    let mut room = Room::with(options, &places, numbers, disks);
+    let mut room = BootRun::with(options, &places, numbers, disks);
     match order {
         None => room.wait_for(&room.ids()),
         Some(order) => room.start_in(&order),
@@ -115,7 +115,7 @@ pub fn run(options: &BootOptions) -> Result<bool, Failure> {
 }
 
 /// Reads the directories that a script loads. Their paths are relative to the script.
-pub fn images_of(script: &Path, program: &Program) -> Result<Images, Failure> {
+pub fn images_of(script: &Path, program: &Program) -> Result<Images, CliError> {
     let base = script.parent().unwrap_or(Path::new("."));
     let mut images = Images::new();
     for action in program.actions() {
@@ -132,13 +132,13 @@ pub fn images_of(script: &Path, program: &Program) -> Result<Images, Failure> {
     Ok(images)
 }
 
-impl Room {
+impl BootRun {
     /// Loads each server's disk. With `--order` the servers are then stopped, to be started one by one.
     fn with(
         options: &BootOptions,
         places: &[ServerDirs],
-        numbers: Numbers,
-        disks: Vec<Disk>,
+        numbers: ServerNumbers,
+        disks: Vec<BootDisk>,
     ) -> Self {
         let asked = RecoverOptions {
             extended_types: options.extended_types,
@@ -168,15 +168,16 @@ impl Room {
             numbers,
             before: Vec::new(),
         };
-        for (id, Disk { image, notes, .. }) in (1..).map(ServerId).zip(disks) {
+        for (id, BootDisk { image, notes, .. }) in (1..).map(ServerId).zip(disks) {
             let recovery = storage::recover(&*image, &recovers);
             let tree = recover::served(&recovery, recovers.extended_types).map(|db| db.tree);
             let number = room.numbers.real(id);
-            room.before.push(Before::new(number, tree, &*image));
-            let server = Server {
+            room.before
+                .push(StateBeforeBoot::new(number, tree, &*image));
+            let server = BootedServer {
                 epoch_before: epochs(&*image),
                 notes,
-                ..Server::default()
+                ..BootedServer::default()
             };
             room.servers.insert(id, server);
             room.perform(Command::Load { server: id, image });
@@ -261,7 +262,7 @@ impl Room {
         }
     }
 
-    fn server(&mut self, id: ServerId) -> &mut Server {
+    fn server(&mut self, id: ServerId) -> &mut BootedServer {
         self.servers.entry(id).or_default()
     }
 
@@ -286,7 +287,7 @@ impl Room {
             trees.push(process.map(|peer| nodes(&peer.db().tree)));
         }
         let trees_equal = trees.iter().all(|tree| tree.is_some() && *tree == trees[0]);
-        let unharmed = |server: &Server| server.digest_mismatches.as_deref() == Some("0");
+        let unharmed = |server: &BootedServer| server.digest_mismatches.as_deref() == Some("0");
         let leader = world.hosts().iter().find_map(|host| {
             let peer = host.process.as_ref().filter(|_| serves(host))?;
             (peer.role() == Role::Leading).then_some((&peer.db().tree, &host.disk))
@@ -354,7 +355,7 @@ fn sent(learner: i64, peer: zablab_core::model::Zxid, plan: &SyncPlan) -> String
     }
 }
 
-fn nodes(tree: &DataTree) -> BTreeMap<String, Node> {
+fn nodes(tree: &DataTree) -> BTreeMap<String, NodeJson> {
     let paths = tree_json::compared(tree).into_iter();
     paths
         .filter_map(|path| {
@@ -365,8 +366,8 @@ fn nodes(tree: &DataTree) -> BTreeMap<String, Node> {
 }
 
 /// The paths that differ among the servers that have a tree.
-fn differing(trees: &[Option<BTreeMap<String, Node>>]) -> Vec<String> {
-    let trees: Vec<&BTreeMap<String, Node>> = trees.iter().flatten().collect();
+fn differing(trees: &[Option<BTreeMap<String, NodeJson>>]) -> Vec<String> {
+    let trees: Vec<&BTreeMap<String, NodeJson>> = trees.iter().flatten().collect();
     let mut paths: Vec<&String> = trees.iter().flat_map(|tree| tree.keys()).collect();
     paths.sort();
     paths.dedup();

@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 
 use zablab_core::base::ServerId;
 
-use crate::output::Failure;
+use crate::output::CliError;
 
 /// The real number of each simulated server, in rising order.
 #[derive(Clone)]
-pub struct Numbers(Vec<i64>);
+pub struct ServerNumbers(Vec<i64>);
 
-impl Numbers {
+impl ServerNumbers {
     /// The numbers in the `myid` files, if every directory has a distinct one.
     pub fn of(myids: &[Option<i64>]) -> Option<Self> {
         let numbers: BTreeSet<i64> = myids.iter().flatten().copied().collect();
@@ -35,13 +35,13 @@ impl Numbers {
 
     /// Resolves the server numbers given in `--order`. If all real numbers are from 1 to 255, the servers may also be named by
     /// their position in sorted order: 1, 2, and so on.
-    pub fn order(&self, named: &[i64]) -> Result<Vec<ServerId>, Failure> {
+    pub fn order(&self, named: &[i64]) -> Result<Vec<ServerId>, CliError> {
         let is_small = self.0.iter().all(|number| (1..=255).contains(number));
         let ranks = is_small.then(|| Self::counted(self.0.len()));
         let found = self.each_once(named);
         found.or_else(|| ranks?.each_once(named)).ok_or_else(|| {
             let all: Vec<String> = self.0.iter().map(i64::to_string).collect();
-            Failure::Input(format!(
+            CliError::Input(format!(
                 "zablab boot: --order names every server once, like {} for these directories",
                 all.join(",")
             ))

@@ -4,9 +4,9 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use zablab_core::lab::lesson::{self, LESSON_BYTES_MAX, Lesson, LessonFiles, Problem};
+use zablab_core::lab::lesson::{self, LESSON_BYTES_MAX, Lesson, LessonFiles, LessonProblem};
 
-use crate::output::Failure;
+use crate::output::CliError;
 
 pub fn is_markdown(path: &Path) -> bool {
     lesson::is_markdown(&path.to_string_lossy())
@@ -60,9 +60,9 @@ impl LessonPaths {
     }
 
     /// The texts of both files.
-    pub fn files(&self) -> Result<LessonFiles, Failure> {
+    pub fn files(&self) -> Result<LessonFiles, CliError> {
         let text_of = |path: &Path| {
-            text_of(path).map_err(|why| Failure::Input(format!("{}: {why}", path.display())))
+            text_of(path).map_err(|why| CliError::Input(format!("{}: {why}", path.display())))
         };
         Ok(LessonFiles {
             lesson: text_of(&self.lesson)?,
@@ -71,15 +71,15 @@ impl LessonPaths {
     }
 
     /// The lesson, or all its problems as one failure.
-    pub fn read(&self) -> Result<Lesson, Failure> {
+    pub fn read(&self) -> Result<Lesson, CliError> {
         Lesson::read(self.files()?).map_err(|problems| {
             let lines: Vec<String> = problems.iter().map(|it| self.describe(it)).collect();
-            Failure::Input(lines.join("\n"))
+            CliError::Input(lines.join("\n"))
         })
     }
 
     /// A problem as compilers print it, so that an editor can jump to its line.
-    pub fn describe(&self, problem: &Problem) -> String {
+    pub fn describe(&self, problem: &LessonProblem) -> String {
         let translation = self.translation.as_ref().filter(|_| problem.in_translation);
         let file = translation.unwrap_or(&self.lesson).display();
         let kind = if problem.is_error { "error" } else { "warning" };

@@ -15,7 +15,7 @@ use zablab_core::lab::scenarios::Scenario;
 
 use super::file::{LessonPaths, is_markdown};
 use crate::args::GradeOptions;
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 /// How many folders deep hand-ins are searched for, since learning platforms make a folder for each student. The limit also ends a
 /// cycle of symbolic links.
@@ -72,20 +72,20 @@ struct Graded<'a> {
     out_of: usize,
     solved: Option<bool>,
     faults: Option<u32>,
-    answers: Vec<Answer>,
-    practice: Vec<Answer>,
+    answers: Vec<AnswerJson>,
+    practice: Vec<AnswerJson>,
     notes: Vec<&'a str>,
 }
 
 #[derive(Serialize)]
-struct Answer {
+struct AnswerJson {
     given: char,
     right: bool,
 }
 
 impl<'a> Graded<'a> {
     fn of(row: &'a Row, out_of: usize) -> Self {
-        let answer = |it: &Mark| Answer {
+        let answer = |it: &Mark| AnswerJson {
             given: it.sign(),
             right: it.is_right,
         };
@@ -105,7 +105,7 @@ impl<'a> Graded<'a> {
 }
 
 /// Grades the hand-ins. A file that cannot be graded does not fail the command, but gets a row that says why.
-pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(), Failure> {
+pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(), CliError> {
     let mut book = Gradebook::new(homework(&options.lesson)?);
     let mut files = Vec::new();
     for path in &options.hand_ins {
@@ -115,7 +115,7 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
     files.retain(|it| !is_markdown(it) && it.extension().is_none_or(|it| it != "csv"));
     if files.is_empty() {
         let place = options.hand_ins[0].display();
-        return Err(Failure::Input(format!(
+        return Err(CliError::Input(format!(
             "{place}: there is no hand-in; put the students' files there"
         )));
     }
@@ -128,7 +128,7 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
     }
     if let Some(path) = csv {
         let written = fs::write(path, book.csv(Lang::En));
-        written.map_err(|error| Failure::Input(format!("{}: {error}", path.display())))?;
+        written.map_err(|error| CliError::Input(format!("{}: {error}", path.display())))?;
     }
     let (rows, out_of) = (book.rows(), book.homework().points_max());
     match json {
@@ -142,21 +142,21 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
     }
 }
 
-fn homework(named: &Path) -> Result<Homework, Failure> {
+fn homework(named: &Path) -> Result<Homework, CliError> {
     let text = named.to_string_lossy();
     if let Some((_, fragment)) = text.split_once('#').filter(|it| it.1.contains("homework=")) {
-        return of_link(fragment).map_err(|why| Failure::Input(why.en));
+        return of_link(fragment).map_err(|why| CliError::Input(why.en));
     }
     let lesson = match Scenario::find(&text).filter(|_| !named.is_file()) {
         Some(own) => own.lesson(),
         None if is_markdown(named) => LessonPaths::of(named).read()?,
         None => {
-            return Err(Failure::Input(format!(
+            return Err(CliError::Input(format!(
                 "{text}: name the lesson first: its FILE.md, the id of a bundled lesson, or the homework link in quotes"
             )));
         }
     };
-    Homework::of(&lesson).map_err(|why| Failure::Input(format!("{text}: {}", why.en)))
+    Homework::of(&lesson).map_err(|why| CliError::Input(format!("{text}: {}", why.en)))
 }
 
 fn of_link(fragment: &str) -> Result<Homework, Text> {
@@ -167,8 +167,8 @@ fn of_link(fragment: &str) -> Result<Homework, Text> {
     Homework::from_fragment(fragment, &lesson).ok_or_else(damaged)?
 }
 
-fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
-    let failed = |error: std::io::Error| Failure::Input(format!("{}: {error}", path.display()));
+fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), CliError> {
+    let failed = |error: std::io::Error| CliError::Input(format!("{}: {error}", path.display()));
     if depth == 0 {
         path.metadata().map_err(failed)?;
     }

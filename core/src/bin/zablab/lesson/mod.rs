@@ -11,7 +11,7 @@ use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use zablab_core::lab::course::Report;
+use zablab_core::lab::course::FileReport;
 use zablab_core::lab::lesson::{Lesson, convert_lesson};
 use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::lab::{Flaw, check_lesson};
@@ -20,7 +20,7 @@ use zablab_core::scenario::decode;
 use self::file::{LessonPaths, is_markdown};
 use self::homework::VariantReport;
 use crate::args::{LessonOptions, LessonVerb};
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 const SCRIPT: &str = "scenario.zab";
 const TEXTS: &str = "scenario.toml";
@@ -40,7 +40,7 @@ const NEW: [(&str, &str); 2] = [
 const EXAMPLE: &str = include_str!("../../../../../static/examples/two-disks.md");
 
 #[derive(Serialize)]
-struct Checked {
+struct LessonCheckJson {
     lesson: String,
     flaws: Vec<String>,
     /// Problems that do not fail the check.
@@ -51,7 +51,7 @@ struct Checked {
     variants: Option<VariantReport>,
 }
 
-impl Checked {
+impl LessonCheckJson {
     fn of(lesson: String, flaws: &[Flaw]) -> Self {
         Self {
             lesson,
@@ -76,9 +76,9 @@ impl Checked {
     /// happen in its run. Then all of its `problems` fail the check. Otherwise they are only warnings.
     fn of_markdown(
         paths: &LessonPaths,
-        Report {
+        FileReport {
             problems, holds, ..
-        }: Report,
+        }: FileReport,
     ) -> Self {
         let mut checked = Self::of(paths.lesson().display().to_string(), &[]);
         let list = if holds {
@@ -92,7 +92,7 @@ impl Checked {
 }
 
 /// Returns false if `check` finds a flaw.
-pub fn run(options: &LessonOptions) -> Result<bool, Failure> {
+pub fn run(options: &LessonOptions) -> Result<bool, CliError> {
     let (csv, json) = (options.csv.as_deref(), options.json);
     match &options.verb {
         LessonVerb::New { path } if is_markdown(path) => begin_markdown(path).map(|()| true),
@@ -103,11 +103,11 @@ pub fn run(options: &LessonOptions) -> Result<bool, Failure> {
     }
 }
 
-fn check(lessons: &[PathBuf], json: bool) -> Result<bool, Failure> {
+fn check(lessons: &[PathBuf], json: bool) -> Result<bool, CliError> {
     let (mut checked, mut seen) = (Vec::new(), BTreeSet::<PathBuf>::new());
     if lessons.is_empty() {
         let own = SCENARIOS.iter().filter(|scenario| scenario.has_questions());
-        checked.extend(own.map(Checked::of_bundled));
+        checked.extend(own.map(LessonCheckJson::of_bundled));
     }
     for lesson in lessons {
         match is_markdown(lesson).then(|| LessonPaths::of(lesson)) {
@@ -115,7 +115,7 @@ fn check(lessons: &[PathBuf], json: bool) -> Result<bool, Failure> {
             Some(paths) => {
                 for (paths, report) in unit::check(paths)? {
                     let is_new = seen.insert(paths.lesson().to_owned());
-                    checked.extend(is_new.then(|| Checked::of_markdown(&paths, report)));
+                    checked.extend(is_new.then(|| LessonCheckJson::of_markdown(&paths, report)));
                 }
             }
             None => checked.push(one(lesson)?),
@@ -126,7 +126,7 @@ fn check(lessons: &[PathBuf], json: bool) -> Result<bool, Failure> {
         output::print_json(&checked)?;
         return Ok(right);
     }
-    for Checked {
+    for LessonCheckJson {
         lesson,
         flaws,
         warnings,
@@ -151,24 +151,24 @@ fn check(lessons: &[PathBuf], json: bool) -> Result<bool, Failure> {
     Ok(right)
 }
 
-fn already_there(path: &Path) -> Failure {
-    Failure::Input(format!(
+fn already_there(path: &Path) -> CliError {
+    CliError::Input(format!(
         "{}: is there already; nothing was written",
         path.display()
     ))
 }
 
-fn write_new(path: &Path, text: &str) -> Result<(), Failure> {
+fn write_new(path: &Path, text: &str) -> Result<(), CliError> {
     let folder = fs::create_dir_all(path.parent().unwrap_or(Path::new("")));
     let file = folder.and_then(|()| fs::File::create_new(path));
     let written = file.and_then(|mut it| it.write_all(text.as_bytes()));
     written.map_err(|error| match error.kind() {
         ErrorKind::AlreadyExists => already_there(path),
-        _ => Failure::Input(format!("{}: {error}", path.display())),
+        _ => CliError::Input(format!("{}: {error}", path.display())),
     })
 }
 
-fn begin_markdown(path: &Path) -> Result<(), Failure> {
+fn begin_markdown(path: &Path) -> Result<(), CliError> {
     write_new(path, EXAMPLE)?;
     let name = path.display();
     output::print(&format!(
@@ -177,13 +177,13 @@ fn begin_markdown(path: &Path) -> Result<(), Failure> {
 }
 
 /// Checks a lesson folder, named by its path or by one of its two files, or a bundled lesson, named by its id.
-fn one(lesson: &Path) -> Result<Checked, Failure> {
+fn one(lesson: &Path) -> Result<LessonCheckJson, CliError> {
     let of_ours = SCENARIOS.iter().find(|own| lesson.as_os_str() == own.id);
     if let Some(own) = of_ours.filter(|_| !lesson.exists()) {
-        return Ok(Checked::of_bundled(own));
+        return Ok(LessonCheckJson::of_bundled(own));
     }
     let [script, texts] = read_folder(folder_of(lesson))?;
-    Ok(Checked::of(
+    Ok(LessonCheckJson::of(
         lesson.display().to_string(),
         &check_lesson(&script, &texts),
     ))
@@ -197,11 +197,11 @@ fn folder_of(lesson: &Path) -> &Path {
 }
 
 /// The script and the texts of a lesson folder.
-fn read_folder(dir: &Path) -> Result<[String; 2], Failure> {
+fn read_folder(dir: &Path) -> Result<[String; 2], CliError> {
     let read = |name: &str| {
         let path = dir.join(name);
         let bytes = fs::read(&path);
-        let failed = |what: String| Failure::Input(format!("{}: {what}", path.display()));
+        let failed = |what: String| CliError::Input(format!("{}: {what}", path.display()));
         let bytes = bytes.map_err(|error| match error.kind() {
             ErrorKind::NotFound => failed(format!(
                 "there is no such file; `zablab lesson new {}` begins a lesson",
@@ -216,15 +216,15 @@ fn read_folder(dir: &Path) -> Result<[String; 2], Failure> {
 }
 
 /// Converts a lesson folder to Markdown. The folder is left unchanged, and no file is overwritten.
-fn convert(dir: &Path, file: Option<&Path>) -> Result<(), Failure> {
+fn convert(dir: &Path, file: Option<&Path>) -> Result<(), CliError> {
     let dir = folder_of(dir);
     let [script, texts] = read_folder(dir)?;
     let files = convert_lesson(&script, &texts)
-        .map_err(|flaw| Failure::Input(format!("{}", dir.join(flaw.to_string()).display())))?;
+        .map_err(|flaw| CliError::Input(format!("{}", dir.join(flaw.to_string()).display())))?;
     let lesson = match file {
         Some(file) if is_markdown(file) => file.to_owned(),
         Some(file) => {
-            return Err(Failure::Input(format!(
+            return Err(CliError::Input(format!(
                 "{}: let the name end in .md",
                 file.display()
             )));
@@ -245,17 +245,17 @@ fn convert(dir: &Path, file: Option<&Path>) -> Result<(), Failure> {
 }
 
 /// The default output path: `week7.md` for the folder `week7`, even if that folder was given as `.`.
-fn beside(dir: &Path) -> Result<PathBuf, Failure> {
+fn beside(dir: &Path) -> Result<PathBuf, CliError> {
     let whole = match dir.file_name() {
         Some(_) => Ok(dir.components().collect()),
         None => dir.join(".").canonicalize(),
     };
-    let whole = whole.map_err(|error| Failure::Input(format!("{}: {error}", dir.display())))?;
+    let whole = whole.map_err(|error| CliError::Input(format!("{}: {error}", dir.display())))?;
     Ok(whole.with_added_extension("md"))
 }
 
-fn begin(dir: &Path) -> Result<(), Failure> {
-    let failed = |error: std::io::Error| Failure::Input(format!("{}: {error}", dir.display()));
+fn begin(dir: &Path) -> Result<(), CliError> {
+    let failed = |error: std::io::Error| CliError::Input(format!("{}: {error}", dir.display()));
     fs::create_dir_all(dir).map_err(failed)?;
     for (name, _) in NEW {
         if dir.join(name).exists() {

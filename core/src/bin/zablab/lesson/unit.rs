@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use zablab_core::base::Text;
 use zablab_core::lab::Library;
-use zablab_core::lab::course::{Course, Report, Source, bundled, is_unit, without_waiting};
+use zablab_core::lab::course::{Course, FileReport, UnitSource, bundled, is_unit, without_waiting};
 use zablab_core::lab::lesson::Lesson;
 
 use super::file::{LessonPaths, text_of};
-use crate::output::Failure;
+use crate::output::CliError;
 
-struct Folder<'a>(&'a Path);
+struct UnitFolder<'a>(&'a Path);
 
-impl Source for Folder<'_> {
+impl UnitSource for UnitFolder<'_> {
     async fn file(&self, path: &str) -> Result<String, Text> {
         text_of(&self.0.join(path)).map_err(Text::same)
     }
@@ -29,22 +29,22 @@ impl Source for Folder<'_> {
 
 /// Checks a Markdown file, which is a lesson or a unit (a sequence of lessons). For a unit, the result has the unit's own report
 /// first and then one for each lesson file.
-pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, Report)>, Failure> {
+pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, FileReport)>, CliError> {
     let files = paths.files()?;
     if !is_unit(&files.lesson) {
         let (problems, holds) = match Lesson::read(files).map(|it| it.check()) {
             Ok(checked) => (checked.problems, checked.holds),
             Err(problems) => (problems, false),
         };
-        let report = Report {
+        let report = FileReport {
             problems,
             holds,
-            ..Report::default()
+            ..FileReport::default()
         };
         return Ok(vec![(paths, report)]);
     }
     let folder = paths.lesson().parent().unwrap_or(Path::new("")).to_owned();
-    let reading = without_waiting(Course::read(files, &Folder(&folder), Some(u64::MAX)));
+    let reading = without_waiting(Course::read(files, &UnitFolder(&folder), Some(u64::MAX)));
     let reading = reading.expect("a folder answers at once");
     let lessons = reading.lessons.into_iter();
     let lessons = lessons.map(|it| (LessonPaths::in_folder(&folder, &it.paths), it));

@@ -16,7 +16,7 @@ use crate::lesson::file::{LessonPaths, is_markdown};
 
 /// Why a command ends early.
 #[derive(Debug)]
-pub enum Failure {
+pub enum CliError {
     /// The input is bad, or a file cannot be read or written. The text is the error message, and the exit code is 2.
     Input(String),
     /// Standard output was closed by its reader.
@@ -24,44 +24,44 @@ pub enum Failure {
 }
 
 /// Prints text to standard output.
-pub fn print(text: &str) -> Result<(), Failure> {
+pub fn print(text: &str) -> Result<(), CliError> {
     let mut out = std::io::stdout().lock();
     let done = out.write_all(text.as_bytes()).and_then(|()| out.flush());
     done.map_err(|e| match e.kind() {
-        ErrorKind::BrokenPipe => Failure::Closed,
-        _ => Failure::Input(format!("standard output: {e}")),
+        ErrorKind::BrokenPipe => CliError::Closed,
+        _ => CliError::Input(format!("standard output: {e}")),
     })
 }
 
 /// Prints one JSON value and a line end.
-pub fn print_json(value: &impl Serialize) -> Result<(), Failure> {
+pub fn print_json(value: &impl Serialize) -> Result<(), CliError> {
     let mut text = serde_json::to_string(value)
-        .map_err(|e| Failure::Input(format!("this result has no JSON form: {e}")))?;
+        .map_err(|e| CliError::Input(format!("this result has no JSON form: {e}")))?;
     text.push('\n');
     print(&text)
 }
 
-pub struct Script {
+pub struct LoadedScript {
     pub program: Program,
     /// The kinds of lines that the script asks to print.
     pub show: Show,
 }
 
 /// Reads a script. If the file is too large, it reads only enough for the parser to reject it.
-pub fn script_bytes(path: &Path) -> Result<Vec<u8>, Failure> {
+pub fn script_bytes(path: &Path) -> Result<Vec<u8>, CliError> {
     let name = path.display();
-    let file = File::open(path).map_err(|e| Failure::Input(format!("{name}: {e}")))?;
+    let file = File::open(path).map_err(|e| CliError::Input(format!("{name}: {e}")))?;
     let mut bytes = Vec::new();
     // One byte more than allowed is enough to know that it is too long.
     let mut limited = file.take(SCRIPT_BYTES_MAX as u64 + 1);
     limited
         .read_to_end(&mut bytes)
-        .map_err(|e| Failure::Input(format!("{name}: {e}")))?;
+        .map_err(|e| CliError::Input(format!("{name}: {e}")))?;
     Ok(bytes)
 }
 
 /// Reads and parses a script file, or the script inside a Markdown lesson. Errors look like `file:line:column: message`.
-pub fn read_script(path: &Path) -> Result<Script, Failure> {
+pub fn read_script(path: &Path) -> Result<LoadedScript, CliError> {
     let (program, text) = if is_markdown(path) {
         let lesson = LessonPaths::of(path).read()?;
         (lesson.program(), lesson.script().to_owned())
@@ -72,10 +72,10 @@ pub fn read_script(path: &Path) -> Result<Script, Failure> {
     let program = program.map_err(|e| bad_script(path, &e))?;
     let show = Show::of_script(&text, &program).map_err(|e| bad_script(path, &e))?;
     let show = show.unwrap_or_else(|| Show::new(Filter::notable()));
-    Ok(Script { program, show })
+    Ok(LoadedScript { program, show })
 }
 
 /// The failure for an error of a script.
-pub fn bad_script(path: &Path, error: &ScriptError) -> Failure {
-    Failure::Input(format!("{}:{error}", path.display()))
+pub fn bad_script(path: &Path, error: &ScriptError) -> CliError {
+    CliError::Input(format!("{}:{error}", path.display()))
 }

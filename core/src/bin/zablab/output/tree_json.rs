@@ -14,16 +14,16 @@ const CONFIG: &str = "/zookeeper/config";
 pub struct Dump<'a>(pub &'a DataTree, pub &'a str);
 
 #[derive(Debug, PartialEq, Serialize)]
-pub struct Node {
+pub struct NodeJson {
     /// `None` if the server has lost the ACL, so that no client can read the znode.
-    acl: Option<Vec<Entry>>,
+    acl: Option<Vec<AclJson>>,
     children: Vec<String>,
     data: Option<String>,
-    stat: Numbers,
+    stat: StatJson,
 }
 
 #[derive(Debug, PartialEq, Serialize)]
-struct Entry {
+struct AclJson {
     id: String,
     perms: i32,
     scheme: String,
@@ -31,7 +31,7 @@ struct Entry {
 
 #[derive(Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Numbers {
+struct StatJson {
     aversion: i32,
     ctime: i64,
     cversion: i32,
@@ -82,9 +82,9 @@ pub fn visible(tree: &DataTree, top: &str) -> Vec<String> {
 }
 
 /// A node as a client sees it.
-pub fn node(tree: &DataTree, node: &Znode) -> Node {
+pub fn node(tree: &DataTree, node: &Znode) -> NodeJson {
     let acl = tree.acl_of(node);
-    Node {
+    NodeJson {
         acl: acl.map(|list| list.iter().map(entry).collect()),
         children: node.children.iter().map(|name| name.to_string()).collect(),
         data: node.data.as_deref().map(|data| BASE64.encode(data)),
@@ -92,16 +92,16 @@ pub fn node(tree: &DataTree, node: &Znode) -> Node {
     }
 }
 
-fn entry(acl: &Acl) -> Entry {
-    Entry {
+fn entry(acl: &Acl) -> AclJson {
+    AclJson {
         id: acl.id.clone(),
         perms: acl.perms,
         scheme: acl.scheme.clone(),
     }
 }
 
-fn numbers(stat: &Stat) -> Numbers {
-    Numbers {
+fn numbers(stat: &Stat) -> StatJson {
+    StatJson {
         aversion: stat.aversion,
         ctime: stat.ctime,
         cversion: stat.cversion,

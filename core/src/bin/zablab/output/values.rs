@@ -8,13 +8,13 @@ use zablab_core::model::txn::Data;
 
 /// The value that a znode has, or that a transaction gives it.
 #[derive(Serialize)]
-pub struct Value {
+pub struct ZnodeValue {
     path: String,
     #[serde(serialize_with = "base64")]
     data: Data,
 }
 
-impl Value {
+impl ZnodeValue {
     /// Returns `None` for a znode whose value is null.
     pub fn of(path: &str, data: Option<&Data>) -> Option<Self> {
         Some(Self {

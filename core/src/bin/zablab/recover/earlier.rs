@@ -5,19 +5,19 @@
 
 use zablab_core::model::Zxid;
 use zablab_core::storage::purge::whole_snapshots;
-use zablab_core::storage::{FileName, Finding, GapRule, RecoverOptions, Recovery, Refusal};
+use zablab_core::storage::{FileName, Finding, GapRule, RecoverOptions, Recovery, StartRefusal};
 use zablab_core::tree::Database;
 use zablab_core::view::{findings, text};
 
-use crate::output::Failure;
-use crate::server_files::layout::{self, Member, ServerDirs};
+use crate::output::CliError;
+use crate::server_files::layout::{self, ServerDirs, ServerFolder};
 
 /// Recovers up to and including `until`, or says why the directory cannot give that tree.
 pub fn recovered(
     place: &ServerDirs,
     rules: &RecoverOptions,
     until: Zxid,
-) -> Result<(Member, Recovery), Failure> {
+) -> Result<(ServerFolder, Recovery), CliError> {
     let rules = RecoverOptions {
         until: Some(until),
         gaps: GapRule::Any,
@@ -38,13 +38,13 @@ pub fn recovered(
             "that transaction is not in the log; the last one before it is {:#x}",
             db.last_zxid.0
         ),
-        (Err(Refusal::NoUsableSnapshot), Some(oldest)) if oldest > until => format!(
+        (Err(StartRefusal::NoUsableSnapshot), Some(oldest)) if oldest > until => format!(
             "the oldest usable snapshot is of {:#x}; zablab inspect still shows the older records of the log",
             oldest.0
         ),
         (Err(why), _) => text::in_files(&findings::refusal(why)),
     };
-    Err(Failure::Input(format!(
+    Err(CliError::Input(format!(
         "{}: there is no tree at {:#x}: {why}",
         place.name, until.0
     )))

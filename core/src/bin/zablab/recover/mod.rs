@@ -8,16 +8,16 @@ use std::fmt::Write;
 use serde::Serialize;
 use zablab_core::protocol::{Config, Profile, Switch};
 use zablab_core::storage::epochs::{self, EpochRefusal};
-use zablab_core::storage::{Finding, RecoverOptions as Rules, Recovery};
+use zablab_core::storage::{Finding, RecoverOptions, Recovery};
 use zablab_core::tree::Database;
 use zablab_core::view::{findings, next_step, text};
 
-use crate::args::RecoverOptions;
+use crate::args::RecoverArgs;
 use crate::output::tree_json::{self, Dump};
-use crate::output::values::Value;
-use crate::output::{self, Failure};
+use crate::output::values::ZnodeValue;
+use crate::output::{self, CliError};
 use crate::server_files::data_dir::DataDir;
-use crate::server_files::layout::{self, Member, ServerDirs};
+use crate::server_files::layout::{self, ServerDirs, ServerFolder};
 use crate::server_files::zoo_cfg::ConfigFault;
 
 /// The maximum number of deleted znodes that are listed by name.
@@ -25,7 +25,7 @@ const NAMED: usize = 5;
 
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Verdict<'a> {
+struct RecoveryJson<'a> {
     started: bool,
     zxid: Option<String>,
     snapshot: Option<String>,
@@ -60,19 +60,19 @@ struct Verdict<'a> {
 }
 
 /// Recovers a directory and prints the verdict. Returns false only if `--check` is given and the server would not start.
-pub fn run(options: &RecoverOptions) -> Result<bool, Failure> {
+pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
     let configs = layout::configs(&options.servers(), options.setup.profile)?;
     let faults = configs.first().map_or(&[][..], |config| &config.faults);
     let place = match layout::places_with(&options.servers(), &configs) {
         Ok(mut places) => places.remove(0),
         // A server exits on a bad configuration before it looks for any directory.
         Err(_) if options.check && !faults.is_empty() => {
-            let verdict = Verdict::default().refused(faults);
+            let verdict = RecoveryJson::default().refused(faults);
             return tell(options, &verdict, "", "").map(|()| false);
         }
         Err(failure) => return Err(failure),
     };
-    let rules = place.rules(Rules {
+    let rules = place.rules(RecoverOptions {
         trust_empty: options.trust_empty,
         autocreate: options.autocreate,
         extended_types: options.extended_types,
@@ -84,7 +84,7 @@ pub fn run(options: &RecoverOptions) -> Result<bool, Failure> {
         Some(until) => earlier::recovered(&place, &rules, until)?,
         None => layout::recovered(&place, &rules)?,
     };
-    let Member {
+    let ServerFolder {
         dir,
         mut notes,
         mut faults,
@@ -119,7 +119,7 @@ pub fn run(options: &RecoverOptions) -> Result<bool, Failure> {
     Ok(starts || !options.check)
 }
 
-impl Verdict<'_> {
+impl RecoveryJson<'_> {
     /// Marks the server as not starting if there are configuration `faults`. The findings about its data files are kept, because
     /// they apply once the faults are fixed.
     fn refused(self, faults: &[ConfigFault]) -> Self {
@@ -164,7 +164,7 @@ fn next(dir: &DataDir, recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Op
 }
 
 /// The recovery rules of a release.
-pub fn release(profile: Profile) -> Rules {
+pub fn release(profile: Profile) -> RecoverOptions {
     Config {
         profile,
         switches: profile.switches(),
@@ -221,8 +221,8 @@ fn verdict<'a>(
     notes: &[String],
     recovery: &Recovery,
     served: Option<&'a Database>,
-    options: &'a RecoverOptions,
-) -> Verdict<'a> {
+    options: &'a RecoverArgs,
+) -> RecoveryJson<'a> {
     let report = &recovery.report;
     let misplaced = dir.misplaced.as_ref().map(ToString::to_string);
     let refused = recovery
@@ -232,7 +232,7 @@ fn verdict<'a>(
         .map(|why| text::in_files(&findings::refusal(why)));
     let error = misplaced.or(refused);
     let db = served.filter(|_| error.is_none());
-    Verdict {
+    RecoveryJson {
         started: db.is_some(),
         zxid: db.map(|db| format!("{:#x}", db.last_zxid.0)),
         snapshot: report.iter().rev().find_map(|finding| match finding {
@@ -268,7 +268,7 @@ fn verdict<'a>(
         tree: db
             .filter(|_| !options.no_tree)
             .map(|db| Dump(&db.tree, options.path.as_deref().unwrap_or("/"))),
-        ..Verdict::default()
+        ..RecoveryJson::default()
     }
 }
 
@@ -302,7 +302,7 @@ fn znodes_in_words(db: &Database, top: &str) -> String {
             continue;
         };
         let line = text::node(&path, node) + "\n";
-        let value = Value::of(&path, node.data.as_ref()).and_then(|value| value.below(&line));
+        let value = ZnodeValue::of(&path, node.data.as_ref()).and_then(|value| value.below(&line));
         words.extend([line].into_iter().chain(value));
     }
     if words.is_empty() {
@@ -313,11 +313,11 @@ fn znodes_in_words(db: &Database, top: &str) -> String {
 
 /// Prints the verdict. In text output, the steps of the recovery (`story`) come first, and the requested `znodes` last.
 fn tell(
-    options: &RecoverOptions,
-    verdict: &Verdict<'_>,
+    options: &RecoverArgs,
+    verdict: &RecoveryJson<'_>,
     story: &str,
     znodes: &str,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     if options.json {
         return output::print_json(verdict);
     }

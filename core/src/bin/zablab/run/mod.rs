@@ -12,20 +12,20 @@ use zablab_core::scenario::transcript::tell as tell_all;
 use zablab_core::scenario::{Progress, Runner};
 use zablab_core::view::moves;
 
-use self::report::Report;
+use self::report::RunReport;
 use crate::args::RunOptions;
 use crate::boot;
 use crate::lesson::file::{LessonPaths, is_markdown};
-use crate::output::{self, Failure};
+use crate::output::{self, CliError};
 
 #[derive(Serialize)]
 struct Reports {
-    runs: Vec<Report>,
+    runs: Vec<RunReport>,
 }
 
 /// Runs the script or the folder of scripts in `options`. If the folder contains a `run.zab`, only that script is run.
 /// Returns true if all expectations held and no guarantee was broken unexpectedly.
-pub fn run(options: &RunOptions) -> Result<bool, Failure> {
+pub fn run(options: &RunOptions) -> Result<bool, CliError> {
     if !options.path.is_dir() {
         let (held, report) = run_file(&options.path, options)?;
         if options.json {
@@ -45,12 +45,12 @@ pub fn run(options: &RunOptions) -> Result<bool, Failure> {
 }
 
 /// Runs every script below a directory, in the order of their paths.
-fn run_all(dir: &Path, options: &RunOptions) -> Result<bool, Failure> {
+fn run_all(dir: &Path, options: &RunOptions) -> Result<bool, CliError> {
     let mut scripts = Vec::new();
-    collect(dir, &mut scripts).map_err(|e| Failure::Input(format!("{}: {e}", dir.display())))?;
+    collect(dir, &mut scripts).map_err(|e| CliError::Input(format!("{}: {e}", dir.display())))?;
     scripts.sort();
     if scripts.is_empty() {
-        return Err(Failure::Input(format!(
+        return Err(CliError::Input(format!(
             "{}: no .zab file here",
             dir.display()
         )));
@@ -68,7 +68,7 @@ fn run_all(dir: &Path, options: &RunOptions) -> Result<bool, Failure> {
                 report.file = Some(path.display().to_string());
                 runs.push(report);
             }
-            Err(Failure::Input(why)) => {
+            Err(CliError::Input(why)) => {
                 eprintln!("{why}");
                 unread += 1;
             }
@@ -80,8 +80,8 @@ fn run_all(dir: &Path, options: &RunOptions) -> Result<bool, Failure> {
     }
     match unread {
         0 => Ok(all_held),
-        1 => Err(Failure::Input("one script could not be run".to_owned())),
-        n => Err(Failure::Input(format!("{n} scripts could not be run"))),
+        1 => Err(CliError::Input("one script could not be run".to_owned())),
+        n => Err(CliError::Input(format!("{n} scripts could not be run"))),
     }
 }
 
@@ -97,7 +97,7 @@ fn collect(dir: &Path, found: &mut Vec<PathBuf>) -> std::io::Result<()> {
     Ok(())
 }
 
-fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, Report), Failure> {
+fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, RunReport), CliError> {
     let paths = is_markdown(path).then(|| LessonPaths::of(path));
     let path = paths.as_ref().map_or(path, LessonPaths::lesson);
     let script = output::read_script(path)?;
@@ -117,7 +117,7 @@ fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, Report), Failure
     if let Progress::Failed(error) = progress {
         return Err(output::bad_script(path, &error));
     }
-    let mut report = Report::of(&runner);
+    let mut report = RunReport::of(&runner);
     if options.moves {
         let moves = moves::of(runner.timeline());
         match options.json {

@@ -11,19 +11,19 @@ use zablab_core::world::Host;
 
 /// The JSON report of one run: `{"steps":…,"digest":…,"lamps":{…},…}`. The `lamps` are the invariants that the page shows.
 #[derive(Debug, Serialize)]
-pub struct Report {
+pub struct RunReport {
     /// The script that this report is about. It is only set when a whole directory of scripts was run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
     steps: u64,
     digest: String,
-    lamps: Named,
-    properties: Named,
+    lamps: OrderedObject,
+    properties: OrderedObject,
     /// Why the properties S18 (order of watch events) and S19 (linearizable writes) were not checked, and are therefore null.
     #[serde(rename = "notJudged", skip_serializing_if = "Option::is_none")]
     not_judged: Option<String>,
     expectations: Vec<Expectation>,
-    servers: Vec<Server>,
+    servers: Vec<ServerReport>,
     #[serde(skip_serializing_if = "Option::is_none")]
     moves: Option<Vec<MoveLine>>,
 }
@@ -38,9 +38,9 @@ struct MoveLine {
 
 /// A JSON object whose keys keep their order. The values are true, false or null.
 #[derive(Debug)]
-struct Named(Vec<(&'static str, Option<bool>)>);
+struct OrderedObject(Vec<(&'static str, Option<bool>)>);
 
-impl Serialize for Named {
+impl Serialize for OrderedObject {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.0.iter().map(|(name, holds)| (name, holds)))
     }
@@ -56,7 +56,7 @@ struct Expectation {
 }
 
 #[derive(Debug, Serialize)]
-struct Server {
+struct ServerReport {
     id: u8,
     role: &'static str,
     phase: Option<&'static str>,
@@ -72,7 +72,7 @@ struct File {
     pending: u64,
 }
 
-impl Report {
+impl RunReport {
     pub fn of(runner: &Runner) -> Self {
         let monitor = runner.timeline().monitor();
         let named = |(name, verdict): (&'static str, Verdict)| (name, verdict.as_bool());
@@ -82,8 +82,8 @@ impl Report {
             file: None,
             steps: world.steps(),
             digest: format!("{:#018x}", world.digest()),
-            lamps: Named(invariants.to_vec()),
-            properties: Named(monitor.properties().into_iter().map(named).collect()),
+            lamps: OrderedObject(invariants.to_vec()),
+            properties: OrderedObject(monitor.properties().into_iter().map(named).collect()),
             not_judged: monitor.unjudged().map(|why| breach::unjudged(why).en),
             expectations: expectations(runner),
             servers: world.hosts().iter().map(server).collect(),
@@ -112,9 +112,9 @@ fn expectations(runner: &Runner) -> Vec<Expectation> {
     checks.map(one).collect()
 }
 
-fn server(host: &Host) -> Server {
+fn server(host: &Host) -> ServerReport {
     let status = host.process.as_ref().map(|p| p.status());
-    Server {
+    ServerReport {
         id: host.id.0,
         role: status.map_or("down", |s| s.role.word()),
         phase: status.map(|s| s.phase.word()),

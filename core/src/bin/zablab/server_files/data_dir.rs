@@ -8,7 +8,7 @@
 //! A path may name `version-2` or its parent. Runs of zeros take no memory, so a log that was preallocated to 64 MiB
 //! costs only as much as its records.
 //!
-//! A server starts from one snapshot and the logs after it. Of the other large files, [`Reading::Needed`] therefore
+//! A server starts from one snapshot and the logs after it. Of the other large files, [`LoadMode::Needed`] therefore
 //! reads only enough to tell whether a snapshot is finished. [`DataDir::fill`] reads the rest on demand.
 
 use std::collections::BTreeMap;
@@ -24,7 +24,7 @@ use zablab_core::storage::scan::log_files;
 use zablab_core::storage::snapshot::zxid_of;
 use zablab_core::storage::{Content, FileName, MyId, Packing, ReadFiles};
 
-use crate::output::Failure;
+use crate::output::CliError;
 
 /// The maximum number of bytes that a directory may hold, not counting zeros, because they are kept in memory.
 pub const CONTENT_MAX: u64 = 4 << 30;
@@ -41,7 +41,7 @@ const END: u64 = 5;
 
 /// How much of a directory's files is loaded up front.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Reading {
+pub enum LoadMode {
     All,
     /// Only what a server needs if its newest snapshot is intact.
     Needed,
@@ -55,7 +55,7 @@ pub struct DataDir {
     /// Notes on what looks wrong, such as a folder with the name of a file, or two logs with the same zxid.
     pub left_out: Vec<String>,
     /// A file that makes a server with a separate log directory refuse to start.
-    pub misplaced: Option<Misplaced>,
+    pub misplaced: Option<MisplacedFile>,
     /// The file names, in the order in which the file system lists them.
     listed: Vec<FileName>,
     /// Files that are not loaded yet, except perhaps for their end marker.
@@ -65,7 +65,7 @@ pub struct DataDir {
 }
 
 /// A file in the wrong directory: a log in the snapshot directory, or a snapshot in the log directory.
-pub struct Misplaced {
+pub struct MisplacedFile {
     pub name: String,
     /// A description of the directory that the file must not be in, for the error message.
     pub place: &'static str,
@@ -73,14 +73,14 @@ pub struct Misplaced {
     pub one_place: bool,
 }
 
-impl fmt::Display for Misplaced {
+impl fmt::Display for MisplacedFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} must not be in {}", self.name, self.place)
     }
 }
 
 /// Reads the directories of one server.
-pub fn read(dir: &Path, log_dir: Option<&Path>, reading: Reading) -> Result<DataDir, Failure> {
+pub fn read(dir: &Path, log_dir: Option<&Path>, reading: LoadMode) -> Result<DataDir, CliError> {
     let snapshots = version_2(dir)?;
     let logs = log_dir.map_or(Ok(snapshots.clone()), version_2)?;
     let mut found = DataDir::default();
@@ -144,7 +144,7 @@ impl DataDir {
     }
 
     /// Loads a partly read snapshot and the logs after it. Returns false if it was already loaded.
-    pub fn fill(&mut self, name: &FileName) -> Result<bool, Failure> {
+    pub fn fill(&mut self, name: &FileName) -> Result<bool, CliError> {
         let Some(path) = self.hollow.remove(name) else {
             return Ok(false);
         };
@@ -162,7 +162,7 @@ impl DataDir {
 
     /// Loads the newest snapshot and the logs after it. Some ZooKeeper releases accept a snapshot that still has its temporary
     /// name, so this loads both the newest snapshot including temporary ones and the newest excluding them.
-    fn fill_needed(&mut self) -> Result<(), Failure> {
+    fn fill_needed(&mut self) -> Result<(), CliError> {
         let newest = [true, false].map(|tmp| whole_snapshots(&self.files, tmp).into_iter().next());
         let oldest = newest.iter().flatten().map(|(zxid, _)| *zxid).min();
         for (_, name) in newest.iter().flatten() {
@@ -172,7 +172,7 @@ impl DataDir {
     }
 
     /// Loads the log that may contain `from`, and all later ones.
-    fn fill_logs(&mut self, from: Zxid) -> Result<(), Failure> {
+    fn fill_logs(&mut self, from: Zxid) -> Result<(), CliError> {
         let logs = log_files(self);
         let first = logs.iter().rposition(|(zxid, _)| *zxid <= from);
         for (_, name) in &logs[first.unwrap_or(0)..] {
@@ -187,7 +187,7 @@ impl DataDir {
 
 /// `DIR/version-2` if it exists, else `DIR` itself. Symbolic links are not resolved, because ZooKeeper treats two different paths
 /// as separate directories even if they lead to the same place.
-pub fn version_2(dir: &Path) -> Result<PathBuf, Failure> {
+pub fn version_2(dir: &Path) -> Result<PathBuf, CliError> {
     let inner = dir.join("version-2");
     let found = if inner.is_dir() {
         inner
@@ -218,7 +218,7 @@ pub fn holds(dir: &Path, prefix: &str) -> bool {
 }
 
 /// The file `myid` of a data directory and what it holds, if there is one.
-pub fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, Failure> {
+pub fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, CliError> {
     let path = dir.join("myid");
     if !path.is_file() {
         return Ok(None);
@@ -229,16 +229,16 @@ pub fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, Failure> {
     Ok(Some((path, MyId::read(&bytes))))
 }
 
-fn misplaced(dir: &DataDir, prefix: &str, place: &'static str) -> Option<Misplaced> {
+fn misplaced(dir: &DataDir, prefix: &str, place: &'static str) -> Option<MisplacedFile> {
     let name = dir.files.keys().find(|name| name.starts_with(prefix))?;
-    Some(Misplaced {
+    Some(MisplacedFile {
         name: name.to_string(),
         place,
         one_place: false,
     })
 }
 
-fn read_into(found: &mut DataDir, dir: &Path, reading: Reading) -> Result<(), Failure> {
+fn read_into(found: &mut DataDir, dir: &Path, reading: LoadMode) -> Result<(), CliError> {
     for entry in fs::read_dir(dir).map_err(|e| bad(dir, &e))? {
         let path = entry.map_err(|e| bad(dir, &e))?.path();
         let Some(name) = path.file_name().map(|name| name.to_string_lossy()) else {
@@ -248,8 +248,8 @@ fn read_into(found: &mut DataDir, dir: &Path, reading: Reading) -> Result<(), Fa
             continue;
         }
         let end = match reading {
-            Reading::Needed => end_of(&path, &name)?,
-            Reading::All => None,
+            LoadMode::Needed => end_of(&path, &name)?,
+            LoadMode::All => None,
         };
         let content = if let Some(end) = end {
             found.hollow.insert(name.as_ref().into(), path.clone());
@@ -268,7 +268,7 @@ fn read_into(found: &mut DataDir, dir: &Path, reading: Reading) -> Result<(), Fa
 
 /// Returns a placeholder for a large uncompressed file, or `None` if the file is to be read whole. For a log it is
 /// empty. For a snapshot it has only the end marker, so that it cannot be parsed as a snapshot by mistake.
-fn end_of(path: &Path, name: &str) -> Result<Option<Content>, Failure> {
+fn end_of(path: &Path, name: &str) -> Result<Option<Content>, CliError> {
     let len = fs::metadata(path).map_or(0, |about| about.len());
     if !path.is_file() || len <= SMALL || Packing::of_name(name) != Packing::Plain {
         return Ok(None);
@@ -293,7 +293,7 @@ fn belongs(name: &str) -> bool {
 
 /// Reads a file, and adds the memory that it takes (runs of zeros take none) to `taken`, the total over all files. Fails if
 /// that total exceeds `CONTENT_MAX`.
-pub fn content(path: &Path, taken: &mut u64) -> Result<Content, Failure> {
+pub fn content(path: &Path, taken: &mut u64) -> Result<Content, CliError> {
     let mut file = File::open(path).map_err(|e| bad(path, &e))?;
     let mut content = Content::default();
     let mut piece = vec![0; PIECE];
@@ -316,6 +316,6 @@ pub fn content(path: &Path, taken: &mut u64) -> Result<Content, Failure> {
     Ok(content)
 }
 
-fn bad(path: &Path, why: &dyn fmt::Display) -> Failure {
-    Failure::Input(format!("{}: {why}", path.display()))
+fn bad(path: &Path, why: &dyn fmt::Display) -> CliError {
+    CliError::Input(format!("{}: {why}", path.display()))
 }

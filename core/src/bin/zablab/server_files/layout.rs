@@ -15,12 +15,12 @@ use std::path::{self, Path, PathBuf};
 
 use zablab_core::protocol::Profile;
 use zablab_core::storage::jute;
-use zablab_core::storage::{Finding, MyId, RecoverOptions, Recovery, Refusal, recover};
+use zablab_core::storage::{Finding, MyId, RecoverOptions, Recovery, StartRefusal, recover};
 
-use super::data_dir::{self, DataDir, Reading, holds};
+use super::data_dir::{self, DataDir, LoadMode, holds};
 use super::log_search::{self, Log};
 use super::zoo_cfg::{self, ConfigFault, ZooCfg};
-use crate::output::Failure;
+use crate::output::CliError;
 
 /// The servers that a command line names, and the Java flags that they are started with.
 #[derive(Debug, Default)]
@@ -68,7 +68,7 @@ pub struct ServerDirs {
 }
 
 /// One server's files, and what was found out about them.
-pub struct Member {
+pub struct ServerFolder {
     pub dir: DataDir,
     /// The number in `myid`.
     pub myid: Option<i64>,
@@ -81,21 +81,21 @@ pub struct Member {
 }
 
 /// Reads the `zoo.cfg` files named on the command line, as the ZooKeeper version `release` would.
-pub fn configs(servers: &Servers, release: Profile) -> Result<Vec<ZooCfg>, Failure> {
+pub fn configs(servers: &Servers, release: Profile) -> Result<Vec<ZooCfg>, CliError> {
     let read = |path: &PathBuf| zoo_cfg::read(path, release, servers.multi_address);
     servers.configs.iter().map(read).collect()
 }
 
 /// Locates the directories of all servers named on the command line.
-pub fn places(servers: &Servers, release: Profile) -> Result<Vec<ServerDirs>, Failure> {
+pub fn places(servers: &Servers, release: Profile) -> Result<Vec<ServerDirs>, CliError> {
     places_with(servers, &configs(servers, release)?)
 }
 
 /// Like `places`, with configurations that are already read.
-pub fn places_with(servers: &Servers, configs: &[ZooCfg]) -> Result<Vec<ServerDirs>, Failure> {
+pub fn places_with(servers: &Servers, configs: &[ZooCfg]) -> Result<Vec<ServerDirs>, CliError> {
     if let Some(config) = configs.iter().find(|config| config.data_dir.is_none()) {
         let path = config.path.display();
-        return Err(Failure::Input(format!(
+        return Err(CliError::Input(format!(
             "{path}: no dataDir: is this the zoo.cfg of a server?"
         )));
     }
@@ -119,7 +119,7 @@ pub fn places_with(servers: &Servers, configs: &[ZooCfg]) -> Result<Vec<ServerDi
             });
             found.collect()
         }
-        _ => Err(Failure::Input(
+        _ => Err(CliError::Input(
             "zablab: one --config for all directories, or one for each".to_owned(),
         )),
     }
@@ -127,7 +127,7 @@ pub fn places_with(servers: &Servers, configs: &[ZooCfg]) -> Result<Vec<ServerDi
 
 impl ServerDirs {
     /// Locates a server's files from one path, and searches nearby for the log if none is named.
-    pub fn find(named: &Path, log_dir: Option<&Path>) -> Result<Self, Failure> {
+    pub fn find(named: &Path, log_dir: Option<&Path>) -> Result<Self, CliError> {
         let mut place = Self::named(named, log_dir)?;
         if place.log_dir.is_none() {
             place.search_log();
@@ -135,7 +135,7 @@ impl ServerDirs {
         Ok(place)
     }
 
-    fn named(named: &Path, log_dir: Option<&Path>) -> Result<Self, Failure> {
+    fn named(named: &Path, log_dir: Option<&Path>) -> Result<Self, CliError> {
         let (split, beside) = split(named);
         let dir = inner(&split);
         data_dir::version_2(&dir)?;
@@ -169,7 +169,7 @@ impl ServerDirs {
 
     /// Uses the directories in `zoo.cfg` without searching, as a server does. `log_dir` overrides the configured log
     /// directory.
-    fn configured(config: &ZooCfg, log_dir: Option<&Path>) -> Result<Self, Failure> {
+    fn configured(config: &ZooCfg, log_dir: Option<&Path>) -> Result<Self, CliError> {
         let path = config.path.display();
         let dir = config.data_dir.clone().unwrap_or_default();
         let log_dir = log_dir
@@ -178,16 +178,16 @@ impl ServerDirs {
         let named = || [Some(&dir), log_dir.as_ref()].into_iter().flatten();
         if let Some(gone) = named().find(|dir| !dir.is_dir()) {
             if let Some(fault) = config.misread.first() {
-                return Err(Failure::Input(format!("{fault}: {}", fault.next)));
+                return Err(CliError::Input(format!("{fault}: {}", fault.next)));
             }
             let gone = gone.display();
-            return Err(Failure::Input(format!(
+            return Err(CliError::Input(format!(
                 "{path}: {gone} is not here: name the directory, too, as in DIR --config {path}"
             )));
         }
         if let Some(flat) = named().find(|dir| !dir.join("version-2").is_dir() && holds(dir, "")) {
             let flat = flat.display();
-            return Err(Failure::Input(format!(
+            return Err(CliError::Input(format!(
                 "{path}: the files are in {flat}, but a server reads {flat}/version-2"
             )));
         }
@@ -244,22 +244,22 @@ impl ServerDirs {
 }
 
 /// Reads all files of a server.
-pub fn member(place: &ServerDirs) -> Result<Member, Failure> {
-    read(place, Reading::All)
+pub fn member(place: &ServerDirs) -> Result<ServerFolder, CliError> {
+    read(place, LoadMode::All)
 }
 
 /// Reads the files that a server needs for its start, and recovers from them.
 pub fn recovered(
     place: &ServerDirs,
     rules: &RecoverOptions,
-) -> Result<(Member, Recovery), Failure> {
-    let mut member = read(place, Reading::Needed)?;
+) -> Result<(ServerFolder, Recovery), CliError> {
+    let mut member = read(place, LoadMode::Needed)?;
     let recovery = recovery(&mut member.dir, rules)?;
     Ok((member, recovery))
 }
 
 /// Recovers from partly read files, and loads more of them as needed.
-pub fn recovery(dir: &mut DataDir, rules: &RecoverOptions) -> Result<Recovery, Failure> {
+pub fn recovery(dir: &mut DataDir, rules: &RecoverOptions) -> Result<Recovery, CliError> {
     loop {
         let recovery = recover(dir, rules);
         if !fill_refused(dir, &recovery)? {
@@ -269,13 +269,13 @@ pub fn recovery(dir: &mut DataDir, rules: &RecoverOptions) -> Result<Recovery, F
 }
 
 /// Loads a snapshot that recovery rejected only because it was partly read. Returns true if there was one.
-fn fill_refused(dir: &mut DataDir, recovery: &Recovery) -> Result<bool, Failure> {
+fn fill_refused(dir: &mut DataDir, recovery: &Recovery) -> Result<bool, CliError> {
     let passed_over = recovery.report.iter().filter_map(|finding| match finding {
         Finding::SnapshotCorrupt(why) => why.file.as_ref(),
         _ => None,
     });
     let refused = match &recovery.outcome {
-        Err(Refusal::Corrupt(why)) => why.file.as_ref(),
+        Err(StartRefusal::Corrupt(why)) => why.file.as_ref(),
         _ => None,
     };
     for name in passed_over.chain(refused) {
@@ -286,7 +286,7 @@ fn fill_refused(dir: &mut DataDir, recovery: &Recovery) -> Result<bool, Failure>
     Ok(false)
 }
 
-fn read(place: &ServerDirs, reading: Reading) -> Result<Member, Failure> {
+fn read(place: &ServerDirs, reading: LoadMode) -> Result<ServerFolder, CliError> {
     let mut notes = place.notes.clone();
     let mut read = data_dir::read(&place.dir, place.log_dir.as_deref(), reading)?;
     let has = |prefix: &str| read.files.keys().any(|name| name.starts_with(prefix));
@@ -324,7 +324,7 @@ fn read(place: &ServerDirs, reading: Reading) -> Result<Member, Failure> {
         stranger = config.stranger(myid).filter(|_| unreadable.is_none());
     }
     faults.extend(unreadable);
-    Ok(Member {
+    Ok(ServerFolder {
         myid,
         faults,
         stranger,
@@ -353,7 +353,7 @@ fn inner(dir: &Path) -> PathBuf {
 }
 
 /// `myid` lies beside `version-2`, so it is one level up when that folder itself was named.
-fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, Failure> {
+fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, CliError> {
     let own = data_dir::myid(dir)?;
     let is_inner =
         !dir.join("version-2").is_dir() && (dir.ends_with("version-2") || holds(dir, ""));

@@ -9,7 +9,7 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, OnceLock};
 
-use zablab_core::check::history::{Histories, Kind};
+use zablab_core::check::history::{ContradictionKind, Histories};
 use zablab_core::model::{ErrorCode, Request};
 use zablab_core::scenario::generate::programs;
 use zablab_core::scenario::{parse, print};
@@ -121,7 +121,7 @@ fn whole() -> &'static [Histories] {
 }
 
 /// Corrupts each history that has a suitable place, and asserts that the checker reports this kind of error.
-fn finds(kind: Kind, spoil: fn(&mut Histories) -> Option<()>) {
+fn finds(kind: ContradictionKind, spoil: fn(&mut Histories) -> Option<()>) {
     let mut spoiled = 0;
     for (seed, whole) in (1..).zip(whole()) {
         let mut histories = whole.clone();
@@ -138,93 +138,105 @@ fn finds(kind: Kind, spoil: fn(&mut Histories) -> Option<()>) {
 
 #[test]
 fn swapped_replies_are_found() {
-    finds(Kind::ReplyOrder, spoiled::swap_replies);
-    finds(Kind::WriteOrder, spoiled::swap_replies);
+    finds(ContradictionKind::ReplyOrder, spoiled::swap_replies);
+    finds(ContradictionKind::WriteOrder, spoiled::swap_replies);
 }
 
 #[test]
 fn a_write_that_is_gone_in_the_end_is_found() {
-    finds(Kind::Lost, spoiled::lose_a_write);
+    finds(ContradictionKind::Lost, spoiled::lose_a_write);
 }
 
 #[test]
 fn a_node_that_nobody_read_back_is_found() {
-    finds(Kind::NotReadBack, spoiled::skip_a_last_read);
+    finds(ContradictionKind::NotReadBack, spoiled::skip_a_last_read);
 }
 
 #[test]
 fn a_stale_read_after_a_sync_is_found() {
-    finds(Kind::StaleAfterSync, spoiled::read_stale_after_sync);
+    finds(
+        ContradictionKind::StaleAfterSync,
+        spoiled::read_stale_after_sync,
+    );
 }
 
 #[test]
 fn a_read_of_an_earlier_state_is_found() {
-    finds(Kind::WentBack, spoiled::go_back);
+    finds(ContradictionKind::WentBack, spoiled::go_back);
 }
 
 #[test]
 fn a_read_without_the_own_write_is_found() {
-    finds(Kind::OwnWriteUnseen, spoiled::miss_own_write);
+    finds(ContradictionKind::OwnWriteUnseen, spoiled::miss_own_write);
 }
 
 #[test]
 fn a_read_of_other_content_is_found() {
-    finds(Kind::WrongRead, spoiled::change_content);
+    finds(ContradictionKind::WrongRead, spoiled::change_content);
 }
 
 #[test]
 fn a_wrong_sequence_suffix_is_found() {
-    finds(Kind::WrongResult, spoiled::change_suffix);
+    finds(ContradictionKind::WrongResult, spoiled::change_suffix);
 }
 
 #[test]
 fn a_write_that_should_have_failed_is_found() {
-    finds(Kind::WrongResult, spoiled::forgive_a_failure);
+    finds(ContradictionKind::WrongResult, spoiled::forgive_a_failure);
 }
 
 #[test]
 fn a_zxid_that_comes_twice_is_found() {
-    finds(Kind::SameZxid, spoiled::repeat_a_zxid);
+    finds(ContradictionKind::SameZxid, spoiled::repeat_a_zxid);
 }
 
 #[test]
 fn a_write_that_no_client_asked_for_is_found() {
-    finds(Kind::Unasked, spoiled::forget_a_write);
+    finds(ContradictionKind::Unasked, spoiled::forget_a_write);
 }
 
 #[test]
 fn a_confirmed_write_outside_of_the_order_is_found() {
-    finds(Kind::Uncommitted, spoiled::write_beyond_the_order);
+    finds(
+        ContradictionKind::Uncommitted,
+        spoiled::write_beyond_the_order,
+    );
 }
 
 #[test]
 fn zxids_that_changed_hands_are_found() {
-    finds(Kind::Misplaced, spoiled::swap_zxids);
+    finds(ContradictionKind::Misplaced, spoiled::swap_zxids);
 }
 
 #[test]
 fn an_order_against_time_is_found() {
-    finds(Kind::RealTime, spoiled::ask_too_late);
+    finds(ContradictionKind::RealTime, spoiled::ask_too_late);
 }
 
 #[test]
 fn a_write_in_doubt_that_is_recorded_otherwise_is_found() {
-    finds(Kind::WrongRecord, spoiled::change_a_doubtful_request);
+    finds(
+        ContradictionKind::WrongRecord,
+        spoiled::change_a_doubtful_request,
+    );
 }
 
 #[test]
 fn an_event_heard_twice_is_found() {
-    finds(Kind::UnwatchedEvent, spoiled::repeat_an_event);
+    finds(ContradictionKind::UnwatchedEvent, spoiled::repeat_an_event);
 }
 
 #[test]
 fn an_event_not_heard_is_found() {
-    finds(Kind::MissedEvent, spoiled::drop_an_event);
+    finds(ContradictionKind::MissedEvent, spoiled::drop_an_event);
 }
 
 #[test]
 fn an_event_of_another_time_is_found() {
-    finds(Kind::EventOutOfPlace, spoiled::postpone_an_event);
+    finds(
+        ContradictionKind::EventOutOfPlace,
+        spoiled::postpone_an_event,
+    );
 }
 
 /// The client histories of a run in which all servers lose power right after a confirmed write, and a new client then reads that
@@ -261,7 +273,9 @@ fn after_a_power_loss(switch: &str) -> Histories {
 #[test]
 fn an_ack_before_the_fsync_loses_a_confirmed_write_and_the_histories_alone_show_it() {
     let faults = after_a_power_loss(" off=fsync-before-ack").judge();
-    let lost = faults.iter().find(|fault| fault.kind == Kind::Lost);
+    let lost = faults
+        .iter()
+        .find(|fault| fault.kind == ContradictionKind::Lost);
     let lost = lost.unwrap_or_else(|| panic!("the write is there: {faults:?}"));
     let write = lost.first.as_ref().map(|w| (w.client.as_str(), w.word));
     let read = lost.second.as_ref().map(|r| (r.client.as_str(), r.word));

@@ -14,7 +14,7 @@ use zablab_store::storage::Image;
 
 use super::Imports;
 use crate::disks::export::loaded;
-use crate::notice::{NoticeKind, Status};
+use crate::notice::{CurrentNotice, NoticeKind};
 use crate::run::Run;
 
 /// The maximum number of servers that can get a disk.
@@ -26,7 +26,7 @@ impl Imports {
     pub(crate) fn script_for(
         &self,
         run: &Run,
-        status: &mut Status,
+        status: &mut CurrentNotice,
         plan: &[Option<usize>],
     ) -> Option<(String, Images)> {
         let shown = self.shown.as_ref()?;

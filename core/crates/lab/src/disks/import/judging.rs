@@ -7,12 +7,12 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::sync::Arc;
 
-use super::servers::Disk;
+use super::servers::ImportedFiles;
 use super::sorting::SortedFiles;
 use super::{ImportView, Purpose};
 use zablab_sim::protocol::{Config, Profile, Switch};
 use zablab_store::storage::{Content, Digesting, Image, RecoverOptions, Recovering};
-use zablab_view::import::{DiskView, VerdictView};
+use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 
 /// Imported disks that are being hashed and run through recovery, to find out whether a server could start from each.
 #[derive(Debug)]
@@ -23,8 +23,8 @@ pub(super) struct Judging {
     /// The files of the hashed disks, in the same order as in `view`.
     pub(super) images: Vec<Arc<Image>>,
     /// The disks that have not been hashed yet.
-    raw: VecDeque<Disk>,
-    now: Option<Now>,
+    raw: VecDeque<ImportedFiles>,
+    now: Option<JudgingPhase>,
     /// The number of bytes processed so far.
     pub(super) done: u64,
     /// The total number of bytes to process.
@@ -46,14 +46,14 @@ impl Clone for Judging {
 }
 
 /// The work in progress.
-enum Now {
+enum JudgingPhase {
     /// Hashing the first disk in `raw`.
     Digest(Box<Digesting>),
     /// Recovering the disk with this index.
     Recover(usize, Box<Recovering>),
 }
 
-impl fmt::Debug for Now {
+impl fmt::Debug for JudgingPhase {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Digest(..) => "Digest",
@@ -122,21 +122,21 @@ impl Judging {
         }
         self.done += bytes;
         let finished = match &mut self.now {
-            Some(Now::Digest(work)) => work.advance(bytes),
-            Some(Now::Recover(_, work)) => work.advance(bytes),
+            Some(JudgingPhase::Digest(work)) => work.advance(bytes),
+            Some(JudgingPhase::Recover(_, work)) => work.advance(bytes),
             None => false,
         };
         match self.now.take_if(|_| finished) {
-            Some(Now::Digest(work)) => {
+            Some(JudgingPhase::Digest(work)) => {
                 let number = self.raw.pop_front().and_then(|disk| disk.number());
                 let myid = number.and_then(|number| u8::try_from(number).ok());
                 let image = work.finish();
-                self.view.disks.push(DiskView::of(&image, myid));
+                self.view.disks.push(ImportedDiskView::of(&image, myid));
                 self.images.push(Arc::new(image));
             }
-            Some(Now::Recover(at, work)) => {
+            Some(JudgingPhase::Recover(at, work)) => {
                 let resume = self.view.profile.switches().on(Switch::ResumeSync);
-                let verdict = VerdictView::of(&self.images[at], &work.finish(), resume);
+                let verdict = ImportVerdictView::of(&self.images[at], &work.finish(), resume);
                 self.view.disks[at].verdict = Some(verdict);
             }
             None => {}
@@ -146,17 +146,17 @@ impl Judging {
 
     /// Starts hashing or recovering the next disk. All disks are hashed first. Recovery is run only if its verdicts will be
     /// shown to the user.
-    fn begin(&mut self) -> Option<Now> {
+    fn begin(&mut self) -> Option<JudgingPhase> {
         if let Some(disk) = self.raw.front() {
             let work = Digesting::new(&disk.name, disk.files.clone());
-            return Some(Now::Digest(Box::new(work)));
+            return Some(JudgingPhase::Digest(Box::new(work)));
         }
         if self.goal != Purpose::Show {
             return None;
         }
         let at = self.view.disks.iter().position(|it| it.verdict.is_none())?;
         let work = Recovering::new(&*self.images[at], &rules(self.view.profile));
-        Some(Now::Recover(at, Box::new(work)))
+        Some(JudgingPhase::Recover(at, Box::new(work)))
     }
 }
 

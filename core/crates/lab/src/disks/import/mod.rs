@@ -20,12 +20,12 @@ use std::sync::Arc;
 use zablab_script::scenario::Images;
 use zablab_sim::protocol::Profile;
 use zablab_store::base::Text;
-use zablab_store::storage::{Image, Piece, Unpacking};
-use zablab_view::import::DiskView;
+use zablab_store::storage::{FileEvent, Image, Unpacking};
+use zablab_view::import::ImportedDiskView;
 
 use self::judging::Judging;
 use self::sorting::{Refused, Sorting};
-use crate::notice::{NoticeKind, Status};
+use crate::notice::{CurrentNotice, NoticeKind};
 use crate::work::{Work, WorkKind};
 
 /// Converts a work budget in simulation steps into bytes: hashing or recovering this many bytes counts as one step.
@@ -50,7 +50,7 @@ pub struct ImportView {
     /// The release whose recovery rules were applied.
     pub profile: Profile,
     /// The disks, sorted by the server id in their `myid` file and then by name.
-    pub disks: Vec<DiskView>,
+    pub disks: Vec<ImportedDiskView>,
     /// Notes on which files were left out and which directories were joined.
     pub notes: Vec<Text>,
     /// For each server, the index of the disk that it would get.
@@ -103,9 +103,9 @@ pub(crate) enum Imported {
 
 /// A handle through which the front end passes in the files of one import. Its methods return false once the import has been
 /// cancelled or has failed, so that the caller can stop reading.
-pub(crate) struct Upload<'a> {
+pub(crate) struct ImportHandle<'a> {
     imports: &'a mut Imports,
-    status: &'a mut Status,
+    status: &'a mut CurrentNotice,
     id: ImportId,
 }
 
@@ -114,7 +114,7 @@ impl Imports {
     /// restore that saved run.
     pub(crate) fn begin(
         &mut self,
-        status: &mut Status,
+        status: &mut CurrentNotice,
         total: u64,
         saved: Option<String>,
     ) -> ImportId {
@@ -136,10 +136,10 @@ impl Imports {
 
     pub(crate) const fn upload<'a>(
         &'a mut self,
-        status: &'a mut Status,
+        status: &'a mut CurrentNotice,
         id: ImportId,
-    ) -> Upload<'a> {
-        Upload {
+    ) -> ImportHandle<'a> {
+        ImportHandle {
             imports: self,
             status,
             id,
@@ -197,7 +197,7 @@ impl Imports {
 
     /// Hashes or recovers the next slice of the disks. When all are done, returns the script or saved run that came with them, if
     /// any.
-    pub(crate) fn advance(&mut self, status: &mut Status, steps: u64) -> Option<Imported> {
+    pub(crate) fn advance(&mut self, status: &mut CurrentNotice, steps: u64) -> Option<Imported> {
         let mut judging = self.judging.take()?;
         status.mark_changed();
         if !judging.advance(steps.saturating_mul(BYTES_A_STEP)) {
@@ -220,7 +220,7 @@ impl Imports {
     }
 }
 
-impl Upload<'_> {
+impl ImportHandle<'_> {
     pub(crate) fn leave_out(&mut self, path: &str) -> bool {
         self.read(|reading| {
             reading.sorting.leave_out(path);
@@ -229,10 +229,10 @@ impl Upload<'_> {
     }
 
     /// Adds the header of a new file, or some bytes of the current file.
-    pub(crate) fn piece(&mut self, piece: Piece<'_>) -> bool {
+    pub(crate) fn piece(&mut self, piece: FileEvent<'_>) -> bool {
         self.read(|reading| match piece {
-            Piece::File { path, len } => reading.sorting.file(path, len),
-            Piece::Bytes { offset, bytes } => reading.sorting.bytes(offset, bytes),
+            FileEvent::File { path, len } => reading.sorting.file(path, len),
+            FileEvent::Bytes { offset, bytes } => reading.sorting.bytes(offset, bytes),
         })
     }
 
@@ -336,8 +336,8 @@ impl IncomingFiles {
         let pushed = unpacking.push(bytes, &mut |piece| {
             if told.is_ok() {
                 told = match piece {
-                    Piece::File { path, len } => sorting.file(path, len),
-                    Piece::Bytes { offset, bytes } => sorting.bytes(offset, bytes),
+                    FileEvent::File { path, len } => sorting.file(path, len),
+                    FileEvent::Bytes { offset, bytes } => sorting.bytes(offset, bytes),
                 };
             }
         });

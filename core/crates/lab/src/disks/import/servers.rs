@@ -10,13 +10,13 @@ use zablab_store::storage::{Content, FileName, MyId};
 
 /// The files of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Disk {
+pub(super) struct ImportedFiles {
     pub(super) name: String,
     pub(super) myid: Option<MyId>,
     pub(super) files: BTreeMap<FileName, Content>,
 }
 
-impl Disk {
+impl ImportedFiles {
     pub(super) fn number(&self) -> Option<i64> {
         self.myid.as_ref()?.meant()
     }
@@ -28,8 +28,8 @@ impl Disk {
 }
 
 /// Merges each separate log directory into the disk that holds the snapshots of the same server.
-pub(super) fn join_logs(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
-    let folders: Vec<Folder> = disks.iter().map(Disk::folder).collect();
+pub(super) fn join_logs(disks: &mut Vec<ImportedFiles>, notes: &mut Vec<Text>) {
+    let folders: Vec<Folder> = disks.iter().map(ImportedFiles::folder).collect();
     let mut pairings = pairing::pair(&folders);
     // If the import has just one snapshot directory and one log directory, they belong to one server, whatever their names.
     for (data, log) in [(0, 1), (1, 0)] {
@@ -67,15 +67,15 @@ pub(super) fn join_logs(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
 }
 
 /// Removes the directories that have nothing to recover from, and returns their names.
-pub(super) fn take_empty(disks: &mut Vec<Disk>) -> Vec<String> {
-    let is_empty = |disk: &mut Disk| !disk.files.keys().any(|name| is_of_disk(name));
+pub(super) fn take_empty(disks: &mut Vec<ImportedFiles>) -> Vec<String> {
+    let is_empty = |disk: &mut ImportedFiles| !disk.files.keys().any(|name| is_of_disk(name));
     let empty = disks.extract_if(.., is_empty);
     empty.map(|disk| disk.name).collect()
 }
 
 /// Returns notes on `myid` files that a real server would refuse, and on ids that no simulated server can have. `disks` must be
 /// sorted by their ids.
-pub(super) fn about_numbers(disks: &[Disk]) -> Vec<Text> {
+pub(super) fn about_numbers(disks: &[ImportedFiles]) -> Vec<Text> {
     let mut notes = Vec::new();
     for disk in disks {
         if let Some(why) = disk.myid.as_ref().and_then(MyId::fault) {
@@ -86,7 +86,7 @@ pub(super) fn about_numbers(disks: &[Disk]) -> Vec<Text> {
             ));
         }
     }
-    let numbers: Vec<i64> = disks.iter().filter_map(Disk::number).collect();
+    let numbers: Vec<i64> = disks.iter().filter_map(ImportedFiles::number).collect();
     if numbers.iter().any(|number| !(1..=9).contains(number)) {
         notes.push(text!(
             "Servers count from 1 here. The disks keep the order of their myid, which is all that an election compares: {numbers}.",

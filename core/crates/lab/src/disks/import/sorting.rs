@@ -6,7 +6,7 @@
 //!
 //! A directory that holds only logs is joined to its server by `storage::pairing`. Every file that is left out gets a note.
 
-use super::servers::{self, Disk};
+use super::servers::{self, ImportedFiles};
 use super::{Purpose, Unread};
 use zablab_script::scenario::ast::Action;
 use zablab_script::scenario::{decode_any, parse};
@@ -61,7 +61,7 @@ pub(super) struct Sorting {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct SortedFiles {
     /// The files of each server.
-    pub(super) disks: Vec<Disk>,
+    pub(super) disks: Vec<ImportedFiles>,
     pub(super) goal: Purpose,
     pub(super) notes: Vec<Text>,
 }
@@ -242,8 +242,8 @@ impl Sorting {
     }
 
     /// Groups the files by server directory. If a directory has two files with the same name, the first is kept.
-    fn directories(&mut self, notes: &mut Vec<Text>) -> Vec<Disk> {
-        let mut disks: Vec<Disk> = Vec::new();
+    fn directories(&mut self, notes: &mut Vec<Text>) -> Vec<ImportedFiles> {
+        let mut disks: Vec<ImportedFiles> = Vec::new();
         let mut twice = Vec::new();
         for (path, content) in std::mem::take(&mut self.files) {
             if is_script(&path) {
@@ -312,7 +312,7 @@ fn first_few(names: &[String]) -> String {
     }
 }
 
-fn keep_an_ensemble(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
+fn keep_an_ensemble(disks: &mut Vec<ImportedFiles>, notes: &mut Vec<Text>) {
     let all = disks.len();
     if all > DISKS_MAX {
         let rest: Vec<String> = disks.drain(DISKS_MAX..).map(|disk| disk.name).collect();
@@ -326,7 +326,7 @@ fn keep_an_ensemble(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
 
 /// Returns a note that lists the imported disks which the script does not load. When a script is imported, it is run and the list
 /// of disks is not shown, so the user would otherwise never notice these disks.
-fn not_loaded(disks: &[Disk], script: &str) -> Option<Text> {
+fn not_loaded(disks: &[ImportedFiles], script: &str) -> Option<Text> {
     let program = parse(script).ok()?;
     let mut names: Vec<String> = disks.iter().map(|disk| disk.name.clone()).collect();
     for action in program.actions() {
@@ -364,12 +364,12 @@ pub(super) fn name_of(path: &str, inside: &str) -> String {
 }
 
 /// Returns the disk of a directory, and creates it if necessary.
-fn disk_of<'a>(disks: &'a mut Vec<Disk>, dir: &str) -> &'a mut Disk {
+fn disk_of<'a>(disks: &'a mut Vec<ImportedFiles>, dir: &str) -> &'a mut ImportedFiles {
     let place = disks.iter().position(|disk| disk.name == dir);
     let place = place.unwrap_or_else(|| {
-        disks.push(Disk {
+        disks.push(ImportedFiles {
             name: dir.to_owned(),
-            ..Disk::default()
+            ..ImportedFiles::default()
         });
         disks.len() - 1
     });

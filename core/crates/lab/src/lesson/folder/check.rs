@@ -12,7 +12,7 @@ use super::guide::guide;
 use super::{SCRIPT, TEXTS, keys};
 use crate::glossary;
 use crate::lesson::Flaw;
-use crate::lesson::guide::{Guide, Write};
+use crate::lesson::guide::{FollowedWrite, Guide};
 use crate::lesson::house_rules::{CHARACTERS_MAX, WORDS_MAX};
 use crate::lesson::top_settings::commands;
 use crate::tools::Tool;
@@ -28,7 +28,7 @@ const FATES: [&str; 5] = ["lost", "answered", "unanswered", "stuck", "open"];
 
 /// Checks a lesson folder, given the contents of its `scenario.zab` and `scenario.toml`, and returns all mistakes.
 pub fn check_lesson(script: &str, texts: &str) -> Vec<Flaw> {
-    let mut found = Check::default();
+    let mut found = FolderCheck::default();
     let (program, entries) = match super::read(script, texts) {
         Ok(read) => read,
         Err(flaw) => return vec![flaw],
@@ -48,7 +48,7 @@ pub fn check_lesson(script: &str, texts: &str) -> Vec<Flaw> {
 }
 
 #[derive(Default)]
-struct Check {
+struct FolderCheck {
     flaws: Vec<Flaw>,
 }
 
@@ -61,7 +61,7 @@ enum AddedClaim {
     Refuted(String),
 }
 
-impl Check {
+impl FolderCheck {
     fn add(&mut self, place: String, what: impl Into<String>) {
         let what = what.into();
         self.flaws.push(Flaw { place, what });
@@ -274,7 +274,7 @@ impl Check {
         }
     }
 
-    fn write(&mut self, at: usize, write: &Write, program: &Program) {
+    fn write(&mut self, at: usize, write: &FollowedWrite, program: &Program) {
         let key = match at {
             0 => "write".to_owned(),
             _ => format!("write.{}", at + 1),

@@ -20,7 +20,7 @@ pub fn convert_lesson(script: &str, texts: &str) -> Result<LessonFiles, Flaw> {
     let (_, entries) = super::read(script, texts)?;
     let parts = ScriptParts::of(script.trim_start_matches('\u{feff}'));
     let [lesson, translation] = [Lang::En, Lang::Zh].map(|lang| {
-        let mut writer = Writer {
+        let mut writer = MarkdownWriter {
             entries: &entries,
             lang,
             blocks: Vec::new(),
@@ -72,13 +72,13 @@ impl<'a> ScriptParts<'a> {
 }
 
 /// Writes the Markdown file for one language.
-struct Writer<'a> {
+struct MarkdownWriter<'a> {
     entries: &'a Entries,
     lang: Lang,
     blocks: Vec<String>,
 }
 
-impl Writer<'_> {
+impl MarkdownWriter<'_> {
     /// Returns the text of a key on one line, without the brackets around glossary terms (`{term}`) and server names (`[S1]`).
     /// Markdown lessons do not need them.
     fn text(&self, key: &str) -> String {

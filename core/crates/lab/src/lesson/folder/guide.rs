@@ -2,7 +2,7 @@
 
 use super::entries::Entries;
 use crate::lesson::Prose;
-use crate::lesson::guide::{Choice, Guide, Question, Write};
+use crate::lesson::guide::{Choice, FollowedWrite, Guide, Question};
 use crate::tools::Tool;
 use zablab_store::base::Text;
 use zablab_view::followed::Follow;
@@ -13,7 +13,7 @@ pub(super) fn guide(entries: &Entries) -> Option<Guide> {
     let write = |key: String| {
         let of = |part: &str| format!("{key}.{part}");
         let text = |part: &str| entries.text(&of(part)).unwrap_or_default();
-        Some(Write {
+        Some(FollowedWrite {
             follow: Follow {
                 client: entries.get(&of("client")).unwrap_or(client).to_owned(),
                 path: entries.get(&of("path"))?.to_owned(),
@@ -41,7 +41,7 @@ pub(super) fn guide(entries: &Entries) -> Option<Guide> {
     let tools = entries.get("end.tools").unwrap_or_default();
     let first = write("write".to_owned()).filter(|_| !client.is_empty());
     let later = (2..).map_while(|n| write(format!("write.{n}")));
-    let writes: Vec<Write> = first.into_iter().chain(later).collect();
+    let writes: Vec<FollowedWrite> = first.into_iter().chain(later).collect();
     if writes.is_empty() && entries.get("question.1.at").is_none() {
         return None;
     }

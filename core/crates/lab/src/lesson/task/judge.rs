@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use zablab_script::scenario::book::Book;
-use zablab_script::scenario::claim::Scene;
+use zablab_script::scenario::claim::ClaimContext;
 use zablab_script::scenario::{
     Action, Options, Problem, Program, Progress, Runner, ScriptError, Witness, parse, print,
     recorded,
@@ -76,7 +76,7 @@ impl GoalWatcher {
         let Some(history) = self.history.as_mut().filter(|it| it.solved_at.is_none()) else {
             return;
         };
-        let scene = Scene {
+        let scene = ClaimContext {
             world: timeline.world(),
             monitor: timeline.monitor(),
             book: &self.book,

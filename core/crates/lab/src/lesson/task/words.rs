@@ -1,7 +1,7 @@
 //! Short labels for the goals of a task (a lesson's exercise) and for the student's actions. A goal or action without a label
 //! here is shown as its script line.
 
-use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};
+use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, TxnTarget};
 use zablab_script::scenario::print;
 use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Command, CrashKind, DiskFault, Endpoint, SiteChange};
@@ -9,7 +9,7 @@ use zablab_store::base::Text;
 use zablab_store::model::{ErrorCode, Request};
 use zablab_view::{Lang, caption};
 
-use crate::lesson::guide::{Guide, Write};
+use crate::lesson::guide::{FollowedWrite, Guide};
 
 /// The label of a goal whose author gave it none.
 pub(crate) fn goal(claim: &Claim) -> Text {
@@ -20,7 +20,7 @@ pub(crate) fn goal(claim: &Claim) -> Text {
     match (&claim.fact, claim.not) {
         (Fact::Lost(None), true) => text!("A write with an OK is lost", "一次已确认的写入丢失"),
         (Fact::Lost(None), false) => text!("No write with an OK is lost", "已确认的写入都还在"),
-        (Fact::Lost(Some(Target::Path(path))), false) => {
+        (Fact::Lost(Some(TxnTarget::Path(path))), false) => {
             text!("The write to {path} had an OK and is lost", "{path} 的写入已确认，却丢失了"; path)
         }
         (Fact::Leader(None), false) => text!("A server leads", "有 Leader"),
@@ -80,7 +80,7 @@ pub(crate) fn write_name<'a>(command: &Command, guide: &'a Guide) -> Option<&'a 
     let Command::Invoke { client, request } = command else {
         return None;
     };
-    let is_it = |it: &&Write| it.follow.client == *client && it.follow.is_of(request);
+    let is_it = |it: &&FollowedWrite| it.follow.client == *client && it.follow.is_of(request);
     let named = guide
         .writes
         .iter()

@@ -2,7 +2,7 @@
 //! and during playback.
 
 use super::*;
-use zablab_view::frame::{CargoView, Course};
+use zablab_view::frame::{CargoView, TransferDirection};
 
 pub(super) const COPIES: &str = "zablab 1
 ensemble servers=3 seed=7 pre-alloc=4K
@@ -37,7 +37,10 @@ fn every_byte_of_a_backup_is_seen_on_its_way_and_no_other() {
     let all = carried(&script);
     assert!(all.len() > 1, "{all:?}");
     for cargo in &all {
-        assert_eq!((cargo.course, cargo.server), (Course::ToVault, ServerId(2)));
+        assert_eq!(
+            (cargo.course, cargo.server),
+            (TransferDirection::ToVault, ServerId(2))
+        );
         // The backup is copied at 16 KiB per second.
         let lasts_us = (cargo.bytes * 1_000_000 / (16 << 10)).max(1_000);
         assert_eq!(cargo.due_us - cargo.sent_us, lasts_us, "{cargo:?}");
@@ -59,7 +62,9 @@ fn a_restore_carries_the_files_to_one_server_after_the_other() {
         "{COPIES}backup full from=2 as=b1\nuntil backup b1 whole within=5s\nrestore b1 to=1,2,3\nuntil leader within=30s\n"
     );
     let all = carried(&script);
-    let back = all.iter().filter(|cargo| cargo.course == Course::FromVault);
+    let back = all
+        .iter()
+        .filter(|cargo| cargo.course == TransferDirection::FromVault);
     let back: Vec<_> = back.map(|cargo| (cargo.server, cargo.bytes > 0)).collect();
     assert_eq!(back, [1, 2, 3].map(|id| (ServerId(id), true)));
 }
@@ -72,7 +77,7 @@ fn what_is_copied_in_one_step_is_seen_in_that_step() {
     let all = carried(&script);
     let seen: Vec<_> = all.iter().map(|c| (c.course, c.server, c.bytes)).collect();
     let bytes = at_end(&script).vault().backups[0].bytes;
-    let (there, back) = (Course::ToVault, Course::FromVault);
+    let (there, back) = (TransferDirection::ToVault, TransferDirection::FromVault);
     assert_eq!(
         seen,
         [(there, ServerId(2), bytes), (back, ServerId(3), bytes)]
@@ -91,7 +96,7 @@ fn a_stream_goes_into_the_memory_of_the_server_that_takes_it() {
     };
     assert_eq!(
         (stored.course, taken.course),
-        (Course::ToVault, Course::ToMemory)
+        (TransferDirection::ToVault, TransferDirection::ToMemory)
     );
     assert_eq!((taken.bytes, taken.server), (stored.bytes, ServerId(3)));
 }
@@ -106,14 +111,14 @@ fn a_log_that_is_shipped_waits_for_its_turn_at_the_disk() {
     let [cargo] = waits.cargo.as_slice() else {
         panic!("{:?}", waits.cargo);
     };
-    assert_eq!((cargo.course, cargo.bytes), (Course::Waits, 0));
+    assert_eq!((cargo.course, cargo.bytes), (TransferDirection::Waits, 0));
     assert_eq!(cargo.due_us - cargo.sent_us, 1_000_000);
     let shipped = |cargo: &&CargoView| cargo.title.en.contains(" to s");
     let all = carried(&script);
     assert!(
         all.iter()
             .filter(shipped)
-            .any(|c| c.course == Course::ToVault),
+            .any(|c| c.course == TransferDirection::ToVault),
         "{all:?}"
     );
 }
@@ -129,7 +134,7 @@ fn a_parcel_moves_while_the_run_plays_and_the_next_one_waits_for_it() {
     lab.dispatch(Action::Seek(copy.expect("a beat").step));
     lab.dispatch(Action::Play);
     // For each transfer, the number of 10 ms frames in which it is visible, and how far it got.
-    let mut seen: Vec<(u64, Course, u32, u32)> = Vec::new();
+    let mut seen: Vec<(u64, TransferDirection, u32, u32)> = Vec::new();
     for _ in 0..2_000 {
         lab.advance(10_000);
         for cargo in &lab.frame().cargo {
@@ -145,7 +150,11 @@ fn a_parcel_moves_while_the_run_plays_and_the_next_one_waits_for_it() {
     }
     assert!(seen.len() > 2, "{seen:?}");
     for (_, course, frames, far) in &seen {
-        let least = if *course == Course::ToVault { 28 } else { 58 };
+        let least = if *course == TransferDirection::ToVault {
+            28
+        } else {
+            58
+        };
         assert!(*frames >= least && *far > 900, "{seen:?}");
     }
 }

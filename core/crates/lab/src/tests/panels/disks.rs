@@ -7,12 +7,12 @@ use zablab_store::model::Zxid;
 use zablab_store::storage::{FileKind, ReadFiles};
 use zablab_view::Lang;
 use zablab_view::disk::{
-    Cause, Choice, FileAsk, FileRow, FileView, OutlookView, PartView, Pick, Safety,
+    FileAsk, FileRow, FileSelection, FileView, OutlookView, PartView, Pick, RecoveryTrigger, Safety,
 };
 
 fn ask(file: Option<&str>, pick: Pick) -> FileAsk {
     FileAsk {
-        choice: Choice {
+        choice: FileSelection {
             file: file.map(str::to_owned),
             pick,
         },
@@ -203,7 +203,7 @@ fn what_recovery_would_do_is_what_it_does() {
                 if kind == CrashKind::Power && !least {
                     continue;
                 }
-                told[usize::from(line.cause == Cause::Power)] += 1;
+                told[usize::from(line.cause == RecoveryTrigger::Power)] += 1;
                 let ends = restarted(&mut lab, server.0).map(Into::into);
                 let place = format!("{id} {part}/8 {server} {kind:?}: {line:?}");
                 match &line.refusal {
@@ -249,8 +249,8 @@ fn pending_bytes_are_marked_and_a_power_loss_would_take_them() {
         view.hex.stretches
     );
     let lines = outlook(&mut lab, 1).lines;
-    let causes: Vec<Cause> = lines.iter().map(|line| line.cause).collect();
-    assert_eq!(causes, [Cause::Power, Cause::Process]);
+    let causes: Vec<RecoveryTrigger> = lines.iter().map(|line| line.cause).collect();
+    assert_eq!(causes, [RecoveryTrigger::Power, RecoveryTrigger::Process]);
     let lost = lines[0].lost_range();
     assert_eq!(lost, part.row.zxid.map(|zxid| zxid.to_string()));
     assert_eq!(lines[1].lost, None);

@@ -2,7 +2,7 @@
 
 use super::*;
 
-fn filter(kind: EventKind, text: &str) -> Action {
+fn filter(kind: EventCategory, text: &str) -> Action {
     Action::FilterEvents(EventFilter {
         kind,
         text: text.to_owned(),
@@ -28,7 +28,7 @@ fn without_a_filter_the_last_steps_are_shown() {
 fn a_filter_finds_what_is_behind_and_what_is_recorded_ahead() {
     let mut lab = lab();
     lab.dispatch(Action::Seek(60));
-    lab.dispatch(filter(EventKind::All, "s2 LEADER"));
+    lab.dispatch(filter(EventCategory::All, "s2 LEADER"));
     assert!(lab.event_page().searching);
     finish(&mut lab);
     let page = lab.event_page();
@@ -46,10 +46,13 @@ fn a_filter_finds_what_is_behind_and_what_is_recorded_ahead() {
 
 #[test]
 fn going_on_step_by_step_gives_what_a_search_from_there_gives() {
-    for kind in EventKind::ALL {
+    for kind in EventCategory::ALL {
         let mut walked = lab();
         walked.dispatch(Action::Seek(30));
-        walked.dispatch(filter(kind, if kind == EventKind::All { "S1" } else { "" }));
+        walked.dispatch(filter(
+            kind,
+            if kind == EventCategory::All { "S1" } else { "" },
+        ));
         finish(&mut walked);
         for _ in 0..70 {
             walked.dispatch(Action::Step(1));
@@ -69,7 +72,7 @@ fn going_on_step_by_step_gives_what_a_search_from_there_gives() {
 
 #[test]
 fn each_kind_lets_something_through_and_not_everything() {
-    for kind in EventKind::ALL.into_iter().skip(1) {
+    for kind in EventCategory::ALL.into_iter().skip(1) {
         let mut lab = lab();
         lab.dispatch(Action::Seek(u64::MAX));
         lab.dispatch(filter(kind, ""));
@@ -84,7 +87,7 @@ fn each_kind_lets_something_through_and_not_everything() {
 #[test]
 fn a_new_branch_is_looked_through_anew() {
     let mut lab = lab();
-    lab.dispatch(filter(EventKind::Turning, ""));
+    lab.dispatch(filter(EventCategory::Turning, ""));
     lab.dispatch(Action::Seek(80));
     finish(&mut lab);
     assert!(!lab.event_page().ahead.is_empty());
@@ -98,7 +101,7 @@ fn a_new_branch_is_looked_through_anew() {
 #[test]
 fn an_empty_filter_is_none() {
     let mut lab = lab();
-    lab.dispatch(filter(EventKind::All, "  "));
+    lab.dispatch(filter(EventCategory::All, "  "));
     assert!(lab.event_filter().is_open());
     assert!(!lab.event_page().searching);
 }

@@ -5,7 +5,7 @@ use super::*;
 use zablab_store::base::ClientId;
 use zablab_view::Target;
 use zablab_view::frame::{EndView, Zx};
-use zablab_view::inspect::{Change, Inspection, Offer, Operation};
+use zablab_view::inspect::{Inspection, Offer, Operation, PastChange};
 
 /// The number of steps that are sampled in each scenario.
 const MOMENTS: u64 = 4;
@@ -267,7 +267,7 @@ fn what_if_at_a_transaction_sets_its_trap_before_anybody_knew_of_it() {
             zx.epoch, zx.counter
         )
     );
-    let Operation::WhatIf(Change::Done { .. }) = offer.operation else {
+    let Operation::WhatIf(PastChange::Done { .. }) = offer.operation else {
         panic!("{:?}", offer.operation);
     };
     lab.dispatch(Action::from(offer.operation.clone()));

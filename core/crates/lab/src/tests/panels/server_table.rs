@@ -3,7 +3,7 @@
 
 use super::*;
 use zablab_view::frame::{
-    Cell, ClientOutcome, Damage, InLog, MessageFate, Phase, ServerRow, SyncMode,
+    Cell, ClientOutcome, InLog, MessageFate, Phase, RecordDamage, ServerRow, SyncMode,
 };
 use zablab_view::strip::Strip;
 
@@ -60,7 +60,8 @@ fn damage_in_a_log_is_seen_at_its_place_and_no_other() {
         .enumerate()
         .flat_map(|(row, server)| {
             let cells = server.cells.iter().enumerate();
-            let bad = |(_, cell): &(usize, &Cell)| cell.record == InLog::Damaged(Damage::Corrupt);
+            let bad =
+                |(_, cell): &(usize, &Cell)| cell.record == InLog::Damaged(RecordDamage::Corrupt);
             cells
                 .filter(bad)
                 .map(move |(at, _)| (row, at))
@@ -257,7 +258,7 @@ fn a_record_that_was_half_written_is_torn_and_not_merely_missing() {
     );
     let frame = at_beat(&mut lab, "torn");
     let last = frame.servers[0].cells.last().expect("the leader has it");
-    assert_eq!(last.record, InLog::Damaged(Damage::Torn));
+    assert_eq!(last.record, InLog::Damaged(RecordDamage::Torn));
     assert!(last.state == CellState::Missing && !last.durable);
 }
 

@@ -3,7 +3,8 @@
 use super::*;
 use zablab_view::frame::{EndView, Glyph, Zx};
 use zablab_view::space_time::{
-    ArrowEnd, Column, DiskWork, Mark, SpaceTime, Standing, StationKind, TILE, Tile, Written,
+    ArrowEnd, Column, DiagramRole, DiskWork, EventSymbol, SpaceTime, StationKind, TILE, Tile,
+    Written,
 };
 
 const EVERYTHING: std::ops::Range<u64> = 0..u64::MAX;
@@ -92,7 +93,7 @@ fn a_power_loss_leaves_lost_messages_a_dead_line_and_an_era_without_a_leader() {
     let mut lab = Lab::open(Some("leader-power-loss"));
     let tiles = tiles(&mut lab);
     let columns = columns(&tiles);
-    let mut deaths = columns.iter().filter(|c| c.mark == Mark::Death);
+    let mut deaths = columns.iter().filter(|c| c.mark == EventSymbol::Death);
     let death = deaths.next().expect("the leader dies");
     let label = death.label.as_ref().map(|l| l.en.as_str());
     assert!(label.is_some_and(|label| label.ends_with(" loses power")));
@@ -113,7 +114,7 @@ fn a_power_loss_leaves_lost_messages_a_dead_line_and_an_era_without_a_leader() {
     assert!(
         spans
             .clone()
-            .any(|s| s.life == Standing::Down && s.from == death.at)
+            .any(|s| s.life == DiagramRole::Down && s.from == death.at)
     );
     let bands: Vec<_> = tiles.iter().flat_map(|tile| &tile.bands).collect();
     assert!(

@@ -4,7 +4,7 @@
 use super::*;
 use crate::{Direction, Given};
 use zablab_view::Lang;
-use zablab_view::stage::Course;
+use zablab_view::stage::DeliveryState;
 
 const FORWARD: Action = Action::Move {
     direction: Direction::Forward,
@@ -216,7 +216,10 @@ fn what_the_reader_does_is_a_move_and_takes_what_is_on_its_way() {
     );
     let shot = lab.shot().expect("it tells a story");
     let sends = shot.scene().sends.iter().map(|it| (it.word, it.course));
-    assert_eq!(sends.collect::<Vec<_>>(), [("request", Course::Lost)]);
+    assert_eq!(
+        sends.collect::<Vec<_>>(),
+        [("request", DeliveryState::Lost)]
+    );
     lab.dispatch(Action::NextChapter);
     assert!(lab.frame().followed.as_ref().is_some_and(|it| it.is_gone));
     assert!(lab.task().is_some_and(|it| it.is_solved));

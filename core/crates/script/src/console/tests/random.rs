@@ -4,7 +4,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::super::verbs::known_words;
-use super::super::{Next, Run, Shell, complete, parse};
+use super::super::{Next, Shell, ShellAction, complete, parse};
 use zablab_store::model::txn::Data;
 use zablab_store::model::{Acl, ErrorCode, Reply, ReplyBody, Stat, Zxid};
 
@@ -146,7 +146,7 @@ proptest! {
     #[test]
     fn no_reply_makes_a_task_fail(line in line(), replies in prop::collection::vec(reply(), 0..20)) {
         let mut shell = Shell::new();
-        let Some(Run::Task(mut task)) = shell.enter(&line, true).run else {
+        let Some(ShellAction::Task(mut task)) = shell.enter(&line, true).run else {
             return Ok(());
         };
         let mut replies = replies.iter();

@@ -1,9 +1,9 @@
 //! A minimal single server for console tests. It handles the kinds of request that occur in the recorded `zkCli.sh` session.
 
-use crate::console::{Entered, Next, Run, Shell, Task};
+use crate::console::{ConsoleTask, Entered, Next, Shell, ShellAction};
 use zablab_store::base::{ConnId, SessionId};
 use zablab_store::model::{Epoch, ErrorCode, Reply, ReplyBody, Request, Zxid};
-use zablab_store::tree::read::Reader;
+use zablab_store::tree::read::ReadContext;
 use zablab_store::tree::{AuthId, Database, Prep, PrepContext, TreeRules, Watches, auth};
 
 const RULES: TreeRules = TreeRules::v3_8_0();
@@ -81,18 +81,18 @@ impl Server {
     pub fn enter(&mut self, client: &mut Client, line: &str) -> Vec<String> {
         let Entered { mut print, run, .. } = client.shell.enter(line, client.alive);
         match run {
-            None | Some(Run::FourLetter { .. }) => {}
-            Some(Run::Task(task)) => print.extend(self.carry_out(client, *task)),
-            Some(Run::Close | Run::Quit) => {
+            None | Some(ShellAction::FourLetter { .. }) => {}
+            Some(ShellAction::Task(task)) => print.extend(self.carry_out(client, *task)),
+            Some(ShellAction::Close | ShellAction::Quit) => {
                 self.write(client, &Request::CloseSession);
                 client.alive = false;
             }
-            Some(Run::Connect { .. }) => self.connect(client),
+            Some(ShellAction::Connect { .. }) => self.connect(client),
         }
         print
     }
 
-    fn carry_out(&mut self, client: &mut Client, mut task: Task) -> Vec<String> {
+    fn carry_out(&mut self, client: &mut Client, mut task: ConsoleTask) -> Vec<String> {
         let mut printed = Vec::new();
         let mut reply = None;
         loop {
@@ -151,7 +151,7 @@ impl Server {
     }
 
     fn read(&mut self, client: &Client, request: &Request) -> (ErrorCode, ReplyBody) {
-        let reader = Reader {
+        let reader = ReadContext {
             conn: ConnId(client.session.0 as u64),
             session: client.session,
             ids: &client.ids,

@@ -1,12 +1,12 @@
 //! Tests of console commands whose requests fail partway, and of replies that a command did not ask for.
 
 use super::server::{Client, Server};
-use crate::console::{Entered, Next, Run, Shell, Task, parse};
+use crate::console::{ConsoleTask, Entered, Next, Shell, ShellAction, parse};
 use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
-fn task(line: &str) -> Task {
+fn task(line: &str) -> ConsoleTask {
     let entry = parse(line).expect(line);
-    Task::new(entry.command).expect("a command with requests")
+    ConsoleTask::new(entry.command).expect("a command with requests")
 }
 
 fn failed(error: ErrorCode) -> Reply {
@@ -193,7 +193,7 @@ fn what_is_ours_is_said_apart() {
 fn four_letter_words_need_no_session() {
     let mut shell = Shell::new();
     let run = |entered: Entered| match entered.run {
-        Some(Run::FourLetter { word, server }) => Some((word, server.map(|id| id.0))),
+        Some(ShellAction::FourLetter { word, server }) => Some((word, server.map(|id| id.0))),
         _ => None,
     };
     for (line, expected) in [

@@ -3,16 +3,16 @@
 
 use std::sync::Arc;
 
-use super::Scene;
+use super::ClaimContext;
 use crate::scenario::ast::ReplyOutcome;
 use crate::scenario::print;
-use zablab_sim::world::client::{Invocation, Notice, RequestOutcome};
+use zablab_sim::world::client::{Invocation, ReceivedEvent, RequestOutcome};
 use zablab_sim::world::{Standing, StoreWrite};
 use zablab_store::base::ServerId;
 use zablab_store::model::{ErrorCode, EventKind, ReplyBody, Zxid};
 use zablab_view::{caption, text};
 
-impl Scene<'_> {
+impl ClaimContext<'_> {
     pub(super) fn standing(&self, client: &str) -> Option<&Standing> {
         let found = self.world.client_named(client)?;
         found.recipe().map(|running| &running.standing)
@@ -38,7 +38,7 @@ impl Scene<'_> {
 
     pub(super) fn heard(&self, client: &str, kind: EventKind, path: &str) -> u64 {
         let heard = self.world.client_named(client).map(|c| {
-            let same = |n: &&Arc<Notice>| n.event.kind == kind && &*n.event.path == path;
+            let same = |n: &&Arc<ReceivedEvent>| n.event.kind == kind && &*n.event.path == path;
             c.events.iter().filter(same).count() as u64
         });
         heard.unwrap_or(0)

@@ -1,12 +1,12 @@
 //! Evaluates the conditions of `until` and `expect` that concern the member lists in the servers' files.
 
-use super::Scene;
+use super::ClaimContext;
 use crate::scenario::ast::On;
 use crate::scenario::print::member_list;
 use zablab_sim::protocol::Membership;
 use zablab_sim::world::Host;
 
-impl Scene<'_> {
+impl ClaimContext<'_> {
     /// Whether `on` selects at least one server, and `holds` is true for the member lists that each selected server has on disk.
     /// A server that `on` names explicitly is checked even if it is down.
     pub(super) fn all_lists(&self, on: &On, holds: impl Fn(&Membership) -> bool) -> bool {

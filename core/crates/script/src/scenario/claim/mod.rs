@@ -9,14 +9,14 @@ mod protocol;
 mod snapshot;
 mod vault;
 
-use super::ast::{Claim, Fact, On, Target};
+use super::ast::{Claim, Fact, On, TxnTarget};
 use super::book::{Book, writes_to};
 use super::print;
 use clients::{ended, reply_czxid, reply_data, reply_path, reply_text};
 use zablab_sim::check::{Monitor, Property, Verdict};
 use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::HaltReason;
-use zablab_sim::protocol::zab::peer::{Part, Peer};
+use zablab_sim::protocol::zab::peer::{Peer, RoleState};
 use zablab_sim::protocol::zab::state::{Phase, Role, Status};
 use zablab_sim::world::client::{Client, ClientState, Invocation, RequestOutcome};
 use zablab_sim::world::{DownReason, Host, World};
@@ -29,13 +29,13 @@ use zablab_view::breach;
 
 /// The state on which a condition of `until` or `expect` is evaluated.
 #[derive(Clone, Copy, Debug)]
-pub struct Scene<'a> {
+pub struct ClaimContext<'a> {
     pub world: &'a World,
     pub monitor: &'a Monitor,
     pub book: &'a Book,
 }
 
-impl Scene<'_> {
+impl ClaimContext<'_> {
     pub fn holds(&self, claim: &Claim) -> bool {
         self.is_so(&claim.fact) != claim.not
     }
@@ -60,8 +60,8 @@ impl Scene<'_> {
                 newest.is_some_and(|zxid| hosts.iter().all(|host| self.is_stored(host, zxid)))
             }
             Fact::Lost(None) => !self.lost().any(|_| true),
-            Fact::Lost(Some(Target::Zxid(zxid))) => self.lost().any(|z| z == *zxid),
-            Fact::Lost(Some(Target::Path(path))) => {
+            Fact::Lost(Some(TxnTarget::Zxid(zxid))) => self.lost().any(|z| z == *zxid),
+            Fact::Lost(Some(TxnTarget::Path(path))) => {
                 self.lost().any(|z| self.book.writes(path).any(|w| w == z))
             }
             Fact::Lamp { name, green } => self.invariant(name).as_bool().unwrap_or(true) == *green,
@@ -344,10 +344,10 @@ impl Scene<'_> {
     }
 
     /// The zxid that `target` names. If `target` is a path, the zxid of the newest write to that znode, committed or not.
-    fn newest_known(&self, target: &Target) -> Option<Zxid> {
+    fn newest_known(&self, target: &TxnTarget) -> Option<Zxid> {
         match target {
-            Target::Zxid(zxid) => Some(*zxid),
-            Target::Path(path) => self.book.writes(path).next(),
+            TxnTarget::Zxid(zxid) => Some(*zxid),
+            TxnTarget::Path(path) => self.book.writes(path).next(),
         }
     }
 
@@ -374,10 +374,10 @@ impl Scene<'_> {
 
     /// Whether the target is committed. For a path, at least one write to it must be committed, and no client may be waiting for an
     /// uncommitted one.
-    fn is_committed(&self, target: &Target) -> bool {
+    fn is_committed(&self, target: &TxnTarget) -> bool {
         match target {
-            Target::Zxid(zxid) => self.monitor.is_committed(*zxid),
-            Target::Path(path) => self.newest_of(target).is_some() && !self.is_awaited(path),
+            TxnTarget::Zxid(zxid) => self.monitor.is_committed(*zxid),
+            TxnTarget::Path(path) => self.newest_of(target).is_some() && !self.is_awaited(path),
         }
     }
 
@@ -400,10 +400,10 @@ impl Scene<'_> {
     }
 
     /// Like `newest_known`, but considers only committed transactions.
-    fn newest_of(&self, target: &Target) -> Option<Zxid> {
+    fn newest_of(&self, target: &TxnTarget) -> Option<Zxid> {
         match target {
-            Target::Zxid(zxid) => self.monitor.is_committed(*zxid).then_some(*zxid),
-            Target::Path(path) => {
+            TxnTarget::Zxid(zxid) => self.monitor.is_committed(*zxid).then_some(*zxid),
+            TxnTarget::Path(path) => {
                 let mut writes = self.book.writes(path);
                 writes.find(|zxid| self.monitor.is_committed(*zxid))
             }
@@ -576,7 +576,7 @@ fn unquiet_server(host: &Host, peer: &Peer, lead: &Status) -> Option<String> {
         return Some(format!("{id} writes a snapshot"));
     }
     match peer.part() {
-        Part::Leading(l) if !l.outstanding.is_empty() => {
+        RoleState::Leading(l) if !l.outstanding.is_empty() => {
             Some(format!("{id} has proposals without a quorum"))
         }
         _ => None,
@@ -600,3 +600,7 @@ fn verdict_text(name: &str, verdict: &Verdict) -> String {
         Verdict::Broken(v) => format!("{name} is broken since step {}", v.at.0),
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ClaimContext as Scene;

@@ -1,6 +1,6 @@
 //! Evaluates the conditions of `until` and `expect` that concern messages and votes between servers.
 
-use super::Scene;
+use super::ClaimContext;
 use crate::scenario::book::Messages;
 use zablab_sim::protocol::zab::peer::Peer;
 use zablab_sim::protocol::zab::state::Role;
@@ -8,7 +8,7 @@ use zablab_sim::world::command::{Endpoint, PacketMatch};
 use zablab_sim::world::message::End;
 use zablab_store::base::ServerId;
 
-impl Scene<'_> {
+impl ClaimContext<'_> {
     pub(super) fn is_among(&self, messages: &Messages, packet: &PacketMatch) -> bool {
         self.kind_of(packet)
             .is_some_and(|kind| messages.has(kind, packet.zxid))

@@ -1,7 +1,7 @@
 //! Evaluates the conditions of `until` and `expect` that concern the content of a snapshot. The file itself is parsed, so they also
 //! work on a fuzzy or unfinished snapshot.
 
-use super::Scene;
+use super::ClaimContext;
 use crate::scenario::print;
 use zablab_store::base::ServerId;
 use zablab_store::storage::snapshot::items::{Item, Items};
@@ -9,7 +9,7 @@ use zablab_store::storage::snapshot::{self, Packing};
 use zablab_store::storage::{FileName, ReadFiles};
 use zablab_store::tree::Znode;
 
-impl Scene<'_> {
+impl ClaimContext<'_> {
     pub(super) fn snapshot_has(&self, server: ServerId, path: &str, data: Option<&[u8]>) -> bool {
         let node = self.in_snapshot(server, path).and_then(|(_, node)| node);
         node.is_some_and(|node| data.is_none() || node.data.as_deref() == data)

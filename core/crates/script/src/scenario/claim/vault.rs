@@ -1,39 +1,39 @@
 //! Evaluates the conditions of `until` and `expect` that concern the vault (the backup storage), and the data loss and downtime
 //! after a disaster.
 
-use super::Scene;
-use crate::scenario::ast::{BackupState, FileKind};
-use zablab_sim::world::vault::Work;
+use super::ClaimContext;
+use crate::scenario::ast::{BackupFileKind, BackupState};
+use zablab_sim::world::vault::CopyState;
 use zablab_store::base::Duration;
 use zablab_store::model::Zxid;
 use zablab_store::model::zxid::in_script;
-use zablab_store::storage::backup::State;
+use zablab_store::storage::backup::ManifestState;
 
-impl Scene<'_> {
+impl ClaimContext<'_> {
     pub(super) fn backup_state(&self, name: &str) -> BackupState {
         let Some(backup) = self.world.vault().get(name) else {
             return BackupState::Gone;
         };
         match (&backup.manifest.state, &backup.work) {
-            (State::Whole, _) => BackupState::Whole,
-            (State::Broken(_), _) => BackupState::Broken,
-            (State::Taking { .. }, Work::Running(_)) => BackupState::Taking,
-            (State::Taking { .. }, _) => BackupState::Incomplete,
+            (ManifestState::Whole, _) => BackupState::Whole,
+            (ManifestState::Broken(_), _) => BackupState::Broken,
+            (ManifestState::Taking { .. }, CopyState::Running(_)) => BackupState::Taking,
+            (ManifestState::Taking { .. }, _) => BackupState::Incomplete,
         }
     }
 
     /// The percentage copied, or `None` if the backup is missing or broken.
     pub(super) fn backup_percent(&self, name: &str) -> Option<u64> {
         match self.world.vault().get(name)?.manifest.state {
-            State::Whole => Some(100),
-            State::Taking { done, all } => Some((done * 100 / all.max(1)).min(99)),
-            State::Broken(_) => None,
+            ManifestState::Whole => Some(100),
+            ManifestState::Taking { done, all } => Some((done * 100 / all.max(1)).min(99)),
+            ManifestState::Broken(_) => None,
         }
     }
 
     /// Whether a backup has copied its files of this kind. The file that is being copied counts once the copy has caught up with
     /// the source.
-    pub(super) fn backup_has(&self, name: &str, kind: FileKind) -> bool {
+    pub(super) fn backup_has(&self, name: &str, kind: BackupFileKind) -> bool {
         let is_it = |file: &str| file.starts_with(kind.word());
         self.world.vault().get(name).is_some_and(|backup| {
             let is_behind = backup.work.job().is_some_and(|job| {

@@ -2,7 +2,7 @@
 
 use super::super::ast::Action;
 use super::super::error::ScriptError;
-use super::{Class, Player};
+use super::{Class, ScenarioGenerator};
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::world::command::{
     Command, CrashKind, CrashPoint, DiskFault, Endpoint, PacketMatch,
@@ -11,7 +11,7 @@ use zablab_store::base::{Duration, ServerId};
 use zablab_store::storage::ReadFiles;
 use zablab_store::storage::damage;
 
-impl Player {
+impl ScenarioGenerator {
     /// Performs one random fault or repair.
     pub(super) fn fault(&mut self) -> Result<(), ScriptError> {
         if self.damages_disks() && self.dice.chance(1, 4) {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use super::super::ast::Action;
 use super::super::error::ScriptError;
-use super::{Class, Player};
+use super::{Class, ScenarioGenerator};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::world::command::{Command, CrashKind};
 use zablab_sim::world::config::Config;
@@ -80,7 +80,7 @@ fn joined(entries: impl Iterator<Item = String>) -> Option<String> {
     Some(entries.collect::<Vec<_>>().join(",")).filter(|list| !list.is_empty())
 }
 
-impl Player {
+impl ScenarioGenerator {
     /// May add a machine, and may request a `reconfig`. A few steps after that request, it performs up to two random faults
     /// or repairs.
     pub(super) fn reconfigure(&mut self) -> Result<(), ScriptError> {

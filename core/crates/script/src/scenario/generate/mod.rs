@@ -34,7 +34,7 @@ use self::membership::Reconfigurer;
 use super::ast::{Action, Claim, Fact, Program};
 use super::error::ScriptError;
 use super::runner::{Options, Runner};
-use zablab_sim::check::history::Order;
+use zablab_sim::check::history::ProposalOrder;
 use zablab_sim::history::Keep;
 use zablab_sim::world::command::{Command, Endpoint};
 use zablab_sim::world::config::Config;
@@ -65,7 +65,7 @@ const STEPS_MAX: u64 = 200_000;
 
 /// Generates and runs the scenario of a seed. An error means a bug in the generator, or a run that does not end.
 pub fn play(seed: u64, class: Class) -> (Runner, Option<ScriptError>) {
-    Player::new(seed, class).run()
+    ScenarioGenerator::new(seed, class).run()
 }
 
 /// Like [`play`] with `Class::A` (only faults that ZooKeeper must survive), plus a simulated operator who adds machines and
@@ -84,15 +84,15 @@ fn play_with_operator(seed: u64, class: Class) -> (Runner, Option<ScriptError>) 
     let mut dice = Dice::new(seed, Subject::Generator);
     let mut config = setup::config(seed, Class::A, &mut dice);
     let operator = Reconfigurer::new(Dice::new(seed, Subject::Membership), class, &mut config);
-    let player = Player {
+    let player = ScenarioGenerator {
         reconfigurer: Some(operator),
-        ..Player::with(class, dice, config)
+        ..ScenarioGenerator::with(class, dice, config)
     };
     player.run()
 }
 
 /// The state of the generator: its random numbers, the run so far, and the faults to repair at the end.
-struct Player {
+struct ScenarioGenerator {
     class: Class,
     dice: Dice,
     runner: Runner,
@@ -112,10 +112,10 @@ struct Player {
     operator: Option<Dice>,
     reconfigurer: Option<Reconfigurer>,
     /// Records the order of the writes, if the caller needs it.
-    order: Option<Order>,
+    order: Option<ProposalOrder>,
 }
 
-impl Player {
+impl ScenarioGenerator {
     fn new(seed: u64, class: Class) -> Self {
         let mut dice = Dice::new(seed, Subject::Generator);
         let config = setup::config(seed, class, &mut dice);

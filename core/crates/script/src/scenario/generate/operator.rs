@@ -10,11 +10,11 @@ use std::sync::Arc;
 
 use super::super::ast::Action;
 use super::super::error::ScriptError;
-use super::{Class, Player};
+use super::{Class, ScenarioGenerator};
 use zablab_sim::world::command::Command;
 use zablab_sim::world::vault::{
-    Backup, CopyOrder, Point, PolicyOrder, RestoreOrder, ShipOrder, TakeOrder, VaultFault,
-    VaultOrder, Work,
+    Backup, CopyOrder, CopyState, PolicyOrder, RestoreOrder, RestorePoint, ShipOrder, TakeOrder,
+    VaultFault, VaultOrder,
 };
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Epoch, Zxid};
@@ -27,7 +27,7 @@ const RULE: &str = "rule";
 /// When the capacity of the backup storage is limited, fewer than this many bytes are left free.
 const SMALL: u64 = 6_000;
 
-impl Player {
+impl ScenarioGenerator {
     /// Issues a few random backup commands, if this seed has a backup operator.
     pub(super) fn operate(&mut self) -> Result<(), ScriptError> {
         let Some(mut own) = self.operator.take() else {
@@ -86,7 +86,7 @@ impl Player {
             9 => self.ship(),
             10 => Some(self.policy()),
             11 | 12 => {
-                let stopped = |backup: &Backup| matches!(backup.work, Work::Stopped(_));
+                let stopped = |backup: &Backup| matches!(backup.work, CopyState::Stopped(_));
                 self.a_backup(stopped).map(VaultOrder::Resume)
             }
             13 => self.stop(),
@@ -207,11 +207,13 @@ impl Player {
         let to = self.servers(|h| h.is_up() || !left_out || !h.disk.names().is_empty());
         let now_ms = self.world().config().clock_ms + (self.world().now().0 / 1_000) as i64;
         let until = match self.dice.below(6) {
-            0 => Some(Point::Zxid(Zxid(last.0 - self.dice.below(8) as i64))),
-            1 => Some(Point::BeforeTime(now_ms - self.dice.below(10_000) as i64)),
+            0 => Some(RestorePoint::Zxid(Zxid(last.0 - self.dice.below(8) as i64))),
+            1 => Some(RestorePoint::BeforeTime(
+                now_ms - self.dice.below(10_000) as i64,
+            )),
             _ => None,
         };
-        let until = until.filter(|point| !matches!(point, Point::Zxid(zxid) if zxid.0 < 0));
+        let until = until.filter(|point| !matches!(point, RestorePoint::Zxid(zxid) if zxid.0 < 0));
         let epoch = Epoch(self.dice.between(1, 30) as i64);
         Some(VaultOrder::Restore(RestoreOrder {
             name: name.to_string(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::super::ast::{Action, Fact, ReplyOutcome};
 use super::super::error::ScriptError;
 use super::super::runner::CALM;
-use super::{Class, Player};
+use super::{Class, ScenarioGenerator};
 use zablab_sim::check::liveness::calm;
 use zablab_sim::protocol::machine::HaltReason;
 use zablab_sim::world::client::RequestOutcome;
@@ -23,7 +23,7 @@ const QUIET_AFTER: u64 = 90;
 /// forever.
 const STARTS_MAX: u32 = 20;
 
-impl Player {
+impl ScenarioGenerator {
     /// Repairs all faults. If the scenario has only faults that ZooKeeper must survive (class A), also adds the final
     /// expectations.
     pub(super) fn make_peace(&mut self) -> Result<(), ScriptError> {

@@ -16,8 +16,8 @@ use super::super::ast::{Action, Fact};
 use super::super::error::ScriptError;
 use super::super::runner::{Runner, Witness};
 use super::requests::{acl, data};
-use super::{Class, Player, setup};
-use zablab_sim::check::history::{Histories, Order};
+use super::{Class, ScenarioGenerator, setup};
+use zablab_sim::check::history::{Histories, ProposalOrder};
 use zablab_sim::history::Timeline;
 use zablab_sim::world::client::RequestOutcome;
 use zablab_sim::world::command::Command;
@@ -37,7 +37,7 @@ const PATHS: [&str; 7] = ["/a", "/b", "/c", "/a/x", "/a/y", "/b/z", "/a/x/p"];
 /// The path prefixes of sequential znodes.
 const PREFIXES: [&str; 4] = ["/q-", "/a/s-", "/b/", "/c/n-"];
 
-impl Witness for Option<Order> {
+impl Witness for Option<ProposalOrder> {
     fn step(&mut self, step: &Step, _timeline: &Timeline) {
         if let Some(order) = self {
             order.note(step);
@@ -60,8 +60,8 @@ pub fn play(seed: u64) -> (Runner, Histories, Option<ScriptError>) {
     let mut dice = Dice::new(seed, Subject::Generator);
     let mut config = setup::config(seed, Class::A, &mut dice);
     config.ensemble = Ensemble::majority(SERVERS, 0);
-    let mut player = Player::with(Class::A, dice, config);
-    player.order = Some(Order::default());
+    let mut player = ScenarioGenerator::with(Class::A, dice, config);
+    player.order = Some(ProposalOrder::default());
     let error = player.programs().err();
     player.runner.close();
     let mut order = player.order.take();
@@ -72,7 +72,7 @@ pub fn play(seed: u64) -> (Runner, Histories, Option<ScriptError>) {
     (player.runner, histories, error)
 }
 
-impl Player {
+impl ScenarioGenerator {
     fn programs(&mut self) -> Result<(), ScriptError> {
         let mut tastes = Vec::new();
         for _ in 0..self.dice.between(3, 6) {

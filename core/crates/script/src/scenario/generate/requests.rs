@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::super::error::ScriptError;
-use super::Player;
+use super::ScenarioGenerator;
 use zablab_sim::world::Client;
 use zablab_sim::world::command::Command;
 use zablab_store::base::Dice;
@@ -13,7 +13,7 @@ use zablab_store::model::{Acl, Request};
 
 const PATHS: [&str; 6] = ["/a", "/b", "/c", "/a/x", "/a/y", "/b/z"];
 
-impl Player {
+impl ScenarioGenerator {
     /// A random client sends a request, drops its connection, or closes. Occasionally, and whenever no client takes
     /// requests, a new client is created instead.
     pub(super) fn request(&mut self) -> Result<(), ScriptError> {

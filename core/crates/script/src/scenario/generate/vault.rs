@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use super::super::ast::Action;
 use super::super::error::ScriptError;
-use super::Player;
+use super::ScenarioGenerator;
 use zablab_sim::protocol::Profile;
 use zablab_sim::world::Host;
 use zablab_sim::world::command::Command;
 use zablab_sim::world::vault::BackupKind;
 use zablab_store::base::ServerId;
 
-impl Player {
+impl ScenarioGenerator {
     /// Takes a backup, copies one onto a stopped server, or streams one to a serving server.
     pub(super) fn use_vault(&mut self) -> Result<(), ScriptError> {
         let all: Vec<(String, BackupKind)> = self

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use super::super::error::{Phrase, Position, Problem, ScriptError};
-use super::super::token::{Kind, Token, Value};
+use super::super::token::{Token, TokenKind, TokenValue};
 use zablab_store::base::Text;
 
 /// The unconsumed arguments of a line: positional ones in order, and `key=value` pairs.
@@ -11,7 +11,7 @@ pub struct Args {
     line: u32,
     end: u32,
     positional: VecDeque<Piece>,
-    pairs: Vec<(String, Value, u32, u32)>,
+    pairs: Vec<(String, TokenValue, u32, u32)>,
     asked: Vec<&'static str>,
 }
 
@@ -96,9 +96,9 @@ impl Args {
         for token in tokens.into_iter().skip(skip) {
             let at = args.position(token.column);
             let (text, quoted) = match token.kind {
-                Kind::Word(text) => (text, false),
-                Kind::Text(text) => (text, true),
-                Kind::Pair { key, value, column } => {
+                TokenKind::Word(text) => (text, false),
+                TokenKind::Text(text) => (text, true),
+                TokenKind::Pair { key, value, column } => {
                     args.add_pair(key, value, token.column, column)?;
                     continue;
                 }
@@ -111,7 +111,7 @@ impl Args {
     fn add_pair(
         &mut self,
         key: String,
-        value: Value,
+        value: TokenValue,
         at: u32,
         column: u32,
     ) -> Result<(), ScriptError> {
@@ -192,12 +192,12 @@ impl Args {
         let (_, value, _, column) = self.pairs.remove(i);
         let at = self.position(column);
         Some(match value {
-            Value::Word(text) => Piece {
+            TokenValue::Word(text) => Piece {
                 at,
                 text,
                 quoted: false,
             },
-            Value::Text(text) => Piece {
+            TokenValue::Text(text) => Piece {
                 at,
                 text,
                 quoted: true,
@@ -207,7 +207,7 @@ impl Args {
 
     /// Whether the line has `key=word`. It does not consume the pair.
     pub fn has_pair(&self, key: &str, word: &str) -> bool {
-        let is_word = |it: &Value| matches!(it, Value::Word(it) | Value::Text(it) if it.eq_ignore_ascii_case(word));
+        let is_word = |it: &TokenValue| matches!(it, TokenValue::Word(it) | TokenValue::Text(it) if it.eq_ignore_ascii_case(word));
         self.pairs
             .iter()
             .any(|(it, value, ..)| it == key && is_word(value))

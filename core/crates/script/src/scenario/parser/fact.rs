@@ -1,6 +1,8 @@
 //! Parses `until` and `expect`, and the condition (the *claim*) that follows them.
 
-use super::super::ast::{Action, BackupState, Claim, Fact, FileKind, On, ReplyOutcome, Target};
+use super::super::ast::{
+    Action, BackupFileKind, BackupState, Claim, Fact, On, ReplyOutcome, TxnTarget,
+};
 use super::super::error::{Phrase, ScriptError};
 use super::args::{Args, Piece};
 use super::expected;
@@ -225,7 +227,7 @@ fn snapshot(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     })
 }
 
-fn lost(args: &mut Args) -> Result<Option<Target>, ScriptError> {
+fn lost(args: &mut Args) -> Result<Option<TxnTarget>, ScriptError> {
     let piece = args.next(sentence!(
         "none, any, a zxid or a path",
         "none、any、zxid 或路径"
@@ -368,7 +370,7 @@ fn backup(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     }
     if args.take("has") {
         let what = sentence!("snapshot or log", "snapshot 或 log");
-        let kinds = [FileKind::Snapshot, FileKind::Log].map(|it| (it.word(), it));
+        let kinds = [BackupFileKind::Snapshot, BackupFileKind::Log].map(|it| (it.word(), it));
         return Ok(Fact::BackupHas(
             name,
             value::choice(&args.word(what)?, what, &kinds)?,
@@ -414,12 +416,12 @@ pub fn on(args: &mut Args, scope: &Scope) -> Result<On, ScriptError> {
     }
 }
 
-fn target(piece: &Piece) -> Result<Target, ScriptError> {
+fn target(piece: &Piece) -> Result<TxnTarget, ScriptError> {
     if piece.quoted || piece.text.starts_with('/') {
-        return Ok(Target::Path(piece.text.clone()));
+        return Ok(TxnTarget::Path(piece.text.clone()));
     }
     match value::parse_zxid(&piece.text) {
-        Some(zxid) => Ok(Target::Zxid(zxid)),
+        Some(zxid) => Ok(TxnTarget::Zxid(zxid)),
         None => Err(piece.expected(TARGET)),
     }
 }

@@ -1,7 +1,7 @@
 //! Splits a script into lines of tokens, and expands every `repeat`.
 
 use super::super::error::{Position, Problem, ScriptError};
-use super::super::token::{self, Kind, Token, Value};
+use super::super::token::{self, Token, TokenKind, TokenValue};
 use super::args::Args;
 use super::{COMMANDS_MAX, value};
 
@@ -12,7 +12,7 @@ const ROUND: &str = "$i";
 
 /// The tokens of a line and where it ends.
 #[derive(Clone)]
-pub(super) struct Source {
+pub(super) struct TokenLine {
     pub(super) line: u32,
     pub(super) end: u32,
     pub(super) tokens: Vec<Token>,
@@ -20,7 +20,7 @@ pub(super) struct Source {
     pub(super) round: Option<u64>,
 }
 
-impl Source {
+impl TokenLine {
     /// Returns the line's arguments, which are its tokens after the first `skip`.
     pub(super) fn args(mut self, skip: usize) -> Result<Args, ScriptError> {
         self.fill_in_round();
@@ -32,10 +32,10 @@ impl Source {
             return;
         };
         for token in &mut self.tokens {
-            let (Kind::Word(text)
-            | Kind::Text(text)
-            | Kind::Pair {
-                value: Value::Word(text) | Value::Text(text),
+            let (TokenKind::Word(text)
+            | TokenKind::Text(text)
+            | TokenKind::Pair {
+                value: TokenValue::Word(text) | TokenValue::Text(text),
                 ..
             }) = &mut token.kind;
             *text = text.replace(ROUND, &round.to_string());
@@ -45,7 +45,7 @@ impl Source {
     /// The token at this index, if it is a bare word.
     pub(super) fn word(&self, at: usize) -> Option<&str> {
         match &self.tokens.get(at)?.kind {
-            Kind::Word(word) => Some(word),
+            TokenKind::Word(word) => Some(word),
             _ => None,
         }
     }
@@ -55,14 +55,14 @@ impl Source {
     }
 }
 
-pub(super) struct Lines<'a> {
+pub(super) struct ScriptLines<'a> {
     text: std::iter::Enumerate<std::str::Lines<'a>>,
     /// A stack of the lines that a `repeat` has produced. They are returned before any more of `text` is read.
-    repeated: Vec<Source>,
+    repeated: Vec<TokenLine>,
     repeated_bytes: usize,
 }
 
-impl<'a> Lines<'a> {
+impl<'a> ScriptLines<'a> {
     pub(super) fn new(text: &'a str) -> Self {
         Self {
             text: text.lines().enumerate(),
@@ -72,7 +72,7 @@ impl<'a> Lines<'a> {
     }
 
     /// The next line that is not empty.
-    pub(super) fn next(&mut self) -> Result<Option<Source>, ScriptError> {
+    pub(super) fn next(&mut self) -> Result<Option<TokenLine>, ScriptError> {
         if let Some(copy) = self.repeated.pop() {
             return Ok(Some(copy));
         }
@@ -81,7 +81,7 @@ impl<'a> Lines<'a> {
             let tokens = token::tokens(text, line)?;
             if !tokens.is_empty() {
                 let end = text.trim_end().chars().count() as u32 + 1;
-                return Ok(Some(Source {
+                return Ok(Some(TokenLine {
                     line,
                     end,
                     tokens,
@@ -94,12 +94,12 @@ impl<'a> Lines<'a> {
 
     /// Expands `repeat 3 {` with its block, or `repeat 3` with a command on the same line. The copies become the next
     /// lines.
-    pub(super) fn repeat(&mut self, mut head: Source) -> Result<(), ScriptError> {
+    pub(super) fn repeat(&mut self, mut head: TokenLine) -> Result<(), ScriptError> {
         let at = Position {
             line: head.line,
             column: head.tokens[0].column,
         };
-        let rest = Source {
+        let rest = TokenLine {
             tokens: head.tokens.split_off(head.tokens.len().min(2)),
             ..head.clone()
         };
@@ -134,7 +134,7 @@ impl<'a> Lines<'a> {
             return Err(ScriptError::new(at, Problem::Limit { what, max }));
         }
         for round in (1..=rounds).rev().map(Some) {
-            let copies = body.iter().rev().map(|it| Source {
+            let copies = body.iter().rev().map(|it| TokenLine {
                 round,
                 ..it.clone()
             });
@@ -144,7 +144,7 @@ impl<'a> Lines<'a> {
     }
 
     /// The lines up to the `}` that ends the block, which may hold further blocks.
-    fn block(&mut self, head: &Args) -> Result<Vec<Source>, ScriptError> {
+    fn block(&mut self, head: &Args) -> Result<Vec<TokenLine>, ScriptError> {
         let (mut body, mut depth) = (Vec::new(), 0_usize);
         while let Some(source) = self.next()? {
             match (source.word(0) == Some("}"), depth) {

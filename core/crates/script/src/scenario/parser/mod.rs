@@ -3,7 +3,7 @@
 //! The parser tracks declarations, so an unknown server or client is a parse error with a position, not a failure at
 //! run time. It never panics on any input.
 //!
-//! `Lines` splits the text into lines of tokens. The submodule for a line's verb, such as `client` or `fault`, then takes the
+//! `ScriptLines` splits the text into lines of tokens. The submodule for a line's verb, such as `client` or `fault`, then takes the
 //! arguments one by one from `Args` and builds an [`Action`]. Leftover arguments are an error.
 
 mod args;
@@ -23,10 +23,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use self::args::{Args, Piece};
-use self::lines::{Lines, Source};
+use self::lines::{ScriptLines, TokenLine};
 use super::ast::{Action, Line, Program};
 use super::error::{Phrase, Position, Problem, ScriptError};
-use super::token::Kind;
+use super::token::TokenKind;
 use super::typed;
 use zablab_sim::world::command::{Endpoint, FAULTS, Fault};
 use zablab_sim::world::config::Config;
@@ -151,7 +151,7 @@ struct Scope {
 }
 
 struct Parser<'a> {
-    lines: Lines<'a>,
+    lines: ScriptLines<'a>,
     scope: Scope,
     found: Vec<Line>,
     seen_any: bool,
@@ -160,7 +160,7 @@ struct Parser<'a> {
 impl<'a> Parser<'a> {
     fn new(text: &'a str) -> Self {
         Self {
-            lines: Lines::new(text),
+            lines: ScriptLines::new(text),
             scope: Scope {
                 last_machine: Config::default().last_machine(),
                 sites: Vec::new(),
@@ -194,7 +194,7 @@ impl<'a> Parser<'a> {
         program
     }
 
-    fn is_unreserved_verb(&self, source: &Source, verb: &str) -> bool {
+    fn is_unreserved_verb(&self, source: &TokenLine, verb: &str) -> bool {
         let has_number = source
             .word(1)
             .is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit() || c == '$'));
@@ -202,7 +202,7 @@ impl<'a> Parser<'a> {
         first.is_some_and(|it| has_number || !self.scope.clients.contains(it))
     }
 
-    fn line(&mut self, mut source: Source) -> Result<(), ScriptError> {
+    fn line(&mut self, mut source: TokenLine) -> Result<(), ScriptError> {
         if self.is_unreserved_verb(&source, "repeat") {
             self.seen_any = true;
             return self.lines.repeat(source);
@@ -217,7 +217,7 @@ impl<'a> Parser<'a> {
                 column: source.tokens[0].column,
             },
             text: source.tokens[0].shown().to_owned(),
-            quoted: !matches!(source.tokens[0].kind, Kind::Word(_)),
+            quoted: !matches!(source.tokens[0].kind, TokenKind::Word(_)),
         };
         if first.quoted {
             return Err(first.expected(expected::VERB));

@@ -4,7 +4,7 @@ use super::super::error::{Phrase, ScriptError};
 use super::args::Piece;
 use super::expected;
 use zablab_sim::world::config::Range;
-use zablab_store::base::{Duration, Moment, Text};
+use zablab_store::base::{DateTime, Duration, Text};
 use zablab_store::model::acl::perms;
 use zablab_store::model::{Acl, Epoch, Zxid};
 
@@ -264,14 +264,14 @@ pub fn parse_date(text: &str) -> Option<i64> {
 
 /// Formats milliseconds since 1970 as a date that the parser reads back.
 pub fn print_date(ms: i64) -> String {
-    let Moment {
+    let DateTime {
         year,
         month,
         day,
         time: [hour, minute, second],
         ms,
         ..
-    } = Moment::of_ms(ms);
+    } = DateTime::of_ms(ms);
     let fraction = if ms == 0 {
         String::new()
     } else {

@@ -9,7 +9,7 @@ use super::expected;
 use super::{Scope, fresh_name, value};
 use zablab_sim::world::Command;
 use zablab_sim::world::vault::{
-    BackupKind, CopyOrder, Point, PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder,
+    BackupKind, CopyOrder, PolicyOrder, RATE, RestoreOrder, RestorePoint, ShipOrder, TakeOrder,
     VaultFault, VaultOrder,
 };
 use zablab_store::base::{Duration, ServerId};
@@ -68,8 +68,8 @@ fn restore(
                 "until=… 与 before=… 二者之一"
             )));
         }
-        (Some(zxid), None) => Some(Point::Zxid(zxid)),
-        (None, Some(piece)) => Some(Point::BeforeTime(time(piece, clock_ms)?)),
+        (Some(zxid), None) => Some(RestorePoint::Zxid(zxid)),
+        (None, Some(piece)) => Some(RestorePoint::BeforeTime(time(piece, clock_ms)?)),
         (None, None) => None,
     };
     let sessions = [("keep", false), ("drop", true)];

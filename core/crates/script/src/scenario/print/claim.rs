@@ -1,7 +1,7 @@
 //! Prints the conditions (claims) of `until` and `expect`.
 
-use super::super::ast::{Claim, Fact, On, ReplyOutcome, Target};
-use super::{Options, bytes, member_list, packet, quote, size, word, yes_no};
+use super::super::ast::{Claim, Fact, On, ReplyOutcome, TxnTarget};
+use super::{OptionLine, bytes, member_list, packet, quote, size, word, yes_no};
 use zablab_store::base::ServerId;
 
 /// Prints a claim, preceded by `not` if it is negated.
@@ -38,7 +38,7 @@ fn fact(fact: &Fact) -> String {
             candidate,
             seen_by,
         } => {
-            let mut line = Options(format!("votes {} for={}", servers(voters), candidate.0));
+            let mut line = OptionLine(format!("votes {} for={}", servers(voters), candidate.0));
             line.add_if(!seen_by.is_empty(), "seen-by", servers(seen_by));
             line.0
         }
@@ -57,7 +57,7 @@ fn fact(fact: &Fact) -> String {
             durable,
             pending,
         } => {
-            let mut line = Options(format!("file {} {}", server.0, word(name)));
+            let mut line = OptionLine(format!("file {} {}", server.0, word(name)));
             line.add_some("durable", durable.map(size));
             line.add_some("pending", pending.map(size));
             line.0
@@ -78,12 +78,12 @@ fn fact(fact: &Fact) -> String {
             path,
             times,
         } => {
-            let mut line = Options(format!("event {client} {} {}", kind.name(), word(path)));
+            let mut line = OptionLine(format!("event {client} {} {}", kind.name(), word(path)));
             line.add_some("times", *times);
             line.0
         }
         Fact::Session { client, state, on } => {
-            let mut line = Options(format!("session {client} {}", state.word()));
+            let mut line = OptionLine(format!("session {client} {}", state.word()));
             line.add_some("on", on.map(|server| server.0));
             line.0
         }
@@ -94,7 +94,7 @@ fn fact(fact: &Fact) -> String {
             data,
             czxid,
         } => {
-            let mut line = Options(format!("reply {client}"));
+            let mut line = OptionLine(format!("reply {client}"));
             match outcome {
                 None => {}
                 Some(ReplyOutcome::Told(code)) => line.0.push_str(&format!(" {code}")),
@@ -112,7 +112,7 @@ fn fact(fact: &Fact) -> String {
             count,
             data,
         } => {
-            let mut line = Options(format!("recipe {client}"));
+            let mut line = OptionLine(format!("recipe {client}"));
             if let Some(state) = state {
                 line.0.push_str(&format!(" {}", state.word()));
             }
@@ -125,7 +125,7 @@ fn fact(fact: &Fact) -> String {
             accepted,
             refused,
         } => {
-            let mut line = Options("store".to_owned());
+            let mut line = OptionLine("store".to_owned());
             line.add_some("by", by.as_ref());
             line.add_some("accepted", *accepted);
             line.add_some("refused", *refused);
@@ -137,7 +137,7 @@ fn fact(fact: &Fact) -> String {
             accepted,
             current,
         } => {
-            let mut line = Options(format!("epoch {}", server.0));
+            let mut line = OptionLine(format!("epoch {}", server.0));
             line.add_some("accepted", *accepted);
             line.add_some("current", *current);
             line.0
@@ -147,7 +147,7 @@ fn fact(fact: &Fact) -> String {
             version,
             on: o,
         } => {
-            let mut line = Options(format!("members {}", member_list(list)));
+            let mut line = OptionLine(format!("members {}", member_list(list)));
             line.add_some("version", *version);
             line.0 + &on(o)
         }
@@ -177,10 +177,10 @@ fn on(on: &On) -> String {
     }
 }
 
-fn target(target: &Target) -> String {
+fn target(target: &TxnTarget) -> String {
     match target {
-        Target::Zxid(zxid) => zxid.to_string(),
-        Target::Path(path) if path.starts_with('/') => word(path),
-        Target::Path(path) => quote(path),
+        TxnTarget::Zxid(zxid) => zxid.to_string(),
+        TxnTarget::Path(path) if path.starts_with('/') => word(path),
+        TxnTarget::Path(path) => quote(path),
     }
 }

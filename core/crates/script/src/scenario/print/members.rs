@@ -1,7 +1,7 @@
 //! Prints member lists, and the arguments of `reconfig`.
 
 use super::super::token::quote;
-use super::Options;
+use super::OptionLine;
 use zablab_sim::world::config::{MACHINES_MAX, Site};
 use zablab_store::model::{Ensemble, Member, MemberChange};
 
@@ -19,7 +19,7 @@ fn entries(members: Vec<Member>) -> String {
 }
 
 pub(super) fn reconfig(change: &MemberChange) -> String {
-    let mut line = Options("reconfig".to_owned());
+    let mut line = OptionLine("reconfig".to_owned());
     line.add_some("add", change.joining.as_deref().map(lines));
     line.add_some("remove", change.leaving.as_deref().map(ids));
     line.add_some("members", change.members.as_deref().map(lines));

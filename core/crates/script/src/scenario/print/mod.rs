@@ -65,7 +65,7 @@ pub fn action(action: &Action) -> String {
 /// Prints the `ensemble` line, with the options that differ from the defaults.
 pub fn ensemble(config: &Config) -> String {
     let base = Config::default();
-    let mut line = Options(format!("ensemble servers={}", config.ensemble.voters.len()));
+    let mut line = OptionLine(format!("ensemble servers={}", config.ensemble.voters.len()));
     line.add_if(
         !config.ensemble.observers.is_empty(),
         "observers",
@@ -183,7 +183,7 @@ pub fn command(command: &Command) -> String {
             timeout,
         } => {
             let known: Vec<String> = servers.iter().map(|s| s.0.to_string()).collect();
-            let mut line = Options(format!("client {name} server={}", server.0));
+            let mut line = OptionLine(format!("client {name} server={}", server.0));
             line.add_if(!known.is_empty(), "servers", known.join(","));
             line.add("timeout", *timeout);
             line.0
@@ -207,13 +207,13 @@ pub fn command(command: &Command) -> String {
             point,
             zxid,
         } => {
-            let mut line = Options(format!("crash {} {}", server.0, kind.word()));
+            let mut line = OptionLine(format!("crash {} {}", server.0, kind.word()));
             line.add("at", point.word());
             line.add_some("zxid", *zxid);
             line.0
         }
         Command::PowerLoss { server, keep, at } => {
-            let mut line = Options(format!("crash {} power", server.0));
+            let mut line = OptionLine(format!("crash {} power", server.0));
             line.add("keep", keep.word());
             line.add_some("at", at.map(|(point, _)| point.word()));
             line.add_some("zxid", at.and_then(|(_, zxid)| zxid));
@@ -221,12 +221,12 @@ pub fn command(command: &Command) -> String {
         }
         Command::Load { server, image } => load(&image.name, *server, Some(&image.sha256)),
         Command::AddMachine { server, list } => {
-            let mut line = Options(format!("add {}", server.0));
+            let mut line = OptionLine(format!("add {}", server.0));
             line.add_some("members", list.as_ref().map(member_list));
             line.0
         }
         Command::EditMembers { server, members } => {
-            let mut line = Options(format!(
+            let mut line = OptionLine(format!(
                 "members {} {}",
                 server.0,
                 member_list(&members.ensemble)
@@ -260,9 +260,9 @@ pub fn command(command: &Command) -> String {
 }
 
 /// A line to which `key=value` pairs are appended.
-struct Options(String);
+struct OptionLine(String);
 
-impl Options {
+impl OptionLine {
     fn add(&mut self, key: &str, value: impl std::fmt::Display) {
         write!(self.0, " {key}={value}").expect("writing to a string cannot fail");
     }
@@ -280,7 +280,7 @@ impl Options {
     }
 }
 
-fn switches(line: &mut Options, profile: Switches, now: Switches) {
+fn switches(line: &mut OptionLine, profile: Switches, now: Switches) {
     let off: Vec<&str> = now
         .off()
         .filter(|s| profile.on(*s))
@@ -295,7 +295,7 @@ fn switches(line: &mut Options, profile: Switches, now: Switches) {
     line.add_if(!on.is_empty(), "on", on.join(","));
 }
 
-fn quorum(line: &mut Options, quorum: &Quorum) {
+fn quorum(line: &mut OptionLine, quorum: &Quorum) {
     let Quorum::Hierarchical { group, weight } = quorum else {
         return;
     };
@@ -348,7 +348,7 @@ fn packet(packet: &PacketMatch) -> String {
 
 /// Appends `nth=` unless the first matching packet is meant.
 fn nth(line: String, packet: &PacketMatch) -> String {
-    let mut line = Options(line);
+    let mut line = OptionLine(line);
     line.add_if(packet.nth > 1, "nth", packet.nth);
     line.0
 }
@@ -421,7 +421,7 @@ fn acl(list: &[Acl]) -> String {
 }
 
 fn load(dir: &str, server: ServerId, sha256: Option<&String>) -> String {
-    let mut line = Options(format!("load {}", word(dir)));
+    let mut line = OptionLine(format!("load {}", word(dir)));
     line.add("server", server.0);
     line.add_some("sha256", sha256);
     line.0

@@ -1,11 +1,11 @@
 //! Prints recipes, which are client programs such as a lock or a queue.
 
-use super::{Options, word};
+use super::{OptionLine, word};
 use zablab_sim::world::recipe::Recipe;
 
 /// Prints a recipe and the path of the znode that it works on, as in `lock /lock hold=5s`.
 pub fn recipe(recipe: Recipe, path: &str) -> String {
-    let mut line = Options(format!("{} {}", recipe.word(), word(path)));
+    let mut line = OptionLine(format!("{} {}", recipe.word(), word(path)));
     match recipe {
         Recipe::Lock { hold } => line.add_some("hold", hold),
         Recipe::Produce { items } => line.add("produce", items),

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use super::{Options, acl, bytes, data, word};
+use super::{OptionLine, acl, bytes, data, word};
 use zablab_store::base::Duration;
 use zablab_store::model::request::{CreateMode, CreateOp};
 use zablab_store::model::watch::{WatchKind, WatchMode};
@@ -18,7 +18,7 @@ pub fn request(request: &Request) -> String {
             mode,
             op,
         } => {
-            let mut line = Options(format!("create {}{}{}", word(path), data(d), flags(*mode)));
+            let mut line = OptionLine(format!("create {}{}{}", word(path), data(d), flags(*mode)));
             match mode {
                 CreateMode::Ttl(ms) | CreateMode::TtlSequential(ms) => {
                     line.add("ttl", Duration::from_ms(ms.unsigned_abs()));

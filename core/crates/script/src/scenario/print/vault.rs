@@ -1,9 +1,10 @@
 //! Prints the commands for the vault (the backup storage) as script lines.
 
-use super::{Options, servers, size, word};
+use super::{OptionLine, servers, size, word};
 use crate::scenario::parser::print_date;
 use zablab_sim::world::vault::{
-    CopyOrder, Point, PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder, VaultFault, VaultOrder,
+    CopyOrder, PolicyOrder, RATE, RestoreOrder, RestorePoint, ShipOrder, TakeOrder, VaultFault,
+    VaultOrder,
 };
 
 pub(super) fn order(order: &VaultOrder) -> String {
@@ -22,7 +23,7 @@ pub(super) fn order(order: &VaultOrder) -> String {
 
 fn take(order: &TakeOrder) -> String {
     let (from, name) = (order.from.0, &order.name);
-    let mut line = Options(match &order.parent {
+    let mut line = OptionLine(match &order.parent {
         Some(parent) => format!("backup incremental from={from} parent={parent} as={name}"),
         None => format!("backup full from={from} as={name}"),
     });
@@ -33,7 +34,7 @@ fn take(order: &TakeOrder) -> String {
 }
 
 fn ship(order: &ShipOrder) -> String {
-    let mut line = Options(format!("backup ship from={}", order.from.0));
+    let mut line = OptionLine(format!("backup ship from={}", order.from.0));
     line.add("parent", &order.parent);
     line.add("as", &order.name);
     line.add("every", order.every);
@@ -42,7 +43,7 @@ fn ship(order: &ShipOrder) -> String {
 }
 
 fn policy(order: &PolicyOrder) -> String {
-    let mut line = Options(format!("backup policy from={}", order.from.0));
+    let mut line = OptionLine(format!("backup policy from={}", order.from.0));
     line.add("full", order.full);
     line.add_some("incremental", order.incremental);
     line.add_some("keep", order.keep);
@@ -53,18 +54,18 @@ fn policy(order: &PolicyOrder) -> String {
 }
 
 fn restore(order: &RestoreOrder) -> String {
-    let mut line = Options(format!("restore {} to={}", order.name, servers(&order.to)));
+    let mut line = OptionLine(format!("restore {} to={}", order.name, servers(&order.to)));
     match order.until {
-        None | Some(Point::End) => {}
-        Some(Point::Zxid(zxid)) => line.add("until", zxid),
-        Some(Point::BeforeTime(ms)) => line.add("before", print_date(ms)),
+        None | Some(RestorePoint::End) => {}
+        Some(RestorePoint::Zxid(zxid)) => line.add("until", zxid),
+        Some(RestorePoint::BeforeTime(ms)) => line.add("before", print_date(ms)),
     }
     line.add_if(order.drop_sessions, "sessions", "drop");
     line.add_some("epoch", order.epoch);
     line.0
 }
 
-fn rate(line: &mut Options, rate: u64) {
+fn rate(line: &mut OptionLine, rate: u64) {
     line.add_if(rate != RATE, "rate", size(rate));
 }
 

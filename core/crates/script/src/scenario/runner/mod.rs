@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 use super::ast::{Action, Claim, Fact, Line, Program};
 use super::book::Book;
-use super::claim::Scene;
+use super::claim::ClaimContext;
 use super::error::{Position, Problem, ScriptError};
 use super::parser::STEPS_MAX;
 use super::print;
@@ -556,8 +556,8 @@ impl Runner {
         }
     }
 
-    fn scene(&self) -> Scene<'_> {
-        Scene {
+    fn scene(&self) -> ClaimContext<'_> {
+        ClaimContext {
             world: self.timeline.world(),
             monitor: self.timeline.monitor(),
             book: &self.book,

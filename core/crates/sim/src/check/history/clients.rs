@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Answered, Contradiction, Histories, Kind, Story};
+use super::{Answered, ClientHistory, Contradiction, ContradictionKind, Histories};
 use zablab_store::base::{Instant, SessionId};
 use zablab_store::model::{ErrorCode, Request, Zxid};
 
@@ -19,11 +19,11 @@ pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
 }
 
 /// An index that answers: of the replies that had arrived by a given time, which one has the highest zxid?
-struct Known<'a> {
+struct HighestReplies<'a> {
     by_time: Vec<(Instant, Answered<'a>)>,
 }
 
-impl<'a> Known<'a> {
+impl<'a> HighestReplies<'a> {
     fn of(answers: impl Iterator<Item = Answered<'a>>) -> Self {
         let mut all: Vec<Answered<'a>> = answers.collect();
         all.sort_by_key(|a| a.at);
@@ -47,14 +47,14 @@ impl<'a> Known<'a> {
 
 /// Checks that a write is ordered after every read and write that was answered before it was sent.
 fn real_time(histories: &Histories, faults: &mut Vec<Contradiction>) {
-    let known = Known::of(histories.answered());
+    let known = HighestReplies::of(histories.answered());
     for write in histories.answered() {
         let (Some(zxid), Some(before)) = (write.txn, known.before(write.asked.invoked)) else {
             continue;
         };
         if before.zxid() >= zxid {
             faults.push(Contradiction::of(
-                Kind::RealTime,
+                ContradictionKind::RealTime,
                 before.named(),
                 write.named(),
             ));
@@ -64,13 +64,13 @@ fn real_time(histories: &Histories, faults: &mut Vec<Contradiction>) {
 
 /// The last reply that a session has received, and the last reply to one of its writes.
 #[derive(Clone, Copy, Default)]
-struct Told<'a> {
+struct LastReplies<'a> {
     last: Option<Answered<'a>>,
     write: Option<Answered<'a>>,
 }
 
-fn in_session(story: &Story, faults: &mut Vec<Contradiction>) {
-    let mut sessions: BTreeMap<SessionId, Told<'_>> = BTreeMap::new();
+fn in_session(story: &ClientHistory, faults: &mut Vec<Contradiction>) {
+    let mut sessions: BTreeMap<SessionId, LastReplies<'_>> = BTreeMap::new();
     for now in story.answered().filter(|a| a.reply.zxid > Zxid::ZERO) {
         let told = sessions.entry(now.asked.session).or_default();
         let mut fault = |kind, before: &Answered<'_>| {
@@ -78,18 +78,18 @@ fn in_session(story: &Story, faults: &mut Vec<Contradiction>) {
         };
         if let Some(before) = told.last {
             if now.at < before.at {
-                fault(Kind::ReplyOrder, &before);
+                fault(ContradictionKind::ReplyOrder, &before);
             }
             if now.reply.zxid < before.reply.zxid {
-                fault(Kind::WentBack, &before);
+                fault(ContradictionKind::WentBack, &before);
             }
         }
         if let Some(write) = told.write {
             if now.txn.is_some_and(|zxid| Some(zxid) <= write.txn) {
-                fault(Kind::WriteOrder, &write);
+                fault(ContradictionKind::WriteOrder, &write);
             }
             if Some(now.reply.zxid) < write.txn {
-                fault(Kind::OwnWriteUnseen, &write);
+                fault(ContradictionKind::OwnWriteUnseen, &write);
             }
         }
         told.last = Some(now);
@@ -103,7 +103,7 @@ fn in_session(story: &Story, faults: &mut Vec<Contradiction>) {
 /// if one server answered both the sync and the read, and had reached the write's epoch at the sync.
 fn after_sync(histories: &Histories, faults: &mut Vec<Contradiction>) {
     let confirmed = |a: &Answered<'_>| a.txn.is_some() && a.reply.outcome() == ErrorCode::Ok;
-    let known = Known::of(histories.answered().filter(confirmed));
+    let known = HighestReplies::of(histories.answered().filter(confirmed));
     for story in &histories.stories {
         let mut sync: Option<Answered<'_>> = None;
         for now in story.answered().filter(|a| a.reply.zxid > Zxid::ZERO) {
@@ -120,7 +120,7 @@ fn after_sync(histories: &Histories, faults: &mut Vec<Contradiction>) {
             let same_server = sync.server == now.server;
             if same_epoch && same_server && Some(now.reply.zxid) < write.txn {
                 faults.push(Contradiction::of(
-                    Kind::StaleAfterSync,
+                    ContradictionKind::StaleAfterSync,
                     write.named(),
                     now.named(),
                 ));

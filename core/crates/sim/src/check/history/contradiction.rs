@@ -6,7 +6,7 @@ use zablab_store::model::Zxid;
 
 /// Identifies an operation in error messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Named {
+pub struct OperationName {
     pub client: String,
     /// Its index in the client's history.
     pub entry: u32,
@@ -19,7 +19,7 @@ pub struct Named {
 
 /// How two operations contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Kind {
+pub enum ContradictionKind {
     /// The first operation was answered before the second, a write, was sent, but that write does not have a higher zxid.
     RealTime,
     /// A session's writes were not executed in request order.
@@ -64,19 +64,19 @@ pub enum Kind {
 /// One contradiction in what the clients saw.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contradiction {
-    pub kind: Kind,
+    pub kind: ContradictionKind,
     /// The operation that `second` contradicts. `None` if no such operation can be named, for example because `second`
     /// contradicts the initial state, or a transaction that no client requested.
-    pub first: Option<Named>,
+    pub first: Option<OperationName>,
     /// The inconsistent operation. `None` if the fault is not in a reply, as with an unexpected watch event or a node that
     /// was not read back.
-    pub second: Option<Named>,
+    pub second: Option<OperationName>,
     /// The values involved, for the error message.
     pub detail: String,
 }
 
 impl Contradiction {
-    pub(super) fn of(kind: Kind, first: Named, second: Named) -> Self {
+    pub(super) fn of(kind: ContradictionKind, first: OperationName, second: OperationName) -> Self {
         Self {
             kind,
             first: Some(first),
@@ -86,7 +86,7 @@ impl Contradiction {
     }
 }
 
-impl fmt::Display for Named {
+impl fmt::Display for OperationName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (client, entry) = (&self.client, self.entry);
         write!(f, "{client}#{entry} {} {}", self.word, self.path)?;

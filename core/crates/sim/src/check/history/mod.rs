@@ -9,7 +9,7 @@
 //!
 //! It does not search over possible orders, because a reply's zxid fixes its position. Some transactions appear in no reply:
 //! writes with an unknown outcome, session expirations and container deletions. For these alone, it looks up whether and where
-//! they happened in the list of committed transactions ([`Order`]). Their effects are still computed from the request, and a
+//! they happened in the list of committed transactions ([`ProposalOrder`]). Their effects are still computed from the request, and a
 //! recorded failure must match the model's.
 //!
 //! # What is checked
@@ -41,21 +41,21 @@ mod order;
 mod sequence;
 mod watches;
 
-pub use contradiction::{Contradiction, Kind, Named};
-pub use order::{Order, OrderedWrite};
+pub use contradiction::{Contradiction, ContradictionKind, OperationName};
+pub use order::{OrderedWrite, ProposalOrder};
 
 use crate::world::World;
-use crate::world::client::{Invocation, Notice, RequestOutcome};
+use crate::world::client::{Invocation, ReceivedEvent, RequestOutcome};
 use zablab_store::model::{Reply, Zxid};
 
 /// The requests and answers of one client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Story {
+pub struct ClientHistory {
     pub name: String,
     /// The client's requests, in order.
     pub asked: Vec<Invocation>,
     /// The watch events that it received, in order.
-    pub heard: Vec<Notice>,
+    pub heard: Vec<ReceivedEvent>,
     /// True if this client reads every node back at the end of the run.
     pub last: bool,
 }
@@ -63,15 +63,15 @@ pub struct Story {
 /// The histories of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Histories {
-    pub stories: Vec<Story>,
+    pub stories: Vec<ClientHistory>,
     /// The order of the committed transactions. It is needed for those that appear in no reply, such as session expirations.
     /// With `None`, the checks assume that there were no such transactions.
-    pub order: Option<Order>,
+    pub order: Option<ProposalOrder>,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Answered<'a> {
-    story: &'a Story,
+    story: &'a ClientHistory,
     entry: usize,
     asked: &'a Invocation,
     reply: &'a Reply,
@@ -83,7 +83,7 @@ struct Answered<'a> {
 impl Histories {
     /// Collects the histories of all clients in `world`. The parameter `last` is a name prefix: clients whose name starts
     /// with it are expected to read every node back at the end of the run.
-    pub fn of(world: &World, order: Option<Order>, last: &str) -> Self {
+    pub fn of(world: &World, order: Option<ProposalOrder>, last: &str) -> Self {
         let mut histories = Self::told_in(world, order);
         for story in &mut histories.stories {
             story.last = story.name.starts_with(last);
@@ -92,8 +92,8 @@ impl Histories {
     }
 
     /// Like `of`, but no client is expected to read every node back at the end of the run.
-    pub fn told_in(world: &World, order: Option<Order>) -> Self {
-        let stories = world.clients().iter().map(|client| Story {
+    pub fn told_in(world: &World, order: Option<ProposalOrder>) -> Self {
+        let stories = world.clients().iter().map(|client| ClientHistory {
             name: client.name.clone(),
             asked: client.history.iter().map(|i| (**i).clone()).collect(),
             heard: client.events.iter().map(|n| (**n).clone()).collect(),
@@ -115,23 +115,23 @@ impl Histories {
 
     /// All requests that received a reply.
     fn answered(&self) -> impl Iterator<Item = Answered<'_>> {
-        self.stories.iter().flat_map(Story::answered)
+        self.stories.iter().flat_map(ClientHistory::answered)
     }
 }
 
-impl Story {
+impl ClientHistory {
     fn answered(&self) -> impl Iterator<Item = Answered<'_>> {
         let one = |(entry, asked)| Answered::of(self, entry, asked);
         self.asked.iter().enumerate().filter_map(one)
     }
 
-    fn named(&self, entry: usize) -> Named {
+    fn named(&self, entry: usize) -> OperationName {
         let asked = &self.asked[entry];
         let zxid = match &asked.outcome {
             RequestOutcome::Told { reply, txn, .. } => Some(txn.unwrap_or(reply.zxid)),
             _ => None,
         };
-        Named {
+        OperationName {
             client: self.name.clone(),
             entry: entry as u32,
             word: asked.request.word(),
@@ -142,7 +142,7 @@ impl Story {
 }
 
 impl<'a> Answered<'a> {
-    fn of(story: &'a Story, entry: usize, asked: &'a Invocation) -> Option<Self> {
+    fn of(story: &'a ClientHistory, entry: usize, asked: &'a Invocation) -> Option<Self> {
         match &asked.outcome {
             RequestOutcome::Told {
                 reply,
@@ -162,7 +162,7 @@ impl<'a> Answered<'a> {
         }
     }
 
-    fn named(&self) -> Named {
+    fn named(&self) -> OperationName {
         self.story.named(self.entry)
     }
 
@@ -177,3 +177,10 @@ pub use OrderedWrite as Entry;
 
 /// An alias of [`Contradiction`], kept because a release published this name.
 pub use Contradiction as Fault;
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    ClientHistory as Story, ContradictionKind as Kind, OperationName as Named,
+    ProposalOrder as Order,
+};

@@ -17,7 +17,7 @@ use zablab_store::model::{Epoch, ErrorCode, ReplyBody, Request, Stat, Zxid};
 pub type Answer = (ErrorCode, ReplyBody);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Node {
+struct ModelNode {
     data: Option<Data>,
     created: Zxid,
     set: Zxid,
@@ -32,7 +32,7 @@ struct Node {
     bereft: Option<Epoch>,
 }
 
-impl Node {
+impl ModelNode {
     fn stat(&self) -> Stat {
         Stat {
             czxid: self.created,
@@ -62,7 +62,7 @@ pub struct OrderPosition {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Model {
-    nodes: BTreeMap<String, Node>,
+    nodes: BTreeMap<String, ModelNode>,
 }
 
 impl Default for Model {
@@ -74,11 +74,11 @@ impl Default for Model {
 impl Model {
     /// The tree of a new ensemble.
     pub fn new() -> Self {
-        let root = Node {
+        let root = ModelNode {
             data: Some(Data::from([])),
             changes: -1,
             children: BTreeSet::from(["zookeeper".to_owned()]),
-            ..Node::default()
+            ..ModelNode::default()
         };
         Self {
             nodes: BTreeMap::from([("/".to_owned(), root)]),
@@ -116,7 +116,7 @@ impl Model {
 
     /// Closes a session and removes its ephemerals.
     pub fn close(&mut self, session: SessionId, zxid: Zxid) {
-        let owned = |n: &Node| session.0 != 0 && n.owner == session.0;
+        let owned = |n: &ModelNode| session.0 != 0 && n.owner == session.0;
         let nodes = self.nodes.iter().filter(|(_, n)| owned(n));
         let gone: Vec<String> = nodes.map(|(path, _)| path.clone()).collect();
         for path in gone {
@@ -225,13 +225,13 @@ impl Model {
         parent.touched = place.zxid;
         parent.children.insert(split(&path).1.to_owned());
         let zxid = place.zxid;
-        let node = Node {
+        let node = ModelNode {
             data: data.cloned(),
             created: zxid,
             set: zxid,
             touched: zxid,
             owner,
-            ..Node::default()
+            ..ModelNode::default()
         };
         let stat = node.stat();
         self.nodes.insert(path.clone(), node);
@@ -255,7 +255,7 @@ impl Model {
         Ok(ReplyBody::Empty)
     }
 
-    fn node(&mut self, path: &str) -> Result<&mut Node, ErrorCode> {
+    fn node(&mut self, path: &str) -> Result<&mut ModelNode, ErrorCode> {
         self.nodes.get_mut(path).ok_or(ErrorCode::NoNode)
     }
 

@@ -1,7 +1,7 @@
 //! The committed order of a run. It supplies what clients cannot know: whether a write with an unknown
 //! outcome happened, and which transactions leaders issued themselves.
 //!
-//! `Order` collects every proposal and, for each epoch, the last zxid that its leader had when it was established. Walking back
+//! `ProposalOrder` collects every proposal and, for each epoch, the last zxid that its leader had when it was established. Walking back
 //! from the final zxid, epoch by epoch, gives the committed order. For example, if epoch 2 began after zxid 1.3, then 1.1 to 1.3
 //! are committed, and a proposal 1.4 is not.
 //!
@@ -33,7 +33,7 @@ pub struct OrderedWrite {
 
 /// The proposals of a run and the zxid after which each epoch began. Together they determine which transactions are committed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Order {
+pub struct ProposalOrder {
     proposals: BTreeMap<Zxid, OrderedWrite>,
     began: BTreeMap<Epoch, Zxid>,
     last: Zxid,
@@ -56,7 +56,7 @@ impl OrderedWrite {
     }
 }
 
-impl Order {
+impl ProposalOrder {
     /// Builds the order from a sequence of records that are known to be committed.
     pub fn of<'a>(committed: impl Iterator<Item = &'a Record>) -> Self {
         let mut order = Self::default();

@@ -3,21 +3,24 @@
 //! The state changes only at a transaction, so a read is checked against the model after the last transaction at
 //! or below the zxid of its reply.
 
-use std::collections::btree_map::Entry as Slot;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::model::{Answer, Model, OrderPosition, timeless};
-use super::{Answered, Contradiction, Histories, Kind, Named, OrderedWrite, Story};
+use super::{
+    Answered, ClientHistory, Contradiction, ContradictionKind, Histories, OperationName,
+    OrderedWrite,
+};
 use crate::world::client::RequestOutcome;
 use zablab_store::base::SessionId;
 use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
 /// A transaction to apply to the model, classified by its origin.
-enum Write<'a> {
+enum ModelWrite<'a> {
     /// A write whose reply reached the client.
     Told(Answered<'a>),
     /// A write whose reply never reached the client.
-    InDoubt(&'a Story, usize, &'a OrderedWrite),
+    InDoubt(&'a ClientHistory, usize, &'a OrderedWrite),
     /// The leader ended a session.
     Closed(SessionId),
     /// The leader tried to delete an unused container or an expired TTL node. The flag says whether it succeeded.
@@ -25,11 +28,11 @@ enum Write<'a> {
 }
 
 /// What to report on a mismatch: the kind of fault, the operation, and the observed result.
-type Found<'a> = (Kind, Named, &'a dyn std::fmt::Debug);
+type Discrepancy<'a> = (ContradictionKind, OperationName, &'a dyn std::fmt::Debug);
 
 struct Sequence<'a> {
     model: Model,
-    done: BTreeMap<Zxid, Named>,
+    done: BTreeMap<Zxid, OperationName>,
     faults: Vec<Contradiction>,
     reads: std::iter::Peekable<std::vec::IntoIter<Answered<'a>>>,
 }
@@ -60,26 +63,26 @@ pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
 fn writes<'a>(
     histories: &'a Histories,
     faults: &mut Vec<Contradiction>,
-) -> BTreeMap<Zxid, Write<'a>> {
-    let mut writes: BTreeMap<Zxid, Write<'a>> = BTreeMap::new();
+) -> BTreeMap<Zxid, ModelWrite<'a>> {
+    let mut writes: BTreeMap<Zxid, ModelWrite<'a>> = BTreeMap::new();
     for told in histories.answered() {
         let Some(zxid) = told.txn else { continue };
-        if let Some(Write::Told(other)) = writes.get(&zxid) {
+        if let Some(ModelWrite::Told(other)) = writes.get(&zxid) {
             faults.push(Contradiction::of(
-                Kind::SameZxid,
+                ContradictionKind::SameZxid,
                 other.named(),
                 told.named(),
             ));
             continue;
         }
-        writes.insert(zxid, Write::Told(told));
+        writes.insert(zxid, ModelWrite::Told(told));
     }
     if let Some(order) = &histories.order {
         let committed = order.committed();
         compare(&writes, &committed, faults);
         let askers = askers(histories);
         for (zxid, entry) in committed {
-            let Slot::Vacant(slot) = writes.entry(zxid) else {
+            let Entry::Vacant(slot) = writes.entry(zxid) else {
                 continue;
             };
             match untold(entry, &askers) {
@@ -88,7 +91,7 @@ fn writes<'a>(
                 }
                 None if is_nothing(entry) => {}
                 None => faults.push(Contradiction {
-                    kind: Kind::Unasked,
+                    kind: ContradictionKind::Unasked,
                     first: None,
                     second: None,
                     detail: format!("{zxid} of session {:x} #{}", entry.session.0, entry.cxid),
@@ -99,7 +102,7 @@ fn writes<'a>(
     writes
 }
 
-type Askers<'a> = BTreeMap<(SessionId, i32), (&'a Story, usize)>;
+type Askers<'a> = BTreeMap<(SessionId, i32), (&'a ClientHistory, usize)>;
 
 /// Builds an index from session and request number to the client and its request.
 fn askers(histories: &Histories) -> Askers<'_> {
@@ -116,15 +119,15 @@ fn askers(histories: &Histories) -> Askers<'_> {
 
 /// Classifies a committed transaction whose zxid appears in no reply. Returns `None` if there is no valid reason for it: nobody
 /// requested it, or the client's request was answered with a different zxid.
-fn untold<'a>(entry: &'a OrderedWrite, askers: &Askers<'a>) -> Option<Write<'a>> {
+fn untold<'a>(entry: &'a OrderedWrite, askers: &Askers<'a>) -> Option<ModelWrite<'a>> {
     if let Some(path) = &entry.reaps {
-        return Some(Write::Reaped(path, entry.error.is_none()));
+        return Some(ModelWrite::Reaped(path, entry.error.is_none()));
     }
     if let Some((story, place)) = askers.get(&(entry.session, entry.cxid)) {
         let told = matches!(story.asked[*place].outcome, RequestOutcome::Told { .. });
-        return (!told).then_some(Write::InDoubt(story, *place, entry));
+        return (!told).then_some(ModelWrite::InDoubt(story, *place, entry));
     }
-    entry.closes.then_some(Write::Closed(entry.session))
+    entry.closes.then_some(ModelWrite::Closed(entry.session))
 }
 
 /// True for a session creation, or for a failed request that the leader issued itself. Neither changes a node.
@@ -134,16 +137,18 @@ fn is_nothing(entry: &OrderedWrite) -> bool {
 
 /// Checks that each answered write is in the committed order, with its own zxid.
 fn compare(
-    writes: &BTreeMap<Zxid, Write<'_>>,
+    writes: &BTreeMap<Zxid, ModelWrite<'_>>,
     committed: &BTreeMap<Zxid, &OrderedWrite>,
     faults: &mut Vec<Contradiction>,
 ) {
     for (zxid, write) in writes {
-        let Write::Told(told) = write else { continue };
+        let ModelWrite::Told(told) = write else {
+            continue;
+        };
         let kind = match committed.get(zxid) {
-            None => Kind::Uncommitted,
+            None => ContradictionKind::Uncommitted,
             Some(e) if (e.session, e.cxid) != (told.asked.session, told.asked.cxid) => {
-                Kind::Misplaced
+                ContradictionKind::Misplaced
             }
             Some(_) => continue,
         };
@@ -157,30 +162,31 @@ fn compare(
 }
 
 impl Sequence<'_> {
-    fn write(&mut self, zxid: Zxid, write: &Write<'_>) {
+    fn write(&mut self, zxid: Zxid, write: &ModelWrite<'_>) {
         match write {
-            Write::Told(told) => {
+            ModelWrite::Told(told) => {
                 let answer = (told.reply.error, timeless(&told.reply.body));
                 let session = told.asked.session;
                 let request = &told.asked.request;
                 let code = told.reply.outcome();
                 let fits = |a: &Answer| *a == answer;
-                let found: Found<'_> = (Kind::WrongResult, told.named(), &answer);
+                let found: Discrepancy<'_> =
+                    (ContradictionKind::WrongResult, told.named(), &answer);
                 self.carry_out((session, zxid), request, code, fits, found);
                 self.done.insert(zxid, told.named());
             }
-            Write::InDoubt(story, entry, recorded) => {
+            ModelWrite::InDoubt(story, entry, recorded) => {
                 let asked = &story.asked[*entry];
                 let code = recorded.error.unwrap_or(ErrorCode::Ok);
                 let fits = |a: &Answer| outcome(a) == code;
                 let named = story.named(*entry);
-                let found: Found<'_> = (Kind::WrongRecord, named.clone(), &code);
+                let found: Discrepancy<'_> = (ContradictionKind::WrongRecord, named.clone(), &code);
                 self.carry_out((asked.session, zxid), &asked.request, code, fits, found);
                 self.done.insert(zxid, named);
             }
-            Write::Closed(session) => self.model.close(*session, zxid),
-            Write::Reaped(path, true) => self.model.remove(path, zxid),
-            Write::Reaped(_, false) => {}
+            ModelWrite::Closed(session) => self.model.close(*session, zxid),
+            ModelWrite::Reaped(path, true) => self.model.remove(path, zxid),
+            ModelWrite::Reaped(_, false) => {}
         }
     }
 
@@ -193,7 +199,7 @@ impl Sequence<'_> {
         request: &Request,
         code: ErrorCode,
         fits: impl Fn(&Answer) -> bool,
-        (kind, named, told): Found<'_>,
+        (kind, named, told): Discrepancy<'_>,
     ) {
         // Skip results that the model cannot produce. Also skip a `check` request outside a multi: ZooKeeper 3.8.0 accepts
         // it, but it changes nothing.
@@ -256,8 +262,8 @@ impl Sequence<'_> {
             return;
         }
         let kind = match read.story.last {
-            true => Kind::Lost,
-            false => Kind::WrongRead,
+            true => ContradictionKind::Lost,
+            false => ContradictionKind::WrongRead,
         };
         let touched = request.path().and_then(|path| self.model.last_touch(path));
         self.faults.push(Contradiction {
@@ -279,7 +285,7 @@ impl Sequence<'_> {
             for path in self.model.paths().filter(|path| !read.contains(path)) {
                 let touched = self.model.last_touch(path);
                 self.faults.push(Contradiction {
-                    kind: Kind::NotReadBack,
+                    kind: ContradictionKind::NotReadBack,
                     first: touched.and_then(|zxid| self.done.get(&zxid).cloned()),
                     second: None,
                     detail: format!("{path} by {}", story.name),

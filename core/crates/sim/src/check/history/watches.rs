@@ -10,35 +10,35 @@
 
 use std::collections::BTreeMap;
 
-use super::{Answered, Contradiction, Histories, Kind, Story};
-use crate::world::client::Notice;
+use super::{Answered, ClientHistory, Contradiction, ContradictionKind, Histories};
+use crate::world::client::ReceivedEvent;
 use zablab_store::base::Instant;
 use zablab_store::model::{ErrorCode, EventKind, ReplyBody, Request, Zxid};
 
 /// A server's two watch tables: data (including existence) and children.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum List {
+enum WatchedAspect {
     Data,
     Children,
 }
 
 /// The version of a node that a read saw: its czxid, and its mzxid or pzxid. `None` if the node was
 /// missing.
-type Shown = Option<(Zxid, Zxid)>;
+type SeenVersion = Option<(Zxid, Zxid)>;
 
 /// A read of a kind that can set a watch.
-struct Look<'a> {
+struct WatchableRead<'a> {
     answer: Answered<'a>,
     path: &'a str,
-    list: List,
+    list: WatchedAspect,
     watches: bool,
-    shown: Shown,
+    shown: SeenVersion,
 }
 
 /// Returns all violations of the watch rules.
 pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
     let mut faults = Vec::new();
-    let has_one_shots_only = |s: &&Story| {
+    let has_one_shots_only = |s: &&ClientHistory| {
         !s.asked.iter().any(|i| {
             matches!(
                 *i.request,
@@ -47,19 +47,19 @@ pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
         })
     };
     for story in histories.stories.iter().filter(has_one_shots_only) {
-        let looks: Vec<Look<'_>> = story.answered().filter_map(look).collect();
+        let looks: Vec<WatchableRead<'_>> = story.answered().filter_map(look).collect();
         waited_for(story, &looks, &mut faults);
         told_in_time(story, &looks, &mut faults);
     }
     faults
 }
 
-fn look(answer: Answered<'_>) -> Option<Look<'_>> {
+fn look(answer: Answered<'_>) -> Option<WatchableRead<'_>> {
     let (path, list, watch) = match &*answer.asked.request {
         Request::GetData { path, watch } | Request::Exists { path, watch } => {
-            (path, List::Data, *watch)
+            (path, WatchedAspect::Data, *watch)
         }
-        Request::GetChildren { path, watch } => (path, List::Children, *watch),
+        Request::GetChildren { path, watch } => (path, WatchedAspect::Children, *watch),
         _ => return None,
     };
     let missing = answer.reply.error == ErrorCode::NoNode;
@@ -70,7 +70,7 @@ fn look(answer: Answered<'_>) -> Option<Look<'_>> {
         _ if missing => None,
         _ => return None,
     };
-    Some(Look {
+    Some(WatchableRead {
         answer,
         path,
         list,
@@ -80,10 +80,10 @@ fn look(answer: Answered<'_>) -> Option<Look<'_>> {
 }
 
 /// Whether an event consumes the watches in this watch table.
-fn uses_up(notice: &Notice, list: List) -> bool {
+fn uses_up(notice: &ReceivedEvent, list: WatchedAspect) -> bool {
     match notice.event.kind {
-        EventKind::Created | EventKind::DataChanged => list == List::Data,
-        EventKind::ChildrenChanged => list == List::Children,
+        EventKind::Created | EventKind::DataChanged => list == WatchedAspect::Data,
+        EventKind::ChildrenChanged => list == WatchedAspect::Children,
         EventKind::Deleted => true,
     }
 }
@@ -91,11 +91,11 @@ fn uses_up(notice: &Notice, list: List) -> bool {
 /// Checks that every event has a watch that has not fired yet. A deletion normally consumes both the data watch and the child
 /// watch. But when a client restores its watches on a deleted node, each fires its own event (`DataTree.setWatches`). These
 /// events have no zxid and consume one watch each.
-fn waited_for(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradiction>) {
-    let mut used: BTreeMap<(&str, List), Instant> = BTreeMap::new();
+fn waited_for(story: &ClientHistory, looks: &[WatchableRead<'_>], faults: &mut Vec<Contradiction>) {
+    let mut used: BTreeMap<(&str, WatchedAspect), Instant> = BTreeMap::new();
     for notice in &story.heard {
         let path = &*notice.event.path;
-        let is_set = |list: &List| {
+        let is_set = |list: &WatchedAspect| {
             let since = used.get(&(path, *list)).copied().unwrap_or(Instant::ZERO);
             let mut set = looks.iter();
             set.any(|look| {
@@ -103,15 +103,15 @@ fn waited_for(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradiction>
                 of_list && (since..=notice.at).contains(&look.answer.at)
             })
         };
-        let lists = [List::Data, List::Children].into_iter();
-        let lists: Vec<List> = lists.filter(|list| uses_up(notice, *list)).collect();
+        let lists = [WatchedAspect::Data, WatchedAspect::Children].into_iter();
+        let lists: Vec<WatchedAspect> = lists.filter(|list| uses_up(notice, *list)).collect();
         match lists.iter().copied().find(is_set) {
             Some(one) if notice.event.zxid.is_none() => {
                 used.insert((path, one), notice.at);
             }
             Some(_) => used.extend(lists.iter().map(|list| ((path, *list), notice.at))),
             None => faults.push(Contradiction {
-                kind: Kind::UnwatchedEvent,
+                kind: ContradictionKind::UnwatchedEvent,
                 first: None,
                 second: None,
                 detail: format!("{} hears {:?} at {}", story.name, notice.event, notice.at),
@@ -122,9 +122,13 @@ fn waited_for(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradiction>
 
 /// Checks that a watch fires in time: after the read that set it, and before the first read that shows the change. The event's
 /// zxid must also lie between the zxids of those two reads.
-fn told_in_time(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradiction>) {
+fn told_in_time(
+    story: &ClientHistory,
+    looks: &[WatchableRead<'_>],
+    faults: &mut Vec<Contradiction>,
+) {
     for (place, old) in looks.iter().enumerate().filter(|(_, l)| l.watches) {
-        let other = |l: &&Look<'_>| {
+        let other = |l: &&WatchableRead<'_>| {
             l.path == old.path
                 && l.list == old.list
                 && l.answer.asked.session == old.answer.asked.session
@@ -137,12 +141,12 @@ fn told_in_time(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradictio
         let heard = story.heard.iter().filter(|n| {
             *n.event.path == *old.path && uses_up(n, old.list) && between.contains(&n.at)
         });
-        let heard: Vec<&Notice> = heard.collect();
+        let heard: Vec<&ReceivedEvent> = heard.collect();
         let (from, to) = (old.answer.reply.zxid, new.answer.reply.zxid);
-        let fits = |n: &&Notice| n.event.zxid.is_none_or(|z| from < z && z <= to);
+        let fits = |n: &&ReceivedEvent| n.event.zxid.is_none_or(|z| from < z && z <= to);
         let kind = match (heard.is_empty(), heard.iter().any(fits)) {
-            (true, _) => Kind::MissedEvent,
-            (false, false) => Kind::EventOutOfPlace,
+            (true, _) => ContradictionKind::MissedEvent,
+            (false, false) => ContradictionKind::EventOutOfPlace,
             (false, true) => continue,
         };
         faults.push(Contradiction::of(

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use crate::check::breach_detail::BreachDetail;
-use crate::check::history::{Contradiction, Histories, Kind, Order};
+use crate::check::history::{Contradiction, ContradictionKind, Histories, ProposalOrder};
 use crate::check::monitor::Monitor;
 use crate::check::verdict::Property;
 use crate::world::World;
@@ -49,7 +49,7 @@ impl Monitor {
         if self.unjudged.is_some() {
             return;
         }
-        let order = Order::of(self.ghost.committed.iter().map(|record| &**record));
+        let order = ProposalOrder::of(self.ghost.committed.iter().map(|record| &**record));
         for fault in Histories::told_in(world, Some(order)).judge() {
             if let Some(property) = property(fault.kind) {
                 let steps = self.confirmations(&fault);
@@ -83,20 +83,25 @@ impl Monitor {
 
 /// The property that a kind of contradiction breaks. `None` for the order within a session, which `ClientOrder` already checks at
 /// every step, and for a node that was merely not read back.
-const fn property(kind: Kind) -> Option<Property> {
+const fn property(kind: ContradictionKind) -> Option<Property> {
     match kind {
-        Kind::ReplyOrder | Kind::WentBack | Kind::OwnWriteUnseen | Kind::NotReadBack => None,
-        Kind::UnwatchedEvent | Kind::MissedEvent | Kind::EventOutOfPlace => Some(Property::S18),
-        Kind::RealTime
-        | Kind::WriteOrder
-        | Kind::StaleAfterSync
-        | Kind::SameZxid
-        | Kind::WrongResult
-        | Kind::WrongRead
-        | Kind::Lost
-        | Kind::Uncommitted
-        | Kind::Misplaced
-        | Kind::Unasked
-        | Kind::WrongRecord => Some(Property::S19),
+        ContradictionKind::ReplyOrder
+        | ContradictionKind::WentBack
+        | ContradictionKind::OwnWriteUnseen
+        | ContradictionKind::NotReadBack => None,
+        ContradictionKind::UnwatchedEvent
+        | ContradictionKind::MissedEvent
+        | ContradictionKind::EventOutOfPlace => Some(Property::S18),
+        ContradictionKind::RealTime
+        | ContradictionKind::WriteOrder
+        | ContradictionKind::StaleAfterSync
+        | ContradictionKind::SameZxid
+        | ContradictionKind::WrongResult
+        | ContradictionKind::WrongRead
+        | ContradictionKind::Lost
+        | ContradictionKind::Uncommitted
+        | ContradictionKind::Misplaced
+        | ContradictionKind::Unasked
+        | ContradictionKind::WrongRecord => Some(Property::S19),
     }
 }

@@ -7,7 +7,7 @@ use rpds::RedBlackTreeMapSync;
 use crate::check::breach_detail::BreachDetail;
 use crate::check::findings::Findings;
 use crate::check::ghost::Ghost;
-use crate::check::observable::Told;
+use crate::check::observable::ObservedReply;
 use crate::check::verdict::Property;
 use zablab_store::base::{ClientId, Instant, SessionId, StepId};
 use zablab_store::model::ReplyBody;
@@ -15,7 +15,7 @@ use zablab_store::model::{ErrorCode, Request, Stat, Zxid};
 
 /// What a session was told so far.
 #[derive(Clone, Debug)]
-struct Seen {
+struct SessionKnowledge {
     entry: u32,
     at: StepId,
     zxid: Zxid,
@@ -26,7 +26,7 @@ struct Seen {
 /// The state needed to check that each session is answered in order and never reads backwards (property S17).
 #[derive(Clone, Debug)]
 pub(in crate::check) struct ClientOrder {
-    sessions: RedBlackTreeMapSync<SessionId, Seen>,
+    sessions: RedBlackTreeMapSync<SessionId, SessionKnowledge>,
 }
 
 impl ClientOrder {
@@ -39,7 +39,8 @@ impl ClientOrder {
     /// Forgets each session's last write if `gone` returns true for its zxid. A restore from a backup discarded that write, so
     /// later reads need not show it.
     pub(in crate::check) fn turned(&mut self, gone: impl Fn(Zxid) -> bool) {
-        let blind = |seen: &Seen| seen.write.as_ref().is_some_and(|(zxid, ..)| gone(*zxid));
+        let blind =
+            |seen: &SessionKnowledge| seen.write.as_ref().is_some_and(|(zxid, ..)| gone(*zxid));
         let sessions = self.sessions.iter().filter(|(_, seen)| blind(seen));
         let sessions: Vec<SessionId> = sessions.map(|(session, _)| *session).collect();
         for session in sessions {
@@ -55,14 +56,14 @@ impl ClientOrder {
         findings: &mut Findings,
         client: ClientId,
         entry: u32,
-        told: &Told<'_>,
+        told: &ObservedReply<'_>,
     ) {
         // Replies that do not involve the database, such as to an auth or an unknown request, carry no zxid.
         if told.reply.zxid <= Zxid::ZERO {
             return;
         }
         let now = told.reply.zxid;
-        let mut seen = Seen {
+        let mut seen = SessionKnowledge {
             entry,
             at: findings.step,
             zxid: now,
@@ -89,7 +90,7 @@ impl ClientOrder {
 pub(in crate::check) fn confirm(
     ghost: &mut Ghost,
     (step, at): (StepId, Instant),
-    told: &Told<'_>,
+    told: &ObservedReply<'_>,
 ) -> Option<Zxid> {
     let zxid = successful_write(told)?;
     let entry = ghost.ledger.get_mut(&zxid)?;
@@ -98,7 +99,13 @@ pub(in crate::check) fn confirm(
     entry.declared.is_none().then_some(zxid)
 }
 
-fn compare(findings: &mut Findings, client: ClientId, entry: u32, told: &Told<'_>, before: &Seen) {
+fn compare(
+    findings: &mut Findings,
+    client: ClientId,
+    entry: u32,
+    told: &ObservedReply<'_>,
+    before: &SessionKnowledge,
+) {
     let now = told.reply.zxid;
     if entry < before.entry {
         let what = BreachDetail::RepliesReordered {
@@ -130,7 +137,7 @@ fn compare(findings: &mut Findings, client: ClientId, entry: u32, told: &Told<'_
 
 /// True if the reply `told` reflects the session's earlier write with zxid `write`. `path` is the node whose data that write
 /// set, if any.
-fn shows(told: &Told<'_>, write: Zxid, path: Option<&str>) -> bool {
+fn shows(told: &ObservedReply<'_>, write: Zxid, path: Option<&str>) -> bool {
     let same_node = path.is_some() && told.request.path() == path;
     let stale = same_node && stat_of(&told.reply.body).is_some_and(|s| s.mzxid < write);
     told.reply.zxid >= write && !stale
@@ -145,7 +152,7 @@ fn stat_of(body: &ReplyBody) -> Option<&Stat> {
     }
 }
 
-fn successful_write(told: &Told<'_>) -> Option<Zxid> {
+fn successful_write(told: &ObservedReply<'_>) -> Option<Zxid> {
     let done = told.request.is_write() && told.reply.error == ErrorCode::Ok;
     told.txn.filter(|_| done)
 }

@@ -17,7 +17,7 @@ use zablab_store::storage::epochs::EpochFile;
 
 /// What the monitor knows about the epochs of one server.
 #[derive(Clone, Copy, Debug)]
-struct Known {
+struct KnownEpochs {
     /// The server's in-memory acceptedEpoch and currentEpoch, each with the step that set it. The server acts on these values,
     /// and updates them only after the file is durable.
     acted: [(Epoch, StepId); 2],
@@ -29,7 +29,7 @@ struct Known {
     before_start: Option<[Epoch; 2]>,
 }
 
-impl Known {
+impl KnownEpochs {
     /// The initial state. The epochs are -1, the lowest possible value: a server that does not trust its empty disk starts there.
     const NOTHING: Self = Self {
         acted: [(Epoch(-1), StepId(0)); 2],
@@ -41,13 +41,13 @@ impl Known {
 /// The state needed to check that an epoch has at most one leader and that epochs never decrease (properties S1 and S2).
 #[derive(Clone, Debug)]
 pub(in crate::check) struct Leadership {
-    known: Vec<Known>,
+    known: Vec<KnownEpochs>,
 }
 
 impl Leadership {
     pub(in crate::check) fn new(servers: usize) -> Self {
         Self {
-            known: vec![Known::NOTHING; servers],
+            known: vec![KnownEpochs::NOTHING; servers],
         }
     }
 

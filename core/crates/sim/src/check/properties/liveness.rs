@@ -85,7 +85,7 @@ impl Liveness {
         let all = Property::ALL.iter().filter(|p| !p.is_safety());
         all.for_each(|p| findings.apply_to(*p));
         findings.step = StepId(world.steps().saturating_sub(1));
-        let mut case = Case {
+        let mut case = LivenessContext {
             began,
             ghost,
             findings,
@@ -101,14 +101,14 @@ impl Liveness {
 }
 
 /// The context for one evaluation of the liveness properties.
-struct Case<'a> {
+struct LivenessContext<'a> {
     began: StepId,
     ghost: &'a Ghost,
     findings: &'a mut Findings,
     world: &'a World,
 }
 
-impl Case<'_> {
+impl LivenessContext<'_> {
     fn report(&mut self, property: Property, concerned: Option<ServerId>, what: BreachDetail) {
         let since = [self.began];
         self.findings.report(property, concerned, &since, what);

@@ -24,7 +24,7 @@ use crate::check::findings::Findings;
 use crate::check::ghost::Ghost;
 use crate::check::monitor::Monitor;
 use crate::check::observable::Observable;
-use crate::check::replay::{self, Replay};
+use crate::check::replay::{self, ExpectedDatabases};
 use crate::check::verdict::Property;
 use crate::world::vault::{Declared, VaultEvent};
 use zablab_store::base::{Instant, ServerId, StepId};
@@ -33,7 +33,7 @@ use zablab_store::tree::Database;
 
 /// A tree that was restored.
 #[derive(Clone, Debug)]
-struct Restored {
+struct RestoredTree {
     database: Database,
     /// The zxid of the last transaction in the restored tree.
     zxid: Zxid,
@@ -49,7 +49,7 @@ struct Restored {
 /// dropped all sessions.
 #[derive(Clone, Debug, Default)]
 pub(in crate::check) struct Restores {
-    of: BTreeMap<ServerId, Restored>,
+    of: BTreeMap<ServerId, RestoredTree>,
     /// For each restore of several servers that dropped all sessions: the zxid that it restored to, and the resulting database.
     sessionless: Vec<(Zxid, Arc<Database>)>,
 }
@@ -94,7 +94,7 @@ impl Restores {
     }
 }
 
-impl Restored {
+impl RestoredTree {
     /// True if `database` equals the restored tree plus what the server has logged since.
     fn is_in(&self, ghost: &Ghost, server: ServerId, database: &Database) -> bool {
         let now = database.last_zxid;
@@ -126,7 +126,7 @@ impl Monitor {
             return;
         };
         self.findings.apply_to(Property::S20);
-        let restored = Restored {
+        let restored = RestoredTree {
             database: database.clone(),
             zxid,
             at,
@@ -239,7 +239,7 @@ impl Monitor {
                 // The restore point predates this run, so the history now starts from the restored database.
                 if let Some(found) = found {
                     self.ghost.begin_at(end);
-                    self.replay = Replay::starting_from(found);
+                    self.replay = ExpectedDatabases::starting_from(found);
                 }
             }
         }

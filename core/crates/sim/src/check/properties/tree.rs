@@ -13,7 +13,7 @@ use crate::check::breach_detail::BreachDetail;
 use crate::check::compare;
 use crate::check::findings::Findings;
 use crate::check::ghost::Ghost;
-use crate::check::replay::{self, Replay};
+use crate::check::replay::{self, ExpectedDatabases};
 use crate::check::verdict::Property;
 use zablab_store::base::{ServerId, SessionId};
 use zablab_store::model::{Record, TxnBody, Zxid};
@@ -23,7 +23,7 @@ use zablab_store::tree::Database;
 /// decided yet, it is checked when the server begins to serve.
 pub(in crate::check) fn recovered(
     ghost: &mut Ghost,
-    replay: &mut Replay,
+    replay: &mut ExpectedDatabases,
     findings: &mut Findings,
     server: ServerId,
     database: &Database,
@@ -55,7 +55,7 @@ pub(in crate::check) fn recovered(
 /// S14).
 pub(in crate::check) fn serving(
     ghost: &Ghost,
-    replay: &mut Replay,
+    replay: &mut ExpectedDatabases,
     findings: &mut Findings,
     server: ServerId,
     database: &Database,

@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::check::observable::{Observable, Told};
-use crate::check::survey::{Found, Survey};
+use crate::check::observable::{Observable, ObservedReply};
+use crate::check::survey::{Survey, SurveyedRecord};
 use crate::check::{Monitor, Property};
 use crate::protocol::zab::packet::Packet;
 use crate::protocol::zab::state::{Phase, Role, Status};
@@ -15,7 +15,7 @@ use crate::protocol::{Config, Decision, Effect};
 use crate::world::command::{Command, CrashKind};
 use crate::world::message::{End, Message, Payload};
 use crate::world::step::{Actor, Cause, Outcome, Step};
-use zablab_store::base::{ClientId, ConnId, Instant, ServerId, SessionId, StepId, WriteId};
+use zablab_store::base::{ClientId, ConnId, FsyncId, Instant, ServerId, SessionId, StepId};
 use zablab_store::model::ReplyBody;
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{
@@ -251,7 +251,7 @@ impl Stage {
             *durable |= done(record);
         }
         let cause = Cause::Synced {
-            id: WriteId(1),
+            id: FsyncId(1),
             records: records.to_vec(),
         };
         let after = self.figure(server).status;
@@ -432,7 +432,7 @@ impl Observable for Set<'_> {
 
     fn survey(&self, server: ServerId) -> Survey {
         let figure = &self.0[&server];
-        let found = |(record, durable): &(Arc<Record>, bool)| Found {
+        let found = |(record, durable): &(Arc<Record>, bool)| SurveyedRecord {
             record: record.clone(),
             durable: *durable,
         };
@@ -449,9 +449,9 @@ impl Observable for Set<'_> {
         self.0[&server].epochs
     }
 
-    fn told(&self, _client: ClientId, entry: u32) -> Option<Told<'_>> {
+    fn told(&self, _client: ClientId, entry: u32) -> Option<ObservedReply<'_>> {
         let answer = self.1.get(entry as usize)?;
-        Some(Told {
+        Some(ObservedReply {
             session: answer.session,
             request: &answer.request,
             reply: &answer.reply,

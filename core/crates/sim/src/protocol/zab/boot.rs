@@ -64,7 +64,7 @@ impl Peer {
         for op in &recovered.ops {
             cx.out.push(Effect::Write(op.clone()));
         }
-        let summary = Summary::of(&recovered.report);
+        let summary = RecoverySummary::of(&recovered.report);
         self.recovery = Some(Arc::new(recovered.report));
         match recovered.outcome {
             Ok(db) => {
@@ -120,7 +120,7 @@ pub(super) fn settle_steps(disk: &Disk) -> Vec<DiskStep> {
 }
 
 /// A summary of a recovery report.
-struct Summary {
+struct RecoverySummary {
     snapshot: Option<Zxid>,
     replayed: u64,
     stops: u32,
@@ -128,7 +128,7 @@ struct Summary {
     trusted: bool,
 }
 
-impl Summary {
+impl RecoverySummary {
     fn of(report: &Report) -> Self {
         let mut summary = Self {
             snapshot: None,

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use super::clients::sessions::Tracked;
 use super::packet::{Caller, Packet};
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use super::state::Phase;
 use super::synchronization::{LearnerState, REAPER_INTERVAL};
 use crate::protocol::config::Config;
@@ -121,7 +121,7 @@ impl Peer {
         let guard = self.config.switches.on(Switch::RolloverGuard);
         let counter_max = self.config.counter_max;
         let new_list = self.check_reconfig(request);
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         if leading.phase != Phase::Broadcast {
@@ -175,7 +175,7 @@ impl Peer {
         self.note_members_in(cx, &record);
         let is_changing = self.membership.pending.is_some();
         let joint = is_changing.then(|| self.membership.clone());
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         leading.outstanding.insert(
@@ -206,7 +206,7 @@ impl Peer {
         }
         let count_all = !self.config.switches.on(Switch::ObserversDoNotCount);
         let is_voter = self.membership.counts(from);
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         if let Some(learner) = leading.learners.get_mut(&from) {
@@ -230,7 +230,7 @@ impl Peer {
     fn try_to_commit(&mut self, cx: &mut Cx<'_>) {
         loop {
             // A leader that has handed over to a successor in a reconfiguration commits nothing more.
-            let (Part::Leading(leading), None) = (&self.part, self.next_leader) else {
+            let (RoleState::Leading(leading), None) = (&self.part, self.next_leader) else {
                 return;
             };
             let Some((zxid, proposal)) = leading.outstanding.first() else {
@@ -261,7 +261,7 @@ impl Peer {
     }
 
     fn commit_as_leader(&mut self, cx: &mut Cx<'_>, zxid: Zxid) {
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         let Some(proposal) = leading.outstanding.remove(&zxid) else {
@@ -275,7 +275,7 @@ impl Peer {
             let acks: Vec<ServerId> = proposal.acks.into_iter().collect();
             next_leader = self.activate_as_leader(cx, &acks);
         }
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return;
         };
         for (id, learner) in leading.learners.iter().filter(|(_, l)| l.forwarding) {
@@ -287,7 +287,7 @@ impl Peer {
             cx.out.send(*id, packet);
         }
         self.apply_committed(cx, &record);
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         leading.prep.prune(zxid);
@@ -308,7 +308,7 @@ impl Peer {
         let half_tick = self.config.tick.divided_by(2);
         let (init_limit, sync_limit) = (self.init_limit(), self.sync_limit());
         let id = self.id;
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         cx.out.arm(Timer::HalfTick, half_tick);
@@ -365,7 +365,7 @@ impl Peer {
 
     /// Records that a learner is alive. Any packet from it counts.
     pub(super) fn heard_from(&mut self, now: Instant, from: ServerId) {
-        if let Part::Leading(leading) = &mut self.part
+        if let RoleState::Leading(leading) = &mut self.part
             && let Some(learner) = leading.learners.get_mut(&from)
         {
             learner.heard = now;
@@ -374,7 +374,7 @@ impl Peer {
 
     /// Proposes to delete unused containers and expired TTL nodes.
     pub(super) fn on_reaper(&mut self, cx: &mut Cx<'_>) {
-        if !matches!(self.part, Part::Leading(_)) {
+        if !matches!(self.part, RoleState::Leading(_)) {
             return;
         }
         cx.out.arm(Timer::Reaper, REAPER_INTERVAL);
@@ -467,14 +467,14 @@ impl Peer {
     }
 
     pub(super) fn pend(&mut self, record: &Arc<Record>) {
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.pending.push_back(Arc::clone(record));
         }
     }
 
     /// Tells the leader that a record is durable.
     pub(super) fn send_ack(&mut self, cx: &mut Cx<'_>, zxid: Zxid) {
-        if let Part::Learning(learning) = &self.part {
+        if let RoleState::Learning(learning) = &self.part {
             cx.out.send(learning.leader, Packet::Ack { zxid });
         }
     }
@@ -482,7 +482,7 @@ impl Peer {
     /// Handles a COMMIT, which must match the oldest pending proposal. If none is pending, ZooKeeper only
     /// logs a warning.
     pub(super) fn on_commit(&mut self, cx: &mut Cx<'_>, zxid: Zxid) {
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         let head = learning.pending.front().map(|r| r.zxid());
@@ -508,7 +508,7 @@ impl Peer {
     /// Commits a record as a learner.
     pub(super) fn commit_record(&mut self, cx: &mut Cx<'_>, record: &Arc<Record>) {
         let zxid = record.zxid();
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.last_committed = zxid;
         }
         cx.out.push(Effect::Commit(zxid));

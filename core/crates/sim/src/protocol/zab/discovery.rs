@@ -11,7 +11,7 @@
 use super::jobs::Then;
 use super::learner::LearnStage;
 use super::packet::Packet;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use super::state::Phase;
 use super::synchronization::LearnerState;
 use crate::protocol::decision::{Decision, LeaveReason};
@@ -39,7 +39,7 @@ impl Peer {
         let may_be_locked_out = participant || self.config.reconfig;
         let yields = may_be_locked_out && self.config.switches.on(Switch::YieldToPromise);
         let counts_until = cx.now + self.init_limit() + self.sync_limit();
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         if yields && leading.epoch.is_some_and(|epoch| accepted > epoch) {
@@ -71,14 +71,14 @@ impl Peer {
 
     /// Chooses the new epoch once a quorum has reported its acceptedEpoch.
     pub(super) fn maybe_fix_epoch(&mut self, cx: &mut Cx<'_>) {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return;
         };
         let heard: Vec<ServerId> = leading.announced.keys().copied().collect();
         if leading.epoch.is_some() || !self.is_discovery_quorum(&heard) {
             return;
         }
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         let highest = leading
@@ -95,7 +95,7 @@ impl Peer {
 
     /// Sends the new epoch to all connected learners, now that it is on disk.
     pub(super) fn offer_epoch(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         leading.epoch_on_disk = true;
@@ -128,7 +128,7 @@ impl Peer {
         // then this leader would have them.
         let is_joiner = will_vote && !self.ensemble().is_voter(from);
         let check = self.config.switches.on(Switch::AckEpochCheck) && !is_joiner;
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         let Some(learner) = leading.learners.get_mut(&from) else {
@@ -159,7 +159,7 @@ impl Peer {
     }
 
     fn maybe_agree_epoch(&mut self, cx: &mut Cx<'_>) {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return;
         };
         let Some(epoch) = leading.epoch else {
@@ -169,7 +169,7 @@ impl Peer {
         if leading.epoch_agreed || !self.is_discovery_quorum(&acks) {
             return;
         }
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         leading.epoch_agreed = true;
@@ -190,7 +190,7 @@ impl Peer {
     /// Connects to the elected leader. All attempts together may take initLimit.
     pub(super) fn connect_to_leader(&mut self, cx: &mut Cx<'_>) {
         let limit = self.init_limit();
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.tries += 1;
             cx.out.push(Effect::Connect(learning.leader));
             if learning.tries == 1 {
@@ -203,7 +203,7 @@ impl Peer {
     pub(super) fn register_with_leader(&mut self, cx: &mut Cx<'_>) {
         let limit = self.init_limit();
         let (accepted, version) = (self.accepted, self.membership.active.version);
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.stage = LearnStage::Discovery;
@@ -219,7 +219,7 @@ impl Peer {
     /// Handles LEADERINFO, which announces the new epoch.
     pub(super) fn on_leader_info(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
         let accepted = self.accepted;
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.epoch = epoch;
@@ -250,7 +250,7 @@ impl Peer {
             self.last_zxid()
         };
         let current = counts.then_some(self.current);
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.stage = LearnStage::Syncing;

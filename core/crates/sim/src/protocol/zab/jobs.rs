@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::peer::{Cx, Peer};
 use crate::protocol::machine::{Effect, HaltReason};
-use zablab_store::base::WriteId;
+use zablab_store::base::FsyncId;
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::epochs::{EpochFile, EpochRefusal};
 use zablab_store::storage::{DiskStep, SyncTarget};
@@ -50,29 +50,30 @@ pub enum Then {
 
 /// The remaining disk steps of a job, and its continuation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Job {
+pub struct DiskJob {
     steps: VecDeque<DiskStep>,
     then: Then,
 }
 
 /// The suspended jobs, keyed by the fsync that each is waiting for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Jobs {
-    waiting: BTreeMap<WriteId, Job>,
+pub struct DiskJobs {
+    waiting: BTreeMap<FsyncId, DiskJob>,
     last_id: u64,
 }
 
-impl Jobs {
+impl DiskJobs {
     /// True if there is no job that must finish before an election.
     pub fn is_idle(&self) -> bool {
-        let background = |job: &Job| matches!(job.then, Then::SnapshotDone { .. } | Then::Nothing);
+        let background =
+            |job: &DiskJob| matches!(job.then, Then::SnapshotDone { .. } | Then::Nothing);
         self.waiting.values().all(background)
     }
 
     /// True while the snapshot for zxid `name` is being made durable. Also true, for any `name`, while a learner writes the
     /// snapshot that begins its response to NEWLEADER.
     pub(super) fn is_sealing(&self, name: Zxid) -> bool {
-        let seals = |job: &Job| match job.then {
+        let seals = |job: &DiskJob| match job.then {
             Then::SnapshotDone { zxid, .. } => zxid == name,
             Then::NewLeaderStep => true,
             _ => false,
@@ -82,13 +83,13 @@ impl Jobs {
 
     /// Cancels the background snapshots that are waiting for an fsync, because the server's history is about to be replaced.
     pub(super) fn drop_snapshots(&mut self) {
-        let routine = |job: &Job| matches!(job.then, Then::SnapshotDone { .. });
+        let routine = |job: &DiskJob| matches!(job.then, Then::SnapshotDone { .. });
         self.waiting.retain(|_, job| !routine(job));
     }
 
     /// True if start-up has failed, and the process will exit as soon as a pending write finishes.
     pub(super) fn ends_in_refusal(&self) -> bool {
-        let refuses = |job: &Job| matches!(job.then, Then::Refuse(_));
+        let refuses = |job: &DiskJob| matches!(job.then, Then::Refuse(_));
         self.waiting.values().any(refuses)
     }
 
@@ -104,23 +105,23 @@ impl Peer {
     }
 
     /// Asks for an fsync.
-    pub(super) fn sync(&mut self, cx: &mut Cx<'_>, target: SyncTarget) -> WriteId {
+    pub(super) fn sync(&mut self, cx: &mut Cx<'_>, target: SyncTarget) -> FsyncId {
         self.jobs.last_id += 1;
-        let id = WriteId(self.jobs.last_id);
+        let id = FsyncId(self.jobs.last_id);
         cx.out.push(Effect::Sync { id, target });
         id
     }
 
     /// Runs `steps`, waiting at each fsync, and then the continuation `then`.
     pub(super) fn start_job(&mut self, cx: &mut Cx<'_>, steps: Vec<DiskStep>, then: Then) {
-        let job = Job {
+        let job = DiskJob {
             steps: steps.into(),
             then,
         };
         self.run_job(cx, job);
     }
 
-    fn run_job(&mut self, cx: &mut Cx<'_>, mut job: Job) {
+    fn run_job(&mut self, cx: &mut Cx<'_>, mut job: DiskJob) {
         while let Some(step) = job.steps.pop_front() {
             match step {
                 DiskStep::Op(op) => cx.out.push(Effect::Write(op)),
@@ -135,7 +136,7 @@ impl Peer {
     }
 
     /// Resumes the job that was waiting for this fsync.
-    pub(super) fn on_job_synced(&mut self, cx: &mut Cx<'_>, id: WriteId) {
+    pub(super) fn on_job_synced(&mut self, cx: &mut Cx<'_>, id: FsyncId) {
         if let Some(job) = self.jobs.waiting.remove(&id) {
             self.run_job(cx, job);
         }
@@ -184,3 +185,7 @@ impl Peer {
         self.start_job(cx, steps, then);
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{DiskJob as Job, DiskJobs as Jobs};

@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 use super::jobs::Then;
 use super::packet::Packet;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use super::state::Phase;
 use super::sync_plan::SyncMode;
 use crate::protocol::decision::{Decision, LeaveReason};
@@ -216,7 +216,7 @@ impl Peer {
     }
 
     fn set_mode(&mut self, mode: SyncMode) {
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.mode = Some(mode);
             learning.dirty = mode != SyncMode::Diff;
         }
@@ -280,7 +280,7 @@ impl Peer {
     fn ask_for_snap(&mut self, cx: &mut Cx<'_>) {
         cx.out.decide(Decision::NeedsSnap);
         self.needs_snap = true;
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.dirty = false;
         }
         self.leave(cx, LeaveReason::NeedsTree);
@@ -289,7 +289,7 @@ impl Peer {
     /// Reloads the database after the log was truncated.
     pub(super) fn reload_truncated(&mut self, cx: &mut Cx<'_>, zxid: Zxid) {
         cx.out.decide(Decision::Truncated { to: zxid });
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             // `last_committed` started at the end of this server's own log. The truncated records were never confirmed as
             // committed, so move it back.
             learning.last_committed = learning.last_committed.min(zxid);
@@ -304,7 +304,7 @@ impl Peer {
         let db = snapshot::read_stream(image, zxid, self.rules)
             .expect("links corrupt nothing, and a leader sends what it has just written");
         cx.out.decide(Decision::LoadedSnap { zxid });
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.last_committed = zxid;
         }
         self.drop_snapshots(cx);
@@ -313,7 +313,7 @@ impl Peer {
 
     fn queue_synced(&mut self, record: Arc<Record>, committed: bool) {
         let zxid = record.zxid();
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.last_received = Some(zxid);
@@ -327,7 +327,7 @@ impl Peer {
     /// must directly follow the previous one, or belong to a later epoch (ZOOKEEPER-4925). The first proposal is not
     /// checked.
     fn refuses_gap(&self, record: &Record) -> bool {
-        let Part::Learning(learning) = &self.part else {
+        let RoleState::Learning(learning) = &self.part else {
             return false;
         };
         let zxid = record.zxid();
@@ -340,13 +340,13 @@ impl Peer {
     fn has_passed_on_all(&self) -> bool {
         let queues = !self.config.switches.on(Switch::WriteBeforeNewleaderAck);
         let empty = |l: &Learning| l.stage == LearnStage::Synced && l.not_logged.is_empty();
-        queues && matches!(&self.part, Part::Learning(l) if empty(l))
+        queues && matches!(&self.part, RoleState::Learning(l) if empty(l))
     }
 
     /// Handles a COMMIT during synchronisation. After SNAP or TRUNC, the transaction is applied immediately and persisted
     /// later with the snapshot. After DIFF, or once that snapshot has been started, the zxid is queued in `committed`.
     fn commit_synced(&mut self, zxid: Zxid) {
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.last_committed = learning.last_committed.max(zxid);
@@ -364,7 +364,7 @@ impl Peer {
         // An observer that the pending reconfiguration makes a voter counts towards the new quorum, so it must persist its
         // history like a follower.
         let will_vote = self.membership.will_vote(self.id);
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.epoch = epoch;
@@ -376,7 +376,7 @@ impl Peer {
     /// Runs the steps of the NEWLEADER plan until one has to wait for the disk.
     pub(super) fn run_new_leader_plan(&mut self, cx: &mut Cx<'_>) {
         loop {
-            let Part::Learning(learning) = &mut self.part else {
+            let RoleState::Learning(learning) = &mut self.part else {
                 return;
             };
             let Some(verb) = learning.plan.pop_front() else {
@@ -426,7 +426,7 @@ impl Peer {
 
     /// Removes and returns the part of the received history that is committed, in order.
     fn take_committed_history(&mut self) -> Vec<Arc<Record>> {
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return Vec::new();
         };
         let mut history = Vec::new();
@@ -444,7 +444,7 @@ impl Peer {
 
     fn ack_new_leader(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
         let limit = self.sync_limit();
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.stage = LearnStage::Synced;
@@ -456,7 +456,7 @@ impl Peer {
 
     fn on_up_to_date(&mut self, cx: &mut Cx<'_>) {
         self.activate_recovered_members(cx);
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.stage = LearnStage::Serving;

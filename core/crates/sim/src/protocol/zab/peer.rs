@@ -7,19 +7,19 @@ use super::boot::settle_steps;
 use super::broadcast::Leading;
 use super::clients::connections::Service;
 use super::election::{Election, Heard, Vote};
-use super::jobs::{Jobs, Then};
+use super::jobs::{DiskJobs, Then};
 use super::leaderless::Leaderless;
 use super::learner::{LearnStage, Learning};
 use super::packet::Packet;
 use super::pipeline::Pipeline;
-use super::snapshots::Walk;
+use super::snapshots::SnapshotInProgress;
 use super::state::{Phase, Role, Status};
 use crate::protocol::config::Config;
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::{Effect, HaltReason, Input, Outbox, Timer};
 use crate::protocol::membership::Membership;
 use crate::protocol::switch::Switch;
-use zablab_store::base::{Duration, Instant, Queue, ServerId, WriteId};
+use zablab_store::base::{Duration, FsyncId, Instant, Queue, ServerId};
 use zablab_store::model::{Ensemble, Epoch, Record, Zxid};
 use zablab_store::storage::Disk;
 use zablab_store::storage::report::Report;
@@ -44,7 +44,7 @@ pub struct Cx<'a> {
 
 /// A server's role, with the state that belongs to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum RoleState {
     /// The server is in an election, or is about to start one.
     Looking,
     Leading(Box<Leading>),
@@ -70,8 +70,8 @@ pub struct Peer {
     pub(super) committed_log: Queue<Arc<Record>>,
     pub(super) disk_log_floor: Zxid,
     pub(super) pipeline: Pipeline,
-    pub(super) jobs: Jobs,
-    pub(super) walk: Option<Walk>,
+    pub(super) jobs: DiskJobs,
+    pub(super) walk: Option<SnapshotInProgress>,
     pub(super) round: u64,
     pub(super) vote: Vote,
     /// The vote that the server held when the current election began. It names the previous leader, or the server itself in
@@ -89,7 +89,7 @@ pub struct Peer {
     reload: bool,
     /// True if the server reloaded its database after a disk error, and has not found a leader since.
     reloaded: bool,
-    pub(super) part: Part,
+    pub(super) part: RoleState,
     pub(super) leaderless: Leaderless,
     pub(super) service: Service,
     pub(super) recovery: Option<Arc<Report>>,
@@ -117,7 +117,7 @@ impl Peer {
             committed_log: Queue::new(),
             disk_log_floor: Zxid::ZERO,
             pipeline: Pipeline::new(config.pre_alloc, Zxid::ZERO),
-            jobs: Jobs::default(),
+            jobs: DiskJobs::default(),
             walk: None,
             round: 0,
             vote: Vote::NOBODY,
@@ -129,7 +129,7 @@ impl Peer {
             needs_snap: false,
             reload: false,
             reloaded: false,
-            part: Part::Looking,
+            part: RoleState::Looking,
             leaderless: Leaderless::default(),
             service: Service::default(),
             recovery: None,
@@ -182,7 +182,7 @@ impl Peer {
     }
 
     /// Its role, with the state that belongs to it.
-    pub fn part(&self) -> &Part {
+    pub fn part(&self) -> &RoleState {
         &self.part
     }
 
@@ -195,7 +195,7 @@ impl Peer {
     }
 
     /// The fuzzy snapshot that is currently being written, if any.
-    pub fn walk(&self) -> Option<&Walk> {
+    pub fn walk(&self) -> Option<&SnapshotInProgress> {
         self.walk.as_ref()
     }
 
@@ -212,19 +212,19 @@ impl Peer {
     /// ZooKeeper's server state.
     pub fn role(&self) -> Role {
         match &self.part {
-            Part::Looking => Role::Looking,
-            Part::Leading(_) => Role::Leading,
-            Part::Learning(l) if l.observer => Role::Observing,
-            Part::Learning(_) => Role::Following,
+            RoleState::Looking => Role::Looking,
+            RoleState::Leading(_) => Role::Leading,
+            RoleState::Learning(l) if l.observer => Role::Observing,
+            RoleState::Learning(_) => Role::Following,
         }
     }
 
     /// A summary of its state.
     pub fn status(&self) -> Status {
         let (phase, leader, committed) = match &self.part {
-            Part::Looking => (Phase::Election, None, self.db.last_zxid),
-            Part::Leading(l) => (l.phase, Some(self.id), l.last_committed),
-            Part::Learning(l) => (l.phase, Some(l.leader), l.last_committed),
+            RoleState::Looking => (Phase::Election, None, self.db.last_zxid),
+            RoleState::Leading(l) => (l.phase, Some(self.id), l.last_committed),
+            RoleState::Learning(l) => (l.phase, Some(l.leader), l.last_committed),
         };
         Status {
             role: self.role(),
@@ -242,15 +242,15 @@ impl Peer {
     /// mode.
     pub fn serves(&self) -> bool {
         match &self.part {
-            Part::Looking => false,
-            Part::Leading(l) => l.phase == Phase::Broadcast,
-            Part::Learning(l) => l.stage == LearnStage::Serving,
+            RoleState::Looking => false,
+            RoleState::Leading(l) => l.phase == Phase::Broadcast,
+            RoleState::Learning(l) => l.stage == LearnStage::Serving,
         }
     }
 
     /// True while it is receiving the leader's history, which may replace its in-memory state.
     fn is_replacing_history(&self) -> bool {
-        matches!(&self.part, Part::Learning(l) if l.mode.is_some() && l.stage < LearnStage::Serving)
+        matches!(&self.part, RoleState::Learning(l) if l.mode.is_some() && l.stage < LearnStage::Serving)
     }
 
     /// The zxid that the server puts in its vote: the last applied one, which at an election includes everything logged. It
@@ -318,15 +318,15 @@ impl Peer {
             return;
         }
         match &mut self.part {
-            Part::Looking => {}
-            Part::Leading(_) => {
+            RoleState::Looking => {}
+            RoleState::Leading(_) => {
                 self.heard_from(cx.now, from);
                 self.on_learner_packet(cx, from, packet);
             }
-            Part::Learning(learning) if learning.leader == from => {
+            RoleState::Learning(learning) if learning.leader == from => {
                 self.receive_from_leader(cx, packet);
             }
-            Part::Learning(_) => {}
+            RoleState::Learning(_) => {}
         }
     }
 
@@ -411,7 +411,7 @@ impl Peer {
         }
     }
 
-    fn on_synced(&mut self, cx: &mut Cx<'_>, id: WriteId) {
+    fn on_synced(&mut self, cx: &mut Cx<'_>, id: FsyncId) {
         if !self.on_log_synced(cx, id) {
             self.on_job_synced(cx, id);
         }
@@ -425,7 +425,7 @@ impl Peer {
     fn on_opened(&mut self, cx: &mut Cx<'_>, peer: ServerId, accepted: bool) {
         match &mut self.part {
             _ if !self.config.protocol.has_leader() => self.meet(cx, peer),
-            Part::Leading(leading) if accepted => {
+            RoleState::Leading(leading) if accepted => {
                 if leading.learners.remove(&peer).is_some() {
                     cx.out.decide(Decision::DroppedLearner {
                         learner: peer,
@@ -433,7 +433,9 @@ impl Peer {
                     });
                 }
             }
-            Part::Learning(l) if !accepted && l.leader == peer => self.register_with_leader(cx),
+            RoleState::Learning(l) if !accepted && l.leader == peer => {
+                self.register_with_leader(cx)
+            }
             _ => cx.out.push(Effect::Close(peer)),
         }
     }
@@ -443,14 +445,14 @@ impl Peer {
     fn on_closed(&mut self, cx: &mut Cx<'_>, peer: ServerId) {
         match &mut self.part {
             _ if !self.config.protocol.has_leader() => self.lose_neighbour(cx, peer),
-            Part::Leading(leading) if leading.learners.contains_key(&peer) => {
+            RoleState::Leading(leading) if leading.learners.contains_key(&peer) => {
                 leading.learners.remove(&peer);
                 cx.out.decide(Decision::DroppedLearner {
                     learner: peer,
                     why: LeaveReason::ConnectionLost,
                 });
             }
-            Part::Learning(l) if l.leader == peer => match l.stage {
+            RoleState::Learning(l) if l.leader == peer => match l.stage {
                 LearnStage::Connecting if l.tries < RECONNECT_TRIES => {
                     cx.out.arm(Timer::Reconnect, RECONNECT_AFTER);
                 }
@@ -478,7 +480,7 @@ impl Peer {
         self.jobs.clear();
         self.walk = None;
         self.reload = false;
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.busy = false;
         }
         if reload && self.load(cx) {
@@ -516,7 +518,7 @@ impl Peer {
             // A server that is missing from its own member list acts as a follower, but counts in no quorum.
             let observer = self.ensemble().observers.contains(&self.id);
             let last = self.db.last_zxid;
-            self.part = Part::Learning(Box::new(Learning::new(vote.leader, observer, last)));
+            self.part = RoleState::Learning(Box::new(Learning::new(vote.leader, observer, last)));
             self.connect_to_leader(cx);
         }
     }
@@ -533,7 +535,7 @@ impl Peer {
     fn lead(&mut self, cx: &mut Cx<'_>) {
         self.needs_snap = false;
         self.drop_orphans();
-        self.part = Part::Leading(Box::new(Leading::new(self.id, self.accepted)));
+        self.part = RoleState::Leading(Box::new(Leading::new(self.id, self.accepted)));
         self.write_startup_snapshot(cx);
         self.arm_init_limit(cx);
         self.maybe_fix_epoch(cx);
@@ -541,12 +543,12 @@ impl Peer {
 
     /// Leaves the current role, and starts an election once the pending writes finish.
     pub(super) fn leave(&mut self, cx: &mut Cx<'_>, why: LeaveReason) {
-        if matches!(self.part, Part::Looking) {
+        if matches!(self.part, RoleState::Looking) {
             return;
         }
         let discard = self.holds_partial_sync();
         let waits = self.config.switches.on(Switch::SettleBeforeVote);
-        let abandons = !waits && matches!(self.part, Part::Learning(_));
+        let abandons = !waits && matches!(self.part, RoleState::Learning(_));
         let mut tail = self.drop_part(cx, why);
         if abandons {
             self.pipeline.abandon();
@@ -565,7 +567,7 @@ impl Peer {
 
     /// True if a SNAP or TRUNC from the leader has changed the in-memory tree, and no snapshot on disk holds the result yet.
     fn holds_partial_sync(&self) -> bool {
-        matches!(&self.part, Part::Learning(l) if l.dirty)
+        matches!(&self.part, RoleState::Learning(l) if l.dirty)
     }
 
     /// Closes the role's connections and stops its timers. Returns the proposals that are not committed yet.
@@ -590,16 +592,16 @@ impl Peer {
         }
         self.close_clients(cx);
         self.leaving = Some(self.role()).filter(|role| *role != Role::Looking);
-        match std::mem::replace(&mut self.part, Part::Looking) {
-            Part::Looking => Vec::new(),
-            Part::Leading(leading) => {
+        match std::mem::replace(&mut self.part, RoleState::Looking) {
+            RoleState::Looking => Vec::new(),
+            RoleState::Leading(leading) => {
                 for id in leading.learners.keys() {
                     cx.out.push(Effect::Close(*id));
                 }
                 let proposals = leading.outstanding.values();
                 proposals.map(|p| Arc::clone(&p.record)).collect()
             }
-            Part::Learning(learning) => {
+            RoleState::Learning(learning) => {
                 cx.out.push(Effect::Close(learning.leader));
                 learning.pending.iter().cloned().collect()
             }
@@ -663,3 +665,7 @@ impl Peer {
         }
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::RoleState as Part;

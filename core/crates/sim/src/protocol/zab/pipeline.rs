@@ -8,11 +8,11 @@
 
 use std::sync::Arc;
 
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::Effect;
 use crate::protocol::switch::Switch;
-use zablab_store::base::{Gather, Mix, Queue, WriteId};
+use zablab_store::base::{FsyncId, Gather, Mix, Queue};
 use zablab_store::model::{Record, Zxid};
 use zablab_store::storage::{LogWriter, SyncTarget};
 
@@ -29,7 +29,7 @@ pub struct Queued {
 pub struct Pipeline {
     pub(super) writer: LogWriter,
     waiting: Queue<Queued>,
-    in_flight: Option<(WriteId, Arc<[Queued]>)>,
+    in_flight: Option<(FsyncId, Arc<[Queued]>)>,
     /// Last zxid appended, durable or not.
     pub(super) logged: Zxid,
     /// Last zxid known to be durable.
@@ -159,7 +159,7 @@ impl Peer {
     }
 
     /// Handles a finished fsync of the log queue. Returns false if `id` belongs to some other fsync.
-    pub(super) fn on_log_synced(&mut self, cx: &mut Cx<'_>, id: WriteId) -> bool {
+    pub(super) fn on_log_synced(&mut self, cx: &mut Cx<'_>, id: FsyncId) -> bool {
         match self.pipeline.in_flight.take() {
             Some((expected, batch)) if expected == id => {
                 if let Some(last) = batch.last() {
@@ -182,9 +182,9 @@ impl Peer {
         for entry in batch.iter().filter(|e| e.ack) {
             let zxid = entry.record.zxid();
             match &self.part {
-                Part::Leading(_) => self.on_ack(cx, self.id, zxid),
-                Part::Learning(_) => self.send_ack(cx, zxid),
-                Part::Looking => {}
+                RoleState::Leading(_) => self.on_ack(cx, self.id, zxid),
+                RoleState::Learning(_) => self.send_ack(cx, zxid),
+                RoleState::Looking => {}
             }
         }
     }

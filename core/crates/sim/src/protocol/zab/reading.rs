@@ -8,7 +8,7 @@
 
 use super::learner::LearnStage;
 use super::packet::Packet;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use crate::protocol::decision::LeaveReason;
 use crate::protocol::machine::{Effect, Timer};
 
@@ -16,7 +16,7 @@ impl Peer {
     /// Handles a packet from the leader, or leaves it in the socket while the thread is busy.
     pub(super) fn receive_from_leader(&mut self, cx: &mut Cx<'_>, packet: Packet) {
         match &mut self.part {
-            Part::Learning(learning) if learning.busy => learning.stalled.push_back(packet),
+            RoleState::Learning(learning) if learning.busy => learning.stalled.push_back(packet),
             _ => {
                 self.arm_read_timeout(cx);
                 self.on_leader_packet(cx, packet);
@@ -26,7 +26,7 @@ impl Peer {
 
     /// Marks the learner's thread as waiting for the disk, so that it reads no packets until [`Self::unblock`].
     pub(super) fn block(&mut self, cx: &mut Cx<'_>) {
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             learning.busy = true;
             cx.out.push(Effect::Disarm(Timer::ReadTimeout));
         }
@@ -34,13 +34,13 @@ impl Peer {
 
     /// Resumes the thread after a disk wait, and then handles the packets that arrived in the meantime.
     pub(super) fn unblock(&mut self, cx: &mut Cx<'_>, go_on: impl FnOnce(&mut Self, &mut Cx<'_>)) {
-        let Part::Learning(learning) = &mut self.part else {
+        let RoleState::Learning(learning) = &mut self.part else {
             return;
         };
         learning.busy = false;
         self.arm_read_timeout(cx);
         go_on(self, cx);
-        while let Part::Learning(learning) = &mut self.part
+        while let RoleState::Learning(learning) = &mut self.part
             && !learning.busy
         {
             match learning.stalled.pop_front() {
@@ -53,7 +53,9 @@ impl Peer {
 
     fn arm_read_timeout(&self, cx: &mut Cx<'_>) {
         let limit = match &self.part {
-            Part::Learning(learning) if learning.stage < LearnStage::Synced => self.init_limit(),
+            RoleState::Learning(learning) if learning.stage < LearnStage::Synced => {
+                self.init_limit()
+            }
             _ => self.sync_limit(),
         };
         cx.out.arm(Timer::ReadTimeout, limit);

@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 use super::election::Vote;
 use super::packet::Packet;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use super::state::Role;
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::Effect;
@@ -132,7 +132,7 @@ impl Peer {
             Request::ChangeMembers(change) => Arc::clone(change),
             _ => Arc::default(),
         };
-        let (Part::Leading(leading), false) = (&self.part, self.is_standalone()) else {
+        let (RoleState::Leading(leading), false) = (&self.part, self.is_standalone()) else {
             return Err(ErrorCode::Unimplemented);
         };
         if self.membership.pending.is_some() {
@@ -188,7 +188,7 @@ impl Peer {
     /// outstanding proposals, so that few of them are lost. The lowest id wins a tie. ZooKeeper:
     /// `Leader.getDesignatedLeader`.
     fn successor_among(&self, acks: &[ServerId]) -> Option<ServerId> {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return None;
         };
         let later = || leading.outstanding.values();
@@ -233,7 +233,8 @@ impl Peer {
     /// At UPTODATE, activates a member list that was pending when this epoch began. The leader is established by then, so quorums
     /// of both the old and the new list have agreed to it.
     pub(super) fn activate_recovered_members(&mut self, cx: &mut Cx<'_>) {
-        if let (Part::Learning(learning), Some(members)) = (&self.part, &self.membership.pending)
+        if let (RoleState::Learning(learning), Some(members)) =
+            (&self.part, &self.membership.pending)
             && members.version <= Zxid::new(learning.epoch, 0)
         {
             self.activate(cx, Arc::clone(members), None);
@@ -251,6 +252,6 @@ impl Peer {
     fn keeps_role(&self) -> bool {
         let list = self.ensemble();
         let is_observer = list.observers.contains(&self.id);
-        matches!(&self.part, Part::Learning(it) if list.is_voter(it.leader) && it.observer == is_observer)
+        matches!(&self.part, RoleState::Learning(it) if list.is_voter(it.leader) && it.observer == is_observer)
     }
 }

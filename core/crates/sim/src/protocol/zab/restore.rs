@@ -17,7 +17,7 @@
 //! switch makes that safe. In ZooKeeper: `ZooKeeperServer.restoreFromSnapshot`.
 
 use super::jobs::Then;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::switch::Switch;
 use zablab_store::model::{Epoch, Zxid};
@@ -46,7 +46,7 @@ impl Peer {
         self.committed_log.clear();
         self.service.forget_watches();
         let sessions = self.tracked_sessions(cx.now);
-        if let Part::Leading(leading) = &mut self.part {
+        if let RoleState::Leading(leading) = &mut self.part {
             leading.sessions = sessions;
         }
     }
@@ -71,7 +71,7 @@ impl Peer {
     /// The highest zxid that this server knows to have been assigned.
     fn last_number(&self) -> Zxid {
         let proposed = match &self.part {
-            Part::Leading(leading) => leading.last_proposed,
+            RoleState::Leading(leading) => leading.last_proposed,
             _ => Zxid::ZERO,
         };
         let queued = self.pipeline.queued().map(|q| q.record.zxid());

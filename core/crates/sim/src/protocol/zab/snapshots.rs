@@ -12,7 +12,7 @@
 //! `ZooKeeperServer.takeSnapshot`, `PurgeTxnLog`.
 
 use super::jobs::Then;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use super::sync_plan::SyncMode;
 use crate::protocol::config::Config;
 use crate::protocol::decision::Decision;
@@ -34,7 +34,7 @@ const NODES_MIN: usize = 4;
 
 /// A snapshot that is being taken.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Walk {
+pub struct SnapshotInProgress {
     writer: SnapshotWriter,
     /// The zxid in the snapshot's file name.
     pub zxid: Zxid,
@@ -42,7 +42,7 @@ pub struct Walk {
     pub walked_to: Option<Zxid>,
 }
 
-impl Walk {
+impl SnapshotInProgress {
     /// Nodes copied so far.
     pub fn nodes_done(&self) -> u64 {
         self.writer.nodes_done()
@@ -61,7 +61,7 @@ impl Peer {
         cx.out.decide(Decision::SnapshotBegun { zxid, walk: true });
         let (writer, ops) = SnapshotWriter::begin(&self.db, policy(&self.config));
         write_all(cx, ops);
-        self.walk = Some(Walk {
+        self.walk = Some(SnapshotInProgress {
             writer,
             zxid,
             walked_to: None,
@@ -198,7 +198,7 @@ impl Peer {
     }
 
     fn is_cutting(&self) -> bool {
-        matches!(&self.part, Part::Learning(l) if l.mode == Some(SyncMode::Trunc))
+        matches!(&self.part, RoleState::Learning(l) if l.mode == Some(SyncMode::Trunc))
     }
 
     /// The file name and the disk steps of a snapshot that is written all at once, and so is not fuzzy.
@@ -252,3 +252,7 @@ fn write_all(cx: &mut Cx<'_>, ops: Vec<FileOp>) {
         cx.out.push(Effect::Write(op));
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::SnapshotInProgress as Walk;

@@ -7,7 +7,7 @@
 //! In ZooKeeper: `ZooKeeperServerMain`, `ZooKeeperServer`.
 
 use super::broadcast::Leading;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use super::state::Phase;
 use super::synchronization::REAPER_INTERVAL;
 use crate::protocol::machine::Timer;
@@ -24,7 +24,7 @@ impl Peer {
         leading.last_proposed = last;
         leading.last_committed = last;
         leading.sessions = sessions;
-        self.part = Part::Leading(Box::new(leading));
+        self.part = RoleState::Leading(Box::new(leading));
         self.write_startup_snapshot(cx);
         if self.config.protocol.has_leader() {
             cx.out.arm(Timer::Reaper, REAPER_INTERVAL);

@@ -10,7 +10,7 @@
 use std::sync::Arc;
 
 use super::packet::Packet;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use super::state::Phase;
 use super::sync_plan::{self, NoDiskLog, SyncMode};
 use crate::protocol::decision::Decision;
@@ -62,7 +62,7 @@ impl Peer {
     /// Synchronises every learner that has acknowledged the epoch. This is called once the leader's currentEpoch is on disk.
     pub(super) fn begin_synchronization(&mut self, cx: &mut Cx<'_>) {
         let id = self.id;
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         leading.phase = Phase::Synchronization;
@@ -83,7 +83,7 @@ impl Peer {
 
     /// Sends one learner all it lacks, then NEWLEADER.
     pub(super) fn sync_learner(&mut self, cx: &mut Cx<'_>, id: ServerId) {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return;
         };
         let Some(learner) = leading.learners.get(&id) else {
@@ -143,7 +143,7 @@ impl Peer {
 
     /// Starts sending new proposals to a learner. A voter first gets all outstanding proposals.
     fn start_forwarding(&mut self, cx: &mut Cx<'_>, id: ServerId, participant: bool) {
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         let outstanding: Vec<Arc<Record>> = if participant {
@@ -168,7 +168,7 @@ impl Peer {
     pub(super) fn on_newleader_ack(&mut self, cx: &mut Cx<'_>, from: ServerId, zxid: Zxid) {
         let count_all = !self.config.switches.on(Switch::ObserversDoNotCount);
         let will_vote = self.membership.will_vote(from);
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         if leading.epoch != Some(zxid.epoch()) {
@@ -192,7 +192,7 @@ impl Peer {
     }
 
     fn maybe_establish(&mut self, cx: &mut Cx<'_>) {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return;
         };
         let Some(epoch) = leading.epoch else {
@@ -211,7 +211,7 @@ impl Peer {
         self.number_sessions(cx);
         let sessions = self.tracked_sessions(cx.now);
         let half_tick = self.config.tick.divided_by(2);
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         leading.phase = Phase::Broadcast;
@@ -236,13 +236,13 @@ impl Peer {
     /// timeout applies to each read, not to the whole transfer.
     pub(super) fn on_bytes(&mut self, cx: &mut Cx<'_>, peer: ServerId) {
         self.heard_from(cx.now, peer);
-        if matches!(&self.part, Part::Learning(l) if l.leader == peer && !l.busy) {
+        if matches!(&self.part, RoleState::Learning(l) if l.leader == peer && !l.busy) {
             cx.out.arm(Timer::ReadTimeout, self.init_limit());
         }
     }
 
     fn welcome(&mut self, cx: &mut Cx<'_>, id: ServerId) {
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         if let Some(learner) = leading.learners.get_mut(&id) {

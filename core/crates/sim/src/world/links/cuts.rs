@@ -14,7 +14,7 @@
 
 use std::sync::Arc;
 
-use super::network::{Channel, Held};
+use super::network::{Channel, HeldEvent};
 use crate::world::agenda::{Event, Signal};
 use crate::world::command::Endpoint;
 use crate::world::message::{End, Message, Payload};
@@ -130,7 +130,7 @@ impl World {
             },
             _ => Duration::ZERO,
         };
-        let held = Held {
+        let held = HeldEvent {
             from,
             to,
             event,
@@ -149,7 +149,7 @@ impl World {
         if let (End::Server(from), Some(End::Server(to))) = (me, receiver) {
             self.network.forget_arrivals(from, to, Channel::Quorum);
         }
-        let gone = |held: &Held| {
+        let gone = |held: &HeldEvent| {
             held.from == me && matches!(&held.event, Event::Deliver(m) if m.conn == conn)
         };
         self.network.held.retain(|held| !gone(held));
@@ -172,8 +172,8 @@ impl World {
         }
     }
 
-    fn send_again(&mut self, held: Held, outcomes: &mut Vec<Outcome>) {
-        let Held {
+    fn send_again(&mut self, held: HeldEvent, outcomes: &mut Vec<Outcome>) {
+        let HeldEvent {
             from,
             to,
             event,

@@ -63,7 +63,7 @@ pub enum Channel {
 
 /// An event that waits in the sender's kernel until its link heals.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct HeldEvent {
     pub from: End,
     pub to: End,
     pub event: Event,
@@ -77,7 +77,7 @@ pub struct Network {
     /// The directions that are cut, as (sender, receiver).
     cuts: BTreeSet<(End, End)>,
     /// The events that were sent in a cut direction and wait for retransmission, oldest first.
-    pub held: Queue<Held>,
+    pub held: Queue<HeldEvent>,
     /// The pairs of servers that could not open an election channel, because one direction of their link was cut.
     without_votes: BTreeSet<(ServerId, ServerId)>,
     slow: BTreeMap<(End, End), Duration>,

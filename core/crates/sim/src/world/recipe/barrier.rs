@@ -19,7 +19,7 @@
 use super::asking::{
     Asking, below, create_dir, delete, exists, get_and_watch, list, names as names_in,
 };
-use super::making::{Making, Part};
+use super::making::{CreationRequest, Making};
 use super::{ProgramEffect, ProgramEvent, RecipeState, Standing};
 use zablab_store::base::{Duration, Order};
 use zablab_store::model::request::CreateMode;
@@ -29,8 +29,8 @@ use zablab_store::model::{ErrorCode, EventKind, Reply, Request, WatchEvent};
 const READY: &str = "ready";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Question {
-    Make(Part),
+enum BarrierRequest {
+    Make(CreationRequest),
     IsReady,
     Count,
     Open,
@@ -40,7 +40,7 @@ enum Question {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Step {
+enum BarrierStep {
     /// Create the client's own znode.
     Enter,
     /// See whether the barrier is open, and watch it.
@@ -72,8 +72,8 @@ pub(in crate::world) struct Barrier {
     size: usize,
     hold: Option<Duration>,
     making: Making,
-    asking: Asking<Question>,
-    step: Step,
+    asking: Asking<BarrierRequest>,
+    step: BarrierStep,
     /// The number of clients at the barrier, as last listed. While this client is entering, it is the highest count so far.
     there: usize,
     /// Whether this client has passed into the barrier.
@@ -92,7 +92,7 @@ impl Barrier {
             size,
             hold,
             asking: Asking::new(),
-            step: Step::Enter,
+            step: BarrierStep::Enter,
             there: 0,
             entered: false,
             stopped: false,
@@ -102,13 +102,13 @@ impl Barrier {
     }
 
     pub(super) fn hear(&mut self, heard: ProgramEvent<'_>) -> Vec<ProgramEffect> {
-        let was_inside = self.step == Step::Inside;
+        let was_inside = self.step == BarrierStep::Inside;
         self.take_in(heard);
         if self.over || self.failed {
             return Vec::new();
         }
         let mut wishes = Vec::new();
-        if self.step == Step::Inside && !was_inside {
+        if self.step == BarrierStep::Inside && !was_inside {
             self.entered = true;
             self.there = self.there.max(self.size);
             wishes.extend(self.hold.map(ProgramEffect::Wake));
@@ -123,11 +123,11 @@ impl Barrier {
     pub(super) fn standing(&self) -> Standing {
         let state = match (&self.step, self.stopped) {
             _ if self.failed => RecipeState::Failed,
-            (Step::Out, _) => RecipeState::Done,
+            (BarrierStep::Out, _) => RecipeState::Done,
             _ if self.over => RecipeState::Lost,
-            (Step::Inside, _) => RecipeState::Inside,
+            (BarrierStep::Inside, _) => RecipeState::Inside,
             _ if self.entered || self.stopped => RecipeState::Leaving,
-            (Step::Enter, _) => RecipeState::Starting,
+            (BarrierStep::Enter, _) => RecipeState::Starting,
             _ => RecipeState::Waiting,
         };
         Standing::counting(state, u32::try_from(self.there).unwrap_or(u32::MAX))
@@ -142,12 +142,14 @@ impl Barrier {
             }
             // Every request can safely be retried.
             ProgramEvent::Unknown { tag } => match self.asking.close(tag) {
-                Some(Question::Make(part)) => self.making.unknown(part),
-                Some(Question::Delete) => self.step = Step::Others,
+                Some(BarrierRequest::Make(part)) => self.making.unknown(part),
+                Some(BarrierRequest::Delete) => self.step = BarrierStep::Others,
                 _ => {}
             },
             ProgramEvent::Event(event) => self.event(event),
-            ProgramEvent::Woken if self.step == Step::Inside => self.step = Step::Others,
+            ProgramEvent::Woken if self.step == BarrierStep::Inside => {
+                self.step = BarrierStep::Others
+            }
             ProgramEvent::SessionOver => self.over = true,
             ProgramEvent::Stop => self.stopped = true,
             _ => {}
@@ -157,12 +159,14 @@ impl Barrier {
     fn event(&mut self, event: &WatchEvent) {
         let is = |name: &str| *event.path == *below(&self.path, name);
         match &self.step {
-            Step::IsReady | Step::Count | Step::Open | Step::Wait
+            BarrierStep::IsReady | BarrierStep::Count | BarrierStep::Open | BarrierStep::Wait
                 if event.kind == EventKind::Created && is(READY) =>
             {
-                self.step = Step::Inside;
+                self.step = BarrierStep::Inside;
             }
-            Step::Behind(name) | Step::Watching(name) if is(name) => self.step = Step::Others,
+            BarrierStep::Behind(name) | BarrierStep::Watching(name) if is(name) => {
+                self.step = BarrierStep::Others
+            }
             _ => {}
         }
     }
@@ -171,11 +175,13 @@ impl Barrier {
     /// leaves alone.
     fn turn_back(&mut self) {
         match self.step {
-            Step::Inside => self.step = Step::Others,
-            Step::Enter if !self.asking.is_open() && !self.making.may_be_there() => {
-                self.step = Step::Out;
+            BarrierStep::Inside => self.step = BarrierStep::Others,
+            BarrierStep::Enter if !self.asking.is_open() && !self.making.may_be_there() => {
+                self.step = BarrierStep::Out;
             }
-            Step::IsReady | Step::Count | Step::Open | Step::Wait => self.step = Step::Others,
+            BarrierStep::IsReady | BarrierStep::Count | BarrierStep::Open | BarrierStep::Wait => {
+                self.step = BarrierStep::Others
+            }
             _ => {}
         }
     }
@@ -188,54 +194,66 @@ impl Barrier {
         Some(self.asking.ask(about, request))
     }
 
-    fn request(&mut self) -> Option<(Question, Request)> {
+    fn request(&mut self) -> Option<(BarrierRequest, Request)> {
         let dir = self.path.clone();
         let ready = || below(&self.path, READY);
         let own = || Some(below(&self.path, &self.making.own()?.name));
         Some(match &self.step {
-            Step::Enter => {
+            BarrierStep::Enter => {
                 let (part, request) = self.making.request()?;
-                (Question::Make(part), request)
+                (BarrierRequest::Make(part), request)
             }
-            Step::IsReady => (Question::IsReady, exists(ready(), true)),
-            Step::Count => (Question::Count, list(dir, false)),
-            Step::Open => (Question::Open, create_dir(ready())),
-            Step::Others => (Question::Others, list(dir, false)),
-            Step::Behind(name) => {
+            BarrierStep::IsReady => (BarrierRequest::IsReady, exists(ready(), true)),
+            BarrierStep::Count => (BarrierRequest::Count, list(dir, false)),
+            BarrierStep::Open => (BarrierRequest::Open, create_dir(ready())),
+            BarrierStep::Others => (BarrierRequest::Others, list(dir, false)),
+            BarrierStep::Behind(name) => {
                 let request = get_and_watch(below(&self.path, name));
-                (Question::Watch(name.clone()), request)
+                (BarrierRequest::Watch(name.clone()), request)
             }
-            Step::Delete { last: false } => (Question::Delete, delete(own()?)),
-            Step::Delete { last: true } => {
+            BarrierStep::Delete { last: false } => (BarrierRequest::Delete, delete(own()?)),
+            BarrierStep::Delete { last: true } => {
                 let both = vec![delete(ready()), delete(own()?)];
-                (Question::Delete, Request::Multi(both))
+                (BarrierRequest::Delete, Request::Multi(both))
             }
-            Step::Wait | Step::Inside | Step::Watching(_) | Step::Out => return None,
+            BarrierStep::Wait
+            | BarrierStep::Inside
+            | BarrierStep::Watching(_)
+            | BarrierStep::Out => return None,
         })
     }
 
-    fn handle_reply(&mut self, about: Question, reply: &Reply) -> Result<(), ErrorCode> {
+    fn handle_reply(&mut self, about: BarrierRequest, reply: &Reply) -> Result<(), ErrorCode> {
         match (about, reply.outcome()) {
-            (Question::Make(part), _) => {
+            (BarrierRequest::Make(part), _) => {
                 self.making.handle_reply(part, reply)?;
                 if self.making.own().is_some() {
-                    self.step = Step::IsReady;
+                    self.step = BarrierStep::IsReady;
                 }
             }
             (_, ErrorCode::SessionMoved) => {}
-            (Question::IsReady, ErrorCode::Ok) => self.go(&Step::IsReady, Step::Inside),
-            (Question::IsReady, ErrorCode::NoNode) => self.go(&Step::IsReady, Step::Count),
-            (Question::Count, ErrorCode::Ok) => self.counted(names_in(reply)),
-            (Question::Open, ErrorCode::Ok | ErrorCode::NodeExists) => {
-                self.go(&Step::Open, Step::Inside);
+            (BarrierRequest::IsReady, ErrorCode::Ok) => {
+                self.go(&BarrierStep::IsReady, BarrierStep::Inside)
             }
-            (Question::Others, ErrorCode::Ok) => self.step = self.way_out(names_in(reply)),
-            (Question::Watch(name), ErrorCode::Ok) => self.step = Step::Watching(name),
-            (Question::Watch(_), ErrorCode::NoNode) => self.step = Step::Others,
-            (Question::Delete, ErrorCode::Ok | ErrorCode::NoNode) => self.step = Step::Others,
+            (BarrierRequest::IsReady, ErrorCode::NoNode) => {
+                self.go(&BarrierStep::IsReady, BarrierStep::Count)
+            }
+            (BarrierRequest::Count, ErrorCode::Ok) => self.counted(names_in(reply)),
+            (BarrierRequest::Open, ErrorCode::Ok | ErrorCode::NodeExists) => {
+                self.go(&BarrierStep::Open, BarrierStep::Inside);
+            }
+            (BarrierRequest::Others, ErrorCode::Ok) => self.step = self.way_out(names_in(reply)),
+            (BarrierRequest::Watch(name), ErrorCode::Ok) => self.step = BarrierStep::Watching(name),
+            (BarrierRequest::Watch(_), ErrorCode::NoNode) => self.step = BarrierStep::Others,
+            (BarrierRequest::Delete, ErrorCode::Ok | ErrorCode::NoNode) => {
+                self.step = BarrierStep::Others
+            }
             // The barrier's znode was deleted.
-            (Question::Count | Question::Others | Question::Open, ErrorCode::NoNode) => {
-                self.step = Step::Out;
+            (
+                BarrierRequest::Count | BarrierRequest::Others | BarrierRequest::Open,
+                ErrorCode::NoNode,
+            ) => {
+                self.step = BarrierStep::Out;
             }
             (_, error) => return Err(error),
         }
@@ -243,7 +261,7 @@ impl Barrier {
     }
 
     /// Moves from step `from` to `to` after a reply, unless a watch event has changed the step meanwhile.
-    fn go(&mut self, from: &Step, to: Step) {
+    fn go(&mut self, from: &BarrierStep, to: BarrierStep) {
         if self.step == *from {
             self.step = to;
         }
@@ -252,31 +270,33 @@ impl Barrier {
     fn counted(&mut self, names: &[String]) {
         let there = clients(names).len();
         let next = match there >= self.size {
-            true => Step::Open,
-            false => Step::Wait,
+            true => BarrierStep::Open,
+            false => BarrierStep::Wait,
         };
         self.there = self.there.max(there);
-        self.go(&Step::Count, next);
+        self.go(&BarrierStep::Count, next);
     }
 
-    fn way_out(&mut self, names: &[String]) -> Step {
+    fn way_out(&mut self, names: &[String]) -> BarrierStep {
         let clients = clients(names);
         self.there = clients.len();
         let own = self.making.own().map(|own| own.name.as_str());
         let is_in = clients.iter().any(|name| Some(*name) == own);
         let ready = names.iter().any(|name| name == READY);
         match clients.as_slice() {
-            [] => Step::Out,
-            [_] if is_in => Step::Delete { last: ready },
+            [] => BarrierStep::Out,
+            [_] if is_in => BarrierStep::Delete { last: ready },
             // A client that never entered does not wait for the others.
             _ if !self.entered => match is_in {
-                true => Step::Delete { last: false },
-                false => Step::Out,
+                true => BarrierStep::Delete { last: false },
+                false => BarrierStep::Out,
             },
-            [lowest, .., highest] if Some(*lowest) == own => Step::Behind((*highest).to_owned()),
+            [lowest, .., highest] if Some(*lowest) == own => {
+                BarrierStep::Behind((*highest).to_owned())
+            }
             [lowest, ..] => match is_in {
-                true => Step::Delete { last: false },
-                false => Step::Behind((*lowest).to_owned()),
+                true => BarrierStep::Delete { last: false },
+                false => BarrierStep::Behind((*lowest).to_owned()),
             },
         }
     }

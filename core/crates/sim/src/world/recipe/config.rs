@@ -15,13 +15,13 @@ use zablab_store::model::txn::Data;
 use zablab_store::model::{ErrorCode, Reply, Zxid};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Question {
+enum ConfigRequest {
     Read,
     Await,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Next {
+enum ConfigStep {
     Read,
     Await,
     Wait,
@@ -29,29 +29,29 @@ enum Next {
 
 /// The state of a client that reads and watches a configuration znode.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::world) struct Config {
+pub(in crate::world) struct ConfigWatcher {
     path: String,
     value: Option<Data>,
     /// The zxid of the change that wrote the value.
     mzxid: Option<Zxid>,
     seen: u32,
-    next: Next,
+    next: ConfigStep,
     /// Whether any read has been answered yet, even with NONODE.
     begun: bool,
-    asking: Asking<Question>,
+    asking: Asking<ConfigRequest>,
     stopped: bool,
     failed: bool,
     over: bool,
 }
 
-impl Config {
+impl ConfigWatcher {
     pub(super) const fn new(path: String) -> Self {
         Self {
             path,
             value: None,
             mzxid: None,
             seen: 0,
-            next: Next::Read,
+            next: ConfigStep::Read,
             begun: false,
             asking: Asking::new(),
             stopped: false,
@@ -69,9 +69,9 @@ impl Config {
             }
             ProgramEvent::Unknown { tag } => {
                 self.asking.close(tag);
-                self.next = Next::Read;
+                self.next = ConfigStep::Read;
             }
-            ProgramEvent::Event(event) if *event.path == *self.path => self.next = Next::Read,
+            ProgramEvent::Event(event) if *event.path == *self.path => self.next = ConfigStep::Read,
             ProgramEvent::SessionOver => self.over = true,
             ProgramEvent::Stop => self.stopped = true,
             _ => {}
@@ -100,20 +100,20 @@ impl Config {
         }
         let path = || self.path.clone();
         let (about, request) = match self.next {
-            Next::Read => (Question::Read, get_and_watch(path())),
-            Next::Await => (Question::Await, exists(path(), true)),
-            Next::Wait => return None,
+            ConfigStep::Read => (ConfigRequest::Read, get_and_watch(path())),
+            ConfigStep::Await => (ConfigRequest::Await, exists(path(), true)),
+            ConfigStep::Wait => return None,
         };
-        self.next = Next::Wait;
+        self.next = ConfigStep::Wait;
         Some(self.asking.ask(about, request))
     }
 
-    fn handle_reply(&mut self, about: Question, reply: &Reply) -> Result<(), ErrorCode> {
+    fn handle_reply(&mut self, about: ConfigRequest, reply: &Reply) -> Result<(), ErrorCode> {
         match (about, reply.error) {
-            (_, ErrorCode::SessionMoved) | (Question::Await, ErrorCode::Ok) => {
-                self.next = Next::Read;
+            (_, ErrorCode::SessionMoved) | (ConfigRequest::Await, ErrorCode::Ok) => {
+                self.next = ConfigStep::Read;
             }
-            (Question::Read, ErrorCode::Ok) => {
+            (ConfigRequest::Read, ErrorCode::Ok) => {
                 let (data, stat) = content(reply).ok_or(ErrorCode::MarshallingError)?;
                 if self.mzxid != Some(stat.mzxid) {
                     self.seen += 1;
@@ -121,8 +121,8 @@ impl Config {
                 self.value = data.cloned();
                 self.mzxid = Some(stat.mzxid);
             }
-            (Question::Read, ErrorCode::NoNode) => self.next = Next::Await,
-            (Question::Await, ErrorCode::NoNode) => {
+            (ConfigRequest::Read, ErrorCode::NoNode) => self.next = ConfigStep::Await,
+            (ConfigRequest::Await, ErrorCode::NoNode) => {
                 self.begun = true;
                 self.value = None;
                 self.mzxid = None;

@@ -10,13 +10,13 @@ use super::{ProgramEffect, ProgramEvent, RecipeState, Standing};
 
 /// One client's part in the leader election recipe.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::world) struct Election {
+pub(in crate::world) struct ElectionRecipe {
     place: QueuePosition,
     led: bool,
     over: bool,
 }
 
-impl Election {
+impl ElectionRecipe {
     pub(super) fn new(path: String, mark: String) -> Self {
         Self {
             place: QueuePosition::new(path, mark),

@@ -9,24 +9,24 @@
 //! intended, because each member needs the whole list.
 
 use super::asking::{Asking, below, delete, list, names};
-use super::making::{Making, Part};
+use super::making::{CreationRequest, Making};
 use super::{ProgramEffect, ProgramEvent, RecipeState, Standing};
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{ErrorCode, Reply};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Question {
-    Make(Part),
+enum GroupRequest {
+    Make(CreationRequest),
     List,
     Delete,
 }
 
 /// A member of a group.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::world) struct Group {
+pub(in crate::world) struct GroupMember {
     path: String,
     making: Making,
-    asking: Asking<Question>,
+    asking: Asking<GroupRequest>,
     members: usize,
     /// Whether the list of members must be read, because it is unknown or out of date.
     stale: bool,
@@ -37,7 +37,7 @@ pub(in crate::world) struct Group {
     over: bool,
 }
 
-impl Group {
+impl GroupMember {
     pub(super) fn new(path: String, name: String) -> Self {
         let data = name.as_bytes().into();
         Self {
@@ -62,9 +62,9 @@ impl Group {
                 }
             }
             ProgramEvent::Unknown { tag } => match self.asking.close(tag) {
-                Some(Question::Make(part)) => self.making.unknown(part),
-                Some(Question::List) => self.stale = true,
-                Some(Question::Delete) | None => {}
+                Some(GroupRequest::Make(part)) => self.making.unknown(part),
+                Some(GroupRequest::List) => self.stale = true,
+                Some(GroupRequest::Delete) | None => {}
             },
             ProgramEvent::Event(event) if *event.path == *self.path => self.stale = true,
             ProgramEvent::SessionOver => self.over = true,
@@ -95,27 +95,27 @@ impl Group {
             return None;
         }
         if let Some((part, request)) = self.making.request() {
-            return Some(self.asking.ask(Question::Make(part), request));
+            return Some(self.asking.ask(GroupRequest::Make(part), request));
         }
         if self.stopped {
             let own = below(&self.path, &self.making.own()?.name);
-            return Some(self.asking.ask(Question::Delete, delete(own)));
+            return Some(self.asking.ask(GroupRequest::Delete, delete(own)));
         }
         if !self.stale {
             return None;
         }
         self.stale = false;
         let request = list(self.path.clone(), true);
-        Some(self.asking.ask(Question::List, request))
+        Some(self.asking.ask(GroupRequest::List, request))
     }
 
-    fn handle_reply(&mut self, about: Question, reply: &Reply) -> Result<(), ErrorCode> {
+    fn handle_reply(&mut self, about: GroupRequest, reply: &Reply) -> Result<(), ErrorCode> {
         match (about, reply.error) {
-            (Question::Make(part), _) => self.making.handle_reply(part, reply)?,
+            (GroupRequest::Make(part), _) => self.making.handle_reply(part, reply)?,
             (_, ErrorCode::SessionMoved) => self.stale = true,
-            (Question::List, ErrorCode::Ok) => self.listed(names(reply)),
-            (Question::List, ErrorCode::NoNode) => self.listed(&[]),
-            (Question::Delete, ErrorCode::Ok | ErrorCode::NoNode) => self.left = true,
+            (GroupRequest::List, ErrorCode::Ok) => self.listed(names(reply)),
+            (GroupRequest::List, ErrorCode::NoNode) => self.listed(&[]),
+            (GroupRequest::Delete, ErrorCode::Ok | ErrorCode::NoNode) => self.left = true,
             (_, error) => return Err(error),
         }
         Ok(())

@@ -27,7 +27,7 @@ use zablab_store::tree::path;
 /// The purpose of an outstanding request: to create an ancestor, to create the znode itself, to sync, or to list the
 /// children.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum CreationRequest {
     Above,
     Create,
     Sync,
@@ -44,7 +44,7 @@ pub(super) struct Own {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Stage {
+enum CreationPhase {
     /// The znode does not exist, so it must be created.
     Create,
     /// The znode may exist, so a `sync` comes next.
@@ -64,7 +64,7 @@ pub(super) struct Making {
     mode: CreateMode,
     /// Missing ancestor znodes that must be created first. The one nearest to the root is last, and is created next.
     above: Vec<String>,
-    stage: Stage,
+    stage: CreationPhase,
 }
 
 impl Making {
@@ -75,14 +75,14 @@ impl Making {
             data,
             mode,
             above: Vec::new(),
-            stage: Stage::Create,
+            stage: CreationPhase::Create,
         }
     }
 
     /// The znode, once it exists.
     pub(super) const fn own(&self) -> Option<&Own> {
         match &self.stage {
-            Stage::Made(own) => Some(own),
+            CreationPhase::Made(own) => Some(own),
             _ => None,
         }
     }
@@ -90,67 +90,78 @@ impl Making {
     /// True if the znode exists, or may exist because a create had an unknown outcome. A create that is still waiting for
     /// its reply does not count, so the caller must check for that itself.
     pub(super) fn may_be_there(&self) -> bool {
-        self.stage != Stage::Create
+        self.stage != CreationPhase::Create
     }
 
     /// Starts over after the znode was deleted.
     pub(super) fn gone(&mut self) {
-        self.stage = Stage::Create;
+        self.stage = CreationPhase::Create;
     }
 
     /// The next request, or `None` once the znode exists.
-    pub(super) fn request(&self) -> Option<(Part, Request)> {
+    pub(super) fn request(&self) -> Option<(CreationRequest, Request)> {
         let dir = || self.dir.clone();
         Some(match (&self.stage, self.above.last()) {
-            (Stage::Create, Some(above)) => (Part::Above, create_dir(above.clone())),
-            (Stage::Create, None) => {
-                let path = below(&self.dir, &self.prefix);
-                (Part::Create, create(path, self.data.clone(), self.mode))
+            (CreationPhase::Create, Some(above)) => {
+                (CreationRequest::Above, create_dir(above.clone()))
             }
-            (Stage::Sync, _) => (Part::Sync, sync(dir())),
-            (Stage::Look, _) => (Part::Look, list(dir(), false)),
-            (Stage::Made(_), _) => return None,
+            (CreationPhase::Create, None) => {
+                let path = below(&self.dir, &self.prefix);
+                (
+                    CreationRequest::Create,
+                    create(path, self.data.clone(), self.mode),
+                )
+            }
+            (CreationPhase::Sync, _) => (CreationRequest::Sync, sync(dir())),
+            (CreationPhase::Look, _) => (CreationRequest::Look, list(dir(), false)),
+            (CreationPhase::Made(_), _) => return None,
         })
     }
 
     /// Handles a reply. Returns an error if retrying cannot help.
-    pub(super) fn handle_reply(&mut self, part: Part, reply: &Reply) -> Result<(), ErrorCode> {
+    pub(super) fn handle_reply(
+        &mut self,
+        part: CreationRequest,
+        reply: &Reply,
+    ) -> Result<(), ErrorCode> {
         match (part, reply.error) {
             (_, ErrorCode::SessionMoved) => {}
-            (Part::Above, ErrorCode::Ok | ErrorCode::NodeExists) => {
+            (CreationRequest::Above, ErrorCode::Ok | ErrorCode::NodeExists) => {
                 self.above.pop();
             }
-            (Part::Above | Part::Create, ErrorCode::NoNode) => self.above = ancestors(&self.dir),
-            (Part::Create, ErrorCode::Ok) => {
+            (CreationRequest::Above | CreationRequest::Create, ErrorCode::NoNode) => {
+                self.above = ancestors(&self.dir)
+            }
+            (CreationRequest::Create, ErrorCode::Ok) => {
                 let (path, czxid) = created(reply).ok_or(ErrorCode::MarshallingError)?;
                 let name = path.rsplit('/').next().unwrap_or_default().to_owned();
                 let czxid = Some(czxid);
-                self.stage = Stage::Made(Own { name, czxid });
+                self.stage = CreationPhase::Made(Own { name, czxid });
             }
-            (Part::Create, ErrorCode::NodeExists) => self.stage = Stage::Sync,
-            (Part::Sync, _) => self.stage = Stage::Look,
-            (Part::Look, ErrorCode::Ok) => self.look(names(reply)),
-            (Part::Look, ErrorCode::NoNode) => self.stage = Stage::Create,
+            (CreationRequest::Create, ErrorCode::NodeExists) => self.stage = CreationPhase::Sync,
+            (CreationRequest::Sync, _) => self.stage = CreationPhase::Look,
+            (CreationRequest::Look, ErrorCode::Ok) => self.look(names(reply)),
+            (CreationRequest::Look, ErrorCode::NoNode) => self.stage = CreationPhase::Create,
             (_, error) => return Err(error),
         }
         Ok(())
     }
 
     /// Handles a request whose outcome is unknown.
-    pub(super) fn unknown(&mut self, part: Part) {
-        if part != Part::Above {
-            self.stage = Stage::Sync;
+    pub(super) fn unknown(&mut self, part: CreationRequest) {
+        if part != CreationRequest::Above {
+            self.stage = CreationPhase::Sync;
         }
     }
 
     fn look(&mut self, names: &[String]) {
         let mine = names.iter().find(|name| self.is_mine(name));
         self.stage = match mine {
-            Some(name) => Stage::Made(Own {
+            Some(name) => CreationPhase::Made(Own {
                 name: name.clone(),
                 czxid: None,
             }),
-            None => Stage::Create,
+            None => CreationPhase::Create,
         };
     }
 

@@ -35,9 +35,9 @@ mod tests;
 
 pub use self::asking::Tag;
 use self::barrier::Barrier;
-use self::config::Config;
-use self::election::Election;
-use self::group::Group;
+use self::config::ConfigWatcher;
+use self::election::ElectionRecipe;
+use self::group::GroupMember;
 use self::lock::Lock;
 use self::queue::{Consumer, Producer};
 use zablab_store::base::Duration;
@@ -260,17 +260,17 @@ pub enum ProgramEffect {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Program {
+pub(super) enum RecipeProgram {
     Lock(Lock),
     Producer(Producer),
     Consumer(Consumer),
-    Config(Config),
-    Election(Election),
+    Config(ConfigWatcher),
+    Election(ElectionRecipe),
     Barrier(Barrier),
-    Group(Group),
+    Group(GroupMember),
 }
 
-impl Program {
+impl RecipeProgram {
     /// Creates a recipe that has had no input yet. `client` is the client's name, and `run` tells this recipe from the
     /// others that the same client has started. A lock, an election and a producer put both into the names of their znodes,
     /// to make those unique. A barrier and a group use the client's name alone.
@@ -281,12 +281,12 @@ impl Program {
             Recipe::Lock { hold } => Self::Lock(Lock::new(path, mark, hold)),
             Recipe::Produce { items } => Self::Producer(Producer::new(path, mark, items)),
             Recipe::Consume { items } => Self::Consumer(Consumer::new(path, items)),
-            Recipe::Config => Self::Config(Config::new(path)),
-            Recipe::Election => Self::Election(Election::new(path, mark)),
+            Recipe::Config => Self::Config(ConfigWatcher::new(path)),
+            Recipe::Election => Self::Election(ElectionRecipe::new(path, mark)),
             Recipe::Barrier { size, hold } => {
                 Self::Barrier(Barrier::new(path, name, size as usize, hold))
             }
-            Recipe::Group => Self::Group(Group::new(path, name)),
+            Recipe::Group => Self::Group(GroupMember::new(path, name)),
         }
     }
 

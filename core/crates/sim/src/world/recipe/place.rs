@@ -13,14 +13,14 @@
 //! leader until a server confirms that its znode still exists.
 
 use super::asking::{Asking, below, czxid, delete, exists, get_and_watch, list, names, number};
-use super::making::{Making, Part};
+use super::making::{CreationRequest, Making};
 use super::{ProgramEffect, ProgramEvent};
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{ErrorCode, Reply, Zxid};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Question {
-    Make(Part),
+enum PlaceRequest {
+    Make(CreationRequest),
     List,
     Watch(String),
     Check,
@@ -29,7 +29,7 @@ enum Question {
 
 /// The position of the client's znode among its siblings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Order {
+enum SiblingRank {
     Unknown,
     /// Another znode precedes the client's own. Holds the name of that predecessor.
     Behind(String),
@@ -47,8 +47,8 @@ enum Order {
 pub(super) struct QueuePosition {
     dir: String,
     making: Making,
-    asking: Asking<Question>,
-    order: Order,
+    asking: Asking<PlaceRequest>,
+    order: SiblingRank,
     /// Whether the client has listed the children and found its own znode among them.
     in_line: bool,
     token: Option<Zxid>,
@@ -65,7 +65,7 @@ impl QueuePosition {
             making: Making::new(dir.clone(), mark, data, CreateMode::EphemeralSequential),
             dir,
             asking: Asking::new(),
-            order: Order::Unknown,
+            order: SiblingRank::Unknown,
             in_line: false,
             token: None,
             leaving: false,
@@ -81,20 +81,20 @@ impl QueuePosition {
 
     /// Whether the client's znode had no predecessor at the last check.
     pub(super) const fn was_first(&self) -> bool {
-        matches!(self.order, Order::First { .. })
+        matches!(self.order, SiblingRank::First { .. })
     }
 
     /// The client's fencing token, if it is certain to be first in line and is not leaving.
     pub(super) fn first(&self) -> Option<Zxid> {
-        let first = self.order == Order::First { sure: true };
+        let first = self.order == SiblingRank::First { sure: true };
         self.token.filter(|_| first && !self.leaving)
     }
 
     /// The name of the znode that preceded the client's own at the last check.
     pub(super) fn before(&self) -> Option<&str> {
         match &self.order {
-            Order::Behind(before) | Order::Watching(before) => Some(before),
-            Order::Unknown | Order::First { .. } => None,
+            SiblingRank::Behind(before) | SiblingRank::Watching(before) => Some(before),
+            SiblingRank::Unknown | SiblingRank::First { .. } => None,
         }
     }
 
@@ -121,20 +121,23 @@ impl QueuePosition {
                 }
             }
             ProgramEvent::Unknown { tag } => match self.asking.close(tag)? {
-                Question::Make(part) => self.making.unknown(part),
+                PlaceRequest::Make(part) => self.making.unknown(part),
                 // These requests can safely be retried.
-                Question::List | Question::Watch(_) | Question::Check | Question::Delete => {}
+                PlaceRequest::List
+                | PlaceRequest::Watch(_)
+                | PlaceRequest::Check
+                | PlaceRequest::Delete => {}
             },
             ProgramEvent::Event(event) => match &self.order {
-                Order::Behind(before) | Order::Watching(before)
+                SiblingRank::Behind(before) | SiblingRank::Watching(before)
                     if *event.path == below(&self.dir, before) =>
                 {
-                    self.order = Order::Unknown;
+                    self.order = SiblingRank::Unknown;
                 }
                 _ => return None,
             },
             ProgramEvent::Disconnected => {
-                if let Order::First { sure } = &mut self.order {
+                if let SiblingRank::First { sure } = &mut self.order {
                     *sure = false;
                 }
             }
@@ -158,41 +161,43 @@ impl QueuePosition {
             return None;
         }
         if let Some((part, request)) = self.making.request() {
-            return Some(self.asking.ask(Question::Make(part), request));
+            return Some(self.asking.ask(PlaceRequest::Make(part), request));
         }
         let own = below(&self.dir, &self.making.own()?.name);
         let (about, request) = match &self.order {
-            _ if self.leaving => (Question::Delete, delete(own)),
-            Order::Unknown => (Question::List, list(self.dir.clone(), false)),
-            Order::Behind(before) => {
+            _ if self.leaving => (PlaceRequest::Delete, delete(own)),
+            SiblingRank::Unknown => (PlaceRequest::List, list(self.dir.clone(), false)),
+            SiblingRank::Behind(before) => {
                 let path = below(&self.dir, before);
-                (Question::Watch(before.clone()), get_and_watch(path))
+                (PlaceRequest::Watch(before.clone()), get_and_watch(path))
             }
-            Order::First { sure: false } => (Question::Check, exists(own, false)),
-            Order::Watching(_) | Order::First { sure: true } => return None,
+            SiblingRank::First { sure: false } => (PlaceRequest::Check, exists(own, false)),
+            SiblingRank::Watching(_) | SiblingRank::First { sure: true } => return None,
         };
         Some(self.asking.ask(about, request))
     }
 
-    fn handle_reply(&mut self, about: Question, reply: &Reply) -> Result<(), ErrorCode> {
+    fn handle_reply(&mut self, about: PlaceRequest, reply: &Reply) -> Result<(), ErrorCode> {
         match (about, reply.error) {
-            (Question::Make(part), _) => {
+            (PlaceRequest::Make(part), _) => {
                 self.making.handle_reply(part, reply)?;
                 self.token = self.making.own().and_then(|own| own.czxid);
-                if part == Part::Look && self.making.own().is_some() {
+                if part == CreationRequest::Look && self.making.own().is_some() {
                     self.look(names(reply));
                 }
             }
             (_, ErrorCode::SessionMoved) => {}
-            (Question::List, ErrorCode::Ok) => self.look(names(reply)),
-            (Question::Watch(before), ErrorCode::Ok) => self.order = Order::Watching(before),
-            (Question::Watch(_), ErrorCode::NoNode) => self.order = Order::Unknown,
-            (Question::Check, ErrorCode::Ok) => {
-                self.token = czxid(reply);
-                self.order = Order::First { sure: true };
+            (PlaceRequest::List, ErrorCode::Ok) => self.look(names(reply)),
+            (PlaceRequest::Watch(before), ErrorCode::Ok) => {
+                self.order = SiblingRank::Watching(before)
             }
-            (Question::List | Question::Check, ErrorCode::NoNode) => self.thrown_out(),
-            (Question::Delete, ErrorCode::Ok | ErrorCode::NoNode) => self.left = true,
+            (PlaceRequest::Watch(_), ErrorCode::NoNode) => self.order = SiblingRank::Unknown,
+            (PlaceRequest::Check, ErrorCode::Ok) => {
+                self.token = czxid(reply);
+                self.order = SiblingRank::First { sure: true };
+            }
+            (PlaceRequest::List | PlaceRequest::Check, ErrorCode::NoNode) => self.thrown_out(),
+            (PlaceRequest::Delete, ErrorCode::Ok | ErrorCode::NoNode) => self.left = true,
             (_, error) => return Err(error),
         }
         Ok(())
@@ -208,8 +213,8 @@ impl QueuePosition {
         let numbered = names.iter().filter_map(|name| Some((number(name)?, name)));
         let before = numbered.filter(|(n, _)| *n < mine).max();
         self.order = match before {
-            Some((_, name)) => Order::Behind(name.clone()),
-            None => Order::First {
+            Some((_, name)) => SiblingRank::Behind(name.clone()),
+            None => SiblingRank::First {
                 sure: self.token.is_some(),
             },
         };
@@ -218,7 +223,7 @@ impl QueuePosition {
     /// Handles the deletion of the client's znode by someone else: the client queues again at the end of the line.
     fn thrown_out(&mut self) {
         self.making.gone();
-        self.order = Order::Unknown;
+        self.order = SiblingRank::Unknown;
         self.in_line = false;
         self.token = None;
     }

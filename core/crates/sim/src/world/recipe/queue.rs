@@ -16,7 +16,7 @@
 use std::collections::VecDeque;
 
 use super::asking::{Asking, below, content, create_dir, delete, list, names, number};
-use super::making::{Making, Part, ancestors};
+use super::making::{CreationRequest, Making, ancestors};
 use super::{ProgramEffect, ProgramEvent, RecipeState, Standing};
 use zablab_store::base::Order;
 use zablab_store::model::request::CreateMode;
@@ -31,7 +31,7 @@ pub(in crate::world) struct Producer {
     items: u32,
     made: u32,
     making: Making,
-    asking: Asking<Part>,
+    asking: Asking<CreationRequest>,
     stopped: bool,
     failed: bool,
     over: bool,
@@ -113,7 +113,7 @@ fn item(path: &str, mark: &str, number: u32) -> Making {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Question {
+enum QueueRequest {
     Above,
     List { watch: bool },
     Read(String),
@@ -121,7 +121,7 @@ enum Question {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Next {
+enum ConsumerStep {
     /// List the items. A watch is set if the previous list was empty.
     List { watch: bool },
     /// The queue is empty, and the watch is set.
@@ -142,8 +142,8 @@ pub(in crate::world) struct Consumer {
     /// The listed items, in order.
     seen: VecDeque<String>,
     above: Vec<String>,
-    next: Next,
-    asking: Asking<Question>,
+    next: ConsumerStep,
+    asking: Asking<QueueRequest>,
     begun: bool,
     stopped: bool,
     failed: bool,
@@ -159,7 +159,7 @@ impl Consumer {
             last: None,
             seen: VecDeque::new(),
             above: Vec::new(),
-            next: Next::List { watch: false },
+            next: ConsumerStep::List { watch: false },
             asking: Asking::new(),
             begun: false,
             stopped: false,
@@ -179,7 +179,7 @@ impl Consumer {
             () if self.is_done() => RecipeState::Done,
             () if self.over => RecipeState::Lost,
             () if self.stopped => RecipeState::Leaving,
-            () if self.next == Next::Wait => RecipeState::Waiting,
+            () if self.next == ConsumerStep::Wait => RecipeState::Waiting,
             () if self.begun => RecipeState::Taking,
             () => RecipeState::Starting,
         };
@@ -203,11 +203,13 @@ impl Consumer {
             }
             // Retry the request. After a delete, list again instead, because the item may be gone.
             ProgramEvent::Unknown { tag } => {
-                if let Some(Question::Take(_)) = self.asking.close(tag) {
+                if let Some(QueueRequest::Take(_)) = self.asking.close(tag) {
                     self.look_again();
                 }
             }
-            ProgramEvent::Event(event) if self.next == Next::Wait && *event.path == *self.path => {
+            ProgramEvent::Event(event)
+                if self.next == ConsumerStep::Wait && *event.path == *self.path =>
+            {
                 self.look_again();
             }
             ProgramEvent::SessionOver => self.over = true,
@@ -224,50 +226,50 @@ impl Consumer {
         Some(self.asking.ask(about, request))
     }
 
-    fn request(&self) -> Option<(Question, Request)> {
+    fn request(&self) -> Option<(QueueRequest, Request)> {
         if let Some(above) = self.above.last() {
-            return Some((Question::Above, create_dir(above.clone())));
+            return Some((QueueRequest::Above, create_dir(above.clone())));
         }
         match &self.next {
-            Next::Wait => None,
-            Next::List { watch } => {
+            ConsumerStep::Wait => None,
+            ConsumerStep::List { watch } => {
                 let watch = *watch;
-                Some((Question::List { watch }, list(self.path.clone(), watch)))
+                Some((QueueRequest::List { watch }, list(self.path.clone(), watch)))
             }
-            Next::Read => {
+            ConsumerStep::Read => {
                 let name = self.seen.front()?;
                 let path = below(&self.path, name);
                 let request = Request::GetData { path, watch: false };
-                Some((Question::Read(name.clone()), request))
+                Some((QueueRequest::Read(name.clone()), request))
             }
-            Next::Take(name, data) => Some((
-                Question::Take(data.clone()),
+            ConsumerStep::Take(name, data) => Some((
+                QueueRequest::Take(data.clone()),
                 delete(below(&self.path, name)),
             )),
         }
     }
 
-    fn handle_reply(&mut self, about: Question, reply: &Reply) -> Result<(), ErrorCode> {
+    fn handle_reply(&mut self, about: QueueRequest, reply: &Reply) -> Result<(), ErrorCode> {
         match (about, reply.error) {
             (_, ErrorCode::SessionMoved) => {}
-            (Question::Above, ErrorCode::Ok | ErrorCode::NodeExists) => {
+            (QueueRequest::Above, ErrorCode::Ok | ErrorCode::NodeExists) => {
                 self.above.pop();
             }
-            (Question::Above | Question::List { .. }, ErrorCode::NoNode) => {
+            (QueueRequest::Above | QueueRequest::List { .. }, ErrorCode::NoNode) => {
                 self.above = ancestors(&self.path);
             }
-            (Question::List { watch }, ErrorCode::Ok) => self.listed(names(reply), watch),
-            (Question::Read(name), ErrorCode::Ok) => {
+            (QueueRequest::List { watch }, ErrorCode::Ok) => self.listed(names(reply), watch),
+            (QueueRequest::Read(name), ErrorCode::Ok) => {
                 let (data, _) = content(reply).ok_or(ErrorCode::MarshallingError)?;
-                self.next = Next::Take(name, data.cloned());
+                self.next = ConsumerStep::Take(name, data.cloned());
             }
-            (Question::Take(data), ErrorCode::Ok) => {
+            (QueueRequest::Take(data), ErrorCode::Ok) => {
                 self.taken += 1;
                 self.last = data;
                 self.go_on();
             }
             // Another consumer took the item first.
-            (Question::Read(_) | Question::Take(_), ErrorCode::NoNode) => self.go_on(),
+            (QueueRequest::Read(_) | QueueRequest::Take(_), ErrorCode::NoNode) => self.go_on(),
             (_, error) => return Err(error),
         }
         Ok(())
@@ -280,9 +282,9 @@ impl Consumer {
         items.order();
         self.seen = items.into_iter().map(|(_, name)| name.clone()).collect();
         self.next = match (self.seen.is_empty(), watched) {
-            (false, _) => Next::Read,
-            (true, false) => Next::List { watch: true },
-            (true, true) => Next::Wait,
+            (false, _) => ConsumerStep::Read,
+            (true, false) => ConsumerStep::List { watch: true },
+            (true, true) => ConsumerStep::Wait,
         };
     }
 
@@ -291,12 +293,12 @@ impl Consumer {
         self.seen.pop_front();
         match self.seen.is_empty() {
             true => self.look_again(),
-            false => self.next = Next::Read,
+            false => self.next = ConsumerStep::Read,
         }
     }
 
     fn look_again(&mut self) {
         self.seen.clear();
-        self.next = Next::List { watch: false };
+        self.next = ConsumerStep::List { watch: false };
     }
 }

@@ -6,7 +6,7 @@ use super::BackupKind;
 use zablab_store::base::{Mix, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::FileName;
-use zablab_store::storage::backup::{Broken, SourceFault, TrialResult};
+use zablab_store::storage::backup::{BrokenReason, SourceFault, TrialResult};
 
 /// An event in a backup, a restore or the upkeep of the backup storage (the vault).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ pub enum VaultEvent {
     Broken {
         backup: Arc<str>,
         server: ServerId,
-        why: Broken,
+        why: BrokenReason,
     },
     /// A backup was verified by a trial recovery.
     Verified {

@@ -23,7 +23,8 @@ use super::order::{ShipOrder, TakeOrder};
 use super::{Backup, BackupKind};
 use zablab_store::base::{Duration, Gather, Instant, ServerId, StepId};
 use zablab_store::storage::backup::{
-    Broken, FilePart, Heading, Kind, SourceFault, State, Step as Piece, Stopped, Store, Taking, Way,
+    BackupExtent, BrokenReason, CopyResult, FilePart, Heading, ManifestState, SourceFault, Stopped,
+    Store, Taking, Way,
 };
 use zablab_store::storage::{Content, Disk, FileName};
 
@@ -75,7 +76,7 @@ pub struct Shipping {
 
 /// Whether a backup is being copied, has stopped halfway, or is idle. The backup's manifest does not record this.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Work {
+pub enum CopyState {
     Idle,
     /// The backup is being copied.
     Running(Box<Job>),
@@ -83,7 +84,7 @@ pub enum Work {
     Stopped(StopReason),
 }
 
-impl Work {
+impl CopyState {
     /// The copy job, if the backup is being copied.
     pub fn job(&self) -> Option<&Job> {
         match self {
@@ -218,7 +219,7 @@ impl World {
             files: BTreeMap::new(),
             parts: None,
             manifest,
-            work: Work::Idle,
+            work: CopyState::Idle,
             judged: None,
             rate: order.rate,
         };
@@ -281,7 +282,7 @@ impl World {
     ) {
         let run = self.vault.next_run();
         backup.rate = rate;
-        backup.work = Work::Running(Box::new(Job {
+        backup.work = CopyState::Running(Box::new(Job {
             taking,
             rate,
             run,
@@ -319,7 +320,8 @@ impl World {
     pub(in crate::world) fn piece(&mut self, name: &Arc<str>) -> Option<Step> {
         let backup = Arc::clone(self.vault.get(name)?);
         let mut backup = Arc::unwrap_or_clone(backup);
-        let Work::Running(mut job) = std::mem::replace(&mut backup.work, Work::Idle) else {
+        let CopyState::Running(mut job) = std::mem::replace(&mut backup.work, CopyState::Idle)
+        else {
             return None;
         };
         let server = backup.source;
@@ -347,13 +349,13 @@ impl World {
         let id = Arc::clone(name);
         let (done, all) = job.taking.progress();
         let event = match went {
-            Ok(Ok(Piece::Copied {
+            Ok(Ok(CopyResult::Copied {
                 file, at, bytes, ..
             })) => {
                 job.file = file.clone();
                 let (run, rate) = (job.run, job.rate);
                 job.transfer = Some(self.transfer(bytes, carrying(bytes, rate)));
-                backup.work = Work::Running(job);
+                backup.work = CopyState::Running(job);
                 self.vault.put(name, backup);
                 self.plan_piece(name, run, bytes, rate);
                 return Some(self.vault_step(
@@ -369,10 +371,10 @@ impl World {
                     })],
                 ));
             }
-            Ok(Ok(Piece::PassedOver { file })) => {
+            Ok(Ok(CopyResult::PassedOver { file })) => {
                 let (run, rate) = (job.run, job.rate);
                 job.transfer = None;
-                backup.work = Work::Running(job);
+                backup.work = CopyState::Running(job);
                 self.vault.put(name, backup);
                 self.plan_piece(name, run, PIECE, rate);
                 let event = VaultEvent::PassedOver {
@@ -382,9 +384,9 @@ impl World {
                 };
                 return Some(self.vault_step(Cause::Operator, vec![Outcome::Vault(event)]));
             }
-            Ok(Ok(Piece::Whole)) => return Some(self.taken(name, backup, *job)),
+            Ok(Ok(CopyResult::Whole)) => return Some(self.taken(name, backup, *job)),
             Ok(Err(Stopped::Broken(why))) => {
-                backup.manifest.state = State::Broken(why.clone());
+                backup.manifest.state = ManifestState::Broken(why.clone());
                 VaultEvent::Broken {
                     backup: id,
                     server,
@@ -405,7 +407,8 @@ impl World {
     /// Finishes a backup whose files are all copied. An empty incremental backup that a policy or log shipping started is
     /// discarded instead.
     fn taken(&mut self, name: &Arc<str>, backup: Backup, job: Job) -> Step {
-        let empty = backup.manifest.kind == Kind::Incremental && backup.manifest.log().is_none();
+        let empty =
+            backup.manifest.kind == BackupExtent::Incremental && backup.manifest.log().is_none();
         let mut outcomes = Vec::new();
         if empty && job.rule.is_some() {
             self.vault.remove(name);
@@ -473,9 +476,9 @@ impl World {
                 continue;
             };
             let mut backup = Backup::clone(backup);
-            let why = Broken::SourceRestored;
-            backup.work = Work::Idle;
-            backup.manifest.state = State::Broken(why.clone());
+            let why = BrokenReason::SourceRestored;
+            backup.work = CopyState::Idle;
+            backup.manifest.state = ManifestState::Broken(why.clone());
             outcomes.push(Outcome::Vault(VaultEvent::Broken {
                 backup: Arc::clone(&name),
                 server: backup.source,
@@ -502,10 +505,10 @@ fn next_bytes(
     disk: &Disk,
     store: &mut VaultStore<'_>,
     size: u64,
-) -> Result<Piece, Stopped> {
+) -> Result<CopyResult, Stopped> {
     loop {
         match job.taking.advance(disk, store, size)? {
-            Piece::Copied { bytes: 0, .. } => {}
+            CopyResult::Copied { bytes: 0, .. } => {}
             piece => return Ok(piece),
         }
     }
@@ -517,7 +520,7 @@ fn stopped(
     why: StopReason,
     (done, all): (u64, u64),
 ) -> VaultEvent {
-    backup.work = Work::Stopped(why.clone());
+    backup.work = CopyState::Stopped(why.clone());
     VaultEvent::Stopped {
         backup: name,
         server: backup.source,

@@ -47,19 +47,19 @@ use crate::protocol::{Config, Input, Profile};
 use zablab_store::base::{Gather, Instant, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::backup::{
-    Assembling, Heading, Kind, Link, Links, Manifest, NotRestorable, NotThere, State, Stopped,
-    Taking, TrialResult, Verifying, Way, chain_of,
+    Assembling, BackupExtent, Heading, Link, Links, Manifest, ManifestState, NotRestorable,
+    NotThere, Stopped, Taking, TrialResult, Verifying, Way, chain_of,
 };
 use zablab_store::storage::{Content, FileName, LastLog, ReadFiles, purge, scan, snapshot};
 use zablab_store::tree::Database;
 
 pub use event::{Declared, Held, StopReason, VaultEvent};
 pub use history::{History, HistoryForks};
-pub use job::{Job, Shipping, Transfer, Work};
+pub use job::{CopyState, Job, Shipping, Transfer};
 pub use order::{PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder, VaultFault, VaultOrder};
-pub use restore::Restoring;
+pub use restore::JointRestore;
 pub use rule::Rule;
-pub use zablab_store::storage::backup::{CopyOrder, Point};
+pub use zablab_store::storage::backup::{CopyOrder, RestorePoint};
 
 /// What a backup holds, and how it was taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -92,7 +92,7 @@ pub struct Backup {
     /// those ranges.
     parts: Option<BTreeMap<FileName, Content>>,
     /// Whether the backup is being copied or has stopped.
-    pub work: Work,
+    pub work: CopyState,
     /// The result and time of the last verification.
     pub judged: Option<(Arc<TrialResult>, Instant)>,
     /// The copy rate in bytes per second.
@@ -131,10 +131,10 @@ impl BackupKind {
         }
     }
 
-    const fn of(kind: Kind) -> Self {
+    const fn of(kind: BackupExtent) -> Self {
         match kind {
-            Kind::Full => Self::Full,
-            Kind::Incremental => Self::Incremental,
+            BackupExtent::Full => Self::Full,
+            BackupExtent::Incremental => Self::Incremental,
         }
     }
 }
@@ -153,7 +153,7 @@ impl Backup {
 
     /// Whether the backup has failed and cannot be resumed.
     pub const fn is_broken(&self) -> bool {
-        matches!(self.manifest.state, State::Broken(_))
+        matches!(self.manifest.state, ManifestState::Broken(_))
     }
 
     /// Whether the backup has no parent, so that it can be restored without other backups.
@@ -218,7 +218,7 @@ impl Backup {
             files,
             manifest: taking.manifest(now_ms),
             parts: Some(parts),
-            work: Work::Idle,
+            work: CopyState::Idle,
             judged: None,
             rate: RATE,
         }
@@ -565,3 +565,7 @@ impl Backup {
         Ok(())
     }
 }
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{CopyState as Work, JointRestore as Restoring, RestorePoint as Point};

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::Epoch;
-use zablab_store::storage::backup::{CopyOrder, Point};
+use zablab_store::storage::backup::{CopyOrder, RestorePoint};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VaultOrder {
@@ -78,7 +78,7 @@ pub struct RestoreOrder {
     /// The servers to restore. The list must name every server of the ensemble, except those that are down with an empty disk.
     pub to: Vec<ServerId>,
     /// The point to restore to. `None` means the end of the backup.
-    pub until: Option<Point>,
+    pub until: Option<RestorePoint>,
     /// Whether to close the sessions in the backup, which deletes their ephemeral znodes.
     pub drop_sessions: bool,
     /// A lower bound for the epoch in which the restored servers start. It lets an operator account for epochs that were

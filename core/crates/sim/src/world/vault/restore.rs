@@ -35,7 +35,7 @@ use crate::world::client::RequestOutcome;
 use crate::world::command::CrashKind;
 use zablab_store::base::{Duration, Gather, ServerId};
 use zablab_store::model::{Epoch, ErrorCode, Zxid};
-use zablab_store::storage::backup::{self, Keep, NotThere, Point};
+use zablab_store::storage::backup::{self, KeepSessions, NotThere, RestorePoint};
 use zablab_store::storage::epochs::EpochFile;
 use zablab_store::storage::{Content, FileName, ReadFiles};
 
@@ -45,7 +45,7 @@ const STAGE_KIB: Duration = Duration::from_ms(1);
 
 /// A restore of all servers together (a joint restore) that is in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Restoring {
+pub struct JointRestore {
     declared: Declared,
     files: BTreeMap<FileName, Content>,
     history: History,
@@ -57,7 +57,7 @@ pub struct Restoring {
 
 impl World {
     /// The restore of all servers together that is in progress, if any.
-    pub fn restoring(&self) -> Option<&Restoring> {
+    pub fn restoring(&self) -> Option<&JointRestore> {
         self.restoring.as_deref()
     }
 
@@ -93,7 +93,7 @@ impl World {
         self.plan_restore(order).map(|restoring| restoring.declared)
     }
 
-    fn plan_restore(&self, order: &RestoreOrder) -> Result<Restoring, Refusal> {
+    fn plan_restore(&self, order: &RestoreOrder) -> Result<JointRestore, Refusal> {
         if self.restoring.is_some() {
             return Err(Refusal::Restores);
         }
@@ -111,11 +111,15 @@ impl World {
             .first()
             .and_then(|full| full.manifest.snapshot.clone());
         let keep = match order.drop_sessions {
-            true => Keep::NoSessions,
-            false => Keep::Sessions,
+            true => KeepSessions::NoSessions,
+            false => KeepSessions::Sessions,
         };
-        let mut work =
-            backup::Restoring::new(links, order.until.unwrap_or(Point::End), keep, Some(epoch));
+        let mut work = backup::Restoring::new(
+            links,
+            order.until.unwrap_or(RestorePoint::End),
+            keep,
+            Some(epoch),
+        );
         let mut files = BTreeMap::new();
         while !work.advance(&mut files, u64::MAX).map_err(refused)? {}
         let restored = work.restored().expect("it was said to be done");
@@ -130,7 +134,7 @@ impl World {
             ephemerals: restored.dropped as u32,
             drop_sessions: order.drop_sessions,
         };
-        Ok(Restoring {
+        Ok(JointRestore {
             files,
             declared,
             history,
@@ -192,7 +196,7 @@ impl World {
         Epoch(known.max().unwrap_or(0) + 1)
     }
 
-    fn go_on_restoring(&mut self, mut restoring: Restoring) {
+    fn go_on_restoring(&mut self, mut restoring: JointRestore) {
         let bytes = restoring.bytes();
         let wait = Duration(STAGE.0 + STAGE_KIB.0 * bytes.div_ceil(1024));
         let more = restoring.staged < restoring.declared.servers.len();
@@ -232,7 +236,7 @@ impl World {
     }
 
     /// Switches all servers to the new files at once and starts them.
-    fn swap(&mut self, restoring: Restoring) -> VaultEvent {
+    fn swap(&mut self, restoring: JointRestore) -> VaultEvent {
         let lost = self.confirmed_beyond(&restoring.history);
         for server in restoring.declared.servers.iter() {
             self.host_mut(*server).replace_disk(&restoring.files);
@@ -251,7 +255,7 @@ impl World {
     }
 }
 
-impl Restoring {
+impl JointRestore {
     pub const fn declared(&self) -> &Declared {
         &self.declared
     }

@@ -18,7 +18,7 @@ use super::job::Shipping;
 use super::order::{PolicyOrder, ShipOrder, TakeOrder};
 use super::{Backup, Vault};
 use zablab_store::base::{Instant, Order};
-use zablab_store::storage::backup::{CopyOrder, Kind, Way};
+use zablab_store::storage::backup::{BackupExtent, CopyOrder, Way};
 
 /// The state of the current policy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -238,7 +238,8 @@ impl World {
         own.order_by_key(|(name, backup)| (backup.begun_at, name.clone()));
         let fulls = |after: Instant| {
             let whole = own.iter().filter(|(_, b)| b.manifest.is_whole());
-            let newer = whole.filter(|(_, b)| b.manifest.kind == Kind::Full && b.begun_at > after);
+            let newer =
+                whole.filter(|(_, b)| b.manifest.kind == BackupExtent::Full && b.begun_at > after);
             newer.count() as u32
         };
         let base_of = |backup: &Arc<Backup>| {

@@ -12,7 +12,7 @@
 use std::collections::BTreeMap;
 
 use super::copying::Sum;
-use super::manifest::{BackupId, FilePart, Kind, Manifest};
+use super::manifest::{BackupExtent, BackupId, FilePart, Manifest};
 use super::source::{Source, SourceFault};
 use super::verify::NotRestorable;
 use crate::storage::content::Content;
@@ -171,7 +171,7 @@ impl<S: Source> Assembling<S> {
 }
 
 fn is_full(manifest: &Manifest) -> bool {
-    manifest.kind == Kind::Full
+    manifest.kind == BackupExtent::Full
 }
 
 /// Checks the length and start offset of a part, and creates its file if the part starts at 0.

@@ -7,9 +7,9 @@ use std::fmt;
 
 use sha2::{Digest, Sha256};
 
-use super::frames::{Frame, USUAL, frame, too_long};
-use super::look::{self, Candidate, Packed};
-use super::manifest::{Base, Broken, FilePart, LastRecord, Records};
+use super::frames::{ParsedFrame, USUAL, frame, too_long};
+use super::look::{self, Candidate, CompressedSnapshot};
+use super::manifest::{Base, BrokenReason, FilePart, LastRecord, Records};
 use super::seal::Seals;
 use super::source::{Source, SourceFault, Store};
 use super::taking::Stopped;
@@ -31,7 +31,7 @@ pub(super) struct SnapshotCopy {
     pub(super) len: u64,
     /// For a compressed snapshot, the result of reading it before the copy began: its SHA-256, which the copy must match, and
     /// the last zxid whose effects the snapshot may contain.
-    packed: Option<Packed>,
+    packed: Option<CompressedSnapshot>,
     /// The first log that recovery would replay on top of this snapshot.
     log: Option<FileName>,
     sum: Sum,
@@ -43,7 +43,7 @@ pub(super) struct SnapshotCopy {
 
 /// A log that is to be copied.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Waiting {
+pub(super) struct PendingLog {
     pub(super) name: FileName,
     pub(super) from: u64,
     /// The approximate offset at which the log's records end and its preallocated zeros begin.
@@ -55,7 +55,7 @@ pub(super) struct Waiting {
 /// A log being copied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LogCopy {
-    pub(super) log: Waiting,
+    pub(super) log: PendingLog,
     /// Where the copied records end in the file.
     at: u64,
     /// The bytes after `at` that do not form a whole record yet.
@@ -75,12 +75,12 @@ struct Passage {
     /// A summary of all records copied from this log, including the ones just scanned.
     records: Option<Records>,
     reaches: Option<Zxid>,
-    then: Then,
+    then: ScanEnd,
 }
 
 /// What a scan of log bytes found after the last complete record.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Then {
+enum ScanEnd {
     /// An incomplete record, for which more bytes are needed.
     More,
     /// Bytes that have changed since they were read, and must be read again.
@@ -230,7 +230,7 @@ impl SnapshotCopy {
 
 impl LogCopy {
     /// Starts copying a log. If `reaches`, the highest zxid backed up so far, is given, newer records must follow it without a gap.
-    pub(super) fn new(log: Waiting, reaches: Option<Zxid>) -> Self {
+    pub(super) fn new(log: PendingLog, reaches: Option<Zxid>) -> Self {
         Self {
             at: log.from,
             log,
@@ -258,7 +258,7 @@ impl LogCopy {
         let mut waiting = std::mem::take(&mut self.rest);
         let passage = self.pass(source, store, bytes, &mut waiting);
         match &passage {
-            Ok(passage) if passage.then == Then::More => drop(waiting.drain(..passage.good)),
+            Ok(passage) if passage.then == ScanEnd::More => drop(waiting.drain(..passage.good)),
             Ok(_) => waiting.clear(),
             Err(_) => waiting.truncate(held),
         }
@@ -267,7 +267,7 @@ impl LogCopy {
         self.at += passage.good as u64;
         self.records = passage.records;
         self.reaches = passage.reaches;
-        Ok(passage.then == Then::End)
+        Ok(passage.then == ScanEnd::End)
     }
 
     /// Reads more bytes into the buffer and copies the whole records in it.
@@ -327,7 +327,7 @@ impl LogCopy {
         while then.is_none() {
             let at = self.at + good as u64;
             match frame(&waiting[good..], at) {
-                Frame::Record(found) => {
+                ParsedFrame::Record(found) => {
                     reaches = self.follow(reaches, found.zxid)?;
                     let last = LastRecord {
                         file: self.log.name.clone(),
@@ -339,26 +339,26 @@ impl LogCopy {
                     good += found.len;
                     note(&mut records, last, found.time_ms);
                 }
-                Frame::Needs(more) if no_more && more > USUAL => {
+                ParsedFrame::Needs(more) if no_more && more > USUAL => {
                     let len = i32::try_from(more).unwrap_or(i32::MAX);
                     return Err(self.damaged(&too_long(at, len)));
                 }
-                Frame::Needs(_) if no_more => then = Some(Then::End),
-                Frame::Needs(_) => then = Some(Then::More),
-                Frame::End(why, within) => {
+                ParsedFrame::Needs(_) if no_more => then = Some(ScanEnd::End),
+                ParsedFrame::Needs(_) => then = Some(ScanEnd::More),
+                ParsedFrame::End(why, within) => {
                     let behind = at + within.end as u64;
                     if look::hides(source, &self.log.name, why, behind)? {
                         return Err(self.damaged(&Corrupt::at(at, Why::End)));
                     }
-                    then = Some(Then::End);
+                    then = Some(ScanEnd::End);
                 }
-                Frame::Damaged(corrupt) => {
+                ParsedFrame::Damaged(corrupt) => {
                     // The server may have been writing this record, so read it again before reporting damage.
                     let again = look::record_at(source, &self.log.name, at)?;
-                    if matches!(again, Frame::Damaged(_)) {
+                    if matches!(again, ParsedFrame::Damaged(_)) {
                         return Err(self.damaged(&corrupt));
                     }
-                    then = Some(Then::Again);
+                    then = Some(ScanEnd::Again);
                 }
             }
         }
@@ -367,7 +367,7 @@ impl LogCopy {
             good: if records.is_some() { good } else { 0 },
             records,
             reaches,
-            then: then.unwrap_or(Then::More),
+            then: then.unwrap_or(ScanEnd::More),
         })
     }
 }
@@ -380,16 +380,16 @@ impl LogCopy {
         source: &impl Source,
         waiting: &[u8],
         no_more: bool,
-    ) -> Result<(usize, Option<Then>), Stopped> {
+    ) -> Result<(usize, Option<ScanEnd>), Stopped> {
         let len = HEADER_LEN as usize;
         match waiting.first_chunk::<4>() {
             Some(&MAGIC) if waiting.len() >= len => Ok((len, None)),
-            _ if waiting.len() < len && !no_more => Ok((0, Some(Then::More))),
+            _ if waiting.len() < len && !no_more => Ok((0, Some(ScanEnd::More))),
             // The header is incomplete because the server has only just created this log.
-            _ if waiting.len() < len && self.log.newest => Ok((0, Some(Then::End))),
+            _ if waiting.len() < len && self.log.newest => Ok((0, Some(ScanEnd::End))),
             _ => match source.read(&self.log.name, 0, HEADER_LEN)? {
                 again if again.len() == len && again.starts_with(&MAGIC) => {
-                    Ok((0, Some(Then::Again)))
+                    Ok((0, Some(ScanEnd::Again)))
                 }
                 again => {
                     let why = match again.first_chunk::<4>() {
@@ -404,9 +404,9 @@ impl LogCopy {
 
     /// Checks that there is no gap between `reaches`, the highest zxid so far, and the record `found`. Returns the new highest
     /// zxid.
-    fn follow(&self, reaches: Option<Zxid>, found: Zxid) -> Result<Option<Zxid>, Broken> {
+    fn follow(&self, reaches: Option<Zxid>, found: Zxid) -> Result<Option<Zxid>, BrokenReason> {
         match reaches {
-            Some(after) if found > after && !found.follows(after) => Err(Broken::Gap {
+            Some(after) if found > after && !found.follows(after) => Err(BrokenReason::Gap {
                 file: self.log.name.clone(),
                 after,
                 found,
@@ -417,7 +417,7 @@ impl LogCopy {
     }
 
     fn damaged(&self, corrupt: &Corrupt) -> Stopped {
-        Broken::damaged(&self.log.name, corrupt).into()
+        BrokenReason::damaged(&self.log.name, corrupt).into()
     }
 }
 

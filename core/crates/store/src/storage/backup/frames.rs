@@ -32,7 +32,7 @@ pub(super) struct Framed {
 
 /// The result of parsing the start of some log bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Frame {
+pub(super) enum ParsedFrame {
     Record(Framed),
     /// The record is incomplete. Holds the total number of bytes needed, counted from its start.
     Needs(usize),
@@ -43,41 +43,41 @@ pub(super) enum Frame {
 }
 
 /// Parses the record at the start of `bytes`, whose offset in the file is `at`.
-pub(super) fn frame(bytes: &[u8], at: u64) -> Frame {
+pub(super) fn frame(bytes: &[u8], at: u64) -> ParsedFrame {
     let (Some(stored), Some(len)) = (long(bytes, 0), int(bytes, 8)) else {
-        return Frame::Needs(HEAD);
+        return ParsedFrame::Needs(HEAD);
     };
     if len == 0 {
-        return Frame::End(StopWhy::Padding, 0..0);
+        return ParsedFrame::End(StopWhy::Padding, 0..0);
     }
     let size = match usize::try_from(len) {
         Ok(size) if size as u64 <= log_reader::RECORD_MAX => size,
-        _ => return Frame::Damaged(too_long(at, len)),
+        _ => return ParsedFrame::Damaged(too_long(at, len)),
     };
     let whole = HEAD + size + 1;
     let Some(record) = bytes.get(..whole) else {
-        return Frame::Needs(whole);
+        return ParsedFrame::Needs(whole);
     };
     let payload = &record[HEAD..whole - 1];
     let computed = simd_adler32::adler32(&payload);
     let ended = record.last() == Some(&RECORD_END);
     if whole > USUAL && stored != i64::from(computed) {
-        return Frame::Damaged(too_long(at, len));
+        return ParsedFrame::Damaged(too_long(at, len));
     }
     if !ended {
-        return Frame::End(StopWhy::NoEndByte, 0..whole);
+        return ParsedFrame::End(StopWhy::NoEndByte, 0..whole);
     }
     if stored != i64::from(computed) {
-        return Frame::Damaged(Corrupt::at(at, Why::Checksum { stored, computed }));
+        return ParsedFrame::Damaged(Corrupt::at(at, Why::Checksum { stored, computed }));
     }
     match (codec::zxid_of(payload), long(payload, 20)) {
-        (Some(zxid), Some(time_ms)) => Frame::Record(Framed {
+        (Some(zxid), Some(time_ms)) => ParsedFrame::Record(Framed {
             len: whole,
             zxid,
             time_ms,
             checksum: computed,
         }),
-        _ => Frame::End(StopWhy::Short, 0..whole),
+        _ => ParsedFrame::End(StopWhy::Short, 0..whole),
     }
 }
 
@@ -110,12 +110,12 @@ mod tests {
     #[test]
     fn a_record_is_known_by_its_frame() {
         let bytes = log_writer::frame(&payload());
-        let Frame::Record(found) = frame(&bytes, 16) else {
+        let ParsedFrame::Record(found) = frame(&bytes, 16) else {
             panic!("it is whole");
         };
         assert_eq!((found.len, found.zxid, found.time_ms), (53, Zxid(7), 9));
-        assert_eq!(frame(&bytes[..5], 16), Frame::Needs(12));
-        assert_eq!(frame(&bytes[..52], 16), Frame::Needs(53));
+        assert_eq!(frame(&bytes[..5], 16), ParsedFrame::Needs(12));
+        assert_eq!(frame(&bytes[..52], 16), ParsedFrame::Needs(53));
     }
 
     #[test]
@@ -126,9 +126,12 @@ mod tests {
             bytes[at] = to;
             frame(&bytes, 100)
         };
-        assert_eq!(frame(&[0; 20], 100), Frame::End(StopWhy::Padding, 0..0));
-        assert_eq!(changed(52, 0), Frame::End(StopWhy::NoEndByte, 0..53));
-        assert!(matches!(changed(30, 1), Frame::Damaged(c) if c.offset == 100));
-        assert!(matches!(changed(8, 0x80), Frame::Damaged(c) if c.offset == 108));
+        assert_eq!(
+            frame(&[0; 20], 100),
+            ParsedFrame::End(StopWhy::Padding, 0..0)
+        );
+        assert_eq!(changed(52, 0), ParsedFrame::End(StopWhy::NoEndByte, 0..53));
+        assert!(matches!(changed(30, 1), ParsedFrame::Damaged(c) if c.offset == 100));
+        assert!(matches!(changed(8, 0x80), ParsedFrame::Damaged(c) if c.offset == 108));
     }
 }

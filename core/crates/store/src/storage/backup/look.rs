@@ -4,7 +4,7 @@ use std::io::{self, Read};
 use std::ops::Range;
 
 use super::copying::Sum;
-use super::frames::{Frame, RECORD_MAX, frame};
+use super::frames::{ParsedFrame, RECORD_MAX, frame};
 use super::seal::Seals;
 use super::source::{Source, SourceFault};
 use crate::base::Order;
@@ -26,13 +26,13 @@ pub(super) struct Candidate {
     pub(super) name: FileName,
     pub(super) len: u64,
     /// Set if the snapshot is compressed.
-    pub(super) packed: Option<Packed>,
+    pub(super) packed: Option<CompressedSnapshot>,
 }
 
 /// The result of reading a compressed snapshot. Its last bytes do not show whether it is finished, so it is read in
 /// full.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Packed {
+pub(super) struct CompressedSnapshot {
     /// The SHA-256 of the compressed file.
     pub(super) sum: Sum,
     /// The zxid stored with the snapshot's tree digest. The snapshot is fuzzy: it may contain changes up to this zxid.
@@ -86,8 +86,8 @@ fn unpacked(
     source: &impl Source,
     name: &FileName,
     len: u64,
-) -> Result<Option<Packed>, SourceFault> {
-    let mut reading = Reading {
+) -> Result<Option<CompressedSnapshot>, SourceFault> {
+    let mut reading = HashingReader {
         source,
         name,
         left: 0..len,
@@ -103,14 +103,14 @@ fn unpacked(
         (Some(fault), ..) => Err(fault),
         (None, Ok(true), Ok(fuzzy_to)) => {
             let sum = reading.sum;
-            Ok(Some(Packed { sum, fuzzy_to }))
+            Ok(Some(CompressedSnapshot { sum, fuzzy_to }))
         }
         _ => Ok(None),
     }
 }
 
 /// A reader over a source file that hashes the bytes as it reads them.
-struct Reading<'a, S> {
+struct HashingReader<'a, S> {
     source: &'a S,
     name: &'a FileName,
     left: Range<u64>,
@@ -118,7 +118,7 @@ struct Reading<'a, S> {
     fault: Option<SourceFault>,
 }
 
-impl<S: Source> Read for Reading<'_, S> {
+impl<S: Source> Read for HashingReader<'_, S> {
     fn read(&mut self, buf: &mut [u8]) -> io::Result<usize> {
         let want = (self.left.end - self.left.start).min(buf.len() as u64);
         let piece = self.source.read(self.name, self.left.start, want);
@@ -181,12 +181,12 @@ pub(super) fn record_at(
     source: &impl Source,
     name: &FileName,
     at: u64,
-) -> Result<Frame, SourceFault> {
+) -> Result<ParsedFrame, SourceFault> {
     let mut want = FIRST;
     loop {
         let bytes = source.read(name, at, want)?;
         match frame(&bytes, at) {
-            Frame::Needs(more) if want < RECORD_MAX && bytes.len() as u64 == want => {
+            ParsedFrame::Needs(more) if want < RECORD_MAX && bytes.len() as u64 == want => {
                 want = (more as u64).max(want + 1).min(RECORD_MAX);
             }
             found => return Ok(found),
@@ -204,7 +204,7 @@ pub(super) fn hides(
 ) -> Result<bool, SourceFault> {
     Ok(match why {
         StopWhy::Short => true,
-        StopWhy::NoEndByte => matches!(record_at(source, name, behind)?, Frame::Record(_)),
+        StopWhy::NoEndByte => matches!(record_at(source, name, behind)?, ParsedFrame::Record(_)),
         StopWhy::Complete | StopWhy::Padding | StopWhy::Torn | StopWhy::Empty => false,
     })
 }

@@ -19,7 +19,7 @@ pub type BackupId = Arc<str>;
 /// What a backup holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Kind {
+pub enum BackupExtent {
     /// A snapshot, and the log records that follow it.
     Full,
     /// The log records that follow the last record of the parent backup.
@@ -54,7 +54,7 @@ pub enum Way {
 /// Whether the last transactions of a backup might be uncommitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Tail {
+pub enum BackupTail {
     /// The server had applied every transaction in the backup.
     Applied,
     /// The backup may end with transactions that a quorum never acknowledged, because a server logs a transaction before it
@@ -65,7 +65,7 @@ pub enum Tail {
 /// The progress of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum State {
+pub enum ManifestState {
     /// The backup is being taken, or was interrupted and can be resumed.
     Taking {
         /// The number of bytes copied so far.
@@ -75,13 +75,13 @@ pub enum State {
     },
     Whole,
     /// The backup can never be completed.
-    Broken(Broken),
+    Broken(BrokenReason),
 }
 
 /// Why a backup can never be completed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Broken {
+pub enum BrokenReason {
     /// The server being backed up has no finished snapshot.
     NoSnapshot,
     /// The snapshot with this zxid is fuzzy (written while the tree was changing), and the log that is needed to make it
@@ -117,14 +117,14 @@ pub enum Broken {
         /// The record's byte offset.
         offset: u64,
         /// What the server has in place of the record.
-        found: Standing,
+        found: FoundInstead,
     },
 }
 
 /// What a server holds in place of the parent backup's last record, when an incremental backup cannot find that record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Standing {
+pub enum FoundInstead {
     /// The file was purged.
     NoFile,
     /// The log was truncated before the record.
@@ -224,7 +224,7 @@ pub struct Heading {
 #[serde(deny_unknown_fields)]
 pub struct Manifest {
     pub id: BackupId,
-    pub kind: Kind,
+    pub kind: BackupExtent,
     pub way: Way,
     /// A description of what was backed up, such as `server 2` or a path.
     pub source: String,
@@ -242,15 +242,15 @@ pub struct Manifest {
     #[serde(with = "hex_or_none")]
     pub follows_zxid: Option<Zxid>,
     /// Whether the last transactions of the backup might be uncommitted.
-    pub tail: Tail,
+    pub tail: BackupTail,
     /// Its files, in the order in which they were copied.
     pub files: Vec<FilePart>,
-    pub state: State,
+    pub state: ManifestState,
 }
 
 impl Heading {
     /// A manifest without any file yet.
-    pub(super) fn manifest(self, kind: Kind, parent: Option<&Manifest>) -> Manifest {
+    pub(super) fn manifest(self, kind: BackupExtent, parent: Option<&Manifest>) -> Manifest {
         Manifest {
             id: self.id,
             kind,
@@ -262,9 +262,9 @@ impl Heading {
             snapshot: None,
             follows: parent.and_then(|parent| parent.end().cloned()),
             follows_zxid: parent.map(Manifest::zxid),
-            tail: Tail::Applied,
+            tail: BackupTail::Applied,
             files: Vec::new(),
-            state: State::Taking { done: 0, all: 0 },
+            state: ManifestState::Taking { done: 0, all: 0 },
         }
     }
 }
@@ -287,7 +287,7 @@ impl Manifest {
     /// The zxid that the next copied record must directly follow, or `None` if gaps are not checked. Only an incremental
     /// backup checks them while copying. A full backup copies the logs as they are, and verification reports any gaps.
     pub(super) fn reaches(&self) -> Option<Zxid> {
-        (self.kind == Kind::Incremental).then(|| self.zxid())
+        (self.kind == BackupExtent::Incremental).then(|| self.zxid())
     }
 
     /// All file names that the manifest mentions.
@@ -326,7 +326,7 @@ impl Manifest {
 
     /// True if the backup is complete.
     pub fn is_whole(&self) -> bool {
-        self.state == State::Whole
+        self.state == ManifestState::Whole
     }
 
     /// Sets [`Self::tail`]. The backup may end with uncommitted transactions if it is incremental, or if its log goes beyond
@@ -335,14 +335,14 @@ impl Manifest {
         let seen = self.snapshot.as_ref().and_then(|base| base.fuzzy_to);
         let logged = self.log().map(|log| log.last);
         self.tail = match logged {
-            Some(last) if seen.is_none_or(|seen| last > seen) => Tail::MayBeUncommitted,
-            _ if self.kind == Kind::Incremental => Tail::MayBeUncommitted,
-            _ => Tail::Applied,
+            Some(last) if seen.is_none_or(|seen| last > seen) => BackupTail::MayBeUncommitted,
+            _ if self.kind == BackupExtent::Incremental => BackupTail::MayBeUncommitted,
+            _ => BackupTail::Applied,
         };
     }
 }
 
-impl Broken {
+impl BrokenReason {
     pub(super) fn damaged(file: &FileName, corrupt: &Corrupt) -> Self {
         Self::Damaged {
             file: file.clone(),

@@ -23,11 +23,11 @@
 //! - An increment continues after its parent's last record. That record must still be in the source,
 //!   at the same offset and with the same checksum. If a truncation or a purge has removed it, the
 //!   chain is broken and a new full backup is needed.
-//! - An unfinished backup is marked as such: [`State::Taking`] can be resumed, [`State::Broken`]
+//! - An unfinished backup is marked as such: [`ManifestState::Taking`] can be resumed, [`ManifestState::Broken`]
 //!   cannot.
 //!
 //! A backup does not know what a quorum has acknowledged. The tail of its log may hold transactions
-//! that were never committed ([`Tail`]).
+//! that were never committed ([`BackupTail`]).
 //!
 //! ```text
 //!   manifest  the metadata of a backup          source  where bytes come from and go to
@@ -56,16 +56,24 @@ mod words;
 pub use chain::{Assembling, Link, Links, chain_of};
 pub use copying::Sum;
 pub use manifest::{
-    BackupId, Base, Broken, CopyOrder, FilePart, Heading, Kind, LastRecord, LogRange, Manifest,
-    Records, Standing, State, Tail, Way,
+    BackupExtent, BackupId, BackupTail, Base, BrokenReason, CopyOrder, FilePart, FoundInstead,
+    Heading, LastRecord, LogRange, Manifest, ManifestState, Records, Way,
 };
-pub use restore::{Keep, NotThere, Point, Restored, Restoring};
+pub use restore::{KeepSessions, NotThere, RestorePoint, Restored, Restoring};
 pub use source::{Digester, Source, SourceFault, Store};
-pub use taking::{CannotResume, Step, Stopped, Taking};
-pub use verify::{NotRestorable, Range, TrialResult, Verifying, Warning};
+pub use taking::{CannotResume, CopyResult, Stopped, Taking};
+pub use verify::{NotRestorable, RestorableRange, TrialResult, Verifying, Warning};
 
 /// An alias of [`TrialResult`], kept because an earlier release used this name.
 pub use TrialResult as Verdict;
 
 /// An alias of [`SourceFault`], kept because an earlier release used this name.
 pub use SourceFault as Fault;
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{
+    BackupExtent as Kind, BackupTail as Tail, BrokenReason as Broken, CopyResult as Step,
+    FoundInstead as Standing, KeepSessions as Keep, ManifestState as State,
+    RestorableRange as Range, RestorePoint as Point,
+};

@@ -25,7 +25,7 @@ const NODES_PER_KB: u64 = 4;
 
 /// The point to restore to. History is ordered by zxid; a time is only used to find a zxid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Point {
+pub enum RestorePoint {
     /// The end of the backup.
     End,
     /// Just after the transaction with this zxid. If there is none, just after the last transaction with a lower zxid.
@@ -36,7 +36,7 @@ pub enum Point {
 
 /// Whether a restore keeps sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Keep {
+pub enum KeepSessions {
     /// Sessions and their ephemeral nodes are restored.
     Sessions,
     /// Sessions and their ephemeral nodes are dropped.
@@ -88,14 +88,14 @@ pub struct Restored {
 /// A restore that is under way.
 pub struct Restoring<S> {
     verifying: Verifying<S>,
-    point: Point,
-    keep: Keep,
+    point: RestorePoint,
+    keep: KeepSessions,
     epoch: Option<Epoch>,
     dropped: usize,
-    stage: Stage,
+    stage: RestorePhase,
 }
 
-enum Stage {
+enum RestorePhase {
     Verifying,
     Seeking(Box<Seeking>),
     Replaying(Zxid, Box<Recovering>),
@@ -120,29 +120,34 @@ struct Writing {
 
 impl<S: Source> Restoring<S> {
     /// Starts a restore. If `epoch` is `None`, it uses the highest epoch in the backup plus one.
-    pub fn new(links: Links<S>, point: Point, keep: Keep, epoch: Option<Epoch>) -> Self {
+    pub fn new(
+        links: Links<S>,
+        point: RestorePoint,
+        keep: KeepSessions,
+        epoch: Option<Epoch>,
+    ) -> Self {
         Self {
             verifying: Verifying::new(links),
             point,
             keep,
             epoch,
             dropped: 0,
-            stage: Stage::Verifying,
+            stage: RestorePhase::Verifying,
         }
     }
 
     /// Processes about `bytes` more bytes. Returns true when all files are written.
     pub fn advance(&mut self, store: &mut impl Store, bytes: u64) -> Result<bool, NotThere> {
-        let stage = std::mem::replace(&mut self.stage, Stage::Verifying);
+        let stage = std::mem::replace(&mut self.stage, RestorePhase::Verifying);
         self.stage = match stage {
-            Stage::Verifying => match self.verifying.advance(bytes) {
+            RestorePhase::Verifying => match self.verifying.advance(bytes) {
                 true => self.verified()?,
-                false => Stage::Verifying,
+                false => RestorePhase::Verifying,
             },
-            Stage::Seeking(seeking) => self.seek(seeking, bytes)?,
-            Stage::Replaying(until, work) => self.replay(until, work, bytes)?,
-            Stage::Writing(work) => write(work, store, bytes)?,
-            Stage::Epochs(db) => {
+            RestorePhase::Seeking(seeking) => self.seek(seeking, bytes)?,
+            RestorePhase::Replaying(until, work) => self.replay(until, work, bytes)?,
+            RestorePhase::Writing(work) => write(work, store, bytes)?,
+            RestorePhase::Epochs(db) => {
                 let epoch = self.epoch();
                 for file in [EpochFile::Accepted, EpochFile::Current] {
                     let name = FileName::from(file.name());
@@ -150,21 +155,21 @@ impl<S: Source> Restoring<S> {
                     store.write(&name, 0, epoch.to_string().as_bytes())?;
                     store.finish(&name)?;
                 }
-                Stage::Done(db)
+                RestorePhase::Done(db)
             }
-            Stage::Done(db) => Stage::Done(db),
+            RestorePhase::Done(db) => RestorePhase::Done(db),
         };
-        Ok(matches!(self.stage, Stage::Done(_)))
+        Ok(matches!(self.stage, RestorePhase::Done(_)))
     }
 
     /// The bytes processed so far, and the estimated total.
     pub fn progress(&self) -> (u64, u64) {
         let (done, all) = self.verifying.progress();
         let again = match &self.stage {
-            Stage::Verifying => 0,
-            Stage::Seeking(seeking) => seeking.log.bytes_done(),
-            Stage::Replaying(_, work) => work.progress().done,
-            Stage::Writing(_) | Stage::Epochs(_) | Stage::Done(_) => all / 2,
+            RestorePhase::Verifying => 0,
+            RestorePhase::Seeking(seeking) => seeking.log.bytes_done(),
+            RestorePhase::Replaying(_, work) => work.progress().done,
+            RestorePhase::Writing(_) | RestorePhase::Epochs(_) | RestorePhase::Done(_) => all / 2,
         };
         (done + again.min(all / 2), all + all / 2)
     }
@@ -177,7 +182,7 @@ impl<S: Source> Restoring<S> {
     /// The restored database, once [`Self::advance`] has returned true.
     pub fn database(&self) -> Option<&Database> {
         match &self.stage {
-            Stage::Done(db) => Some(db),
+            RestorePhase::Done(db) => Some(db),
             _ => None,
         }
     }
@@ -202,24 +207,26 @@ impl<S: Source> Restoring<S> {
         self.epoch.unwrap_or(Epoch(known.0.saturating_add(1)))
     }
 
-    fn verified(&mut self) -> Result<Stage, NotThere> {
+    fn verified(&mut self) -> Result<RestorePhase, NotThere> {
         let Some(verdict) = self.verifying.verdict() else {
-            return Ok(Stage::Verifying);
+            return Ok(RestorePhase::Verifying);
         };
         let range = verdict.restorable.clone().map_err(NotThere::Backup)?;
         match self.point {
-            Point::End => self.go_to(range.last),
-            Point::Zxid(zxid) if zxid > range.last => Err(NotThere::Behind { last: range.last }),
-            Point::Zxid(zxid) => self.go_to(zxid),
-            Point::BeforeTime(_) => Ok(Stage::Seeking(Box::new(Seeking {
+            RestorePoint::End => self.go_to(range.last),
+            RestorePoint::Zxid(zxid) if zxid > range.last => {
+                Err(NotThere::Behind { last: range.last })
+            }
+            RestorePoint::Zxid(zxid) => self.go_to(zxid),
+            RestorePoint::BeforeTime(_) => Ok(RestorePhase::Seeking(Box::new(Seeking {
                 log: scan::records(self.verifying.files(), Zxid::ZERO, LastLog::MayBeTorn),
                 last: Zxid(-1),
             }))),
         }
     }
 
-    fn seek(&mut self, mut seeking: Box<Seeking>, bytes: u64) -> Result<Stage, NotThere> {
-        let Point::BeforeTime(time_ms) = self.point else {
+    fn seek(&mut self, mut seeking: Box<Seeking>, bytes: u64) -> Result<RestorePhase, NotThere> {
+        let RestorePoint::BeforeTime(time_ms) = self.point else {
             unreachable!("only a time is looked for");
         };
         let until = seeking.log.bytes_done().saturating_add(bytes.max(1));
@@ -236,10 +243,10 @@ impl<S: Source> Restoring<S> {
                 None => return self.go_to(self.range()?.1),
             }
         }
-        Ok(Stage::Seeking(seeking))
+        Ok(RestorePhase::Seeking(seeking))
     }
 
-    fn go_to(&mut self, zxid: Zxid) -> Result<Stage, NotThere> {
+    fn go_to(&mut self, zxid: Zxid) -> Result<RestorePhase, NotThere> {
         let (first, last) = self.range()?;
         if zxid < first {
             return Err(NotThere::Before { first });
@@ -259,7 +266,7 @@ impl<S: Source> Restoring<S> {
             return Ok(self.begin_writing(db));
         }
         let work = Recovering::new(self.verifying.files(), &trial::rules(Some(zxid)));
-        Ok(Stage::Replaying(zxid, Box::new(work)))
+        Ok(RestorePhase::Replaying(zxid, Box::new(work)))
     }
 
     fn replay(
@@ -267,9 +274,9 @@ impl<S: Source> Restoring<S> {
         until: Zxid,
         mut work: Box<Recovering>,
         bytes: u64,
-    ) -> Result<Stage, NotThere> {
+    ) -> Result<RestorePhase, NotThere> {
         if !work.advance(bytes) {
-            return Ok(Stage::Replaying(until, work));
+            return Ok(RestorePhase::Replaying(until, work));
         }
         let recovery = work.finish();
         let db = trial::reached(&recovery).map_err(NotThere::Backup)?.clone();
@@ -287,15 +294,15 @@ impl<S: Source> Restoring<S> {
         range.map(|range| (range.first, range.last)).ok_or(nothing)
     }
 
-    fn begin_writing(&mut self, mut db: Database) -> Stage {
-        if self.keep == Keep::NoSessions {
+    fn begin_writing(&mut self, mut db: Database) -> RestorePhase {
+        if self.keep == KeepSessions::NoSessions {
             let before = db.tree.len();
             db.sessions = Default::default();
             db.drop_orphan_ephemerals();
             self.dropped = before - db.tree.len();
         }
         let (writer, ops) = SnapshotWriter::begin(&db, SnapshotPolicy::IN_PLACE);
-        Stage::Writing(Box::new(Writing {
+        RestorePhase::Writing(Box::new(Writing {
             db,
             writer,
             ops,
@@ -304,7 +311,11 @@ impl<S: Source> Restoring<S> {
     }
 }
 
-fn write(mut work: Box<Writing>, store: &mut impl Store, bytes: u64) -> Result<Stage, NotThere> {
+fn write(
+    mut work: Box<Writing>,
+    store: &mut impl Store,
+    bytes: u64,
+) -> Result<RestorePhase, NotThere> {
     for op in std::mem::take(&mut work.ops) {
         match op {
             FileOp::Create { name } => store.create(&name)?,
@@ -318,12 +329,12 @@ fn write(mut work: Box<Writing>, store: &mut impl Store, bytes: u64) -> Result<S
     }
     if work.whole {
         store.finish(work.writer.name())?;
-        return Ok(Stage::Epochs(Box::new(work.db)));
+        return Ok(RestorePhase::Epochs(Box::new(work.db)));
     }
     let nodes = usize::try_from(bytes / 1024 * NODES_PER_KB).unwrap_or(usize::MAX);
     let (ops, whole) = work.writer.step(&work.db, nodes.max(1));
     (work.ops, work.whole) = (ops, whole);
-    Ok(Stage::Writing(work))
+    Ok(RestorePhase::Writing(work))
 }
 
 impl From<SourceFault> for NotThere {

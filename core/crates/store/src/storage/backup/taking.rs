@@ -10,16 +10,19 @@
 //! ```
 //!
 //! The source may change in any way between two pieces. After a [`SourceFault`] of the source or the store, the state is
-//! unchanged and the piece can be retried. [`Broken`] is final.
+//! unchanged and the piece can be retried. [`BrokenReason`] is final.
 //!
 //! At most one piece and one incomplete record are held in memory.
 
 use std::collections::VecDeque;
 
-use super::copying::{LogCopy, SnapshotCopy, Sum, Waiting};
-use super::frames::Frame;
+use super::copying::{LogCopy, PendingLog, SnapshotCopy, Sum};
+use super::frames::ParsedFrame;
 use super::look;
-use super::manifest::{Broken, CopyOrder, FilePart, Heading, Kind, Manifest, Standing, State, Way};
+use super::manifest::{
+    BackupExtent, BrokenReason, CopyOrder, FilePart, FoundInstead, Heading, Manifest,
+    ManifestState, Way,
+};
 use super::source::{Source, SourceFault, Store};
 use crate::model::Zxid;
 use crate::storage::epochs::EpochFile;
@@ -32,7 +35,7 @@ const EPOCH_MAX: u64 = 4 << 10;
 
 /// The result of copying one piece.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Step {
+pub enum CopyResult {
     Copied {
         file: FileName,
         /// The offset of the piece in the file.
@@ -53,7 +56,7 @@ pub enum Stopped {
     /// Reading from the source or writing to the store failed. The piece can be retried.
     Fault(SourceFault),
     /// The backup can never be completed.
-    Broken(Broken),
+    Broken(BrokenReason),
 }
 
 /// Why an interrupted backup cannot be resumed.
@@ -62,7 +65,7 @@ pub enum CannotResume {
     /// The backup is already complete.
     Whole,
     /// The backup can never be completed.
-    Broken(Broken),
+    Broken(BrokenReason),
     /// The backup's unfinished files cannot be removed from the store.
     Fault(SourceFault),
 }
@@ -71,9 +74,9 @@ pub enum CannotResume {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Taking {
     manifest: Manifest,
-    stage: Stage,
+    stage: BackupPhase,
     /// Logs that are still to be copied, oldest first.
-    waiting: VecDeque<Waiting>,
+    waiting: VecDeque<PendingLog>,
     /// Snapshots that turned out to be incomplete or corrupt.
     passed_over: Vec<FileName>,
     /// The estimated size of files that will be copied but are not in `waiting` yet. It is used for progress.
@@ -83,7 +86,7 @@ pub struct Taking {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Stage {
+enum BackupPhase {
     /// Check that the server being backed up still has the last record of the parent backup.
     Standing,
     /// Find the newest finished snapshot.
@@ -100,15 +103,15 @@ enum Stage {
 
 impl From<SourceFault> for Stopped {
     fn from(fault: SourceFault) -> Self {
-        match Broken::of_fault(&fault) {
+        match BrokenReason::of_fault(&fault) {
             Some(broken) => Self::Broken(broken),
             None => Self::Fault(fault),
         }
     }
 }
 
-impl From<Broken> for Stopped {
-    fn from(broken: Broken) -> Self {
+impl From<BrokenReason> for Stopped {
+    fn from(broken: BrokenReason) -> Self {
         Self::Broken(broken)
     }
 }
@@ -116,20 +119,20 @@ impl From<Broken> for Stopped {
 impl Taking {
     /// Begins a full backup. Only [`Way::Copy`] with [`CopyOrder::LogsFirst`] copies the logs first.
     pub fn full(heading: Heading) -> Self {
-        Self::of(heading.manifest(Kind::Full, None))
+        Self::of(heading.manifest(BackupExtent::Full, None))
     }
 
     /// Begins to copy what came after the last record of `parent`.
     pub fn incremental(heading: Heading, parent: &Manifest) -> Self {
-        Self::of(heading.manifest(Kind::Incremental, Some(parent)))
+        Self::of(heading.manifest(BackupExtent::Incremental, Some(parent)))
     }
 
     /// Resumes an interrupted backup. The last log is copied again, since it may have grown.
     pub fn resume(mut manifest: Manifest, store: &mut impl Store) -> Result<Self, CannotResume> {
         match &manifest.state {
-            State::Taking { .. } => {}
-            State::Whole => return Err(CannotResume::Whole),
-            State::Broken(broken) => return Err(CannotResume::Broken(broken.clone())),
+            ManifestState::Taking { .. } => {}
+            ManifestState::Whole => return Err(CannotResume::Whole),
+            ManifestState::Broken(broken) => return Err(CannotResume::Broken(broken.clone())),
         }
         manifest.files.retain(|part| !is_epoch(&part.name));
         let last_log = manifest.files.iter().rposition(|p| p.records.is_some());
@@ -159,8 +162,8 @@ impl Taking {
         let logs_first = manifest.way == Way::Copy(CopyOrder::LogsFirst);
         let chosen = manifest.snapshot.is_some();
         let stage = match manifest.kind {
-            Kind::Full if !chosen && !logs_first => Stage::Choose,
-            Kind::Full | Kind::Incremental => Stage::Standing,
+            BackupExtent::Full if !chosen && !logs_first => BackupPhase::Choose,
+            BackupExtent::Full | BackupExtent::Incremental => BackupPhase::Standing,
         };
         Self {
             manifest,
@@ -178,22 +181,26 @@ impl Taking {
         source: &impl Source,
         store: &mut impl Store,
         bytes: u64,
-    ) -> Result<Step, Stopped> {
+    ) -> Result<CopyResult, Stopped> {
         loop {
             let step = match &self.stage {
-                Stage::Standing => self.standing(source),
-                Stage::Choose => self.choose(source),
-                Stage::Snapshot(_) => self.copy_snapshot(source, store, bytes.max(1)).map(Some),
-                Stage::List => self.list(source),
-                Stage::Next => self.check_next(source).map(|()| {
+                BackupPhase::Standing => self.standing(source),
+                BackupPhase::Choose => self.choose(source),
+                BackupPhase::Snapshot(_) => {
+                    self.copy_snapshot(source, store, bytes.max(1)).map(Some)
+                }
+                BackupPhase::List => self.list(source),
+                BackupPhase::Next => self.check_next(source).map(|()| {
                     self.open_next();
                     None
                 }),
-                Stage::Log(_) => self.copy_log(source, store, bytes.max(1)).map(Some),
-                Stage::Epochs => self.copy_epochs(source, store),
-                Stage::Done => match &self.manifest.state {
-                    State::Broken(broken) => Err(broken.clone().into()),
-                    State::Taking { .. } | State::Whole => Ok(Some(Step::Whole)),
+                BackupPhase::Log(_) => self.copy_log(source, store, bytes.max(1)).map(Some),
+                BackupPhase::Epochs => self.copy_epochs(source, store),
+                BackupPhase::Done => match &self.manifest.state {
+                    ManifestState::Broken(broken) => Err(broken.clone().into()),
+                    ManifestState::Taking { .. } | ManifestState::Whole => {
+                        Ok(Some(CopyResult::Whole))
+                    }
                 },
             };
             match step {
@@ -201,8 +208,8 @@ impl Taking {
                 Ok(Some(step)) => return Ok(step),
                 Err(stopped) => {
                     if let Stopped::Broken(broken) = &stopped {
-                        self.manifest.state = State::Broken(broken.clone());
-                        self.stage = Stage::Done;
+                        self.manifest.state = ManifestState::Broken(broken.clone());
+                        self.stage = BackupPhase::Done;
                     }
                     return Err(stopped);
                 }
@@ -214,8 +221,8 @@ impl Taking {
     pub fn progress(&self) -> (u64, u64) {
         let copied = self.manifest.bytes();
         let (done, left) = match &self.stage {
-            Stage::Snapshot(copy) => (copy.at, copy.len - copy.at),
-            Stage::Log(copy) => {
+            BackupPhase::Snapshot(copy) => (copy.at, copy.len - copy.at),
+            BackupPhase::Log(copy) => {
                 let read = copy.read_to();
                 (read - copy.log.from, copy.log.used.saturating_sub(read))
             }
@@ -230,7 +237,7 @@ impl Taking {
     pub fn manifest(&self, now_ms: i64) -> Manifest {
         let mut manifest = self.manifest.clone();
         manifest.taken_ms = now_ms;
-        if let State::Taking { done, all } = &mut manifest.state {
+        if let ManifestState::Taking { done, all } = &mut manifest.state {
             (*done, *all) = self.progress();
         }
         manifest.judge_tail();
@@ -239,42 +246,42 @@ impl Taking {
 
     /// True once the backup is complete or broken.
     pub fn is_done(&self) -> bool {
-        self.stage == Stage::Done
+        self.stage == BackupPhase::Done
     }
 
     // --- stages that plan what to copy ---
 
-    fn standing(&mut self, source: &impl Source) -> Result<Option<Step>, Stopped> {
+    fn standing(&mut self, source: &impl Source) -> Result<Option<CopyResult>, Stopped> {
         if let Some(last) = self.manifest.end() {
             let found = match look::record_at(source, &last.file, last.offset) {
-                Ok(Frame::Record(found))
+                Ok(ParsedFrame::Record(found))
                     if found.zxid == last.zxid && found.checksum == last.checksum =>
                 {
                     None
                 }
-                Ok(Frame::Record(found)) => Some(Standing::Other(found.zxid)),
-                Ok(_) => Some(Standing::NoRecord),
-                Err(SourceFault::Gone(_)) => Some(Standing::NoFile),
+                Ok(ParsedFrame::Record(found)) => Some(FoundInstead::Other(found.zxid)),
+                Ok(_) => Some(FoundInstead::NoRecord),
+                Err(SourceFault::Gone(_)) => Some(FoundInstead::NoFile),
                 Err(fault) => return Err(fault.into()),
             };
             if let Some(found) = found {
                 let (file, offset) = (last.file.clone(), last.offset);
-                return Err(Stopped::Broken(Broken::ChainBroken {
+                return Err(Stopped::Broken(BrokenReason::ChainBroken {
                     file,
                     offset,
                     found,
                 }));
             }
         }
-        self.stage = Stage::List;
+        self.stage = BackupPhase::List;
         Ok(None)
     }
 
-    fn choose(&mut self, source: &impl Source) -> Result<Option<Step>, Stopped> {
+    fn choose(&mut self, source: &impl Source) -> Result<Option<CopyResult>, Stopped> {
         let passed_over = &self.passed_over;
         let found = look::newest_snapshot(source, |name| !passed_over.contains(name))?;
         let Some(chosen) = found else {
-            return Err(Broken::NoSnapshot.into());
+            return Err(BrokenReason::NoSnapshot.into());
         };
         let zxid = snapshot::zxid_of(&chosen.name);
         let log = look::log_of(source, zxid)?;
@@ -284,26 +291,26 @@ impl Taking {
             Some(log) if logs_come => look::used_from(source, log)?,
             _ => 0,
         };
-        self.stage = Stage::Snapshot(SnapshotCopy::new(chosen, log));
+        self.stage = BackupPhase::Snapshot(SnapshotCopy::new(chosen, log));
         Ok(None)
     }
 
     /// For a backup that copies the logs before the snapshot, checks that the copied logs start no later than `log`, the first one
     /// that must be replayed on top of the snapshot.
-    fn covered(&self, zxid: Zxid, log: Option<&FileName>) -> Result<(), Broken> {
+    fn covered(&self, zxid: Zxid, log: Option<&FileName>) -> Result<(), BrokenReason> {
         let mut copied = self.manifest.files.iter();
         let first = copied.find(|part| part.records.is_some());
         let begins = first.map(|part| zxid_in_name(&part.name, "log"));
         let needed = log.map(|name| zxid_in_name(name, "log"));
         match (begins, needed) {
-            (Some(begins), Some(needed)) if needed < begins => Err(Broken::Uncovered(zxid)),
+            (Some(begins), Some(needed)) if needed < begins => Err(BrokenReason::Uncovered(zxid)),
             _ => Ok(()),
         }
     }
 
     /// Lists the logs to copy. They start after the last record that this backup or its parents hold or, if there is none, with the
     /// newest log that starts at or before the snapshot's zxid.
-    fn list(&mut self, source: &impl Source) -> Result<Option<Step>, Stopped> {
+    fn list(&mut self, source: &impl Source) -> Result<Option<CopyResult>, Stopped> {
         let mut logs = look::logs(source)?;
         let mut rest = None;
         self.ahead = 0;
@@ -317,19 +324,19 @@ impl Taking {
             if let Some(log) = known.and_then(|base| base.log.clone())
                 && !logs.iter().any(|(_, name)| *name == log)
             {
-                return Err(Broken::Vanished(log).into());
+                return Err(BrokenReason::Vanished(log).into());
             }
             let first = logs.iter().rposition(|(zxid, _)| *zxid <= base);
             logs.drain(..first.unwrap_or(0));
             let first = logs.first().map(|(zxid, _)| *zxid);
             if first.is_some_and(|first| first > base && !first.follows(base)) {
-                return Err(Broken::Uncovered(base).into());
+                return Err(BrokenReason::Uncovered(base).into());
             }
         }
         let names = logs.into_iter().map(|(_, name)| (name, 0));
         let mut waiting = VecDeque::new();
         for (name, from) in rest.into_iter().chain(names) {
-            waiting.push_back(Waiting {
+            waiting.push_back(PendingLog {
                 used: source.used(&name)?,
                 name,
                 from,
@@ -340,7 +347,7 @@ impl Taking {
             newest.newest = true;
         }
         self.waiting = waiting;
-        self.stage = Stage::Next;
+        self.stage = BackupPhase::Next;
         Ok(None)
     }
 
@@ -355,15 +362,15 @@ impl Taking {
             let names = source.names()?;
             let (file, found) = match &self.chain_snapshot {
                 Some((file, len)) if names.contains(file) && source.len(file)? != *len => {
-                    (file.clone(), Standing::Other(parent))
+                    (file.clone(), FoundInstead::Other(parent))
                 }
                 _ if names.iter().any(|name| snapshot::zxid_of(name) == parent) => {
                     return Ok(parent);
                 }
-                _ => (snapshot::file_name(parent), Standing::NoFile),
+                _ => (snapshot::file_name(parent), FoundInstead::NoFile),
             };
             let offset = 0;
-            return Err(Broken::ChainBroken {
+            return Err(BrokenReason::ChainBroken {
                 file,
                 offset,
                 found,
@@ -373,7 +380,7 @@ impl Taking {
         let Some(newest) = look::newest_snapshot(source, |_| true)? else {
             return Ok(Zxid::ZERO);
         };
-        if self.manifest.kind == Kind::Full {
+        if self.manifest.kind == BackupExtent::Full {
             self.ahead = newest.len;
         }
         Ok(snapshot::zxid_of(&newest.name))
@@ -384,25 +391,28 @@ impl Taking {
     /// this gap.
     fn check_next(&self, source: &impl Source) -> Result<(), Stopped> {
         // Skip the check for a full backup that copies its logs first. The snapshot that it copies later covers the gap.
-        let has_base = self.manifest.snapshot.is_some() || self.manifest.kind == Kind::Incremental;
+        let has_base =
+            self.manifest.snapshot.is_some() || self.manifest.kind == BackupExtent::Incremental;
         let Some(log) = self.waiting.front().filter(|_| has_base) else {
             return Ok(());
         };
         let (after, found) = (self.manifest.zxid(), zxid_in_name(&log.name, "log"));
         if found.follows(after) && look::has_snapshot_between(source, after, found)? {
             let file = log.name.clone();
-            return Err(Broken::Gap { file, after, found }.into());
+            return Err(BrokenReason::Gap { file, after, found }.into());
         }
         Ok(())
     }
 
     fn open_next(&mut self) {
         self.stage = match self.waiting.pop_front() {
-            Some(log) => Stage::Log(LogCopy::new(log, self.manifest.reaches())),
-            None if self.manifest.kind == Kind::Full && self.manifest.snapshot.is_none() => {
-                Stage::Choose
+            Some(log) => BackupPhase::Log(LogCopy::new(log, self.manifest.reaches())),
+            None if self.manifest.kind == BackupExtent::Full
+                && self.manifest.snapshot.is_none() =>
+            {
+                BackupPhase::Choose
             }
-            None => Stage::Epochs,
+            None => BackupPhase::Epochs,
         };
     }
 
@@ -413,15 +423,15 @@ impl Taking {
         source: &impl Source,
         store: &mut impl Store,
         bytes: u64,
-    ) -> Result<Step, Stopped> {
-        let Stage::Snapshot(copy) = &mut self.stage else {
+    ) -> Result<CopyResult, Stopped> {
+        let BackupPhase::Snapshot(copy) = &mut self.stage else {
             unreachable!("the stage was looked at");
         };
         let (file, at) = (copy.name.clone(), copy.at);
         let bytes = copy.piece(source, store, bytes)?;
         let finished = copy.at == copy.len;
         if !finished && bytes > 0 {
-            return Ok(Step::Copied {
+            return Ok(CopyResult::Copied {
                 file,
                 at,
                 bytes,
@@ -430,16 +440,16 @@ impl Taking {
         }
         let Some((part, base)) = copy.finish(store)? else {
             self.passed_over.push(file.clone());
-            self.stage = Stage::Choose;
-            return Ok(Step::PassedOver { file });
+            self.stage = BackupPhase::Choose;
+            return Ok(CopyResult::PassedOver { file });
         };
         self.manifest.files.push(part);
         self.manifest.snapshot = Some(base);
         self.stage = match self.manifest.way {
-            Way::Copy(CopyOrder::LogsFirst) => Stage::Epochs,
-            _ => Stage::List,
+            Way::Copy(CopyOrder::LogsFirst) => BackupPhase::Epochs,
+            _ => BackupPhase::List,
         };
-        Ok(Step::Copied {
+        Ok(CopyResult::Copied {
             file,
             at,
             bytes,
@@ -452,8 +462,8 @@ impl Taking {
         source: &impl Source,
         store: &mut impl Store,
         bytes: u64,
-    ) -> Result<Step, Stopped> {
-        let Stage::Log(copy) = &mut self.stage else {
+    ) -> Result<CopyResult, Stopped> {
+        let BackupPhase::Log(copy) = &mut self.stage else {
             unreachable!("the stage was looked at");
         };
         let (file, at) = (copy.log.name.clone(), copy.read_to());
@@ -463,9 +473,9 @@ impl Taking {
             if let Some(part) = copy.finish(store)? {
                 self.manifest.files.push(part);
             }
-            self.stage = Stage::Next;
+            self.stage = BackupPhase::Next;
         }
-        Ok(Step::Copied {
+        Ok(CopyResult::Copied {
             file,
             at,
             bytes,
@@ -478,7 +488,7 @@ impl Taking {
         &mut self,
         source: &impl Source,
         store: &mut impl Store,
-    ) -> Result<Option<Step>, Stopped> {
+    ) -> Result<Option<CopyResult>, Stopped> {
         let there = source.names()?;
         for file in [EpochFile::Accepted, EpochFile::Current] {
             let name = FileName::from(file.name());
@@ -502,8 +512,8 @@ impl Taking {
                 records: None,
             });
         }
-        self.manifest.state = State::Whole;
-        self.stage = Stage::Done;
+        self.manifest.state = ManifestState::Whole;
+        self.stage = BackupPhase::Done;
         Ok(None)
     }
 }

@@ -11,7 +11,7 @@ use crate::storage::disk::ReadFiles;
 use crate::storage::epochs::{EpochFile, epoch_in};
 use crate::storage::op::FileName;
 use crate::storage::recovery::{RecoverOptions, Recovery};
-use crate::storage::report::{Finding, Refusal};
+use crate::storage::report::{Finding, StartRefusal};
 use crate::storage::scan::{self, LastLog};
 use crate::tree::Database;
 
@@ -46,16 +46,18 @@ pub(super) fn reached(recovery: &Recovery) -> Result<&Database, NotRestorable> {
     }
 }
 
-fn why_not(refusal: &Refusal, report: &[Finding]) -> NotRestorable {
+fn why_not(refusal: &StartRefusal, report: &[Finding]) -> NotRestorable {
     match refusal {
-        Refusal::NoUsableSnapshot | Refusal::NoSnapshot => no_snapshot(report),
-        Refusal::Corrupt(corrupt) => NotRestorable::Damaged(corrupt.clone()),
-        Refusal::Gap(place) | Refusal::Disorder(place) => NotRestorable::Gap(place.clone()),
-        Refusal::Damaged(stop) => {
+        StartRefusal::NoUsableSnapshot | StartRefusal::NoSnapshot => no_snapshot(report),
+        StartRefusal::Corrupt(corrupt) => NotRestorable::Damaged(corrupt.clone()),
+        StartRefusal::Gap(place) | StartRefusal::Disorder(place) => {
+            NotRestorable::Gap(place.clone())
+        }
+        StartRefusal::Damaged(stop) => {
             let corrupt = Corrupt::at(stop.offset, Why::End);
             NotRestorable::Damaged(corrupt.within(&stop.file, 0))
         }
-        Refusal::Poison(zxid) => NotRestorable::Poison(*zxid),
+        StartRefusal::Poison(zxid) => NotRestorable::Poison(*zxid),
     }
 }
 

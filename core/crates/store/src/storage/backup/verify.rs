@@ -13,7 +13,7 @@
 use std::collections::BTreeMap;
 
 use super::chain::{Assembling, Links};
-use super::manifest::{BackupId, State, Tail};
+use super::manifest::{BackupId, BackupTail, ManifestState};
 use super::source::{Source, SourceFault};
 use super::trial;
 use crate::model::{Epoch, Zxid};
@@ -28,7 +28,7 @@ use crate::tree::Database;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialResult {
     /// The range of zxids that the backup can be restored to, or why it cannot be restored.
-    pub restorable: Result<Range, NotRestorable>,
+    pub restorable: Result<RestorableRange, NotRestorable>,
     /// Anomalies that do not prevent a restore.
     pub warnings: Vec<Warning>,
     /// Transactions replayed in the trial.
@@ -39,7 +39,7 @@ pub struct TrialResult {
 
 /// The range of zxids that a backup can be restored to, and a summary of the tree at the last one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Range {
+pub struct RestorableRange {
     pub first: Zxid,
     pub last: Zxid,
     /// The tree's digest at `last`.
@@ -55,7 +55,7 @@ pub enum NotRestorable {
     Incomplete {
         /// The backup that is incomplete.
         backup: BackupId,
-        state: State,
+        state: ManifestState,
     },
     /// A backup in the chain has a parent that is missing.
     ParentLost {
@@ -137,15 +137,15 @@ pub enum Warning {
 
 /// A backup that is being verified.
 pub struct Verifying<S> {
-    stage: Stage<S>,
+    stage: VerifyPhase<S>,
     promised: Zxid,
-    tail: Tail,
+    tail: BackupTail,
     /// The files of the chain.
     files: BTreeMap<FileName, Content>,
     database: Option<Database>,
 }
 
-enum Stage<S> {
+enum VerifyPhase<S> {
     Assembling(Box<Assembling<S>>),
     Recovering(Box<Recovering>),
     Done(Box<TrialResult>),
@@ -156,10 +156,10 @@ impl<S: Source> Verifying<S> {
     pub fn new(links: Links<S>) -> Self {
         let last = links.last().map(|link| &link.manifest);
         let promised = last.map_or(Zxid::ZERO, |manifest| manifest.zxid());
-        let tail = last.map_or(Tail::Applied, |manifest| manifest.tail);
+        let tail = last.map_or(BackupTail::Applied, |manifest| manifest.tail);
         let stage = match Assembling::new(links) {
-            Ok(assembling) => Stage::Assembling(Box::new(assembling)),
-            Err(why) => Stage::Done(Box::new(TrialResult::no(why))),
+            Ok(assembling) => VerifyPhase::Assembling(Box::new(assembling)),
+            Err(why) => VerifyPhase::Done(Box::new(TrialResult::no(why))),
         };
         Self {
             stage,
@@ -173,49 +173,49 @@ impl<S: Source> Verifying<S> {
     /// Reads about `bytes` more bytes, and returns true once the verdict is ready.
     pub fn advance(&mut self, bytes: u64) -> bool {
         let next = match &mut self.stage {
-            Stage::Assembling(assembling) => match assembling.advance(bytes) {
+            VerifyPhase::Assembling(assembling) => match assembling.advance(bytes) {
                 Ok(false) => return false,
                 Ok(true) => {
                     self.files = assembling.take_files();
                     let work = Recovering::new(&self.files, &trial::rules(None));
-                    Stage::Recovering(Box::new(work))
+                    VerifyPhase::Recovering(Box::new(work))
                 }
-                Err(why) => Stage::Done(Box::new(TrialResult::no(why))),
+                Err(why) => VerifyPhase::Done(Box::new(TrialResult::no(why))),
             },
-            Stage::Recovering(work) => {
+            VerifyPhase::Recovering(work) => {
                 if !work.advance(bytes) {
                     return false;
                 }
                 let nothing = Recovering::new(&BTreeMap::new(), &trial::rules(None));
                 let recovery = std::mem::replace(&mut **work, nothing).finish();
-                Stage::Done(Box::new(self.judge(recovery)))
+                VerifyPhase::Done(Box::new(self.judge(recovery)))
             }
-            Stage::Done(_) => return true,
+            VerifyPhase::Done(_) => return true,
         };
         self.stage = next;
-        matches!(self.stage, Stage::Done(_))
+        matches!(self.stage, VerifyPhase::Done(_))
     }
 
     /// The bytes processed so far, and the total. Every byte counts twice, because it is first read and then replayed.
     pub fn progress(&self) -> (u64, u64) {
         match &self.stage {
-            Stage::Assembling(assembling) => {
+            VerifyPhase::Assembling(assembling) => {
                 let (done, all) = assembling.progress();
                 (done, 2 * all)
             }
-            Stage::Recovering(work) => {
+            VerifyPhase::Recovering(work) => {
                 let all = self.all();
                 (all + work.progress().done.min(all), 2 * all)
             }
-            Stage::Done(_) => (2 * self.all(), 2 * self.all()),
+            VerifyPhase::Done(_) => (2 * self.all(), 2 * self.all()),
         }
     }
 
     /// The verdict, once [`Self::advance`] has returned true.
     pub fn verdict(&self) -> Option<&TrialResult> {
         match &self.stage {
-            Stage::Done(verdict) => Some(verdict),
-            Stage::Assembling(_) | Stage::Recovering(_) => None,
+            VerifyPhase::Done(verdict) => Some(verdict),
+            VerifyPhase::Assembling(_) | VerifyPhase::Recovering(_) => None,
         }
     }
 
@@ -245,7 +245,7 @@ impl<S: Source> Verifying<S> {
                 .epoch()
                 .max(trial::epoch_in_files(&self.files)),
         };
-        if self.tail == Tail::MayBeUncommitted {
+        if self.tail == BackupTail::MayBeUncommitted {
             verdict.warnings.push(Warning::MayBeUncommitted);
         }
         if verdict.restorable.is_ok() {
@@ -254,7 +254,7 @@ impl<S: Source> Verifying<S> {
         verdict
     }
 
-    fn range(&self, recovery: &Recovery) -> Result<Range, NotRestorable> {
+    fn range(&self, recovery: &Recovery) -> Result<RestorableRange, NotRestorable> {
         let ends = recovery.outcome.as_ref().ok().map(|db| db.last_zxid);
         if let Some(ends) = ends.filter(|ends| *ends != self.promised) {
             let promised = self.promised;
@@ -263,7 +263,7 @@ impl<S: Source> Verifying<S> {
         let first = ends.map(|ends| trial::first_point(recovery, ends, &self.files));
         let first = first.transpose()?;
         let db = trial::reached(recovery)?;
-        Ok(Range {
+        Ok(RestorableRange {
             first: first.unwrap_or(db.last_zxid),
             last: db.last_zxid,
             digest: db.tree.digest(),

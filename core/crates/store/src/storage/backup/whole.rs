@@ -5,9 +5,11 @@
 //! readable record, or that of the newest finished snapshot if it is higher.
 
 use super::copying::{Sum, note};
-use super::frames::{Frame, frame};
+use super::frames::{ParsedFrame, frame};
 use super::look;
-use super::manifest::{Base, FilePart, Heading, Kind, LastRecord, Manifest, Records, State, Way};
+use super::manifest::{
+    BackupExtent, Base, FilePart, Heading, LastRecord, Manifest, ManifestState, Records, Way,
+};
 use super::seal::Seals;
 use crate::model::Zxid;
 use crate::storage::content::Content;
@@ -21,7 +23,7 @@ impl Manifest {
     /// Describes these files as a full backup.
     pub fn of_files(heading: Heading, files: &impl ReadFiles) -> Self {
         let way = heading.way;
-        let mut manifest = heading.manifest(Kind::Full, None);
+        let mut manifest = heading.manifest(BackupExtent::Full, None);
         // Reading from memory cannot fail.
         let newest = look::newest_snapshot(files, |_| true).ok().flatten();
         manifest.snapshot = newest.and_then(|found| {
@@ -46,10 +48,10 @@ impl Manifest {
         manifest
             .files
             .sort_by_key(|part| zxid_in_name(&part.name, "log"));
-        manifest.state = State::Whole;
+        manifest.state = ManifestState::Whole;
         manifest.judge_tail();
         if way == Way::Stream {
-            manifest.tail = super::manifest::Tail::Applied;
+            manifest.tail = super::manifest::BackupTail::Applied;
         }
         manifest
     }
@@ -71,7 +73,7 @@ fn records(name: &FileName, bytes: &[u8]) -> Option<Records> {
     let mut records = None;
     let mut at = HEADER_LEN as usize;
     while let Some(rest) = bytes.get(at..)
-        && let Frame::Record(found) = frame(rest, at as u64)
+        && let ParsedFrame::Record(found) = frame(rest, at as u64)
     {
         let last = LastRecord {
             file: name.clone(),

@@ -5,13 +5,13 @@
 use std::fmt;
 
 use super::{
-    Broken, CannotResume, NotRestorable, NotThere, SourceFault, Standing, State, TrialResult,
-    Warning,
+    BrokenReason, CannotResume, FoundInstead, ManifestState, NotRestorable, NotThere, SourceFault,
+    TrialResult, Warning,
 };
 use crate::base::Text;
 use crate::model::zxid::in_files;
 
-impl Broken {
+impl BrokenReason {
     /// Explains why the backup can never be completed.
     pub fn text(&self) -> Text {
         match self {
@@ -45,7 +45,7 @@ impl Broken {
             ),
             Self::ChainBroken {
                 file,
-                found: Standing::Other(_),
+                found: FoundInstead::Other(_),
                 ..
             } if file.starts_with("snapshot.") => text!(
                 "{file} is no longer the one that the previous backup copied; perhaps the source was restored. Take a full backup.",
@@ -54,9 +54,9 @@ impl Broken {
             ),
             Self::ChainBroken { file, found, .. } => {
                 let why = match found {
-                    Standing::NoFile => text!("the file is gone", "文件已不在"),
-                    Standing::NoRecord => text!("the log was cut", "日志已被截断"),
-                    Standing::Other(_) => text!(
+                    FoundInstead::NoFile => text!("the file is gone", "文件已不在"),
+                    FoundInstead::NoRecord => text!("the log was cut", "日志已被截断"),
+                    FoundInstead::Other(_) => text!(
                         "the log was cut and then continued differently",
                         "日志被截断后写入了别的内容"
                     ),
@@ -122,8 +122,8 @@ impl NotRestorable {
     pub fn text(&self) -> Text {
         match self {
             Self::Incomplete { backup, state } => match state {
-                State::Broken(why) => why.text(),
-                State::Taking { .. } | State::Whole => {
+                ManifestState::Broken(why) => why.text(),
+                ManifestState::Taking { .. } | ManifestState::Whole => {
                     text!("{backup} is not complete.", "{backup} 不完整。"; backup)
                 }
             },
@@ -282,7 +282,7 @@ macro_rules! shown {
 }
 
 shown!(
-    Broken,
+    BrokenReason,
     CannotResume,
     SourceFault,
     NotRestorable,

@@ -27,7 +27,7 @@ const SHORT_NAME: usize = 100;
 
 /// An event from reading the ordinary files of an archive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Piece<'a> {
+pub enum FileEvent<'a> {
     /// The start of a file.
     File {
         /// Its path in the archive.
@@ -45,9 +45,9 @@ pub enum Piece<'a> {
 
 /// An event from reading any archive member other than a directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Member<'a> {
+pub enum MemberEvent<'a> {
     /// Part of an ordinary file.
-    Piece(Piece<'a>),
+    Piece(FileEvent<'a>),
     /// A hard link to a file earlier in the archive, as in copies made by `cp -al` or `rsync --link-dest`.
     HardLink {
         /// The path of the link.
@@ -111,7 +111,7 @@ pub struct Unpacking {
     at: u64,
     /// The buffer for an incomplete header or extended name.
     held: Vec<u8>,
-    now: Now,
+    now: ParserState,
     /// The name of the next file, when its header cannot hold it.
     name: Option<String>,
     /// The size of the next file, when its header cannot hold it.
@@ -129,7 +129,7 @@ pub struct Unpacking {
 
 /// The parser's state, which says how to interpret the next bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Now {
+enum ParserState {
     #[default]
     Header,
     /// File content: the offset in the file, and the bytes left in this part. A file has several parts only if it is sparse.
@@ -146,7 +146,7 @@ enum Now {
     Ignored,
 }
 
-type See<'a> = &'a mut dyn FnMut(Member<'_>);
+type MemberCallback<'a> = &'a mut dyn FnMut(MemberEvent<'_>);
 
 impl Unpacking {
     pub fn new() -> Self {
@@ -163,17 +163,21 @@ impl Unpacking {
     pub fn push(
         &mut self,
         bytes: &[u8],
-        see: &mut impl FnMut(Piece<'_>),
+        see: &mut impl FnMut(FileEvent<'_>),
     ) -> Result<(), BadArchive> {
         self.push_members(bytes, &mut |member| {
-            if let Member::Piece(piece) = member {
+            if let MemberEvent::Piece(piece) = member {
                 see(piece);
             }
         })
     }
 
     /// Parses the next bytes, and calls `see` for every member in them.
-    pub fn push_members(&mut self, bytes: &[u8], see: See<'_>) -> Result<(), BadArchive> {
+    pub fn push_members(
+        &mut self,
+        bytes: &[u8],
+        see: MemberCallback<'_>,
+    ) -> Result<(), BadArchive> {
         let mut rest = bytes;
         while !rest.is_empty() {
             let taken = self.take(rest, see)?;
@@ -186,10 +190,10 @@ impl Unpacking {
     /// Checks at the end of the input that the archive is complete. Like tar, it accepts a missing end mark.
     pub fn finish(&self) -> Result<(), BadArchive> {
         let whole = match self.now {
-            Now::End | Now::Ignored => true,
-            Now::Header => self.held.is_empty() && self.seen_one,
-            Now::Skip(_) => self.seen_one,
-            Now::File(..) | Now::Map(_) | Now::Extension(..) => false,
+            ParserState::End | ParserState::Ignored => true,
+            ParserState::Header => self.held.is_empty() && self.seen_one,
+            ParserState::Skip(_) => self.seen_one,
+            ParserState::File(..) | ParserState::Map(_) | ParserState::Extension(..) => false,
         };
         let why = match (whole, self.seen_one) {
             (true, _) => return Ok(()),
@@ -205,9 +209,9 @@ impl Unpacking {
     }
 
     /// Consumes a prefix of `bytes` and returns its length.
-    fn take(&mut self, bytes: &[u8], see: See<'_>) -> Result<usize, BadArchive> {
+    fn take(&mut self, bytes: &[u8], see: MemberCallback<'_>) -> Result<usize, BadArchive> {
         match self.now {
-            Now::Header => {
+            ParserState::Header => {
                 let taken = self.hold(bytes, BLOCK);
                 if self.held.len() == BLOCK {
                     let header = std::mem::take(&mut self.held);
@@ -215,17 +219,17 @@ impl Unpacking {
                 }
                 Ok(taken)
             }
-            Now::File(offset, left) => {
+            ParserState::File(offset, left) => {
                 let taken = at_most(bytes, left);
                 let (bytes, end) = (&bytes[..taken], offset + taken as u64);
-                see(Member::Piece(Piece::Bytes { offset, bytes }));
+                see(MemberEvent::Piece(FileEvent::Bytes { offset, bytes }));
                 self.now = match left - taken as u64 {
                     0 => self.next_part(),
-                    left => Now::File(end, left),
+                    left => ParserState::File(end, left),
                 };
                 Ok(taken)
             }
-            Now::Map(stored) => {
+            ParserState::Map(stored) => {
                 let taken = self.hold(bytes, BLOCK);
                 if self.held.len() == BLOCK {
                     let block = std::mem::take(&mut self.held);
@@ -234,7 +238,7 @@ impl Unpacking {
                 }
                 Ok(taken)
             }
-            Now::Extension(left, kind) => {
+            ParserState::Extension(left, kind) => {
                 let taken = at_most(bytes, left);
                 self.held.extend_from_slice(&bytes[..taken]);
                 self.now = match left - taken as u64 {
@@ -243,21 +247,21 @@ impl Unpacking {
                         self.extension(kind, &held)?;
                         skip(padding(held.len() as u64))
                     }
-                    left => Now::Extension(left, kind),
+                    left => ParserState::Extension(left, kind),
                 };
                 Ok(taken)
             }
-            Now::Skip(left) => {
+            ParserState::Skip(left) => {
                 let taken = at_most(bytes, left);
                 self.now = skip(left - taken as u64);
                 Ok(taken)
             }
-            Now::End if bytes.iter().any(|byte| *byte != 0) => {
-                see(Member::AfterEnd);
-                self.now = Now::Ignored;
+            ParserState::End if bytes.iter().any(|byte| *byte != 0) => {
+                see(MemberEvent::AfterEnd);
+                self.now = ParserState::Ignored;
                 Ok(bytes.len())
             }
-            Now::End | Now::Ignored => Ok(bytes.len()),
+            ParserState::End | ParserState::Ignored => Ok(bytes.len()),
         }
     }
 
@@ -267,7 +271,7 @@ impl Unpacking {
         taken
     }
 
-    fn header(&mut self, header: &[u8], see: See<'_>) -> Result<(), BadArchive> {
+    fn header(&mut self, header: &[u8], see: MemberCallback<'_>) -> Result<(), BadArchive> {
         let here = BadArchive {
             offset: self.at.saturating_sub(self.at % BLOCK as u64),
             why: ArchiveFault::NoHeader,
@@ -277,7 +281,11 @@ impl Unpacking {
             ..here.clone()
         };
         if header.iter().all(|byte| *byte == 0) {
-            self.now = if self.seen_one { Now::End } else { Now::Header };
+            self.now = if self.seen_one {
+                ParserState::End
+            } else {
+                ParserState::Header
+            };
             return if self.seen_one { Ok(()) } else { Err(here) };
         }
         if !has_checksum(header) {
@@ -288,7 +296,7 @@ impl Unpacking {
         match header[156] {
             b'L' | b'K' | b'x' if size > NAME_MAX || size == 0 => Err(bad(ArchiveFault::LongName)),
             kind @ (b'L' | b'K' | b'x') => {
-                self.now = Now::Extension(size, kind);
+                self.now = ParserState::Extension(size, kind);
                 Ok(())
             }
             // Skip a global pax header, without forgetting the name or size that earlier headers gave for the next file.
@@ -307,7 +315,7 @@ impl Unpacking {
     }
 
     /// Handles the header of a file. Returns `None` if its sparse map is invalid.
-    fn file(&mut self, header: &[u8], size: u64, see: See<'_>) -> Option<()> {
+    fn file(&mut self, header: &[u8], size: u64, see: MemberCallback<'_>) -> Option<()> {
         self.name.get_or_insert_with(|| path_of(header));
         let stored = self.size.take().unwrap_or(size);
         let map_follows = match header[156] {
@@ -320,7 +328,7 @@ impl Unpacking {
         self.map_or_bytes(map_follows, stored, see)
     }
 
-    fn map_block(&mut self, block: &[u8], stored: u64, see: See<'_>) -> Option<()> {
+    fn map_block(&mut self, block: &[u8], stored: u64, see: MemberCallback<'_>) -> Option<()> {
         let map = self.sparse.as_mut()?;
         // The size in the header includes the blocks of the sparse map in pax format, but not in GNU format.
         let (map_follows, stored) = match map.is_in_file {
@@ -331,9 +339,14 @@ impl Unpacking {
     }
 
     /// Continues with the next block of the sparse map if `map_follows`, and otherwise starts on the file's content.
-    fn map_or_bytes(&mut self, map_follows: bool, stored: u64, see: See<'_>) -> Option<()> {
+    fn map_or_bytes(
+        &mut self,
+        map_follows: bool,
+        stored: u64,
+        see: MemberCallback<'_>,
+    ) -> Option<()> {
         if map_follows {
-            self.now = Now::Map(stored);
+            self.now = ParserState::Map(stored);
             return Some(());
         }
         let (mut path, mut len) = (self.name.take()?, stored);
@@ -344,31 +357,31 @@ impl Unpacking {
             }
             None => self.parts.extend((len > 0).then_some((0, len))),
         }
-        see(Member::Piece(Piece::File { path: &path, len }));
+        see(MemberEvent::Piece(FileEvent::File { path: &path, len }));
         (self.padding, self.target) = (padding(stored), None);
         self.now = self.next_part();
         Some(())
     }
 
-    fn next_part(&mut self) -> Now {
+    fn next_part(&mut self) -> ParserState {
         match self.parts.pop_front() {
-            Some((offset, len)) => Now::File(offset, len),
+            Some((offset, len)) => ParserState::File(offset, len),
             None => skip(self.padding),
         }
     }
 
     /// Handles the header of a member that is not an ordinary file.
-    fn other(&mut self, header: &[u8], size: u64, see: See<'_>) {
+    fn other(&mut self, header: &[u8], size: u64, see: MemberCallback<'_>) {
         let path = &self.name.take().unwrap_or_else(|| path_of(header));
         let target = self.target.take();
         let target = &target.unwrap_or_else(|| text(&header[157..257]));
         (self.size, self.sparse) = (None, None);
         let kind = header[156];
         match kind {
-            b'1' => see(Member::HardLink { path, target }),
+            b'1' => see(MemberEvent::HardLink { path, target }),
             // Ignore a directory (`5`), a directory listing in an incremental archive (`D`), and a volume label (`V`).
             b'5' | b'D' | b'V' => {}
-            _ => see(Member::Special { path }),
+            _ => see(MemberEvent::Special { path }),
         }
         // Links, devices and directories have no content, whatever their size field says.
         let has_bytes = !(b'1'..=b'6').contains(&kind);
@@ -420,10 +433,10 @@ fn pax_record(bytes: &[u8]) -> Option<(usize, String)> {
     Some((len, String::from_utf8_lossy(record).into_owned()))
 }
 
-const fn skip(bytes: u64) -> Now {
+const fn skip(bytes: u64) -> ParserState {
     match bytes {
-        0 => Now::Header,
-        bytes => Now::Skip(bytes),
+        0 => ParserState::Header,
+        bytes => ParserState::Skip(bytes),
     }
 }
 
@@ -577,3 +590,7 @@ fn octal(field: &mut [u8], number: u64) {
 
 /// An alias of [`ArchiveFault`], kept because an earlier release used this name.
 pub use ArchiveFault as Fault;
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{FileEvent as Piece, MemberEvent as Member};

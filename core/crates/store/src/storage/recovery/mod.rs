@@ -43,13 +43,13 @@ pub use super::disk::INITIALIZE;
 use super::disk::ReadFiles;
 use super::jute::LENGTH_MAX;
 use super::op::FileOp;
-use super::report::{Refusal, Report};
+use super::report::{Report, StartRefusal};
 use super::scan::LastLog;
 use super::snapshot::ReadRules;
 use crate::model::{Record, Zxid};
 use crate::tree::{Database, TreeRules};
 
-pub use recovering::{Progress, Recovering};
+pub use recovering::{Recovering, RecoveryProgress};
 
 /// Which gaps (missing transactions) in the log make a server refuse to start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -153,7 +153,7 @@ pub struct Recovery {
     /// What happened, in order.
     pub report: Report,
     /// The database, or why there is none.
-    pub outcome: Result<Database, Refusal>,
+    pub outcome: Result<Database, StartRefusal>,
     /// Zxid of the last record that was replayed.
     pub last_logged: Option<Zxid>,
     /// The last records that were replayed, oldest first. They become the server's initial in-memory committed log.
@@ -170,3 +170,7 @@ pub fn recover(disk: &impl ReadFiles, options: &RecoverOptions) -> Recovery {
     while !work.advance(u64::MAX) {}
     work.finish()
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::RecoveryProgress as Progress;

@@ -9,7 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::replay::{Books, Replay};
+use super::replay::{Books, LogReplay};
 use super::{INITIALIZE, RecoverOptions, Recovery};
 use crate::base::Gather;
 use crate::model::Zxid;
@@ -19,7 +19,7 @@ use crate::storage::disk::ReadFiles;
 use crate::storage::jute::LENGTH_MAX;
 use crate::storage::op::{FileName, FileOp};
 use crate::storage::purge;
-use crate::storage::report::{Finding, Refusal};
+use crate::storage::report::{Finding, StartRefusal};
 use crate::storage::scan;
 use crate::storage::snapshot::{self, LoadedSnapshot, SnapshotReader};
 use crate::tree::Database;
@@ -29,7 +29,7 @@ const CANDIDATES_MAX: usize = 100;
 
 /// The progress of a recovery, in bytes read from files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Progress {
+pub struct RecoveryProgress {
     pub done: u64,
     /// The estimated number of bytes left.
     pub left: u64,
@@ -37,13 +37,13 @@ pub struct Progress {
 
 /// A recovery that is under way. It holds the files as they were when it began.
 pub struct Recovering {
-    files: Held,
+    files: ListedFiles,
     options: RecoverOptions,
     /// Snapshots that are still to be tried, the newest last.
     candidates: Vec<(Zxid, FileName)>,
     /// The state loaded so far from snapshots that proved corrupt.
     leftover: Option<Database>,
-    stage: Stage,
+    stage: RecoveryPhase,
     /// The chosen snapshot, and the last zxid whose effects it may contain.
     chosen: Option<(FileName, Zxid)>,
     /// The bytes read in earlier stages, including those of rejected snapshots.
@@ -52,12 +52,12 @@ pub struct Recovering {
 }
 
 /// The files of the disk, and the order in which the disk listed them.
-struct Held {
+struct ListedFiles {
     names: Vec<FileName>,
     files: BTreeMap<FileName, Content>,
 }
 
-impl ReadFiles for Held {
+impl ReadFiles for ListedFiles {
     fn names(&self) -> Vec<FileName> {
         self.names.clone()
     }
@@ -67,10 +67,10 @@ impl ReadFiles for Held {
     }
 }
 
-enum Stage {
+enum RecoveryPhase {
     Choosing,
     Loading(Box<SnapshotReader>),
-    Replaying(Box<Replay>),
+    Replaying(Box<LogReplay>),
     Done,
 }
 
@@ -83,16 +83,16 @@ impl Recovering {
             .filter_map(|name| Some((name.clone(), disk.content(name)?.clone())))
             .gather();
         let mut work = Self {
-            files: Held { names, files },
+            files: ListedFiles { names, files },
             options: *options,
             candidates: Vec::new(),
             leftover: None,
-            stage: Stage::Choosing,
+            stage: RecoveryPhase::Choosing,
             chosen: None,
             given_up: 0,
             recovery: Recovery {
                 report: Vec::new(),
-                outcome: Err(Refusal::NoUsableSnapshot),
+                outcome: Err(StartRefusal::NoUsableSnapshot),
                 last_logged: None,
                 window: Default::default(),
                 ops: Vec::new(),
@@ -107,29 +107,29 @@ impl Recovering {
     pub fn advance(&mut self, bytes: u64) -> bool {
         let until = self.progress().done.saturating_add(bytes);
         loop {
-            self.stage = match std::mem::replace(&mut self.stage, Stage::Done) {
-                Stage::Choosing => self.choose(),
-                Stage::Loading(reader) => self.load(reader, bytes),
-                Stage::Replaying(replay) => self.replay(replay, until),
-                Stage::Done => return true,
+            self.stage = match std::mem::replace(&mut self.stage, RecoveryPhase::Done) {
+                RecoveryPhase::Choosing => self.choose(),
+                RecoveryPhase::Loading(reader) => self.load(reader, bytes),
+                RecoveryPhase::Replaying(replay) => self.replay(replay, until),
+                RecoveryPhase::Done => return true,
             };
             if self.progress().done >= until {
-                return matches!(self.stage, Stage::Done);
+                return matches!(self.stage, RecoveryPhase::Done);
             }
         }
     }
 
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> RecoveryProgress {
         let (done, left) = match &self.stage {
-            Stage::Choosing | Stage::Done => (0, 0),
-            Stage::Loading(reader) => {
+            RecoveryPhase::Choosing | RecoveryPhase::Done => (0, 0),
+            RecoveryPhase::Loading(reader) => {
                 let (done, all) = reader.progress();
                 let log = scan::records(&self.files, self.next_zxid(reader), self.options.last_log);
                 (done, all - done + log.bytes_left())
             }
-            Stage::Replaying(replay) => (replay.log.bytes_done(), replay.log.bytes_left()),
+            RecoveryPhase::Replaying(replay) => (replay.log.bytes_done(), replay.log.bytes_left()),
         };
-        Progress {
+        RecoveryProgress {
             done: self.given_up + done,
             left,
         }
@@ -173,30 +173,30 @@ impl Recovering {
     }
 
     /// Opens the next snapshot.
-    fn choose(&mut self) -> Stage {
+    fn choose(&mut self) -> RecoveryPhase {
         let Some((zxid, file)) = self.candidates.pop() else {
-            return self.refuse(Refusal::NoUsableSnapshot);
+            return self.refuse(StartRefusal::NoUsableSnapshot);
         };
         if self.options.until.is_some_and(|until| zxid > until) {
             self.recovery.report.push(Finding::SnapshotTooNew { file });
-            return Stage::Choosing;
+            return RecoveryPhase::Choosing;
         }
         let content = self.files.files[&file].clone();
         match SnapshotReader::open(file, content, self.options.read_rules()) {
-            Ok(reader) => Stage::Loading(Box::new(reader)),
+            Ok(reader) => RecoveryPhase::Loading(Box::new(reader)),
             Err(corrupt) => self.pass_over(corrupt),
         }
     }
 
-    fn load(&mut self, mut reader: Box<SnapshotReader>, bytes: u64) -> Stage {
+    fn load(&mut self, mut reader: Box<SnapshotReader>, bytes: u64) -> RecoveryPhase {
         match reader.advance(bytes) {
-            Ok(false) => Stage::Loading(reader),
+            Ok(false) => RecoveryPhase::Loading(reader),
             Ok(true) => self.start_replay(*reader),
             Err(corrupt) => {
                 self.given_up += reader.progress().0;
                 let survives = self.options.corrupt_snapshot_leaves_traces;
                 if survives && matches!(corrupt.why, Why::Null | Why::Number(_) | Why::Owner(_)) {
-                    return self.refuse(Refusal::Corrupt(corrupt));
+                    return self.refuse(StartRefusal::Corrupt(corrupt));
                 }
                 if survives {
                     let mut read = reader.database().clone();
@@ -208,13 +208,13 @@ impl Recovering {
         }
     }
 
-    fn pass_over(&mut self, corrupt: Corrupt) -> Stage {
+    fn pass_over(&mut self, corrupt: Corrupt) -> RecoveryPhase {
         let finding = Finding::SnapshotCorrupt(corrupt);
         self.recovery.report.push(finding);
-        Stage::Choosing
+        RecoveryPhase::Choosing
     }
 
-    fn start_replay(&mut self, reader: SnapshotReader) -> Stage {
+    fn start_replay(&mut self, reader: SnapshotReader) -> RecoveryPhase {
         let (file, zxid) = (reader.name().clone(), reader.database().last_zxid);
         self.given_up += reader.progress().0;
         let longest = reader.longest();
@@ -249,15 +249,15 @@ impl Recovering {
         db.tree.keep_leftovers_of(&leftover.tree);
     }
 
-    fn replay_from(&mut self, loaded: LoadedSnapshot) -> Stage {
+    fn replay_from(&mut self, loaded: LoadedSnapshot) -> RecoveryPhase {
         let from = loaded.database.last_zxid.next();
         let log = scan::records(&self.files, from, self.options.last_log);
         let log = log.accepting(self.options.longest);
-        let replay = Replay::new(loaded, log, &mut self.recovery.report);
-        Stage::Replaying(Box::new(replay))
+        let replay = LogReplay::new(loaded, log, &mut self.recovery.report);
+        RecoveryPhase::Replaying(Box::new(replay))
     }
 
-    fn without_snapshot(&mut self, marker: bool) -> Stage {
+    fn without_snapshot(&mut self, marker: bool) -> RecoveryPhase {
         let fresh = LoadedSnapshot {
             database: Database::new(),
             digest: None,
@@ -265,7 +265,7 @@ impl Recovering {
         };
         if !scan::log_files(&self.files).is_empty() {
             if !self.options.trust_empty {
-                return self.refuse(Refusal::NoSnapshot);
+                return self.refuse(StartRefusal::NoSnapshot);
             }
             self.recovery.report.push(Finding::LogsWithoutSnapshot);
             return self.replay_from(fresh);
@@ -279,10 +279,10 @@ impl Recovering {
             db.last_zxid = Zxid::UNTRUSTED;
         }
         self.recovery.outcome = Ok(db);
-        Stage::Done
+        RecoveryPhase::Done
     }
 
-    fn replay(&mut self, mut replay: Box<Replay>, until: u64) -> Stage {
+    fn replay(&mut self, mut replay: Box<LogReplay>, until: u64) -> RecoveryPhase {
         let mut books = Books {
             report: &mut self.recovery.report,
             ops: &mut self.recovery.ops,
@@ -298,12 +298,12 @@ impl Recovering {
                 }
             }
         }
-        Stage::Replaying(replay)
+        RecoveryPhase::Replaying(replay)
     }
 
     /// Accepts the replayed database, unless the log did not make the snapshot consistent. That
     /// happens if the log ends too early, or was truncated and continues with a different history.
-    fn end_replay(&mut self, replay: Replay) -> Stage {
+    fn end_replay(&mut self, replay: LogReplay) -> RecoveryPhase {
         let log_ends = replay.missed.unwrap_or(replay.db.last_zxid);
         let options = &self.options;
         if let Some((file, seen)) = self.chosen.take() {
@@ -316,17 +316,17 @@ impl Recovering {
                     seen,
                     log_ends,
                 });
-                return Stage::Choosing;
+                return RecoveryPhase::Choosing;
             }
         }
         self.recovery.last_logged = replay.last_logged;
         self.recovery.window = replay.window;
         self.recovery.outcome = Ok(replay.db);
-        Stage::Done
+        RecoveryPhase::Done
     }
 
-    fn refuse(&mut self, refusal: Refusal) -> Stage {
+    fn refuse(&mut self, refusal: StartRefusal) -> RecoveryPhase {
         self.recovery.outcome = Err(refusal);
-        Stage::Done
+        RecoveryPhase::Done
     }
 }

@@ -8,13 +8,13 @@ use crate::model::{Record, Zxid};
 use crate::storage::jute::LENGTH_MAX;
 use crate::storage::log_reader::{Found, StopWhy};
 use crate::storage::op::{FileName, FileOp};
-use crate::storage::report::{Finding, Misplaced, Refusal, Report};
+use crate::storage::report::{Finding, Misplaced, Report, StartRefusal};
 use crate::storage::scan::LogScan;
 use crate::storage::snapshot::LoadedSnapshot;
 use crate::tree::{Database, is_poison};
 
 /// A replay in progress.
-pub(super) struct Replay {
+pub(super) struct LogReplay {
     pub(super) db: Database,
     pub(super) log: LogScan,
     /// The most recently replayed records, oldest first.
@@ -28,7 +28,7 @@ pub(super) struct Replay {
     pub(super) missed: Option<Zxid>,
     /// The highest zxid applied so far.
     last: Zxid,
-    run: Option<Run>,
+    run: Option<AppliedRecords>,
     replayed: bool,
     /// The number of log files whose end has already been added to the report.
     stops: usize,
@@ -37,7 +37,7 @@ pub(super) struct Replay {
 }
 
 /// A series of consecutive records that were applied from one file. It becomes one entry in the recovery report.
-struct Run {
+struct AppliedRecords {
     file: FileName,
     first: Zxid,
     last: Zxid,
@@ -50,7 +50,7 @@ pub(super) struct Books<'a> {
     pub(super) ops: &'a mut Vec<FileOp>,
 }
 
-impl Replay {
+impl LogReplay {
     pub(super) fn new(loaded: LoadedSnapshot, log: LogScan, report: &mut Report) -> Self {
         let from = loaded.database.last_zxid;
         let mut replay = Self {
@@ -77,7 +77,7 @@ impl Replay {
         &mut self,
         options: &RecoverOptions,
         books: &mut Books<'_>,
-    ) -> Result<bool, Refusal> {
+    ) -> Result<bool, StartRefusal> {
         // Do not read past the target transaction, because damage there does not matter.
         if options.until.is_some_and(|until| self.last >= until) {
             self.end(books.report);
@@ -91,7 +91,7 @@ impl Replay {
         };
         let found = found.map_err(|corrupt| {
             self.end_run(books.report);
-            Refusal::Corrupt(corrupt)
+            StartRefusal::Corrupt(corrupt)
         })?;
         self.measure(&found);
         let zxid = found.record.zxid();
@@ -104,7 +104,7 @@ impl Replay {
             && self.apply(&found, options, books.report);
         if !applied {
             self.end_run(books.report);
-            return Err(Refusal::Poison(zxid));
+            return Err(StartRefusal::Poison(zxid));
         }
         self.last_logged = Some(zxid);
         self.remember(found.record, options.window);
@@ -125,7 +125,7 @@ impl Replay {
         &mut self,
         options: &RecoverOptions,
         books: &mut Books<'_>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), StartRefusal> {
         while let Some(stop) = self.log.stops().get(self.stops).cloned() {
             self.stops += 1;
             self.end_run(books.report);
@@ -137,7 +137,7 @@ impl Replay {
             }
             let damaged = stop.hides.is_some() || stop.why == StopWhy::Short;
             if damaged && options.gaps == GapRule::Any {
-                return Err(Refusal::Damaged(stop));
+                return Err(StartRefusal::Damaged(stop));
             }
         }
         Ok(())
@@ -148,7 +148,7 @@ impl Replay {
         found: &Found,
         rule: GapRule,
         report: &mut Report,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), StartRefusal> {
         let (after, zxid) = (self.last, found.record.zxid());
         if zxid.follows(after) || zxid == after {
             return Ok(());
@@ -163,7 +163,7 @@ impl Replay {
         if zxid < after {
             report.push(Finding::Disorder(misplaced.clone()));
             return match rule {
-                GapRule::Any => Err(Refusal::Disorder(misplaced)),
+                GapRule::Any => Err(StartRefusal::Disorder(misplaced)),
                 GapRule::Ignore | GapRule::Inner => Ok(()),
             };
         }
@@ -175,7 +175,7 @@ impl Replay {
             GapRule::Any => true,
         };
         if fatal {
-            return Err(Refusal::Gap(misplaced));
+            return Err(StartRefusal::Gap(misplaced));
         }
         Ok(())
     }
@@ -196,7 +196,7 @@ impl Replay {
             }
             _ => {
                 self.end_run(report);
-                self.run = Some(Run {
+                self.run = Some(AppliedRecords {
                     file: found.file.clone(),
                     first: zxid,
                     last: zxid,

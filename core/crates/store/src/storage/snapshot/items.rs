@@ -14,13 +14,13 @@
 
 use std::sync::Arc;
 
-use super::source::{Packing, Source};
+use super::source::{Packing, SnapshotInput};
 use super::{DIGEST_VERSION, MAGIC};
 use crate::base::SessionId;
 use crate::model::{Acl, Zxid};
 use crate::storage::content::Content;
 use crate::storage::corrupt::{Corrupt, Why};
-use crate::storage::fields::{Field, Name, Named};
+use crate::storage::fields::{Field, FieldReader, Name};
 use crate::storage::jute::Writer;
 use crate::tree::{AclId, NodeStat, Znode};
 
@@ -70,9 +70,9 @@ pub enum Digest {
 
 /// The items of a file, one after another.
 pub struct Items {
-    source: Source,
+    source: SnapshotInput,
     last_processed: bool,
-    next: Next,
+    next: NextItem,
 }
 
 /// A position between two items, from which reading can resume.
@@ -80,19 +80,19 @@ pub struct Items {
 pub struct ItemCursor {
     at: u64,
     sum: u32,
-    next: Next,
+    next: NextItem,
 }
 
 /// The kind of item that comes next in the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Next {
+enum NextItem {
     Head,
     Sessions,
     Session(i32),
     Lists,
     List(i32),
     Node,
-    Seal(Behind),
+    Seal(SectionAfterSeal),
     Digest,
     LastProcessed,
     Nothing,
@@ -100,7 +100,7 @@ enum Next {
 
 /// The section that follows a checksum (seal) in the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Behind {
+enum SectionAfterSeal {
     Digest,
     LastProcessed,
     Nothing,
@@ -117,16 +117,16 @@ impl Items {
     /// Opens a file. Unless `last_processed` is set, everything after the digest section and its checksum is ignored.
     pub fn open(packing: Packing, content: Content, last_processed: bool) -> Result<Self, Corrupt> {
         Ok(Self {
-            source: Source::open(packing, content)?,
+            source: SnapshotInput::open(packing, content)?,
             last_processed,
-            next: Next::Head,
+            next: NextItem::Head,
         })
     }
 
     /// Resumes reading an uncompressed file at `place`, and records the fields that are read.
     pub fn resume(content: Content, place: ItemCursor) -> Self {
         Self {
-            source: Source::resume(content, place.at, place.sum),
+            source: SnapshotInput::resume(content, place.at, place.sum),
             last_processed: true,
             next: place.next,
         }
@@ -159,34 +159,34 @@ impl Items {
     /// Reads the next item, or returns `None` after the last one.
     pub fn next_item(&mut self) -> Result<Option<Item>, Corrupt> {
         let (item, next) = match self.next {
-            Next::Head => (self.source.value(head)?, Next::Sessions),
-            Next::Sessions => {
+            NextItem::Head => (self.source.value(head)?, NextItem::Sessions),
+            NextItem::Sessions => {
                 let count = self.source.value(|r| r.int(Name::Sessions))?;
                 (Item::Sessions(count), after_sessions(count))
             }
-            Next::Session(left) => (self.source.value(session)?, after_sessions(left - 1)),
-            Next::Lists => {
+            NextItem::Session(left) => (self.source.value(session)?, after_sessions(left - 1)),
+            NextItem::Lists => {
                 let count = self.source.value(|r| r.int(Name::Lists))?;
                 (Item::Lists(count), after_lists(count))
             }
-            Next::List(left) => (self.source.value(list)?, after_lists(left - 1)),
-            Next::Node => match self.source.value(node)? {
-                Item::End => (Item::End, Next::Seal(Behind::Digest)),
-                node => (node, Next::Node),
+            NextItem::List(left) => (self.source.value(list)?, after_lists(left - 1)),
+            NextItem::Node => match self.source.value(node)? {
+                Item::End => (Item::End, NextItem::Seal(SectionAfterSeal::Digest)),
+                node => (node, NextItem::Node),
             },
-            Next::Seal(behind) => (self.seal()?, after_seal(behind, self.last_processed)),
-            Next::Digest => match self.section(digest)? {
-                Some(digest) => (digest, Next::Seal(Behind::LastProcessed)),
+            NextItem::Seal(behind) => (self.seal()?, after_seal(behind, self.last_processed)),
+            NextItem::Digest => match self.section(digest)? {
+                Some(digest) => (digest, NextItem::Seal(SectionAfterSeal::LastProcessed)),
                 None => return Ok(None),
             },
-            Next::LastProcessed => match self.section(|r| r.long(Name::Zxid))? {
+            NextItem::LastProcessed => match self.section(|r| r.long(Name::Zxid))? {
                 Some(zxid) => {
                     let item = Item::LastProcessed(Zxid(zxid));
-                    (item, Next::Seal(Behind::Nothing))
+                    (item, NextItem::Seal(SectionAfterSeal::Nothing))
                 }
                 None => return Ok(None),
             },
-            Next::Nothing => return Ok(None),
+            NextItem::Nothing => return Ok(None),
         };
         self.next = next;
         Ok(Some(item))
@@ -196,11 +196,11 @@ impl Items {
     /// absent.
     fn section<T>(
         &mut self,
-        read: impl Fn(&mut Named<'_, '_>) -> Result<T, Corrupt>,
+        read: impl Fn(&mut FieldReader<'_, '_>) -> Result<T, Corrupt>,
     ) -> Result<Option<T>, Corrupt> {
         match self.source.value(read) {
             Err(end) if end.why == Why::End => {
-                self.next = Next::Nothing;
+                self.next = NextItem::Nothing;
                 Ok(None)
             }
             read => read.map(Some),
@@ -274,31 +274,31 @@ pub(super) fn write_node(w: &mut Writer, path: &str, node: &Znode) {
     w.long(s.ephemeral_owner).long(s.pzxid.0);
 }
 
-const fn after_sessions(left: i32) -> Next {
+const fn after_sessions(left: i32) -> NextItem {
     if left > 0 {
-        Next::Session(left)
+        NextItem::Session(left)
     } else {
-        Next::Lists
+        NextItem::Lists
     }
 }
 
-const fn after_lists(left: i32) -> Next {
+const fn after_lists(left: i32) -> NextItem {
     if left > 0 {
-        Next::List(left)
+        NextItem::List(left)
     } else {
-        Next::Node
+        NextItem::Node
     }
 }
 
-const fn after_seal(behind: Behind, last_processed: bool) -> Next {
+const fn after_seal(behind: SectionAfterSeal, last_processed: bool) -> NextItem {
     match behind {
-        Behind::Digest => Next::Digest,
-        Behind::LastProcessed if last_processed => Next::LastProcessed,
-        Behind::LastProcessed | Behind::Nothing => Next::Nothing,
+        SectionAfterSeal::Digest => NextItem::Digest,
+        SectionAfterSeal::LastProcessed if last_processed => NextItem::LastProcessed,
+        SectionAfterSeal::LastProcessed | SectionAfterSeal::Nothing => NextItem::Nothing,
     }
 }
 
-fn head(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
+fn head(r: &mut FieldReader<'_, '_>) -> Result<Item, Corrupt> {
     let magic = *r
         .take(Name::Magic, 4)?
         .first_chunk()
@@ -312,13 +312,13 @@ fn head(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
     })
 }
 
-pub(super) fn session(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
+pub(super) fn session(r: &mut FieldReader<'_, '_>) -> Result<Item, Corrupt> {
     let session = SessionId(r.long(Name::Session)?);
     Ok(Item::Session(session, r.int(Name::Timeout)?))
 }
 
 /// Reads an ACL with its id. A null list is an error, as in every ZooKeeper release.
-pub(super) fn list(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
+pub(super) fn list(r: &mut FieldReader<'_, '_>) -> Result<Item, Corrupt> {
     let id = AclId(r.long(Name::AclId)?);
     if r.here().int()? == -1 {
         return Err(r.refuse(Why::Null));
@@ -327,7 +327,7 @@ pub(super) fn list(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
 }
 
 /// Reads a znode, or the marker that follows the last znode.
-pub(super) fn node(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
+pub(super) fn node(r: &mut FieldReader<'_, '_>) -> Result<Item, Corrupt> {
     let path = r.string(Name::Path)?;
     if path == "/" {
         return Ok(Item::End);
@@ -337,7 +337,7 @@ pub(super) fn node(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
     Ok(Item::Node(path, Znode::new(data, acl, stat(r)?)))
 }
 
-fn digest(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
+fn digest(r: &mut FieldReader<'_, '_>) -> Result<Item, Corrupt> {
     let (zxid, version) = (Zxid(r.long(Name::Zxid)?), r.int(Name::Format)?);
     let digest = if version < DIGEST_VERSION {
         let start = r.here();
@@ -357,7 +357,7 @@ fn digest(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
     })
 }
 
-fn stat(r: &mut Named<'_, '_>) -> Result<NodeStat, Corrupt> {
+fn stat(r: &mut FieldReader<'_, '_>) -> Result<NodeStat, Corrupt> {
     Ok(NodeStat {
         czxid: Zxid(r.long(Name::Czxid)?),
         mzxid: Zxid(r.long(Name::Mzxid)?),

@@ -30,7 +30,7 @@ use super::codec::DIGEST_VERSION;
 use super::jute::Writer;
 use super::op::{DiskStep, FileName, FileOp, SyncTarget};
 use super::scan::zxid_in_name;
-use super::walk::Walk;
+use super::walk::TreeWalk;
 use crate::model::Zxid;
 use crate::tree::Database;
 
@@ -87,7 +87,7 @@ pub struct SnapshotWriter {
     file: FileName,
     zxid: Zxid,
     policy: SnapshotPolicy,
-    walk: Walk,
+    walk: TreeWalk,
     offset: u64,
     checksum: u32,
     done: bool,
@@ -130,7 +130,7 @@ impl SnapshotWriter {
             file,
             zxid: db.last_zxid,
             policy,
-            walk: Walk::new(),
+            walk: TreeWalk::new(),
             offset: 0,
             checksum: Adler32::new().finish(),
             done: false,
@@ -268,7 +268,7 @@ pub fn whole(db: &Database) -> Vec<u8> {
 pub fn stream(db: &Database) -> Vec<u8> {
     let mut w = Writer::new();
     write_tables(&mut w, db);
-    Walk::new().visit(&db.tree, usize::MAX, |path, node| {
+    TreeWalk::new().visit(&db.tree, usize::MAX, |path, node| {
         items::write_node(&mut w, path, node);
     });
     w.string("/");

@@ -9,7 +9,7 @@ use super::{DIGEST_VERSION, LoadedSnapshot, zxid_of};
 use crate::model::Zxid;
 use crate::storage::content::Content;
 use crate::storage::corrupt::{Corrupt, Why};
-use crate::storage::fields::{Name, Named};
+use crate::storage::fields::{FieldReader, Name};
 use crate::storage::op::FileName;
 use crate::tree::{Database, NodeOwner, TreeRules, Znode};
 
@@ -165,10 +165,10 @@ pub fn read(
 /// Builds a database from the tree that a leader sends in a SNAP synchronization, with `zxid` as its last zxid. Extended
 /// node types (such as TTL nodes) are not validated, since the leader has already loaded them.
 pub fn read_stream(bytes: &[u8], zxid: Zxid, rules: TreeRules) -> Result<Database, Corrupt> {
-    let mut r = Named::new(bytes);
+    let mut r = FieldReader::new(bytes);
     let mut db = Database::empty();
     db.last_zxid = zxid;
-    let put = |db: &mut Database, r: &Named<'_, '_>, item| {
+    let put = |db: &mut Database, r: &FieldReader<'_, '_>, item| {
         put(db, item, false).map_err(|why| r.refuse(why))
     };
     for _ in 0..r.int(Name::Sessions)? {

@@ -13,7 +13,7 @@ use simd_adler32::Adler32;
 use super::unpack::{Gunzip, SNAPPY_HEADER, unpack_block};
 use crate::storage::content::Content;
 use crate::storage::corrupt::{Corrupt, Why};
-use crate::storage::fields::{Field, Named, Notes};
+use crate::storage::fields::{Field, FieldReader, RecordedFields};
 use crate::storage::jute::LENGTH_MAX;
 
 /// The minimum number of bytes decompressed at once.
@@ -67,7 +67,7 @@ impl Packing {
 }
 
 /// Reads values from the decompressed bytes of a snapshot.
-pub(super) struct Source {
+pub(super) struct SnapshotInput {
     bytes: Bytes,
     /// Buffered decompressed bytes. The first `taken` of them have been consumed.
     window: Vec<u8>,
@@ -82,7 +82,7 @@ pub(super) struct Source {
     /// How many bytes of `window` are included in `sum`.
     summed: usize,
     /// The fields of the last value, if they are being recorded.
-    notes: Option<Notes>,
+    notes: Option<RecordedFields>,
 }
 
 enum Bytes {
@@ -123,7 +123,7 @@ fn may_go_on(why: &Why) -> bool {
     }
 }
 
-impl Source {
+impl SnapshotInput {
     pub(super) fn open(packing: Packing, content: Content) -> Result<Self, Corrupt> {
         let mut cursor = Cursor { content, at: 0 };
         let bytes = match packing {
@@ -161,13 +161,15 @@ impl Source {
             failed: None,
             sum: Adler32::from_checksum(sum),
             summed: 0,
-            notes: Some(Notes::default()),
+            notes: Some(RecordedFields::default()),
         }
     }
 
     /// The fields of the last value, or of as much of it as could be read.
     pub(super) fn into_fields(self) -> Vec<Field> {
-        self.notes.map(Notes::into_fields).unwrap_or_default()
+        self.notes
+            .map(RecordedFields::into_fields)
+            .unwrap_or_default()
     }
 
     /// How many bytes of the file have been read, before decompression.
@@ -193,15 +195,15 @@ impl Source {
     /// Reads one value. If the input ends inside it, this consumes nothing and returns an error.
     pub(super) fn value<T>(
         &mut self,
-        read: impl Fn(&mut Named<'_, '_>) -> Result<T, Corrupt>,
+        read: impl Fn(&mut FieldReader<'_, '_>) -> Result<T, Corrupt>,
     ) -> Result<T, Corrupt> {
         loop {
             let base = self.position();
             if let Some(notes) = &mut self.notes {
-                *notes = Notes::from(base);
+                *notes = RecordedFields::from(base);
             }
             let window = &self.window[self.taken..];
-            let mut reader = Named::noting(window, base, self.notes.as_mut());
+            let mut reader = FieldReader::noting(window, base, self.notes.as_mut());
             match read(&mut reader) {
                 Ok(value) => {
                     self.taken += reader.position();

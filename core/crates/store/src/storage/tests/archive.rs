@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::super::content::Content;
 use crate::storage::data_dir::archive::{
-    ArchiveFault, Archiving, BadArchive, Member, Piece, Unpacking,
+    ArchiveFault, Archiving, BadArchive, FileEvent, MemberEvent, Unpacking,
 };
 
 type Files = BTreeMap<String, Content>;
@@ -40,12 +40,12 @@ fn read(bytes: &[u8], piece: usize) -> Result<Files, BadArchive> {
     let mut open = String::new();
     for bytes in bytes.chunks(piece) {
         unpacking.push(bytes, &mut |piece| match piece {
-            Piece::File { path, len } => {
+            FileEvent::File { path, len } => {
                 assert!(len < 1 << 40, "a length that nobody wrote");
                 open = path.to_owned();
                 files.insert(open.clone(), Content::default());
             }
-            Piece::Bytes { offset, bytes } => {
+            FileEvent::Bytes { offset, bytes } => {
                 let file = files.get_mut(&open).expect("a file began before its bytes");
                 assert_eq!(file.len(), offset);
                 file.write(offset, bytes);
@@ -177,17 +177,17 @@ fn properties(all: &[String]) -> Vec<u8> {
 fn members(bytes: &[u8], piece: usize) -> Result<(Files, Vec<String>), ArchiveFault> {
     let (mut unpacking, mut files, mut others) = (Unpacking::new(), Files::new(), Vec::new());
     let mut open = String::new();
-    let mut see = |member: Member<'_>| match member {
-        Member::Piece(Piece::File { path, len }) => {
+    let mut see = |member: MemberEvent<'_>| match member {
+        MemberEvent::Piece(FileEvent::File { path, len }) => {
             open = path.to_owned();
             files.entry(open.clone()).or_default().set_len(len);
         }
-        Member::Piece(Piece::Bytes { offset, bytes }) => {
+        MemberEvent::Piece(FileEvent::Bytes { offset, bytes }) => {
             files.entry(open.clone()).or_default().write(offset, bytes);
         }
-        Member::HardLink { path, target } => others.push(format!("{path} = {target}")),
-        Member::Special { path } => others.push(path.to_owned()),
-        Member::AfterEnd => others.push("more".to_owned()),
+        MemberEvent::HardLink { path, target } => others.push(format!("{path} = {target}")),
+        MemberEvent::Special { path } => others.push(path.to_owned()),
+        MemberEvent::AfterEnd => others.push("more".to_owned()),
     };
     let mut pieces = bytes.chunks(piece);
     let read = pieces.try_for_each(|bytes| unpacking.push_members(bytes, &mut see));

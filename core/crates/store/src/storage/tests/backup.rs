@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::{Server, apply, put, zxid};
 use crate::model::{Epoch, Request, Zxid};
 use crate::storage::backup::{
-    Broken, CannotResume, CopyOrder, FilePart, Heading, Keep, Link, Links, Manifest, NotRestorable,
-    NotThere, Point, Restoring, SourceFault, Standing, State, Step, Stopped, Store, Tail, Taking,
-    TrialResult, Verifying, Warning, Way,
+    BackupTail, BrokenReason, CannotResume, CopyOrder, CopyResult, FilePart, FoundInstead, Heading,
+    KeepSessions, Link, Links, Manifest, ManifestState, NotRestorable, NotThere, RestorePoint,
+    Restoring, SourceFault, Stopped, Store, Taking, TrialResult, Verifying, Warning, Way,
 };
 use crate::storage::scan::{self, CutRule};
 use crate::storage::snapshot::{SnapshotPolicy, SnapshotWriter};
@@ -32,13 +32,13 @@ const SNAPSHOT_FIRST: Way = Way::Copy(CopyOrder::SnapshotFirst);
 
 fn finish(mut taking: Taking, disk: &Disk) -> Result<Link<Files>, Stopped> {
     let mut files = Files::new();
-    while taking.advance(disk, &mut files, 50)? != Step::Whole {}
+    while taking.advance(disk, &mut files, 50)? != CopyResult::Whole {}
     let manifest = taking.manifest(9);
     Ok(Link { manifest, files })
 }
 
 fn finish_into(taking: &mut Taking, disk: &Disk, store: &mut impl Store) {
-    while taking.advance(disk, store, 100).expect("nothing is wrong") != Step::Whole {}
+    while taking.advance(disk, store, 100).expect("nothing is wrong") != CopyResult::Whole {}
 }
 
 fn full(id: &str, disk: &Disk) -> Link<Files> {
@@ -55,7 +55,11 @@ fn verify(links: &[Link<Files>]) -> TrialResult {
     work.verdict().expect("it is done").clone()
 }
 
-fn restore(links: &Links<Files>, point: Point, keep: Keep) -> Result<Files, NotThere> {
+fn restore(
+    links: &Links<Files>,
+    point: RestorePoint,
+    keep: KeepSessions,
+) -> Result<Files, NotThere> {
     let mut work = Restoring::new(links.clone(), point, keep, None);
     let mut files = Files::new();
     while !work.advance(&mut files, 100)? {}
@@ -101,7 +105,7 @@ fn a_full_backup_holds_the_snapshot_and_the_log_that_repairs_it() {
     assert_eq!((base.zxid, base.fuzzy_to), (zxid(6), Some(zxid(7))));
     assert_eq!(
         (manifest.zxid(), manifest.tail),
-        (zxid(11), Tail::MayBeUncommitted)
+        (zxid(11), BackupTail::MayBeUncommitted)
     );
     assert_eq!((manifest.started_ms, manifest.taken_ms), (5, 9));
     // Preallocated zeros are not copied.
@@ -123,7 +127,8 @@ fn a_chain_is_restored_to_any_point_with_a_higher_epoch() {
         links.push(more(&format!("i{n}"), parent, &server.disk).expect("it goes on"));
     }
     assert!(links[1].manifest.files[0].from > 0);
-    let files = restore(&links, Point::Zxid(zxid(13)), Keep::Sessions).expect("in the range");
+    let files = restore(&links, RestorePoint::Zxid(zxid(13)), KeepSessions::Sessions)
+        .expect("in the range");
     let names: Vec<&str> = files.keys().map(|name| &**name).collect();
     assert_eq!(
         names,
@@ -134,18 +139,19 @@ fn a_chain_is_restored_to_any_point_with_a_higher_epoch() {
         .outcome
         .expect("it starts");
     assert_eq!((db.last_zxid, db.sessions.size()), (zxid(13), 1));
-    let files = restore(&links, Point::End, Keep::NoSessions).expect("it covers its end");
+    let files =
+        restore(&links, RestorePoint::End, KeepSessions::NoSessions).expect("it covers its end");
     let db = recover(&files, &RecoverOptions::V3_9_4)
         .outcome
         .expect("it starts");
     assert_eq!(db.tree.difference(&server.db.tree), None);
     assert_eq!((db.last_zxid, db.sessions.size()), (zxid(17), 0));
-    let before = restore(&links, Point::Zxid(zxid(6)), Keep::Sessions);
+    let before = restore(&links, RestorePoint::Zxid(zxid(6)), KeepSessions::Sessions);
     assert_eq!(
         before.expect_err("the backup begins later"),
         NotThere::Before { first: zxid(7) }
     );
-    let behind = restore(&links, Point::Zxid(zxid(18)), Keep::Sessions);
+    let behind = restore(&links, RestorePoint::Zxid(zxid(18)), KeepSessions::Sessions);
     assert_eq!(
         behind.expect_err("the backup ends earlier"),
         NotThere::Behind { last: zxid(17) }
@@ -187,23 +193,23 @@ fn an_increment_needs_the_very_record_of_its_parent() {
     let mut server = server();
     let parent = full("b1", &server.disk).manifest;
     let broken = |disk: &Disk| match more("i1", &parent, disk) {
-        Err(Stopped::Broken(Broken::ChainBroken { found, .. })) => found,
+        Err(Stopped::Broken(BrokenReason::ChainBroken { found, .. })) => found,
         other => panic!("{other:?}"),
     };
     let mut purged = server.disk.clone();
     purged.delete("log.100000007");
-    assert_eq!(broken(&purged), Standing::NoFile);
+    assert_eq!(broken(&purged), FoundInstead::NoFile);
     let ops = scan::truncate_ops(&server.disk, zxid(10), CutRule::NothingBeyond);
     for op in ops.expect("it can be cut") {
         apply(&mut server.disk, &op);
     }
-    assert_eq!(broken(&server.disk), Standing::NoRecord);
+    assert_eq!(broken(&server.disk), FoundInstead::NoRecord);
     // Overwrite the record with a different one of the same length.
     let other = super::create_txn(99, "/b3");
     let frame = crate::storage::log_writer::frame(&other.payload);
     let at = parent.end().expect("it has a log").offset;
     super::write(&mut server.disk, "log.100000007", at, &frame);
-    assert_eq!(broken(&server.disk), Standing::Other(zxid(99)));
+    assert_eq!(broken(&server.disk), FoundInstead::Other(zxid(99)));
 }
 
 #[test]
@@ -242,7 +248,7 @@ fn a_file_that_vanishes_breaks_a_backup_and_a_full_vault_only_stops_it() {
     };
     assert_eq!(stopped, Stopped::Fault(SourceFault::Full));
     let state = taking.manifest(9).state;
-    assert!(matches!(state, State::Taking { done, all } if done < all));
+    assert!(matches!(state, ManifestState::Taking { done, all } if done < all));
     let links = vec![Link {
         manifest: taking.manifest(9),
         files: store.0.clone(),
@@ -277,9 +283,9 @@ fn a_file_that_vanishes_breaks_a_backup_and_a_full_vault_only_stops_it() {
     };
     assert_eq!(
         why,
-        Stopped::Broken(Broken::Vanished("log.100000001".into()))
+        Stopped::Broken(BrokenReason::Vanished("log.100000001".into()))
     );
-    assert!(matches!(racing.manifest(9).state, State::Broken(_)));
+    assert!(matches!(racing.manifest(9).state, ManifestState::Broken(_)));
 }
 
 #[test]
@@ -290,7 +296,7 @@ fn damage_in_the_source_is_no_end_of_the_log() {
     let taken = finish(Taking::full(heading("b1", SNAPSHOT_FIRST)), &disk);
     assert!(matches!(
         taken.map(|link| link.manifest),
-        Err(Stopped::Broken(Broken::Damaged { offset: 16, .. }))
+        Err(Stopped::Broken(BrokenReason::Damaged { offset: 16, .. }))
     ));
     // A torn record ends the log.
     let mut torn = server.disk.clone();
@@ -340,7 +346,8 @@ fn a_snapshot_without_its_digest_is_good_from_where_the_leader_says_so() {
     assert_eq!((range.first, range.last), (zxid(9), zxid(9)));
     let name = file.into();
     assert!(verdict.warnings.contains(&Warning::NoDigest { file: name }));
-    let files = restore(&vec![link], Point::End, Keep::Sessions).expect("it covers its end");
+    let files =
+        restore(&vec![link], RestorePoint::End, KeepSessions::Sessions).expect("it covers its end");
     let db = recover(&files, &RecoverOptions::V3_8_0).outcome;
     let db = db.expect("it starts");
     assert_eq!(db.tree.difference(&server.db.tree), None);
@@ -371,7 +378,7 @@ fn a_history_that_lost_the_end_of_an_epoch_is_refused_where_the_next_one_tells()
     assert_eq!(link.manifest.zxid(), next);
     let why = verify(std::slice::from_ref(&link)).restorable;
     assert_eq!(why, Err(NotRestorable::TxnDigest { zxid: next }));
-    assert!(restore(&vec![link], Point::End, Keep::Sessions).is_err());
+    assert!(restore(&vec![link], RestorePoint::End, KeepSessions::Sessions).is_err());
 }
 
 #[test]
@@ -388,7 +395,7 @@ fn an_increment_does_not_jump_over_what_came_as_a_snapshot() {
     let (after, found) = (zxid(11), zxid(20));
     assert_eq!(
         more("i1", &parent, &server.disk).map(drop),
-        Err(Stopped::Broken(Broken::Gap { file, after, found }))
+        Err(Stopped::Broken(BrokenReason::Gap { file, after, found }))
     );
     // A gap inside a log file also breaks an incremental backup. A full backup copies the file, and verification reports the
     // gap.
@@ -400,7 +407,7 @@ fn an_increment_does_not_jump_over_what_came_as_a_snapshot() {
     let gap = more("i2", &parent.manifest, &server.disk).map(drop);
     let (after, found) = (zxid(30), zxid(40));
     assert!(
-        matches!(&gap, Err(Stopped::Broken(Broken::Gap { after: a, found: f, .. })) if (*a, *f) == (after, found)),
+        matches!(&gap, Err(Stopped::Broken(BrokenReason::Gap { after: a, found: f, .. })) if (*a, *f) == (after, found)),
         "{gap:?}"
     );
 }
@@ -411,14 +418,17 @@ fn without_a_record_nothing_is_known_of_a_time_and_no_epoch_is_above_the_last() 
     server.disk.delete("log.100000001");
     put(&mut server.disk, "acceptedEpoch", b"2147483646");
     let links = vec![full("b1", &server.disk)];
-    let early = restore(&links, Point::BeforeTime(1), Keep::Sessions);
+    let early = restore(&links, RestorePoint::BeforeTime(1), KeepSessions::Sessions);
     assert_eq!(
         early.map_err(|why| why.to_string()).err().as_deref(),
         Some("No write in it has a time. Choose a zxid instead.")
     );
     let known = Epoch(2_147_483_646);
     let refused = NotThere::LastEpoch { known };
-    assert_eq!(restore(&links, Point::End, Keep::Sessions), Err(refused));
+    assert_eq!(
+        restore(&links, RestorePoint::End, KeepSessions::Sessions),
+        Err(refused)
+    );
 }
 
 #[test]

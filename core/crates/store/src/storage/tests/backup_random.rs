@@ -18,8 +18,9 @@ use super::{apply, put, sync};
 use crate::base::{Dice, rng::Subject};
 use crate::model::{Epoch, Request, Zxid};
 use crate::storage::backup::{
-    BackupId, CopyOrder, Heading, Keep, Link, Links, Manifest, NotRestorable, NotThere, Point,
-    Restoring, State, Stopped, Taking, TrialResult, Verifying, Way, chain_of,
+    BackupId, CopyOrder, Heading, KeepSessions, Link, Links, Manifest, ManifestState,
+    NotRestorable, NotThere, RestorePoint, Restoring, Stopped, Taking, TrialResult, Verifying, Way,
+    chain_of,
 };
 use crate::storage::scan::{self, CutRule};
 use crate::storage::snapshot::{self, SnapshotPolicy, SnapshotWriter};
@@ -207,7 +208,7 @@ impl Life {
         // An unfinished backup cannot be expected to contain transactions that were truncated.
         let last = db.last_zxid;
         let cut = last < self.db.last_zxid;
-        let open = |b: &&mut Backup| matches!(b.manifest.state, State::Taking { .. });
+        let open = |b: &&mut Backup| matches!(b.manifest.state, ManifestState::Taking { .. });
         for backup in self.vault.values_mut().filter(open) {
             (backup.had, backup.cut) = (backup.had.min(last), backup.cut || cut);
         }
@@ -357,7 +358,7 @@ impl Life {
             cut,
             ..
         } = open[n % open.len()].clone();
-        let broken = matches!(manifest.state, State::Broken(_));
+        let broken = matches!(manifest.state, ManifestState::Broken(_));
         match Taking::resume(manifest, &mut files) {
             Ok(taking) => {
                 self.job = Some(Job {
@@ -395,8 +396,8 @@ fn verified(links: Links<Files>, piece: u64) -> TrialResult {
     work.verdict().expect("it is done").clone()
 }
 
-fn restored(links: Links<Files>, point: Point) -> Result<(Zxid, Files), NotThere> {
-    let mut work = Restoring::new(links, point, Keep::Sessions, None);
+fn restored(links: Links<Files>, point: RestorePoint) -> Result<(Zxid, Files), NotThere> {
+    let mut work = Restoring::new(links, point, KeepSessions::Sessions, None);
     let mut files = Files::new();
     while !work.advance(&mut files, 777)? {}
     Ok((work.restored().expect("it is done").zxid, files))
@@ -417,7 +418,8 @@ fn check_restores(life: &Life, links: &Links<Files>, first: Zxid, last: Zxid) {
         if !in_backup.contains(zxid) && *zxid != first && *zxid != last {
             continue;
         }
-        let (reached, files) = restored(links.clone(), Point::Zxid(*zxid)).expect("in the range");
+        let (reached, files) =
+            restored(links.clone(), RestorePoint::Zxid(*zxid)).expect("in the range");
         assert_eq!(reached, *zxid);
         for options in [
             RecoverOptions::V3_8_0,
@@ -438,7 +440,7 @@ fn check_restores(life: &Life, links: &Links<Files>, first: Zxid, last: Zxid) {
         }
         if in_backup.contains(zxid) && *zxid != first {
             let before = in_backup.range(..zxid).next_back();
-            let by_time = restored(links.clone(), Point::BeforeTime(time_of(*zxid)));
+            let by_time = restored(links.clone(), RestorePoint::BeforeTime(time_of(*zxid)));
             match by_time {
                 Ok((reached, _)) => assert_eq!(Some(&reached), before),
                 Err(NotThere::Before { .. }) => assert!(before.is_none_or(|b| *b < first)),
@@ -491,7 +493,7 @@ fn would_be_good(life: &Life, links: &Links<Files>, promised: Zxid) -> bool {
 fn check_unfinished(life: &Life, backup: &Backup, links: &Links<Files>) {
     let (disk, had) = &backup.ended;
     let good = would_be_good(life, links, *had);
-    if let State::Broken(why) = &backup.manifest.state {
+    if let ManifestState::Broken(why) = &backup.manifest.state {
         assert!(backup.cut || !good, "all is there, and yet: {why}");
         return;
     }

@@ -6,7 +6,7 @@ use super::{Server, put, zxid};
 use crate::base::{Dice, rng::Subject};
 use crate::model::{Epoch, Request, Zxid};
 use crate::storage::{
-    Disk, FileOp, Finding, GapRule, RecoverOptions, Recovery, Refusal, Why, recover,
+    Disk, FileOp, Finding, GapRule, RecoverOptions, Recovery, StartRefusal, Why, recover,
 };
 
 const LOG: &str = "log.100000001";
@@ -105,7 +105,7 @@ fn a_missing_inner_log_is_a_gap() {
     for options in [V3_9_4, ZABLAB] {
         let refused = recover(&server.disk, &options).outcome;
         assert!(
-            matches!(&refused, Err(Refusal::Gap(g)) if (g.after, g.found) == (zxid(3), zxid(6))),
+            matches!(&refused, Err(StartRefusal::Gap(g)) if (g.after, g.found) == (zxid(3), zxid(6))),
             "{refused:?}"
         );
     }
@@ -119,7 +119,7 @@ fn a_gap_right_after_the_snapshot_is_refused_by_us_alone() {
         assert_eq!(zxid_of(&recover(&server.disk, &options)), Some(zxid(6)));
     }
     let refused = recover(&server.disk, &ZABLAB).outcome;
-    assert!(matches!(&refused, Err(Refusal::Gap(g)) if g.after == Zxid::ZERO));
+    assert!(matches!(&refused, Err(StartRefusal::Gap(g)) if g.after == Zxid::ZERO));
     let anyway = RecoverOptions {
         gaps: GapRule::Ignore,
         ..ZABLAB
@@ -153,7 +153,7 @@ fn a_lost_end_byte_in_the_middle_hides_good_records() {
     server.disk.delete("log.100000006");
     assert_eq!(zxid_of(&recover(&server.disk, &V3_8_0)), Some(zxid(1)));
     let refused = recover(&server.disk, &ZABLAB).outcome;
-    assert!(matches!(refused, Err(Refusal::Damaged(stop)) if stop.hides == Some(zxid(3))));
+    assert!(matches!(refused, Err(StartRefusal::Damaged(stop)) if stop.hides == Some(zxid(3))));
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn a_flipped_bit_in_the_log_stops_every_release() {
     server.disk.flip(LOG, 60, 3);
     for options in [V3_8_0, V3_9_4, ZABLAB] {
         let refused = recover(&server.disk, &options).outcome;
-        let Err(Refusal::Corrupt(corrupt)) = refused else {
+        let Err(StartRefusal::Corrupt(corrupt)) = refused else {
             panic!("{refused:?}");
         };
         assert!(matches!(corrupt.why, Why::Checksum { .. }));
@@ -187,7 +187,7 @@ fn bad_snapshots_fall_back_to_older_ones() {
     assert_eq!(recovery.outcome, Ok(server.db));
     server.disk.flip("snapshot.0", 100, 0);
     let refused = recover(&server.disk, &V3_8_0).outcome;
-    assert_eq!(refused, Err(Refusal::NoUsableSnapshot));
+    assert_eq!(refused, Err(StartRefusal::NoUsableSnapshot));
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn logs_without_a_snapshot_need_trust() {
     server.disk.delete("snapshot.0");
     assert_eq!(
         recover(&server.disk, &ZABLAB).outcome,
-        Err(Refusal::NoSnapshot)
+        Err(StartRefusal::NoSnapshot)
     );
     let options = RecoverOptions {
         trust_empty: true,
@@ -235,7 +235,7 @@ fn an_empty_newest_log_is_removed_since_3_9_3() {
     put(&mut server.disk, "log.100000007", b"");
     assert!(matches!(
         recover(&server.disk, &V3_8_0).outcome,
-        Err(Refusal::Corrupt(_))
+        Err(StartRefusal::Corrupt(_))
     ));
     let recovery = recover(&server.disk, &V3_9_4);
     assert_eq!(zxid_of(&recovery), Some(zxid(6)));

@@ -8,8 +8,8 @@ use crate::storage::jute::Writer;
 use crate::storage::snapshot::items::{self, Items};
 use crate::storage::snapshot::{Packing, ReadRules};
 use crate::storage::{
-    Content, Corrupt, Disk, FileName, Finding, LoadedSnapshot, ReadFiles, RecoverOptions, Refusal,
-    Why, recover,
+    Content, Corrupt, Disk, FileName, Finding, LoadedSnapshot, ReadFiles, RecoverOptions,
+    StartRefusal, Why, recover,
 };
 use crate::tree::{Database, TreeRules};
 
@@ -214,7 +214,7 @@ fn a_list_that_the_table_lacks_ends_a_release_and_not_us() {
     ops.iter().for_each(|op| apply(&mut server.disk, op));
     for options in [RecoverOptions::V3_8_0, RecoverOptions::V3_9_4] {
         let refused = recover(&server.disk, &options).outcome;
-        assert_eq!(refused.err(), Some(Refusal::Poison(zxid(3))));
+        assert_eq!(refused.err(), Some(StartRefusal::Poison(zxid(3))));
     }
     let ours = recover(&server.disk, &RecoverOptions::ZABLAB).outcome;
     assert!(!differs(&ours.expect("recovers"), &server.db));

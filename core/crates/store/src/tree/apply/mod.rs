@@ -16,7 +16,7 @@ mod nodes;
 
 use std::sync::Arc;
 
-use self::nodes::Run;
+use self::nodes::ApplyContext;
 use super::database::Database;
 use super::quota;
 use super::rules::TreeRules;
@@ -162,7 +162,7 @@ impl Database {
             zxid: self.last_zxid,
             time_ms: 0,
         };
-        let mut run = Run {
+        let mut run = ApplyContext {
             tree: &mut self.tree,
             header: &header,
             rules: TreeRules::zablab(),
@@ -197,7 +197,7 @@ impl Database {
         rules: TreeRules,
         changes: &mut Vec<NodeChange>,
     ) -> (ErrorCode, ReplyBody) {
-        let mut run = Run {
+        let mut run = ApplyContext {
             tree: &mut self.tree,
             header,
             rules,

@@ -12,7 +12,7 @@ use crate::tree::{DataTree, TreeRules};
 use crate::tree::{path, quota};
 
 /// The context for applying a transaction to the tree.
-pub(super) struct Run<'a> {
+pub(super) struct ApplyContext<'a> {
     pub(super) tree: &'a mut DataTree,
     pub(super) header: &'a TxnHeader,
     pub(super) rules: TreeRules,
@@ -28,7 +28,7 @@ struct Birth<'a> {
     parent_cversion: i32,
 }
 
-impl Run<'_> {
+impl ApplyContext<'_> {
     pub(super) fn node_operation(&mut self, body: &TxnBody) -> Result<ReplyBody, ErrorCode> {
         match body {
             TxnBody::Create {

@@ -78,7 +78,7 @@ impl Prep {
     /// Turns a write request into a transaction. A request that fails becomes an error transaction.
     pub fn prepare(&mut self, db: &Database, ctx: PrepContext<'_>, request: &Request) -> Txn {
         assert!(request.is_write(), "{} needs no zxid", request.word());
-        let mut work = Work {
+        let mut work = Preparation {
             prep: self,
             db,
             ctx,
@@ -101,7 +101,7 @@ impl Prep {
         ctx: PrepContext<'_>,
         checked: Result<&Members, ErrorCode>,
     ) -> Txn {
-        let mut work = Work {
+        let mut work = Preparation {
             prep: self,
             db,
             ctx,
@@ -155,14 +155,14 @@ impl Prep {
 }
 
 /// One request under preparation.
-struct Work<'a> {
+struct Preparation<'a> {
     prep: &'a mut Prep,
     db: &'a Database,
     ctx: PrepContext<'a>,
     undo: Undo,
 }
 
-impl Work<'_> {
+impl Preparation<'_> {
     fn multi(&mut self, operations: &[Request]) -> Result<TxnBody, ErrorCode> {
         if !operations.iter().all(is_legal_in_multi) {
             return Err(ErrorCode::MarshallingError);

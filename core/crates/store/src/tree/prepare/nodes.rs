@@ -1,7 +1,7 @@
 //! Prepares requests on nodes: runs the checks in ZooKeeper's order and records the pending
 //! changes.
 
-use super::Work;
+use super::Preparation;
 use crate::model::acl::perms;
 use crate::model::request::{CreateMode, CreateOp};
 use crate::model::txn::Data;
@@ -10,7 +10,7 @@ use crate::tree::pending::FutureNode;
 use crate::tree::znode::{NodeOwner, NodeStat};
 use crate::tree::{auth, path, quota};
 
-impl Work<'_> {
+impl Preparation<'_> {
     pub(super) fn create(
         &mut self,
         path: &str,

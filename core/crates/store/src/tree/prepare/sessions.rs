@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::Work;
+use super::Preparation;
 use crate::base::Gather;
 use crate::model::{ErrorCode, TxnBody, Zxid};
 use crate::tree::path;
@@ -15,7 +15,7 @@ pub(super) enum SessionFuture {
     Closing(Zxid),
 }
 
-impl Work<'_> {
+impl Preparation<'_> {
     pub(super) fn create_session(&mut self, timeout_ms: i32) -> TxnBody {
         let open = SessionFuture::Open(self.ctx.zxid);
         self.prep.sessions.insert(self.ctx.session, open);

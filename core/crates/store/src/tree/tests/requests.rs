@@ -3,7 +3,7 @@
 use super::*;
 use crate::base::{ConnId, SessionId};
 use crate::model::acl::perms;
-use crate::tree::read::Reader;
+use crate::tree::read::ReadContext;
 use crate::tree::{Watches, path};
 
 #[test]
@@ -314,7 +314,7 @@ fn a_client_sees_no_owner_of_containers_and_nodes_with_a_time_to_live() {
 }
 
 fn read_by_anybody(db: &Database, read: &Request, rules: TreeRules) -> ErrorCode {
-    let reader = Reader {
+    let reader = ReadContext {
         conn: ConnId(1),
         session: SessionId(0),
         ids: &[],

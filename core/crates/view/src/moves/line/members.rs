@@ -1,11 +1,11 @@
 //! The sentences for moves (groups of similar steps) about member lists, the hand-over to a new leader, and sites (data centres).
 
-use super::{Line, Names, span, them};
+use super::{LineContext, SubjectNames, span, them};
 use crate::Text;
 use crate::caption::{self, Caption};
 use crate::moves::lists::ListChange;
 use crate::moves::notation::short_member_list;
-use crate::moves::subject::{Subject, Topic, decided};
+use crate::moves::subject::{FoldableActivity, MoveSubject, decided};
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::world::{Command, End, Outcome, SiteChange};
@@ -14,8 +14,8 @@ use zablab_store::model::{Ensemble, Zxid};
 /// A member list longer than this is abbreviated, as in `{1–7}`, to keep the sentence short.
 const NAMED_MAX: usize = 5;
 
-impl Line<'_> {
-    pub(super) fn of_members(&self, subject: &Subject) -> Option<Text> {
+impl LineContext<'_> {
+    pub(super) fn of_members(&self, subject: &MoveSubject) -> Option<Text> {
         let text = self.of_hand_over(subject);
         let text = text.or_else(|| self.of_list_change(subject));
         let text = text.or_else(|| self.of_two_quorums(subject));
@@ -25,46 +25,46 @@ impl Line<'_> {
 
     /// The sentence that summarizes several writes during a split brain, when leaders with different member lists are active at
     /// once.
-    fn of_two_leaders(&self, subject: &Subject) -> Option<Text> {
+    fn of_two_leaders(&self, subject: &MoveSubject) -> Option<Text> {
         let facts = self.facts;
-        if *subject != Subject::Folded(Topic::Write) || !facts.spans_lists {
+        if *subject != MoveSubject::Folded(FoldableActivity::Write) || !facts.spans_lists {
             return None;
         }
         Some(match (&facts.proposers[..], &facts.committers[..]) {
             (_, all @ [_, _, ..]) => text!(
                 "{who} lead at the same time. Each commits writes of its own, with a majority of its own list.",
                 "{who} 同时担任 Leader，各自凭自己列表中的过半服务器提交写入。";
-                who = Names::of(all, self.world).text
+                who = SubjectNames::of(all, self.world).text
             ),
             (all @ [_, _, ..], _) => text!(
                 "{who} lead at the same time, and each proposes writes of its own.",
                 "{who} 同时担任 Leader，各自发出提案。";
-                who = Names::of(all, self.world).text
+                who = SubjectNames::of(all, self.world).text
             ),
             _ => return None,
         })
     }
 
-    fn of_hand_over(&self, subject: &Subject) -> Option<Text> {
+    fn of_hand_over(&self, subject: &MoveSubject) -> Option<Text> {
         let actors = &self.actors;
         Some(match subject {
-            Subject::Activate { word, leader, next } if leader == next => text!(
+            MoveSubject::Activate { word, leader, next } if leader == next => text!(
                 "{word} from {leader} makes the change final, so {who} by {list} alone.",
                 "{leader} 的 {word} 表示变更已成定局，{who} 从此只按 {list} 计数。";
                 word = word.to_ascii_uppercase(), leader, who = actors.with("now counts", "now count"),
                 list = list(&self.facts.lists.as_ref()?.after.active.ensemble)
             ),
-            Subject::Activate { word, leader, next } => text!(
+            MoveSubject::Activate { word, leader, next } => text!(
                 "{word} makes the new list active and names {next} as the next leader, so {who} {leader}.",
                 "{word} 让新列表生效，并指定 {next} 接任 Leader，所以 {who} 离开 {leader}。";
                 word = word.to_ascii_uppercase(), leader, next, who = actors.with("leaves", "leave")
             ),
-            Subject::HandOver(next) if self.facts.actors == [End::Server(*next)] => text!(
+            MoveSubject::HandOver(next) if self.facts.actors == [End::Server(*next)] => text!(
                 "{next} was named as the next leader, so it takes over without an election.",
                 "{next} 已被指定接任 Leader，不经选举直接上任。";
                 next
             ),
-            Subject::HandOver(next) => text!(
+            MoveSubject::HandOver(next) => text!(
                 "The change has named {next} as leader, so {who} no election.",
                 "变更已经指定 {next} 担任 Leader，所以 {who} 不必选举。";
                 next, who = actors.with("needs", "need")
@@ -74,22 +74,22 @@ impl Line<'_> {
     }
 
     /// The sentence for a move in which servers store a proposed member list as pending, activate it or drop it.
-    fn of_list_change(&self, subject: &Subject) -> Option<Text> {
+    fn of_list_change(&self, subject: &MoveSubject) -> Option<Text> {
         let facts = self.facts;
         let (change, members) = facts.list_change.as_ref()?;
-        let (who, list) = (Names::of(&facts.changed, self.world), list(members));
+        let (who, list) = (SubjectNames::of(&facts.changed, self.world), list(members));
         Some(match (change, subject) {
-            (ListChange::Noted, Subject::Request(_) | Subject::Forward(_)) => text!(
+            (ListChange::Noted, MoveSubject::Request(_) | MoveSubject::Forward(_)) => text!(
                 "The reconfig reaches the leader, {who}, which notes {list} as pending. Now it needs a majority of both lists.",
                 "reconfig 到达 Leader {who}，它把 {list} 记为待定。从现在起，新旧两份列表都要过半。";
                 who = who.text, list
             ),
-            (ListChange::Noted, Subject::Proposal(leader)) => text!(
+            (ListChange::Noted, MoveSubject::Proposal(leader)) => text!(
                 "{leader} proposes the list {list} like a write. {who} it as pending before logging it.",
                 "{leader} 像写入一样为列表 {list} 发出提案。{who} 先把它记为待定，再写入日志。";
                 leader, list, who = who.with("notes", "note")
             ),
-            (ListChange::Activated, Subject::Ack(leader) | Subject::OwnAck(leader)) => {
+            (ListChange::Activated, MoveSubject::Ack(leader) | MoveSubject::OwnAck(leader)) => {
                 match facts.successor {
                     Some(next) => text!(
                         "Both lists have a majority. {leader} activates {list}, where it has no vote, and names {next} as its successor.",
@@ -103,7 +103,7 @@ impl Line<'_> {
                     ),
                 }
             }
-            (ListChange::Activated, Subject::AckNewLeader(leader))
+            (ListChange::Activated, MoveSubject::AckNewLeader(leader))
                 if let Some(next) = facts.successor =>
             {
                 text!(
@@ -112,32 +112,32 @@ impl Line<'_> {
                     leader, list, next
                 )
             }
-            (ListChange::Activated, Subject::AckNewLeader(leader)) => text!(
+            (ListChange::Activated, MoveSubject::AckNewLeader(leader)) => text!(
                 "A majority of each list acknowledges NEWLEADER, so epoch e{epoch} begins, and {leader} activates {list}.",
                 "新旧列表中都有过半的服务器确认了 NEWLEADER，epoch e{epoch} 开始，{leader} 启用 {list}。";
                 epoch = facts.established?, leader, list
             ),
-            (ListChange::Activated, Subject::UpToDate(leader)) => text!(
+            (ListChange::Activated, MoveSubject::UpToDate(leader)) => text!(
                 "UPTODATE says that the epoch of {leader} has begun, so {who} the pending list {list}.",
                 "UPTODATE 表示 {leader} 的 epoch 已经开始，所以 {who} 启用待定的列表 {list}。";
                 leader, who = who.with("activates", "activate"), list
             ),
-            (ListChange::Activated, Subject::NewLeader(leader)) => text!(
+            (ListChange::Activated, MoveSubject::NewLeader(leader)) => text!(
                 "NEWLEADER carries the member list of {leader}, so {who} by {list}.",
                 "NEWLEADER 带来了 {leader} 的成员列表，{who} 改按 {list} 计数。";
                 leader, who = who.with("now counts", "now count"), list
             ),
-            (ListChange::Noted, Subject::NewLeader(leader)) => text!(
+            (ListChange::Noted, MoveSubject::NewLeader(leader)) => text!(
                 "NEWLEADER from {leader} carries the unfinished change, so {who} {list} as pending.",
                 "{leader} 的 NEWLEADER 带来了尚未完成的变更，{who} 把 {list} 记为待定。";
                 leader, who = who.with("notes", "note"), list
             ),
-            (ListChange::Dropped, Subject::NewLeader(leader)) => text!(
+            (ListChange::Dropped, MoveSubject::NewLeader(leader)) => text!(
                 "NEWLEADER shows that {leader} does not know the pending list {list}, so {who} it.",
                 "NEWLEADER 表明 {leader} 不知道待定的列表 {list}，所以 {who} 把它丢弃。";
                 leader, who = who.with("forgets", "forget"), list
             ),
-            (ListChange::Activated, Subject::NewerList) => {
+            (ListChange::Activated, MoveSubject::NewerList) => {
                 let is_out = |it: &End| matches!(it, End::Server(id) if !members.contains(*id));
                 let outcome = match facts.changed.iter().all(is_out) {
                     true => {
@@ -157,10 +157,13 @@ impl Line<'_> {
 
     /// The sentence for a move in which a server needs quorums of both the old and the new member list, because of a
     /// reconfiguration.
-    fn of_two_quorums(&self, subject: &Subject) -> Option<Text> {
+    fn of_two_quorums(&self, subject: &MoveSubject) -> Option<Text> {
         let (facts, actors) = (self.facts, &self.actors.text);
-        if let (Subject::Ack(leader) | Subject::OwnAck(leader), Some((first, last, _)), true) =
-            (subject, facts.committed, facts.counts_old_members)
+        if let (
+            MoveSubject::Ack(leader) | MoveSubject::OwnAck(leader),
+            Some((first, last, _)),
+            true,
+        ) = (subject, facts.committed, facts.counts_old_members)
         {
             return Some(text!(
                 "{leader} commits {writes}, proposed during the change, because a majority of each list has stored {it}.",
@@ -171,13 +174,13 @@ impl Line<'_> {
         let pending = facts.lists.as_ref()?.before.change()?;
         let is_behind_change = |(_, last): &(Zxid, Zxid)| *last >= pending.version;
         Some(match subject {
-            Subject::Ack(leader) if facts.committed.is_none() => text!(
+            MoveSubject::Ack(leader) if facts.committed.is_none() => text!(
                 "With an ACK, {who} {writes} as stored. {leader} commits nothing until both lists have a majority.",
                 "{who} 用 ACK 报告 {writes} 已保存。新旧两份列表都过半之前，{leader} 不会提交。";
                 who = self.senders.with("reports", "report"), leader,
                 writes = span(facts.zxids.filter(is_behind_change)?)
             ),
-            Subject::Alone(caption) => match decided(caption)? {
+            MoveSubject::Alone(caption) => match decided(caption)? {
                 Decision::TooFewVotes {
                     leader,
                     votes,
@@ -200,8 +203,8 @@ impl Line<'_> {
         })
     }
 
-    fn of_operator(&self, subject: &Subject) -> Option<Text> {
-        let Subject::Alone(caption @ Caption::Command(command)) = subject else {
+    fn of_operator(&self, subject: &MoveSubject) -> Option<Text> {
+        let MoveSubject::Alone(caption @ Caption::Command(command)) = subject else {
             return None;
         };
         let members = match &**command {
@@ -228,7 +231,7 @@ impl Line<'_> {
             SiteChange::PowerOff if !dead.is_empty() => text!(
                 "Site {name} loses power, so {who} at once. Only what is on disk remains.",
                 "机房 {name} 断电，{who} 随即停机，只有已落盘的数据还在。";
-                name, who = Names::of(&dead, self.world).with("stops", "stop")
+                name, who = SubjectNames::of(&dead, self.world).with("stops", "stop")
             ),
             SiteChange::Cut => text!(
                 "Site {name} is cut off. Its machines keep running, but reach nobody outside.",

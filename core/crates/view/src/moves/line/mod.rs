@@ -4,8 +4,8 @@
 mod members;
 mod storage;
 
-use super::facts::Facts;
-use super::subject::{Subject, Topic};
+use super::facts::MoveFacts;
+use super::subject::{FoldableActivity, MoveSubject};
 use crate::caption::{self, Caption, z};
 use crate::{Text, wire};
 use zablab_sim::protocol::decision::LeaveReason;
@@ -19,12 +19,12 @@ use zablab_store::model::{Request, Zxid};
 const NAMED_MAX: usize = 3;
 
 /// Servers or clients as the subject of a sentence.
-struct Names {
+struct SubjectNames {
     text: Text,
     is_plural: bool,
 }
 
-impl Names {
+impl SubjectNames {
     fn of(ends: &[End], world: &World) -> Self {
         let names: Vec<String> = ends.iter().map(|end| wire::name(*end, world)).collect();
         let text = match names.split_last() {
@@ -57,12 +57,12 @@ impl Names {
 }
 
 /// Writes the sentence for a move (a group of steps shown at once) from its kind of event, `subject`, and its `facts`.
-pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
-    let line = Line {
+pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts, world: &World) -> Text {
+    let line = LineContext {
         facts,
         world,
-        actors: Names::of(&facts.actors, world),
-        senders: Names::of(&facts.senders, world),
+        actors: SubjectNames::of(&facts.actors, world),
+        senders: SubjectNames::of(&facts.senders, world),
     };
     let text = line.of_members(subject);
     let text = text.or_else(|| line.of_clients(subject));
@@ -71,9 +71,9 @@ pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     let text = text.or_else(|| line.of_epochs(subject));
     let text = text.or_else(|| line.of_recoveries(subject));
     let text = text.or_else(|| match subject {
-        Subject::Alone(Caption::Vault(event)) => line.of_backups(event),
-        Subject::Alone(_) => line.of_stream(),
-        Subject::Together(what, servers) => Some(line.of_several(what, servers)),
+        MoveSubject::Alone(Caption::Vault(event)) => line.of_backups(event),
+        MoveSubject::Alone(_) => line.of_stream(),
+        MoveSubject::Together(what, servers) => Some(line.of_several(what, servers)),
         _ => None,
     });
     let text = text.or_else(|| line.of_waiting(subject));
@@ -84,16 +84,16 @@ pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     Text::new(text.en, text.zh.replace("台服务器 ", "台服务器"))
 }
 
-struct Line<'a> {
-    facts: &'a Facts,
+struct LineContext<'a> {
+    facts: &'a MoveFacts,
     world: &'a World,
-    actors: Names,
-    senders: Names,
+    actors: SubjectNames,
+    senders: SubjectNames,
 }
 
-impl Line<'_> {
-    fn of_one_event(&self, subject: &Subject) -> Text {
-        if let Subject::Alone(caption) | Subject::CatchUp(_, caption) = subject {
+impl LineContext<'_> {
+    fn of_one_event(&self, subject: &MoveSubject) -> Text {
+        if let MoveSubject::Alone(caption) | MoveSubject::CatchUp(_, caption) = subject {
             return caption.text();
         }
         let said = self
@@ -112,50 +112,50 @@ impl Line<'_> {
             )
     }
 
-    fn of_clients(&self, subject: &Subject) -> Option<Text> {
+    fn of_clients(&self, subject: &MoveSubject) -> Option<Text> {
         let (actors, senders, n) = (&self.actors.text, &self.senders.text, self.facts.steps);
         Some(match subject {
-            Subject::Request(_) if n == 1 => text!(
+            MoveSubject::Request(_) if n == 1 => text!(
                 "Client {senders} sends {request} to {actors}, the server that it is connected to.",
                 "客户端 {senders} 把 {request} 发给与它相连的 {actors}。";
                 senders, actors, request = caption::request(self.facts.request.as_deref()?)
             ),
-            Subject::Request(_) => text!(
+            MoveSubject::Request(_) => text!(
                 "Client {senders} sends {n} requests to {actors}, without waiting for an answer in between.",
                 "客户端 {senders} 不等响应，连续向 {actors} 发送 {n} 个请求。";
                 senders, n, actors
             ),
-            Subject::Answer(_) if n > 1 => text!(
+            MoveSubject::Answer(_) if n > 1 => text!(
                 "Client {actors} gets {n} answers from {senders}, in the order of its requests.",
                 "客户端 {actors} 按请求的顺序收到 {senders} 的 {n} 个响应。";
                 actors, n, senders
             ),
-            Subject::Connect if self.senders.is_plural => text!(
+            MoveSubject::Connect if self.senders.is_plural => text!(
                 "{n} clients ask {actors} for their sessions, because every request needs one.",
                 "每个请求都需要会话，所以 {n} 个客户端向 {actors} 申请会话。";
                 n = self.facts.senders.len(), actors
             ),
-            Subject::Connect => text!(
+            MoveSubject::Connect => text!(
                 "Client {senders} asks {actors} for its session, because every request needs one.",
                 "每个请求都需要会话，所以客户端 {senders} 向 {actors} 申请会话。";
                 senders, actors
             ),
-            Subject::Revalidate(leader) => text!(
+            MoveSubject::Revalidate(leader) => text!(
                 "Only the leader knows whether a session is still alive, so {who} {leader} (REVALIDATE).",
                 "只有 Leader 知道会话是否还有效，所以 {who} 询问 {leader}（REVALIDATE）。";
                 who = self.senders.with("asks", "ask"), leader
             ),
-            Subject::Revalidated(leader) => text!(
+            MoveSubject::Revalidated(leader) => text!(
                 "{leader} answers that the session is alive, so {actors} may serve the client.",
                 "{leader} 回答会话仍然有效，所以 {actors} 可以继续服务这个客户端。";
                 leader, actors
             ),
-            Subject::Sync(leader) => text!(
+            MoveSubject::Sync(leader) => text!(
                 "{who} SYNC to {leader}, which will answer after the writes that it has proposed so far.",
                 "{who} 向 {leader} 发送 SYNC，{leader} 会在此前提出的写入之后回答。";
                 who = self.senders.with("sends", "send"), leader
             ),
-            Subject::SyncDone(leader) => text!(
+            MoveSubject::SyncDone(leader) => text!(
                 "The answer to SYNC follows the commits of {leader}, so {who} caught up with them.",
                 "SYNC 的回答排在 {leader} 的 COMMIT 之后，所以 {who} 已经追上了。";
                 leader, who = self.actors.with("has", "have")
@@ -164,7 +164,7 @@ impl Line<'_> {
         })
     }
 
-    fn of_writes(&self, subject: &Subject) -> Option<Text> {
+    fn of_writes(&self, subject: &MoveSubject) -> Option<Text> {
         let (actors, senders) = (&self.actors.text, &self.senders.text);
         let writes = self.facts.zxids.map(span).unwrap_or_default();
         let it = them(self.facts.zxids);
@@ -175,12 +175,12 @@ impl Line<'_> {
             .map(|it| &it.after.active.ensemble);
         let voters = list.unwrap_or(self.world.ensemble()).voters.len();
         Some(match (subject, self.facts.committed) {
-            (Subject::Forward(leader), _) if self.opens_session() => text!(
+            (MoveSubject::Forward(leader), _) if self.opens_session() => text!(
                 "A new session is a write too, so {senders} forwards it to the leader, {leader}.",
                 "新建会话也是一次写入，所以 {senders} 把它转发给 Leader {leader}。";
                 senders, leader
             ),
-            (Subject::Forward(leader), _) => text!(
+            (MoveSubject::Forward(leader), _) => text!(
                 "Only the leader puts writes in order, so {who} {what} to {leader}.",
                 "只有 Leader 能给写入排序，所以 {who} 把{what}转发给 {leader}。";
                 who = self.senders.with("forwards", "forward"), leader,
@@ -189,7 +189,7 @@ impl Line<'_> {
                     n => text!("{n} writes", " {n} 次写入"; n),
                 }
             ),
-            (Subject::Proposal(leader), _) => text!(
+            (MoveSubject::Proposal(leader), _) => text!(
                 "{leader} proposes {writes}. {who} {it} into the log, but only an fsync will put {it} on disk.",
                 "{leader} 发出提案 {writes}。{who} 把{it}追加到事务日志，但要等 fsync 之后才算落盘。";
                 leader, it, who = self.actors.with("takes", "take"),
@@ -198,48 +198,48 @@ impl Line<'_> {
                     _ => writes,
                 }
             ),
-            (Subject::Fsync(first, last), _) => text!(
+            (MoveSubject::Fsync(first, last), _) => text!(
                 "An fsync puts {writes} on {disks} of {actors}, so a power loss cannot take {it} any more.",
                 "fsync 把 {writes} 写进了 {actors} 的磁盘{disks}，此后断电也不会丢失{it}。";
                 writes = span((*first, *last)), actors, it = them(Some((*first, *last))),
                 disks = self.actors.pick("the disk", "the disks")
             ),
-            (Subject::Ack(leader), Some((first, last, acks))) => text!(
+            (MoveSubject::Ack(leader), Some((first, last, acks))) => text!(
                 "ACK from {senders}: that makes {acks} of {voters} voters, which is enough. {leader} commits {writes}.",
                 "收到 {senders} 的 ACK，{voters} 台投票服务器中已有 {acks} 台，数量足够，{leader} 提交 {writes}。";
                 senders, acks, voters, leader, writes = span((first, last))
             ),
-            (Subject::Ack(leader), None) => text!(
+            (MoveSubject::Ack(leader), None) => text!(
                 "With an ACK, {who} {writes} as stored. {leader} needs more of them before it can commit.",
                 "{who} 用 ACK 报告 {writes} 已保存。{leader} 还要等更多的 ACK 才能提交。";
                 who = self.senders.with("reports", "report"), writes, leader
             ),
-            (Subject::OwnAck(leader), Some((first, last, acks))) => text!(
+            (MoveSubject::OwnAck(leader), Some((first, last, acks))) => text!(
                 "{leader} counts its own disk: that makes {acks} of {voters} voters, which is enough. It commits {writes}.",
                 "{leader} 算上自己的磁盘，{voters} 台投票服务器中已有 {acks} 台，数量足够，于是提交 {writes}。";
                 leader, acks, voters, writes = span((first, last))
             ),
-            (Subject::LateAck(leader), _) => text!(
+            (MoveSubject::LateAck(leader), _) => text!(
                 "ACK from {senders} for {writes}: {leader} has committed already, so it changes nothing.",
                 "{senders} 对 {writes} 的 ACK 到达时，{leader} 已经提交，所以它不影响结果。";
                 senders, writes, leader
             ),
-            (Subject::LastAck(leader), _) => text!(
+            (MoveSubject::LastAck(leader), _) => text!(
                 "With an ACK, {senders} tells {leader} that it has stored {writes}.",
                 "{senders} 用 ACK 告诉 {leader}，它已经保存了 {writes}。";
                 senders, leader, writes
             ),
-            (Subject::Commit(leader), _) => text!(
+            (MoveSubject::Commit(leader), _) => text!(
                 "COMMIT from {leader} makes {writes} final, so {who} {it} to the tree.",
                 "{leader} 的 COMMIT 表示 {writes} 已成定局，所以 {who} 把{it}应用到数据树。";
                 leader, writes, it, who = self.actors.with("applies", "apply")
             ),
-            (Subject::Inform(leader), _) => text!(
+            (MoveSubject::Inform(leader), _) => text!(
                 "Observers are not asked, so {leader} sends {writes} to {actors} only after the commit (INFORM).",
                 "Observer 不参与表决，所以 {leader} 在提交之后才把 {writes} 发给 {actors}（INFORM）。";
                 leader, writes, actors
             ),
-            (Subject::Spread(from), _) => text!(
+            (MoveSubject::Spread(from), _) => text!(
                 "No leader orders the writes here, so {from} sends what it has straight to {actors}.",
                 "这里没有 Leader 给写入排序，所以 {from} 直接把写入发给 {actors}。";
                 from, actors
@@ -248,36 +248,36 @@ impl Line<'_> {
         })
     }
 
-    fn of_elections(&self, subject: &Subject) -> Option<Text> {
+    fn of_elections(&self, subject: &MoveSubject) -> Option<Text> {
         let actors = &self.actors;
         let each = actors.pick("It", "Each");
         Some(match subject {
-            Subject::FirstStart { votes: false } => text!(
+            MoveSubject::FirstStart { votes: false } => text!(
                 "{who} with nothing on disk. {each} stores an empty snapshot first, to have something to recover from.",
                 "{who} 从空磁盘启动{each}，先保存一份空快照，作为以后恢复的起点。";
                 who = actors.with("starts", "start"), each
             ),
-            Subject::FirstStart { votes: true } => text!(
+            MoveSubject::FirstStart { votes: true } => text!(
                 "{who} with nothing on disk. {each} knows no leader, so it votes for itself.",
                 "{who} 从空磁盘启动{each}，还不知道谁是 Leader，所以先投给自己。";
                 who = actors.with("starts", "start"), each
             ),
-            Subject::Looking(Some(LeaveReason::Silence)) => text!(
+            MoveSubject::Looking(Some(LeaveReason::Silence)) => text!(
                 "{who} heard nothing from the leader for too long. {each} votes for itself.",
                 "{who} 太久没有收到 Leader 的消息{each}，于是发起选举，先投给自己。";
                 who = actors.with("has", "have"), each
             ),
-            Subject::Looking(Some(_)) => text!(
+            MoveSubject::Looking(Some(_)) => text!(
                 "{who} lost the connection to the leader. {each} votes for itself.",
                 "{who} 与 Leader 的连接断开{each}，于是发起选举，先投给自己。";
                 who = actors.with("has", "have"), each
             ),
-            Subject::Looking(None) => text!(
+            MoveSubject::Looking(None) => text!(
                 "{who} for a leader. {each} votes for itself until it hears a better vote.",
                 "{who} 开始寻找 Leader{each}，在收到更优的选票之前先投给自己。";
                 who = actors.with("looks", "look"), each
             ),
-            Subject::Adopted {
+            MoveSubject::Adopted {
                 candidate,
                 by,
                 is_enough,
@@ -289,16 +289,16 @@ impl Line<'_> {
                     false => Text::default(),
                 }
             ),
-            Subject::KeptVote => text!(
+            MoveSubject::KeptVote => text!(
                 "{who}, because no vote that has come is better.", "没有收到更优的选票，所以 {who} 保持原票。";
                 who = actors.with("keeps its vote", "keep their votes")
             ),
-            Subject::QuorumOfVotes(candidate) => text!(
+            MoveSubject::QuorumOfVotes(candidate) => text!(
                 "{who} enough votes for {candidate}. {each} waits a moment, because a better vote may be on its way.",
                 "{who} 看到 {candidate} 的票数已经足够{each}，但还要稍等，因为可能有更优的选票在路上。";
                 who = actors.with("counts", "count"), candidate, each
             ),
-            Subject::Elected(leader) => text!(
+            MoveSubject::Elected(leader) => text!(
                 "No better vote has come, so the election is over for {actors}: {leader} is to lead.",
                 "没有更优的选票，所以 {actors} 的选举结束，由 {leader} 担任 Leader。";
                 actors = actors.text, leader
@@ -307,50 +307,50 @@ impl Line<'_> {
         })
     }
 
-    fn of_epochs(&self, subject: &Subject) -> Option<Text> {
+    fn of_epochs(&self, subject: &MoveSubject) -> Option<Text> {
         let (actors, senders) = (&self.actors, &self.senders);
         Some(match (subject, self.facts.established) {
-            (Subject::LearnerInfo(leader), _) => text!(
+            (MoveSubject::LearnerInfo(leader), _) => text!(
                 "{who} to {leader} with the last accepted epoch, because a leader must not use a lower one.",
                 "{who} 向 {leader} 报到，并告知自己最后接受的 epoch，因为 Leader 不能使用更低的 epoch。";
                 who = senders.with("reports", "report"), leader
             ),
-            (Subject::LeaderInfo(leader, epoch), _) => text!(
+            (MoveSubject::LeaderInfo(leader, epoch), _) => text!(
                 "{leader} offers epoch e{epoch} (LEADERINFO). {who} it, which is a promise to follow no older leader.",
                 "{leader} 提出 epoch e{epoch}（LEADERINFO）。{who} 接受它，也就是承诺不再跟随更旧的 Leader。";
                 leader, epoch, who = actors.with("accepts", "accept")
             ),
-            (Subject::AckEpoch(leader), _) => text!(
+            (MoveSubject::AckEpoch(leader), _) => text!(
                 "With ACKEPOCH, {who} where {logs}, so {leader} can see what is missing there.",
                 "{who} 用 ACKEPOCH 告知自己的日志写到了哪里{logs}，{leader} 由此知道缺了什么。";
                 who = senders.with("says", "say"), logs = senders.pick("its log ends", "their logs end"), leader
             ),
-            (Subject::EmptyDiff(leader), _) => text!(
+            (MoveSubject::EmptyDiff(leader), _) => text!(
                 "{leader} has no committed write that {who}, so its DIFF is empty.",
                 "{leader} 已提交的写入 {who} 都有，所以 DIFF 是空的。";
                 leader, who = actors.with("lacks", "lack")
             ),
-            (Subject::History(leader), _) => text!(
+            (MoveSubject::History(leader), _) => text!(
                 "{leader} sends {writes} to {actors}, because a server must catch up before it serves.",
                 "服务器必须先追上才能提供服务，所以 {leader} 把 {writes} 发给 {actors}。";
                 leader, writes = self.facts.zxids.map(span)?, actors = actors.text
             ),
-            (Subject::NewLeader(leader), _) => text!(
+            (MoveSubject::NewLeader(leader), _) => text!(
                 "With NEWLEADER, {leader} asks {actors} to store its history and join its epoch.",
                 "{leader} 用 NEWLEADER 要求 {actors} 保存它的历史，并加入它的 epoch。";
                 leader, actors = actors.text
             ),
-            (Subject::AckNewLeader(leader), Some(epoch)) => text!(
+            (MoveSubject::AckNewLeader(leader), Some(epoch)) => text!(
                 "{who} NEWLEADER. That is enough, so epoch e{epoch} begins, and the whole log of {leader} is committed.",
                 "{who} 对 NEWLEADER 回复 ACK。数量足够，epoch e{epoch} 开始，{leader} 的整个日志都已提交。";
                 who = senders.with("acknowledges", "acknowledge"), epoch, leader
             ),
-            (Subject::AckNewLeader(leader), None) => text!(
+            (MoveSubject::AckNewLeader(leader), None) => text!(
                 "{who} NEWLEADER, which tells {leader} that its history has arrived.",
                 "{who} 对 NEWLEADER 回复 ACK，{leader} 由此知道历史已经送达。";
                 who = senders.with("acknowledges", "acknowledge"), leader
             ),
-            (Subject::UpToDate(leader), _) => text!(
+            (MoveSubject::UpToDate(leader), _) => text!(
                 "UPTODATE says that the epoch of {leader} has begun, so {who} to serve clients.",
                 "UPTODATE 表示 {leader} 的 epoch 已经开始，所以 {who} 开始服务客户端。";
                 leader, who = actors.with("starts", "start")
@@ -359,50 +359,52 @@ impl Line<'_> {
         })
     }
 
-    fn of_waiting(&self, subject: &Subject) -> Option<Text> {
+    fn of_waiting(&self, subject: &MoveSubject) -> Option<Text> {
         let role = self.facts.first.as_ref().and_then(|step| step.before);
         Some(match subject {
-            Subject::Silence(Some(client)) => text!(
+            MoveSubject::Silence(Some(client)) => text!(
                 "{leader} hears nothing from client {client}, so the timeout of its session runs down.",
                 "{leader} 收不到客户端 {client} 的消息，它的会话超时在一点点耗尽。";
                 leader = self.actors.text, client = wire::name(End::Client(*client), self.world)
             ),
-            Subject::Expiry(client) => text!(
+            MoveSubject::Expiry(client) => text!(
                 "{leader} ends the session of client {client}. That is a write too, and it deletes the session’s ephemeral znodes.",
                 "{leader} 判定客户端 {client} 的会话过期。这也是一次写入，会删除该会话的临时节点。";
                 leader = self.actors.text, client = wire::name(End::Client(*client), self.world)
             ),
-            Subject::Silence(_) if role.is_some_and(|it| it.role == Role::Leading) => text!(
+            MoveSubject::Silence(_) if role.is_some_and(|it| it.role == Role::Leading) => text!(
                 "{leader} waits for answers that do not come, and its timeout runs down.",
                 "{leader} 等不到回应，超时在一点点耗尽。";
                 leader = self.actors.text
             ),
-            Subject::Silence(_) => text!(
+            MoveSubject::Silence(_) => text!(
                 "Nobody tells {actors} what has become of the leader. There is only silence, and the timeout runs down.",
                 "没有人告诉 {actors} Leader 出了什么事。只是收不到消息，超时在一点点耗尽。";
                 actors = self.actors.text
             ),
-            Subject::Quiet(passed) if passed.as_ms() < 50 => {
+            MoveSubject::Quiet(passed) if passed.as_ms() < 50 => {
                 text!("The run continues for a moment.", "运行又继续了片刻。")
             }
-            Subject::Quiet(passed) => text!(
+            MoveSubject::Quiet(passed) => text!(
                 "{time} pass, in which nothing is decided.", "过去了 {time}，其间没有做出任何决定。"; time = time(*passed)
             ),
             _ => return None,
         })
     }
 
-    fn of_folded(&self, subject: &Subject) -> Option<Text> {
-        let Subject::Folded(topic) = subject else {
+    fn of_folded(&self, subject: &MoveSubject) -> Option<Text> {
+        let MoveSubject::Folded(topic) = subject else {
             return None;
         };
         let writes = self.facts.writes();
         Some(match topic {
-            Topic::Write if writes.is_some_and(|it| !it.are_of_sessions) => self.folded_writes()?,
-            Topic::Write | Topic::Session => self.folded_sessions(),
-            Topic::Election => self.folded_election(),
-            Topic::CatchUp => self.folded_catch_up(),
-            Topic::Repetition => text!(
+            FoldableActivity::Write if writes.is_some_and(|it| !it.are_of_sessions) => {
+                self.folded_writes()?
+            }
+            FoldableActivity::Write | FoldableActivity::Session => self.folded_sessions(),
+            FoldableActivity::Election => self.folded_election(),
+            FoldableActivity::CatchUp => self.folded_catch_up(),
+            FoldableActivity::Repetition => text!(
                 "The same happens again and again, for {time}.", "同样的事反复发生，持续了 {time}。";
                 time = time(self.facts.until.since(self.facts.first.as_ref()?.at))
             ),
@@ -452,7 +454,7 @@ impl Line<'_> {
     }
 
     fn folded_sessions(&self) -> Text {
-        let clients = Names::of(&self.facts.connected, self.world);
+        let clients = SubjectNames::of(&self.facts.connected, self.world);
         match self.facts.connected.len() {
             0 if self.facts.writes().is_some() => text!(
                 "The beginning or end of a session is a write too, so it goes through the leader.",
@@ -478,7 +480,7 @@ impl Line<'_> {
     fn folded_election(&self) -> Text {
         let mut servers = self.facts.actors.clone();
         servers.retain(|it| matches!(it, End::Server(_)));
-        let servers = Names::of(&servers, self.world);
+        let servers = SubjectNames::of(&servers, self.world);
         match self.facts.elected {
             Some(leader) => text!(
                 "{who} votes, and the best vote wins: {leader} is to lead.",
@@ -494,7 +496,7 @@ impl Line<'_> {
 
     fn folded_catch_up(&self) -> Text {
         let facts = self.facts;
-        let learners = Names::of(&facts.learners, self.world);
+        let learners = SubjectNames::of(&facts.learners, self.world);
         match (facts.established, facts.leader) {
             (Some(epoch), Some(leader)) => text!(
                 "Enough servers take over the log of {leader}. Now {leader} leads epoch e{epoch}, and its whole log is committed.",
@@ -504,7 +506,7 @@ impl Line<'_> {
             (None, Some(leader)) if !facts.serving.is_empty() => text!(
                 "{who} up with the log of {leader}, which a server must do before it serves clients.",
                 "{who} 追上了 {leader} 的日志。服务器必须先追上，才能服务客户端。";
-                who = Names::of(&facts.serving, self.world).with("catches", "catch"), leader
+                who = SubjectNames::of(&facts.serving, self.world).with("catches", "catch"), leader
             ),
             (None, Some(leader)) if !facts.learners.is_empty() => text!(
                 "{who} to catch up with {leader}: first the epoch, then the log.",

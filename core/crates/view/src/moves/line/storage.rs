@@ -4,27 +4,27 @@
 //! Always write a backup as `backup NAME`. The animated picture searches the sentence for that form, to substitute the name that
 //! the lesson gives to the backup.
 
-use super::{Line, NAMED_MAX, Names};
+use super::{LineContext, NAMED_MAX, SubjectNames};
 use crate::Text;
 use crate::caption::{self, Caption, z};
-use crate::moves::subject::Subject;
-use crate::moves::together::Alike;
+use crate::moves::subject::MoveSubject;
+use crate::moves::together::SharedEvent;
 use zablab_sim::world::{BackupKind, Cause, Command, CrashKind, End, VaultEvent};
 use zablab_store::base::ServerId;
 use zablab_store::storage::backup::{NotRestorable, TrialResult};
 use zablab_store::storage::snapshot;
 
-impl Line<'_> {
-    pub(super) fn of_recoveries(&self, subject: &Subject) -> Option<Text> {
+impl LineContext<'_> {
+    pub(super) fn of_recoveries(&self, subject: &MoveSubject) -> Option<Text> {
         let actors = &self.actors;
         Some(match subject {
-            Subject::PartOfRecovery(line) => line.clone(),
-            Subject::EndOfRecovery(zxid) => text!(
+            MoveSubject::PartOfRecovery(line) => line.clone(),
+            MoveSubject::EndOfRecovery(zxid) => text!(
                 "Nothing more is in the log, so the recovery of {s} is complete. Its data reaches {zxid}.",
                 "事务日志里没有更多记录，所以 {s} 恢复完毕，数据到 {zxid} 为止。";
                 s = actors.text, zxid = z(*zxid)
             ),
-            Subject::Recovered {
+            MoveSubject::Recovered {
                 snapshot,
                 replayed,
                 zxid,
@@ -46,35 +46,35 @@ impl Line<'_> {
         })
     }
 
-    pub(super) fn of_several(&self, what: &Alike, servers: &[ServerId]) -> Text {
+    pub(super) fn of_several(&self, what: &SharedEvent, servers: &[ServerId]) -> Text {
         let ends: Vec<End> = servers.iter().copied().map(End::Server).collect();
-        let who = Names::of(&ends, self.world).text;
+        let who = SubjectNames::of(&ends, self.world).text;
         match what {
-            Alike::Die(CrashKind::Power) => text!(
+            SharedEvent::Die(CrashKind::Power) => text!(
                 "{who} lose power. All that they had written was on disk.",
                 "{who} 断电，已写入的内容全部落盘，没有丢失。"; who
             ),
-            Alike::Die(CrashKind::Process) => text!(
+            SharedEvent::Die(CrashKind::Process) => text!(
                 "The processes of {who} die. What they have written stays on their disks.",
                 "{who} 的进程退出，已写入磁盘的内容保留。"; who
             ),
-            Alike::AreWiped => {
+            SharedEvent::AreWiped => {
                 text!("The disks of {who} are emptied.", "{who} 的磁盘被清空。"; who)
             }
-            Alike::GetBackup(name) => text!(
+            SharedEvent::GetBackup(name) => text!(
                 "An operator replaces the files of {who} with backup {name}.",
                 "运维人员用备份 {name} 替换 {who} 的文件。"; who, name
             ),
-            Alike::GetEpoch(epoch) => text!(
+            SharedEvent::GetEpoch(epoch) => text!(
                 "An operator writes {epoch} into acceptedEpoch and currentEpoch of {who}.",
                 "运维人员把 {who} 的 acceptedEpoch 和 currentEpoch 改为 {epoch}。"; epoch = epoch.0, who
             ),
-            Alike::Restart => text!("{who} are started again.", "{who} 重新启动。"; who),
-            Alike::BeginSnapshot(zxid) => text!(
+            SharedEvent::Restart => text!("{who} are started again.", "{who} 重新启动。"; who),
+            SharedEvent::BeginSnapshot(zxid) => text!(
                 "{who} each start {file} while writes continue.",
                 "{who} 各自开始生成 {file}，同时继续处理写入。"; who, file = snapshot::file_name(*zxid)
             ),
-            Alike::EndSnapshot(zxid) => text!(
+            SharedEvent::EndSnapshot(zxid) => text!(
                 "{file} is complete on {who}.", "{who} 的 {file} 已完成。"; who, file = snapshot::file_name(*zxid)
             ),
         }

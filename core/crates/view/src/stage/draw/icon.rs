@@ -2,7 +2,7 @@
 
 /// An icon. The icons for messages match their symbols in the space-time diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Icon {
+pub(crate) enum StageIcon {
     Square,
     Triangle,
     Diamond,
@@ -22,7 +22,7 @@ pub(crate) enum Icon {
     Chain,
 }
 
-impl Icon {
+impl StageIcon {
     pub(crate) const fn markup(self) -> &'static str {
         match self {
             Self::Square => r#"<path d="M-8-8H8V8H-8Z" class="fill-hue"/>"#,

@@ -1,8 +1,8 @@
 //! Draws the parts of servers and clients: the memory box, the disk, a server's name square (its token) and a client's speech
 //! bubble.
 
-use super::Icon;
-use crate::stage::facts::state::Role;
+use super::StageIcon;
+use crate::stage::facts::state::ShownRole;
 use crate::stage::layout::geometry::{Area, Coarse, point};
 use crate::stage::layout::plan::Metrics;
 use crate::stage::layout::width::bold;
@@ -12,9 +12,9 @@ use zablab_store::base::ServerId;
 /// The square with a server's name. Its border, crown, ring and badge show the server's role and
 /// state.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Token {
+pub(crate) struct ServerToken {
     pub(crate) id: ServerId,
-    pub(crate) role: Role,
+    pub(crate) role: ShownRole,
     pub(crate) is_observer: bool,
     /// Whether the server is neither a voter nor an observer, for example because it was removed or has not joined yet.
     pub(crate) is_outsider: bool,
@@ -24,7 +24,7 @@ pub(crate) struct Token {
     pub(crate) has_ring: bool,
 }
 
-impl Token {
+impl ServerToken {
     pub(super) fn draw(&self, c: &mut Canvas, place: Area) {
         let (size, center) = (place.width, place.center());
         if self.has_ring {
@@ -32,8 +32,8 @@ impl Token {
         }
         let (class, crown) = match self.role {
             _ if self.is_overtaken => ("server-overtaken", Some("coronet coronet-open hue-loss")),
-            Role::Leader => ("server-leads", Some("coronet hue-lead")),
-            Role::Elected => ("server-leads", Some("coronet coronet-open hue-lead")),
+            ShownRole::Leader => ("server-leads", Some("coronet hue-lead")),
+            ShownRole::Elected => ("server-leads", Some("coronet coronet-open hue-lead")),
             role if role.is_down() => ("server-off", None),
             _ if self.is_observer || self.is_outsider => ("server-observes", None),
             _ => ("", None),
@@ -51,7 +51,7 @@ impl Token {
             },
             &format!("server {class}"),
         );
-        if self.role == Role::Leader && !self.is_overtaken && size > 32.0 {
+        if self.role == ShownRole::Leader && !self.is_overtaken && size > 32.0 {
             c.rect(
                 place.inset(size * 0.1, size * 0.1),
                 size * 0.12,
@@ -66,11 +66,11 @@ impl Token {
             "",
         );
         let (icon, hue) = match self.role {
-            _ if self.is_frozen => (Icon::Pause, "hue-slate"),
-            _ if self.is_read_only => (Icon::Eye, "hue-volatile"),
-            Role::NoPower => (Icon::Bolt, "hue-loss"),
-            Role::Stopped => (Icon::Stop, "hue-slate"),
-            Role::Refuses => (Icon::Cross, "hue-loss"),
+            _ if self.is_frozen => (StageIcon::Pause, "hue-slate"),
+            _ if self.is_read_only => (StageIcon::Eye, "hue-volatile"),
+            ShownRole::NoPower => (StageIcon::Bolt, "hue-loss"),
+            ShownRole::Stopped => (StageIcon::Stop, "hue-slate"),
+            ShownRole::Refuses => (StageIcon::Cross, "hue-loss"),
             _ => return,
         };
         let corner = point(

@@ -5,16 +5,16 @@ mod machine;
 mod record;
 mod storage;
 
-pub(crate) use icon::Icon;
-pub(crate) use machine::Token;
+pub(crate) use icon::StageIcon;
+pub(crate) use machine::ServerToken;
 pub(crate) use record::RecordBox;
-pub(crate) use storage::{Card, Snapshot, Transfer};
+pub(crate) use storage::{SnapshotShape, TextBox, TransferArrow};
 
 use super::facts::members::SiteFaults;
 use super::layout::geometry::{Area, Coarse, Fine, Point, Route, area, point};
 use super::layout::plan::Metrics;
 use super::layout::width::{Font, bold, regular};
-use super::svg::{Anchor, Canvas};
+use super::svg::{Canvas, TextAnchor};
 
 /// The appearance of one element (a mark) of the animated picture. Its texts have already been chosen to fit. A `&'static str`
 /// field is usually a CSS class.
@@ -22,13 +22,13 @@ use super::svg::{Anchor, Canvas};
 pub(crate) enum Shape {
     Words(Words),
     Upright(&'static str),
-    Icon(Icon, &'static str),
+    Icon(StageIcon, &'static str),
     Pill(String, &'static str),
     Memory(&'static str),
     Disk,
     /// The side lines of a disk. They are a separate shape so that they can be painted on top of a highlighted row.
     Walls,
-    Token(Token),
+    Token(ServerToken),
     Timeout(&'static str),
     Bubble(String, &'static str),
     /// A connection between two endpoints, which are opposite corners of its box.
@@ -44,11 +44,11 @@ pub(crate) enum Shape {
     Exception,
     Bracket,
     Entry(RecordBox),
-    Snapshot(Snapshot),
+    Snapshot(SnapshotShape),
     /// A box with a title at the top. It is used for the backup vault, the external store and the list of files.
     Cabinet(Words),
-    Card(Card),
-    Transfer(Transfer),
+    Card(TextBox),
+    Transfer(TransferArrow),
     /// A straight line with the given CSS class.
     Line(&'static str),
     /// An outline around another mark, with the given CSS class.
@@ -61,7 +61,7 @@ pub(crate) enum Shape {
     Timer(&'static str),
     /// The line at which a log is truncated.
     Cut,
-    Node(Node),
+    Node(ZnodeShape),
     /// A placeholder for a voter or a log record. A filled slot has a text and a colour class.
     Slot(Option<(String, &'static str)>),
     /// An empty slot in a quorum count, labelled with the name of a voter that is still missing.
@@ -78,7 +78,7 @@ pub(crate) enum Shape {
     ReadOnly,
     /// The vertical line in a row of voter slots that shows how many voters make a quorum.
     Post,
-    Ballot(Ballot),
+    Ballot(VoteFields),
     Candidate(String),
     /// The comparison sign between matching fields of two votes, which are drawn one above the other. It is `None` if the fields
     /// are equal, and `Some(true)` if the vote drawn below wins.
@@ -89,12 +89,12 @@ pub(crate) enum Shape {
 pub(crate) struct Words {
     pub(crate) text: String,
     pub(crate) font: Font,
-    pub(crate) anchor: Anchor,
+    pub(crate) anchor: TextAnchor,
     pub(crate) class: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Node {
+pub(crate) struct ZnodeShape {
     pub(crate) text: String,
     /// The start of the line from the parent to this znode, relative to the middle of the znode's upper edge.
     pub(crate) root: Point,
@@ -108,7 +108,7 @@ pub(crate) struct Node {
 
 /// The fields of a vote in the order in which they are compared. The last one names the candidate.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Ballot {
+pub(crate) struct VoteFields {
     pub(crate) fields: [String; 3],
     pub(crate) is_beaten: bool,
 }
@@ -223,7 +223,12 @@ impl Shape {
             Self::Watch(name) => {
                 c.rect(place, place.height / 2.0, "watch");
                 let eye = point(place.x + place.height * 0.65, center.y);
-                c.icon(Icon::Eye.markup(), eye, place.height * 0.85, "hue-paper");
+                c.icon(
+                    StageIcon::Eye.markup(),
+                    eye,
+                    place.height * 0.85,
+                    "hue-paper",
+                );
                 let at = point(center.x + place.height * 0.5, center.y);
                 c.centered(at, name, bold(m.small), "text-reverse");
             }
@@ -241,7 +246,12 @@ impl Shape {
                     "truncation",
                 );
                 c.circle(top_left, m.tag * 0.4, "fill-paper");
-                c.icon(Icon::Scissors.markup(), top_left, m.tag * 0.62, "hue-loss");
+                c.icon(
+                    StageIcon::Scissors.markup(),
+                    top_left,
+                    m.tag * 0.62,
+                    "hue-loss",
+                );
             }
             Self::Node(node) => node.draw(c, place, m),
             Self::Slot(None) => c.rect(place, 3.0, "vacancy"),
@@ -273,7 +283,12 @@ impl Shape {
             }
             Self::ReadOnly => {
                 c.circle(center, place.width / 2.0, "server-badge hue-volatile");
-                c.icon(Icon::Eye.markup(), center, place.width * 0.82, "hue-paper");
+                c.icon(
+                    StageIcon::Eye.markup(),
+                    center,
+                    place.width * 0.82,
+                    "hue-paper",
+                );
             }
             Self::Post => c.line(
                 &[
@@ -311,7 +326,7 @@ impl Shape {
     }
 }
 
-impl Node {
+impl ZnodeShape {
     fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
         let center = place.center();
         if self.root.y < 0.0 && !self.is_orphan {
@@ -362,7 +377,7 @@ impl Node {
     }
 }
 
-impl Ballot {
+impl VoteFields {
     fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
         let field = |at: usize| {
             area(

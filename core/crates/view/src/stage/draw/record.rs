@@ -1,16 +1,16 @@
 //! Draws a log record. No state is shown by colour alone: hatching, dashes and words show it too.
 
 use super::strike;
-use crate::stage::facts::state::Look;
+use crate::stage::facts::state::RecordLook;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::plan::Metrics;
 use crate::stage::layout::width::{Font, regular};
-use crate::stage::svg::{Anchor, Canvas};
+use crate::stage::svg::{Canvas, TextAnchor};
 
 /// A record, or a range of them.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RecordBox {
-    pub(crate) look: Look,
+    pub(crate) look: RecordLook,
     pub(crate) is_durable: bool,
     /// Whether the record is drawn paler, because it is committed and neither the current move nor the lesson is about it.
     pub(crate) is_settled: bool,
@@ -26,20 +26,25 @@ pub(crate) struct RecordBox {
 impl RecordBox {
     pub(super) fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
         let (class, text) = match self.look {
-            Look::Volatile => ("record-volatile", "hue-volatile text-hue"),
-            Look::Durable => ("record-durable", "text-on-durable"),
-            Look::Committed | Look::Applied if !self.is_durable => {
+            RecordLook::Volatile => ("record-volatile", "hue-volatile text-hue"),
+            RecordLook::Durable => ("record-durable", "text-on-durable"),
+            RecordLook::Committed | RecordLook::Applied if !self.is_durable => {
                 ("record-committed record-floats", "")
             }
-            Look::Committed | Look::Applied if self.is_settled => ("record-settled", ""),
-            Look::Committed | Look::Applied => ("record-committed", ""),
-            Look::InSnapshot => ("record-in-snapshot", "hue-copy text-hue"),
-            Look::Stray | Look::Skipped | Look::Displaced | Look::Corrupt => {
-                ("record-wrong", "hue-loss text-hue")
+            RecordLook::Committed | RecordLook::Applied if self.is_settled => {
+                ("record-settled", "")
             }
-            Look::Unreachable => ("record-grey", "text-quiet"),
-            Look::Undone => ("record-undone", "text-quiet"),
-            Look::Torn | Look::Lost | Look::Dropped => ("record-gone", "hue-loss text-hue"),
+            RecordLook::Committed | RecordLook::Applied => ("record-committed", ""),
+            RecordLook::InSnapshot => ("record-in-snapshot", "hue-copy text-hue"),
+            RecordLook::Stray
+            | RecordLook::Skipped
+            | RecordLook::Displaced
+            | RecordLook::Corrupt => ("record-wrong", "hue-loss text-hue"),
+            RecordLook::Unreachable => ("record-grey", "text-quiet"),
+            RecordLook::Undone => ("record-undone", "text-quiet"),
+            RecordLook::Torn | RecordLook::Lost | RecordLook::Dropped => {
+                ("record-gone", "hue-loss text-hue")
+            }
         };
         let pointed = if self.is_pointed_at {
             "record-pointed-at"
@@ -47,11 +52,11 @@ impl RecordBox {
             ""
         };
         c.rect(place, 4.0, &format!("record {class} {pointed}"));
-        if matches!(self.look, Look::Torn | Look::Corrupt) {
+        if matches!(self.look, RecordLook::Torn | RecordLook::Corrupt) {
             self.crack(c, place, m);
         }
         let mut middle = place.center().y;
-        if self.look == Look::Applied && self.is_durable {
+        if self.look == RecordLook::Applied && self.is_durable {
             let bar = if self.is_settled || place.height < 22.0 {
                 2.5
             } else {
@@ -74,28 +79,28 @@ impl RecordBox {
         };
         c.text(
             point(left, middle),
-            Anchor::Start,
+            TextAnchor::Start,
             &self.number,
             self.font,
             text,
         );
         let font = Font {
             size: m.small,
-            is_bold: self.look == Look::Durable,
+            is_bold: self.look == RecordLook::Durable,
         };
         let class = if text.is_empty() { "text-quiet" } else { text };
         match self.number.is_empty() {
             true => c.centered(point(place.center().x, middle), &self.words, font, class),
             false => c.text(
                 point(place.right() - self.inset, middle),
-                Anchor::End,
+                TextAnchor::End,
                 &self.words,
                 font,
                 class,
             ),
         }
-        if self.look.is_gone() || self.look == Look::Displaced {
-            let class = if self.look == Look::Undone {
+        if self.look.is_gone() || self.look == RecordLook::Displaced {
+            let class = if self.look == RecordLook::Undone {
                 "hue-slate"
             } else {
                 "hue-loss"
@@ -129,7 +134,7 @@ impl RecordBox {
             point(x + side, place.y + place.height * f32::from(nth) / 4.0)
         };
         let mut corners = [0, 1, 2, 3, 4].map(corner).to_vec();
-        if self.look == Look::Torn {
+        if self.look == RecordLook::Torn {
             corners.extend([
                 point(place.x, place.bottom()),
                 point(place.x, place.y),
@@ -138,7 +143,7 @@ impl RecordBox {
         }
         c.line(
             &corners,
-            if self.look == Look::Torn {
+            if self.look == RecordLook::Torn {
                 "crack crack-torn"
             } else {
                 "crack"

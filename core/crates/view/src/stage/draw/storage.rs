@@ -1,7 +1,7 @@
 //! Draws snapshots, file transfers, the vault (the simulated backup storage) and the external store that lock holders write to,
 //! and the cards inside the vault and the store.
 
-use super::{Icon, Words};
+use super::{StageIcon, Words};
 use crate::stage::layout::geometry::{Area, Coarse, Fine, Route, area, point, within};
 use crate::stage::layout::plan::Metrics;
 use crate::stage::layout::width::{bold, regular};
@@ -9,7 +9,7 @@ use crate::stage::svg::Canvas;
 
 /// A snapshot file, drawn beside the log. Its top is level with the newest write that it may contain.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Snapshot {
+pub(crate) struct SnapshotShape {
     pub(crate) class: &'static str,
     /// The fraction of the box's height that represents writes made while the snapshot was being taken. The snapshot may or
     /// may not contain those writes.
@@ -20,7 +20,7 @@ pub(crate) struct Snapshot {
 
 /// A box with centred lines of text.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Card {
+pub(crate) struct TextBox {
     pub(crate) class: &'static str,
     pub(crate) lines: Vec<Words>,
     /// The fraction of the card's width that is filled as a progress bar while a backup is copied.
@@ -29,14 +29,14 @@ pub(crate) struct Card {
 
 /// An arrow below the disks that shows files being copied to or from the backup vault. Its box spans from its start to its end.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Transfer {
+pub(crate) struct TransferArrow {
     pub(crate) lane: f32,
     pub(crate) text: String,
     /// The x position of the center of the label once the transfer has finished.
     pub(crate) rests_at: f32,
 }
 
-impl Snapshot {
+impl SnapshotShape {
     pub(super) fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
         let radius = 4.0_f32.min(place.width / 3.0);
         c.rect(place, radius, &format!("snapshot {}", self.class));
@@ -70,16 +70,16 @@ impl Snapshot {
                 false => center.y,
             };
             let icon = if hue == "hue-loss" {
-                Icon::Cross
+                StageIcon::Cross
             } else {
-                Icon::Tree
+                StageIcon::Tree
             };
             c.icon(icon.markup(), point(center.x, y), size, hue);
         }
     }
 }
 
-impl Card {
+impl TextBox {
     /// The height of a card with this number of lines.
     pub(crate) fn height(lines: usize, m: &Metrics) -> f32 {
         (m.small + m.either(5.0, 1.5)) * lines as f32 + m.either(10.0, 5.0)
@@ -103,7 +103,7 @@ impl Card {
     }
 }
 
-impl Transfer {
+impl TransferArrow {
     pub(crate) fn width(text: &str, m: &Metrics) -> f32 {
         bold(m.small).width(text) + m.tag * 1.3
     }
@@ -154,7 +154,7 @@ impl Transfer {
         let tag = Area::around(center, width, m.tag);
         c.rect(tag, m.tag / 2.0, body);
         c.icon(
-            Icon::File.markup(),
+            StageIcon::File.markup(),
             point(tag.x + m.tag * 0.58, center.y),
             m.tag * 0.6,
             hue,
@@ -170,7 +170,7 @@ impl Transfer {
 /// Draws a box with a title at the top, such as the backup vault or the external store.
 pub(super) fn cabinet(c: &mut Canvas, place: Area, name: &Words, m: &Metrics) {
     let lid = Area {
-        height: Card::height(1, m) + 2.0,
+        height: TextBox::height(1, m) + 2.0,
         ..place
     };
     c.rect(

@@ -1,10 +1,10 @@
 //! The effects of a restore on clients: their writes are undone, and servers refuse their
 //! connections.
 
-use super::people::Tone;
-use super::replay::Findings;
+use super::people::StatusTone;
+use super::replay::MoveFindings;
 use super::scene::Scene;
-use super::state::Role;
+use super::state::ShownRole;
 use crate::moves::decisions;
 use zablab_sim::protocol::Decision;
 use zablab_sim::world::{Cause, End};
@@ -21,7 +21,7 @@ pub(crate) struct Aftermath {
 }
 
 impl Aftermath {
-    pub(crate) fn note(&mut self, scene: &mut Scene, found: &Findings) {
+    pub(crate) fn note(&mut self, scene: &mut Scene, found: &MoveFindings) {
         let clients = scene.state.clients.iter();
         let requests = clients.map(|it| Some(it.as_ref()?.whole.history.len()));
         if (found.restore.as_ref()).is_some_and(|it| it.given_up.is_none()) {
@@ -40,7 +40,7 @@ impl Aftermath {
         }
         // A server refuses a client that has seen a higher zxid than its own. The next leader may start a higher epoch, and
         // the client would then be accepted. So forget the refusals while there is no leader.
-        if scene.servers().all(|(it, _)| it.role != Role::Leader) {
+        if scene.servers().all(|(it, _)| it.role != ShownRole::Leader) {
             self.refused.clear();
         }
         for person in &mut scene.people {
@@ -57,7 +57,7 @@ impl Aftermath {
                     text!("refused: has seen {it}", "被拒绝：见过 {it}"; it = seen.on_page()),
                     text!("refused", "被拒绝"),
                 ];
-                person.tone = Tone::Bad;
+                person.tone = StatusTone::Bad;
             }
         }
     }

@@ -18,7 +18,7 @@ use zablab_sim::world::{Actor, Command};
 use zablab_store::base::{Order, ServerId};
 
 #[derive(Clone, Debug)]
-pub(crate) struct Cause {
+pub(crate) struct BreachCause {
     /// The cause is shown once this many steps have run.
     pub(crate) steps: u64,
     /// If a wiped disk is blamed, the step at which a backup is copied to that disk.
@@ -30,7 +30,7 @@ pub(crate) struct Cause {
     pub(crate) texts: Vec<Text>,
 }
 
-impl Cause {
+impl BreachCause {
     /// The causes of the broken guarantees, in the order in which the guarantees break.
     pub(crate) fn all(timeline: &Timeline) -> Vec<Self> {
         let mut violations: Vec<_> = timeline.monitor().verdicts().violations().collect();

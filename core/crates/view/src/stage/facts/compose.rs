@@ -6,14 +6,14 @@ use std::sync::Arc;
 use super::aftermath::Aftermath;
 use super::listing;
 use super::people::Person;
-use super::replay::Findings;
-use super::scene::{Activity, Scene, Told};
+use super::replay::MoveFindings;
+use super::scene::{Activity, CaptionedSteps, Scene};
 use super::sends::{MoveInput, Traffic};
-use super::state::{Client, Held, Look, Role, Server, State};
+use super::state::{ClientFacts, RecordLook, Server, ServerWrite, ShownRole, State};
 use super::vault;
 use super::znodes;
 use super::znodes::ZNODES;
-use crate::moves::{Kind, Move, RecoveryPart};
+use crate::moves::{Move, MoveKind, RecoveryPart};
 use crate::stage::story::{Story, Which};
 use crate::stage::words;
 use crate::writes::{WriteId, Writes};
@@ -27,7 +27,7 @@ use zablab_store::tree::DataTree;
 /// Builds the initial scene (the state to draw after `start` steps), followed by one scene for each move (a group of similar
 /// steps). `writes` covers the whole run, and is only used to look up the ids of writes.
 pub(crate) fn scenes(
-    (found, mut traffic): (Vec<Findings>, Traffic),
+    (found, mut traffic): (Vec<MoveFindings>, Traffic),
     (start, moves): (u64, &[Move]),
     story: &Story,
     writes: &Writes<'_>,
@@ -37,10 +37,13 @@ pub(crate) fn scenes(
     let mut aftermath = Aftermath::default();
     for (index, mut found) in found.into_iter().enumerate() {
         let it = index.checked_sub(1).map(|at| &moves[at]);
-        let (kind, before) = (it.map_or(Kind::Plain, |it| it.kind), scenes.last().cloned());
+        let (kind, before) = (
+            it.map_or(MoveKind::Plain, |it| it.kind),
+            scenes.last().cloned(),
+        );
         let state = composed(before.as_deref(), &mut found, kind, writes);
         let requests =
-            |it: &Option<Arc<Client>>| it.as_ref().map_or(0, |it| it.whole.history.len());
+            |it: &Option<Arc<ClientFacts>>| it.as_ref().map_or(0, |it| it.whole.history.len());
         if index == 0 {
             requests_at_start = state.clients.iter().map(requests).collect();
         }
@@ -56,7 +59,7 @@ pub(crate) fn scenes(
             it.position.steps + u64::from(it.position.part > 0)
         });
         let paths = recent_paths((&before, &found.paths), story, (steps, &state));
-        let told = Told {
+        let told = CaptionedSteps {
             kind,
             steps: &found.told,
             restores: found.restore.is_some(),
@@ -99,7 +102,7 @@ pub(crate) fn scenes(
                 .filter_map(person)
                 .collect(),
             touched: match kind {
-                Kind::Recovery(RecoveryPart::Replays(first, last)) => vec![first, last],
+                MoveKind::Recovery(RecoveryPart::Replays(first, last)) => vec![first, last],
                 _ => found.told.iter().flat_map(touched).collect(),
             },
             transfers: vault::transfers(&found.told),
@@ -130,8 +133,8 @@ pub(crate) fn scenes(
 /// previous scene, and updates the servers and clients that acted in the move.
 fn composed(
     before: Option<&Scene>,
-    found: &mut Findings,
-    kind: Kind,
+    found: &mut MoveFindings,
+    kind: MoveKind,
     writes: &Writes<'_>,
 ) -> State {
     let whole = found.whole.as_ref().or(before.map(|it| &it.state));
@@ -145,7 +148,7 @@ fn composed(
         state.clients.resize(state.clients.len().max(at + 1), None);
         state.clients[at] = Some(Arc::clone(client));
     }
-    for step in found.told.iter().filter(|_| kind == Kind::BeforeFault) {
+    for step in found.told.iter().filter(|_| kind == MoveKind::BeforeFault) {
         let actor = state
             .servers
             .iter_mut()
@@ -155,7 +158,7 @@ fn composed(
             .for_each(|it| begin_step(Arc::make_mut(it), step, writes));
     }
     state.store = found.store.take().or(state.store);
-    if let (Kind::Recovery(part), Some(tree)) = (kind, found.tree.take())
+    if let (MoveKind::Recovery(part), Some(tree)) = (kind, found.tree.take())
         && let Some(server) = (state.servers.iter_mut()).find(|it| {
             found
                 .told
@@ -170,14 +173,14 @@ fn composed(
     // Recovery ignores a torn record but leaves it in the file. Once the picture has dropped the record, keep it hidden while the
     // server is starting.
     let earlier = before.into_iter().flat_map(Scene::servers);
-    for (old, _) in earlier.filter(|(it, _)| it.role == Role::Starting) {
-        let is_same = |it: &&mut Arc<Server>| it.id == old.id && it.role == Role::Starting;
+    for (old, _) in earlier.filter(|(it, _)| it.role == ShownRole::Starting) {
+        let is_same = |it: &&mut Arc<Server>| it.id == old.id && it.role == ShownRole::Starting;
         if let Some(server) = state.servers.iter_mut().find(is_same)
-            && old.records.iter().all(|it| it.look != Look::Torn)
+            && old.records.iter().all(|it| it.look != RecordLook::Torn)
         {
             Arc::make_mut(server)
                 .records
-                .retain(|it| it.look != Look::Torn);
+                .retain(|it| it.look != RecordLook::Torn);
         }
     }
     state
@@ -185,20 +188,20 @@ fn composed(
 
 /// Advances a starting server to the end of one part of its recovery. Returns the records that it
 /// drops.
-fn recover(server: &mut Server, part: RecoveryPart, tree: DataTree) -> Vec<Held> {
+fn recover(server: &mut Server, part: RecoveryPart, tree: DataTree) -> Vec<ServerWrite> {
     server.tree = Some(tree);
     let reached = match part {
         RecoveryPart::SkipsSnapshot => None,
         RecoveryPart::LoadsSnapshot => server.snapshot,
         RecoveryPart::Replays(_, last) => Some(last),
         RecoveryPart::DropsTail(last) => {
-            let is_behind = |it: &mut Held| it.zxid > last;
+            let is_behind = |it: &mut ServerWrite| it.zxid > last;
             return server.records.extract_if(.., is_behind).collect();
         }
     };
     for record in &mut server.records {
-        if record.look == Look::Committed && Some(record.zxid) <= reached {
-            record.look = Look::Applied;
+        if record.look == RecordLook::Committed && Some(record.zxid) <= reached {
+            record.look = RecordLook::Applied;
         }
     }
     Vec::new()
@@ -208,9 +211,10 @@ fn recover(server: &mut Server, part: RecoveryPart, tree: DataTree) -> Vec<Held>
 /// simulator keeps no state for the middle of a step, so they are reconstructed from the step's cause and outcomes.
 fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
     if let Cause::Synced { records, .. } = &step.cause {
-        let is_forced = |it: &&mut Held| records.iter().any(|record| record.zxid() == it.zxid);
+        let is_forced =
+            |it: &&mut ServerWrite| records.iter().any(|record| record.zxid() == it.zxid);
         for record in server.records.iter_mut().filter(is_forced) {
-            (record.is_durable, record.look) = (true, record.look.max(Look::Durable));
+            (record.is_durable, record.look) = (true, record.look.max(RecordLook::Durable));
         }
     }
     if let (Cause::Delivered(message), Some(quorums)) = (&step.cause, &mut server.quorums)
@@ -230,11 +234,11 @@ fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
                 .last()
                 .is_none_or(|last| last.zxid < record.zxid())
         {
-            server.records.push(Held {
+            server.records.push(ServerWrite {
                 id: writes.id_of(record),
                 zxid: record.zxid(),
                 record: Some(Arc::clone(record)),
-                look: Look::Volatile,
+                look: RecordLook::Volatile,
                 is_durable: false,
                 is_queued: false,
             });

@@ -17,7 +17,7 @@ const BYTES_MAX: u64 = 1 << 18;
 
 /// The snapshots and logs on one disk, as far as the picture shows them.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Files {
+pub(crate) struct DiskFiles {
     /// The snapshot that a recovery would load.
     pub(crate) usable: Option<SnapshotFile>,
     /// The newest snapshot, if it is newer than `usable` and so would not be loaded.
@@ -63,7 +63,7 @@ pub(crate) struct Decoded {
     digest_at: Option<Zxid>,
 }
 
-impl Files {
+impl DiskFiles {
     /// Reads the files of a host. `usable` is the zxid of the snapshot that recovery would load, as decided by the `writes`
     /// module.
     pub(crate) fn of(

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
-use super::scene::{Comparison, Count, Counted, Scene};
-use super::sends::{Course, Send};
-use super::state::{Ballot, Role};
+use super::scene::{Count, Counted, Scene, VoteComparison};
+use super::sends::{DeliveryState, Send};
+use super::state::{ShownRole, VoteState};
 use crate::stage::story::Story;
 use zablab_sim::protocol::Config;
 use zablab_sim::protocol::zab::election::Vote;
@@ -36,7 +36,7 @@ fn keep_ballots(
     config: &Config,
 ) {
     let is_discovering = scene.sends.iter().any(|it| {
-        it.course == Course::Arrives && it.word != "notification" && it.is_between_servers()
+        it.course == DeliveryState::Arrives && it.word != "notification" && it.is_between_servers()
     });
     let now = scene.state.servers.iter_mut().zip(&mut scene.activities);
     for ((server, activity), (old, first)) in now.zip(before.state.servers.iter().zip(first_votes))
@@ -49,8 +49,8 @@ fn keep_ballots(
             *first = Some(ballot.vote);
         }
         let leader = match server.role {
-            Role::Elected => Some(server.id),
-            Role::Joining => server.follows,
+            ShownRole::Elected => Some(server.id),
+            ShownRole::Joining => server.follows,
             _ => None,
         };
         // Skip a server that joins an already established leader, because it has compared no votes that could be shown.
@@ -62,13 +62,15 @@ fn keep_ballots(
             have: ballot.agreeing.clone(),
             lists: old.lists.clone(),
         }];
-        activity.comparison = first.filter(|it| *it != ballot.vote).map(|own| Comparison {
-            own,
-            received: ballot.vote,
-            by: ballot.vote.differs_by(own, config.switches),
-            is_adopted: true,
-        });
-        Arc::make_mut(server).ballot = Some(Ballot {
+        activity.comparison = first
+            .filter(|it| *it != ballot.vote)
+            .map(|own| VoteComparison {
+                own,
+                received: ballot.vote,
+                by: ballot.vote.differs_by(own, config.switches),
+                is_adopted: true,
+            });
+        Arc::make_mut(server).ballot = Some(VoteState {
             waits: false,
             ..ballot.clone()
         });
@@ -80,7 +82,7 @@ fn keep_ballots(
 fn keep_messages(scene: &mut Scene, before: &Scene, words: &[String]) {
     let stays = |old: &&Send| {
         let is_like = |it: &Send| (it.word, it.from, it.to) == (old.word, old.from, old.to);
-        old.course == Course::Arrives
+        old.course == DeliveryState::Arrives
             && words.iter().any(|it| it.eq_ignore_ascii_case(old.word))
             && !scene.sends.iter().any(is_like)
     };

@@ -18,7 +18,7 @@ use zablab_store::storage::{FileName, ReadFiles, scan, snapshot};
 
 /// A file in the list.
 #[derive(Clone, Debug)]
-pub(crate) struct Listed {
+pub(crate) struct ListedFile {
     pub(crate) name: FileName,
     pub(crate) holds: Holds,
     pub(crate) state: FileState,
@@ -46,7 +46,7 @@ pub(crate) enum FileState {
 
 /// The epoch files, logs and snapshots of a server.
 #[inline(never)]
-pub(crate) fn of(host: &Host, config: &Config, cache: &mut FileCache) -> Vec<Listed> {
+pub(crate) fn of(host: &Host, config: &Config, cache: &mut FileCache) -> Vec<ListedFile> {
     let listed = |name: FileName| {
         let content = host.disk.content(&name)?;
         let (log, tree) = (scan::zxid_in_name(&name, "log"), snapshot::zxid_of(&name));
@@ -74,7 +74,7 @@ pub(crate) fn of(host: &Host, config: &Config, cache: &mut FileCache) -> Vec<Lis
             FileState::Whole if !host.disk.name_is_durable(&name) => FileState::NameUnforced,
             state => state,
         };
-        Some(Listed { name, holds, state })
+        Some(ListedFile { name, holds, state })
     };
     host.disk.names().into_iter().filter_map(listed).collect()
 }
@@ -89,16 +89,16 @@ const fn damaged_if(is_damaged: bool) -> FileState {
 /// The current files and those deleted since playback last stopped, oldest first. Epoch files are omitted if the lesson never
 /// mentions epochs.
 #[inline(never)]
-pub(crate) fn in_scene(state: &State, before: &Scene, story: &Story) -> Vec<Listed> {
+pub(crate) fn in_scene(state: &State, before: &Scene, story: &Story) -> Vec<ListedFile> {
     let files = state.servers.iter().flat_map(|it| &it.listing);
-    let is_wanted = |it: &&Listed| story.shows_epochs || !matches!(it.holds, Holds::Epoch(_));
-    let mut now: Vec<Listed> = files.filter(is_wanted).cloned().collect();
+    let is_wanted = |it: &&ListedFile| story.shows_epochs || !matches!(it.holds, Holds::Epoch(_));
+    let mut now: Vec<ListedFile> = files.filter(is_wanted).cloned().collect();
     for file in &before.listing {
         // A `.tmp` file that is gone was renamed, so it is not shown as deleted.
         let is_over =
             before.is_stop && file.state == FileState::Deleted || file.name.ends_with(".tmp");
         if !is_over && now.iter().all(|it| it.name != file.name) {
-            now.push(Listed {
+            now.push(ListedFile {
                 state: FileState::Deleted,
                 ..file.clone()
             });
@@ -111,7 +111,7 @@ pub(crate) fn in_scene(state: &State, before: &Scene, story: &Story) -> Vec<List
     now
 }
 
-impl Listed {
+impl ListedFile {
     /// The file name and a shorter label for the file.
     pub(crate) fn names(&self, lang: Lang) -> [String; 2] {
         let short = match self.holds {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::scene::{Count, Counted, Scene};
-use super::state::{Role, Server, State};
+use super::state::{Server, ShownRole, State};
 use crate::quorum;
 use zablab_sim::protocol::Site;
 use zablab_sim::world::{End, World};
@@ -13,15 +13,15 @@ use zablab_store::model::{Ensemble, Members, Zxid};
 /// The active and pending member lists of one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Lists {
-    pub(crate) active: List,
+    pub(crate) active: MemberList,
     /// The member list of a pending reconfiguration. `None` if there is none, or if it has the same members as the active list.
-    pub(crate) pending: Option<List>,
+    pub(crate) pending: Option<MemberList>,
     discovers_with_pending: bool,
 }
 
 /// A member list, with the size of its quorums in this run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct List {
+pub(crate) struct MemberList {
     members: Arc<Members>,
     /// The number of voters needed to elect and establish a leader. `to_commit` is the number needed to commit a write.
     to_lead: usize,
@@ -45,7 +45,7 @@ pub(crate) struct SiteFaults {
     pub(crate) is_cut: bool,
 }
 
-impl List {
+impl MemberList {
     pub(crate) fn ensemble(&self) -> &Ensemble {
         &self.members.ensemble
     }
@@ -58,7 +58,7 @@ impl List {
 impl Lists {
     pub(crate) fn of(world: &World, server: ServerId) -> Self {
         let own = quorum::lists_of(world, server);
-        let list = |members: &Arc<Members>| List {
+        let list = |members: &Arc<Members>| MemberList {
             members: Arc::clone(members),
             to_lead: quorum::votes_needed_in(world, &members.ensemble),
             to_commit: quorum::disks_needed_in(world, &members.ensemble),
@@ -70,7 +70,7 @@ impl Lists {
         }
     }
 
-    pub(crate) fn all(&self) -> impl Iterator<Item = &List> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = &MemberList> {
         [&self.active].into_iter().chain(&self.pending)
     }
 
@@ -82,14 +82,15 @@ impl Lists {
     /// Whether `self` and `other` have the same members in their lists, ignoring the lists' versions.
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         let (own, other) = (self.all(), other.all());
-        own.map(List::ensemble).eq(other.map(List::ensemble))
+        own.map(MemberList::ensemble)
+            .eq(other.map(MemberList::ensemble))
     }
 
     /// The member lists that must each reach a quorum for `of`, such as an election or a proposal's ACKs. The pending list
     /// is left out for a write that was proposed before the reconfiguration. It is also left out for the discovery phase if
     /// a real ZooKeeper release is simulated.
     pub(crate) fn asked_for(&self, of: Counted) -> Self {
-        let is_asked = |pending: &List| match of {
+        let is_asked = |pending: &MemberList| match of {
             Counted::Reports | Counted::Promises(_) => self.discovers_with_pending,
             Counted::Acks(zxid) => zxid >= pending.version(),
             Counted::Votes(_) | Counted::Logs | Counted::Followers => true,
@@ -107,7 +108,7 @@ impl Count {
         self.lists.pending.is_some()
     }
 
-    pub(crate) fn gauge_of(&self, list: &List) -> Gauge {
+    pub(crate) fn gauge_of(&self, list: &MemberList) -> Gauge {
         let ensemble = list.ensemble();
         // If the run simulates the bug in which observers count towards a quorum, `have` includes observers. Keep them, to show
         // what the leader counted.
@@ -159,7 +160,7 @@ impl State {
     /// The quorum count of `leader` and the followers that can reach it and are not frozen.
     pub(crate) fn followers(&self, leader: &Server) -> Count {
         let follows = |it: &&Server| {
-            (it.role, it.follows) == (Role::Follower, Some(leader.id))
+            (it.role, it.follows) == (ShownRole::Follower, Some(leader.id))
                 && !it.is_frozen
                 && !self.is_cut(End::Server(leader.id), End::Server(it.id))
         };
@@ -174,7 +175,7 @@ impl State {
     /// Whether both servers are leaders, with different member lists whose majorities need not overlap.
     pub(crate) fn lead_apart(one: &Server, other: &Server) -> bool {
         let (own, others) = (one.lists.active.ensemble(), other.lists.active.ensemble());
-        (one.role, other.role) == (Role::Leader, Role::Leader)
+        (one.role, other.role) == (ShownRole::Leader, ShownRole::Leader)
             && own != others
             && own.can_decide_apart_from(others)
     }
@@ -188,7 +189,7 @@ impl State {
             others.all(|other| self.is_cut(End::Server(one.id), End::Server(other.id)))
         };
         SiteFaults {
-            is_off: inside.clone().all(|it| it.role == Role::NoPower),
+            is_off: inside.clone().all(|it| it.role == ShownRole::NoPower),
             is_cut: outside.clone().next().is_some() && inside.clone().all(is_cut),
         }
     }

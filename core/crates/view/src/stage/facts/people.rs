@@ -1,11 +1,11 @@
 //! Clients as the animated picture shows them: a name, the current request or recipe (such as a lock or a queue), and its result.
 
-use super::state::Client;
+use super::state::ClientFacts;
 use crate::clients::{self, ClientState, ClockView, OutcomeView};
 use crate::stage::story::{NamedWrite, Story, Which};
 use crate::stage::words;
 use crate::{Text, caption};
-use zablab_sim::world::{Invocation, RecipeState, RequestOutcome, Store};
+use zablab_sim::world::{ExternalStore, Invocation, RecipeState, RequestOutcome};
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, ReplyBody};
 
@@ -26,7 +26,7 @@ pub(crate) struct Person {
     pub(crate) is_read_only: bool,
     pub(crate) does: Vec<Text>,
     pub(crate) status: Vec<Text>,
-    pub(crate) tone: Tone,
+    pub(crate) tone: StatusTone,
     /// Whether the client's last write was confirmed and then lost.
     pub(crate) has_lost: bool,
     /// Whether the client's last write was discarded on purpose by a restore.
@@ -37,7 +37,7 @@ pub(crate) struct Person {
 
 /// Whether a status is good or bad, which decides its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tone {
+pub(crate) enum StatusTone {
     Neutral,
     Good,
     Bad,
@@ -46,10 +46,10 @@ pub(crate) enum Tone {
 impl Person {
     /// Describes a client. `earlier` is the number of requests that the client had already made in the first scene.
     pub(crate) fn of(
-        client: &Client,
+        client: &ClientFacts,
         earlier: usize,
         story: &Story,
-        store: Option<&Store>,
+        store: Option<&ExternalStore>,
     ) -> Self {
         let view = &client.view;
         let has_ended = matches!(view.state, ClientState::Closed | ClientState::Expired);
@@ -61,17 +61,19 @@ impl Person {
         match view.state {
             // If the external store has refused the client's write, show that instead of the session state, because the refusal
             // is what a lesson on locks wants to show.
-            _ if view.recipe.is_some() && tone == Tone::Bad => {}
-            _ if view.paused => (status, tone) = (vec![text!("frozen", "已冻结")], Tone::Neutral),
+            _ if view.recipe.is_some() && tone == StatusTone::Bad => {}
+            _ if view.paused => {
+                (status, tone) = (vec![text!("frozen", "已冻结")], StatusTone::Neutral)
+            }
             ClientState::Expired => {
                 status = vec![
                     text!("session expired", "会话已过期"),
                     text!("expired", "已过期"),
                 ];
-                tone = Tone::Bad;
+                tone = StatusTone::Bad;
             }
             ClientState::Closed => {
-                (status, tone) = (vec![text!("closed", "已关闭")], Tone::Neutral)
+                (status, tone) = (vec![text!("closed", "已关闭")], StatusTone::Neutral)
             }
             ClientState::Connecting if status.is_empty() => {
                 status = vec![text!("connecting", "正在连接")]
@@ -93,18 +95,22 @@ impl Person {
             does,
             is_undone: client.is_undone,
             session: client.whole.session,
-            has_lost: tone == Tone::Good && client.has_lost,
+            has_lost: tone == StatusTone::Good && client.has_lost,
             status,
             tone,
         }
     }
 }
 
-fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<Text>, Tone) {
+fn busy_with(
+    client: &ClientFacts,
+    earlier: usize,
+    story: &Story,
+) -> (Vec<Text>, Vec<Text>, StatusTone) {
     if client.view.recipe.is_some()
         && let Some(texts) = values_read(client)
     {
-        return (texts, Vec::new(), Tone::Neutral);
+        return (texts, Vec::new(), StatusTone::Neutral);
     }
     if let Some(recipe) = &client.view.recipe {
         let without_path = |text: &str, it: &str| {
@@ -133,7 +139,7 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
                 .chain(believed)
                 .collect(),
             Vec::new(),
-            Tone::Neutral,
+            StatusTone::Neutral,
         );
     }
     let history = &client.whole.history;
@@ -148,10 +154,10 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
     });
     if let Some((write, _)) = unsent.next().filter(|_| history.len() <= earlier) {
         let status = vec![text!("not sent yet", "尚未发送")];
-        return (write_name(write), status, Tone::Neutral);
+        return (write_name(write), status, StatusTone::Neutral);
     }
     let Some(asked) = history.last() else {
-        return (Vec::new(), Vec::new(), Tone::Neutral);
+        return (Vec::new(), Vec::new(), StatusTone::Neutral);
     };
     let is_write = asked.request.is_write();
     let named = own
@@ -167,7 +173,7 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
         (_, Some(what)) => vec![text!("reads {what}", "读取{what}"; what), what.clone()],
         // Requests that only set up the lesson are not shown.
         _ if history.len() <= earlier && !story.people.is_empty() => {
-            return (Vec::new(), Vec::new(), Tone::Neutral);
+            return (Vec::new(), Vec::new(), StatusTone::Neutral);
         }
         _ => request_name(asked, story),
     };
@@ -182,7 +188,7 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
 /// The last values that a client has read from the znode that it watches. They show which updates
 /// it missed.
 #[inline(never)]
-fn values_read(client: &Client) -> Option<Vec<Text>> {
+fn values_read(client: &ClientFacts) -> Option<Vec<Text>> {
     let recipe = client.whole.recipe()?;
     recipe.standing.data.as_ref()?;
     if recipe.standing.state != RecipeState::Watching {
@@ -208,12 +214,12 @@ fn values_read(client: &Client) -> Option<Vec<Text>> {
 
 /// The status line of a client that runs a recipe. It shows the first of these that exists: the external store's answer to the
 /// client's last write, the client's fencing token, or the znode that the client watches.
-fn recipe_status(client: &Client, store: Option<&Store>) -> (Vec<Text>, Tone) {
-    let writes = store.into_iter().flat_map(Store::writes);
+fn recipe_status(client: &ClientFacts, store: Option<&ExternalStore>) -> (Vec<Text>, StatusTone) {
+    let writes = store.into_iter().flat_map(ExternalStore::writes);
     if let Some(write) = writes.filter(|it| it.client == client.view.id).last() {
         let (answer, tone) = match write.accepted {
-            true => (text!("written", "已写入"), Tone::Neutral),
-            false => (text!("refused", "被拒绝"), Tone::Bad),
+            true => (text!("written", "已写入"), StatusTone::Neutral),
+            false => (text!("refused", "被拒绝"), StatusTone::Bad),
         };
         let long = text!("token {token}: {answer}", "令牌 {token}：{answer}"; token = write.token.on_page(), answer);
         return (vec![long, answer], tone);
@@ -233,7 +239,7 @@ fn recipe_status(client: &Client, store: Option<&Store>) -> (Vec<Text>, Tone) {
         }
         (None, None) => Vec::new(),
     };
-    (texts, Tone::Neutral)
+    (texts, StatusTone::Neutral)
 }
 
 fn write_name(write: &NamedWrite) -> Vec<Text> {
@@ -256,24 +262,24 @@ fn request_name(asked: &Invocation, story: &Story) -> Vec<Text> {
     vec![with(path), with(&name), word.clone()]
 }
 
-fn status(asked: &Invocation, story: &Story) -> (Vec<Text>, Tone) {
+fn status(asked: &Invocation, story: &Story) -> (Vec<Text>, StatusTone) {
     let ok = text!("✓ OK", "✓ 成功");
     match (clients::outcome(&asked.outcome), &asked.outcome) {
-        (OutcomeView::Pending, _) => (vec![text!("waiting", "等待响应")], Tone::Neutral),
+        (OutcomeView::Pending, _) => (vec![text!("waiting", "等待响应")], StatusTone::Neutral),
         (OutcomeView::Unknown, _) => {
             let words = vec![
                 text!("result unknown", "结果未知"),
                 text!("unknown", "未知"),
             ];
-            (words, Tone::Bad)
+            (words, StatusTone::Bad)
         }
-        (OutcomeView::NeverSent, _) => (vec![text!("never sent", "没有发出")], Tone::Bad),
+        (OutcomeView::NeverSent, _) => (vec![text!("never sent", "没有发出")], StatusTone::Bad),
         (OutcomeView::Failed(name), RequestOutcome::Told { reply, .. }) => {
             let words = match reply.error {
                 ErrorCode::NoNode if !asked.request.is_write() => text!("not there", "不存在"),
                 _ => Text::same(name),
             };
-            (vec![words, text!("error", "出错")], Tone::Bad)
+            (vec![words, text!("error", "出错")], StatusTone::Bad)
         }
         (_, RequestOutcome::Told { reply, .. }) if !asked.request.is_write() => {
             let answer = match &reply.body {
@@ -284,14 +290,14 @@ fn status(asked: &Invocation, story: &Story) -> (Vec<Text>, Tone) {
                 ReplyBody::Children { names, .. } => {
                     text!("children: {n}", "{n} 个子节点"; n = names.len())
                 }
-                _ => return (vec![ok], Tone::Good),
+                _ => return (vec![ok], StatusTone::Good),
             };
             (
                 vec![answer.map(|it| format!("→ {it}")), answer, ok],
-                Tone::Good,
+                StatusTone::Good,
             )
         }
-        _ => (vec![ok], Tone::Good),
+        _ => (vec![ok], StatusTone::Good),
     }
 }
 

@@ -3,13 +3,14 @@
 
 use std::sync::Arc;
 
-use super::files::{FileCache, Files};
+use super::files::{DiskFiles, FileCache};
 use super::listing;
 use super::members::Lists;
 use super::state::{
-    Ballot, Client, DiskFault, Held, Look, Quorums, Role, Server, SessionTimer, State,
+    ClientFacts, DiskCondition, Quorums, RecordLook, Server, ServerWrite, SessionTimer, ShownRole,
+    State, VoteState,
 };
-use super::vault::Vault;
+use super::vault::VaultFacts;
 use crate::clients;
 use crate::log_index::LogIndex;
 use crate::server_row::InLog;
@@ -18,11 +19,11 @@ use crate::znode::owner_of;
 use crate::{cover, quorum};
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::connections::Connection;
-use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::connections::ServerConnection;
+use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::{self, Phase};
 use zablab_sim::world::host::DownReason;
-use zablab_sim::world::{self, Host, Store, World};
+use zablab_sim::world::{self, ExternalStore, Host, World};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::storage::{ReadFiles, epochs};
@@ -34,7 +35,7 @@ const RECORDS: [usize; 3] = [16, 64, 512];
 const COUNTS: usize = 3;
 
 /// Builds the `State` to draw (servers, clients and network) from the simulated world at one moment.
-pub(crate) struct Reader<'a> {
+pub(crate) struct StateBuilder<'a> {
     pub(crate) world: &'a World,
     pub(crate) writes: Writes<'a>,
     pub(crate) logs: &'a mut LogIndex,
@@ -48,7 +49,7 @@ pub(crate) struct Reader<'a> {
     pub(crate) listed: Option<ServerId>,
 }
 
-impl Reader<'_> {
+impl StateBuilder<'_> {
     pub(crate) fn server(&mut self, id: ServerId) -> Server {
         let (host, config) = (self.world.host(id), self.world.config());
         let peer = host.process.as_ref();
@@ -59,7 +60,7 @@ impl Reader<'_> {
             }
         }
         let entries = log.entries.into_iter();
-        let mut records: Vec<Held> = entries
+        let mut records: Vec<ServerWrite> = entries
             .filter_map(|it| held(it.id, it.zxid, it.record, &it.place))
             .collect();
         for record in self.named {
@@ -75,10 +76,13 @@ impl Reader<'_> {
         let role = role(host, self.world);
         show_damage(&mut records, role, log.snapshot);
         for record in &mut records {
-            record.is_queued &= role == Role::Joining;
+            record.is_queued &= role == ShownRole::Joining;
         }
         let (accepted, current) = epochs_of(host, role);
-        let is_learner = matches!(role, Role::Follower | Role::Observer | Role::Joining);
+        let is_learner = matches!(
+            role,
+            ShownRole::Follower | ShownRole::Observer | ShownRole::Joining
+        );
         Server {
             id,
             is_observer: host.ensemble().observers.contains(&id),
@@ -96,25 +100,25 @@ impl Reader<'_> {
             older: log.older,
             snapshot: log.snapshot,
             tree: peer.map(|it| it.db().tree.clone()),
-            ballot: peer.filter(|_| role == Role::Looking).and_then(ballot),
-            quorums: peer.filter(|_| role != Role::Peer).and_then(quorums),
+            ballot: peer.filter(|_| role == ShownRole::Looking).and_then(ballot),
+            quorums: peer.filter(|_| role != ShownRole::Peer).and_then(quorums),
             disk_fault: match () {
                 () if host.is_spare => None,
-                () if host.disk.is_full() => Some(DiskFault::Full),
-                () if host.disk.is_lying() => Some(DiskFault::Lying),
-                () if role.is_down() && host.disk.names().is_empty() => Some(DiskFault::Empty),
-                () => (host.slow > 1).then_some(DiskFault::Slow),
+                () if host.disk.is_full() => Some(DiskCondition::Full),
+                () if host.disk.is_lying() => Some(DiskCondition::Lying),
+                () if role.is_down() && host.disk.names().is_empty() => Some(DiskCondition::Empty),
+                () => (host.slow > 1).then_some(DiskCondition::Slow),
             },
             clock_offset_ms: host.clock_offset_ms,
-            files: (self.snapshots.as_mut()).map_or_else(Files::default, |it| {
-                Files::of(host, config, log.snapshot, it)
+            files: (self.snapshots.as_mut()).map_or_else(DiskFiles::default, |it| {
+                DiskFiles::of(host, config, log.snapshot, it)
             }),
             listing: match self.snapshots.as_mut().filter(|_| self.listed == Some(id)) {
                 Some(cache) => listing::of(host, config, cache),
                 None => Vec::new(),
             },
             refusal: match &host.down {
-                Some(DownReason::Halted(why)) if role == Role::Refuses => Some(why.clone()),
+                Some(DownReason::Halted(why)) if role == ShownRole::Refuses => Some(why.clone()),
                 _ => None,
             },
             watches: peer.map(watches).unwrap_or_default(),
@@ -124,11 +128,11 @@ impl Reader<'_> {
 
     /// Whether the write `had` is gone from the server altogether. A write that is merely older than the records read for the
     /// picture is not lost.
-    pub(crate) fn has_lost(&mut self, server: ServerId, had: &Held) -> bool {
-        Look::of(&self.writes.place(server, had.id, had.zxid, self.logs)).is_none()
+    pub(crate) fn has_lost(&mut self, server: ServerId, had: &ServerWrite) -> bool {
+        RecordLook::of(&self.writes.place(server, had.id, had.zxid, self.logs)).is_none()
     }
 
-    pub(crate) fn client(&mut self, client: &world::Client) -> Client {
+    pub(crate) fn client(&mut self, client: &world::Client) -> ClientFacts {
         let last = client
             .history
             .len()
@@ -141,7 +145,7 @@ impl Reader<'_> {
                 .is_some_and(|it| it.request.is_write())
         });
         let state = last.map(|entry| self.writes.of_request(client.id, entry, self.logs));
-        Client {
+        ClientFacts {
             view: clients::as_it_believes(self.world, client),
             has_lost: state.as_ref().is_some_and(|it| it.is_broken_promise()),
             is_undone: state.is_some_and(|it| it.fate == Fate::Lost(Gone::Declared)),
@@ -161,7 +165,7 @@ impl Reader<'_> {
             sides: cover::groups(world),
             cuts: world.cuts().collect(),
             vault: match world.vault().iter().next().is_some() || world.vault().cut {
-                true => Arc::new(Vault::of(&self.writes, self.named, self.mentioned)),
+                true => Arc::new(VaultFacts::of(&self.writes, self.named, self.mentioned)),
                 false => Arc::default(),
             },
             store: store(world),
@@ -170,42 +174,52 @@ impl Reader<'_> {
     }
 }
 
-fn held(id: WriteId, zxid: Zxid, record: Option<Arc<Record>>, place: &Place) -> Option<Held> {
-    let look = Look::of(place)?;
-    Some(Held {
+fn held(
+    id: WriteId,
+    zxid: Zxid,
+    record: Option<Arc<Record>>,
+    place: &Place,
+) -> Option<ServerWrite> {
+    let look = RecordLook::of(place)?;
+    Some(ServerWrite {
         id,
         zxid,
         record,
         look,
         // `is_durable` also decides whether a record is drawn on the disk. So it is set for damaged records, although they are
         // unusable, and for writes in a snapshot that is not fsynced yet.
-        is_durable: place.durable || matches!(look, Look::Torn | Look::Corrupt | Look::InSnapshot),
-        is_queued: look == Look::Volatile && place.record == InLog::No,
+        is_durable: place.durable
+            || matches!(
+                look,
+                RecordLook::Torn | RecordLook::Corrupt | RecordLook::InSnapshot
+            ),
+        is_queued: look == RecordLook::Volatile && place.record == InLog::No,
     })
 }
 
-pub(crate) fn store(world: &World) -> Option<Store> {
+pub(crate) fn store(world: &World) -> Option<ExternalStore> {
     let store = world.store();
     (store.fencing() || store.last().is_some()).then(|| store.clone())
 }
 
 /// Shows the effect of log damage. If the server has recovered, torn records are removed, although they are still in the file. If
 /// it has yet to recover, the records after a corrupt one are marked unreachable, unless a snapshot covers the corrupt record.
-fn show_damage(records: &mut Vec<Held>, role: Role, snapshot: Option<Zxid>) {
-    if !role.is_down() && role != Role::Starting {
-        return records.retain(|it| it.look != Look::Torn);
+fn show_damage(records: &mut Vec<ServerWrite>, role: ShownRole, snapshot: Option<Zxid>) {
+    if !role.is_down() && role != ShownRole::Starting {
+        return records.retain(|it| it.look != RecordLook::Torn);
     }
-    let is_before = |it: &&mut Held| it.look != Look::Corrupt || Some(it.zxid) <= snapshot;
+    let is_before =
+        |it: &&mut ServerWrite| it.look != RecordLook::Corrupt || Some(it.zxid) <= snapshot;
     for record in records.iter_mut().skip_while(is_before) {
-        if record.is_durable && record.look < Look::InSnapshot {
-            record.look = Look::Unreachable;
+        if record.is_durable && record.look < RecordLook::InSnapshot {
+            record.look = RecordLook::Unreachable;
         }
     }
 }
 
 fn watches(peer: &Peer) -> Vec<(Arc<str>, ClientId)> {
     let service = peer.service();
-    let of = |(client, connection): (ClientId, &Connection)| {
+    let of = |(client, connection): (ClientId, &ServerConnection)| {
         let paths = service.watches().of(connection.conn).into_iter();
         paths.map(move |(path, ..)| (path, client))
     };
@@ -213,7 +227,7 @@ fn watches(peer: &Peer) -> Vec<(Arc<str>, ClientId)> {
 }
 
 fn sessions(peer: &Peer, world: &World) -> Vec<SessionTimer> {
-    let Part::Leading(leading) = peer.part() else {
+    let RoleState::Leading(leading) = peer.part() else {
         return Vec::new();
     };
     let timers = leading.sessions.iter().filter_map(|(session, tracked)| {
@@ -231,47 +245,47 @@ fn sessions(peer: &Peer, world: &World) -> Vec<SessionTimer> {
     timers.collect()
 }
 
-fn role(host: &Host, world: &World) -> Role {
+fn role(host: &Host, world: &World) -> ShownRole {
     let Some(peer) = &host.process else {
         return match &host.down {
-            Some(DownReason::Power) => Role::NoPower,
+            Some(DownReason::Power) => ShownRole::NoPower,
             Some(DownReason::Halted(
                 HaltReason::Refused(_) | HaltReason::Epochs(_) | HaltReason::NotAMember,
-            )) => Role::Refuses,
-            _ => Role::Stopped,
+            )) => ShownRole::Refuses,
+            _ => ShownRole::Stopped,
         };
     };
     let status = peer.status();
     match (status.role, status.phase == Phase::Broadcast) {
-        (state::Role::Looking, _) if peer.election().is_none() => Role::Starting,
-        _ if !world.config().protocol.has_leader() => Role::Peer,
-        (state::Role::Looking, _) => Role::Looking,
-        (state::Role::Leading, true) => Role::Leader,
-        (state::Role::Leading, false) => Role::Elected,
-        (state::Role::Following, true) => Role::Follower,
-        (state::Role::Observing, true) => Role::Observer,
-        (state::Role::Following | state::Role::Observing, false) => Role::Joining,
+        (state::Role::Looking, _) if peer.election().is_none() => ShownRole::Starting,
+        _ if !world.config().protocol.has_leader() => ShownRole::Peer,
+        (state::Role::Looking, _) => ShownRole::Looking,
+        (state::Role::Leading, true) => ShownRole::Leader,
+        (state::Role::Leading, false) => ShownRole::Elected,
+        (state::Role::Following, true) => ShownRole::Follower,
+        (state::Role::Observing, true) => ShownRole::Observer,
+        (state::Role::Following | state::Role::Observing, false) => ShownRole::Joining,
     }
 }
 
 /// The accepted and current epoch. They are read from the disk if the process is down or has not
 /// loaded them yet.
-fn epochs_of(host: &Host, role: Role) -> (Epoch, Epoch) {
+fn epochs_of(host: &Host, role: ShownRole) -> (Epoch, Epoch) {
     let status = host.process.as_ref().map(Peer::status);
-    match status.filter(|_| role != Role::Starting) {
+    match status.filter(|_| role != ShownRole::Starting) {
         Some(status) => (status.accepted, status.current),
         None => epochs::read(&host.disk, Zxid::ZERO, true)
             .map_or_else(|_| Default::default(), |it| (it.accepted, it.current)),
     }
 }
 
-fn ballot(peer: &Peer) -> Option<Ballot> {
+fn ballot(peer: &Peer) -> Option<VoteState> {
     let election = peer.election()?;
     let lists = peer.membership();
     let heard = election.received.iter();
     let same = heard.filter(|(id, it)| it.vote == election.vote && **id != peer.id());
     let agreeing = [peer.id()].into_iter().chain(same.map(|(id, _)| *id));
-    lists.counts(peer.id()).then(|| Ballot {
+    lists.counts(peer.id()).then(|| VoteState {
         vote: election.vote,
         round: peer.round(),
         agreeing: agreeing.filter(|id| lists.counts(*id)).collect(),
@@ -280,7 +294,7 @@ fn ballot(peer: &Peer) -> Option<Ballot> {
 }
 
 fn quorums(peer: &Peer) -> Option<Quorums> {
-    let Part::Leading(leading) = peer.part() else {
+    let RoleState::Leading(leading) = peer.part() else {
         return None;
     };
     let voters = |ids: &mut dyn Iterator<Item = &ServerId>| -> Vec<ServerId> {

@@ -1,4 +1,4 @@
-//! Replays a run and collects one `Findings` per move (a group of similar steps that are animated together). It holds the state
+//! Replays a run and collects one `MoveFindings` per move (a group of similar steps that are animated together). It holds the state
 //! of each server and client that acted in the move, read after that actor's last step in the move.
 
 use std::collections::BTreeMap;
@@ -6,25 +6,25 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::files::FileCache;
-use super::reader::{self, Reader};
+use super::reader::{self, StateBuilder};
 use super::sends::Traffic;
-use super::state::{Client, Held, Look, Server, State};
+use super::state::{ClientFacts, RecordLook, Server, ServerWrite, State};
 use super::vault::{self, Restore};
 use super::znodes;
 use crate::log_index::LogIndex;
-use crate::moves::{Kind, Move, Position, acts, recovery};
+use crate::moves::{Move, MoveKind, MovePosition, acts, recovery};
 use crate::stage::story::Story;
 use crate::writes::{Notes, Writes};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::{ClientPacket, Effect};
-use zablab_sim::world::{Actor, Cause, Message, Outcome, Payload, Step, Store, World};
+use zablab_sim::world::{Actor, Cause, ExternalStore, Message, Outcome, Payload, Step, World};
 use zablab_store::base::{Duration, Order, ServerId, StepId};
 use zablab_store::model::Record;
 use zablab_store::tree::DataTree;
 
 /// The data that replaying the run collects for one move (a group of similar steps). The move's scene is built from it.
 #[derive(Default)]
-pub(crate) struct Findings {
+pub(crate) struct MoveFindings {
     pub(crate) told: Vec<Step>,
     /// The state of all servers and clients. Grouping steps into moves reorders them, so the picture matches a real moment of the
     /// run only at a fault or where playback stops, such as at a chapter. This is `None` everywhere else.
@@ -32,13 +32,13 @@ pub(crate) struct Findings {
     pub(crate) is_stop: bool,
     pub(crate) in_flight: Option<Vec<Arc<Message>>>,
     pub(crate) servers: Vec<Arc<Server>>,
-    pub(crate) clients: Vec<Arc<Client>>,
-    pub(crate) gone: Vec<(ServerId, Held)>,
+    pub(crate) clients: Vec<Arc<ClientFacts>>,
+    pub(crate) gone: Vec<(ServerId, ServerWrite)>,
     pub(crate) paths: Vec<Arc<str>>,
     /// If the move shows one part of a server's recovery from disk, the data tree rebuilt up to the end of that part.
     pub(crate) tree: Option<DataTree>,
     /// The external store that lock holders write to, if a client wrote to it in this move.
-    pub(crate) store: Option<Store>,
+    pub(crate) store: Option<ExternalStore>,
     /// The restore that the move completes, if any.
     pub(crate) restore: Option<Restore>,
     /// The length of the outage (the time without a successful write) around the run's last restore. `None` until it is over.
@@ -46,7 +46,7 @@ pub(crate) struct Findings {
 }
 
 /// The state of a replay.
-pub(crate) struct Replay<'a> {
+pub(crate) struct StageReplay<'a> {
     timeline: &'a Timeline,
     notes: &'a Notes,
     logs: LogIndex,
@@ -59,7 +59,7 @@ pub(crate) struct Replay<'a> {
     pub(crate) traffic: Traffic,
 }
 
-impl<'a> Replay<'a> {
+impl<'a> StageReplay<'a> {
     pub(crate) fn new(timeline: &'a Timeline, notes: &'a Notes, story: &Story) -> Self {
         Self {
             timeline,
@@ -74,23 +74,24 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Replays the steps in `span`. Returns one `Findings` for the start of the span, followed by one for each move.
+    /// Replays the steps in `span`. Returns one `MoveFindings` for the start of the span, followed by one for each move.
     pub(crate) fn run(
         &mut self,
         span: &Range<u64>,
         stops: &[u64],
         moves: &[Move],
-    ) -> Vec<Findings> {
+    ) -> Vec<MoveFindings> {
         let timeline = self.timeline;
-        let mut found: Vec<Findings> = (0..=moves.len()).map(|_| Findings::default()).collect();
+        let mut found: Vec<MoveFindings> =
+            (0..=moves.len()).map(|_| MoveFindings::default()).collect();
         let mut move_of: BTreeMap<StepId, usize> = BTreeMap::new();
         let mut wholes: BTreeMap<u64, Vec<usize>> = BTreeMap::from([(span.start, vec![0])]);
         for (index, it) in (1..).zip(moves) {
             move_of.extend(it.steps.iter().map(|step| (*step, index)));
-            let Position { steps, part } = it.position;
+            let MovePosition { steps, part } = it.position;
             let is_stop = part == 0 && (steps == span.end || stops.contains(&steps));
             found[index].is_stop = is_stop;
-            if is_stop || matches!(it.kind, Kind::Fault | Kind::BeforeFault) {
+            if is_stop || matches!(it.kind, MoveKind::Fault | MoveKind::BeforeFault) {
                 wholes.entry(steps).or_default().push(index);
             }
         }
@@ -151,8 +152,8 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn reader<'b>(&'b mut self, world: &'b World) -> Reader<'b> {
-        Reader {
+    fn reader<'b>(&'b mut self, world: &'b World) -> StateBuilder<'b> {
+        StateBuilder {
             world,
             writes: Writes::at(world, self.timeline.monitor(), self.notes),
             logs: &mut self.logs,
@@ -163,7 +164,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn read_all(&mut self, world: &World, found: &mut Findings) {
+    fn read_all(&mut self, world: &World, found: &mut MoveFindings) {
         let state = self.reader(world).state();
         for server in &state.servers {
             self.note_losses(world, server, found);
@@ -175,7 +176,7 @@ impl<'a> Replay<'a> {
         found.clients.clear();
     }
 
-    fn read_one(&mut self, world: &World, actor: Actor, found: &mut Findings) {
+    fn read_one(&mut self, world: &World, actor: Actor, found: &mut MoveFindings) {
         match actor {
             Actor::Server(id) => {
                 let server = Arc::new(self.reader(world).server(id));
@@ -192,7 +193,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn note_losses(&mut self, world: &World, server: &Arc<Server>, found: &mut Findings) {
+    fn note_losses(&mut self, world: &World, server: &Arc<Server>, found: &mut MoveFindings) {
         let Some(before) = self.last.insert(server.id, Arc::clone(server)) else {
             return;
         };
@@ -202,7 +203,7 @@ impl<'a> Replay<'a> {
                 .records
                 .iter()
                 .any(|it| it.id == had.id || it.zxid == had.zxid);
-            if !is_kept && (had.look == Look::Torn || reader.has_lost(server.id, had)) {
+            if !is_kept && (had.look == RecordLook::Torn || reader.has_lost(server.id, had)) {
                 found.gone.push((server.id, had.clone()));
             }
         }

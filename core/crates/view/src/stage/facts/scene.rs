@@ -3,15 +3,15 @@
 
 use std::sync::Arc;
 
-use super::listing::Listed;
+use super::listing::ListedFile;
 use super::members::Lists;
 use super::people::Person;
-use super::sends::{Course, Send};
-use super::state::{Held, Look, Role, Server, State};
-use super::vault::{Restore, Transfer};
-use super::znodes::{self, Znode};
+use super::sends::{DeliveryState, Send};
+use super::state::{RecordLook, Server, ServerWrite, ShownRole, State};
+use super::vault::{Restore, VaultTransfer};
+use super::znodes::{self, ZnodeFacts};
 use crate::Lang;
-use crate::moves::{self, Kind, RecoveryPart, decisions};
+use crate::moves::{self, MoveKind, RecoveryPart, decisions};
 use crate::stage::words;
 use crate::writes::WriteId;
 use zablab_sim::protocol::zab::Packet;
@@ -51,8 +51,8 @@ pub struct Scene {
     /// The znodes to show, most relevant first.
     pub(crate) paths: Vec<Arc<str>>,
     /// The files of the server whose disk the lesson lists, including those deleted since playback last stopped.
-    pub(crate) listing: Vec<Listed>,
-    pub(crate) transfers: Vec<Transfer>,
+    pub(crate) listing: Vec<ListedFile>,
+    pub(crate) transfers: Vec<VaultTransfer>,
     /// A restore that is in progress. A finished restore stays here until playback has stopped at a scene that has a leader.
     pub(crate) restore: Option<Restore>,
 }
@@ -61,11 +61,11 @@ pub struct Scene {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Activity {
     pub(crate) counts: Vec<Count>,
-    pub(crate) comparison: Option<Comparison>,
-    pub(crate) znodes: Vec<Znode>,
+    pub(crate) comparison: Option<VoteComparison>,
+    pub(crate) znodes: Vec<ZnodeFacts>,
     /// The records that the move removed. They stay in the picture until the next move, or while
     /// they are highlighted.
-    pub(crate) gone: Vec<Held>,
+    pub(crate) gone: Vec<ServerWrite>,
     /// If the move truncates the server's log, the last zxid that is kept.
     pub(crate) cut: Option<Zxid>,
     /// How the server has caught up with its leader since playback last stopped: `DIFF`, `TRUNC` or `SNAP`. It is `None` if the
@@ -75,12 +75,12 @@ pub(crate) struct Activity {
     pub(crate) times_out: bool,
     /// For a leader, the clients whose sessions it expires in this move or the next.
     pub(crate) expires: Vec<ClientId>,
-    pub(crate) disk_work: Option<DiskWork>,
+    pub(crate) disk_work: Option<DiskActivity>,
 }
 
 /// What a server does with the files of its disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum DiskWork {
+pub(crate) enum DiskActivity {
     Recovers(RecoveryPart),
     EndsRecovery,
     /// The server copies znodes into a snapshot.
@@ -112,7 +112,7 @@ pub(crate) enum Counted {
 
 /// A server compares a vote that it has received with its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Comparison {
+pub(crate) struct VoteComparison {
     pub(crate) own: Vote,
     pub(crate) received: Vote,
     pub(crate) by: Criterion,
@@ -121,8 +121,8 @@ pub(crate) struct Comparison {
 
 /// The kind of a move (a group of similar steps), and the steps that its caption describes.
 #[derive(Clone, Copy)]
-pub(crate) struct Told<'a> {
-    pub(crate) kind: Kind,
+pub(crate) struct CaptionedSteps<'a> {
+    pub(crate) kind: MoveKind,
     pub(crate) steps: &'a [Step],
     /// Whether the move completes a restore.
     pub(crate) restores: bool,
@@ -136,10 +136,15 @@ impl Scene {
 
     /// The records of a server, including those that it just lost, in ascending order. A write that
     /// is only in a snapshot is included while it is highlighted.
-    pub(crate) fn log<'a>(&self, server: &'a Server, activity: &'a Activity) -> Vec<&'a Held> {
-        let is_drawn =
-            |it: &&Held| it.look != Look::InSnapshot || self.highlighted.contains(&it.id);
-        let mut log: Vec<&Held> = server
+    pub(crate) fn log<'a>(
+        &self,
+        server: &'a Server,
+        activity: &'a Activity,
+    ) -> Vec<&'a ServerWrite> {
+        let is_drawn = |it: &&ServerWrite| {
+            it.look != RecordLook::InSnapshot || self.highlighted.contains(&it.id)
+        };
+        let mut log: Vec<&ServerWrite> = server
             .records
             .iter()
             .filter(is_drawn)
@@ -166,7 +171,7 @@ impl Scene {
         };
         self.state.vault.keep_contents(&before.state.vault);
         (self.state.vault).keep_deleted(&before.state.vault, before.is_stop);
-        let leads = |it: &Arc<Server>| it.role == Role::Leader;
+        let leads = |it: &Arc<Server>| it.role == ShownRole::Leader;
         let is_seen = before.is_stop && before.state.servers.iter().any(leads);
         let done = before.restore.clone().filter(|it| it.is_done && !is_seen);
         self.restore = self.restore.take().or(done);
@@ -178,9 +183,9 @@ impl Scene {
             .zip(&mut self.activities)
             .zip(&before.activities)
         {
-            let stays = |it: &&Held| {
+            let stays = |it: &&ServerWrite| {
                 let is_back = server.records.iter().any(|held| held.id == it.id);
-                let is_undone = it.look == Look::Undone && self.restore.is_some();
+                let is_undone = it.look == RecordLook::Undone && self.restore.is_some();
                 (self.highlighted.contains(&it.id) || is_undone)
                     && !is_back
                     && (it.is_durable || server.role.is_down())
@@ -188,11 +193,10 @@ impl Scene {
             now.gone.extend(earlier.gone.iter().filter(stays).cloned());
             now.cut = now
                 .cut
-                .or(earlier.cut.filter(|_| server.role == Role::Joining));
-            let arrived = self
-                .sends
-                .iter()
-                .filter(|it| it.to == End::Server(server.id) && it.course == Course::Arrives);
+                .or(earlier.cut.filter(|_| server.role == ShownRole::Joining));
+            let arrived = self.sends.iter().filter(|it| {
+                it.to == End::Server(server.id) && it.course == DeliveryState::Arrives
+            });
             // The sync mode is only worth showing if there was data to transfer. The receiver may still be empty when a SNAP
             // arrives, so check whether any server has data.
             let has_any = |it: &Arc<Server>| {
@@ -223,30 +227,32 @@ impl Activity {
     pub(crate) fn of(
         (before, earlier): (&Server, &Self),
         after: &Server,
-        (told, world): (Told<'_>, &World),
-        (mut gone, paths): (Vec<Held>, &[Arc<str>]),
+        (told, world): (CaptionedSteps<'_>, &World),
+        (mut gone, paths): (Vec<ServerWrite>, &[Arc<str>]),
     ) -> Self {
         let all = told.steps.iter();
         let own: Vec<&Step> = all
             .filter(|it| it.actor == Actor::Server(after.id))
             .collect();
-        let is_plain = matches!(told.kind, Kind::Plain | Kind::BeforeFault);
+        let is_plain = matches!(told.kind, MoveKind::Plain | MoveKind::BeforeFault);
         let cut = match told.kind {
-            Kind::Recovery(RecoveryPart::DropsTail(zxid)) if !own.is_empty() => Some(zxid),
+            MoveKind::Recovery(RecoveryPart::DropsTail(zxid)) if !own.is_empty() => Some(zxid),
             _ => own.iter().find_map(|step| cut(step)),
         };
-        let is_cut = cut.is_some() || after.role == Role::Joining || after.role == Role::Follower;
+        let is_cut =
+            cut.is_some() || after.role == ShownRole::Joining || after.role == ShownRole::Follower;
         for record in &mut gone {
             record.look = match () {
-                () if told.restores => Look::Undone,
-                () if is_cut || record.look == Look::Torn => Look::Dropped,
-                () => Look::Lost,
+                () if told.restores => RecordLook::Undone,
+                () if is_cut || record.look == RecordLook::Torn => RecordLook::Dropped,
+                () => RecordLook::Lost,
             };
         }
         let disk_work = disk_work((before, earlier), after, told.kind, &own);
         // If a server starts within a single move, its recovered znodes are not marked as changed. If the recovery is shown in
         // several moves, each move marks the znodes that it restores.
-        let is_compared = before.role != Role::Starting || matches!(told.kind, Kind::Recovery(_));
+        let is_compared =
+            before.role != ShownRole::Starting || matches!(told.kind, MoveKind::Recovery(_));
         let had = before.tree.as_ref().filter(|_| is_compared);
         let expires = own.iter().flat_map(|step| moves::expired(step, world));
         let expires: Vec<ClientId> = expires.collect();
@@ -256,16 +262,20 @@ impl Activity {
                 (before, earlier),
                 after,
                 told,
-                if told.kind == Kind::Plain { &own } else { &[] },
+                if told.kind == MoveKind::Plain {
+                    &own
+                } else {
+                    &[]
+                },
             ),
             comparison: comparison(before, after, &own, world.config())
-                .filter(|_| told.kind == Kind::Plain),
+                .filter(|_| told.kind == MoveKind::Plain),
             znodes: znodes::in_memory(had, after, paths),
             gone,
             cut,
             caught_up_by: None,
             forces: is_plain && own.iter().any(forces),
-            times_out: told.kind == Kind::Silence && !own.is_empty() && expires.is_empty(),
+            times_out: told.kind == MoveKind::Silence && !own.is_empty() && expires.is_empty(),
             expires,
             disk_work,
         }
@@ -275,18 +285,18 @@ impl Activity {
 fn disk_work(
     (before, earlier): (&Server, &Activity),
     after: &Server,
-    kind: Kind,
+    kind: MoveKind,
     own: &[&Step],
-) -> Option<DiskWork> {
+) -> Option<DiskActivity> {
     let copied = |it: &Server| Some(it.files.newest()?.tree.as_ref()?.len());
     let is_writing = before.files.writing().is_some() || after.files.writing().is_some();
     let mut decided = own.iter().flat_map(|step| decisions(step));
     match (kind, earlier.disk_work) {
-        (Kind::Recovery(part), _) if !own.is_empty() => Some(DiskWork::Recovers(part)),
-        (_, Some(DiskWork::Recovers(_))) => Some(DiskWork::EndsRecovery),
-        _ if decided.any(|it| matches!(it, Decision::Purged { .. })) => Some(DiskWork::Purges),
+        (MoveKind::Recovery(part), _) if !own.is_empty() => Some(DiskActivity::Recovers(part)),
+        (_, Some(DiskActivity::Recovers(_))) => Some(DiskActivity::EndsRecovery),
+        _ if decided.any(|it| matches!(it, Decision::Purged { .. })) => Some(DiskActivity::Purges),
         _ if is_writing && !after.role.is_down() && copied(before) != copied(after) => {
-            Some(DiskWork::Saves)
+            Some(DiskActivity::Saves)
         }
         _ => None,
     }
@@ -318,7 +328,7 @@ fn cut(step: &Step) -> Option<Zxid> {
 fn counts(
     (before, earlier): (&Server, &Activity),
     server: &Server,
-    told: Told<'_>,
+    told: CaptionedSteps<'_>,
     own: &[&Step],
 ) -> Vec<Count> {
     let count = |of: Counted, have: &[ServerId]| {
@@ -356,7 +366,7 @@ fn counts(
     let got = |is: fn(&Packet) -> bool| own.iter().filter_map(|step| packet(step)).any(is);
     let decided = || own.iter().flat_map(|step| decisions(step));
     let establishes = decided().any(|it| matches!(it, Decision::Established { .. }));
-    if server.role == Role::Elected || establishes {
+    if server.role == ShownRole::Elected || establishes {
         return vec![match (&quorums.promised, &quorums.synced) {
             _ if got(|it| matches!(it, Packet::FollowerInfo { .. })) => {
                 count(Counted::Reports, &quorums.reported)
@@ -381,7 +391,7 @@ fn counts(
         let mut packets = told.steps.iter().filter_map(packet);
         packets.any(|sent| sent.zxid().map(Counted::Acks) == Some(it.of))
     };
-    if all.is_empty() && told.kind == Kind::Plain {
+    if all.is_empty() && told.kind == MoveKind::Plain {
         all.extend(earlier.counts.iter().filter(is_about).cloned());
     }
     all
@@ -392,7 +402,7 @@ fn comparison(
     after: &Server,
     own: &[&Step],
     config: &Config,
-) -> Option<Comparison> {
+) -> Option<VoteComparison> {
     let (old, new) = (before.ballot.as_ref()?, after.ballot.as_ref()?);
     let heard = |step: &&Step| match packet(step)? {
         Packet::Notification {
@@ -416,7 +426,7 @@ fn comparison(
     };
     // Show no comparison if a new election round has begun, because the server then starts with a fresh vote instead of
     // comparing with its old one.
-    (!own.is_empty() && new.round == old.round && wins == is_adopted).then_some(Comparison {
+    (!own.is_empty() && new.round == old.round && wins == is_adopted).then_some(VoteComparison {
         own: old.vote,
         received,
         by,

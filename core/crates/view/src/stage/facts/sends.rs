@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::state::State;
 use crate::Text;
-use crate::moves::{Kind, decisions};
+use crate::moves::{MoveKind, decisions};
 use crate::stage::words;
 use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::zab::Packet;
@@ -44,7 +44,7 @@ pub struct Send {
     pub from: End,
     pub to: End,
     /// Whether the messages arrive, are lost or stay in flight in this move.
-    pub course: Course,
+    pub course: DeliveryState,
     /// Whether the messages were already in flight before this move.
     pub resumes: bool,
     /// Whether the messages arrived in an earlier move, and are still drawn because the next chapter refers to them.
@@ -68,7 +68,7 @@ impl Send {
 
 /// What becomes of a message in a move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Course {
+pub enum DeliveryState {
     /// The message reaches its receiver.
     Arrives,
     /// The message never reaches its receiver, for example because the link is cut or the receiver is down.
@@ -104,7 +104,7 @@ pub(crate) struct Traffic {
 /// The data about a move that is needed to choose its messages.
 pub(crate) struct MoveInput<'a> {
     pub(crate) index: usize,
-    pub(crate) kind: Kind,
+    pub(crate) kind: MoveKind,
     pub(crate) told: &'a [Step],
     pub(crate) state: &'a State,
     /// The messages in flight after the move. Only set if playback stops after the move, or if the move is a fault or leads to
@@ -153,20 +153,20 @@ impl Traffic {
     /// Chooses the messages to draw for a move. It must be called for the moves in order.
     pub(crate) fn sends(&mut self, input: &MoveInput<'_>) -> Vec<Send> {
         let arrived = arrived(input);
-        let mut all: Vec<(Arc<Message>, Course, usize)> = Vec::new();
+        let mut all: Vec<(Arc<Message>, DeliveryState, usize)> = Vec::new();
         for (message, phase) in &arrived {
-            all.push((Arc::clone(message), Course::Arrives, *phase));
+            all.push((Arc::clone(message), DeliveryState::Arrives, *phase));
             let siblings = self.sent.get(&message.step).into_iter().flatten();
             let siblings = siblings.filter(|it| it.payload.word() == message.payload.word());
             let lost = siblings.filter(|it| self.is_lost(it, input));
-            all.extend(lost.map(|it| (Arc::clone(it), Course::Lost, *phase)));
+            all.extend(lost.map(|it| (Arc::clone(it), DeliveryState::Lost, *phase)));
         }
         let forces = input
             .told
             .iter()
             .any(|it| matches!(it.cause, Cause::Synced { .. }));
-        let later = usize::from(!all.is_empty() || forces && input.kind != Kind::Fault);
-        if matches!(input.kind, Kind::Plain | Kind::Fault) {
+        let later = usize::from(!all.is_empty() || forces && input.kind != MoveKind::Fault);
+        if matches!(input.kind, MoveKind::Plain | MoveKind::Fault) {
             let own = self
                 .senders
                 .iter()
@@ -174,9 +174,9 @@ impl Traffic {
             let alone = own.flat_map(|(_, step)| &self.sent[step]).filter(|it| {
                 !self.shown.contains(&(it.step, it.payload.word())) && self.is_lost(it, input)
             });
-            all.extend(alone.map(|it| (Arc::clone(it), Course::Lost, later)));
+            all.extend(alone.map(|it| (Arc::clone(it), DeliveryState::Lost, later)));
         }
-        if input.kind == Kind::Fault {
+        if input.kind == MoveKind::Fault {
             let taken = self
                 .taken
                 .iter()
@@ -184,7 +184,7 @@ impl Traffic {
                 .map(|(_, it)| it);
             let hit = taken.chain(input.in_flight.unwrap_or_default());
             let hit = hit.filter(|it| is_worth_drawing(it) && self.is_lost(it, input));
-            all.extend(hit.map(|it| (Arc::clone(it), Course::Lost, 0)));
+            all.extend(hit.map(|it| (Arc::clone(it), DeliveryState::Lost, 0)));
         }
         let before = std::mem::take(&mut self.under_way);
         let newly = input.in_flight.unwrap_or_default().iter();
@@ -202,17 +202,19 @@ impl Traffic {
                 continue;
             }
             if is_old && (is_over(&self.losses) || input.state.is_down(message.to)) {
-                all.push((Arc::clone(message), Course::Lost, 0));
+                all.push((Arc::clone(message), DeliveryState::Lost, 0));
             } else if !input.state.is_down(message.to) {
                 all.push((
                     Arc::clone(message),
-                    Course::UnderWay,
+                    DeliveryState::UnderWay,
                     if is_old { 0 } else { later },
                 ));
                 self.under_way.push(Arc::clone(message));
             }
         }
-        all.retain(|(message, course, _)| *course != Course::Lost || self.drawn.insert(message.id));
+        all.retain(|(message, course, _)| {
+            *course != DeliveryState::Lost || self.drawn.insert(message.id)
+        });
         let mut sends = joined(&all, &before);
         for send in sends.iter_mut().filter(|it| is_refused(it, input)) {
             (send.about, send.is_bad_news) = (text!("refused", "被拒绝"), true);
@@ -269,9 +271,9 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
     let of = |word: &'static str| all.clone().filter(move |it| it.payload.word() == word);
     let in_phase = |phase: usize| move |it: &Arc<Message>| (Arc::clone(it), phase);
     match input.kind {
-        Kind::Plain | Kind::BeforeFault => all.map(in_phase(0)).collect(),
-        Kind::Fault | Kind::Silence | Kind::Recovery(_) => Vec::new(),
-        Kind::Folded => {
+        MoveKind::Plain | MoveKind::BeforeFault => all.map(in_phase(0)).collect(),
+        MoveKind::Fault | MoveKind::Silence | MoveKind::Recovery(_) => Vec::new(),
+        MoveKind::Folded => {
             let has_history = of("proposal").next().is_some();
             let mut words = OUTCOMES
                 .into_iter()
@@ -309,7 +311,7 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
 
 /// Merges messages of the same kind between the same two endpoints. The records that follow a DIFF, TRUNC or SNAP are shown as
 /// the `cargo` of that message.
-fn joined(all: &[(Arc<Message>, Course, usize)], under_way: &[Arc<Message>]) -> Vec<Send> {
+fn joined(all: &[(Arc<Message>, DeliveryState, usize)], under_way: &[Arc<Message>]) -> Vec<Send> {
     let mut sends: Vec<(Send, Option<(Zxid, Zxid)>)> = Vec::new();
     for (message, course, phase) in all {
         let (word, zxid) = (message.payload.word(), message.payload.zxid());

@@ -6,17 +6,17 @@
 
 use std::sync::Arc;
 
-use super::files::Files;
-use super::listing::Listed;
+use super::files::DiskFiles;
+use super::listing::ListedFile;
 use super::members::Lists;
-use super::vault::Vault;
+use super::vault::VaultFacts;
 use crate::clients::ClientView;
-use crate::log_index::Damage;
+use crate::log_index::RecordDamage;
 use crate::server_row::{CellState, InLog};
 use crate::writes::{Place, WriteId};
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Vote;
-use zablab_sim::world::{self, End, Store};
+use zablab_sim::world::{self, End, ExternalStore};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::tree::DataTree;
@@ -27,14 +27,14 @@ pub struct State {
     /// The servers, in the order of their ids.
     pub servers: Vec<Arc<Server>>,
     /// Indexed by client id. `None` for a client that has not acted yet.
-    pub(crate) clients: Vec<Option<Arc<Client>>>,
+    pub(crate) clients: Vec<Option<Arc<ClientFacts>>>,
     /// The groups of servers that can reach each other.
     pub sides: Vec<Vec<ServerId>>,
     /// The links that are cut.
     pub cuts: Vec<(End, End)>,
-    pub(crate) vault: Arc<Vault>,
+    pub(crate) vault: Arc<VaultFacts>,
     /// The store outside ZooKeeper that lock holders write to, or `None` until the run uses it.
-    pub(crate) store: Option<Store>,
+    pub(crate) store: Option<ExternalStore>,
     /// Whether exactly half of the voters already count as a quorum. Two leaders can then commit at the same time.
     pub(crate) half_decides: bool,
 }
@@ -49,7 +49,7 @@ pub struct Server {
     pub is_read_only: bool,
     pub(crate) lists: Lists,
     /// The server's role, or the reason why it is not running.
-    pub role: Role,
+    pub role: ShownRole,
     /// Whether the server's process is paused.
     pub is_frozen: bool,
     /// The leader that the server is connected or connecting to.
@@ -59,21 +59,21 @@ pub struct Server {
     /// The server's `currentEpoch`.
     pub current: Epoch,
     /// The newest writes in the server's log or memory, in ascending zxid order.
-    pub records: Vec<Held>,
+    pub records: Vec<ServerWrite>,
     /// The first and last zxid of the older log records that are not in `records`.
     pub older: Option<(Zxid, Zxid)>,
     /// The zxid of the server's newest readable snapshot.
     pub snapshot: Option<Zxid>,
     /// The server's data tree, or `None` while its process is down.
     pub tree: Option<DataTree>,
-    pub(crate) ballot: Option<Ballot>,
+    pub(crate) ballot: Option<VoteState>,
     pub(crate) quorums: Option<Quorums>,
-    pub(crate) disk_fault: Option<DiskFault>,
+    pub(crate) disk_fault: Option<DiskCondition>,
     /// How far the server's wall clock is ahead of the true time.
     pub(crate) clock_offset_ms: i64,
-    pub(crate) files: Files,
+    pub(crate) files: DiskFiles,
     /// All files of the server if the lesson lists them, and otherwise empty.
-    pub(crate) listing: Vec<Listed>,
+    pub(crate) listing: Vec<ListedFile>,
     /// The reason why the server refuses to start, if it does.
     pub(crate) refusal: Option<HaltReason>,
     /// The paths that are watched on this server, each with the watching client.
@@ -101,7 +101,7 @@ impl Server {
 
 /// The role of a server, or the reason why it is not running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum ShownRole {
     /// The server leads an established epoch.
     Leader,
     /// The server follows a leader and serves clients.
@@ -126,7 +126,7 @@ pub enum Role {
     Refuses,
 }
 
-impl Role {
+impl ShownRole {
     pub(crate) const fn is_starting(self) -> bool {
         matches!(self, Self::Starting)
     }
@@ -139,14 +139,14 @@ impl Role {
 
 /// A write on one server.
 #[derive(Clone, Debug)]
-pub struct Held {
+pub struct ServerWrite {
     pub id: WriteId,
     /// The zxid of the write on this server.
     pub zxid: Zxid,
     /// The log record of the write, if it is readable.
     pub record: Option<Arc<Record>>,
     /// The state of the write on this server, which decides how it is drawn.
-    pub look: Look,
+    pub look: RecordLook,
     /// Whether the write is drawn inside the disk, instead of in the memory above the disk.
     pub is_durable: bool,
     /// Whether the write waits in a queue and is not in the log yet, because the server is still catching up.
@@ -155,7 +155,7 @@ pub struct Held {
 
 /// How a record is drawn. The first four variants are the normal stages of a write, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Look {
+pub enum RecordLook {
     /// Written or queued, but not fsynced.
     Volatile,
     /// Fsynced, but this server does not know that it is committed.
@@ -186,11 +186,11 @@ pub enum Look {
     Undone,
 }
 
-impl Look {
+impl RecordLook {
     pub(crate) fn of(place: &Place) -> Option<Self> {
         Some(match (place.record, place.state) {
-            (InLog::Damaged(Damage::Torn), _) => Self::Torn,
-            (InLog::Damaged(Damage::Corrupt), _) => Self::Corrupt,
+            (InLog::Damaged(RecordDamage::Torn), _) => Self::Torn,
+            (InLog::Damaged(RecordDamage::Corrupt), _) => Self::Corrupt,
             (_, CellState::Missing | CellState::Truncated) => return None,
             _ if place.displaced => Self::Displaced,
             (_, CellState::Stray) => Self::Stray,
@@ -211,7 +211,7 @@ impl Look {
 
 /// The vote of a server in an election.
 #[derive(Clone, Debug)]
-pub(crate) struct Ballot {
+pub(crate) struct VoteState {
     pub(crate) vote: Vote,
     pub(crate) round: u64,
     /// The voters known to vote the same, including this server.
@@ -236,7 +236,7 @@ pub(crate) struct Quorums {
 
 /// What is wrong with a disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum DiskFault {
+pub(crate) enum DiskCondition {
     Full,
     Lying,
     Slow,
@@ -245,7 +245,7 @@ pub(crate) enum DiskFault {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Client {
+pub(crate) struct ClientFacts {
     pub(crate) view: ClientView,
     pub(crate) whole: world::Client,
     /// Whether the client's last request is a write that was confirmed and then lost.
@@ -274,8 +274,8 @@ impl State {
             Self::lead_apart(server, other) && self.followers(server).gauge().is_enough()
         };
         let is_newer = |it: &Arc<Server>| {
-            it.role == Role::Leader && it.current > server.current && !decides_apart(it)
+            it.role == ShownRole::Leader && it.current > server.current && !decides_apart(it)
         };
-        !self.half_decides && server.role == Role::Leader && self.servers.iter().any(is_newer)
+        !self.half_decides && server.role == ShownRole::Leader && self.servers.iter().any(is_newer)
     }
 }

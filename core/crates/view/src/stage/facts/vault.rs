@@ -7,17 +7,17 @@ use std::sync::Arc;
 use crate::cover::percent_copied;
 use crate::writes::{WriteId, Writes};
 use zablab_sim::history::Timeline;
-use zablab_sim::world::vault::{self, BackupKind, Declared, Work};
+use zablab_sim::world::vault::{self, BackupKind, CopyState, Declared};
 use zablab_sim::world::{Cause, Command, Outcome, Step, VaultEvent, World};
 use zablab_store::base::{Duration, Instant, Order, ServerId};
 use zablab_store::model::{Record, Zxid};
 use zablab_store::storage::FileName;
-use zablab_store::storage::backup::{NotRestorable, State};
+use zablab_store::storage::backup::{ManifestState, NotRestorable};
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Vault {
+pub(crate) struct VaultFacts {
     /// The backups, in the order in which they were started.
-    pub(crate) backups: Vec<Backup>,
+    pub(crate) backups: Vec<BackupFacts>,
     /// Whether the link to the vault is cut.
     pub(crate) is_cut: bool,
     /// The restore of the whole ensemble that is in progress.
@@ -25,7 +25,7 @@ pub(crate) struct Vault {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Backup {
+pub(crate) struct BackupFacts {
     pub(crate) name: Arc<str>,
     pub(crate) kind: BackupKind,
     pub(crate) source: ServerId,
@@ -33,7 +33,7 @@ pub(crate) struct Backup {
     pub(crate) parent: Option<Arc<str>>,
     pub(crate) first: Option<Zxid>,
     pub(crate) last: Zxid,
-    pub(crate) status: Status,
+    pub(crate) status: BackupStatus,
     /// The writes that the lesson is about and that a restore of this backup would bring back.
     pub(crate) writes: Vec<WriteId>,
     /// The backup's writes to znodes that the chapters mention, in ascending order. An incremental backup lists only the writes
@@ -47,7 +47,7 @@ pub(crate) struct Backup {
 
 /// What an operator knows of a backup. Damage is not known before a verification has found it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Status {
+pub(crate) enum BackupStatus {
     /// The backup is being copied, and this percentage is done.
     Copying(u8),
     Stopped(u8),
@@ -83,7 +83,7 @@ pub(crate) struct Restore {
 
 /// Files on their way between a server and the vault.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Transfer {
+pub(crate) struct VaultTransfer {
     pub(crate) server: ServerId,
     pub(crate) backup: Arc<str>,
     pub(crate) cargo: Cargo,
@@ -99,14 +99,14 @@ pub(crate) enum Cargo {
     Back,
 }
 
-impl Transfer {
+impl VaultTransfer {
     /// Whether the files go from the vault to the server.
     pub(crate) fn is_back(&self) -> bool {
         self.cargo == Cargo::Back
     }
 }
 
-impl Vault {
+impl VaultFacts {
     /// Reads the state of the simulated backup storage. `named` holds the records of the writes that the lesson is about, and
     /// `mentioned` the records of writes to znodes that the lesson mentions.
     #[inline(never)]
@@ -122,8 +122,8 @@ impl Vault {
             let why = it.judged.as_ref()?.0.restorable.as_ref().err()?;
             Some(failure(name, why))
         });
-        let failures: Vec<(&Arc<str>, Status)> = failures.collect();
-        let mut backups: Vec<Backup> = Vec::new();
+        let failures: Vec<(&Arc<str>, BackupStatus)> = failures.collect();
+        let mut backups: Vec<BackupFacts> = Vec::new();
         for (name, backup) in all {
             let failure = failures.iter().find(|(it, _)| *it == name);
             let is_sound = |parent: &&Arc<str>| {
@@ -132,15 +132,17 @@ impl Vault {
             };
             let parent = backup.manifest.parent.as_ref();
             let status = match (status(backup), failure) {
-                (Status::Complete | Status::Verified, _)
+                (BackupStatus::Complete | BackupStatus::Verified, _)
                     if let Some(parent) = parent.filter(|it| !is_sound(it)) =>
                 {
-                    Status::Needs {
+                    BackupStatus::Needs {
                         parent: Arc::clone(parent),
                         is_refused: !backup.counts(),
                     }
                 }
-                (Status::Complete | Status::Verified, Some((_, failure))) => failure.clone(),
+                (BackupStatus::Complete | BackupStatus::Verified, Some((_, failure))) => {
+                    failure.clone()
+                }
                 (status, _) => status,
             };
             let ids = named.iter().map(|it| writes.id_of(it));
@@ -154,7 +156,7 @@ impl Vault {
                     && (parent.is_none() || first.is_some_and(|first| first <= it.zxid()))
                     && writes.is_in_backup(writes.id_of(it), backup)
             };
-            backups.push(Backup {
+            backups.push(BackupFacts {
                 name: Arc::clone(name),
                 kind: backup.kind,
                 source: backup.source,
@@ -182,7 +184,7 @@ impl Vault {
     /// be reused after a restore, and recomputing would then match the backup's zxids to the wrong writes.
     pub(crate) fn keep_contents(self: &mut Arc<Self>, before: &Self) {
         for earlier in before.backups.iter().filter(|it| it.status.is_whole()) {
-            let has_changed = |it: &Backup| {
+            let has_changed = |it: &BackupFacts| {
                 (&it.name, it.last) == (&earlier.name, earlier.last)
                     && (&it.records, &it.writes) != (&earlier.records, &earlier.writes)
             };
@@ -197,7 +199,7 @@ impl Vault {
     /// `is_seen` means that playback stopped at `before`: the user has then seen the earlier deletions, so those backups are
     /// removed.
     pub(crate) fn keep_deleted(self: &mut Arc<Self>, before: &Self, is_seen: bool) {
-        if is_seen && self.backups.iter().any(Backup::is_deleted) {
+        if is_seen && self.backups.iter().any(BackupFacts::is_deleted) {
             Arc::make_mut(self).backups.retain(|it| !it.is_deleted());
         }
         let earlier = before
@@ -207,8 +209,8 @@ impl Vault {
         for (at, backup) in earlier.enumerate() {
             if self.backups.iter().all(|it| it.name != backup.name) {
                 let backups = &mut Arc::make_mut(self).backups;
-                let deleted = Backup {
-                    status: Status::Deleted,
+                let deleted = BackupFacts {
+                    status: BackupStatus::Deleted,
                     ..backup.clone()
                 };
                 backups.insert(at.min(backups.len()), deleted);
@@ -217,16 +219,16 @@ impl Vault {
     }
 }
 
-impl Status {
+impl BackupStatus {
     /// Whether the backup is complete and has no known damage.
     pub(crate) const fn is_whole(&self) -> bool {
         matches!(self, Self::Complete | Self::Verified)
     }
 }
 
-impl Backup {
+impl BackupFacts {
     fn is_deleted(&self) -> bool {
-        self.status == Status::Deleted
+        self.status == BackupStatus::Deleted
     }
 }
 
@@ -293,10 +295,10 @@ pub(crate) fn outage(timeline: &Timeline) -> Option<(Instant, Duration)> {
 }
 
 /// The file transfers in these steps, at most one per server.
-pub(crate) fn transfers(steps: &[Step]) -> Vec<Transfer> {
+pub(crate) fn transfers(steps: &[Step]) -> Vec<VaultTransfer> {
     let streamed = steps.iter().filter_map(|step| match &step.cause {
         Cause::Command(command) if let Command::AdminRestore { name, to } = &**command => {
-            Some(Transfer {
+            Some(VaultTransfer {
                 server: *to,
                 backup: name.as_str().into(),
                 cargo: Cargo::Back,
@@ -318,13 +320,13 @@ pub(crate) fn transfers(steps: &[Step]) -> Vec<Transfer> {
             VaultEvent::Staged { .. } | VaultEvent::CopiedBack { .. } => Cargo::Back,
             _ => return None,
         };
-        Some(Transfer {
+        Some(VaultTransfer {
             server: event.server()?,
             backup: Arc::clone(event.backup()),
             cargo,
         })
     });
-    let mut all: Vec<Transfer> = streamed.chain(copied).collect();
+    let mut all: Vec<VaultTransfer> = streamed.chain(copied).collect();
     all.order_by_key(|it| it.server);
     all.dedup_by_key(|it| it.server);
     all
@@ -339,24 +341,28 @@ fn events(steps: &[Step]) -> impl Iterator<Item = &VaultEvent> {
 }
 
 /// The status of the backup itself, ignoring the backups that it builds on.
-fn status(backup: &vault::Backup) -> Status {
+fn status(backup: &vault::Backup) -> BackupStatus {
     match (&backup.manifest.state, &backup.work) {
-        (State::Broken(_), _) => Status::Broken,
-        (State::Taking { done, all }, Work::Running(_)) => {
-            Status::Copying(percent_copied(*done, *all))
+        (ManifestState::Broken(_), _) => BackupStatus::Broken,
+        (ManifestState::Taking { done, all }, CopyState::Running(_)) => {
+            BackupStatus::Copying(percent_copied(*done, *all))
         }
-        (State::Taking { done, all }, _) => Status::Stopped(percent_copied(*done, *all)),
-        (State::Whole, _) if backup.judged.is_some() && backup.counts() => Status::Verified,
-        (State::Whole, _) => Status::Complete,
+        (ManifestState::Taking { done, all }, _) => {
+            BackupStatus::Stopped(percent_copied(*done, *all))
+        }
+        (ManifestState::Whole, _) if backup.judged.is_some() && backup.counts() => {
+            BackupStatus::Verified
+        }
+        (ManifestState::Whole, _) => BackupStatus::Complete,
     }
 }
 
 /// For a failed verification, returns the backup to blame (the verified one or one of its parents) and the status to show for it.
-fn failure<'a>(verified: &'a Arc<str>, why: &'a NotRestorable) -> (&'a Arc<str>, Status) {
+fn failure<'a>(verified: &'a Arc<str>, why: &'a NotRestorable) -> (&'a Arc<str>, BackupStatus) {
     match why {
         NotRestorable::PartMissing { backup, .. } | NotRestorable::ChecksumWrong { backup, .. } => {
-            (backup, Status::Damaged)
+            (backup, BackupStatus::Damaged)
         }
-        _ => (verified, Status::Unusable),
+        _ => (verified, BackupStatus::Unusable),
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::scene::Scene;
-use super::state::{Look, Role, Server};
+use super::state::{RecordLook, Server, ShownRole};
 use zablab_store::base::{ClientId, SessionId};
 
 use zablab_store::model::{Record, TxnBody};
@@ -16,7 +16,7 @@ const VALUE_MAX: usize = 24;
 
 /// A znode in the tree of one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Znode {
+pub(crate) struct ZnodeFacts {
     pub(crate) path: Arc<str>,
     pub(crate) value: String,
     /// The number of children of this znode's parent, including this znode. `/zookeeper` is not counted.
@@ -37,7 +37,7 @@ pub(crate) struct Znode {
     pub(crate) is_gone: bool,
 }
 
-impl Znode {
+impl ZnodeFacts {
     /// Reads a znode from a tree, without the fields that depend on a server or a move.
     pub(crate) fn of(tree: &DataTree, path: &Arc<str>) -> Option<Self> {
         let node = tree.node(path)?;
@@ -67,9 +67,13 @@ impl Znode {
 
 /// The znodes to show for a server, with changes relative to its earlier tree `had`. If the tree
 /// has none of `paths`, another znode is shown so that it does not look empty.
-pub(crate) fn in_memory(had: Option<&DataTree>, server: &Server, paths: &[Arc<str>]) -> Vec<Znode> {
+pub(crate) fn in_memory(
+    had: Option<&DataTree>,
+    server: &Server,
+    paths: &[Arc<str>],
+) -> Vec<ZnodeFacts> {
     let used = paths.iter().filter_map(|it| changed(had, server, it));
-    let used: Vec<Znode> = used.collect();
+    let used: Vec<ZnodeFacts> = used.collect();
     let Some(tree) = server.tree.as_ref().filter(|_| used.is_empty()) else {
         return used;
     };
@@ -77,24 +81,27 @@ pub(crate) fn in_memory(had: Option<&DataTree>, server: &Server, paths: &[Arc<st
     Vec::from_iter(other.and_then(|name| changed(had, server, &Arc::from(format!("/{name}")))))
 }
 
-fn changed(had: Option<&DataTree>, server: &Server, path: &Arc<str>) -> Option<Znode> {
+fn changed(had: Option<&DataTree>, server: &Server, path: &Arc<str>) -> Option<ZnodeFacts> {
     let tree = server.tree.as_ref()?;
     let (old, new) = (had.and_then(|it| it.node(path)), tree.node(path));
     let node = new.or(old)?;
     let saved = server.files.writing().and_then(|it| it.tree.as_ref());
-    Some(Znode {
+    Some(ZnodeFacts {
         siblings: siblings(tree, path),
         watchers: server.watchers(path),
         is_undecided: server.records.iter().any(|it| {
-            let serves = matches!(server.role, Role::Leader | Role::Follower | Role::Observer);
+            let serves = matches!(
+                server.role,
+                ShownRole::Leader | ShownRole::Follower | ShownRole::Observer
+            );
             it.zxid == node.stat.mzxid
-                && (it.look == Look::Stray || it.look <= Look::Durable && !serves)
+                && (it.look == RecordLook::Stray || it.look <= RecordLook::Durable && !serves)
         }),
         is_saved: saved.is_some_and(|it| it.node(path).is_some()),
         is_fresh: had.is_some()
             && old.map(|it| (it.stat.mzxid, &it.data)) != Some((node.stat.mzxid, &node.data)),
         is_gone: new.is_none(),
-        ..Znode::of(tree, path).or_else(|| Znode::of(had?, path))?
+        ..ZnodeFacts::of(tree, path).or_else(|| ZnodeFacts::of(had?, path))?
     })
 }
 
@@ -108,7 +115,7 @@ pub(crate) fn keep_deleted(scene: &mut Scene, before: &Scene, mentioned: &[Arc<s
                 && scene.paths.contains(&znode.path)
                 && server.tree.as_ref().is_some_and(is_absent)
             {
-                now.znodes.push(Znode {
+                now.znodes.push(ZnodeFacts {
                     watchers: Vec::new(),
                     ..znode.clone()
                 });

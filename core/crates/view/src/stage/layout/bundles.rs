@@ -1,12 +1,12 @@
 //! Groups similar messages into bundles. The messages of a bundle share one lane, which is a horizontal track above the servers.
 //! Each bundle takes the lowest free lane.
 
-use crate::stage::facts::sends::{Course, Send};
+use crate::stage::facts::sends::{DeliveryState, Send};
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
 /// Similar messages that share a lane.
-pub(crate) struct Bundle<'a> {
+pub(crate) struct MessageBundle<'a> {
     pub(crate) sends: Vec<&'a Send>,
     /// The column indexes of its leftmost and rightmost server, or `None` if one end is a client.
     span: Option<(usize, usize)>,
@@ -21,17 +21,21 @@ pub(crate) fn lanes_needed(sends: &[Send], order: &[ServerId]) -> usize {
     bundles.map(|it| it.lane + 1).max().unwrap_or(0)
 }
 
-pub(crate) fn bundles<'a>(sends: &'a [Send], order: &[ServerId], lanes: usize) -> Vec<Bundle<'a>> {
+pub(crate) fn bundles<'a>(
+    sends: &'a [Send],
+    order: &[ServerId],
+    lanes: usize,
+) -> Vec<MessageBundle<'a>> {
     let place = |end: End| order.iter().position(|it| End::Server(*it) == end);
     let kind = |it: &Send| {
         (
             it.word,
             it.phase,
-            it.course == Course::UnderWay,
+            it.course == DeliveryState::UnderWay,
             place(it.from).and(place(it.to)).is_some(),
         )
     };
-    let mut all: Vec<Bundle<'a>> = Vec::new();
+    let mut all: Vec<MessageBundle<'a>> = Vec::new();
     for send in sends {
         let is_same =
             |it: &Send| (&it.name, &it.about, &it.cargo) == (&send.name, &send.about, &send.cargo);
@@ -51,7 +55,7 @@ pub(crate) fn bundles<'a>(sends: &'a [Send], order: &[ServerId], lanes: usize) -
                     .map(|(old, new)| (old.0.min(new.0), old.1.max(new.1)));
                 bundle.sends.push(send);
             }
-            None => all.push(Bundle {
+            None => all.push(MessageBundle {
                 sends: vec![send],
                 span,
                 lane: 0,
@@ -59,9 +63,9 @@ pub(crate) fn bundles<'a>(sends: &'a [Send], order: &[ServerId], lanes: usize) -
             }),
         }
     }
-    let mut placed: Vec<Bundle<'a>> = Vec::new();
+    let mut placed: Vec<MessageBundle<'a>> = Vec::new();
     for mut bundle in all {
-        let crosses = |it: &Bundle<'_>| {
+        let crosses = |it: &MessageBundle<'_>| {
             it.span
                 .zip(bundle.span)
                 .is_some_and(|(a, b)| a.0 < b.1 && b.0 < a.1)

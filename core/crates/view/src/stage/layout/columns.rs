@@ -8,10 +8,10 @@
 
 use super::geometry::{Area, Point, Route, point, within};
 use super::outline::Outline;
-use super::plan::Plan;
+use super::plan::StagePlan;
 use crate::stage::facts::files::{SnapshotFile, SnapshotState};
 use crate::stage::facts::scene::{Activity, Scene};
-use crate::stage::facts::state::{Role, Server};
+use crate::stage::facts::state::{Server, ShownRole};
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::world::End;
@@ -26,16 +26,16 @@ const SQUEEZED: f32 = 19.0;
 
 /// The horizontal positions of servers and clients.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Columns {
+pub(crate) struct StageColumns {
     /// The server columns, from left to right.
-    pub(crate) servers: Vec<Column>,
+    pub(crate) servers: Vec<ServerColumn>,
     pub(crate) clients: Vec<Seat>,
     /// The centers of the gaps between the sides of a partition.
     pub(crate) gaps: Vec<f32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Column {
+pub(crate) struct ServerColumn {
     pub(crate) id: ServerId,
     pub(crate) x: f32,
     pub(crate) width: f32,
@@ -75,7 +75,8 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     let mut servers: Vec<_> = scene.servers().collect();
     servers.order_by_key(|(_, it)| it.comparison.is_some_and(|it| it.by == Criterion::Id));
     let wants = servers.into_iter().filter_map(|(server, it)| {
-        let leads = outline.has_counts && matches!(server.role, Role::Leader | Role::Elected);
+        let leads =
+            outline.has_counts && matches!(server.role, ShownRole::Leader | ShownRole::Elected);
         match () {
             () if opened == Some(server.id) => None,
             () if it.comparison.is_some() && !outline.story.is_bare => {
@@ -140,8 +141,8 @@ pub(crate) fn partings(scene: &Scene, outline: &Outline) -> Vec<usize> {
     turns
 }
 
-impl Columns {
-    pub(crate) fn of(plan: &Plan, scene: &Scene, outline: &Outline) -> Self {
+impl StageColumns {
+    pub(crate) fn of(plan: &StagePlan, scene: &Scene, outline: &Outline) -> Self {
         let order = outline.drawn_in(scene);
         let (m, count) = (&plan.metrics, order.len());
         let partings = partings(scene, outline);
@@ -219,10 +220,13 @@ impl Columns {
             let is_tall = scene.servers().any(|(server, it)| {
                 server.id == *id
                     && (it.times_out
-                        || matches!(server.role, Role::Leader | Role::Elected | Role::Looking))
+                        || matches!(
+                            server.role,
+                            ShownRole::Leader | ShownRole::Elected | ShownRole::Looking
+                        ))
             });
             let token = m.token.min(width - 2.0).min((even * 0.6).max(26.0));
-            columns.servers.push(Column {
+            columns.servers.push(ServerColumn {
                 id: *id,
                 x,
                 width,
@@ -238,7 +242,7 @@ impl Columns {
     /// A copy of `self` with the column positions and widths of `other`. The client positions and `is_tall` flags stay those of
     /// `self`. The partition gaps come from `other` if both have equally many, and are dropped otherwise.
     pub(crate) fn widened_like(&self, other: &Self) -> Self {
-        let widened = |own: &Column| Column {
+        let widened = |own: &ServerColumn| ServerColumn {
             is_tall: own.is_tall,
             ..*other.server(own.id).unwrap_or(own)
         };
@@ -253,7 +257,7 @@ impl Columns {
         }
     }
 
-    pub(crate) fn server(&self, id: ServerId) -> Option<&Column> {
+    pub(crate) fn server(&self, id: ServerId) -> Option<&ServerColumn> {
         self.servers.iter().find(|it| it.id == id)
     }
 
@@ -272,9 +276,14 @@ impl Columns {
 
     /// The route of a message arrow between two endpoints. A client's messages use the same lane as the line for its connection,
     /// so that they travel along that line.
-    pub(crate) fn route(&self, plan: &Plan, (from, to): (End, End), lane: usize) -> Option<Route> {
+    pub(crate) fn route(
+        &self,
+        plan: &StagePlan,
+        (from, to): (End, End),
+        lane: usize,
+    ) -> Option<Route> {
         let middle = |end: End| match end {
-            End::Server(id) => self.server(id).map(Column::middle),
+            End::Server(id) => self.server(id).map(ServerColumn::middle),
             End::Client(id) => self.client(id).map(|it| it.area.center().x),
         };
         let is_clients = matches!(from, End::Client(_)) || matches!(to, End::Client(_));
@@ -312,14 +321,14 @@ impl Columns {
     }
 }
 
-impl Column {
+impl ServerColumn {
     pub(crate) fn middle(&self) -> f32 {
         self.x + self.width / 2.0
     }
 
     /// The point at which a message arrow attaches to this server. `other` is the x position of the arrow's other end.
     /// Arrows of different lanes end side by side, so that their heads do not overlap.
-    fn port(&self, plan: &Plan, other: f32, is_clients: bool, lane: usize) -> Point {
+    fn port(&self, plan: &StagePlan, other: f32, is_clients: bool, lane: usize) -> Point {
         let toward = within(other - self.middle(), -1.0, 1.0);
         let shift = if is_clients {
             0.4 * toward
@@ -334,7 +343,7 @@ impl Column {
     }
 }
 
-fn seats(plan: &Plan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
+fn seats(plan: &StagePlan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
     let m = &plan.metrics;
     let place = |id: ClientId| outline.clients.iter().position(|(it, _)| *it == id);
     let mut shown: Vec<usize> = scene.people.iter().filter_map(|it| place(it.id)).collect();

@@ -8,11 +8,11 @@ use super::bundles::lanes_needed;
 use super::columns::opened;
 use super::rows::{ROWS_MAX, Rows};
 use crate::Text;
-use crate::stage::facts::cause::Cause;
+use crate::stage::facts::cause::BreachCause;
 
-use crate::stage::facts::scene::{Count, Counted, DiskWork, Scene};
-use crate::stage::facts::sends::Course;
-use crate::stage::facts::state::{self, Look, Role};
+use crate::stage::facts::scene::{Count, Counted, DiskActivity, Scene};
+use crate::stage::facts::sends::DeliveryState;
+use crate::stage::facts::state::{self, RecordLook, ShownRole};
 use crate::stage::story::Story;
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Site;
@@ -63,7 +63,7 @@ pub(crate) struct Outline {
     pub(crate) listed: Option<(ServerId, usize)>,
     /// Whether a leader expires a session.
     pub(crate) has_expiry: bool,
-    pub(crate) causes: Vec<Cause>,
+    pub(crate) causes: Vec<BreachCause>,
     /// Whether room is needed below the disks, for file transfers or for the label that says why a guarantee broke.
     pub(crate) has_footer: bool,
     /// Whether some client connects to a server that is not drawn next to that client.
@@ -120,7 +120,10 @@ impl Outline {
         // Whether the server's snapshot holds early writes that its log lacks. The snapshot must then be drawn, below the
         // log.
         let rests_on_snapshot = |it: &Arc<state::Server>| {
-            let logged = it.records.iter().find(|it| it.look != Look::InSnapshot);
+            let logged = it
+                .records
+                .iter()
+                .find(|it| it.look != RecordLook::InSnapshot);
             let first = it
                 .older
                 .map(|(first, _)| first)
@@ -131,13 +134,13 @@ impl Outline {
         };
         let activities = || scenes.iter().flat_map(|it| &it.activities);
         let counts = || activities().flat_map(|it| &it.counts);
-        let recovers = activities().any(|it| it.disk_work == Some(DiskWork::EndsRecovery));
+        let recovers = activities().any(|it| it.disk_work == Some(DiskActivity::EndsRecovery));
         let backups = states().map(|it| it.vault.backups.len()).max();
         let backups = backups.filter(|it| *it > 0 || story.shows_vault);
         let has_store = states().any(|it| it.store.is_some());
         let files = scenes.iter().map(|it| it.listing.len()).max();
         let files = files.filter(|it| *it > 0 && backups.is_none() && !has_store);
-        let mut causes = Cause::all(timeline);
+        let mut causes = BreachCause::all(timeline);
         causes.retain(|it| !story.is_bare && it.steps <= span.end);
         let mut outline = Self {
             clients: clients(
@@ -170,7 +173,8 @@ impl Outline {
             has_epochs: story.shows_epochs
                 || !story.is_bare
                     && story.focus.catch_ups
-                    && sends().any(|it| it.word == "leaderinfo" && it.course == Course::Arrives),
+                    && sends()
+                        .any(|it| it.word == "leaderinfo" && it.course == DeliveryState::Arrives),
             has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
             has_comparisons: activities().any(|it| it.comparison.is_some()),
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
@@ -332,12 +336,12 @@ fn settled(scene: &Scene) -> Zxid {
         .state
         .servers
         .iter()
-        .filter(|it| it.role != Role::Starting)
+        .filter(|it| it.role != ShownRole::Starting)
         .filter_map(|server| {
             let mut records = server.records.iter();
             Some(
                 records
-                    .rfind(|it| matches!(it.look, Look::Committed | Look::Applied))?
+                    .rfind(|it| matches!(it.look, RecordLook::Committed | RecordLook::Applied))?
                     .zxid,
             )
         });

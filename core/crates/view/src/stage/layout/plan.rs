@@ -1,6 +1,6 @@
-//! Computes the `Plan`: the positions in the animated picture that stay fixed during a run, mainly y coordinates.
+//! Computes the `StagePlan`: the positions in the animated picture that stay fixed during a run, mainly y coordinates.
 //!
-//! These are the parts from top to bottom. The names on the left are the fields of `Plan` that hold their y coordinates.
+//! These are the parts from top to bottom. The names on the left are the fields of `StagePlan` that hold their y coordinates.
 //!
 //! ```text
 //!   clients, if they are drawn above the servers
@@ -96,7 +96,7 @@ const WIDTH_MIN: f32 = 320.0;
 
 /// The positions of everything that does not move during a run.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Plan {
+pub(crate) struct StagePlan {
     pub(crate) metrics: Metrics,
     pub(crate) lang: Lang,
     pub(crate) width: f32,
@@ -143,7 +143,7 @@ impl Metrics {
     }
 }
 
-impl Plan {
+impl StagePlan {
     pub(crate) fn new(
         outline: &Outline,
         (width, height): (f32, f32),

@@ -13,7 +13,7 @@
 
 use super::outline::Outline;
 use crate::stage::facts::scene::Scene;
-use crate::stage::facts::state::{Held, Look, Server};
+use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::story::Which;
 use zablab_store::base::Order;
 use zablab_store::model::Zxid;
@@ -37,7 +37,7 @@ const BOUNDARY: u32 = 80;
 pub(crate) struct Rows {
     /// Every zxid that some server has, ascending, with its position in the log (height).
     heights: Vec<(Zxid, usize)>,
-    rows: Vec<Row>,
+    rows: Vec<LayoutRow>,
     /// The row of each write that the lesson is about, or `None` if the write has no row.
     pub(crate) named: Vec<Option<usize>>,
     /// Whether some log lacks a write that the lesson is about, but has records before and after that write.
@@ -45,7 +45,7 @@ pub(crate) struct Rows {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Row {
+struct LayoutRow {
     /// The highest log position (height) that this row covers.
     top: usize,
     weight: u32,
@@ -57,7 +57,7 @@ struct Row {
 
 impl Rows {
     pub(crate) fn of(scene: &Scene, outline: &Outline, most: usize) -> Self {
-        let logs: Vec<Vec<&Held>> = scene
+        let logs: Vec<Vec<&ServerWrite>> = scene
             .servers()
             .map(|(server, it)| scene.log(server, it))
             .collect();
@@ -73,7 +73,7 @@ impl Rows {
             .map(|(_, height)| height + 1)
             .max()
             .unwrap_or(0);
-        rows.rows = (0..top).map(Row::at).collect();
+        rows.rows = (0..top).map(LayoutRow::at).collect();
         for (place, ((server, _), log)) in scene.servers().zip(&logs).enumerate() {
             rows.weigh(scene, outline, (server, log), 1 << place);
         }
@@ -151,7 +151,7 @@ impl Rows {
         &mut self,
         scene: &Scene,
         outline: &Outline,
-        (server, log): (&Server, &[&Held]),
+        (server, log): (&Server, &[&ServerWrite]),
         bit: u32,
     ) {
         let older = server.older.and_then(|(_, last)| self.height_of(last));
@@ -175,10 +175,12 @@ impl Rows {
                 .as_ref()
                 .is_some_and(|it| it.txn.body.is_of_session());
             let weight = match held.look {
-                Look::Torn | Look::Corrupt => DAMAGED,
+                RecordLook::Torn | RecordLook::Corrupt => DAMAGED,
                 _ if is_rival => UNUSUAL,
-                Look::Volatile | Look::Durable if held.zxid > outline.settled => UNUSUAL,
-                look if look > Look::InSnapshot => UNUSUAL,
+                RecordLook::Volatile | RecordLook::Durable if held.zxid > outline.settled => {
+                    UNUSUAL
+                }
+                look if look > RecordLook::InSnapshot => UNUSUAL,
                 _ if held.zxid <= outline.settled => 0,
                 _ if is_session => NEW_SESSION,
                 _ if scene.touched.contains(&held.zxid) => TOUCHED,
@@ -202,7 +204,7 @@ impl Rows {
             };
             let height = match zxid {
                 None if is_highlighted && is_to_come => {
-                    self.rows.push(Row::at(self.rows.len()));
+                    self.rows.push(LayoutRow::at(self.rows.len()));
                     Some(self.rows.len() - 1)
                 }
                 _ => self
@@ -225,7 +227,7 @@ impl Rows {
     }
 
     fn join(&mut self, most: usize) {
-        let cost = |pair: &[Row]| {
+        let cost = |pair: &[LayoutRow]| {
             let is_boundary = pair[0].holders.1 != pair[1].holders.0;
             pair[0].weight.max(pair[1].weight)
                 + pair[0].weight.min(pair[1].weight) / 8
@@ -248,7 +250,7 @@ impl Rows {
     }
 }
 
-impl Row {
+impl LayoutRow {
     const fn at(top: usize) -> Self {
         Self {
             top,
@@ -261,7 +263,7 @@ impl Row {
 
 /// Computes the log position (height) of each zxid. A record is placed above its predecessor in every log that has it, and above
 /// the earlier records of its epoch.
-fn heights(scene: &Scene, logs: &[Vec<&Held>], outline: &Outline) -> Vec<(Zxid, usize)> {
+fn heights(scene: &Scene, logs: &[Vec<&ServerWrite>], outline: &Outline) -> Vec<(Zxid, usize)> {
     let mut links: Vec<(Zxid, Option<Zxid>)> = Vec::new();
     for ((server, _), log) in scene.servers().zip(logs) {
         let snapshot = server

@@ -4,10 +4,10 @@
 
 use std::cmp::Reverse;
 
-use super::{Sheet, fitting};
+use super::{MarkCollector, fitting};
 use crate::Lang;
-use crate::stage::draw::{Card, Words};
-use crate::stage::facts::vault::{Backup, Status};
+use crate::stage::draw::{TextBox, Words};
+use crate::stage::facts::vault::{BackupFacts, BackupStatus};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::Story;
 use crate::stage::words;
@@ -31,7 +31,7 @@ pub(crate) struct BackupWords {
     pub(crate) range: Vec<String>,
 }
 
-pub(crate) fn backup_words(backup: &Backup, story: &Story, lang: Lang) -> BackupWords {
+pub(crate) fn backup_words(backup: &BackupFacts, story: &Story, lang: Lang) -> BackupWords {
     let (name, source) = (&backup.name, backup.source);
     let (kind, short) = match backup.kind {
         BackupKind::Full => (lang.pick("full", "全量"), ""),
@@ -57,29 +57,29 @@ pub(crate) fn backup_words(backup: &Backup, story: &Story, lang: Lang) -> Backup
     };
     let one = |en: &str, zh: &str| vec![if lang == Lang::En { en } else { zh }.to_owned()];
     let status = match &backup.status {
-        Status::Copying(n) => vec![
+        BackupStatus::Copying(n) => vec![
             say!(lang, "copying, {n} %", "复制中 {n}%"; n),
             format!("{n} %"),
         ],
-        Status::Stopped(n) => vec![
+        BackupStatus::Stopped(n) => vec![
             say!(lang, "stopped at {n} %", "停在 {n}%"; n),
             lang.pick("stopped", "已中断").to_owned(),
         ],
-        Status::Broken => [
+        BackupStatus::Broken => [
             one("✕ can never be whole", "✕ 无法完成"),
             one("✕ broken", "✕ 失败"),
         ]
         .concat(),
-        Status::Deleted => one("deleted", "已删除"),
-        Status::Complete => Vec::new(),
-        Status::Verified => one("✓ verified", "✓ 已验证"),
-        Status::Damaged => one("✕ damaged", "✕ 已损坏"),
-        Status::Unusable => [
+        BackupStatus::Deleted => one("deleted", "已删除"),
+        BackupStatus::Complete => Vec::new(),
+        BackupStatus::Verified => one("✓ verified", "✓ 已验证"),
+        BackupStatus::Damaged => one("✕ damaged", "✕ 已损坏"),
+        BackupStatus::Unusable => [
             one("✕ cannot be restored", "✕ 无法恢复"),
             one("✕ unusable", "✕ 不可用"),
         ]
         .concat(),
-        Status::Needs { parent, is_refused } => {
+        BackupStatus::Needs { parent, is_refused } => {
             let sign = if *is_refused { "✕ " } else { "" };
             vec![
                 say!(lang, "{sign}needs {it}", "{sign}缺少 {it}"; sign, it = called(parent)),
@@ -110,9 +110,14 @@ pub(crate) fn backup_words(backup: &Backup, story: &Story, lang: Lang) -> Backup
     }
 }
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     /// Builds a card for each backup. All cards together get at most `spare` lines of text besides their titles.
-    pub(super) fn backup_cards(&self, backups: &[Backup], spare: usize, room: f32) -> Vec<Card> {
+    pub(super) fn backup_cards(
+        &self,
+        backups: &[BackupFacts],
+        spare: usize,
+        room: f32,
+    ) -> Vec<TextBox> {
         let pointed = || self.outline.story.pointed_at(self.scene.steps);
         let (mut all, mut queue) = (Vec::new(), Vec::new());
         for (at, backup) in backups.iter().enumerate() {
@@ -131,7 +136,7 @@ impl Sheet<'_> {
         cards.map(card).collect()
     }
 
-    fn backup_card(&self, backup: &Backup, lines: Vec<(u8, Words)>, room: f32) -> Card {
+    fn backup_card(&self, backup: &BackupFacts, lines: Vec<(u8, Words)>, room: f32) -> TextBox {
         let font = bold(self.plan.metrics.small);
         let said = backup_words(backup, &self.outline.story, self.plan.lang);
         let (class, tone) = look(&backup.status);
@@ -143,7 +148,7 @@ impl Sheet<'_> {
         let titles: Vec<String> = said.title.iter().map(|it| format!("{sign}{it}")).collect();
         let shortened = font.shortened(room, &titles[titles.len() - 1]);
         let class_of_title = match backup.status {
-            Status::Deleted => "text-struck text-quiet",
+            BackupStatus::Deleted => "text-struck text-quiet",
             _ => status.map_or("", |_| tone),
         };
         let title = fitting(
@@ -153,21 +158,26 @@ impl Sheet<'_> {
             class_of_title,
         );
         let lines = lines.into_iter().map(|(_, it)| it);
-        Card {
+        TextBox {
             class,
             lines: [title]
                 .into_iter()
                 .chain(lines.filter(|it| !it.text.is_empty()))
                 .collect(),
             filled: match backup.status {
-                Status::Copying(n) | Status::Stopped(n) => Some(f32::from(n) / 100.0),
+                BackupStatus::Copying(n) | BackupStatus::Stopped(n) => Some(f32::from(n) / 100.0),
                 _ => None,
             },
         }
     }
 
     /// All candidate lines below the card's title, from the top, each with its rank.
-    fn backup_lines(&self, backup: &Backup, is_pointed_at: bool, room: f32) -> Vec<(u8, Words)> {
+    fn backup_lines(
+        &self,
+        backup: &BackupFacts,
+        is_pointed_at: bool,
+        room: f32,
+    ) -> Vec<(u8, Words)> {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let said = backup_words(backup, &self.outline.story, lang);
         let status = fitting(bold(m.small), room, &said.status, look(&backup.status).1);
@@ -197,7 +207,7 @@ impl Sheet<'_> {
             (_, Some(record)) => add(VALUE, &numbered(record), ""),
             (_, None) => {}
         }
-        let is_read = is_whole || backup.status == Status::Unusable;
+        let is_read = is_whole || backup.status == BackupStatus::Unusable;
         match backup.snapshot_end {
             Some(end) if is_pointed_at && is_read => {
                 let log = backup.log_end.map_or_else(
@@ -213,7 +223,7 @@ impl Sheet<'_> {
                 add(CONTENT, &log, "text-quiet");
                 add(CONTENT, &snapshot, "text-quiet");
             }
-            _ if backup.status == Status::Deleted => {}
+            _ if backup.status == BackupStatus::Deleted => {}
             _ => add(RANGE, &said.range, "text-quiet"),
         }
         if is_whole {
@@ -225,7 +235,7 @@ impl Sheet<'_> {
 
     /// The texts that say whether a backup has the currently highlighted write. Empty if there is
     /// nothing to say.
-    fn has_write(&self, backup: &Backup) -> Vec<String> {
+    fn has_write(&self, backup: &BackupFacts) -> Vec<String> {
         let (lang, story) = (self.plan.lang, &self.outline.story);
         let is_whole = backup.status.is_whole();
         let mut named = story.writes.iter().zip(&self.scene.named);
@@ -247,18 +257,19 @@ impl Sheet<'_> {
 }
 
 /// The CSS classes of a backup's card and of its status line.
-const fn look(status: &Status) -> (&'static str, &'static str) {
+const fn look(status: &BackupStatus) -> (&'static str, &'static str) {
     match status {
-        Status::Copying(_) => ("card-open", "hue-copy text-hue"),
-        Status::Stopped(_) => ("card-open", "hue-loss text-hue"),
-        Status::Needs {
+        BackupStatus::Copying(_) => ("card-open", "hue-copy text-hue"),
+        BackupStatus::Stopped(_) => ("card-open", "hue-loss text-hue"),
+        BackupStatus::Needs {
             is_refused: false, ..
         } => ("card-grey", "text-quiet"),
-        Status::Broken | Status::Damaged | Status::Unusable | Status::Needs { .. } => {
-            ("card-bad", "hue-loss text-hue")
-        }
-        Status::Deleted => ("card-deleted", "text-quiet"),
-        Status::Complete | Status::Verified => ("card-copy", "hue-committed text-hue"),
+        BackupStatus::Broken
+        | BackupStatus::Damaged
+        | BackupStatus::Unusable
+        | BackupStatus::Needs { .. } => ("card-bad", "hue-loss text-hue"),
+        BackupStatus::Deleted => ("card-deleted", "text-quiet"),
+        BackupStatus::Complete | BackupStatus::Verified => ("card-copy", "hue-committed text-hue"),
     }
 }
 

@@ -1,34 +1,34 @@
 //! Draws each client: a speech bubble with its name, two lines of text about its request, and the line to its server.
 
-use super::{Layer, Sheet, fitting};
+use super::{Layer, MarkCollector, fitting};
 use crate::Text;
 use crate::stage::draw::{Shape, Words};
-use crate::stage::facts::people::{Person, Tone};
+use crate::stage::facts::people::{Person, StatusTone};
 use crate::stage::layout::geometry::{Area, Route, area, point};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::Overlay;
-use crate::stage::svg::Anchor;
+use crate::stage::svg::TextAnchor;
 use zablab_sim::world::End;
 
 /// The status line of a client. While a lesson's question is unanswered, it does not reveal that a write is lost.
-pub(crate) fn client_status(person: &Person, overlay: &Overlay) -> (Vec<Text>, Tone) {
+pub(crate) fn client_status(person: &Person, overlay: &Overlay) -> (Vec<Text>, StatusTone) {
     match person.has_lost && !overlay.asks {
         true if person.is_undone => (
             vec![
                 text!("OK, then undone", "成功，后被回滚"),
                 text!("undone", "已撤销"),
             ],
-            Tone::Neutral,
+            StatusTone::Neutral,
         ),
         true => (
             vec![text!("OK, but lost", "成功，却丢了"), text!("lost", "丢了")],
-            Tone::Bad,
+            StatusTone::Bad,
         ),
         false => (person.status.clone(), person.tone),
     }
 }
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     pub(super) fn clients(&mut self) {
         let (plan, m, state) = (self.plan, self.plan.metrics, &self.scene.state);
         for seat in &self.columns.clients {
@@ -80,15 +80,15 @@ impl Sheet<'_> {
                         bubble.center().x,
                         bubble.bottom() + bubble.height * 0.26 + m.font * 0.8,
                     ),
-                    Anchor::Middle,
+                    TextAnchor::Middle,
                 ),
                 (Some(_), false) => (
                     point(bubble.right() + 7.0, bubble.center().y - line / 2.0),
-                    Anchor::Start,
+                    TextAnchor::Start,
                 ),
                 (Some(_), true) => (
                     point(bubble.x - 7.0, bubble.center().y - line / 2.0),
-                    Anchor::End,
+                    TextAnchor::End,
                 ),
             };
             let in_lang = |texts: &[Text]| -> Vec<String> {
@@ -107,16 +107,16 @@ impl Sheet<'_> {
             );
             let (status, tone) = client_status(person, self.overlay);
             let status = match tone {
-                Tone::Neutral => {
+                StatusTone::Neutral => {
                     fitting(regular(m.small), seat.room, &in_lang(&status), "text-quiet")
                 }
-                Tone::Good => fitting(
+                StatusTone::Good => fitting(
                     bold(m.small),
                     seat.room,
                     &in_lang(&status),
                     "hue-committed text-hue",
                 ),
-                Tone::Bad => fitting(
+                StatusTone::Bad => fitting(
                     bold(m.small),
                     seat.room,
                     &in_lang(&status),

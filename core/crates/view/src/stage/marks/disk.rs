@@ -2,11 +2,11 @@
 //! fsynced, and the epochs.
 
 use super::pile::{Pile, Stack};
-use super::{Entrance, Layer, Sheet, fitting};
+use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::stage::draw::{RecordBox, Shape};
-use crate::stage::facts::scene::{Activity, DiskWork};
-use crate::stage::facts::state::{DiskFault, Look, Server};
-use crate::stage::layout::columns::Column;
+use crate::stage::facts::scene::{Activity, DiskActivity};
+use crate::stage::facts::state::{DiskCondition, RecordLook, Server};
+use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::NamedWrite;
@@ -15,23 +15,23 @@ use zablab_sim::world::End;
 use zablab_store::model::TxnBody;
 
 /// The value of a record's `data-state` attribute. The page's detailed mode (the full view) uses the same values.
-const fn state_word(look: Look) -> &'static str {
+const fn state_word(look: RecordLook) -> &'static str {
     match look {
-        Look::Volatile => "vol",
-        Look::Durable => "dur",
-        Look::Committed | Look::Applied => "com",
-        Look::InSnapshot => "purged",
-        Look::Stray | Look::Skipped => "stray",
-        Look::Unreachable => "dur",
-        Look::Displaced => "undone",
-        Look::Torn => "torn",
-        Look::Corrupt => "corrupt",
-        Look::Lost | Look::Dropped | Look::Undone => "trunc",
+        RecordLook::Volatile => "vol",
+        RecordLook::Durable => "dur",
+        RecordLook::Committed | RecordLook::Applied => "com",
+        RecordLook::InSnapshot => "purged",
+        RecordLook::Stray | RecordLook::Skipped => "stray",
+        RecordLook::Unreachable => "dur",
+        RecordLook::Displaced => "undone",
+        RecordLook::Torn => "torn",
+        RecordLook::Corrupt => "corrupt",
+        RecordLook::Lost | RecordLook::Dropped | RecordLook::Undone => "trunc",
     }
 }
 
-impl Sheet<'_> {
-    pub(super) fn disk(&mut self, column: &Column, server: &Server, activity: &Activity) {
+impl MarkCollector<'_> {
+    pub(super) fn disk(&mut self, column: &ServerColumn, server: &Server, activity: &Activity) {
         let (plan, m, owner) = (self.plan, self.plan.metrics, Some(End::Server(server.id)));
         let inner = area(
             column.x + m.pad,
@@ -143,7 +143,7 @@ impl Sheet<'_> {
         self.rim(column, server, activity);
         if column.is_open {
             self.file_names(server, inner, indent);
-        } else if self.outline.has_epochs && server.disk_fault != Some(DiskFault::Empty) {
+        } else if self.outline.has_epochs && server.disk_fault != Some(DiskCondition::Empty) {
             self.epochs(column, server);
         }
     }
@@ -178,20 +178,20 @@ impl Sheet<'_> {
             .find(|it| !it.is_empty());
         let is_final = matches!(
             stack.look,
-            Look::Committed | Look::Applied | Look::InSnapshot
+            RecordLook::Committed | RecordLook::Applied | RecordLook::InSnapshot
         ) && stack.is_durable;
         let is_touched = stack
             .records
             .iter()
             .any(|it| self.scene.touched.contains(&it.zxid));
         // While one server replays its log, the same records are not emphasized on the others.
-        let replays = |it: &Activity| matches!(it.disk_work, Some(DiskWork::Recovers(_)));
+        let replays = |it: &Activity| matches!(it.disk_work, Some(DiskActivity::Recovers(_)));
         let is_bystander = !server.role.is_starting() && self.scene.activities.iter().any(replays);
         let is_settled = is_final && !is_highlighted && (!is_touched || is_bystander);
 
         let state = stack.state(story.is_bare, lang);
-        let tells_state =
-            !self.overlay.is_quiet && (is_highlighted || !is_final && stack.look != Look::Durable);
+        let tells_state = !self.overlay.is_quiet
+            && (is_highlighted || !is_final && stack.look != RecordLook::Durable);
         let mut texts: Vec<String> = Vec::new();
         let record = single.and_then(|it| it.record.as_deref());
         // A refused write shows just "refused", without the lesson's name for it. Below, a lost or damaged write is likewise
@@ -207,7 +207,7 @@ impl Sheet<'_> {
                     .map(|it| format!("{label}{comma}{it}")),
             );
         }
-        let label = label.filter(|_| stack.look <= Look::InSnapshot);
+        let label = label.filter(|_| stack.look <= RecordLook::InSnapshot);
         texts.extend(label.map(str::to_owned));
         texts.extend(
             state
@@ -219,7 +219,7 @@ impl Sheet<'_> {
             Some(record) if !tells_state && !self.overlay.is_quiet => {
                 texts.extend(words::operation(record, lang))
             }
-            None if stack.look == Look::InSnapshot => texts.extend(state.map(str::to_owned)),
+            None if stack.look == RecordLook::InSnapshot => texts.extend(state.map(str::to_owned)),
             None if single.is_none() && stack.row == 0 && stack.is_durable && !story.is_bare => {
                 texts.push(lang.pick("older writes", "更早的写入").to_owned());
             }
@@ -273,7 +273,7 @@ impl Sheet<'_> {
     }
 
     /// Adds the label on the top edge of the disk. It shows a disk fault, work on files, an fsync, or how the server caught up.
-    fn rim(&mut self, column: &Column, server: &Server, activity: &Activity) {
+    fn rim(&mut self, column: &ServerColumn, server: &Server, activity: &Activity) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (name, texts, class) = match server.disk_fault {
             Some(fault) => ("fault", words::disk_fault(fault, plan.lang), "pill-fault"),
@@ -315,15 +315,13 @@ impl Sheet<'_> {
         }
     }
 
-    fn epochs(&mut self, column: &Column, server: &Server) {
+    fn epochs(&mut self, column: &ServerColumn, server: &Server) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
         let newest = self.scene.state.servers.iter().map(|it| it.accepted).max();
-        let is_changing = self
-            .scene
-            .state
-            .servers
-            .iter()
-            .any(|it| Some(it.current) != newest && it.disk_fault != Some(DiskFault::Empty));
+        let is_changing =
+            self.scene.state.servers.iter().any(|it| {
+                Some(it.current) != newest && it.disk_fault != Some(DiskCondition::Empty)
+            });
         let (accepted, current) = (server.accepted, server.current);
         let texts = match accepted == current {
             true => [

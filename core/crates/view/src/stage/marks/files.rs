@@ -1,17 +1,17 @@
 //! The marks (drawn elements) for the files on a disk: the snapshots beside the log, their znodes if there is room, and the file
 //! names.
 
-use super::{Entrance, Layer, Sheet, fitting};
+use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::moves::RecoveryPart;
-use crate::stage::draw::{Card, Shape, Snapshot, Words};
+use crate::stage::draw::{Shape, SnapshotShape, TextBox, Words};
 use crate::stage::facts::files::{SnapshotFile, SnapshotState};
-use crate::stage::facts::scene::DiskWork;
+use crate::stage::facts::scene::DiskActivity;
 use crate::stage::facts::state::Server;
-use crate::stage::facts::znodes::{Znode, split};
-use crate::stage::layout::columns::Column;
+use crate::stage::facts::znodes::{ZnodeFacts, split};
+use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
-use crate::stage::svg::Anchor;
+use crate::stage::svg::TextAnchor;
 use crate::stage::timing::LOSS;
 use crate::stage::words;
 use zablab_sim::protocol::HaltReason;
@@ -23,8 +23,13 @@ const LISTS_FROM: f32 = 76.0;
 /// The minimum width that must be left for the log beside a snapshot that lists its content.
 const BESIDE_LIST: f32 = 48.0;
 
-impl Sheet<'_> {
-    pub(super) fn width_of_snapshots(&self, column: &Column, server: &Server, room: f32) -> f32 {
+impl MarkCollector<'_> {
+    pub(super) fn width_of_snapshots(
+        &self,
+        column: &ServerColumn,
+        server: &Server,
+        room: f32,
+    ) -> f32 {
         let files = [&server.files.usable, &server.files.newer];
         let has_one = (files.into_iter().flatten()).any(|it| self.rows.reach_of(it.zxid) > 0.0);
         match self.outline.has_snapshots {
@@ -38,7 +43,7 @@ impl Sheet<'_> {
 
     /// Adds a server's snapshots beside its log, each as tall as the part of the log that it covers. A newer snapshot that
     /// recovery would skip is drawn beside the one that recovery would load.
-    pub(super) fn snapshots(&mut self, column: &Column, server: &Server, mut foot: Area) {
+    pub(super) fn snapshots(&mut self, column: &ServerColumn, server: &Server, mut foot: Area) {
         let files = [&server.files.usable, &server.files.newer];
         let mut files: Vec<&SnapshotFile> = files.into_iter().flatten().collect();
         let newest = files.last().map(|it| it.zxid);
@@ -72,7 +77,7 @@ impl Sheet<'_> {
         let lists = foot.width >= LISTS_FROM;
         let height_of = |reach: f32| {
             let least = if lists {
-                Card::height(1, &m)
+                TextBox::height(1, &m)
             } else {
                 plan.row * 0.55
             };
@@ -92,7 +97,7 @@ impl Sheet<'_> {
             SnapshotState::Unfinished => ("snapshot-damaged", "unfinished"),
             SnapshotState::Damaged => ("snapshot-damaged", "damaged"),
         };
-        let shape = Shape::Snapshot(Snapshot {
+        let shape = Shape::Snapshot(SnapshotShape {
             class,
             fuzzy: 1.0 - sure / height,
             word: (!lists).then(|| plan.lang.pick("snapshot", "快照")),
@@ -118,9 +123,9 @@ impl Sheet<'_> {
     /// written.
     fn snapshot_content(&mut self, server: &Server, file: &SnapshotFile, place: Area) {
         let (m, owner) = (self.plan.metrics, Some(End::Server(server.id)));
-        let line = Card::height(1, &m) - Card::height(0, &m);
+        let line = TextBox::height(1, &m) - TextBox::height(0, &m);
         let (margin, room) = (
-            Card::height(0, &m) / 2.0,
+            TextBox::height(0, &m) / 2.0,
             place.width - 2.0 * m.either(9.0, 4.0),
         );
         let at = |nth: usize| {
@@ -128,7 +133,7 @@ impl Sheet<'_> {
             point(place.center().x - room / 2.0, y)
         };
         let left = |words: Words| Words {
-            anchor: Anchor::Start,
+            anchor: TextAnchor::Start,
             ..words
         };
         let titles = words::snapshot(file, self.plan.lang).map(|it| self.outline.numbered(&it));
@@ -139,7 +144,8 @@ impl Sheet<'_> {
         let is_readable = file.state != SnapshotState::Damaged && !self.overlay.is_quiet;
         let tree = file.tree.as_ref().filter(|_| is_readable);
         let znodes = self.scene.paths.iter();
-        let mut znodes: Vec<Znode> = znodes.filter_map(|it| Znode::of(tree?, it)).collect();
+        let mut znodes: Vec<ZnodeFacts> =
+            znodes.filter_map(|it| ZnodeFacts::of(tree?, it)).collect();
         let lines = ((place.height - 2.0 * margin + 0.5) / line) as usize;
         // If space is short, omit the title of an intact snapshot to make room for the znodes that the chapter mentions.
         let mentioned = self.outline.story.mentioned_at(self.scene.steps);
@@ -217,24 +223,29 @@ impl Sheet<'_> {
 
     /// Draws a frame around the snapshot or log record that a recovery is reading. Also animates znodes moving between the
     /// tree and the file that they are read from or written to.
-    pub(super) fn trace_disk_work(&mut self, server: &Server, work: DiskWork, znodes: &[Znode]) {
+    pub(super) fn trace_disk_work(
+        &mut self,
+        server: &Server,
+        work: DiskActivity,
+        znodes: &[ZnodeFacts],
+    ) {
         let id = server.id;
         let snapshot = |file: Option<&SnapshotFile>| Some(format!("{id}/snapshot{}", file?.zxid));
         let read = match work {
-            DiskWork::Recovers(RecoveryPart::SkipsSnapshot) => {
+            DiskActivity::Recovers(RecoveryPart::SkipsSnapshot) => {
                 snapshot(server.files.newer.as_ref())
             }
-            DiskWork::Recovers(RecoveryPart::LoadsSnapshot) => {
+            DiskActivity::Recovers(RecoveryPart::LoadsSnapshot) => {
                 snapshot(server.files.usable.as_ref())
             }
-            DiskWork::Recovers(RecoveryPart::Replays(_, last)) => {
+            DiskActivity::Recovers(RecoveryPart::Replays(_, last)) => {
                 let row = self.rows.row_of(last).map(|it| self.plan.row_y(it));
                 let prefix = format!("{id}/record/");
                 let mut own = self.marks.iter().filter(|it| it.key.starts_with(&prefix));
                 own.find(|it| Some(it.area.y) == row)
                     .map(|it| it.key.to_string())
             }
-            DiskWork::Saves => {
+            DiskActivity::Saves => {
                 let file = snapshot(server.files.newest()).unwrap_or_default();
                 for znode in znodes {
                     let source = self.area_of(&format!("{id}/znode{}", znode.path));
@@ -278,7 +289,7 @@ impl Sheet<'_> {
         let mut lines = vec![fitting(bold(m.small), room, &reason, "hue-loss text-hue")];
         lines.extend(file.map(|it| fitting(regular(m.small), room, &[it], "text-quiet")));
         lines.retain(|it| !it.text.is_empty());
-        lines.truncate(if Card::height(2, &m) <= card.height {
+        lines.truncate(if TextBox::height(2, &m) <= card.height {
             2
         } else {
             1
@@ -288,8 +299,8 @@ impl Sheet<'_> {
             return;
         };
         let width = (widest + 2.0 * m.pad + 8.0).min(card.width);
-        let place = Area::around(card.center(), width, Card::height(lines.len(), &m));
-        let shape = Shape::Card(Card {
+        let place = Area::around(card.center(), width, TextBox::height(lines.len(), &m));
+        let shape = Shape::Card(TextBox {
             class: "card-bad",
             lines,
             filled: None,

@@ -1,17 +1,17 @@
 //! Draws the footer, a strip below the disks. It shows the first of these that exists: file transfers, a restore, or the cause of
 //! a broken guarantee.
 
-use super::{Entrance, Layer, Sheet, restore_words};
+use super::{Entrance, Layer, MarkCollector, restore_words};
 use crate::Lang;
-use crate::stage::draw::{Shape, Transfer};
-use crate::stage::facts::cause::Cause;
+use crate::stage::draw::{Shape, TransferArrow};
+use crate::stage::facts::cause::BreachCause;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::vault::{self, Cargo};
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::width::bold;
 use crate::stage::story::Story;
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     /// Adds the footer, the strip below the disks. Returns false if it adds nothing, so that the caller can put a legend
     /// there. Nothing is added if there is nothing to show, or if a bracket or the servers' buttons take up the space.
     pub(super) fn footer(&mut self) -> bool {
@@ -19,7 +19,7 @@ impl Sheet<'_> {
         if overlay.bracket.is_some() || self.plan.buttons > 0.0 {
             return false;
         }
-        let cause = Cause::shown(&self.outline.causes, self.scene.steps);
+        let cause = BreachCause::shown(&self.outline.causes, self.scene.steps);
         let (first, last) = self.columns.extent();
         if !self.scene.transfers.is_empty() {
             self.transfers();
@@ -58,7 +58,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn cause(&mut self, cause: &Cause) {
+    fn cause(&mut self, cause: &BreachCause) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (first, last) = self.columns.extent();
         let lang = plan.lang;
@@ -133,7 +133,7 @@ impl Sheet<'_> {
     fn transfers(&mut self) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let vault = plan.side_middle();
-        let mut legs: Vec<(f32, &vault::Transfer)> = Vec::new();
+        let mut legs: Vec<(f32, &vault::VaultTransfer)> = Vec::new();
         for column in &self.columns.servers {
             let own = self
                 .scene
@@ -149,12 +149,13 @@ impl Sheet<'_> {
             } else {
                 Vec::new()
             };
-            let beside = |room: f32| bold(m.small).fitting(room - Transfer::width("", &m), &texts);
+            let beside =
+                |room: f32| bold(m.small).fitting(room - TransferArrow::width("", &m), &texts);
             // If the label does not fit on the arrow, place it to the left of the arrow.
             let (text, rests_at) = match beside(vault - nearest - m.lane * 0.8) {
                 text if text.is_empty() => {
                     let text = beside(x - m.lane * 0.4);
-                    let half = Transfer::width(&text, &m) / 2.0;
+                    let half = TransferArrow::width(&text, &m) / 2.0;
                     (text, x - m.lane * 0.4 - half + 1.0)
                 }
                 text => (text, (nearest + vault) / 2.0),
@@ -164,7 +165,7 @@ impl Sheet<'_> {
                 false => (x, vault),
             };
             let place = area(from, plan.foot + 2.0, to - from, 0.0);
-            let shape = Shape::Transfer(Transfer {
+            let shape = Shape::Transfer(TransferArrow {
                 lane: plan.footer_y(),
                 text,
                 rests_at,
@@ -188,7 +189,7 @@ impl Sheet<'_> {
 
 /// The label of a transfer in several forms, longest first.
 pub(crate) fn transfer_words(
-    transfer: &vault::Transfer,
+    transfer: &vault::VaultTransfer,
     scene: &Scene,
     story: &Story,
     lang: Lang,

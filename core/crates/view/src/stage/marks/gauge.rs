@@ -1,18 +1,18 @@
 //! Draws gauges in a server's memory box. A gauge is a row of slots, one per voter, that shows the progress towards a quorum.
 //! During a reconfiguration there are two: one for the old member list and one for the new.
 
-use super::{Layer, Sheet, fitting};
+use super::{Layer, MarkCollector, fitting};
 use crate::stage::draw::{Shape, Words};
 use crate::stage::facts::members::Gauge;
 use crate::stage::facts::scene::{Count, Counted};
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::width::{bold, regular};
-use crate::stage::svg::Anchor;
+use crate::stage::svg::TextAnchor;
 use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     /// The distance from one voter's slot to the next, and the gap between them, if `slots` slots share `width`.
     fn pitch(&self, width: f32, slots: usize) -> (f32, f32) {
         let gap = within(width / slots as f32 / 4.0, 1.5, 9.0);
@@ -165,7 +165,7 @@ impl Sheet<'_> {
                 true => fitting(bold(m.small), indent, &[names[at]], ""),
                 false => fitting(bold(m.small), indent, &[names[at]], "hue-loss text-hue"),
             };
-            let anchor = Anchor::Start;
+            let anchor = TextAnchor::Start;
             self.label(
                 (Some(End::Server(server)), &format!("gauge{key}")),
                 point(left, y + height / 2.0),

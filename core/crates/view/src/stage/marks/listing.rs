@@ -1,20 +1,20 @@
 //! Draws the list of one server's files at the right edge of the picture, the newest on top.
 
-use super::{Layer, Sheet, fitting};
-use crate::stage::draw::{Card, Shape};
-use crate::stage::facts::listing::{FileState, Holds, Listed};
+use super::{Layer, MarkCollector, fitting};
+use crate::stage::draw::{Shape, TextBox};
+use crate::stage::facts::listing::{FileState, Holds, ListedFile};
 use crate::stage::layout::geometry::{Area, area, within};
 use crate::stage::layout::width::{bold, regular};
 use zablab_store::base::ServerId;
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     /// Adds the list of the server's files. `most` is the number of files to reserve space for.
     #[inline(never)]
     pub(super) fn listing(&mut self, server: ServerId, most: usize) {
         let (m, lang, files) = (self.plan.metrics, self.plan.lang, &self.scene.listing);
         let (side, between) = (self.side(), m.either(4.0, 2.0));
-        let lid = Card::height(1, &m) + 2.0 + 2.0 * between;
-        let (low, high) = (m.small + 2.5 + between, Card::height(2, &m) + between);
+        let lid = TextBox::height(1, &m) + 2.0 + 2.0 * between;
+        let (low, high) = (m.small + 2.5 + between, TextBox::height(2, &m) + between);
         let room = side.height - lid - between;
         let pitch = within(room / most as f32, low, high);
         let fit = most.min((room / pitch + 0.01) as usize);
@@ -45,7 +45,7 @@ impl Sheet<'_> {
     }
 
     /// The card that is drawn for a file, and the value of the card's `data-state` attribute.
-    fn file(&self, file: &Listed, place: Area) -> (Card, &'static str) {
+    fn file(&self, file: &ListedFile, place: Area) -> (TextBox, &'static str) {
         let (m, lang, room) = (self.plan.metrics, self.plan.lang, place.width - 3.0);
         let (class, tone, state) = match (file.state, file.holds) {
             (FileState::Whole, Holds::Tree(_)) => ("card-copy", "", "whole"),
@@ -60,7 +60,7 @@ impl Sheet<'_> {
         let details = details.filter(|_| !self.overlay.is_quiet);
         let details: Vec<String> = details.map(|it| self.outline.numbered(&it)).collect();
         let font = regular(m.small);
-        let mut lines = if place.height + 0.5 >= Card::height(2, &m) {
+        let mut lines = if place.height + 0.5 >= TextBox::height(2, &m) {
             let below = match file.state {
                 FileState::Whole | FileState::Deleted => "text-quiet",
                 _ => tone,
@@ -84,7 +84,7 @@ impl Sheet<'_> {
         lines.retain(|it| !it.text.is_empty());
         let filled = None;
         (
-            Card {
+            TextBox {
                 class,
                 lines,
                 filled,

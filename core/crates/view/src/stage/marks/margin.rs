@@ -1,16 +1,16 @@
 //! The marks (drawn elements) that span the servers or lie beside them: highlighted log rows and their labels, partitions, and
 //! the bracket below the servers that an explanation refers to.
 
-use super::{Entrance, Layer, Sheet, fitting};
+use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::stage::draw::{Shape, Words};
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::{NamedWrite, Which};
-use crate::stage::svg::Anchor;
+use crate::stage::svg::TextAnchor;
 use crate::stage::words;
 use crate::writes::WriteId;
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     pub(super) fn margins(&mut self) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (first, last) = self.columns.extent();
@@ -116,7 +116,7 @@ impl Sheet<'_> {
             (None, name),
             point(x, y),
             Words {
-                anchor: Anchor::End,
+                anchor: TextAnchor::End,
                 ..words
             },
         ) {
@@ -214,7 +214,7 @@ impl Sheet<'_> {
                 (None, "head"),
                 point(plan.left + 28.0, y),
                 Words {
-                    anchor: Anchor::Start,
+                    anchor: TextAnchor::Start,
                     ..words
                 },
             );

@@ -6,14 +6,14 @@
 //!   ( {S1, S2, S3} )( {S1, S2, S3, S4, S5} )
 //! ```
 
-use super::{Layer, Sheet, fitting};
+use super::{Layer, MarkCollector, fitting};
 use crate::moves::notation;
 use crate::stage::draw::{Shape, Words};
-use crate::stage::facts::members::{List, Lists, SiteFaults};
-use crate::stage::layout::columns::Column;
+use crate::stage::facts::members::{Lists, MemberList, SiteFaults};
+use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::bold;
-use crate::stage::svg::Anchor;
+use crate::stage::svg::TextAnchor;
 use crate::stage::words;
 use zablab_sim::protocol::Site;
 use zablab_sim::world::End;
@@ -21,11 +21,11 @@ use zablab_sim::world::End;
 /// The CSS classes that colour the member lists. The distinct lists of a run cycle through them.
 const PLATES: [&str; 3] = ["list-plate-first", "list-plate-second", "list-plate-third"];
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     pub(super) fn member_lists(&mut self) {
         let (plan, outline, state) = (self.plan, self.outline, &self.scene.state);
-        let lists = |column: &Column| state.server(column.id).map(|it| &it.lists);
-        let share_plate = |a: &Column, b: &Column| {
+        let lists = |column: &ServerColumn| state.server(column.id).map(|it| &it.lists);
+        let share_plate = |a: &ServerColumn, b: &ServerColumn| {
             let are_alike = lists(a).zip(lists(b)).is_some_and(|(a, b)| a.is_like(b));
             are_alike && outline.site_of(a.id) == outline.site_of(b.id)
         };
@@ -39,11 +39,11 @@ impl Sheet<'_> {
 
     /// Adds the bar that names the member list shared by the adjacent servers in `run`. During a reconfiguration it names the
     /// active and the pending list, or only the pending one if that is all that fits.
-    fn plate(&mut self, run: &[Column], place: Area, lists: &Lists) {
+    fn plate(&mut self, run: &[ServerColumn], place: Area, lists: &Lists) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let (active, pending) = (
             lists.active.ensemble(),
-            lists.pending.as_ref().map(List::ensemble),
+            lists.pending.as_ref().map(MemberList::ensemble),
         );
         let texts = match pending {
             Some(pending) => words::change_of_list(active, pending, lang),
@@ -73,7 +73,8 @@ impl Sheet<'_> {
 
     pub(super) fn sites(&mut self) {
         let outline = self.outline;
-        let share_site = |a: &Column, b: &Column| outline.site_of(a.id) == outline.site_of(b.id);
+        let share_site =
+            |a: &ServerColumn, b: &ServerColumn| outline.site_of(a.id) == outline.site_of(b.id);
         for run in self.columns.servers.chunk_by(share_site) {
             if let Some(at) = outline.site_of(run[0].id) {
                 self.site(&outline.sites[at], span(run));
@@ -104,7 +105,7 @@ impl Sheet<'_> {
         let mut texts = words::site(name, faults, plan.lang);
         texts.push(bold(m.font).shortened(room, name));
         let words = fitting(bold(m.font), room, &texts, class);
-        let anchor = Anchor::Start;
+        let anchor = TextAnchor::Start;
         let at = point(left + 2.0, plan.site_label_y());
         self.label(
             (None, &format!("{key}/name")),
@@ -115,7 +116,7 @@ impl Sheet<'_> {
 }
 
 /// The left edge of the first column in `run` and the right edge of the last.
-fn span(run: &[Column]) -> (f32, f32) {
+fn span(run: &[ServerColumn]) -> (f32, f32) {
     let last = &run[run.len() - 1];
     (run[0].x, last.x + last.width)
 }

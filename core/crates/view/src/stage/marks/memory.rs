@@ -1,11 +1,11 @@
 //! The content of a server's memory box. It shows the first of these that applies: the server's votes, its
 //! [sessions](super::sessions), a leader's [quorum count](super::gauge), or the [tree](super::tree).
 
-use super::{Layer, Sheet, fitting};
-use crate::stage::draw::{Ballot, Shape};
-use crate::stage::facts::scene::{Activity, Comparison, Count, Counted, DiskWork};
-use crate::stage::facts::state::{Role, Server};
-use crate::stage::layout::columns::Column;
+use super::{Layer, MarkCollector, fitting};
+use crate::stage::draw::{Shape, VoteFields};
+use crate::stage::facts::scene::{Activity, Count, Counted, DiskActivity, VoteComparison};
+use crate::stage::facts::state::{Server, ShownRole};
+use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::timing::FIELD;
@@ -14,15 +14,15 @@ use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
-impl Sheet<'_> {
-    pub(super) fn memory(&mut self, column: &Column, server: &Server, activity: &Activity) {
+impl MarkCollector<'_> {
+    pub(super) fn memory(&mut self, column: &ServerColumn, server: &Server, activity: &Activity) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let is_joint = activity.counts.iter().any(Count::is_joint);
         let top = match self.role_y(column, server, activity) {
             Some(y) => y + m.font / 2.0 + m.either(8.0, 3.0),
             // Two quorum counts need extra height, so start closer to the square with the server's name. There is room, because
             // the ring around that square is only drawn while the server is voting or timing out.
-            None if is_joint && server.role != Role::Looking && !activity.times_out => {
+            None if is_joint && server.role != ShownRole::Looking && !activity.times_out => {
                 plan.memory_top + column.token * 0.5 + 4.0
             }
             None => plan.memory_top + column.token * 0.8 + 3.0,
@@ -59,7 +59,7 @@ impl Sheet<'_> {
         let is_alone =
             |it: &Count| it.of != Counted::Followers && !it.is_joint() && it.gauge().voters == 1;
         let shows_tree = activity.counts.iter().any(is_alone)
-            || activity.disk_work == Some(DiskWork::EndsRecovery)
+            || activity.disk_work == Some(DiskActivity::EndsRecovery)
             || server.is_read_only && activity.comparison.is_none();
         let counts = if shows_tree {
             &[]
@@ -78,7 +78,7 @@ impl Sheet<'_> {
                 activity.comparison,
             ),
             _ if is_bare => {}
-            _ if server.role == Role::NoPower => {
+            _ if server.role == ShownRole::NoPower => {
                 let texts = [plan.lang.pick("memory is gone", "内存已清空")];
                 self.label(
                     (owner, "gone"),
@@ -113,7 +113,7 @@ impl Sheet<'_> {
     }
 
     /// Whether to draw a vote with its three compared fields. That needs a wide column, and the picture for beginners omits them.
-    pub(super) fn shows_ballots(&self, column: &Column) -> bool {
+    pub(super) fn shows_ballots(&self, column: &ServerColumn) -> bool {
         !self.outline.story.is_bare
             && column.width - 2.0 * self.plan.metrics.pad >= self.plan.metrics.either(130.0, 100.0)
     }
@@ -121,10 +121,10 @@ impl Sheet<'_> {
     /// Adds the server's own vote. Below it goes either the received vote that it is compared with, or the voters that agree.
     fn votes(
         &mut self,
-        (server, column): (ServerId, &Column),
+        (server, column): (ServerId, &ServerColumn),
         card: Area,
         (vote, count): (Vote, &Count),
-        comparison: Option<Comparison>,
+        comparison: Option<VoteComparison>,
     ) {
         let (m, lang, owner) = (self.plan.metrics, self.plan.lang, Some(End::Server(server)));
         let least = m.small + 5.0;
@@ -246,7 +246,7 @@ impl Sheet<'_> {
             };
             font.fitting(place.width / 3.0 - 2.0, &[&*text, "…"])
         };
-        let shape = Shape::Ballot(Ballot {
+        let shape = Shape::Ballot(VoteFields {
             fields: self.outline.criteria.map(field),
             is_beaten,
         });

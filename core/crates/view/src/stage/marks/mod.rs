@@ -33,14 +33,14 @@ use std::rc::Rc;
 
 use super::draw::{Shape, Words};
 use super::facts::scene::Scene;
-use super::layout::columns::Columns;
+use super::layout::columns::StageColumns;
 use super::layout::geometry::{Area, Point};
 use super::layout::outline::Outline;
-use super::layout::plan::Plan;
+use super::layout::plan::StagePlan;
 use super::layout::rows::Rows;
 use super::layout::width::Font;
 use super::story::Overlay;
-use super::svg::Anchor;
+use super::svg::TextAnchor;
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
@@ -98,9 +98,9 @@ pub(crate) enum Entrance {
 }
 
 /// Collects the drawn elements ([`Mark`]s) of one picture.
-struct Sheet<'a> {
-    plan: &'a Plan,
-    columns: &'a Columns,
+struct MarkCollector<'a> {
+    plan: &'a StagePlan,
+    columns: &'a StageColumns,
     scene: &'a Scene,
     outline: &'a Outline,
     overlay: &'a Overlay,
@@ -109,12 +109,12 @@ struct Sheet<'a> {
 }
 
 pub(crate) fn of(
-    plan: &Plan,
-    columns: &Columns,
+    plan: &StagePlan,
+    columns: &StageColumns,
     scene: &Scene,
     (outline, overlay): (&Outline, &Overlay),
 ) -> Vec<Mark> {
-    let mut sheet = Sheet {
+    let mut sheet = MarkCollector {
         plan,
         columns,
         scene,
@@ -156,7 +156,7 @@ pub(crate) fn of(
     sheet.marks
 }
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     fn add(
         &mut self,
         owner: Option<End>,
@@ -208,7 +208,7 @@ fn fitting<T: AsRef<str>>(font: Font, room: f32, texts: &[T], class: &'static st
     Words {
         text: font.fitting(room, texts),
         font,
-        anchor: Anchor::Middle,
+        anchor: TextAnchor::Middle,
         class,
     }
 }

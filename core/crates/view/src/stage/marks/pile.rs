@@ -3,7 +3,7 @@
 
 use crate::Lang;
 use crate::stage::facts::scene::{Activity, Scene};
-use crate::stage::facts::state::{Held, Look, Server};
+use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::layout::rows::Rows;
 use crate::stage::words;
 use zablab_store::model::Zxid;
@@ -18,12 +18,12 @@ pub(crate) struct Pile<'a> {
 pub(crate) struct Stack<'a> {
     pub(crate) row: usize,
     /// The records in this box. Only the newest records of a log are read, so the list may be incomplete or empty.
-    pub(crate) records: Vec<&'a Held>,
+    pub(crate) records: Vec<&'a ServerWrite>,
     /// The first and last zxid in this box, if known.
     first: Option<Zxid>,
     last: Option<Zxid>,
     /// How the box is drawn: like its damaged or lost record if it has one, and otherwise like its least advanced record.
-    pub(crate) look: Look,
+    pub(crate) look: RecordLook,
     pub(crate) is_durable: bool,
 }
 
@@ -52,8 +52,8 @@ impl<'a> Pile<'a> {
                 },
                 // Older records are not read, so their state is inferred from the oldest record that was read.
                 look: match next.map(|it| it.look) {
-                    Some(look @ (Look::Durable | Look::Applied)) => look,
-                    _ => Look::Committed,
+                    Some(look @ (RecordLook::Durable | RecordLook::Applied)) => look,
+                    _ => RecordLook::Committed,
                 },
                 is_durable: true,
             }));
@@ -87,9 +87,11 @@ impl<'a> Pile<'a> {
             let mut logs = scene
                 .servers()
                 .flat_map(|(server, it)| scene.log(server, it));
-            logs.any(|it| it.zxid == zxid && matches!(it.look, Look::Stray | Look::Dropped))
+            logs.any(|it| {
+                it.zxid == zxid && matches!(it.look, RecordLook::Stray | RecordLook::Dropped)
+            })
         };
-        let is_logged = |it: &&Stack<'_>| it.look != Look::InSnapshot && !it.look.is_gone();
+        let is_logged = |it: &&Stack<'_>| it.look != RecordLook::InSnapshot && !it.look.is_gone();
         let lowest = self.stacks.iter().filter(is_logged).map(|it| it.row).min();
         let covered = (rows.reach_of(snapshot) as usize).min(lowest.unwrap_or(usize::MAX));
         for row in 0..covered {
@@ -101,7 +103,7 @@ impl<'a> Pile<'a> {
                     records: Vec::new(),
                     first: None,
                     last,
-                    look: Look::InSnapshot,
+                    look: RecordLook::InSnapshot,
                     is_durable: true,
                 });
             }
@@ -128,8 +130,8 @@ impl<'a> Pile<'a> {
 impl<'a> Stack<'a> {
     /// Adds a record to the box. Records that are still in the server's log or memory take precedence: if the box has any, it
     /// does not show those that are gone or only in a snapshot.
-    fn add(&mut self, held: &'a Held) {
-        let is_absent = |look: Look| look.is_gone() || look == Look::InSnapshot;
+    fn add(&mut self, held: &'a ServerWrite) {
+        let is_absent = |look: RecordLook| look.is_gone() || look == RecordLook::InSnapshot;
         if is_absent(held.look) && !is_absent(self.look) {
             return;
         }
@@ -138,7 +140,7 @@ impl<'a> Stack<'a> {
             (self.first, self.look) = (Some(held.zxid), held.look);
         }
         self.look = match self.look.max(held.look) {
-            worst if worst > Look::InSnapshot => worst,
+            worst if worst > RecordLook::InSnapshot => worst,
             _ => self.look.min(held.look),
         };
         self.last = self.last.max(Some(held.zxid));
@@ -146,7 +148,7 @@ impl<'a> Stack<'a> {
     }
 
     /// The only record in this box, or `None` if the box stands for a range of records.
-    pub(crate) fn single(&self) -> Option<&'a Held> {
+    pub(crate) fn single(&self) -> Option<&'a ServerWrite> {
         self.records
             .first()
             .copied()
@@ -160,7 +162,7 @@ impl<'a> Stack<'a> {
     /// The label for the state of the box's records, in a long and a short form.
     pub(crate) fn state(&self, is_bare: bool, lang: Lang) -> [&'static str; 2] {
         match self.look {
-            Look::Volatile if self.records.iter().all(|it| it.is_queued) => [
+            RecordLook::Volatile if self.records.iter().all(|it| it.is_queued) => [
                 lang.pick("in a queue for the disk", "排队等待写盘"),
                 lang.pick("in a queue", "排队中"),
             ],

@@ -1,11 +1,11 @@
 //! Highlights the servers, clients, files and backups that a chapter of a lesson refers to.
 
-use super::{Layer, Mark, Sheet};
+use super::{Layer, Mark, MarkCollector};
 use crate::stage::draw::Shape;
 use crate::stage::layout::geometry::area;
 use zablab_store::storage::snapshot;
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     #[inline(never)]
     pub(super) fn point_at(&mut self, words: &[String]) {
         // If a chapter points at all servers, none is highlighted.

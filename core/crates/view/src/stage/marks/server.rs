@@ -1,12 +1,12 @@
 //! The basic marks (drawn elements) of a server: its memory box and disk, its name square (token), its role, and its link to the
 //! leader.
 
-use super::{Entrance, Layer, Sheet, fitting};
+use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::Lang;
-use crate::stage::draw::{Shape, Token};
+use crate::stage::draw::{ServerToken, Shape};
 use crate::stage::facts::scene::{Activity, Count};
-use crate::stage::facts::state::{Role, Server, State};
-use crate::stage::layout::columns::Column;
+use crate::stage::facts::state::{Server, ShownRole, State};
+use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::words;
@@ -24,7 +24,7 @@ pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'stati
             lang.pick("read-only", "只读模式"),
             lang.pick("reads", "只读"),
         ],
-        () if server.role == Role::Follower && state.is_outsider(server) => [
+        () if server.role == ShownRole::Follower && state.is_outsider(server) => [
             lang.pick("follows, no vote", "跟随，无投票权"),
             lang.pick("no vote", "不投票"),
         ],
@@ -36,23 +36,25 @@ pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'stati
 const fn state_word(server: &Server) -> &'static str {
     match server.role {
         _ if server.is_frozen => "paused",
-        Role::Leader | Role::Elected | Role::Peer => "leading",
-        Role::Follower | Role::Observer | Role::Joining if server.is_observer => "observing",
-        Role::Follower | Role::Observer | Role::Joining => "following",
-        Role::Looking => "looking",
-        Role::Starting => "starting",
-        Role::NoPower | Role::Stopped | Role::Refuses => "down",
+        ShownRole::Leader | ShownRole::Elected | ShownRole::Peer => "leading",
+        ShownRole::Follower | ShownRole::Observer | ShownRole::Joining if server.is_observer => {
+            "observing"
+        }
+        ShownRole::Follower | ShownRole::Observer | ShownRole::Joining => "following",
+        ShownRole::Looking => "looking",
+        ShownRole::Starting => "starting",
+        ShownRole::NoPower | ShownRole::Stopped | ShownRole::Refuses => "down",
     }
 }
 
-impl Sheet<'_> {
-    pub(super) fn server(&mut self, column: &Column, server: &Server, activity: &Activity) {
+impl MarkCollector<'_> {
+    pub(super) fn server(&mut self, column: &ServerColumn, server: &Server, activity: &Activity) {
         let (plan, state) = (self.plan, &self.scene.state);
         let owner = Some(End::Server(server.id));
         let class = match server.role {
             role if role.is_down() => "memory-off",
             _ if server.is_frozen => "memory-frozen",
-            Role::Leader => "memory-leads",
+            ShownRole::Leader => "memory-leads",
             _ => "",
         };
         let memory = area(
@@ -93,7 +95,7 @@ impl Sheet<'_> {
             );
             (ring.entrance, ring.level) = (Entrance::RunsDown, if waits { 0.3 } else { 0.06 });
         }
-        let token = Token {
+        let token = ServerToken {
             id: server.id,
             role: server.role,
             is_observer: server.is_observer,
@@ -101,7 +103,7 @@ impl Sheet<'_> {
             is_read_only: server.is_read_only,
             is_frozen: server.is_frozen,
             is_overtaken: state.is_overtaken(server),
-            has_ring: has_ring && server.role == Role::Looking && !waits,
+            has_ring: has_ring && server.role == ShownRole::Looking && !waits,
         };
         self.add(owner, "token", (Layer::Token, around), Shape::Token(token))
             .data = Some(("server", server.id.to_string(), state_word(server)));
@@ -122,12 +124,12 @@ impl Sheet<'_> {
     /// of the memory box.
     pub(super) fn role_y(
         &self,
-        column: &Column,
+        column: &ServerColumn,
         server: &Server,
         activity: &Activity,
     ) -> Option<f32> {
         let (plan, m) = (self.plan, &self.plan.metrics);
-        let has_ring = (server.role == Role::Looking || activity.times_out)
+        let has_ring = (server.role == ShownRole::Looking || activity.times_out)
             && column.width >= column.token * 1.5;
         let y = plan.memory_top
             + column.token * if has_ring { 0.8 } else { 0.5 }
@@ -154,7 +156,7 @@ impl Sheet<'_> {
             && sides.iter().any(|it| it[..] == [server.id])
     }
 
-    fn role(&mut self, column: &Column, server: &Server, activity: &Activity) {
+    fn role(&mut self, column: &ServerColumn, server: &Server, activity: &Activity) {
         let Some(y) = self.role_y(column, server, activity) else {
             return;
         };
@@ -170,13 +172,13 @@ impl Sheet<'_> {
                 } else {
                     format!("{ms} ms")
                 };
-                let silence = if server.role == Role::Leader {
+                let silence = if server.role == ShownRole::Leader {
                     lang.pick("hears too few", "回应不足")
                 } else {
                     lang.pick("silence", "无消息")
                 };
                 texts = [
-                    if server.role == Role::Follower {
+                    if server.role == ShownRole::Follower {
                         format!("{silence} {time}")
                     } else {
                         String::new()
@@ -199,14 +201,14 @@ impl Sheet<'_> {
                 let offset = format!("{:+} ms", server.clock_offset_ms);
                 let clock = say!(lang, "clock {offset}", "时钟 {offset}"; offset);
                 texts[0] = say!(lang, "{role}, {clock}", "{role}，{clock}"; role = texts[1], clock);
-                if server.role == Role::Peer {
+                if server.role == ShownRole::Peer {
                     texts[1] = clock;
                 }
                 ""
             }
-            Role::Leader | Role::Elected | Role::Looking => "hue-lead text-hue",
-            Role::Follower if self.scene.state.is_outsider(server) => "",
-            Role::Follower | Role::Observer | Role::Peer => "text-quiet",
+            ShownRole::Leader | ShownRole::Elected | ShownRole::Looking => "hue-lead text-hue",
+            ShownRole::Follower if self.scene.state.is_outsider(server) => "",
+            ShownRole::Follower | ShownRole::Observer | ShownRole::Peer => "text-quiet",
             _ => "",
         };
         let font = if class == "text-quiet" { regular } else { bold };

@@ -1,17 +1,17 @@
 //! The card in a leader's memory that lists sessions, with a bar for the time left in each. It is shown while some client's
 //! heartbeats are missing.
 
-use super::{Entrance, Layer, Sheet, fitting};
+use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::stage::draw::{Shape, Words};
 use crate::stage::facts::scene::Activity;
-use crate::stage::facts::state::{Role, Server, SessionTimer};
+use crate::stage::facts::state::{Server, SessionTimer, ShownRole};
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
-use crate::stage::svg::Anchor;
+use crate::stage::svg::TextAnchor;
 use zablab_sim::world::End;
 use zablab_store::base::Order;
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     /// Whether a server's memory box shows its sessions instead of its tree. That is so in two cases:
     ///
     /// - The server is expiring a session.
@@ -21,7 +21,7 @@ impl Sheet<'_> {
         let is_silent = server.sessions.iter().any(|it| it.is_silent);
         !activity.expires.is_empty()
             || self.outline.has_expiry
-                && server.role == Role::Leader
+                && server.role == ShownRole::Leader
                 && is_silent
                 && activity.counts.is_empty()
     }
@@ -65,7 +65,7 @@ impl Sheet<'_> {
                 format!("session{}", timer.client.0),
             );
             let words = Words {
-                anchor: Anchor::Start,
+                anchor: TextAnchor::Start,
                 ..fitting(font, card.width, &texts, class)
             };
             self.label(

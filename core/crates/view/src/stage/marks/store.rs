@@ -1,13 +1,13 @@
 //! Draws the external store at the right edge. It is not part of ZooKeeper: lock holders write to it, and the picture shows their
 //! last writes with their fencing tokens.
 
-use super::{Layer, Sheet, fitting};
+use super::{Layer, MarkCollector, fitting};
 use crate::Lang;
-use crate::stage::draw::{Card, Shape};
+use crate::stage::draw::{Shape, TextBox};
 use crate::stage::facts::scene::Scene;
 use crate::stage::layout::geometry::area;
 use crate::stage::layout::width::{bold, regular};
-use zablab_sim::world::Store;
+use zablab_sim::world::ExternalStore;
 
 /// A write that has reached the store.
 pub(crate) struct StoreLine {
@@ -20,7 +20,7 @@ pub(crate) struct StoreLine {
 
 /// The lines for the writes to a store, oldest first. Consecutive writes with the same client and
 /// token are shown once.
-pub(crate) fn store_words(store: &Store, scene: &Scene, lang: Lang) -> Vec<StoreLine> {
+pub(crate) fn store_words(store: &ExternalStore, scene: &Scene, lang: Lang) -> Vec<StoreLine> {
     let mut writes: Vec<_> = store.writes().collect();
     writes.dedup_by_key(|it| (it.client, it.token));
     let mut highest = None;
@@ -57,12 +57,12 @@ pub(crate) fn store_words(store: &Store, scene: &Scene, lang: Lang) -> Vec<Store
     lines
 }
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     pub(super) fn store(&mut self) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let store = self.scene.state.store.clone().unwrap_or_default();
-        let (lid, between) = (Card::height(1, &m) + 2.0, m.either(8.0, 4.0));
-        let pitch = Card::height(2, &m) + between;
+        let (lid, between) = (TextBox::height(1, &m) + 2.0, m.either(8.0, 4.0));
+        let pitch = TextBox::height(2, &m) + between;
         let mut side = self.side();
         if self.outline.backups.is_some() {
             side.height = side.height / 2.0 - between;
@@ -104,7 +104,7 @@ impl Sheet<'_> {
             };
             let numbered =
                 |texts: &[String; 2]| texts.each_ref().map(|it| self.outline.numbered(it));
-            let card = Card {
+            let card = TextBox {
                 class,
                 lines: vec![
                     fitting(bold(m.small), own.width - 4.0, &numbered(&line.who), ""),
@@ -129,7 +129,7 @@ impl Sheet<'_> {
 }
 
 /// The value of the store's `data-state` attribute. The page's detailed mode (the full view) uses the same values.
-fn state_word(store: &Store) -> &'static str {
+fn state_word(store: &ExternalStore) -> &'static str {
     match store.last() {
         _ if !store.is_in_order() => "out-of-order",
         Some(write) if !write.accepted => "refused",

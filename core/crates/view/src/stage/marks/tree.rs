@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use super::{Layer, Sheet, fitting};
-use crate::stage::draw::{Icon, Node, Shape};
+use super::{Layer, MarkCollector, fitting};
+use crate::stage::draw::{Shape, StageIcon, ZnodeShape};
 use crate::stage::facts::state::Server;
-use crate::stage::facts::znodes::{Znode, split};
+use crate::stage::facts::znodes::{ZnodeFacts, split};
 use crate::stage::layout::geometry::{Area, Point, area, point};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::words;
@@ -21,8 +21,8 @@ const NAME: usize = 3;
 /// The maximum length, in characters, of a value that may be shown alone, without its znode's name.
 const SHORT_VALUE: usize = 8;
 
-impl Sheet<'_> {
-    pub(super) fn tree(&mut self, whole: &Server, mut card: Area, znodes: &[Znode]) {
+impl MarkCollector<'_> {
+    pub(super) fn tree(&mut self, whole: &Server, mut card: Area, znodes: &[ZnodeFacts]) {
         let (server, m) = (whole.id, self.plan.metrics);
         let height = m.either(32.0, 19.0);
         if znodes.is_empty() {
@@ -35,7 +35,7 @@ impl Sheet<'_> {
                 Some(End::Server(server)),
                 "tree",
                 (Layer::Card, place),
-                Shape::Icon(Icon::Tree, "hue-slate"),
+                Shape::Icon(StageIcon::Tree, "hue-slate"),
             );
             return;
         }
@@ -68,7 +68,7 @@ impl Sheet<'_> {
         }
         let down = fit(card.height);
         let chosen = &paths[..across.max(down)];
-        let mut shown: Vec<&Znode> = znodes
+        let mut shown: Vec<&ZnodeFacts> = znodes
             .iter()
             .filter(|it| chosen.contains(&&it.path))
             .collect();
@@ -99,7 +99,7 @@ impl Sheet<'_> {
         };
         self.watched_parents(whole, &shown);
         let families = shown.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0);
-        let hidden = |all: &[&Znode]| {
+        let hidden = |all: &[&ZnodeFacts]| {
             all[0]
                 .siblings
                 .saturating_sub(all.iter().filter(|it| !it.is_gone).count())
@@ -149,7 +149,7 @@ impl Sheet<'_> {
     }
 
     /// Adds the znodes as a vertical list. Returns the area of the last.
-    fn list(&mut self, server: ServerId, card: Area, znodes: &[&Znode]) -> Area {
+    fn list(&mut self, server: ServerId, card: Area, znodes: &[&ZnodeFacts]) -> Area {
         let m = self.plan.metrics;
         let (height, padding) = (m.either(32.0, 19.0), m.either(28.0, 14.0));
         let widths = znodes
@@ -174,7 +174,7 @@ impl Sheet<'_> {
 
     /// Adds the znodes side by side, below their parents if there is room. Returns the area of the
     /// last.
-    fn fan(&mut self, server: ServerId, card: Area, znodes: &[&Znode], pitch: f32) -> Area {
+    fn fan(&mut self, server: ServerId, card: Area, znodes: &[&ZnodeFacts], pitch: f32) -> Area {
         let m = self.plan.metrics;
         let height = m.either(32.0, 19.0);
         let has_parents = card.height >= height + m.small + 16.0
@@ -251,7 +251,7 @@ impl Sheet<'_> {
     fn znode(
         &mut self,
         server: ServerId,
-        znode: &Znode,
+        znode: &ZnodeFacts,
         (place, root): (Area, Point),
         forms: &[usize],
     ) {
@@ -268,7 +268,7 @@ impl Sheet<'_> {
             choices.insert(before_name, font.shortened(room, &texts[WITH_NAME]));
         }
         let text = font.fitting(room, &choices);
-        let node = Node {
+        let node = ZnodeShape {
             text: if text.is_empty() {
                 font.shortened(room, &texts[NAME])
             } else {
@@ -300,7 +300,7 @@ impl Sheet<'_> {
     }
 
     /// Adds the watches on the parents of the shown znodes, beside their names.
-    fn watched_parents(&mut self, server: &Server, shown: &[&Znode]) {
+    fn watched_parents(&mut self, server: &Server, shown: &[&ZnodeFacts]) {
         for family in shown.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0) {
             let parent = split(&family[0].path).0;
             let key = format!("{}/parent{parent}", server.id);
@@ -354,7 +354,7 @@ impl Sheet<'_> {
 
     /// All forms of a znode's text, longest first. The value of a sequential znode is left out, because its number is what
     /// matters. An ephemeral znode without a value shows its owner instead.
-    pub(super) fn znode_texts(&self, znode: &Znode) -> [String; 4] {
+    pub(super) fn znode_texts(&self, znode: &ZnodeFacts) -> [String; 4] {
         let (path, (name, is_sequential)) = (&znode.path, words::znode_name(&znode.path));
         let named = self
             .outline

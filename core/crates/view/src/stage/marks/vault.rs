@@ -1,10 +1,10 @@
 //! Draws the vault (the simulated backup storage) at the right edge, with a card for each backup, newest on top. Also draws the
 //! line that marks the point of a restore.
 
-use super::{Entrance, Layer, Sheet, fitting};
+use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::Lang;
-use crate::stage::draw::{Card, Icon, Shape};
-use crate::stage::facts::vault::{Restore, Status};
+use crate::stage::draw::{Shape, StageIcon, TextBox};
+use crate::stage::facts::vault::{BackupStatus, Restore};
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
 
@@ -51,7 +51,7 @@ pub(crate) fn restore_words(restore: &Restore, asks: bool, lang: Lang) -> Vec<St
     texts
 }
 
-impl Sheet<'_> {
+impl MarkCollector<'_> {
     /// The area of the panel at the right edge. It reaches from the top of the servers to the bottom of the disks, but
     /// starts lower if a client is drawn on that side.
     pub(super) fn side(&self) -> Area {
@@ -81,9 +81,9 @@ impl Sheet<'_> {
         };
         let bottom = side.bottom();
         side.height = side.height.min(bottom - top);
-        let (lid, between) = (Card::height(1, &m) + 2.0, m.either(8.0, 4.0));
-        let need = |lines| lid + between + (Card::height(lines, &m) + between) * most as f32;
-        let wanted = (need(4) + Card::height(1, &m)).max(bottom - plan.disk_top + m.rim);
+        let (lid, between) = (TextBox::height(1, &m) + 2.0, m.either(8.0, 4.0));
+        let need = |lines| lid + between + (TextBox::height(lines, &m) + between) * most as f32;
+        let wanted = (need(4) + TextBox::height(1, &m)).max(bottom - plan.disk_top + m.rim);
         let height = wanted.min(side.height).max(need(3).min(bottom - top));
         area(side.x, bottom - height, side.width, height)
     }
@@ -93,13 +93,13 @@ impl Sheet<'_> {
     pub(super) fn vault(&mut self, most: usize) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let (vault, place) = (&self.scene.state.vault, self.vault_box(most));
-        let (lid, between) = (Card::height(1, &m) + 2.0, m.either(8.0, 4.0));
+        let (lid, between) = (TextBox::height(1, &m) + 2.0, m.either(8.0, 4.0));
         let room = place.height - lid - between + 0.01;
-        let fit = |lines| (room / (Card::height(lines, &m) + between)) as usize;
+        let fit = |lines| (room / (TextBox::height(lines, &m) + between)) as usize;
         let hidden = (vault.backups.len()).saturating_sub(fit(2).max(fit(1).min(BY_NAME_MAX)));
         let shown = &vault.backups[hidden..];
-        let spare = room - (Card::height(1, &m) + between) * shown.len() as f32;
-        let lines = (spare / (Card::height(1, &m) - Card::height(0, &m))) as usize;
+        let spare = room - (TextBox::height(1, &m) + between) * shown.len() as f32;
+        let lines = (spare / (TextBox::height(1, &m) - TextBox::height(0, &m))) as usize;
         let cards = self.backup_cards(shown, lines, place.width - m.either(32.0, 12.0));
 
         let name = lang.pick("vault", "备份库");
@@ -134,7 +134,7 @@ impl Sheet<'_> {
         }
         let (mut bottom, mut below) = (place.bottom(), None);
         for (backup, card) in shown.iter().zip(cards) {
-            let height = Card::height(card.lines.len(), &m);
+            let height = TextBox::height(card.lines.len(), &m);
             let inset = m.either(11.0, 4.5);
             let own = area(
                 place.x + inset,
@@ -160,7 +160,7 @@ impl Sheet<'_> {
                     None,
                     &format!("{key}/chain"),
                     (Layer::Record, link),
-                    Shape::Icon(Icon::Chain, "hue-copy"),
+                    Shape::Icon(StageIcon::Chain, "hue-copy"),
                 );
             }
             (bottom, below) = (own.y, Some(&backup.name));
@@ -185,14 +185,14 @@ impl Sheet<'_> {
     }
 }
 
-const fn state_word(status: &Status) -> &'static str {
+const fn state_word(status: &BackupStatus) -> &'static str {
     match status {
-        Status::Copying(_) => "copying",
-        Status::Stopped(_) => "stopped",
-        Status::Broken => "broken",
-        Status::Complete => "whole",
-        Status::Verified => "verified",
-        Status::Deleted => "deleted",
-        Status::Damaged | Status::Unusable | Status::Needs { .. } => "unusable",
+        BackupStatus::Copying(_) => "copying",
+        BackupStatus::Stopped(_) => "stopped",
+        BackupStatus::Broken => "broken",
+        BackupStatus::Complete => "whole",
+        BackupStatus::Verified => "verified",
+        BackupStatus::Deleted => "deleted",
+        BackupStatus::Damaged | BackupStatus::Unusable | BackupStatus::Needs { .. } => "unusable",
     }
 }

@@ -15,15 +15,15 @@ const ANY_HOST: &str = "0.0.0.0";
 
 /// The servers that a file names.
 #[derive(Clone, Debug, Default)]
-pub struct Members {
-    pub servers: BTreeMap<i64, Server>,
+pub struct ConfiguredMembers {
+    pub servers: BTreeMap<i64, ConfiguredServer>,
     /// Quorums are counted by groups and weights.
     pub has_groups: bool,
 }
 
 /// One line `server.N`.
 #[derive(Clone, Debug)]
-pub struct Server {
+pub struct ConfiguredServer {
     pub votes: bool,
     /// The address on which the server listens for clients, if its line gives one.
     client: Option<Address>,
@@ -44,7 +44,7 @@ fn is_of_groups(key: &str) -> bool {
     key.starts_with("group") || key.starts_with("weight")
 }
 
-impl Members {
+impl ConfiguredMembers {
     /// Parses the member lines, and adds any problems to `faults`. A server with an invalid line still counts as a voter, so that
     /// one fault does not cause further ones.
     pub fn read(lines: &Properties, multi_address: bool, faults: &mut Vec<ConfigFault>) -> Self {
@@ -57,7 +57,7 @@ impl Members {
             if !entry.key.starts_with("server.") {
                 continue;
             }
-            let mut server = Server {
+            let mut server = ConfiguredServer {
                 votes: true,
                 client: None,
                 entry: entry.clone(),
@@ -150,7 +150,7 @@ impl Members {
     }
 }
 
-impl Server {
+impl ConfiguredServer {
     fn read(&mut self, multi_address: bool) -> Result<(), ConfigFault> {
         let entry = &self.entry;
         let wrong = || entry.is_not(FORM);

@@ -15,10 +15,10 @@ use std::path::{self, Path, PathBuf};
 use zablab_core::protocol::Profile;
 use zablab_core::scenario::decode_any;
 
-pub use self::members::Members;
+pub use self::members::ConfiguredMembers;
 use self::members::{Address, is_of_members};
 use self::properties::{ConfigEntry, MARK, Properties, as_typed, escaped};
-use crate::output::Failure;
+use crate::output::CliError;
 
 /// The maximum size of a configuration file. A longer file must be something else, such as a log that was named by mistake.
 const BYTES_MAX: u64 = 1 << 20;
@@ -44,7 +44,7 @@ pub struct ZooCfg {
     /// A separate directory for the log: `dataLogDir`.
     pub log_dir: Option<PathBuf>,
     /// The members of the ensemble, or `None` if the dynamic configuration file was not found.
-    pub members: Option<Members>,
+    pub members: Option<ConfiguredMembers>,
     /// Whether the server starts as a member of an ensemble rather than standalone. That is possible even with a single
     /// voter.
     pub is_member: bool,
@@ -90,7 +90,7 @@ impl fmt::Display for ConfigFault {
 
 /// Reads a `zoo.cfg` as the ZooKeeper version `release` would. `multi_address` is the Java flag
 /// `-Dzookeeper.multiAddress.enabled`.
-pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg, Failure> {
+pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg, CliError> {
     let mut faults = Vec::new();
     let settings = load(path, &mut faults)?;
     faults.extend(settings::faults(&settings, release));
@@ -118,7 +118,13 @@ pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg
     config.find_dirs(&settings);
     match settings.get("dynamicConfigFile") {
         Some(named) => config.read_dynamic(&settings, named, multi_address)?,
-        None => config.members = Some(Members::read(&settings, multi_address, &mut config.faults)),
+        None => {
+            config.members = Some(ConfiguredMembers::read(
+                &settings,
+                multi_address,
+                &mut config.faults,
+            ))
+        }
     }
     config.count_members(&settings);
     Ok(config)
@@ -196,7 +202,7 @@ impl ZooCfg {
         settings: &Properties,
         named: &ConfigEntry,
         multi_address: bool,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), CliError> {
         let misplaced = settings.all().into_iter();
         let misplaced = misplaced.filter(|entry| is_of_members(&entry.key));
         self.faults.extend(misplaced.map(|entry| {
@@ -232,13 +238,17 @@ impl ZooCfg {
                 },
             )
         }));
-        self.members = Some(Members::read(&lines, multi_address, &mut self.faults));
+        self.members = Some(ConfiguredMembers::read(
+            &lines,
+            multi_address,
+            &mut self.faults,
+        ));
         // An interrupted reconfiguration leaves its member list in `zoo.cfg.dynamic.next`. A server parses that file too, so
         // check it for faults.
         let next = self.path.with_added_extension("dynamic.next");
         if next.is_file() {
             let lines = load(&next, &mut self.faults)?;
-            Members::read(&lines, multi_address, &mut self.faults);
+            ConfiguredMembers::read(&lines, multi_address, &mut self.faults);
         }
         Ok(())
     }
@@ -274,13 +284,13 @@ impl ZooCfg {
 }
 
 /// Reads a properties file. A file in UTF-16 is reported as a fault, and is then decoded so that its settings can still be used.
-fn load(path: &Path, faults: &mut Vec<ConfigFault>) -> Result<Properties, Failure> {
+fn load(path: &Path, faults: &mut Vec<ConfigFault>) -> Result<Properties, CliError> {
     let name = path.display().to_string();
     let mut bytes = Vec::new();
     let read = File::open(path).and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes));
-    if read.map_err(|why| Failure::Input(format!("{name}: {why}")))? as u64 > BYTES_MAX {
+    if read.map_err(|why| CliError::Input(format!("{name}: {why}")))? as u64 > BYTES_MAX {
         let why = "it is longer than 1 MiB: is this the zoo.cfg of a server?";
-        return Err(Failure::Input(format!("{name}: {why}")));
+        return Err(CliError::Input(format!("{name}: {why}")));
     }
     if let [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [0, _, 0, ..] | [_, 0, _, 0, ..] = bytes[..] {
         faults.push(ConfigFault::new(

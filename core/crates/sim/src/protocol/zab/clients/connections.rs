@@ -12,7 +12,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::service::Waiting;
+use super::service::QueuedRequest;
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::{ClientPacket, Effect, ServerPacket};
 use crate::protocol::zab::peer::{Cx, Peer};
@@ -22,7 +22,7 @@ use zablab_store::model::{Request, Zxid};
 use zablab_store::tree::{AuthId, Watches};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Connection {
+pub struct ServerConnection {
     pub conn: ConnId,
     pub session: SessionId,
     /// The session's timeout in milliseconds.
@@ -32,20 +32,20 @@ pub struct Connection {
     /// The identities that the client has authenticated on this connection.
     pub ids: Arc<[AuthId]>,
     /// Requests not answered yet, in order.
-    pub queue: Queue<Waiting>,
+    pub queue: Queue<QueuedRequest>,
 }
 
 /// A server's client connections.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Service {
-    pub(in crate::protocol::zab) conns: BTreeMap<ClientId, Connection>,
+    pub(in crate::protocol::zab) conns: BTreeMap<ClientId, ServerConnection>,
     pub(in crate::protocol::zab) watches: Watches,
     /// The number of the next session.
     next_session: i64,
 }
 
 impl Service {
-    pub fn connections(&self) -> impl Iterator<Item = (ClientId, &Connection)> {
+    pub fn connections(&self) -> impl Iterator<Item = (ClientId, &ServerConnection)> {
         self.conns.iter().map(|(id, c)| (*id, c))
     }
 
@@ -64,7 +64,7 @@ impl Service {
         self.watches = Watches::default();
     }
 
-    fn remove(&mut self, client: ClientId) -> Option<Connection> {
+    fn remove(&mut self, client: ClientId) -> Option<ServerConnection> {
         let connection = self.conns.remove(&client)?;
         self.watches.forget(connection.conn);
         Some(connection)
@@ -72,7 +72,7 @@ impl Service {
 }
 
 /// The fields of a client's connect request.
-struct Introduction {
+struct ConnectFields {
     last_zxid: Zxid,
     session: SessionId,
     password: Password,
@@ -105,7 +105,7 @@ impl Peer {
                 {
                     return self.refuse_read_only(cx, (client, conn), why);
                 }
-                let introduction = Introduction {
+                let introduction = ConnectFields {
                     last_zxid,
                     session,
                     password,
@@ -114,7 +114,7 @@ impl Peer {
                 self.on_connect(cx, client, conn, &introduction);
             }
             ClientPacket::Request { cxid, request } => {
-                self.on_request(cx, client, conn, Waiting { cxid, request });
+                self.on_request(cx, client, conn, QueuedRequest { cxid, request });
             }
         }
     }
@@ -124,7 +124,7 @@ impl Peer {
         cx: &mut Cx<'_>,
         client: ClientId,
         conn: ConnId,
-        shown: &Introduction,
+        shown: &ConnectFields,
     ) {
         let have = self.db.last_zxid;
         if shown.last_zxid > have {
@@ -143,7 +143,7 @@ impl Peer {
             true => self.next_session(),
             false => shown.session,
         };
-        let connection = Connection {
+        let connection = ServerConnection {
             conn,
             session,
             timeout_ms,
@@ -252,3 +252,7 @@ impl Peer {
         }
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::ServerConnection as Connection;

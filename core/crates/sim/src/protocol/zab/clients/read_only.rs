@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use super::service::Waiting;
+use super::service::QueuedRequest;
 use crate::protocol::decision::{Decision, ReadOnlyRefusal};
 use crate::protocol::machine::{Effect, ServerPacket, Timer};
 use crate::protocol::zab::peer::{Cx, Peer};
@@ -89,7 +89,7 @@ impl Peer {
         &mut self,
         cx: &mut Cx<'_>,
         to: (ClientId, ConnId),
-        asked: &Waiting,
+        asked: &QueuedRequest,
     ) {
         let closes = *asked.request == Request::CloseSession;
         let error = match closes {

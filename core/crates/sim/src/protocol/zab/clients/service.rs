@@ -12,16 +12,16 @@ use std::sync::Arc;
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::{Effect, ServerPacket};
 use crate::protocol::zab::packet::{Caller, Packet};
-use crate::protocol::zab::peer::{Cx, Part, Peer};
+use crate::protocol::zab::peer::{Cx, Peer, RoleState};
 use zablab_store::base::{ClientId, ConnId, ServerId, SessionId};
 use zablab_store::model::request::Taken;
 use zablab_store::model::{ErrorCode, Record, Reply, ReplyBody, Request, TxnBody, Zxid};
-use zablab_store::tree::read::Reader;
+use zablab_store::tree::read::ReadContext;
 use zablab_store::tree::{Applied, AuthId, auth};
 
 /// A request in a connection's queue that has not been answered yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Waiting {
+pub struct QueuedRequest {
     /// The client's request number.
     pub cxid: i32,
     pub request: Arc<Request>,
@@ -33,7 +33,7 @@ impl Peer {
         cx: &mut Cx<'_>,
         client: ClientId,
         conn: ConnId,
-        waiting: Waiting,
+        waiting: QueuedRequest,
     ) {
         let Some(connection) = self.service.conns.get_mut(&client) else {
             return;
@@ -75,7 +75,7 @@ impl Peer {
         self.touch(cx.now, session, timeout_ms);
         if waiting.request.is_write() {
             self.submit(cx, client, waiting.cxid, &waiting.request);
-        } else if let (Request::Sync { .. }, Part::Learning(learning)) =
+        } else if let (Request::Sync { .. }, RoleState::Learning(learning)) =
             (&*waiting.request, &self.part)
         {
             let cxid = waiting.cxid;
@@ -98,7 +98,7 @@ impl Peer {
 
     /// As leader: consumes a zxid without creating a transaction. In any other role, this does nothing.
     fn skip_zxid(&mut self) {
-        if let Part::Leading(leading) = &mut self.part {
+        if let RoleState::Leading(leading) = &mut self.part {
             leading.last_proposed = leading.last_proposed.next();
         }
     }
@@ -118,17 +118,17 @@ impl Peer {
         let ids = Arc::clone(&connection.ids);
         let caller = Caller { session, cxid, ids };
         match &self.part {
-            Part::Leading(_) if !self.config.protocol.has_leader() => {
+            RoleState::Leading(_) if !self.config.protocol.has_leader() => {
                 self.take(cx, &caller, request);
             }
-            Part::Leading(_) => self.propose(cx, Some(self.id), &caller, request),
-            Part::Learning(learning) => {
+            RoleState::Leading(_) => self.propose(cx, Some(self.id), &caller, request),
+            RoleState::Learning(learning) => {
                 cx.out.decide(Decision::ForwardedWrite { session, cxid });
                 let request = Arc::clone(request);
                 cx.out
                     .send(learning.leader, Packet::Request { caller, request });
             }
-            Part::Looking => {}
+            RoleState::Looking => {}
         }
     }
 
@@ -172,7 +172,7 @@ impl Peer {
     ///
     /// On the leader a sync is answered like a read, because the leader has nobody to catch up with.
     pub(in crate::protocol::zab) fn answer_reads(&mut self, cx: &mut Cx<'_>, client: ClientId) {
-        let asks_leader = matches!(self.part, Part::Learning(_));
+        let asks_leader = matches!(self.part, RoleState::Learning(_));
         loop {
             let Some(connection) = self.service.conns.get_mut(&client) else {
                 return;
@@ -240,7 +240,7 @@ impl Peer {
                 set(self.set_watches(cx, (client, conn), *seen, watches))
             }
             _ => {
-                let reader = Reader {
+                let reader = ReadContext {
                     conn,
                     session,
                     ids,
@@ -356,7 +356,7 @@ impl Peer {
         session: SessionId,
         cxid: i32,
     ) {
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         match leading.outstanding.last().map(|(z, _)| *z) {
@@ -398,3 +398,7 @@ impl Peer {
         }
     }
 }
+
+// The earlier name, kept for compatibility.
+#[doc(hidden)]
+pub use self::QueuedRequest as Waiting;

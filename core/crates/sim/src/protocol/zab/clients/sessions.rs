@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::Timer;
 use crate::protocol::zab::packet::{Caller, Packet};
-use crate::protocol::zab::peer::{Cx, Part, Peer};
+use crate::protocol::zab::peer::{Cx, Peer, RoleState};
 use zablab_store::base::{Duration, Gather, Instant, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, Request};
 
@@ -72,18 +72,18 @@ impl Peer {
         timeout_ms: i32,
     ) {
         match &self.part {
-            Part::Leading(_) => {
+            RoleState::Leading(_) => {
                 let valid = self.take_over(cx.now, self.id, session, timeout_ms);
                 self.on_revalidated(cx, session, valid);
             }
-            Part::Learning(learning) => cx.out.send(
+            RoleState::Learning(learning) => cx.out.send(
                 learning.leader,
                 Packet::Revalidate {
                     session,
                     timeout_ms,
                 },
             ),
-            Part::Looking => {}
+            RoleState::Looking => {}
         }
     }
 
@@ -108,7 +108,7 @@ impl Peer {
         timeout_ms: i32,
     ) -> bool {
         self.touch_sessions(now, &[(session, timeout_ms)]);
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return false;
         };
         match leading.sessions.get_mut(&session) {
@@ -122,7 +122,7 @@ impl Peer {
 
     /// The error for a read in this session, if it must be refused. Only the leader checks this.
     pub(in crate::protocol::zab) fn refusal_of(&self, session: SessionId) -> Option<ErrorCode> {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return None;
         };
         let tracked = leading.sessions.get(&session);
@@ -158,13 +158,13 @@ impl Peer {
         timeout_ms: i32,
     ) {
         match &mut self.part {
-            Part::Leading(_) => self.touch_sessions(now, &[(session, timeout_ms)]),
-            Part::Learning(learning) => {
+            RoleState::Leading(_) => self.touch_sessions(now, &[(session, timeout_ms)]),
+            RoleState::Learning(learning) => {
                 if !learning.touched.iter().any(|(s, _)| *s == session) {
                     learning.touched.push((session, timeout_ms));
                 }
             }
-            Part::Looking => {}
+            RoleState::Looking => {}
         }
     }
 
@@ -175,7 +175,7 @@ impl Peer {
         touched: &[(SessionId, i32)],
     ) {
         let tick = self.config.tick;
-        let Part::Leading(leading) = &mut self.part else {
+        let RoleState::Leading(leading) = &mut self.part else {
             return;
         };
         for (session, timeout_ms) in touched {
@@ -188,7 +188,7 @@ impl Peer {
 
     /// As learner: answers a PING with the sessions that were active since the last one.
     pub(in crate::protocol::zab) fn answer_ping(&mut self, cx: &mut Cx<'_>) {
-        if let Part::Learning(learning) = &mut self.part {
+        if let RoleState::Learning(learning) = &mut self.part {
             let touched = std::mem::take(&mut learning.touched);
             cx.out.send(learning.leader, Packet::PingReply { touched });
         }
@@ -213,7 +213,7 @@ impl Peer {
 
     /// As leader: proposes a closeSession transaction for each session whose expiry time has passed.
     pub(in crate::protocol::zab) fn expire_sessions(&mut self, cx: &mut Cx<'_>) {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return;
         };
         let over: Vec<SessionId> = leading

@@ -19,7 +19,7 @@ use zablab_store::model::{Request, Txn};
 const WAIT_MS: i64 = 100;
 
 /// A write's sort key: its timestamp, with session and cxid to break ties.
-type Stamp = (i64, SessionId, i32);
+type TimestampKey = (i64, SessionId, i32);
 
 /// A client's write, with the timestamp from the server that accepted it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,14 +31,14 @@ pub struct Stamped {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Memory {
+pub(super) struct TimestampState {
     /// Every write that this server knows. For writes recovered after a restart, only the sort key is kept.
-    heard: Ordered<Stamp, Option<Arc<Stamped>>>,
+    heard: Ordered<TimestampKey, Option<Arc<Stamped>>>,
     /// The writes that are waiting to be applied.
-    waiting: Ordered<Stamp, Arc<Stamped>>,
+    waiting: Ordered<TimestampKey, Arc<Stamped>>,
 }
 
-impl Memory {
+impl TimestampState {
     /// Records an applied write, so that it is not applied again.
     pub(super) fn note(&mut self, txn: &Txn) {
         let (session, cxid) = txn.header.request();
@@ -51,7 +51,7 @@ impl Memory {
 }
 
 impl Stamped {
-    const fn stamp(&self) -> Stamp {
+    const fn stamp(&self) -> TimestampKey {
         (self.wall_ms, self.caller.session, self.caller.cxid)
     }
 }

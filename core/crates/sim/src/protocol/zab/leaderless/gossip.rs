@@ -11,7 +11,7 @@
 use std::sync::Arc;
 
 use super::super::packet::{Caller, Packet};
-use super::super::peer::{Cx, Part, Peer};
+use super::super::peer::{Cx, Peer, RoleState};
 use crate::protocol::machine::{Effect, Timer};
 use zablab_store::base::{Duration, Mix, Ordered, ServerId, SessionId};
 use zablab_store::model::request::{CreateMode, CreateOp};
@@ -24,7 +24,7 @@ const ROUND: [Duration; 2] = [Duration::from_ms(60), Duration::from_ms(140)];
 
 /// The gossip state of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Memory {
+pub(super) struct GossipState {
     /// For each deleted path, the time of its last deletion, in milliseconds since 1970 by the clock of the server that
     /// accepted the delete.
     deleted: Ordered<String, i64>,
@@ -34,13 +34,13 @@ pub(super) struct Memory {
     planned: bool,
 }
 
-impl Memory {
+impl GossipState {
     pub(super) const fn is_planned(&self) -> bool {
         self.planned
     }
 }
 
-impl Memory {
+impl GossipState {
     /// Records tombstones for a transaction that was applied here.
     pub(super) fn note(&mut self, txn: &Txn) {
         match &txn.body {
@@ -187,7 +187,7 @@ impl Peer {
     }
 
     fn is_open(&self, session: SessionId) -> bool {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return false;
         };
         let tracked = leading.sessions.get(&session);
@@ -198,13 +198,13 @@ impl Peer {
     fn knows(&self, session: SessionId) -> bool {
         let closed = self.leaderless.gossip.closed.get(&session).is_some();
         closed
-            || matches!(&self.part, Part::Leading(leading) if leading.sessions.contains_key(&session))
+            || matches!(&self.part, RoleState::Leading(leading) if leading.sessions.contains_key(&session))
     }
 
     /// A node's timestamp and value, including writes that are not committed yet. `None` if the node does not exist or is
     /// about to be deleted.
     fn written(&self, path: &str) -> Option<(i64, Option<Data>)> {
-        let Part::Leading(leading) = &self.part else {
+        let RoleState::Leading(leading) = &self.part else {
             return None;
         };
         let on_the_way = leading.outstanding.values().rev();

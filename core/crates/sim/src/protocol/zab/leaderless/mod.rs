@@ -14,7 +14,7 @@ mod gossip;
 
 use super::clients::sessions::Tracked;
 use super::packet::Caller;
-use super::peer::{Cx, Part, Peer};
+use super::peer::{Cx, Peer, RoleState};
 use crate::protocol::machine::Effect;
 use crate::protocol::rules::Protocol;
 use zablab_store::base::{Ordered, ServerId};
@@ -27,8 +27,8 @@ pub use by_timestamp::Stamped;
 pub struct Leaderless {
     /// The connected neighbours, each with the last transaction of this server's log that was sent to it.
     neighbours: Ordered<ServerId, Zxid>,
-    gossip: gossip::Memory,
-    clocks: by_timestamp::Memory,
+    gossip: gossip::GossipState,
+    clocks: by_timestamp::TimestampState,
 }
 
 impl Peer {
@@ -91,7 +91,7 @@ impl Peer {
     fn carry_out(&mut self, cx: &mut Cx<'_>, wall_ms: i64, caller: &Caller, request: &Request) {
         let (now, tick) = (cx.now, self.config.tick);
         let is_new = matches!(request, Request::CreateSession { .. });
-        if let Part::Leading(leading) = &mut self.part
+        if let RoleState::Leading(leading) = &mut self.part
             && !is_new
         {
             // The session may have been opened on another server, so assume that it is alive.

@@ -122,7 +122,7 @@ fn a_leader_that_ends_hands_over_to_the_next_number() {
 
 #[test]
 fn a_path_that_nobody_may_use_ends_the_recipe() {
-    let program = Program::new(LOCK, "/r/", "a", 1);
+    let program = RecipeProgram::new(LOCK, "/r/", "a", 1);
     let mut town = Town::new(&[LOCK]);
     town.fellows[0].program = program;
     town.fellows[0].asks.clear();

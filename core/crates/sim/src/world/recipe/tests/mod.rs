@@ -13,12 +13,12 @@ mod single;
 
 use std::collections::VecDeque;
 
-use super::{Program, ProgramEffect, ProgramEvent, Recipe, RecipeState, Tag};
+use super::{ProgramEffect, ProgramEvent, Recipe, RecipeProgram, RecipeState, Tag};
 use crate::world::watching::ClientWatches;
 use zablab_store::base::{ConnId, SessionId};
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{Acl, Epoch, ErrorCode, Reply, Request, WatchEvent, Zxid};
-use zablab_store::tree::read::Reader;
+use zablab_store::tree::read::ReadContext;
 use zablab_store::tree::{Applied, Database, Prep, PrepContext, TreeRules, Watches};
 
 /// The limit on rounds of the test harness. A recipe that is still busy after this many is in an endless loop.
@@ -35,7 +35,7 @@ struct Fellow {
     session: SessionId,
     conn: ConnId,
     seen: Zxid,
-    program: Program,
+    program: RecipeProgram,
     asks: VecDeque<(Tag, Request)>,
     news: VecDeque<News>,
     watches: ClientWatches,
@@ -82,7 +82,7 @@ impl Town {
                 session,
                 conn: ConnId(town.conns),
                 seen: Zxid::ZERO,
-                program: Program::new(*recipe, DIR, &name, 1),
+                program: RecipeProgram::new(*recipe, DIR, &name, 1),
                 asks: VecDeque::new(),
                 news: VecDeque::new(),
                 watches: ClientWatches::default(),
@@ -163,7 +163,7 @@ impl Town {
                 (applied.error, applied.body)
             }
             read => {
-                let reader = Reader {
+                let reader = ReadContext {
                     conn,
                     session,
                     ids: &[],
