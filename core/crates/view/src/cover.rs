@@ -75,7 +75,6 @@ pub struct GapView {
 /// The newest snapshots of a server, newest first, including one that is still being written. `found` has the snapshots on
 /// its disk.
 pub(super) fn spans(host: &Host, found: &[Snapshot], recall: Recall<'_>) -> Vec<SpanView> {
-    let fuzzy = recall.fuzzy(host.id);
     let walk = host.process.as_ref().and_then(Peer::walk);
     let writing = walk.map(|walk| walk.zxid);
     let newest = found.iter().rev().filter(|found| found.zxid.0 > 0);
@@ -84,7 +83,7 @@ pub(super) fn spans(host: &Host, found: &[Snapshot], recall: Recall<'_>) -> Vec<
         .take(SNAPSHOTS)
         .map(|found| SpanView {
             zxid: found.zxid.into(),
-            fuzzy_to: fuzzy.get(&found.zxid).map(|to| Zx::from(*to)),
+            fuzzy_to: recall.fuzzy_to(host.id, found.zxid).map(Zx::from),
             writing: false,
             durable: found.durable,
             damaged: !found.sound,
@@ -94,7 +93,7 @@ pub(super) fn spans(host: &Host, found: &[Snapshot], recall: Recall<'_>) -> Vec<
         let applied = peer.status().applied;
         let being_written = SpanView {
             zxid: walk.zxid.into(),
-            fuzzy_to: (applied > walk.zxid).then(|| applied.into()),
+            fuzzy_to: (applied > walk.zxid && !applied.is_epoch_start()).then(|| applied.into()),
             writing: true,
             durable: false,
             damaged: false,

@@ -7,8 +7,6 @@
 //!
 //! This module only holds the data. `full_view::phase` and `full_view::rows` turn it into what is displayed.
 
-use std::collections::BTreeMap;
-
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::state::{Phase, Role};
@@ -294,13 +292,6 @@ impl<'a> Recall<'a> {
         let last = done.rfind(|s| s.at <= self.at && s.server == server && s.zxid == zxid);
         last.map(|s| s.to)
             .filter(|to| *to > zxid && !to.is_epoch_start())
-    }
-
-    /// Maps the zxid of each fuzzy snapshot of a server to the last transaction whose effects it may contain.
-    pub(super) fn fuzzy(&self, server: ServerId) -> BTreeMap<Zxid, Zxid> {
-        let done = self.memory.snapshots.iter();
-        let known = done.filter(|s| s.at <= self.at && s.server == server && s.to > s.zxid);
-        known.map(|s| (s.zxid, s.to)).collect()
     }
 }
 
