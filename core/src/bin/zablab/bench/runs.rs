@@ -190,7 +190,8 @@ pub fn grown(run: &mut Timeline, work: impl FnOnce(&mut Timeline)) -> Option<u64
 }
 
 fn resident() -> Option<u64> {
-    let pages = std::fs::read_to_string("/proc/self/statm").ok()?;
-    let pages: u64 = pages.split_whitespace().nth(1)?.parse().ok()?;
-    Some(pages * 4_096)
+    let status = std::fs::read_to_string("/proc/self/status").ok()?;
+    let (_, line) = status.split_once("VmRSS:")?;
+    let kibibytes: u64 = line.split_whitespace().next()?.parse().ok()?;
+    Some(kibibytes * 1_024)
 }
