@@ -31,9 +31,12 @@ const rest = (() => {
   // The controls and keys that `xtask/src/first_lesson.js` uses, which work without the second part.
   const CONTROLS = '.tell *, .stops *, .keys *, [data-id=lang]';
   const KEYS = /^(Arrow.*|Page.*|Home|End|Tab|Shift|Control|Alt|Meta|Enter|Escape|F\d+|[ ,.a-dklw1-9])$/i;
+  const isAtEnd = () => document.querySelector('[data-kind=end]');
   const leavesLesson = ({ key, target, ctrlKey, metaKey, altKey }) => {
-    if (key) return !(ctrlKey || metaKey || altKey || KEYS.test(key));
     const control = target.closest?.('button');
+    // No playthrough goes on past the end. On a button, Space becomes a click, and that is what counts.
+    const goesOn = /^(ArrowRight|PageDown|End|[k.])$/i.test(key) || key === ' ' && !control;
+    if (key) return !(ctrlKey || metaKey || altKey) && (!KEYS.test(key) || goesOn && isAtEnd());
     return control && (!control.matches(CONTROLS) || control.closest('[data-kind=end]'));
   };
 
@@ -75,7 +78,7 @@ const rest = (() => {
     addEventListener('dragenter', bring);
     // Load at the end of the lesson. In a frame load right away, because the host may ask for anything at any time.
     new MutationObserver((_, chapters) => {
-      if (parent === window && !document.querySelector('[data-kind=end]')) return;
+      if (parent === window && !isAtEnd()) return;
       chapters.disconnect();
       bring();
     }).observe(document.documentElement, { attributeFilter: ['data-chapter', 'data-playback'] });

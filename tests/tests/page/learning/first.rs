@@ -143,6 +143,8 @@ fn the_single_file_of_the_release_opens_the_first_lesson_with_its_styles() {
 /// JavaScript that counts the fetches of `_rest.wasm`, the part of the code that the release page loads later.
 const FETCHED: &str =
     "performance.getEntriesByType('resource').filter(it => it.name.endsWith('_rest.wasm')).length";
+/// JavaScript that holds back the next `fetch` until `deliver()` is called.
+const DELAY_FETCH: &str = "(real => { window.fetch = (...asked) => new Promise(go => window.deliver = go).then(() => real(...asked)); })(fetch)";
 const FULL_VIEW: &str = "document.documentElement.dataset.view === 'full'";
 
 #[test]
@@ -195,8 +197,7 @@ fn a_press_waits_for_a_late_second_part_and_the_lesson_goes_on() {
         let page = browser
             .open(&site.page(), "", "", &without_motion(View::default()))
             .await;
-        let delay = "(real => { window.fetch = (...asked) => new Promise(go => window.deliver = go).then(() => real(...asked)); })(fetch)";
-        page.value(delay).await;
+        page.value(DELAY_FETCH).await;
         page.value(&format!("{}.click()", of("story", "full")))
             .await;
         assert_eq!(
@@ -212,6 +213,25 @@ fn a_press_waits_for_a_late_second_part_and_the_lesson_goes_on() {
         page.value("(WebAssembly.Instance = null, deliver())").await;
         page.wait_until(FULL_VIEW).await;
         assert_eq!(page.count(".toast").await, 0);
+        assert_eq!(page.value(FETCHED).await, 1);
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_key_that_goes_on_past_the_end_waits_for_the_second_part() {
+    on_release_page(async |site, browser| {
+        let view = without_motion(View::default());
+        let page = browser.open(&site.page(), "", "", &view).await;
+        page.value(DELAY_FETCH).await;
+        play(&page).await;
+        page.keys(RIGHT).await;
+        page.wait_until("!!document.querySelector('[data-kind=loading]')")
+            .await;
+        assert_eq!(page.value(FETCHED).await, 0);
+        page.value("deliver()").await;
+        page.wait_until("!document.querySelector('[data-kind=loading]')")
+            .await;
         assert_eq!(page.value(FETCHED).await, 1);
         page.assert_console_clean().await;
     });
