@@ -9,6 +9,9 @@ use crate::packages::{apt_get, root_on_debian};
 use crate::test::Stop;
 use crate::{places, shell};
 
+/// Where Debian installs the fonts that the page tests use. `tests/tests/page/fonts.conf` names the same folders.
+const LATIN_FONTS: &str = "/usr/share/fonts/truetype/dejavu";
+const CHINESE_FONTS: &str = "/usr/share/fonts/opentype/noto";
 /// The version of axe-core, which checks accessibility.
 const AXE: &str = "4.14.1";
 const AXE_FILE: &str = "node_modules/axe-core/axe.min.js";
@@ -164,7 +167,13 @@ pub(crate) fn program() -> Option<PathBuf> {
 
 /// Whether a Chinese font is installed. This is checked only as root on Debian, and other systems are assumed to have one.
 fn chinese_font_is_here() -> bool {
-    !root_on_debian() || Path::new("/usr/share/fonts/opentype/noto").is_dir()
+    !root_on_debian() || Path::new(CHINESE_FONTS).is_dir()
+}
+
+/// The font configuration for the page tests, if this machine has the fonts that it names.
+pub(crate) fn font_config() -> Option<PathBuf> {
+    let are_here = [LATIN_FONTS, CHINESE_FONTS].map(|it| Path::new(it).is_dir());
+    (are_here == [true; 2]).then(|| places::root().join("tests/tests/page/fonts.conf"))
 }
 
 fn install_command(packages: &[&str]) -> String {

@@ -230,6 +230,7 @@ impl TestRun {
             let mut command = program.command();
             command.args(&self.request.filter).env("ZABLAB_DIST", page);
             command.envs(axe.map(|axe| ("ZABLAB_AXE", axe)));
+            command.envs(browser::font_config().map(|file| ("FONTCONFIG_FILE", file)));
             if std::env::var_os("RUST_TEST_THREADS").is_none() {
                 // Use one more thread than there are cores, because some test is usually idle while it waits for playback.
                 let cores = thread::available_parallelism().map_or(1, usize::from);
