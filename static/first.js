@@ -22,7 +22,7 @@
   const plain = !query.has('density') && !kept('sessionStorage', `run${search}`);
 
   const [wide, high] = [innerWidth, innerHeight];
-  const size = wide < 640 ? 'phone' : wide <= 860 || high <= 560 || wide <= 1100 && high <= 680 ? 'frame' : high <= 820 ? 'low' : high < 1000 ? 'desk' : 'tall';
+  const size = wide < 640 ? 'phone' : wide <= 860 || high <= 560 || wide <= 1100 && high <= 680 ? 'frame' : high <= 820 ? 'low' : high < 1000 ? 'laptop' : 'tall';
   const place = document.createElement('div');
   if (bare && story && plain && (asked ?? first) === first) {
     for (const part of ['defs', `${size}-${root.lang}`]) {

@@ -14,7 +14,7 @@ pub const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/first.htm
 /// The name of each responsive layout of the lesson view, with a window width and height that selects it.
 pub const SIZES: [(&str, u32, u32); 5] = [
     ("tall", 1920, 1080),
-    ("desk", 1440, 900),
+    ("laptop", 1440, 900),
     ("low", 1280, 720),
     ("frame", 800, 500),
     ("phone", 390, 844),

@@ -14,7 +14,7 @@ use crate::words::Word;
 pub(crate) enum Layout {
     /// For windows of at least 1280 by 640 pixels, except with `ui=embed` or `ui=min`: all parts of the full view are
     /// visible at once.
-    Cockpit,
+    Widescreen,
     /// For all other cases in which the window is at least 640 pixels wide, whether or not the page is embedded: the server
     /// table, and one panel at a time.
     Embed,
@@ -26,7 +26,7 @@ impl Layout {
     /// The layout for a window of this size.
     pub(crate) fn of(width: u32, height: u32, ui: Ui) -> Self {
         match (width, height) {
-            (1280.., 640..) if matches!(ui, Ui::Full | Ui::Story | Ui::Present) => Self::Cockpit,
+            (1280.., 640..) if matches!(ui, Ui::Full | Ui::Story | Ui::Present) => Self::Widescreen,
             (640.., _) => Self::Embed,
             _ => Self::Phone,
         }
@@ -35,7 +35,7 @@ impl Layout {
     /// The CSS class that the page's root element gets in this layout.
     pub(crate) const fn class(self) -> &'static str {
         match self {
-            Self::Cockpit => "cockpit",
+            Self::Widescreen => "widescreen",
             Self::Embed => "embed",
             Self::Phone => "phone",
         }

@@ -36,7 +36,7 @@ pub(crate) fn Top(props: &Props) -> Html {
     let tool = |icon: Icon, name: &'static str, id: &'static str, onclick: Callback<MouseEvent>| {
         icon_button("tool i", icon.html(), name, "tool", id, onclick)
     };
-    let roomy = context.layout == Layout::Cockpit;
+    let roomy = context.layout == Layout::Widescreen;
     html! {
         <header class="top">
             if roomy {

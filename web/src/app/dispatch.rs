@@ -111,7 +111,7 @@ impl App {
         let opens = matches!(action, Action::Open(_) | Action::Load(_));
         self.session.dispatch(action);
         self.begin_work();
-        if opens && self.session.room.layout != Layout::Cockpit {
+        if opens && self.session.room.layout != Layout::Widescreen {
             let fine = self.session.lab.borrow().notice().is_none();
             self.looks
                 .show(if fine { Panel::Caption } else { Panel::Script });
@@ -152,7 +152,7 @@ impl App {
 
     /// Opens the inspector on an item such as a server or a message, or closes it for `None`.
     fn inspect(&mut self, target: Option<Target>) {
-        let one_panel = self.session.room.layout != Layout::Cockpit;
+        let one_panel = self.session.room.layout != Layout::Widescreen;
         self.looks
             .inspect(target, one_panel, &self.session.lab.borrow());
     }

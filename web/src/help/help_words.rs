@@ -75,8 +75,8 @@ crate::words::words! {
     NotHead: "Not", "不包括";
     Not: "No ZooKeeper runs here and nothing is sent anywhere. Times of a run say nothing about the speed of a real cluster. Servers may crash, pause or lose data, but they never send false messages. Disks may report a write as stored although it is not.",
         "这里没有运行 ZooKeeper，也不发送任何数据。运行中的时间不代表真实集群的速度。服务器可能宕机、暂停或丢数据，但不会发送虚假消息；磁盘则可能谎报落盘成功。";
-    HallHead: "In a lecture hall", "投影";
-    Hall: "density=projector in the address draws everything 1.4 times as large.", "在网址中加上 density=projector，所有内容放大到 1.4 倍。";
+    ProjectorHead: "In a lecture hall", "投影";
+    Projector: "density=projector in the address draws everything 1.4 times as large.", "在网址中加上 density=projector，所有内容放大到 1.4 倍。";
     LimitsHead: "Limits", "上限";
     Limits: "9 voters and 4 observers, 1,000,000 steps, scripts of 64 KiB and 2,000 commands, links of 2,000 characters, dropped files of 64 MiB.",
         "9 台投票服务器和 4 台 Observer，1,000,000 步，脚本 64 KiB、2,000 条命令，链接 2,000 个字符，拖入文件 64 MiB。";
@@ -88,7 +88,7 @@ pub(super) const ABOUT: [[Word; 2]; 6] = [
     [Word::SimulatedHead, Word::Simulated],
     [Word::RulesHead, Word::Rules],
     [Word::NotHead, Word::Not],
-    [Word::HallHead, Word::Hall],
+    [Word::ProjectorHead, Word::Projector],
     [Word::LimitsHead, Word::Limits],
 ];
 

@@ -44,7 +44,7 @@ pub(crate) fn Hints() -> Html {
     let at = use_state(first);
     let Some((place, word)) = at
         .and_then(|at| HINTS.get(at))
-        .filter(|_| context.ui == Ui::Full && context.layout == Layout::Cockpit)
+        .filter(|_| context.ui == Ui::Full && context.layout == Layout::Widescreen)
     else {
         return Html::default();
     };

@@ -176,7 +176,7 @@ keys! {
 keys! {
     /// The keys of lecture mode, in addition to those of the story view. Presentation remotes send `.` or `B` to black out
     /// the screen.
-    HALL:
+    LECTURE:
     Plain ["ArrowRight", " ", "PageDown"], "→, Space, PageDown" => Shortcut::Story(StoryRequest::Next), "next; show the answer; next lesson", "继续；显示答案；下一课";
     Any ["."], "., B" => Shortcut::Story(StoryRequest::Blank), "black screen; while a question is open, B is an answer", "黑屏；提问时 B 用于选择答案";
     Shift ["ArrowRight"], "Shift + →" => Shortcut::Story(StoryRequest::Move(FORWARD)), "one step forward", "前进一步";
@@ -186,7 +186,7 @@ keys! {
 /// Every key that does something in a view.
 pub(crate) fn keys(ui: Ui) -> impl Iterator<Item = &'static KeyBinding> {
     let (own, others): (&[KeyBinding], &[KeyBinding]) = match ui {
-        Ui::Present => (HALL, STORY),
+        Ui::Present => (LECTURE, STORY),
         Ui::Story | Ui::Embed => (STORY, &[]),
         Ui::Full | Ui::Min => (FULL, &[]),
     };

@@ -59,7 +59,7 @@ impl Panel {
 const fn first(layout: Layout) -> usize {
     match layout {
         Layout::Embed => 6,
-        Layout::Cockpit | Layout::Phone => 5,
+        Layout::Widescreen | Layout::Phone => 5,
     }
 }
 
@@ -74,11 +74,11 @@ pub(crate) struct Props {
 pub(crate) fn Tabs(props: &Props) -> Html {
     let (context, all) = (use_page_context(), use_state(|| false));
     // In the widest layout, the caption, the event list and the space-time diagram are always visible and need no tab.
-    let cockpit = context.layout == Layout::Cockpit;
+    let is_widescreen = context.layout == Layout::Widescreen;
     let own_place = |it: &Panel| matches!(it, Panel::Caption | Panel::Events | Panel::Time);
     let panels = Panel::ALL
         .into_iter()
-        .filter(|it| !cockpit || !own_place(it));
+        .filter(|it| !is_widescreen || !own_place(it));
     let tab = |(at, panel): (usize, Panel)| {
         let (id, name) = panel.names();
         let away = at >= first(context.layout) && !*all && panel != props.shown;

@@ -149,7 +149,7 @@ struct Tier<'a> {
 /// Chooses the backups that there is room to draw, and returns them oldest first. Backups that are being copied have
 /// priority, then complete ones, then newer ones.
 fn shown<'a>(context: &PageContext, frame: &'a Frame) -> Vec<Tier<'a>> {
-    let room = if context.layout == Layout::Cockpit {
+    let room = if context.layout == Layout::Widescreen {
         2
     } else {
         1
@@ -271,7 +271,7 @@ fn bracket(
 /// the row is empty.
 const fn room(context: &PageContext, m: TableMetrics) -> u32 {
     let behind = match context.layout {
-        Layout::Cockpit => 150,
+        Layout::Widescreen => 150,
         Layout::Embed if context.width >= 760 => 120,
         Layout::Embed => 20,
         Layout::Phone => context.width.saturating_sub(302),

@@ -50,11 +50,11 @@ impl TableMetrics {
             range: 84,
         };
         match layout {
-            Layout::Cockpit if many => Self {
+            Layout::Widescreen if many => Self {
                 cell_h: 22,
                 ..roomy
             },
-            Layout::Cockpit => roomy,
+            Layout::Widescreen => roomy,
             Layout::Embed => Self {
                 cell: 33,
                 cell_h: if many { 18 } else { 26 },

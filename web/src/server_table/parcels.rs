@@ -55,8 +55,8 @@ fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32
     let (across, x, lower) = match context.layout {
         _ if cargo.course == TransferDirection::ToMemory => (0, -i64::from(half), 0),
         // Aim at the bar in the disk column. That bar is below the middle of the row, except in a wide window.
-        Layout::Cockpit if context.width >= 1424 => (100, i64::from(half) + 16, 0),
-        Layout::Cockpit => (100, i64::from(half) + 16, 9),
+        Layout::Widescreen if context.width >= 1424 => (100, i64::from(half) + 16, 0),
+        Layout::Widescreen => (100, i64::from(half) + 16, 9),
         Layout::Embed if context.width >= 760 => (100, i64::from(half) + 8, 9),
         Layout::Embed | Layout::Phone => (100, 0, 0),
     };

@@ -1,5 +1,5 @@
 //! A server's name plate: its icon and up to three lines of text. A click selects the server. The click also opens the
-//! server in the inspector if it is already selected, or if the page is in its widest layout (`Cockpit`).
+//! server in the inspector if it is already selected, or if the page is in its widescreen layout.
 
 use std::sync::Arc;
 
@@ -77,7 +77,7 @@ pub(super) fn Plate(props: &Props) -> Html {
     if let (1, Some(short)) = (metrics.lines, short(row)) {
         lines[0] = short;
     }
-    let closely = context.layout == Layout::Cockpit || context.selected == id;
+    let closely = context.layout == Layout::Widescreen || context.selected == id;
     let (select, inspect) = (context.select.clone(), context.inspect.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         select.emit(id);

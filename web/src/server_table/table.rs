@@ -44,7 +44,7 @@ pub(crate) fn ServerTable(props: &Props) -> Html {
     let metrics = TableMetrics::of(context.layout, context.width, rows);
     let strip = Rc::new(Strip::fit(&frame.columns, metrics.slots));
     let density = if rows > 5 { "many" } else { "few" };
-    let narrow = context.layout != Layout::Cockpit;
+    let narrow = context.layout != Layout::Widescreen;
     // In a narrow layout, the progress of an election or synchronization shares one footer line with the clients. With up to
     // five servers, a client whose request has an unknown outcome takes priority.
     let waits = narrow && rows <= 5 && frame.clients.iter().any(|client| client.unknown > 0);
@@ -100,7 +100,7 @@ pub(crate) fn ServerTable(props: &Props) -> Html {
 
 fn plate_head(context: &PageContext, frame: &Frame) -> Html {
     match context.layout {
-        Layout::Cockpit => html! { context.word(Word::Servers) },
+        Layout::Widescreen => html! { context.word(Word::Servers) },
         _ => {
             html! { words::ensemble(context.lang, frame.ensemble.voters, frame.ensemble.observers) }
         }
@@ -119,7 +119,7 @@ fn disk_head(context: &PageContext, frame: &Frame) -> Html {
 
 /// The clients of one server, with their messages to and from it.
 fn clients(context: &PageContext, frame: &Frame, server: ServerId, metrics: TableMetrics) -> Html {
-    if context.layout != Layout::Cockpit {
+    if context.layout != Layout::Widescreen {
         return Html::default();
     }
     let all = frame.clients.iter();

@@ -30,8 +30,8 @@ pub(super) type PlotPoint = (i64, u32);
 impl Axis {
     pub(super) fn of(context: &PageContext) -> Self {
         let (down, pitch) = match context.layout {
-            Layout::Cockpit if context.width >= 1800 => (false, 44),
-            Layout::Cockpit => (false, 40),
+            Layout::Widescreen if context.width >= 1800 => (false, 44),
+            Layout::Widescreen => (false, 40),
             Layout::Embed => (false, 34),
             Layout::Phone => (true, 44),
         };

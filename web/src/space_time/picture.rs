@@ -57,7 +57,7 @@ impl SpaceTimeView {
         let offers = ctx.props().offers;
         html! {
             <div class="lab sthead">
-                if self.context.layout == Layout::Cockpit {
+                if self.context.layout == Layout::Widescreen {
                     <h2>{ self.context.word(Word::Time) }</h2>
                     <span class="sub">{ words::Word::About.get(lang) }</span>
                     <span class="tkey" aria-hidden="true"><i class="k w"></i>{ words::Word::Written.get(lang) }<i class="k f"></i>{ Word::OnDisk.get(lang) }</span>

@@ -408,7 +408,7 @@ impl SpaceTimeView {
             return;
         }
         let picked = self.context.inspected == Some(Target::Step(step)) || self.causes;
-        if self.context.layout == Layout::Cockpit {
+        if self.context.layout == Layout::Widescreen {
             self.causes = false;
             let target = (!picked).then_some(Target::Step(step));
             self.context.inspect.emit(target);

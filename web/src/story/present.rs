@@ -46,46 +46,46 @@ pub(crate) fn Present(props: &Props) -> Html {
     let (asks, nodes) = (asks(story), read::nodes(lang, story));
     let does = match (asks, props.has_next_lesson) {
         (true, _) => Word::ShowAnswer,
-        (false, true) => Word::HallNextLesson,
+        (false, true) => Word::LectureNextLesson,
         (false, false) => Word::GoOn,
     };
     let (toggles, toggle_id) = match props.playing {
-        true => (Word::HallPause, "pause"),
-        false => (Word::HallPlay, "play"),
+        true => (Word::LecturePause, "pause"),
+        false => (Word::LecturePlay, "play"),
     };
     let hint = |key: &'static str,
                 word: Word,
                 (kind, id): (&'static str, &'static str),
                 of: StoryRequest| {
         html! {
-            <button type="button" class="hallkey" onclick={on_story.reform(move |_: MouseEvent| of)} data-kind={kind} data-id={id}>
+            <button type="button" class="lecture-key" onclick={on_story.reform(move |_: MouseEvent| of)} data-kind={kind} data-id={id}>
                 <kbd>{ key }</kbd>{ word.get(lang) }</button>
         }
     };
     html! {<>
-        <main class="page hall" data-kind={end(story)}>
+        <main class="page lecture" data-kind={end(story)}>
             <div data-kind="caption" data-id="story">
                 <h1 lang={lesson.lang_tag()}>{ head }</h1>
                 if !needs_box(nodes) {
-                    <p lang={lesson.lang_tag().filter(|_| !nodes.is_empty())} class="hallsub">{ paragraph(nodes, text.get(lang)) }</p>
+                    <p lang={lesson.lang_tag().filter(|_| !nodes.is_empty())} class="lecture-text">{ paragraph(nodes, text.get(lang)) }</p>
                 } else {
-                    <div lang={lesson.lang_tag()} key={read::key(story, nodes)} class={classes!("hallsub", box_classes(nodes))} tabindex="0">{ formatted(nodes) }</div>
+                    <div lang={lesson.lang_tag()} key={read::key(story, nodes)} class={classes!("lecture-text", box_classes(nodes))} tabindex="0">{ formatted(nodes) }</div>
                 }
             </div>
             { props.pictures.clone() }
             if let Some(question) = &story.question { { answers(lang, lesson.lang_tag(), question, !asks, props) } }
         </main>
-        <footer class="hallkeys">
+        <footer class="lecture-keys">
             { hint(Word::SpaceKey.get(lang), does, ("hall", "next"), StoryRequest::Next) }
-            if story.number > 1 || is_on_the_way(story) { { hint("←", Word::HallBack, ("hall", "back"), StoryRequest::Back) } }
-            if can_go_forward(story) { { hint("⇧ →", Word::HallStep, ("move", "next"), StoryRequest::Move(Direction::Forward)) } }
-            if story.moves.can_go_back { { hint("⇧ ←", Word::HallStepBack, ("move", "back"), StoryRequest::Move(Direction::Back)) } }
+            if story.number > 1 || is_on_the_way(story) { { hint("←", Word::LectureBack, ("hall", "back"), StoryRequest::Back) } }
+            if can_go_forward(story) { { hint("⇧ →", Word::LectureStep, ("move", "next"), StoryRequest::Move(Direction::Forward)) } }
+            if story.moves.can_go_back { { hint("⇧ ←", Word::LectureStepBack, ("move", "back"), StoryRequest::Move(Direction::Back)) } }
             if props.playing || is_on_the_way(story) { { hint("K", toggles, ("hall", toggle_id), StoryRequest::PlayOrPause) } }
-            { hint(".", Word::HallBlank, ("hall", "blank"), StoryRequest::Blank) }
-            { hint("Esc", Word::LeaveHall, ("hall", "leave"), StoryRequest::View(Ui::Story)) }
+            { hint(".", Word::LectureBlank, ("hall", "blank"), StoryRequest::Blank) }
+            { hint("Esc", Word::LeaveLecture, ("hall", "leave"), StoryRequest::View(Ui::Story)) }
             <Help summons={props.help} />
             if props.is_blank {
-                <button type="button" class="hall-blank" onclick={on_story.reform(|_: MouseEvent| StoryRequest::Blank)} data-kind="hall" data-id="show">
+                <button type="button" class="lecture-blank" onclick={on_story.reform(|_: MouseEvent| StoryRequest::Blank)} data-kind="hall" data-id="show">
                     <span class="sr" role="status">{ Word::ShowAgain.get(lang) }</span></button>
             }
         </footer>
@@ -109,11 +109,11 @@ fn answers(
             (false, _) => (chosen == Some(at)).then_some("called"),
         };
         html! {
-            <li><button type="button" class={classes!("hopt", state)} disabled={open} aria-pressed={(chosen == Some(at)).to_string()}
+            <li><button type="button" class={classes!("lecture-option", state)} disabled={open} aria-pressed={(chosen == Some(at)).to_string()}
                 onclick={on_story.reform(move |_: MouseEvent| StoryRequest::Choose(at))} data-kind="answer" data-id={letter.to_ascii_lowercase().to_string()}>
                 <kbd>{ letter }</kbd><span>{ answer.text.get(lang) }</span>
                 if state == Some("right") { { Icon::Tick.html() } }</button></li>
         }
     };
-    html! { <ol lang={text_lang} class={classes!("hopts", many(question))}>{ for (0..question.answers.len()).map(option) }</ol> }
+    html! { <ol lang={text_lang} class={classes!("lecture-options", many(question))}>{ for (0..question.answers.len()).map(option) }</ol> }
 }

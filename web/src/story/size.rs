@@ -6,7 +6,7 @@ pub(crate) enum SizeClass {
     /// A window that is at least 1,000 pixels high and more than 860 wide.
     Tall,
     /// A laptop window.
-    Desk,
+    Laptop,
     /// A window that is at most 820 pixels high, but too large for `Frame`.
     Low,
     /// An `<iframe>` in an article, or a window zoomed to 200%. It may be as small as 640 by 360 pixels.
@@ -24,7 +24,7 @@ impl SizeClass {
             (..=639, _) => Self::Phone,
             (..=860, _) | (_, ..=560) | (..=1100, ..=680) => Self::Frame,
             (_, ..=820) => Self::Low,
-            (_, ..=999) => Self::Desk,
+            (_, ..=999) => Self::Laptop,
             _ => Self::Tall,
         }
     }
@@ -41,7 +41,7 @@ impl SizeClass {
     pub(crate) const fn class(self) -> &'static str {
         match self {
             Self::Tall => "s-tall",
-            Self::Desk => "s-desk",
+            Self::Laptop => "s-laptop",
             Self::Low => "s-low",
             Self::Frame => "s-frame",
             Self::Phone => "s-phone",

@@ -20,7 +20,7 @@ pub(super) fn covers(context: &PageContext, t: &Transport) -> Html {
     let track = track(context);
     // Label the backups only in the widest layout, and only if the run has a single branch, because the labels of further
     // branches would need the same room.
-    let roomy = context.layout == Layout::Cockpit && t.branches.len() == 1;
+    let roomy = context.layout == Layout::Widescreen && t.branches.len() == 1;
     let x = |step: u64| t.scale.place(step, track);
     let gap = t.gap.map(|gap| (x(gap.from), x(gap.to)));
     let mut free = 0;

@@ -1,8 +1,8 @@
 //! The playback bar: play, step, the slider, speed, branches (forks of the run), breakpoints, bookmarks and "go to".
-//! It has three forms, for the widest layout (the cockpit), for an embedded page and for a phone:
+//! It has three forms, for a wide screen, for an embedded page and for a phone:
 //!
 //! ```text
-//!   branch ⌄ | first  ◂◂  ◂  ▶  ▸  ▸▸ | slider | 44/68 | step ⌄ speed ⌄ undo ⚑ ★ link      cockpit
+//!   branch ⌄ | first  ◂◂  ◂  ▶  ▸  ▸▸ | slider | 44/68 | step ⌄ speed ⌄ undo ⚑ ★ link      widescreen
 //!              first  ◂  ▶  ▸  ▸▸     | slider | 44/68 | speed ⌄ link ⋮                    embed
 //!   slider 44/68  /  first ◂ ▶ ▸ ▸▸ speed ⋮                                                phone
 //! ```
@@ -78,7 +78,7 @@ pub(crate) fn TransportBar(props: &Props) -> Html {
                 <div class="opts">{ speed(&context, t) }{ link }{ more() }</div>
             </footer>
         },
-        Layout::Cockpit => html! {
+        Layout::Widescreen => html! {
             <footer class="transport" aria-label={label}>
                 { branch(&context, props) }{ keys(&context, t) }{ slider }{ count(&context, props) }
                 <div class="opts">
@@ -108,7 +108,7 @@ fn keys(context: &PageContext, t: &Transport) -> Html {
     html! {
         <div class="keys">
             { button(Icon::First, page::Word::FirstStep, "first", behind, Action::Seek(0)) }
-            if context.layout == Layout::Cockpit {
+            if context.layout == Layout::Widescreen {
                 { button(Icon::PreviousNotable, page::Word::PreviousNotable, "previous-notable", behind, notable(back)) }
             }
             { button(Icon::Back, page::Word::StepBack, "back", behind, Action::StepUnit(back)) }

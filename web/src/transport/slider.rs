@@ -38,7 +38,7 @@ pub(super) fn slider(context: &PageContext, t: &Transport, sentence: &str) -> Ht
         "{}: {sentence}",
         page::step_of(context.lang, t.step, t.total)
     );
-    let roomy = context.layout == Layout::Cockpit;
+    let roomy = context.layout == Layout::Widescreen;
     html! {
         <div class="slider">
             <svg class="track" width="100%" height="100%" aria-hidden="true">

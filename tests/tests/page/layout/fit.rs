@@ -12,7 +12,7 @@ const CUT: &str = "(() => {
     const shown = e => e.getClientRects().length > 0;
     const wide = [...document.querySelectorAll(texts)].filter(e => shown(e) && e.scrollWidth > e.clientWidth + 1
         && getComputedStyle(e).display !== 'inline');
-    const low = [...document.querySelectorAll('.cockpit .btn, .embed .acts .btn')]
+    const low = [...document.querySelectorAll('.widescreen .btn, .embed .acts .btn')]
         .filter(e => shown(e) && !e.closest('.transport, .breach') && e.getBoundingClientRect().bottom > bar);
     const past = [...document.querySelectorAll('.dl > *')].filter(e => shown(e)
         && e.getBoundingClientRect().right > e.closest('.disk').getBoundingClientRect().right + 1);

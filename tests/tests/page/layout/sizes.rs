@@ -57,7 +57,7 @@ async fn assert_none(page: &Page, what: &str, expression: &str, where_: &str) {
 }
 
 #[test]
-fn a_desk_shows_everything_at_once() {
+fn a_laptop_shows_everything_at_once() {
     in_browser(async |site, browser| {
         for (scenario, at) in MOMENTS {
             for lang in ["en", "zh-CN"] {

@@ -15,14 +15,14 @@
     return found && (element.closest('.read') ?? element).contains(found);
   });
   const found = [];
-  const controls = all('.act button, .opt, .stopbar button, .hopt, .hallkey');
+  const controls = all('.act button, .opt, .stopbar button, .lecture-option, .lecture-key');
   if (!controls.some(e => e.matches('[data-kind=next], [data-kind=hall]'))) found.push('no main button');
   for (const control of controls) {
     const { left, right, top, bottom } = control.getBoundingClientRect();
     if (!shows(control, { left, right, top: top + 2, bottom: bottom - 2 })) found.push(`${name(control)} is hidden`);
     if (control.scrollHeight > control.clientHeight + 2) found.push(`${name(control)} is too low for its words`);
   }
-  for (const text of all(whole ? '.read p, .read h2, .hall h1, .hallsub' : '#stem')) {
+  for (const text of all(whole ? '.read p, .read h2, .lecture h1, .lecture-text' : '#stem')) {
     const prose = text.closest('.prose');
     // A table or commands below the text may be longer than any frame.
     const scrolls = prose && !prose.querySelector('table, .code-block') && prose.scrollHeight > prose.clientHeight + 2;

@@ -166,16 +166,16 @@ fn in_a_lecture_hall_a_key_shows_the_answer() {
             page.keys(" ").await;
             page.wait_until(&format!("{} !== null", of("answer", "c")))
                 .await;
-            assert_eq!(page.count(".hopt").await, 3);
-            assert_eq!(page.count(".hopt.right").await, 0);
+            assert_eq!(page.count(".lecture-option").await, 3);
+            assert_eq!(page.count(".lecture-option.right").await, 0);
             wrong.extend(flaws(&page).await);
             // In a presentation, the speaker presses "a" to mark the audience's answer, and then Space to reveal the right
             // one.
             page.keys("a").await;
-            page.wait_until("document.querySelector('.hopt.called') !== null")
+            page.wait_until("document.querySelector('.lecture-option.called') !== null")
                 .await;
             page.keys(" ").await;
-            page.wait_until("document.querySelector('.hopt.right') !== null")
+            page.wait_until("document.querySelector('.lecture-option.right') !== null")
                 .await;
             let right = page
                 .value(&format!("{}.className", of("answer", "b")))

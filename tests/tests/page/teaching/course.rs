@@ -219,13 +219,17 @@ fn revealed_answers_are_whole_on_a_low_projector() {
             let query = format!("s={id}&ui=present");
             let page = browser.switch(&site.page(), &query, "", &view).await;
             for _ in 0..12 {
-                if page.count(".hopt.right").await == 0 {
+                if page.count(".lecture-option.right").await == 0 {
                     page.press("hall", "next").await;
                 }
             }
             let bottom =
                 |css| format!("document.querySelector('{css}').getBoundingClientRect().bottom");
-            let whole = format!("{} <= {}", bottom(".hopt.right"), bottom(".hall"));
+            let whole = format!(
+                "{} <= {}",
+                bottom(".lecture-option.right"),
+                bottom(".lecture")
+            );
             assert_eq!(page.value(&whole).await, true, "{id}");
         }
     });

@@ -6,9 +6,9 @@ use super::stage_pictures::{Seen, at, moves_of, seen_in};
 use zablab_core::lab::Lab;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 
-const DESK: (u32, u32) = (1220, 600);
+const LAPTOP: (u32, u32) = (1220, 600);
 /// The stage sizes on a desktop and on a phone while a question is shown.
-const LOW_DESK: (u32, u32) = (1220, 480);
+const LOW_LAPTOP: (u32, u32) = (1220, 480);
 const LOW_PHONE: (u32, u32) = (378, 240);
 
 /// Opens a lesson that begins by creating three znodes. Each item of `chapters` adds a chapter as `[settings, script, text]`.
@@ -61,7 +61,7 @@ fn backups_show_the_values_that_a_chapter_speaks_of_and_go_by_their_names() {
             ],
         )
     };
-    let seen = chapters(lab(), LOW_DESK);
+    let seen = chapters(lab(), LOW_LAPTOP);
     assert!(seen[0].says("vault/sun", "/limit: 100"));
     assert!(seen[0].says("vault/mon", "+ /limit: 200") && seen[0].says("vault/mon", "80 B"));
     assert!(seen[0].says("vault/tue", "Monday + e1·6"));
@@ -81,7 +81,7 @@ fn a_backup_that_a_chapter_shows_says_how_far_its_snapshot_and_its_log_reach() {
         "",
         &[["show: b", script, "One."], ["show: c", streamed, "Two."]],
     );
-    let seen = chapters(lab, DESK);
+    let seen = chapters(lab, LAPTOP);
     assert!(
         seen[0].says("vault/b", "snapshot up to e1·4") && seen[0].says("vault/b", "log up to e1·5")
     );
@@ -106,7 +106,7 @@ fn a_snapshot_that_a_chapter_shows_lists_what_the_text_speaks_of() {
         script,
         "The snapshot has the old `/mode`.",
     ];
-    for size in [DESK, LOW_PHONE] {
+    for size in [LAPTOP, LOW_PHONE] {
         let seen = &chapters(lesson("", &[chapter]), size)[0];
         assert!(seen.says("S2/snapshot", "/mode: live"), "{size:?}");
         assert!(seen.says("S2/znode", "/mode: paused"), "{size:?}");
@@ -153,7 +153,7 @@ fn an_empty_server_shows_no_epoch_and_then_how_it_was_filled() {
             ["", "restart 1\nuntil synced 1\nuntil quiet", "Filled."],
         ],
     );
-    let seen = chapters(lab, DESK);
+    let seen = chapters(lab, LAPTOP);
     assert_eq!(seen[0].states("epoch"), ["S2/e1", "S3/e1"]);
     assert!(seen[1].says("S1/catch-up", "SNAP"));
 }
@@ -171,7 +171,7 @@ fn a_backup_copied_onto_all_servers_is_a_restore_and_onto_two_a_loss() {
             ["", &start, "See `/db`."],
             ["", "run 10ms", "See `/db`."],
         ];
-        chapters(lesson("", &all), DESK)
+        chapters(lesson("", &all), LAPTOP)
     };
     let seen = after(3);
     assert_eq!(seen[1].states("transfer").len(), 3);
@@ -198,7 +198,7 @@ fn a_restore_says_how_long_no_write_succeeded_once_one_does() {
 
 #[test]
 fn the_course_on_backups_shows_a_refused_client_and_keeps_its_ways_short() {
-    let seen = chapters(Lab::open_story(Some("manual-recovery")), DESK);
+    let seen = chapters(Lab::open_story(Some("manual-recovery")), LAPTOP);
     assert!(seen[3].says("client1", "refused: has seen e2·1"));
     assert!(!seen[4].says("client1", "refused: has seen e2·1"));
     for id in [

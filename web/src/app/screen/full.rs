@@ -1,4 +1,4 @@
-//! Lays out the full view (the page's detailed mode). Its widest layout, called the cockpit, shows everything at once, and
+//! Lays out the full view (the page's detailed mode). Its widescreen layout shows everything at once, and
 //! the narrower ones show one panel at a time.
 //!
 //! This file only arranges components. [`Looks`] holds which panel is shown, and `Lab` (the simulator's interface) supplies
@@ -53,7 +53,7 @@ impl FullView<'_> {
             ..
         } = *self.screen;
         let body = match context.layout {
-            Layout::Cockpit => self.cockpit(context, lab, frame),
+            Layout::Widescreen => self.widescreen(context, lab, frame),
             Layout::Embed | Layout::Phone => self.narrow(context, lab, frame),
         };
         let transport = lab.transport();
@@ -75,7 +75,7 @@ impl FullView<'_> {
     }
 
     /// The wide layout, which shows everything at once.
-    fn cockpit(&self, context: &PageContext, lab: &Lab, frame: &Arc<Frame>) -> Html {
+    fn widescreen(&self, context: &PageContext, lab: &Lab, frame: &Arc<Frame>) -> Html {
         let lang = context.lang;
         let ensemble = &frame.ensemble;
         let shown = self.looks.side_panel(lab);

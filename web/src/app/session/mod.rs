@@ -83,7 +83,7 @@ impl PageSession {
     /// Whether the full view shows the animated picture instead of the server table. A small window always gets the table.
     pub(super) fn shows_stage(&self) -> bool {
         (self.place.ui, self.place.picture, self.room.layout)
-            == (Ui::Full, ServerDisplay::Stage, Layout::Cockpit)
+            == (Ui::Full, ServerDisplay::Stage, Layout::Widescreen)
     }
 
     /// Updates the layout after the window size or the view has changed.

@@ -46,7 +46,7 @@ impl RowCapacity {
     /// Computes the rows for a panel of height `tall` whose recovery preview takes `lines` lines.
     pub(super) fn for_panel(context: &PageContext, tall: u32, lines: u32) -> Self {
         match context.layout {
-            Layout::Cockpit => Self::side(context.width, tall, lines),
+            Layout::Widescreen => Self::side(context.width, tall, lines),
             Layout::Embed => Self::frame(tall),
             Layout::Phone => Self {
                 files: 6,

@@ -61,7 +61,7 @@ fn use_lines(past: &[EventLine]) -> usize {
 #[component]
 pub(crate) fn Events(props: &Props) -> Html {
     let context = use_page_context();
-    let wide = context.layout == Layout::Cockpit;
+    let wide = context.layout == Layout::Widescreen;
     let list = use_node_ref();
     let lines = use_lines(&props.page.past);
     let filtered = !props.filter.is_open();
@@ -150,7 +150,7 @@ fn row(context: &PageContext, line: &EventLine, props: &Props) -> Html {
                 if props.differs == Some(line.step) { <span class="conc differ">{ TransportWord::FirstDifference.get(context.lang) }</span> }
                 if line.more > 0 { <span class="conc" title={page_words::more_long(context.lang, line.more)} onclick={show}>{ page_words::more(context.lang, line.more) }</span> }
             </td>
-            if context.layout == Layout::Cockpit { <td class="chg">{ line.change.get(context.lang) }</td> }
+            if context.layout == Layout::Widescreen { <td class="chg">{ line.change.get(context.lang) }</td> }
         </tr>
     }
 }
