@@ -335,7 +335,7 @@ impl PendingTile {
         }
     }
 
-    /// Continues until the tile or the run ends, or `left` steps are used up. The flag says whether the tile is done.
+    /// Continues until the tile or the run ends, or `left` steps are used up. Also returns whether the tile is done.
     fn build(mut self, timeline: &Timeline, left: &mut u64) -> (Self, bool) {
         let index = timeline.briefs();
         let first = first_step(self.tile, timeline);

@@ -39,8 +39,8 @@ impl Database {
         Self::with_tree(DataTree::empty())
     }
 
-    /// Deletes the ephemerals of unknown sessions without a transaction, as a server does after
-    /// loading. Only the pzxid changes in their parents' stats.
+    /// Deletes the ephemeral nodes whose session is not in the session table, as a server does after it has loaded its data from
+    /// disk. No transaction is created. In each parent's stat, only the pzxid changes.
     pub fn drop_orphan_ephemerals(&mut self) {
         let dead: Vec<SessionId> = self
             .tree
@@ -52,7 +52,7 @@ impl Database {
         }
     }
 
-    /// Ends all sessions without a transaction, and their ephemerals with them.
+    /// Ends all sessions and deletes their ephemeral nodes. No transaction is created.
     pub fn drop_sessions(&mut self) {
         self.sessions = RedBlackTreeMapSync::new_sync();
         self.drop_orphan_ephemerals();

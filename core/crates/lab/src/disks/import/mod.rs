@@ -38,7 +38,7 @@ pub struct ImportId(u64);
 /// Why the front end could not read an imported file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unread {
-    /// The browser refused a file.
+    /// The browser could not read the file.
     File,
     /// The file was expected to be gzip, but has another format or is damaged.
     Gzip,
