@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use zablab_sim::history::{Beat, Timeline};
 use zablab_sim::protocol::Switch;
-use zablab_sim::world::{Command, DiskFault, Outcome, Step};
+use zablab_sim::world::command::DamageKind;
+use zablab_sim::world::{Command, Outcome, Step};
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::Zxid;
 use zablab_view::stage::{NamedWrite, Story, Which};
@@ -159,12 +160,11 @@ impl StageInput<'_> {
         let commands = recording.commands.iter();
         let mut losses = commands.filter(|it| match &*it.command {
             Command::Purge { .. } => true,
-            Command::Disk { fault, .. } => matches!(fault, DiskFault::Delete { .. }),
             Command::Crash { .. } | Command::PowerLoss { .. } if !forces_names => {
                 let steps = timeline.steps(it.at_step..it.at_step + 1);
                 steps.iter().any(loses_name)
             }
-            _ => false,
+            command => command.class().damage() == Some(DamageKind::Deleted),
         });
         named.or_else(|| speaks_of_files.then(|| losses.next()?.command.server())?)
     }
