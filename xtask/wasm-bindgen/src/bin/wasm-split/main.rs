@@ -1,7 +1,7 @@
 //! Splits the page's wasm in two: what the first lesson runs, and the rest.
 //!
 //! ```text
-//!   wasm-split tune WHOLE                         speeds up small memory copies, and removes what the linker left over
+//!   wasm-split tune WHOLE                         removes what the linker left over
 //!   wasm-split mark WHOLE MARKED                  makes each function and each branch set a byte when it runs
 //!   wasm-split cut WHOLE MARKS FIRST REST LINKED  splits WHOLE; MARKS has a line of those bytes for each playthrough
 //!
@@ -11,7 +11,6 @@
 //! for REST.
 
 mod choice;
-mod copies;
 mod coverage;
 mod data;
 mod flow;
@@ -59,7 +58,7 @@ fn tune(whole: &str) -> Result<()> {
     for id in module.customs.iter().map(|it| it.0).collect::<Vec<_>>() {
         module.customs.delete(id);
     }
-    copies::unroll(&mut module)?;
+    walrus::passes::gc::run(&mut module);
     Ok(module.emit_wasm_file(whole)?)
 }
 
