@@ -8,7 +8,7 @@
 use serde::Serialize;
 
 use super::log_index::Snapshot;
-use super::past_decisions::Recall;
+use super::past_decisions::{Recall, fuzzy_end};
 use crate::machines;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::world::vault::{Backup, BackupKind, CopyState};
@@ -93,7 +93,7 @@ pub(super) fn spans(host: &Host, found: &[Snapshot], recall: Recall<'_>) -> Vec<
         let applied = peer.status().applied;
         let being_written = SpanView {
             zxid: walk.zxid.into(),
-            fuzzy_to: (applied > walk.zxid && !applied.is_epoch_start()).then(|| applied.into()),
+            fuzzy_to: fuzzy_end(walk.zxid, applied).map(Zx::from),
             writing: true,
             durable: false,
             damaged: false,

@@ -290,9 +290,14 @@ impl<'a> Recall<'a> {
     pub(super) fn fuzzy_to(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
         let mut done = self.memory.snapshots.iter();
         let last = done.rfind(|s| s.at <= self.at && s.server == server && s.zxid == zxid);
-        last.map(|s| s.to)
-            .filter(|to| *to > zxid && !to.is_epoch_start())
+        fuzzy_end(zxid, last?.to)
     }
+}
+
+/// Returns `applied` if it makes the snapshot named after `zxid` fuzzy. `applied` is the server's last zxid while it wrote the
+/// snapshot. The start of an epoch is no transaction, so it does not count.
+pub(crate) fn fuzzy_end(zxid: Zxid, applied: Zxid) -> Option<Zxid> {
+    (applied > zxid && !applied.is_epoch_start()).then_some(applied)
 }
 
 /// The zxids removed by truncating a log that ends at `had` back to `to`, at most `GHOSTS` of them. Only those in the epoch
@@ -307,4 +312,20 @@ fn cut_away(had: Zxid, to: Zxid) -> Vec<Zxid> {
     let counters = first..=had.counter();
     let zxids = counters.map(|counter| Zxid::new(had.epoch(), counter));
     zxids.take(GHOSTS).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Zxid, fuzzy_end};
+    use zablab_store::model::Epoch;
+
+    #[test]
+    fn only_a_later_transaction_makes_a_snapshot_fuzzy() {
+        let zxid = |epoch, counter| Zxid::new(Epoch(epoch), counter);
+        let end = |applied| fuzzy_end(zxid(1, 5), applied);
+        assert_eq!(end(zxid(1, 5)), None);
+        assert_eq!(end(zxid(2, 0)), None);
+        assert_eq!(end(zxid(1, 6)), Some(zxid(1, 6)));
+        assert_eq!(end(zxid(2, 1)), Some(zxid(2, 1)));
+    }
 }

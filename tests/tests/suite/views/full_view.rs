@@ -98,22 +98,6 @@ fn what_is_said_of_elections_and_epochs_is_what_the_rows_show() {
     assert!(!seen.contains(&0), "{seen:?}");
 }
 
-#[test]
-fn a_new_epoch_alone_makes_no_snapshot_fuzzy() {
-    let mut fuzzy = 0;
-    in_random_runs(|frame, _, place| {
-        for span in frame.servers.iter().flat_map(|it| &it.spans) {
-            let Some(to) = span.fuzzy_to.map(Zxid::from) else {
-                continue;
-            };
-            assert!(to > span.zxid.into(), "{place}: {span:?}");
-            assert!(!to.is_epoch_start(), "{place}: {span:?}");
-            fuzzy += 1;
-        }
-    });
-    assert!(fuzzy > 0, "some run takes a fuzzy snapshot");
-}
-
 /// Runs the script of a bundled lesson to its end, without the lesson's questions.
 fn at_end(id: &str) -> Lab {
     let script = Scenario::find(id).expect("it is bundled").script();

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::log_index;
+use crate::past_decisions::fuzzy_end;
 use zablab_sim::protocol::Config;
 use zablab_sim::world::Host;
 use zablab_store::base::{Order, ServerId};
@@ -114,7 +115,7 @@ impl FileCache {
         Some(SnapshotFile {
             name: name.clone(),
             zxid,
-            fuzzy_to: fuzzy_to.filter(|to| *to > zxid && !to.is_epoch_start()),
+            fuzzy_to: fuzzy_to.and_then(|to| fuzzy_end(zxid, to)),
             state: match () {
                 () if writer.is_some() => SnapshotState::Writing,
                 () if !Packing::of_name(name).looks_whole(content) => SnapshotState::Unfinished,
