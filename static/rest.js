@@ -34,7 +34,7 @@ const rest = (() => {
   const isAtEnd = () => document.querySelector('[data-kind=end]');
   const leavesLesson = ({ key, target, ctrlKey, metaKey, altKey }) => {
     const control = target.closest?.('button');
-    // No playthrough goes on past the end. On a button, Space becomes a click, and that is what counts.
+    // At the lesson's end, these keys may need the second part. Space on a button is handled as the click that it causes.
     const goesOn = /^(ArrowRight|PageDown|End|[k.])$/i.test(key) || key === ' ' && !control;
     if (key) return !(ctrlKey || metaKey || altKey) && (!KEYS.test(key) || goesOn && isAtEnd());
     return control && (!control.matches(CONTROLS) || control.closest('[data-kind=end]'));

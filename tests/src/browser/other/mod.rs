@@ -78,8 +78,8 @@ impl OtherBrowser {
     /// Navigates the whole window to `address`, even after `enter_frame`. The address must differ from the current one in
     /// more than its hash.
     pub fn go(&self, address: &str) {
-        // On a busy machine WebKit answers before the new page is there. Marking the old page keeps the next command from
-        // taking it for the new one.
+        // A driver may answer before the new page is there. Marking the old page keeps the next command from taking it for
+        // the new one.
         self.send("SwitchToFrame", "frame", &json!({ "id": null }));
         self.value("window.isOldPage = true");
         self.send("Navigate", "url", &json!({ "url": address }));
