@@ -197,6 +197,8 @@ pub fn outcome(outcome: &Outcome) -> Classification {
         Outcome::Vault(VaultEvent::CopiedBack { .. } | VaultEvent::Restored { .. }) => {
             named(Disk, Milestone::Restored)
         }
+        #[expect(deprecated)]
+        Outcome::Copied { .. } => class(Disk, Background),
         Outcome::Vault(event) => class(
             Disk,
             match event.is_progress() {

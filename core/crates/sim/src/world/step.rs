@@ -161,6 +161,17 @@ pub enum Outcome {
     },
     /// A backup or restore made progress.
     Vault(VaultEvent),
+    /// The files of a backup replaced those of a server. It repeats the [`VaultEvent::CopiedBack`] before it for older programs,
+    /// so digests, checks and views ignore it.
+    #[deprecated(note = "match `Outcome::Vault(VaultEvent::CopiedBack { .. })`")]
+    Copied {
+        backup: Arc<str>,
+        server: ServerId,
+        /// The number of files.
+        files: u32,
+        /// The size of the files, without preallocated zeros.
+        bytes: u64,
+    },
 }
 
 /// One event of the simulation run, with everything that it caused.
@@ -256,5 +267,7 @@ fn mix_outcome(digest: Mix, outcome: &Outcome) -> Mix {
             .add(9 << 48 | u64::from(client.0) << 32 | u64::from(*accepted))
             .add(token.0 as u64),
         Outcome::Vault(event) => event.mix(digest),
+        #[expect(deprecated)]
+        Outcome::Copied { .. } => digest,
     }
 }

@@ -17,6 +17,8 @@ pub mod time;
 
 pub use calendar::DateTime;
 pub use hash::Mix;
+#[expect(deprecated)]
+pub use id::BackupId;
 pub use id::{ClientId, ConnId, FsyncId, ServerId, SessionId, StepId};
 pub use lang::{Lang, Text};
 pub use order::{Gather, Order};

@@ -304,6 +304,12 @@ impl<'a> Writes<'a> {
     /// The write that a zxid refers to. If the zxid was reused, this is the first write that got it, unless every server now has
     /// a later write with that zxid in its tree.
     pub fn named_by(&self, zxid: Zxid) -> WriteId {
+        let record = self.record_named_by(zxid);
+        record.map_or(WriteId::Unread(zxid), |record| self.id_of(record))
+    }
+
+    /// The transaction of the write that [`Self::named_by`] returns.
+    pub(super) fn record_named_by(&self, zxid: Zxid) -> Option<&'a Arc<Record>> {
         let mut all: Vec<&Arc<Record>> = self.with_zxid(zxid).collect();
         let first = all.pop();
         let is_everywhere = |record: &&Arc<Record>| {
@@ -315,8 +321,7 @@ impl<'a> Writes<'a> {
             .into_iter()
             .filter(|_| self.has_leader())
             .find(is_everywhere);
-        let record = later.or(first);
-        record.map_or(WriteId::Unread(zxid), |record| self.id_of(record))
+        later.or(first)
     }
 
     /// Whether a backup contains a write. Comparing zxids is not enough: the leader of a later epoch may have begun without the
@@ -428,7 +433,7 @@ impl<'a> Writes<'a> {
 
     /// Whether the leader of this zxid's epoch is still followed by a quorum and has applied the zxid. If so, the write is
     /// not lost even though a newer leader lacks it. This happens when two leaders can commit at the same time.
-    fn is_kept_by_older_leader(&self, zxid: Zxid) -> bool {
+    pub(super) fn is_kept_by_older_leader(&self, zxid: Zxid) -> bool {
         self.world.hosts().iter().any(|host| {
             let status = host.process.as_ref().map(Peer::status);
             status.is_some_and(|it| {

@@ -20,6 +20,7 @@
 //! the answers.
 
 mod commits;
+pub(crate) mod deprecated;
 mod fate;
 mod holder;
 mod id;

@@ -433,11 +433,19 @@ impl World {
             None => self.put_together(name)?,
         };
         self.host_mut(to).replace_disk(&files);
+        let bytes = files.values().map(Content::data_end).sum();
         outcomes.push(Outcome::Vault(VaultEvent::CopiedBack {
             backup: name.into(),
             server: to,
-            bytes: files.values().map(Content::data_end).sum(),
+            bytes,
         }));
+        #[expect(deprecated, reason = "older programs look for this outcome")]
+        outcomes.push(Outcome::Copied {
+            backup: name.into(),
+            server: to,
+            files: files.len() as u32,
+            bytes,
+        });
         Ok(())
     }
 
