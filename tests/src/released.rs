@@ -8,7 +8,7 @@ use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
 /// The commit of each release, and the SHA-256 of its archive. Archives never change, so never edit an existing entry.
-pub const RELEASES: [(&str, &str); 2] = [
+pub const RELEASES: [(&str, &str); 3] = [
     (
         "59eb76c",
         "424a5d8c538942500314330297442c7384b01965cbaf8be870fec589f48263fb",
@@ -16,6 +16,10 @@ pub const RELEASES: [(&str, &str); 2] = [
     (
         "8cb0ab2d",
         "1966b8e455139295c09471f30cfe758a386a878fbf311e2f3d78556eb03b3e48",
+    ),
+    (
+        "c084987e",
+        "94c82bd8bc6056f417800b225125d1ceb5a96917f42e8e80680cecb3f12d49b1",
     ),
 ];
 
@@ -49,6 +53,13 @@ impl Release {
     /// Unpacks every release, oldest first.
     pub fn all() -> impl Iterator<Item = Self> {
         RELEASES.into_iter().map(|(name, _)| Self::unpack(name))
+    }
+
+    /// Unpacks the release with this commit and all later ones, for a kind of file that earlier releases could not make.
+    pub fn since(first: &str) -> impl Iterator<Item = Self> {
+        let at = RELEASES.iter().position(|it| it.0 == first);
+        let later = RELEASES.into_iter().skip(at.expect("it is a release"));
+        later.map(|(name, _)| Self::unpack(name))
     }
 
     /// The folder that holds the files.

@@ -3,10 +3,18 @@
 //! The files come from the archives in `tests/released/`, whose README says what to do when a test here fails. No
 //! digest or step number is compared, because a corrected engine may change those.
 
-#[path = "../../tests/released/program_59eb76c.rs"]
+mod deprecated;
+mod lessons;
+mod names;
+#[allow(deprecated)]
+#[path = "../../../tests/released/program_59eb76c.rs"]
 mod program_59eb76c;
-#[path = "../../tests/released/program_8cb0ab2d.rs"]
+#[allow(deprecated)]
+#[path = "../../../tests/released/program_8cb0ab2d.rs"]
 mod program_8cb0ab2d;
+#[allow(deprecated)]
+#[path = "../../../tests/released/program_c084987e.rs"]
+mod program_c084987e;
 
 use std::fs::{self, File};
 use std::io::Read;
@@ -22,7 +30,32 @@ use zablab_core::lab::{Action, Anchor, Card, Lab, NoticeKind, Search, Shared};
 use zablab_core::scenario::{Options, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
 
-/// A line of `scripts.txt`: the path of a script, then the names of the positions in its run that must still exist.
+/// The lessons and folders that the quick tests play. `draws` is among them because it notices any change of random numbers.
+const SAMPLE: [&str; 10] = [
+    "draws",
+    "election",
+    "examples",
+    "full-and-incremental",
+    "happy-path",
+    "leader-dies",
+    "leader-power-loss",
+    "membership",
+    "observer-writes",
+    "two-leaders",
+];
+
+fn is_sampled(path: &str) -> bool {
+    path.split(['/', '.']).any(|it| SAMPLE.contains(&it))
+}
+
+/// The id of the bundled lesson that a path in an archive belongs to.
+fn bundled_id(path: &str) -> Option<&str> {
+    path.strip_prefix("static/scenarios/")?
+        .split(['/', '.'])
+        .next()
+}
+
+/// A line of `scripts.txt`: the path of a script or lesson, then the names of the positions in its run that must still exist.
 struct Script {
     path: String,
     moments: Vec<String>,
@@ -34,14 +67,16 @@ impl AsRef<str> for Script {
     }
 }
 
-fn scripts(release: &Release) -> Vec<Script> {
+fn scripts(release: &Release, is_wanted: fn(&str) -> bool) -> Vec<Script> {
     let script = |line: &String| {
         let mut words = line.split(' ').map(str::to_owned);
         let path = words.next().expect("a line is not empty");
         let moments = words.collect();
         Script { path, moments }
     };
-    release.lines("scripts.txt").iter().map(script).collect()
+    let lines = release.lines("scripts.txt");
+    let all = lines.iter().map(script);
+    all.filter(|it| is_wanted(&it.path)).collect()
 }
 
 #[test]
@@ -58,10 +93,23 @@ fn nobody_has_edited_an_archive_or_a_program() {
 }
 
 #[test]
+fn sampled_scripts_meet_their_expectations_and_reach_their_named_moments() {
+    play_scripts(is_sampled);
+}
+
+#[test]
+#[ignore = "long sweep"]
 fn scripts_meet_their_expectations_and_reach_their_named_moments() {
+    play_scripts(|_| true);
+}
+
+fn play_scripts(is_wanted: fn(&str) -> bool) {
     for release in Release::all() {
-        release.assert_each(&scripts(&release), |script| {
-            let text = release.text(&script.path);
+        release.assert_each(&scripts(&release, is_wanted), |script| {
+            let text = match script.path.ends_with(".md") {
+                true => lessons::read(&release, &script.path)?.script().to_owned(),
+                false => release.text(&script.path),
+            };
             passes(&text)?;
             if script.moments.is_empty() {
                 return Ok(());
@@ -72,15 +120,24 @@ fn scripts_meet_their_expectations_and_reach_their_named_moments() {
     }
 }
 
+#[test]
+fn sampled_built_in_scenarios_keep_their_ids_and_chapters() {
+    open_chapters(is_sampled);
+}
+
+#[test]
+#[ignore = "long sweep"]
+fn built_in_scenarios_keep_their_ids_and_chapters() {
+    open_chapters(|_| true);
+}
+
 /// A published address such as `?s=ID#at=beat:NAME` opens the current bundled lesson with that id, so that lesson must keep its id
 /// and the names of its moments.
-#[test]
-fn built_in_scenarios_keep_their_ids_and_chapters() {
+fn open_chapters(is_wanted: fn(&str) -> bool) {
     for release in Release::all() {
         let mut addresses = Vec::new();
-        for Script { path, moments } in scripts(&release) {
-            let id = path.strip_prefix("static/scenarios/");
-            let Some(id) = id.and_then(|it| it.strip_suffix("/scenario.zab")) else {
+        for Script { path, moments } in scripts(&release, is_wanted) {
+            let Some(id) = bundled_id(&path) else {
                 continue;
             };
             let chapters = moments.iter().filter(|it| it.starts_with("beat:"));
@@ -93,24 +150,27 @@ fn built_in_scenarios_keep_their_ids_and_chapters() {
 
 #[test]
 fn links_open() {
-    let release = Release::unpack("8cb0ab2d");
-    release.assert_each(&release.lines("links.txt"), |link| follow(link));
+    for release in Release::since("8cb0ab2d") {
+        release.assert_each(&release.lines("links.txt"), |link| follow(link));
+    }
 }
 
 #[test]
 fn a_saved_run_comes_back_with_its_branches_bookmarks_and_breakpoints() {
-    let saved = Release::unpack("8cb0ab2d").text("runs/saved.txt");
-    let mut lab = Lab::open(None);
-    lab.dispatch(Action::Restore(saved));
-    finish(&mut lab);
-    assert_eq!(lab.scenario().as_deref(), Some("leader-power-loss"));
-    let transport = lab.transport();
-    let names: Vec<&str> = transport.branches.iter().map(|it| &*it.name).collect();
-    assert_eq!((names, transport.branch), (vec!["main", "b2"], 1));
-    assert_eq!(transport.branches[1].title.zh, "断电 first");
-    assert_eq!(transport.breakpoints, 1);
-    assert_eq!(lab.bookmarks()[0].name, "the writes");
-    assert!(lab.script().contains("crash 1 power"), "{}", lab.script());
+    for release in Release::since("8cb0ab2d") {
+        let saved = release.text("runs/saved.txt");
+        let mut lab = Lab::open(None);
+        lab.dispatch(Action::Restore(saved));
+        finish(&mut lab);
+        assert_eq!(lab.scenario().as_deref(), Some("leader-power-loss"));
+        let transport = lab.transport();
+        let names: Vec<&str> = transport.branches.iter().map(|it| &*it.name).collect();
+        assert_eq!((names, transport.branch), (vec!["main", "b2"], 1));
+        assert_eq!(transport.branches[1].title.zh, "断电 first");
+        assert_eq!(transport.breakpoints, 1);
+        assert_eq!(lab.bookmarks()[0].name, "the writes");
+        assert!(lab.script().contains("crash 1 power"), "{}", lab.script());
+    }
 }
 
 #[test]

@@ -1,17 +1,18 @@
-//! Links and saved runs of earlier releases open in today's page. `core/tests/released.rs` checks their contents.
+//! Links and saved runs of earlier releases open in today's page. `core/tests/released/` checks their contents.
 
-use serde_json::json;
+use serde_json::{Value, json};
 use zablab_tests::browser::{View, in_browser};
 use zablab_tests::released::Release;
 
-use super::{assert_sound, branches, open_at, step, wait_for_state};
+use super::{assert_sound, branches, of, open_at, step, wait_for_state};
 use crate::learning::story::without_motion;
 
 const IDLE: &str = "document.querySelector('[data-kind=progress]') === null";
 
 #[test]
 fn released_links_open_at_a_later_moment_without_complaint() {
-    let links = Release::unpack("8cb0ab2d").lines("links.txt");
+    let releases = Release::since("8cb0ab2d");
+    let links: Vec<String> = releases.flat_map(|it| it.lines("links.txt")).collect();
     in_browser(async |site, browser| {
         for link in links {
             let page = browser.blank(&View::default()).await;
@@ -24,6 +25,56 @@ fn released_links_open_at_a_later_moment_without_complaint() {
             let complaints = "[...document.querySelectorAll('[data-kind=notice][data-id=toast]')]
                 .map(it => it.textContent).filter(it => !/another version|另一版规则/.test(it))";
             assert_eq!(page.value(complaints).await, json!([]), "{link}");
+            page.assert_console_clean().await;
+        }
+    });
+}
+
+#[test]
+fn released_links_open_the_lesson_unit_or_homework_that_they_carry() {
+    let release = Release::unpack("c084987e");
+    in_browser(async |site, browser| {
+        for (name, title) in [
+            ("lesson", "Two disks of five"),
+            ("translated", "The leader dies"),
+            ("unit", "Two disks of five"),
+            ("homework", "Who leads"),
+        ] {
+            let link = release.text(&format!("links/{name}.txt"));
+            let page = browser.blank(&without_motion(View::default())).await;
+            page.go(&format!("{}?lang=en{}", site.page(), link.trim()))
+                .await;
+            page.wait_ready().await;
+            if name == "homework" {
+                // The last character is WebDriver's code for the Enter key.
+                page.keys("Amara Okafor\u{e007}").await;
+                page.wait_until(&format!("{} !== null", of("homework", "hand-in")))
+                    .await;
+            }
+            let shown = "document.querySelector('.story-title')?.textContent";
+            page.wait_until(&format!("{shown}?.startsWith({title:?})"))
+                .await;
+            page.assert_console_clean().await;
+        }
+    });
+}
+
+#[test]
+fn released_practice_links_accept_the_same_right_answer() {
+    let cases = Release::unpack("c084987e").text("practice.json");
+    let cases: Value = serde_json::from_str(&cases).expect("it is JSON");
+    in_browser(async |site, browser| {
+        for link in ["?practice=sync-2-4711", "?practice=backups-3-7"] {
+            let page = browser.blank(&without_motion(View::default())).await;
+            page.go(&(site.page() + link)).await;
+            page.wait_ready().await;
+            page.wait_until("document.querySelector('main.practice #stem') !== null")
+                .await;
+            let right = cases[link]["right"].as_u64().expect("the case is archived");
+            let letter = char::from(b'a' + right as u8);
+            page.press("practice-answer", &letter.to_string()).await;
+            page.wait_until(&format!("{} !== null", of("verdict", "right")))
+                .await;
             page.assert_console_clean().await;
         }
     });
