@@ -27,11 +27,11 @@ use sha2::{Digest, Sha256};
 use zablab_core::history::Keep;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Action, Anchor, Card, Lab, NoticeKind, Search, Shared};
-use zablab_core::scenario::{Options, Progress, Runner, parse};
+use zablab_core::scenario::{Options, Program, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
 
 /// The lessons and folders that the quick tests play. `draws` is among them because it notices any change of random numbers.
-const SAMPLE: [&str; 10] = [
+const SAMPLE: [&str; 11] = [
     "draws",
     "election",
     "examples",
@@ -42,6 +42,7 @@ const SAMPLE: [&str; 10] = [
     "membership",
     "observer-writes",
     "two-leaders",
+    "two-lists",
 ];
 
 fn is_sampled(path: &str) -> bool {
@@ -106,11 +107,15 @@ fn scripts_meet_their_expectations_and_reach_their_named_moments() {
 fn play_scripts(is_wanted: fn(&str) -> bool) {
     for release in Release::all() {
         release.assert_each(&scripts(&release, is_wanted), |script| {
-            let text = match script.path.ends_with(".md") {
-                true => lessons::read(&release, &script.path)?.script().to_owned(),
-                false => release.text(&script.path),
+            let (program, text) = if script.path.ends_with(".md") {
+                // Only the program has the lesson's `zab check` block, which names the guarantees that are meant to break.
+                let lesson = lessons::read(&release, &script.path)?;
+                (lesson.program(), lesson.script().to_owned())
+            } else {
+                let text = release.text(&script.path);
+                (parse(&text), text)
             };
-            passes(&text)?;
+            passes(program.map_err(|error| error.to_string())?)?;
             if script.moments.is_empty() {
                 return Ok(());
             }
@@ -243,8 +248,7 @@ fn command_lines_end_with_the_same_exit_codes() {
 }
 
 /// Runs a script, and returns an error if an expectation fails or a property breaks unexpectedly, as `zablab run` does.
-fn passes(script: &str) -> Result<(), String> {
-    let program = parse(script).map_err(|error| error.to_string())?;
+fn passes(program: Program) -> Result<(), String> {
     let options = Options {
         keep: Keep::NoHistory,
         ..Options::default()
@@ -286,7 +290,7 @@ fn follow(address: &str) -> Result<(), String> {
     if lab.shared().script != shared.script {
         return Err("the run in the link is not the one that is shown".to_owned());
     }
-    passes(&shared.script)
+    passes(parse(&shared.script).map_err(|error| error.to_string())?)
 }
 
 fn go(lab: &mut Lab, moment: &str) -> Result<(), String> {
