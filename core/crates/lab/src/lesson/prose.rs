@@ -68,7 +68,7 @@ impl Prose {
         let mut sets = explained.iter_mut();
         let marked = |(lang, nodes)| {
             let explained = sets.next().expect("there is one for each text");
-            recognise(nodes, lang, explained).into()
+            recognise(nodes, &spellings(lang), explained).into()
         };
         Self(has_text.then(|| texts.map(marked)))
     }
@@ -147,14 +147,18 @@ pub(super) fn plain(nodes: &[Node]) -> String {
 }
 
 /// Marks all server names, and the first occurrence of each glossary term.
-fn recognise(nodes: Vec<Node>, lang: Lang, explained: &mut BTreeSet<&'static str>) -> Vec<Node> {
+fn recognise(
+    nodes: Vec<Node>,
+    spellings: &[Spelling],
+    explained: &mut BTreeSet<&'static str>,
+) -> Vec<Node> {
     let mut out = Vec::new();
     for node in nodes {
         match node {
-            Node::Text(text) => split(&text, lang, explained, &mut out),
+            Node::Text(text) => split(&text, spellings, explained, &mut out),
             // Links are skipped, because a glossary term is rendered as a button, which HTML does not allow inside a link.
             Node::Element(kind, inner) if !matches!(kind, Element::Link(_)) => {
-                out.push(Node::Element(kind, recognise(inner, lang, explained)));
+                out.push(Node::Element(kind, recognise(inner, spellings, explained)));
             }
             other => out.push(other),
         }
@@ -162,7 +166,12 @@ fn recognise(nodes: Vec<Node>, lang: Lang, explained: &mut BTreeSet<&'static str
     out
 }
 
-fn split(text: &str, lang: Lang, explained: &mut BTreeSet<&'static str>, out: &mut Vec<Node>) {
+fn split(
+    text: &str,
+    spellings: &[Spelling],
+    explained: &mut BTreeSet<&'static str>,
+    out: &mut Vec<Node>,
+) {
     let mut done = 0;
     for (at, first) in text.char_indices() {
         if at < done || !first.is_alphabetic() || continues_word(text, at) {
@@ -171,7 +180,7 @@ fn split(text: &str, lang: Lang, explained: &mut BTreeSet<&'static str>, out: &m
         let rest = &text[at..];
         let found = match server_at(rest) {
             Some(name) => Some((name.len(), Node::Server(name.to_owned()))),
-            None => term_at(rest, lang)
+            None => term_at(rest, spellings)
                 .filter(|(_, line)| explained.insert(line))
                 .map(|(len, line)| {
                     let word = rest[..len].to_owned();
@@ -202,19 +211,39 @@ fn server_at(text: &str) -> Option<&str> {
     ((2..=3).contains(&len) && !continues_word(text, len)).then(|| &text[..len])
 }
 
-/// The length of the longest word of the glossary with which the text begins, and its explanation.
-fn term_at(text: &str, lang: Lang) -> Option<(usize, &'static str)> {
-    let is_here = |form: &&str| {
-        // A term in capitals matches only in capitals: `SNAP` is a message, but "snap" is an ordinary word.
-        let fits = |it: &str| it == *form || it.to_ascii_lowercase() == *form;
-        text.as_bytes()[0].eq_ignore_ascii_case(&form.as_bytes()[0])
-            && text.get(..form.len()).is_some_and(fits)
-            && !continues_word(text, form.len())
-    };
-    let found = TERMS.iter().flat_map(|term| {
-        let forms = term.forms(lang).filter(is_here);
-        // An exact match of case wins, so that `COMMIT` gets the explanation of the message and not that of the word "commit".
-        forms.map(move |form| (form.len(), text.starts_with(form), term.line[lang as usize]))
+/// One way to write a glossary term.
+struct Spelling {
+    /// The first character in lower case, which rules out nearly all spellings at each position of a text.
+    initial: char,
+    form: &'static str,
+    line: &'static str,
+}
+
+fn spellings(lang: Lang) -> Vec<Spelling> {
+    let all = TERMS.iter().flat_map(|term| {
+        term.forms(lang).filter_map(move |form| {
+            Some(Spelling {
+                initial: form.chars().next()?.to_ascii_lowercase(),
+                form,
+                line: term.line[lang as usize],
+            })
+        })
     });
+    all.collect()
+}
+
+/// The length of the longest word of the glossary with which the text begins, and its explanation.
+fn term_at(text: &str, spellings: &[Spelling]) -> Option<(usize, &'static str)> {
+    let initial = text.chars().next()?.to_ascii_lowercase();
+    let is_here = |form: &str| {
+        // A term in capitals matches only in capitals: `SNAP` is a message, but "snap" is an ordinary word.
+        let fits = |it: &str| it == form || it.to_ascii_lowercase() == form;
+        text.get(..form.len()).is_some_and(fits) && !continues_word(text, form.len())
+    };
+    let here = spellings
+        .iter()
+        .filter(|it| it.initial == initial && is_here(it.form));
+    // An exact match of case wins, so that `COMMIT` gets the explanation of the message and not that of the word "commit".
+    let found = here.map(|it| (it.form.len(), text.starts_with(it.form), it.line));
     found.max().map(|(len, _, line)| (len, line))
 }
