@@ -32,32 +32,26 @@
     return element('a', { href, textContent, onclick });
   };
 
-  let notice;
   let isDead = false;
-  // There is at most one notice. A fatal one is modal, because no control behind it works any more.
-  const show = (text, label, isFatal) => {
+  // The notice is modal, because no control behind it works any more.
+  const stopped = () => {
     if (isDead) return;
-    isDead = isFatal;
-    notice?.remove();
-    notice = element(isFatal ? 'dialog' : 'p', { className: 'toast bad' });
+    isDead = true;
+    const text = say('ZabLab has stopped because of an error. The link opens the same run again. Please include it if you report the error.',
+      'ZabLab 出错，已停止运行。下面的链接可以重新打开这次运行，报告问题时请附上它。');
+    const notice = element('dialog', { className: 'toast bad' });
     notice.dataset.kind = 'failure';
-    notice.setAttribute('role', isFatal ? 'alertdialog' : 'alert');
-    const link = linkTo(label);
+    notice.setAttribute('role', 'alertdialog');
+    notice.setAttribute('aria-label', text);
+    const link = linkTo(say('Open the run again', '重新打开这次运行'));
     link.style.cssText = 'color: inherit; font-weight: 600';
     notice.append(element('span', { textContent: text }), link);
-    notice.style.cssText = 'flex-wrap: wrap; gap: 8px 16px; color: var(--ink); z-index: 9; top: 56px; bottom: auto';
+    notice.style.cssText = `flex-wrap: wrap; gap: 8px 16px; color: var(--ink); inset: 0; margin: auto; transform: none;
+      padding: 20px; font-size: 16px; max-width: min(460px, 100% - 24px)`;
     document.body.append(notice);
-    if (!isFatal) return;
-    notice.setAttribute('aria-label', text);
-    notice.style.cssText += 'inset: 0; margin: auto; transform: none; padding: 20px; font-size: 16px; max-width: min(460px, 100% - 24px)';
     notice.onclose = () => notice.showModal();
     notice.showModal();
   };
-
-  const stopped = () => show(
-    say('ZabLab has stopped because of an error. The link opens the same run again. Please include it if you report the error.',
-      'ZabLab 出错，已停止运行。下面的链接可以重新打开这次运行，报告问题时请附上它。'),
-    say('Open the run again', '重新打开这次运行'), true);
   // A panic ends in a trap. Any other exception that passes through the wasm leaves its state broken too. Until the page
   // is ready, `first.js` reports failures.
   const isTrap = error => error instanceof WebAssembly.RuntimeError;
@@ -65,17 +59,7 @@
     if (root.dataset.ready && (isTrap(error) || /wasm-function|\[wasm code]/.test(error?.stack))) stopped();
   });
   addEventListener('unhandledrejection', ({ reason }) => root.dataset.ready && isTrap(reason) && stopped());
-
-  // `rest.js` sends this event. Unless it is fatal, the lesson goes on, and the notice goes with the next press.
-  addEventListener('zablab-rest-failed', ({ detail }) => show(
-    say('The rest of the page did not load. You may be offline, or the site was updated.', '页面的其余部分没有载入，可能是网络断了，或者网站已更新。'),
-    say('Reload and continue here', '刷新并从这里继续'), detail.isFatal));
-  for (const name of ['click', 'keydown']) {
-    addEventListener(name, event => {
-      if (isDead && event.key) event.stopImmediatePropagation();
-      if (!isDead && !notice?.contains(event.target) && !['Tab', 'Shift'].includes(event.key)) notice?.remove();
-    }, true);
-  }
+  addEventListener('keydown', event => isDead && event.stopImmediatePropagation(), true);
 
   // Yew keeps references to its text nodes, and translators replace them with `<font>` elements. So the page asks not to
   // be translated. For a translator that ignores this, a text node is put back just before Yew uses it.

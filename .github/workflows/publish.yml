@@ -16,6 +16,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      all: ${{ github.ref_type == 'tag' }}
 
   dist:
     runs-on: ubuntu-latest
@@ -51,8 +53,6 @@ jobs:
       run:
         shell: bash
     steps:
-      # The lessons are compiled into the program, and must have the same bytes on Windows.
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v5
         with:
           persist-credentials: false

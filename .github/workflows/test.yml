@@ -1,9 +1,15 @@
-# Runs the parts of the test run side by side. publish.yml calls this for every push to main and for every tag.
+# Runs the parts of the test run side by side. publish.yml calls this for every push to main and for every tag, and
+# nightly.yml every night.
 name: Test
 
 on:
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        description: Whether to run the whole sweeps and the long parts too.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -14,7 +20,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [formatting lints, native, install, oracle, wasm, page, browsers]
+        parts: [formatting lints, native, oracle, wasm, page, browsers, rustdoc install semver]
+        exclude:
+          - parts: ${{ inputs.all && 'none' || 'rustdoc install semver' }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # As root on Debian, xtask installs the browsers and ZooKeeper itself.
@@ -25,7 +33,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The part `semver` compares with the commit of the last release.
+          fetch-depth: 0
       - uses: ./.github/actions/prepare
         with:
           cache: ${{ matrix.parts }}
-      - run: cargo xtask test ${{ matrix.parts }}
+      - run: cargo xtask test ${{ inputs.all && 'all' || '' }} ${{ matrix.parts }}

@@ -23,4 +23,8 @@ pub mod source;
 #[cfg(all(feature = "page", not(target_arch = "wasm32")))]
 pub mod stills;
 
+pub mod sweep;
 pub mod tasks;
+
+pub use sweep::Extent;
+use zablab_core::lab::scenarios;

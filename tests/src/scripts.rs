@@ -11,6 +11,8 @@ use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::{Program, Progress, Runner, Witness, parse};
 use zablab_core::world::step::{Outcome, Step};
 
+use crate::sweep::{Extent, SAMPLE_LESSONS};
+
 /// Every script below `tests/scripts` and every bundled lesson, in order.
 pub fn all() -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -19,6 +21,15 @@ pub fn all() -> Vec<PathBuf> {
     found.sort();
     assert!(!found.is_empty(), "there are no scripts");
     found
+}
+
+/// The scripts of a sweep. The sample has the sampled lessons, and the folders on elections and recovery.
+pub fn swept(extent: Extent) -> Vec<PathBuf> {
+    let folders = ["election", "recovery"].map(|it| root().join(it));
+    let sample = [&SAMPLE_LESSONS.map(lesson)[..], &folders].concat();
+    let mut paths = all();
+    paths.retain(|path| extent == Extent::Whole || sample.iter().any(|it| path.starts_with(it)));
+    paths
 }
 
 /// Loads the script `tests/scripts/NAME.zab`.

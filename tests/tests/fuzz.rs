@@ -1,61 +1,59 @@
 //! Checks that no input makes a parser panic or use too much memory. Each parser gets up to 100,000 inputs, which are random
 //! mutations of valid ones.
 //!
-//! This program has no test harness, so that nothing else allocates while it measures the parsers' memory use.
+//! The tests run one after the other on the main thread, so that nothing else allocates while one measures a parser's memory.
 
-#[cfg(not(target_arch = "wasm32"))]
-mod native {
-    use peak_alloc::PeakAlloc;
-    use zablab_tests::fuzz::mutate::Mutator;
-    use zablab_tests::fuzz::{PARSERS, Parser, memory_max, seeds};
+use std::process::ExitCode;
 
-    #[global_allocator]
-    static MEMORY: PeakAlloc = PeakAlloc;
+use libtest_mimic::{Arguments, Trial};
+use peak_alloc::PeakAlloc;
+use zablab_tests::fuzz::mutate::Mutator;
+use zablab_tests::fuzz::{PARSERS, Parser, memory_max, seeds};
 
-    /// The number of mutated inputs for each parser.
-    const INPUTS: u32 = 100_000;
+#[global_allocator]
+static MEMORY: PeakAlloc = PeakAlloc;
 
-    pub fn run() {
-        for parser in PARSERS {
-            let mut mutator = Mutator::new(7, seeds(parser.name));
-            let mut worst = 0;
-            // These two parsers read Markdown and run the script parser several times. They are far slower, so they get fewer
-            // inputs.
-            let inputs = if matches!(parser.name, "lesson" | "unit") {
-                INPUTS / 20
-            } else {
-                INPUTS
-            };
-            for n in 0..inputs {
-                let input = mutator.next_input(parser.repair);
-                worst = worst.max(one(&parser, n, &input));
-            }
-            println!(
-                "{}: {inputs} inputs, at most {worst} bytes over the input",
-                parser.name
-            );
-        }
-    }
+/// The number of mutated inputs for each parser. The sample has the first tenth of them.
+const INPUTS: u32 = 100_000;
 
-    /// Runs a parser on its input number `n`, and asserts that it stays within the memory limit. Returns its peak memory use
-    /// in bytes.
-    fn one(parser: &Parser, n: u32, input: &[u8]) -> usize {
-        MEMORY.reset_peak_usage();
-        let before = MEMORY.current_usage();
-        (parser.run)(input);
-        let taken = MEMORY.peak_usage().saturating_sub(before);
-        let most = memory_max(parser, input.len());
-        assert!(
-            taken <= most,
-            "{} took {taken} bytes for the {} of input {n}, at most {most} are allowed",
-            parser.name,
-            input.len()
-        );
-        taken
-    }
+fn main() -> ExitCode {
+    let trials = PARSERS.into_iter().flat_map(|parser| {
+        let whole = trial(parser, "whole", INPUTS).with_ignored_flag(true);
+        [trial(parser, "sample", INPUTS / 10), whole]
+    });
+    let arguments = Arguments {
+        test_threads: Some(1),
+        ..Arguments::from_args()
+    };
+    libtest_mimic::run(&arguments, trials.collect()).exit_code()
 }
 
-fn main() {
-    #[cfg(not(target_arch = "wasm32"))]
-    native::run();
+fn trial(parser: Parser, extent: &str, inputs: u32) -> Trial {
+    // These two parsers read Markdown and run the script parser several times. They are far slower, so they get fewer inputs.
+    let inputs = match parser.name {
+        "lesson" | "unit" => inputs / 20,
+        _ => inputs,
+    };
+    Trial::test(format!("fuzz::{}::{extent}", parser.name), move || {
+        let mut mutator = Mutator::new(7, seeds(parser.name));
+        for n in 0..inputs {
+            one(&parser, n, &mutator.next_input(parser.repair));
+        }
+        Ok(())
+    })
+}
+
+/// Runs a parser on its input number `n`, and asserts that it stays within the memory limit.
+fn one(parser: &Parser, n: u32, input: &[u8]) {
+    MEMORY.reset_peak_usage();
+    let before = MEMORY.current_usage();
+    (parser.run)(input);
+    let taken = MEMORY.peak_usage().saturating_sub(before);
+    let most = memory_max(parser, input.len());
+    assert!(
+        taken <= most,
+        "{} took {taken} bytes for the {} of input {n}, at most {most} are allowed",
+        parser.name,
+        input.len()
+    );
 }

@@ -2,7 +2,7 @@
 //! natively and in wasm.
 //!
 //! Both builds compare their results with `tests/digests.txt`. The native build rewrites that file with
-//! `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test wasm`. `cargo xtask test wasm` runs these tests in a browser, where
+//! `ZABLAB_ACCEPT=1 cargo test --test wasm`. `cargo xtask test wasm` runs these tests in a browser, where
 //! `usize` has only 32 bits.
 //!
 //! Each line of the file describes one run: its name, its number of steps, its digest, and the properties that it
@@ -114,7 +114,7 @@ fn compare(kind: &str, found: &str) {
     assert!(
         expected == found,
         "tests/digests.txt (-) and this machine (+) differ:\n{}\n\
-         When the engine was changed on purpose: ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test wasm",
+         When the engine was changed on purpose: ZABLAB_ACCEPT=1 cargo test --test wasm",
         differences.join("\n"),
     );
 }

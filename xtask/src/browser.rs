@@ -5,9 +5,11 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::packages::{apt_get, root_on_debian};
-use crate::test::Stop;
-use crate::{places, shell};
+use anyhow::{Result, bail, ensure};
+use xshell::{Shell, cmd};
+
+use crate::packages::{Missing, apt_get, root_on_debian};
+use crate::places;
 
 /// Where Debian installs the fonts that the page tests use. `tests/tests/page/fonts.conf` names the same folders.
 const LATIN_FONTS: &str = "/usr/share/fonts/truetype/dejavu";
@@ -60,17 +62,17 @@ pub(crate) const OTHERS: [Other; 2] = [
 
 impl Other {
     /// Makes sure that this browser is installed.
-    pub(crate) fn install(&self) -> Result<(), Stop> {
+    pub(crate) fn install(&self, sh: &Shell) -> Result<()> {
         let on_path = |name: &&str| places::on_path(name).is_some();
         let is_here = || self.programs.iter().all(|names| names.iter().any(on_path));
-        if !is_here() && root_on_debian() {
-            apt_get(self.packages)?;
+        if !is_here() && root_on_debian(sh) {
+            apt_get(sh, self.packages)?;
         }
         if is_here() {
             return Ok(());
         }
         let programs: Vec<_> = self.programs.iter().map(|it| it.join(" or ")).collect();
-        Err(Stop::Missing(format!(
+        bail!(Missing(format!(
             "{} on PATH. On Debian:\n  sudo apt-get install {}",
             programs.join(" and "),
             self.packages.join(" ")
@@ -80,18 +82,18 @@ impl Other {
 
 /// Makes sure that Chromium and chromedriver are installed. As root on Debian, it also installs `rsvg-convert`, a Chinese
 /// font and Chromium's headless shell.
-pub(crate) fn chromium() -> Result<(), Stop> {
-    if root_on_debian() && places::on_path("rsvg-convert").is_none() {
-        apt_get(&["librsvg2-bin"])?;
+pub(crate) fn chromium(sh: &Shell) -> Result<()> {
+    if root_on_debian(sh) && places::on_path("rsvg-convert").is_none() {
+        apt_get(sh, &["librsvg2-bin"])?;
     }
     let packages = ["chromium", "chromium-driver", "fonts-noto-cjk"];
-    if root_on_debian() && !(chromium_is_here() && chinese_font_is_here()) {
-        apt_get(&packages)?;
+    if root_on_debian(sh) && !(chromium_is_here() && Path::new(CHINESE_FONTS).is_dir()) {
+        apt_get(sh, &packages)?;
     }
     // Install the headless shell together with Chromium and its driver, so that all three have the same version.
-    if root_on_debian()
+    if root_on_debian(sh)
         && places::on_path(HEADLESS_SHELL).is_none()
-        && apt_get(&[HEADLESS_SHELL, "chromium", "chromium-driver"]).is_err()
+        && apt_get(sh, &[HEADLESS_SHELL, "chromium", "chromium-driver"]).is_err()
     {
         println!("-- no {HEADLESS_SHELL}: the page tests take longer");
     }
@@ -99,7 +101,7 @@ pub(crate) fn chromium() -> Result<(), Stop> {
         Ok(())
     } else {
         let command = install_command(&packages);
-        Err(Stop::Missing(format!(
+        bail!(Missing(format!(
             "Chromium and chromedriver of the same version. Install them with\n  {command}"
         )))
     }
@@ -111,34 +113,30 @@ pub(crate) fn axe_if_here() -> Option<PathBuf> {
 }
 
 /// The path of `axe.min.js`, fetched if need be.
-pub(crate) fn axe() -> Result<PathBuf, Stop> {
+pub(crate) fn axe(sh: &Shell) -> Result<PathBuf> {
     if let Some(file) = axe_if_here() {
         return Ok(file);
     }
     let home = places::tool("axe-core", AXE);
     let file = home.join(AXE_FILE);
-    if places::on_path("npm").is_none() && root_on_debian() {
-        apt_get(&["npm"])?;
+    if places::on_path("npm").is_none() && root_on_debian(sh) {
+        apt_get(sh, &["npm"])?;
     }
     if places::on_path("npm").is_none() && places::on_path("npm.cmd").is_none() {
-        return Err(Stop::Missing(format!(
+        bail!(Missing(format!(
             "npm, to fetch axe-core {AXE} (accessibility rules). Install Node.js, or put axe.min.js at\n  {}",
             file.display()
         )));
     }
-    std::fs::create_dir_all(&home).map_err(|error| format!("{}: {error}", home.display()))?;
+    sh.create_dir(&home)?;
     let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
-    let mut npm = shell::command(npm);
-    npm.args(["install", "--no-save", "--no-audit", "--no-fund"])
-        .args(["--ignore-scripts", "--prefix"])
-        .arg(&home)
-        .arg(format!("axe-core@{AXE}"));
-    shell::run(&mut npm).map_err(Stop::Missing)?;
-    if file.is_file() {
-        Ok(file)
-    } else {
-        Err(Stop::Failed(format!("npm left no {}", file.display())))
-    }
+    let install = cmd!(
+        sh,
+        "{npm} install --no-save --no-audit --no-fund --ignore-scripts --prefix {home} axe-core@{AXE}"
+    );
+    install.run().map_err(|why| Missing(why.to_string()))?;
+    ensure!(file.is_file(), "npm left no {}", file.display());
+    Ok(file)
 }
 
 fn chromium_is_here() -> bool {
@@ -163,11 +161,6 @@ pub(crate) fn program() -> Option<PathBuf> {
     found
         .next()
         .or_else(|| applications.into_iter().find(|path| path.is_file()))
-}
-
-/// Whether a Chinese font is installed. This is checked only as root on Debian, and other systems are assumed to have one.
-fn chinese_font_is_here() -> bool {
-    !root_on_debian() || Path::new(CHINESE_FONTS).is_dir()
 }
 
 /// The font configuration for the page tests, if this machine has the fonts that it names.

@@ -1,62 +1,51 @@
-//! File operations whose errors name the path.
+//! The operations on whole folders that `xshell` lacks, and its file operations for code that runs no commands.
 
 use std::path::Path;
-use std::{fs, io};
 
-pub(crate) fn failed(path: &Path) -> impl Fn(io::Error) -> String {
-    move |error| format!("{}: {error}", path.display())
+pub(crate) fn read(file: &Path) -> Result<String> {
+    Ok(Shell::new()?.read_file(file)?)
 }
 
-pub(crate) fn read(file: &Path) -> Result<String, String> {
-    fs::read_to_string(file).map_err(failed(file))
-}
+use anyhow::Result;
+use xshell::Shell;
 
 /// Writes a file, and creates the folders above it.
-pub(crate) fn write(file: &Path, content: impl AsRef<[u8]>) -> Result<(), String> {
-    create_parent(file)?;
-    fs::write(file, content).map_err(failed(file))
-}
-
-/// Copies a file, or a folder recursively.
-pub(crate) fn copy(from: &Path, to: &Path) -> Result<(), String> {
-    if !from.is_dir() {
-        create_parent(to)?;
-        return fs::copy(from, to).map(drop).map_err(failed(from));
-    }
-    fs::create_dir_all(to).map_err(failed(to))?;
-    names(from)?
-        .iter()
-        .try_for_each(|name| copy(&from.join(name), &to.join(name)))
+pub(crate) fn write(file: &Path, content: impl AsRef<[u8]>) -> Result<()> {
+    Ok(Shell::new()?.write_file(file, content)?)
 }
 
 /// Removes a file or a folder, if it exists.
-pub(crate) fn remove(path: &Path) -> Result<(), String> {
-    match path.is_dir() {
-        true => fs::remove_dir_all(path).map_err(failed(path)),
-        false if path.exists() => fs::remove_file(path).map_err(failed(path)),
-        false => Ok(()),
+pub(crate) fn remove(path: &Path) -> Result<()> {
+    Ok(Shell::new()?.remove_path(path)?)
+}
+
+/// Copies a file, or a folder recursively.
+pub(crate) fn copy(from: &Path, to: &Path) -> Result<()> {
+    if from.is_dir() {
+        let inner = |name: &String| copy(&from.join(name), &to.join(name));
+        return names(from)?.iter().try_for_each(inner);
     }
+    let sh = Shell::new()?;
+    sh.create_dir(to.with_file_name(""))?;
+    Ok(sh.copy_file(from, to)?)
 }
 
 /// Creates an empty folder at this path, after removing whatever is there.
-pub(crate) fn clear(folder: &Path) -> Result<(), String> {
+pub(crate) fn clear(folder: &Path) -> Result<()> {
     remove(folder)?;
-    fs::create_dir_all(folder).map_err(failed(folder))
+    Shell::new()?.create_dir(folder)?;
+    Ok(())
 }
 
 /// The sorted names of a folder's entries.
-pub(crate) fn names(folder: &Path) -> Result<Vec<String>, String> {
-    let mut names = Vec::new();
-    for entry in fs::read_dir(folder).map_err(failed(folder))? {
-        let name = entry.map_err(failed(folder))?.file_name();
-        names.push(name.to_string_lossy().into_owned());
-    }
-    names.sort();
-    Ok(names)
+pub(crate) fn names(folder: &Path) -> Result<Vec<String>> {
+    let paths = Shell::new()?.read_dir(folder)?;
+    let names = paths.iter().filter_map(|path| path.file_name());
+    Ok(names.map(|it| it.to_string_lossy().into_owned()).collect())
 }
 
 /// The sorted paths of all files below a folder, relative to it and with `/`.
-pub(crate) fn below(folder: &Path) -> Result<Vec<String>, String> {
+pub(crate) fn below(folder: &Path) -> Result<Vec<String>> {
     let mut paths = Vec::new();
     for name in names(folder)? {
         match folder.join(&name) {
@@ -67,11 +56,6 @@ pub(crate) fn below(folder: &Path) -> Result<Vec<String>, String> {
         }
     }
     Ok(paths)
-}
-
-fn create_parent(file: &Path) -> Result<(), String> {
-    file.parent()
-        .map_or(Ok(()), |it| fs::create_dir_all(it).map_err(failed(it)))
 }
 
 /// A temporary folder with these files.

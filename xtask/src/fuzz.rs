@@ -4,7 +4,9 @@
 //! inputs at random. The corpus is kept in `target/fuzz/corpus`, and the next run continues from it.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
+
+use anyhow::{Context, Result, bail};
+use xshell::{Shell, cmd};
 
 use crate::{places, shell};
 
@@ -18,16 +20,17 @@ const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-saniti
     -Cllvm-args=-sanitizer-coverage-trace-compares -Ccodegen-units=1";
 
 /// Fuzzes the parsers that `args` names, or all of them if it names none.
-pub(crate) fn run(args: &[String]) -> Result<(), String> {
+pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     let (wanted, seconds) = read(args)?;
-    let plain = build_plain()?;
-    let listed = parsers(&plain)?;
+    let plain = build_plain(sh)?;
+    let listed = cmd!(sh, "{plain}").read()?;
+    let listed: Vec<String> = listed.lines().map(str::to_owned).collect();
     if let Some(unknown) = wanted.iter().find(|name| !listed.contains(name)) {
         let listed = listed.join(" ");
-        return Err(format!("there is no parser `{unknown}`; parsers: {listed}"));
+        bail!("there is no parser `{unknown}`; parsers: {listed}");
     }
     let chosen = if wanted.is_empty() { listed } else { wanted };
-    let guided = nightly().then(build_guided).transpose()?;
+    let guided = nightly(sh).then(|| build_guided(sh)).transpose()?;
     if guided.is_none() {
         println!(
             "NOT guided by coverage: there is no nightly compiler. \
@@ -36,14 +39,16 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
     }
     for parser in chosen {
         match &guided {
-            Some(program) => run_guided(program, &plain, &parser, seconds)?,
-            None => shell::run(Command::new(&plain).args([parser, seconds.to_string()]))?,
+            Some(program) => run_guided(sh, program, &plain, &parser, seconds)?,
+            None => cmd!(sh, "{plain} {parser}")
+                .arg(seconds.to_string())
+                .run()?,
         }
     }
     Ok(())
 }
 
-fn read(args: &[String]) -> Result<(Vec<String>, u64), String> {
+fn read(args: &[String]) -> Result<(Vec<String>, u64)> {
     let mut wanted = Vec::new();
     let mut seconds = SECONDS;
     let mut rest = args.iter();
@@ -51,7 +56,7 @@ fn read(args: &[String]) -> Result<(Vec<String>, u64), String> {
         match arg.as_str() {
             "--seconds" => {
                 let number = rest.next().and_then(|n| n.parse().ok());
-                seconds = number.ok_or("--seconds needs a number")?;
+                seconds = number.context("--seconds needs a number")?;
             }
             name => wanted.push(name.to_owned()),
         }
@@ -59,67 +64,43 @@ fn read(args: &[String]) -> Result<(Vec<String>, u64), String> {
     Ok((wanted, seconds))
 }
 
-fn parsers(program: &Path) -> Result<Vec<String>, String> {
-    let listed = shell::output(&mut Command::new(program));
-    let listed = listed.ok_or_else(|| format!("{} lists no parsers", program.display()))?;
-    Ok(listed.lines().map(str::to_owned).collect())
-}
-
-fn build_plain() -> Result<PathBuf, String> {
-    let args = [
-        "build",
-        "--release",
-        "-p",
-        "zablab-tests",
-        "--features=tools",
-        "--bin",
-        "fuzz",
-    ];
-    shell::run(&mut shell::cargo(&args))?;
+fn build_plain(sh: &Shell) -> Result<PathBuf> {
+    let build =
+        "build --release --package=zablab-tests --no-default-features --features=tools --bin=fuzz";
+    shell::cargo(sh, build).arg("--target-dir=target").run()?;
     Ok(places::root().join("target/release/fuzz"))
 }
 
-fn nightly() -> bool {
-    let toolchains = shell::output(Command::new("rustup").args(["toolchain", "list"]));
-    toolchains.is_some_and(|list| list.contains("nightly"))
+fn nightly(sh: &Shell) -> bool {
+    let toolchains = cmd!(sh, "rustup toolchain list").read();
+    toolchains.is_ok_and(|list| list.contains("nightly"))
 }
 
-fn build_guided() -> Result<PathBuf, String> {
-    let target = host()?;
+fn build_guided(sh: &Shell) -> Result<PathBuf> {
+    let target = cmd!(sh, "rustc --print host-tuple").read()?;
     let folder = places::root().join("target/fuzz");
-    shell::run(
-        Command::new("rustup")
-            .args(["run", "nightly", "cargo", "build", "--release"])
-            .args(["--target", &target, "--manifest-path"])
-            .arg(places::root().join("xtask/fuzz/Cargo.toml"))
-            .arg("--target-dir")
-            .arg(&folder)
-            .env("RUSTFLAGS", COVERAGE)
-            .env_remove("CARGO")
-            .env_remove("RUSTUP_TOOLCHAIN"),
-    )?;
+    cmd!(
+        sh,
+        "rustup run nightly cargo build --release --target {target} --target-dir {folder}"
+    )
+    .arg("--manifest-path=xtask/fuzz/Cargo.toml")
+    .env("RUSTFLAGS", COVERAGE)
+    .env_remove("CARGO")
+    .env_remove("RUSTUP_TOOLCHAIN")
+    .run()?;
     Ok(folder.join(target).join("release/zablab-fuzz"))
 }
 
-/// The compiler's host target triple.
-fn host() -> Result<String, String> {
-    let said = shell::output(Command::new("rustc").arg("-vV")).unwrap_or_default();
-    let line = said.lines().find_map(|line| line.strip_prefix("host: "));
-    let host = line.map(str::to_owned);
-    host.ok_or_else(|| "`rustc -vV` names no host".to_owned())
-}
-
-fn run_guided(program: &Path, plain: &Path, parser: &str, seconds: u64) -> Result<(), String> {
+fn run_guided(sh: &Shell, program: &Path, plain: &Path, parser: &str, seconds: u64) -> Result<()> {
     let corpus = places::root().join("target/fuzz/corpus").join(parser);
-    shell::run(Command::new(plain).args([parser, "--seeds"]).arg(&corpus))?;
-    let found = corpus.with_extension("found");
-    std::fs::create_dir_all(&found).map_err(|e| format!("{}: {e}", found.display()))?;
-    shell::run(
-        Command::new(program)
-            .arg(&corpus)
-            .arg(format!("-max_total_time={seconds}"))
-            .args([LENGTH_MAX, "-timeout=5", "-print_final_stats=1"])
-            .arg(format!("-artifact_prefix={}/", found.display()))
-            .env("ZABLAB_PARSER", parser),
+    cmd!(sh, "{plain} {parser} --seeds {corpus}").run()?;
+    let found = sh.create_dir(corpus.with_extension("found"))?;
+    cmd!(
+        sh,
+        "{program} {corpus} {LENGTH_MAX} -timeout=5 -print_final_stats=1 -artifact_prefix={found}/"
     )
+    .arg(format!("-max_total_time={seconds}"))
+    .env("ZABLAB_PARSER", parser)
+    .run()?;
+    Ok(())
 }

@@ -6,6 +6,8 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
+use anyhow::{Context, Result, ensure};
+
 use crate::{files, lessons, places};
 
 /// The output folder that `Trunk.toml` names.
@@ -14,13 +16,14 @@ const DEFAULT_OUTPUT: &str = "target/serve";
 /// built by `trunk build`.
 const RELOAD: &str = ".well-known/trunk/ws";
 
-pub(crate) fn run() -> Result<(), String> {
+pub(crate) fn run() -> Result<()> {
     let folder = |name| {
         let folder = env::var_os(name).map(PathBuf::from);
-        folder.ok_or(format!("{name} is not set: only trunk runs this task"))
+        folder.with_context(|| format!("{name} is not set: only trunk runs this task"))
     };
     let (page, output) = (folder("TRUNK_STAGING_DIR")?, folder("TRUNK_DIST_DIR")?);
     lessons::write(&page)?;
+    note_wasm_size(&page)?;
     let default = places::root().join(DEFAULT_OUTPUT).canonicalize();
     if default.is_ok_and(|it| output.canonicalize().is_ok_and(|output| it == output)) {
         copy_unless_served(&page, &places::dist())?;
@@ -28,7 +31,28 @@ pub(crate) fn run() -> Result<(), String> {
     Ok(())
 }
 
-fn copy_unless_served(page: &Path, dist: &Path) -> Result<(), String> {
+/// Writes the size of the wasm into the element that names it, for the progress bar of `static/download.js`.
+fn note_wasm_size(page: &Path) -> Result<()> {
+    let names = files::names(page)?;
+    let wasm = names.iter().find(|name| name.ends_with(".wasm"));
+    let bytes = page
+        .join(wasm.context("trunk built no wasm")?)
+        .metadata()?
+        .len();
+    let index = page.join("index.html");
+    let html = files::read(&index)?;
+    let element = "<meta name=\"zablab-wasm\"";
+    ensure!(
+        html.contains(element),
+        "index.html has no {element}>; see pattern_preload in Trunk.toml"
+    );
+    files::write(
+        &index,
+        html.replace(element, &format!("{element} data-bytes=\"{bytes}\"")),
+    )
+}
+
+fn copy_unless_served(page: &Path, dist: &Path) -> Result<()> {
     if files::read(&page.join("index.html"))?.contains(RELOAD) {
         return Ok(());
     }

@@ -1,13 +1,13 @@
 //! The project's tasks: `cargo xtask serve` shows the page, and `cargo xtask test` tests everything.
 //!
 //! This is a thin sequence of calls to cargo, trunk, npm and apt-get, not a build system. Every step is printed, and is
-//! a command that a person could type. It needs only Markdown and zip libraries, so that it builds in seconds on a bare
+//! a command that a person could type. It needs only a few small libraries, so that it builds in seconds on a bare
 //! machine.
 //!
 //! ```text
 //! places   the paths of the repository, the tools and the build caches
-//! shell    print and run one command, and report its failure
-//! files    read, write and copy files
+//! shell    the shell and the Cargo that the tasks use
+//! files    copy and list folders
 //! tools    wasm target, wasm-bindgen, trunk: the user's own, prebuilt, or built here
 //! packages Debian packages
 //! browser  Chromium, chromedriver, fonts, axe-core: installs them, or prints how to
@@ -16,10 +16,10 @@
 //! lessons  the bundled lessons, as the files that the page fetches
 //! hook     what trunk runs after each build
 //! manual   the README and docs/ as HTML
-//! split    the page's wasm in two files: the first lesson, and the rest
 //! single   the page as one HTML file
 //! publish  packages, binaries and the public site
 //! outside  tests `cargo install` and `npm install` outside of the repository
+//! semver   compares the public Rust interface with the last release
 //! serve    trunk serve
 //! test     the steps of a test run, their order and their times
 //! shot     pictures of the page, and its figures
@@ -42,23 +42,26 @@ mod packages;
 mod page;
 mod places;
 mod publish;
+mod semver;
 mod serve;
 mod shell;
 mod shot;
 mod single;
-mod split;
 mod styles;
 mod test;
 mod tools;
 
 use std::process::ExitCode;
 
+use anyhow::{Result, bail};
+
 const USAGE: &str = "\
 cargo xtask <task>
 
   serve [--no-open] [--port N] [--release]   show the page; installs what is missing
-  test [part...]                             check everything; parts: formatting lints native install oracle wasm page browsers
-  test quick                                 formatting, lints, and native tests without the long random runs
+  test [part...]                             every kind of check; parts: formatting lints native oracle wasm page browsers
+  test all [part...]                         the same with the whole sweeps, and more parts: rustdoc install semver
+  test quick                                 formatting, lints and native tests
   test native|page FILTER                    the tests with FILTER in their name; page tests on a quickly built page
   build                                      leave the release page in dist/
   dist                                       the same, with the page as one HTML file, a zip and an npm package
@@ -78,41 +81,45 @@ cargo xtask <task>
 ";
 
 fn main() -> ExitCode {
+    match run() {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(why) => {
+            eprintln!("error: {why:#}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn run() -> Result<()> {
+    let sh = &shell::in_root()?;
     let args: Vec<String> = std::env::args().skip(1).collect();
     let (task, rest) = match args.split_first() {
         Some((task, rest)) => (task.as_str(), rest),
         None => ("", &args[..]),
     };
-    let result = match task {
-        "serve" => serve::run(rest),
+    match task {
+        "serve" => serve::run(sh, rest),
         "test" => test::run(rest),
-        "build" => page::run(rest),
-        "dist" => publish::dist::run(rest),
-        "pack" => publish::dist::pack(rest),
-        "binary" => publish::binary::run(rest),
+        "build" => page::run(sh, rest),
+        "dist" => publish::dist::run(sh, rest),
+        "pack" => publish::dist::pack(sh, rest),
+        "binary" => publish::binary::run(sh, rest),
         "site" => publish::site::run(rest),
         "tag" => publish::tag(rest),
         "trunk-hook" => hook::run(),
-        "setup" => tools::run(rest),
-        "animation" => animation::run(rest),
+        "setup" => tools::run(sh, rest),
+        "animation" => animation::run(sh, rest),
         "lessons" => lessons::run(rest),
-        "fuzz" => fuzz::run(rest),
-        "judge" => judge::run(rest),
-        "shot" => shot::run("page-shot", rest),
-        "bench-page" => shot::measure("page-bench", rest),
-        "screenshots" => shot::run("page-screenshots", rest),
-        "stills" => shot::run("page-stills", &[&["--build".to_owned()], rest].concat()),
+        "fuzz" => fuzz::run(sh, rest),
+        "judge" => judge::run(sh, rest),
+        "shot" => shot::run(sh, "page-shot", rest),
+        "bench-page" => shot::measure(sh, "page-bench", rest),
+        "screenshots" => shot::run(sh, "page-screenshots", rest),
+        "stills" => test::stills(sh),
         "" | "help" | "--help" | "-h" => {
             print!("{USAGE}");
             Ok(())
         }
-        other => Err(format!("there is no task `{other}`\n\n{USAGE}")),
-    };
-    match result {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            eprintln!("error: {why}");
-            ExitCode::FAILURE
-        }
+        other => bail!("there is no task `{other}`\n\n{USAGE}"),
     }
 }

@@ -4,9 +4,11 @@
 
 use std::path::Path;
 
-use crate::packages::{apt_get, root_on_debian};
+use anyhow::{Result, bail};
+use xshell::Shell;
+
+use crate::packages::{Missing, apt_get, root_on_debian};
 use crate::places;
-use crate::test::Stop;
 
 /// ZooKeeper's jars, a logger for them, a Java runtime, and Python for the scripts that drive the servers.
 const PACKAGES: [&str; 4] = [
@@ -22,12 +24,12 @@ const JARS: [&str; 2] = [
 ];
 
 /// Makes sure that real servers can be started on this machine.
-pub(crate) fn ready() -> Result<(), Stop> {
+pub(crate) fn ready(sh: &Shell) -> Result<()> {
     if is_here() {
         return Ok(());
     }
-    if root_on_debian() {
-        apt_get(&PACKAGES)?;
+    if root_on_debian(sh) {
+        apt_get(sh, &PACKAGES)?;
     }
     if is_here() {
         return Ok(());
@@ -37,7 +39,7 @@ pub(crate) fn ready() -> Result<(), Stop> {
     } else {
         "a JRE, Python 3, and ZK_CLASSPATH=<the jars of a ZooKeeper release>".to_owned()
     };
-    Err(Stop::Missing(format!(
+    bail!(Missing(format!(
         "a real ZooKeeper to compare with. Install it with\n  {how}"
     )))
 }

@@ -5,81 +5,67 @@
 //!   npm install ./zablab-VERSION.tgz       the page, in node_modules/zablab/
 //! ```
 
-use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use crate::packages::{apt_get, root_on_debian};
+use anyhow::{Result, bail};
+use xshell::{Shell, cmd};
+
+use crate::packages::{self, Missing};
 use crate::publish::dist;
-use crate::test::Stop;
 use crate::{files, places, shell};
 
 /// Folders of the repository that hold no source.
 const BUILT: [&str; 4] = [".git", "dist", "node_modules", "target"];
 
 /// An empty folder outside of the repository.
-fn place(name: &str) -> Result<PathBuf, Stop> {
+fn place(name: &str) -> Result<PathBuf> {
     let place = places::cache().join("outside").join(name);
     files::clear(&place)?;
     Ok(place)
 }
 
-/// The path of `git`. If it is missing and this runs as root on Debian, it is installed first.
-pub(crate) fn git() -> Result<PathBuf, Stop> {
-    if places::on_path("git").is_none() && root_on_debian() {
-        apt_get(&["git"])?;
-    }
-    places::on_path("git").ok_or_else(|| Stop::Missing("git, to install from a repository".into()))
-}
-
 /// Copies the working tree into a new git repository, installs the command line from it, and runs a script with it.
-pub(crate) fn command_line(git: &Path) -> Result<(), Stop> {
+pub(crate) fn command_line(sh: &Shell) -> Result<()> {
+    packages::git(sh)?;
     let (source, home) = (place("repository")?, place("home")?);
-    let all = fs::read_dir(places::root()).map_err(|error| error.to_string())?;
-    for entry in all.flatten() {
-        let name = entry.file_name();
-        if !BUILT.iter().any(|built| name == *built) {
-            files::copy(&entry.path(), &source.join(name))?;
+    for name in files::names(&places::root())? {
+        if !BUILT.contains(&name.as_str()) {
+            files::copy(&places::root().join(&name), &source.join(name))?;
         }
     }
-    let git = |args: &[&str]| {
-        let mut git = Command::new(git);
-        git.current_dir(&source).args(args);
-        shell::run(&mut git)
-    };
-    git(&["init", "--quiet"])?;
-    git(&["add", "--all"])?;
-    let who = ["-c", "user.name=test", "-c", "user.email=test@localhost"];
-    git(&[&who[..], &["commit", "--quiet", "--message", "all"]].concat())?;
+    sh.change_dir(&source);
+    cmd!(sh, "git init --quiet").run()?;
+    cmd!(sh, "git add --all").run()?;
+    cmd!(
+        sh,
+        "git -c user.name=test -c user.email=test@localhost commit --quiet --message all"
+    )
+    .run()?;
 
-    let url = format!("file://{}", source.display());
-    let root = home.display().to_string();
-    let args = ["install", "--git", &url, "zablab-core", "--root", &root];
-    let mut install = shell::cargo(&[&args[..], &["--debug"]].concat());
+    sh.change_dir(&home);
     // Build without optimization, which would take minutes longer and test nothing more.
-    install.env("CARGO_PROFILE_DEV_OPT_LEVEL", "0");
-    install.env("CARGO_PROFILE_DEV_DEBUG", "0");
-    install.env("CARGO_INCREMENTAL", "0");
-    install.env("CARGO_TARGET_DIR", dependencies_only()?);
-    shell::run(install.current_dir(&home))?;
-    let script = source.join("static/scenarios/happy-path.md");
-    let mut zablab = Command::new(home.join("bin/zablab"));
-    Ok(shell::run(
-        zablab.current_dir(&home).arg("run").arg(script),
-    )?)
+    shell::cargo(sh, "install --debug zablab-core")
+        .arg("--root")
+        .arg(&home)
+        .arg(format!("--git=file://{}", source.display()))
+        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
+        .env("CARGO_PROFILE_DEV_DEBUG", "0")
+        .env("CARGO_INCREMENTAL", "0")
+        .env("CARGO_TARGET_DIR", dependencies_only()?)
+        .run()?;
+    let zablab = home.join("bin/zablab");
+    Ok(cmd!(sh, "{zablab} run {source}/static/scenarios/happy-path.md").run()?)
 }
 
 /// Prepares a Cargo target folder that keeps the compiled dependencies between runs, but nothing of our own crates. Cargo
 /// would take old builds of our crates to be up to date, and could run the build script of an older commit.
-fn dependencies_only() -> Result<PathBuf, Stop> {
+fn dependencies_only() -> Result<PathBuf> {
     let target = places::cache().join("build/install");
     for folder in [".fingerprint", "build", "deps"] {
-        let entries = fs::read_dir(target.join("debug").join(folder));
-        for entry in entries.into_iter().flatten().flatten() {
-            if entry.file_name().to_string_lossy().contains("zablab") {
-                let path = entry.path();
-                let removed = fs::remove_dir_all(&path).or_else(|_| fs::remove_file(&path));
-                removed.map_err(|error| format!("{}: {error}", path.display()))?;
+        let folder = target.join("debug").join(folder);
+        for name in files::names(&folder).unwrap_or_default() {
+            if name.contains("zablab") {
+                files::remove(&folder.join(name))?;
             }
         }
     }
@@ -87,24 +73,19 @@ fn dependencies_only() -> Result<PathBuf, Stop> {
 }
 
 /// Installs the page as an npm package, and returns the folder that a web server would serve.
-pub(crate) fn page(built: &Path) -> Result<PathBuf, Stop> {
+pub(crate) fn page(sh: &Shell, built: &Path) -> Result<PathBuf> {
     let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
     if places::on_path(npm).is_none() {
-        return Err(Stop::Missing(
-            "npm, to install the page as a package".into(),
-        ));
+        bail!(Missing("npm, to install the page as a package".into(),));
     }
     let home = place("page")?;
     let package = home.join("zablab.tgz");
     dist::npm_package(built, &package)?;
-    let mut npm = Command::new(npm);
-    npm.current_dir(&home).args([
-        "install",
-        "--no-audit",
-        "--no-fund",
-        "--offline",
-        "./zablab.tgz",
-    ]);
-    shell::run(&mut npm)?;
+    sh.change_dir(&home);
+    cmd!(
+        sh,
+        "{npm} install --no-audit --no-fund --offline ./zablab.tgz"
+    )
+    .run()?;
     Ok(home.join("node_modules/zablab"))
 }

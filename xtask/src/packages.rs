@@ -2,27 +2,47 @@
 //!
 //! The callers do so only as root on Debian. Anywhere else they print the command that would install the packages.
 
-use crate::test::Stop;
-use crate::{places, shell};
+use std::{error, fmt};
+
+use anyhow::{Result, ensure};
+use xshell::{Shell, cmd};
+
+use crate::places;
+
+/// The error for a tool that is not installed. Its text says what to install and how.
+#[derive(Debug)]
+pub(crate) struct Missing(pub(crate) String);
+
+impl fmt::Display for Missing {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl error::Error for Missing {}
 
 /// Whether this runs as root on a Linux with `apt-get`, such as Debian in CI or a container. Only then may packages be
 /// installed.
-pub(crate) fn root_on_debian() -> bool {
-    let root = || shell::output(shell::command("id").arg("-u")).as_deref() == Some("0");
+pub(crate) fn root_on_debian(sh: &Shell) -> bool {
+    let root = || cmd!(sh, "id -u").read().is_ok_and(|id| id == "0");
     cfg!(target_os = "linux") && places::on_path("apt-get").is_some() && root()
 }
 
-/// Installs Debian packages.
-pub(crate) fn apt_get(packages: &[&str]) -> Result<(), Stop> {
-    println!("-- Debian packages: {}", packages.join(" "));
+pub(crate) fn apt_get(sh: &Shell, packages: &[&str]) -> Result<()> {
     let quiet = ["-qq", "-o", "Dpkg::Use-Pty=0"];
-    let mut update = shell::command("apt-get");
-    shell::run(update.args(quiet).arg("update"))?;
-    let mut install = shell::command("apt-get");
-    install
-        .args(quiet)
-        .args(["install", "-y", "--no-install-recommends"])
-        .args(packages)
-        .env("DEBIAN_FRONTEND", "noninteractive");
-    Ok(shell::run(&mut install)?)
+    cmd!(sh, "apt-get {quiet...} update").run()?;
+    let install = cmd!(
+        sh,
+        "apt-get {quiet...} install -y --no-install-recommends {packages...}"
+    );
+    Ok(install.env("DEBIAN_FRONTEND", "noninteractive").run()?)
+}
+
+/// Makes sure that git is installed.
+pub(crate) fn git(sh: &Shell) -> Result<()> {
+    if places::on_path("git").is_none() && root_on_debian(sh) {
+        apt_get(sh, &["git"])?;
+    }
+    ensure!(places::on_path("git").is_some(), Missing("git".into()));
+    Ok(())
 }

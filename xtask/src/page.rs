@@ -1,77 +1,66 @@
 //! Builds the release page: one folder, `dist/`, that any web server can serve under any path.
 //!
-//! trunk builds it, with two changes that trunk has no option for:
-//! - the wasm loses its name section (a third of its size), unless `ZABLAB_NAMES` is set;
-//! - the script that starts the page moves from the HTML into a file, so that the page runs under a
-//!   content security policy without inline scripts.
-//!
-//! Its wasm is split in two (see [`split`]), its style sheets are merged (see [`styles`]), and it gets the [`manual`].
+//! trunk builds it. Then the script that starts the page moves from the HTML into a file, so that the page runs under a
+//! content security policy without inline scripts, the style sheets are merged (see [`styles`]), and the page gets the
+//! [`manual`]. The wasm stays as trunk made it.
 
-use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+
+use anyhow::{Context, Result, bail};
+use xshell::{Cmd, Shell};
 
 use crate::tools::Toolbox;
-use crate::{files, manual, places, shell, split, styles};
+use crate::{files, manual, places, styles};
 
 /// `cargo xtask build`.
-pub(crate) fn run(args: &[String]) -> Result<(), String> {
+pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     if let Some(extra) = args.first() {
-        return Err(format!("build takes no argument, found `{extra}`"));
+        bail!("build takes no argument, found `{extra}`");
     }
-    build(&Toolbox::for_release()?)?;
+    build(sh, &Toolbox::for_page(sh)?)?;
     report(&places::dist())
 }
 
 /// Builds `dist/`.
-pub(crate) fn build(tools: &Toolbox) -> Result<(), String> {
-    let mut trunk = tools.trunk(&["build", "--release"])?;
-    if std::env::var_os("ZABLAB_NAMES").is_none() {
-        trunk.env("ZABLAB_REMOVE_NAMES", "1");
-    }
-    split::prepare(&mut trunk)?;
-    run_trunk(&mut trunk, &places::dist())?;
-    split::split(&places::dist(), tools)?;
-    move_start_script(&places::dist())?;
-    styles::gather(&places::dist())?;
-    manual::add(&places::dist())
+pub(crate) fn build(sh: &Shell, tools: &Toolbox) -> Result<()> {
+    build_into(&places::dist(), tools.trunk(sh, &["build", "--release"])?)
 }
 
 /// Builds the development page, reusing the build output of `serve`, and arranges its files like those of the release page.
-/// The wasm is not split. Returns the folder of the page.
-pub(crate) fn build_quickly(tools: &Toolbox) -> Result<PathBuf, String> {
+/// Returns the folder of the page.
+pub(crate) fn build_quickly(sh: &Shell, tools: &Toolbox) -> Result<PathBuf> {
     let folder = places::root().join("target/quick-page");
-    run_trunk(&mut tools.trunk(&["build"])?, &folder)?;
-    move_start_script(&folder)?;
-    styles::gather(&folder)?;
-    manual::add(&folder)?;
+    build_into(&folder, tools.trunk(sh, &["build"])?)?;
     Ok(folder)
 }
 
-/// Runs trunk and copies its output to `folder`. Trunk's own output is kept unmodified, so that a browser test can check
-/// the result of a plain `trunk build` without compiling again.
-fn run_trunk(trunk: &mut Command, folder: &Path) -> Result<(), String> {
+/// Trunk's own output is kept unmodified, so that a browser test can check the result of a plain `trunk build` without
+/// compiling again.
+fn build_into(folder: &Path, trunk: Cmd) -> Result<()> {
     let original = places::root().join("target/trunk-page");
-    shell::run(trunk.arg("--dist").arg(&original))?;
+    trunk.arg("--dist").arg(&original).run()?;
     files::clear(folder)?;
-    files::copy(&original, folder)
+    files::copy(&original, folder)?;
+    move_start_script(folder)?;
+    styles::gather(folder)?;
+    manual::add(folder)
 }
 
 /// Fails unless the folder holds a built page.
-pub(crate) fn expect_in(folder: &Path) -> Result<(), String> {
+pub(crate) fn expect_in(folder: &Path) -> Result<()> {
     match folder.join("index.html").is_file() {
         true => Ok(()),
-        false => Err(format!(
+        false => bail!(
             "{} holds no page; `cargo xtask dist` builds one",
             folder.display()
-        )),
+        ),
     }
 }
 
 /// Adds a `<meta>` element to the page that gives the address of a file beside it. The Help dialog links only to files
 /// announced this way, so it needs no request to find out whether they exist.
-pub(crate) fn announce(folder: &Path, name: &str, address: &str) -> Result<(), String> {
+pub(crate) fn announce(folder: &Path, name: &str, address: &str) -> Result<()> {
     let index = folder.join("index.html");
     let html = files::read(&index)?;
     let meta = format!("<meta name=\"zablab-{name}\" content=\"{address}\">");
@@ -82,19 +71,17 @@ pub(crate) fn announce(folder: &Path, name: &str, address: &str) -> Result<(), S
 }
 
 /// Moves the inline module script of `index.html` into a file of its own.
-fn move_start_script(dist: &Path) -> Result<(), String> {
+fn move_start_script(dist: &Path) -> Result<()> {
     let index = dist.join("index.html");
-    let html =
-        fs::read_to_string(&index).map_err(|error| format!("{}: {error}", index.display()))?;
+    let html = files::read(&index)?;
     let (html, script) = split_start_script(&html)
-        .ok_or("dist/index.html holds no inline module script: has trunk changed?")?;
+        .context("dist/index.html holds no inline module script: has trunk changed?")?;
     let mut hasher = DefaultHasher::new();
     script.hash(&mut hasher);
     let name = format!("start-{:016x}.js", hasher.finish());
     let html = html.replace("{start}", &name);
-    fs::write(dist.join(&name), script)
-        .and_then(|()| fs::write(&index, html))
-        .map_err(|error| format!("cannot write the page: {error}"))
+    files::write(&dist.join(&name), script)?;
+    files::write(&index, html)
 }
 
 /// Returns the page with a placeholder `{start}` for the script's file name, and the script.
@@ -110,19 +97,13 @@ fn split_start_script(html: &str) -> Option<(String, String)> {
 }
 
 /// Prints the files of the built page with their sizes.
-pub(crate) fn report(dist: &Path) -> Result<(), String> {
-    let mut files: Vec<(String, u64)> = fs::read_dir(dist)
-        .map_err(|error| format!("{}: {error}", dist.display()))?
-        .filter_map(Result::ok)
-        .filter_map(|entry| {
-            let size = entry.metadata().ok().filter(|data| data.is_file())?.len();
-            Some((entry.file_name().to_string_lossy().into_owned(), size))
-        })
-        .collect();
-    files.sort();
+pub(crate) fn report(dist: &Path) -> Result<()> {
     println!("{}", dist.display());
-    for (name, size) in files {
-        println!("{size:>10}  {name}");
+    for name in files::names(dist)? {
+        let metadata = dist.join(&name).metadata()?;
+        if metadata.is_file() {
+            println!("{:>10}  {name}", metadata.len());
+        }
     }
     Ok(())
 }

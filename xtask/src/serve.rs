@@ -1,6 +1,10 @@
 //! `cargo xtask serve`: the page on this machine, rebuilt when a file changes.
 
 use std::env;
+use std::process::Command;
+
+use anyhow::{Result, bail};
+use xshell::Shell;
 
 use crate::places;
 use crate::tools::Toolbox;
@@ -8,9 +12,9 @@ use crate::tools::Toolbox;
 /// Installs missing tools, then hands over to `trunk serve`.
 ///
 /// The page opens in a browser, unless `--no-open` is given or the machine has no display. All other arguments go to trunk.
-pub(crate) fn run(args: &[String]) -> Result<(), String> {
-    let tools = Toolbox::for_serving()?;
-    let mut trunk = tools.trunk(&["serve"])?;
+pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
+    let tools = Toolbox::for_page(sh)?;
+    let mut trunk = Command::from(tools.trunk(sh, &["serve"])?);
     let wants_open = !args.iter().any(|arg| arg == "--no-open" || arg == "--open");
     trunk.args(args.iter().filter(|arg| *arg != "--no-open"));
     if wants_open && has_a_screen() {
@@ -44,14 +48,15 @@ fn has_a_screen() -> bool {
 
 /// Replaces this process with trunk, so that signals reach it directly.
 #[cfg(unix)]
-fn hand_over(command: &mut std::process::Command) -> Result<(), String> {
+fn hand_over(command: &mut Command) -> Result<()> {
     use std::os::unix::process::CommandExt;
-    Err(format!("trunk does not start: {}", command.exec()))
+    bail!("trunk does not start: {}", command.exec())
 }
 
 #[cfg(not(unix))]
-fn hand_over(command: &mut std::process::Command) -> Result<(), String> {
-    crate::shell::run(command)
+fn hand_over(command: &mut Command) -> Result<()> {
+    anyhow::ensure!(command.status()?.success(), "trunk failed");
+    Ok(())
 }
 
 #[cfg(test)]

@@ -4,48 +4,41 @@
 
 use std::env;
 
+use anyhow::Result;
+use xshell::Shell;
+
 use crate::tools::Toolbox;
 use crate::{browser, page, places, shell};
 
 /// Runs the program `bin` of the test crate. The page is built first if `--build` is given, or if `dist/` holds none and
 /// neither `--url` nor `--help` is given.
-pub(crate) fn run(bin: &str, args: &[String]) -> Result<(), String> {
-    start(bin, "test", args)
+pub(crate) fn run(sh: &Shell, bin: &str, args: &[String]) -> Result<()> {
+    start(sh, bin, "test", args)
 }
 
 /// Like `run`, but builds the program with full optimization, because it compares the native simulator's speed with the
 /// page's.
-pub(crate) fn measure(bin: &str, args: &[String]) -> Result<(), String> {
-    start(bin, "measure", args)
+pub(crate) fn measure(sh: &Shell, bin: &str, args: &[String]) -> Result<()> {
+    start(sh, bin, "measure", args)
 }
 
-fn start(bin: &str, profile: &str, args: &[String]) -> Result<(), String> {
+fn start(sh: &Shell, bin: &str, profile: &str, args: &[String]) -> Result<()> {
     let build = args.iter().any(|arg| arg == "--build");
     let elsewhere = args.iter().any(|arg| arg == "--url" || arg == "--help");
     if build || !elsewhere && !places::dist().join("index.html").is_file() {
-        page::build(&Toolbox::for_release()?)?;
+        page::build(sh, &Toolbox::for_page(sh)?)?;
     }
-    let mut cargo = shell::command(shell::cargo_program());
-    cargo
-        .args([
-            "run",
-            "--quiet",
-            "--profile",
-            profile,
-            "-p",
-            "zablab-tests",
-            "--features",
-            "page,tools",
-            "--bin",
-        ])
-        .args([bin, "--"])
+    // The arguments may name files relative to the user's folder.
+    sh.change_dir(env::current_dir()?);
+    shell::cargo(sh, "run --quiet --package=zablab-tests --features=tools")
+        .args(["--profile", profile, "--bin", bin, "--"])
         .args(args.iter().filter(|arg| *arg != "--build"))
-        .current_dir(env::current_dir().unwrap_or_else(|_| places::root()))
         .env("RUST_BACKTRACE", "0")
         .envs(browser::axe_if_here().map(|axe| ("ZABLAB_AXE", axe)))
         .env(
             "ZABLAB_DIST",
             env::var_os("ZABLAB_DIST").unwrap_or_else(|| places::dist().into()),
-        );
-    shell::run(&mut cargo)
+        )
+        .run()?;
+    Ok(())
 }

@@ -7,12 +7,14 @@ use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 use std::sync::mpsc::{self, Sender};
 use std::thread;
 use std::time::Duration;
 
-use crate::{browser, files, page, places, shell};
+use anyhow::{Context, Result, anyhow};
+
+use crate::{browser, files, page, places};
 
 const PATIENCE: Duration = Duration::from_secs(120);
 const SAVE: &str = "<script type=\"module\">
@@ -22,19 +24,18 @@ const SAVE: &str = "<script type=\"module\">
 </script></body>";
 
 /// The saved file, or the page's error message.
-type Saved = Result<Vec<u8>, String>;
+type Saved = Result<Vec<u8>>;
 
-pub(crate) fn chromium() -> Result<PathBuf, String> {
+pub(crate) fn chromium() -> Result<PathBuf> {
     let why = "the single HTML file needs Chromium or Chrome; `cargo xtask build` makes the page without it";
-    browser::program().ok_or_else(|| why.to_owned())
+    browser::program().context(why)
 }
 
 /// Writes `zablab.html` into the folder of a built page, whose Help then offers it.
-pub(crate) fn save(dist: &Path) -> Result<(), String> {
+pub(crate) fn save(dist: &Path) -> Result<()> {
     let chromium = chromium()?;
-    let no_port = |error| format!("no port for the page: {error}");
-    let listener = TcpListener::bind("127.0.0.1:0").map_err(no_port)?;
-    let address = listener.local_addr().map_err(no_port)?;
+    let listener = TcpListener::bind("127.0.0.1:0").context("no port for the page")?;
+    let address = listener.local_addr()?;
     let (sender, receiver) = mpsc::channel();
     let folder = dist.to_owned();
     thread::spawn(move || serve(&listener, &folder, &sender));
@@ -42,7 +43,7 @@ pub(crate) fn save(dist: &Path) -> Result<(), String> {
     let profile = places::root().join("target/chromium-profile");
     // Settings stored by an earlier run could change the static preview that the saved file shows while it loads.
     let _ = fs::remove_dir_all(&profile);
-    let mut window = shell::command(&chromium)
+    let mut window = Command::new(&chromium)
         .args(browser::HEADLESS)
         .args(["--window-size=1440,1000", "--force-prefers-reduced-motion"])
         .arg(format!("--user-data-dir={}", profile.display()))
@@ -50,12 +51,12 @@ pub(crate) fn save(dist: &Path) -> Result<(), String> {
         .stdout(Stdio::null())
         .stderr(Stdio::null())
         .spawn()
-        .map_err(|error| format!("{}: {error}", chromium.display()))?;
+        .with_context(|| format!("cannot start {}", chromium.display()))?;
     let saved = receiver.recv_timeout(PATIENCE);
     // `kill` and `wait` fail only if the browser has already exited.
     let _ = window.kill();
     let _ = window.wait();
-    let saved = saved.map_err(|_| format!("the page did not save itself in {PATIENCE:?}"))?;
+    let saved = saved.with_context(|| format!("the page did not save itself in {PATIENCE:?}"))?;
     files::write(&dist.join("zablab.html"), saved?)?;
     page::announce(dist, "download", "./zablab.html")
 }
@@ -88,7 +89,7 @@ fn answer(mut stream: &TcpStream, folder: &Path, saved: &Sender<Saved>) -> io::R
         }
         result @ ("saved" | "failed") => {
             let why = || {
-                format!(
+                anyhow!(
                     "the page cannot save itself: {}",
                     String::from_utf8_lossy(&body)
                 )

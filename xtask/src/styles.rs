@@ -3,33 +3,32 @@
 //! The sources are many small files, one for each part of the page. A single file without comments and spaces needs one
 //! request and compresses better.
 
-use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
+
+use anyhow::{Context, Result};
+
+use crate::files;
 
 /// The start of a link to a style sheet.
 const OPEN: &str = "<link rel=\"stylesheet\" href=\"./";
 
 /// Puts the style sheets that `index.html` links into one file, in their order.
-pub(crate) fn gather(dist: &Path) -> Result<(), String> {
+pub(crate) fn gather(dist: &Path) -> Result<()> {
     let index = dist.join("index.html");
-    let read = |path: &Path| {
-        fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
-    };
-    let (html, names) = split_links(&read(&index)?)
-        .ok_or("dist/index.html links no style sheet: has trunk changed?")?;
+    let (html, names) = split_links(&files::read(&index)?)
+        .context("dist/index.html links no style sheet: has trunk changed?")?;
     let mut all = String::new();
     for name in &names {
         let file = dist.join(name);
-        all += &squeezed(&read(&file)?);
-        fs::remove_file(&file).map_err(|error| format!("{}: {error}", file.display()))?;
+        all += &squeezed(&files::read(&file)?);
+        files::remove(&file)?;
     }
     let mut hasher = DefaultHasher::new();
     all.hash(&mut hasher);
     let name = format!("style-{:016x}.css", hasher.finish());
-    fs::write(dist.join(&name), all)
-        .and_then(|()| fs::write(&index, html.replace("{style}", &name)))
-        .map_err(|error| format!("cannot write the page: {error}"))
+    files::write(&dist.join(&name), all)?;
+    files::write(&index, html.replace("{style}", &name))
 }
 
 /// Replaces the page's style sheet links by one link to the placeholder `{style}`. Returns the new HTML and the names of

@@ -1,6 +1,8 @@
 //! Generates the list of the lessons in `static/scenarios` for the Cargo feature `embedded`. Without that feature the build does
 //! not depend on the lesson files, so editing a lesson does not rebuild the page.
 
+#![allow(clippy::disallowed_methods, reason = "a build script reads files")]
+
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 

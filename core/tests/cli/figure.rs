@@ -5,8 +5,8 @@ use std::fs;
 use std::process::Command;
 
 use zablab_core::base::Lang;
-use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::lab::{Action, Direction, HandoutPart, Lab};
+use zablab_tests::{Extent, sweep};
 
 use crate::program::program;
 
@@ -121,10 +121,14 @@ fn bad_input_is_named_and_nothing_is_written() {
     }
 }
 
-#[test]
-fn no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_explanation() {
-    let asking = SCENARIOS.iter().filter(|it| it.has_questions());
-    for id in asking.step_by(5).map(|it| it.id) {
+sweep!(no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_explanation);
+fn no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_explanation(
+    extent: Extent,
+) {
+    let asking = extent
+        .lessons()
+        .filter(|it| Lab::open_story(Some(it.id)).story_view().questions > 0);
+    for id in asking.map(|it| it.id) {
         let mut lab = Lab::open_story(Some(id));
         let handout = lab.handout();
         assert_eq!(handout.len(), lab.story_view().chapters.len(), "{id}");

@@ -1,6 +1,12 @@
 //! Runs the program `zablab` as a user does. These tests are in this package because Cargo gives the path of a program
 //! only to the tests of its own package.
 
+#![allow(
+    clippy::disallowed_methods,
+    clippy::disallowed_types,
+    reason = "only the engine is deterministic"
+)]
+
 mod arguments;
 mod backup;
 mod datadirs;

@@ -14,8 +14,9 @@ use zablab_core::lab::task::{Attempt, Judge};
 use zablab_core::lab::{Lab, Question};
 use zablab_core::scenario::{Action, parse};
 use zablab_tests::released::Release;
+use zablab_tests::{Extent, sweep};
 
-use crate::{bundled_id, go, is_sampled};
+use crate::{bundled_id, go, is_played};
 
 /// The first release that had these kinds of files.
 const RELEASE: &str = "c084987e";
@@ -60,19 +61,13 @@ fn practice_links_give_the_same_run_and_right_answer() {
     );
 }
 
-#[test]
-fn sampled_hand_ins_get_the_same_grades() {
+sweep!(hand_ins_get_the_same_grades);
+fn hand_ins_get_the_same_grades(extent: Extent) {
     each_entry(
         "grades.json",
-        |it| is_sampled(it) || it.starts_with("links/"),
+        |it| is_played(extent, it) || it.starts_with("links/"),
         grade,
     );
-}
-
-#[test]
-#[ignore = "long sweep"]
-fn hand_ins_get_the_same_grades() {
-    each_entry("grades.json", |_| true, grade);
 }
 
 #[test]
@@ -132,7 +127,7 @@ pub fn read(release: &Release, path: &str) -> Result<Lesson, String> {
 /// Checks the wanted entries of a JSON object in the archives.
 fn each_entry(
     file: &str,
-    is_wanted: fn(&str) -> bool,
+    is_wanted: impl Fn(&str) -> bool,
     check: fn(&Release, &str, &Value) -> Result<(), String>,
 ) {
     for release in Release::since(RELEASE) {

@@ -3,6 +3,12 @@
 //! The files come from the archives in `tests/released/`, whose README says what to do when a test here fails. No
 //! digest or step number is compared, because a corrected engine may change those.
 
+#![allow(
+    clippy::disallowed_methods,
+    clippy::disallowed_types,
+    reason = "only the engine is deterministic"
+)]
+
 mod deprecated;
 mod lessons;
 mod names;
@@ -29,8 +35,9 @@ use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Action, Anchor, Card, Lab, NoticeKind, Search, Shared};
 use zablab_core::scenario::{Options, Program, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
+use zablab_tests::{Extent, sweep};
 
-/// The lessons and folders that the quick tests play. `draws` is among them because it notices any change of random numbers.
+/// The lessons and folders of the sample. `draws` is among them because it notices any change of random numbers.
 const SAMPLE: [&str; 11] = [
     "draws",
     "election",
@@ -45,8 +52,8 @@ const SAMPLE: [&str; 11] = [
     "two-lists",
 ];
 
-fn is_sampled(path: &str) -> bool {
-    path.split(['/', '.']).any(|it| SAMPLE.contains(&it))
+fn is_played(extent: Extent, path: &str) -> bool {
+    extent == Extent::Whole || path.split(['/', '.']).any(|it| SAMPLE.contains(&it))
 }
 
 /// The id of the bundled lesson that a path in an archive belongs to.
@@ -68,7 +75,7 @@ impl AsRef<str> for Script {
     }
 }
 
-fn scripts(release: &Release, is_wanted: fn(&str) -> bool) -> Vec<Script> {
+fn scripts(release: &Release, extent: Extent) -> Vec<Script> {
     let script = |line: &String| {
         let mut words = line.split(' ').map(str::to_owned);
         let path = words.next().expect("a line is not empty");
@@ -77,7 +84,7 @@ fn scripts(release: &Release, is_wanted: fn(&str) -> bool) -> Vec<Script> {
     };
     let lines = release.lines("scripts.txt");
     let all = lines.iter().map(script);
-    all.filter(|it| is_wanted(&it.path)).collect()
+    all.filter(|it| is_played(extent, &it.path)).collect()
 }
 
 #[test]
@@ -93,20 +100,10 @@ fn nobody_has_edited_an_archive_or_a_program() {
     }
 }
 
-#[test]
-fn sampled_scripts_meet_their_expectations_and_reach_their_named_moments() {
-    play_scripts(is_sampled);
-}
-
-#[test]
-#[ignore = "long sweep"]
-fn scripts_meet_their_expectations_and_reach_their_named_moments() {
-    play_scripts(|_| true);
-}
-
-fn play_scripts(is_wanted: fn(&str) -> bool) {
+sweep!(scripts_meet_their_expectations_and_reach_their_named_moments);
+fn scripts_meet_their_expectations_and_reach_their_named_moments(extent: Extent) {
     for release in Release::all() {
-        release.assert_each(&scripts(&release, is_wanted), |script| {
+        release.assert_each(&scripts(&release, extent), |script| {
             let (program, text) = if script.path.ends_with(".md") {
                 // Only the program has the lesson's `zab check` block, which names the guarantees that are meant to break.
                 let lesson = lessons::read(&release, &script.path)?;
@@ -125,23 +122,13 @@ fn play_scripts(is_wanted: fn(&str) -> bool) {
     }
 }
 
-#[test]
-fn sampled_built_in_scenarios_keep_their_ids_and_chapters() {
-    open_chapters(is_sampled);
-}
-
-#[test]
-#[ignore = "long sweep"]
-fn built_in_scenarios_keep_their_ids_and_chapters() {
-    open_chapters(|_| true);
-}
-
+sweep!(built_in_scenarios_keep_their_ids_and_chapters);
 /// A published address such as `?s=ID#at=beat:NAME` opens the current bundled lesson with that id, so that lesson must keep its id
 /// and the names of its moments.
-fn open_chapters(is_wanted: fn(&str) -> bool) {
+fn built_in_scenarios_keep_their_ids_and_chapters(extent: Extent) {
     for release in Release::all() {
         let mut addresses = Vec::new();
-        for Script { path, moments } in scripts(&release, is_wanted) {
+        for Script { path, moments } in scripts(&release, extent) {
             let Some(id) = bundled_id(&path) else {
                 continue;
             };

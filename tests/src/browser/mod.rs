@@ -18,7 +18,7 @@ mod view;
 pub use driver::Browser;
 pub use other::OtherBrowser;
 pub use page::Page;
-pub use site::{POLICY, Site};
+pub use site::{Gate, POLICY, Site};
 pub use view::View;
 
 /// Runs `test` on the built page, in a fresh tab. If there is no built page, prints a warning and skips the test.

@@ -27,10 +27,6 @@ const AXE: &str = "axe.run(document, {
 }).then(result => result.violations.map(v =>
     `${v.id} (${v.impact}): ${v.help}: ${v.nodes.map(n => n.target.join(' ')).join(', ')}`))";
 
-const HELD_PRESS_IS_DONE: &str =
-    "(loads => loads && new Promise(done => new MutationObserver(() => loads.isConnected || done())
-    .observe(document.body, { childList: true })))(document.querySelector('[data-kind=loading]'))";
-
 /// The page in a window.
 #[derive(Clone, Debug)]
 pub struct Page {
@@ -222,9 +218,6 @@ impl Page {
             .unwrap_or_else(|error| panic!("{css}: {error}"));
         let clicked = element.click().await;
         clicked.unwrap_or_else(|error| panic!("click {css}: {error}"));
-        // The release build loads part of its code later, from a second wasm file, and delays clicks that need this code.
-        // Wait until a delayed click has taken effect.
-        let _ = self.evaluate(HELD_PRESS_IS_DONE).await;
     }
 
     /// Clicks the element with this `data-kind` and `data-id`, for example `press("transport", "play")`.

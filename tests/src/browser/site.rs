@@ -9,6 +9,7 @@ use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::thread;
 
@@ -60,7 +61,7 @@ impl Site {
             dist.display()
         );
         static BUILT: OnceLock<Site> = OnceLock::new();
-        let offer = || Self::offer(&dist, POLICY, CACHED, Packed::default());
+        let offer = || Self::offer(&dist, POLICY, CACHED, Packed::default(), None);
         Some(BUILT.get_or_init(offer).clone())
     }
 
@@ -71,7 +72,7 @@ impl Site {
     /// If no local port can be bound.
     #[must_use]
     pub fn new(folder: &Path) -> Self {
-        Self::offer(folder, POLICY, NOT_CACHED, Packed::default())
+        Self::offer(folder, POLICY, NOT_CACHED, Packed::default(), None)
     }
 
     /// Serves `folder` with gzip compression, as most web servers do.
@@ -83,7 +84,7 @@ impl Site {
     pub fn packed(folder: &Path) -> Self {
         let mut packed = Packed::new();
         pack(folder, &mut packed);
-        Self::offer(folder, OWN_FILES, NOT_CACHED, packed)
+        Self::offer(folder, OWN_FILES, NOT_CACHED, packed, None)
     }
 
     /// Serves `folder` without restrictions on its content, as a learning platform does.
@@ -93,18 +94,52 @@ impl Site {
     /// If no local port can be bound.
     #[must_use]
     pub fn lenient(folder: &Path) -> Self {
-        Self::offer(folder, "frame-ancestors *", NOT_CACHED, Packed::default())
+        Self::offer(
+            folder,
+            "frame-ancestors *",
+            NOT_CACHED,
+            Packed::default(),
+            None,
+        )
     }
 
-    fn offer(folder: &Path, policy: &str, caching: &str, packed: Packed) -> Self {
+    /// Like [`Self::new`], but each download of the wasm stops halfway until the gate is opened.
+    #[must_use]
+    pub fn gated(folder: &Path) -> (Self, Arc<Gate>) {
+        let gate = Arc::<Gate>::default();
+        let site = Self::offer(
+            folder,
+            POLICY,
+            NOT_CACHED,
+            Packed::default(),
+            Some(Arc::clone(&gate)),
+        );
+        (site, gate)
+    }
+
+    fn offer(
+        folder: &Path,
+        policy: &str,
+        caching: &str,
+        packed: Packed,
+        gate: Option<Arc<Gate>>,
+    ) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port on this machine");
         let port = listener.local_addr().expect("a bound port").port();
         let headers = format!("Content-Security-Policy: {policy}\r\nCache-Control: {caching}\r\n");
-        let offered = Arc::new((folder.to_path_buf(), packed, headers));
+        let offered = Arc::new((folder.to_path_buf(), packed, headers, gate));
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let offered = Arc::clone(&offered);
-                thread::spawn(move || answer(stream, &offered.0, &offered.1, &offered.2));
+                thread::spawn(move || {
+                    answer(
+                        stream,
+                        &offered.0,
+                        &offered.1,
+                        &offered.2,
+                        offered.3.as_deref(),
+                    )
+                });
             }
         });
         Self { port }
@@ -120,6 +155,24 @@ impl Site {
     #[must_use]
     pub fn page(&self) -> String {
         self.origin() + MOUNT
+    }
+}
+
+/// Holds back and counts the downloads of the wasm, so that a test can look at the page while it loads.
+#[derive(Debug, Default)]
+pub struct Gate {
+    opened: OnceLock<()>,
+    downloads: AtomicUsize,
+}
+
+impl Gate {
+    pub fn open(&self) {
+        self.opened.get_or_init(|| ());
+    }
+
+    /// How many downloads have begun.
+    pub fn downloads(&self) -> usize {
+        self.downloads.load(Ordering::Relaxed)
     }
 }
 
@@ -140,7 +193,13 @@ fn pack(path: &Path, packed: &mut Packed) -> Option<()> {
 }
 
 /// Answers one request and closes the connection. It is not an error if the browser disconnects early.
-fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, headers: &str) -> Option<()> {
+fn answer(
+    mut stream: TcpStream,
+    folder: &Path,
+    packed: &Packed,
+    headers: &str,
+    gate: Option<&Gate>,
+) -> Option<()> {
     let mut lines = BufReader::new(stream.try_clone().ok()?).lines();
     let request = lines.next()?.ok()?;
     for line in lines {
@@ -163,7 +222,16 @@ fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, headers: &str) 
         body.len()
     );
     stream.write_all(head.as_bytes()).ok()?;
-    stream.write_all(&body).ok()
+    let (first, second) = body.split_at(body.len() / 2);
+    let gate = gate.filter(|_| kind == "application/wasm");
+    if let Some(gate) = gate {
+        gate.downloads.fetch_add(1, Ordering::Relaxed);
+    }
+    stream.write_all(first).ok()?;
+    if let Some(gate) = gate {
+        gate.opened.wait();
+    }
+    stream.write_all(second).ok()
 }
 
 /// Maps the path of a request to a content type and a file.

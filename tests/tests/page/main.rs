@@ -7,9 +7,18 @@ mod learning;
 mod released;
 mod teaching;
 
+use std::path::PathBuf;
+
 use serde_json::Value;
 use zablab_core::scenario::{Action, parse};
 use zablab_tests::browser::{Browser, Page, Site, View};
+
+/// The folder of the page under test.
+fn dist() -> PathBuf {
+    std::env::var_os("ZABLAB_DIST")
+        .expect("there is a built page")
+        .into()
+}
 
 /// The names of a script's chapters, including those that come after a question.
 fn chapters(script: &str) -> Vec<String> {

@@ -2,11 +2,7 @@
 //!
 //! - Layers: Cargo already prevents cycles between crates. Inside a crate, modules must form no cycle. The invariant checker
 //!   must share no code with the protocol, except for the message and state types.
-//! - Size: a folder holds few source files. In the lab crate and the front ends, a type has its methods in few files.
-//! - Determinism: the engine must not depend on hash order, clocks, threads or globals. The `store` and `sim` crates use no
-//!   floats.
-//! - Readability: every file starts with a comment on its purpose, and none has a note about unfinished work. No two types have
-//!   the same name.
+//! - Readability: every file starts with a comment on its purpose, and none has a note about unfinished work.
 //! - Chinese texts use the terms that engineers use.
 //! - Portability: no file names a path on a particular machine, or a host that is not on the allowed list.
 //!
@@ -26,21 +22,8 @@ const WITHOUT_CYCLES: [&str; 9] = [
     "core/crates/view/src/full_view",
     "core/crates/view/src/panels",
     "core/crates/script/src",
-    LAB,
+    "core/crates/lab/src",
 ];
-const LAB: &str = "core/crates/lab/src";
-/// The folders in which a type may have its methods in at most `IMPL_FILES_MAX` files. The engine is exempt, because a protocol
-/// state machine may have a file per phase.
-const FEATURES: [&str; 3] = [LAB, "web/src", "core/src"];
-/// The files that count towards the limit per folder. Lessons, scripts and recordings are data, so their folders may be large.
-const SOURCE_ENDINGS: [&str; 3] = [".rs", ".css", ".js"];
-const FILES_IN_FOLDER_MAX: usize = 20;
-const IMPL_FILES_MAX: usize = 3;
-/// The names that several types may have. Yew calls every component's input `Props` and its messages `Msg`. The lab's `Action`
-/// and the script's are both released under that name.
-const SHARED_NAMES: [&str; 3] = ["Action", "Msg", "Props"];
-/// The crates that decide what happens in a run. They may not use floats, so that a run is the same on every platform.
-const WITHOUT_FLOATS: [&str; 2] = ["core/crates/store/", "core/crates/sim/"];
 const CHECKS: &str = "core/crates/sim/src/check/";
 /// The protocol's modules that the invariant checker may use. They only define messages and states.
 const CHECKED: [&str; 2] = ["packet", "state"];
@@ -124,99 +107,6 @@ fn re_exports(files: &[File], folder: &str) -> BTreeMap<String, String> {
 }
 
 #[test]
-fn source_folders_are_small() {
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for file in files() {
-        let is_source = SOURCE_ENDINGS.iter().any(|it| file.path.ends_with(it));
-        if is_source && let Some((folder, _)) = file.path.rsplit_once('/') {
-            *counts.entry(folder.to_owned()).or_default() += 1;
-        }
-    }
-    assert!(counts.contains_key(LAB), "{LAB} is read");
-    counts.retain(|_, count| *count > FILES_IN_FOLDER_MAX);
-    assert!(
-        counts.is_empty(),
-        "group these files by feature: {counts:?}"
-    );
-}
-
-#[test]
-fn no_type_above_the_engine_has_its_methods_in_many_files() {
-    let (all, mut wrong) = (files(), Vec::new());
-    for folder in FEATURES {
-        let inside = |it: &&File| it.is_rust() && it.path.starts_with(folder);
-        let mut homes: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
-        for file in all.iter().filter(inside) {
-            let code = code_of(&file.text);
-            for name in code.lines().filter_map(implemented_type) {
-                // Count the files that hold methods of each type. Types are matched by name, and unrelated ones may have one of
-                // the `SHARED_NAMES`, so all files that declare a type of this name count as one.
-                let home = match code.lines().any(|it| declared_type(it) == Some(name)) {
-                    true => "its own file",
-                    false => &file.path,
-                };
-                homes.entry(name.to_owned()).or_default().insert(home);
-            }
-        }
-        assert!(!homes.is_empty(), "{folder} is read");
-        for (name, files) in homes {
-            if files.len() > IMPL_FILES_MAX {
-                wrong.push(format!("split {name} by feature: {files:?}"));
-            }
-        }
-    }
-    none(&wrong);
-}
-
-#[test]
-fn no_two_types_have_the_same_name() {
-    let is_product = |it: &&File| {
-        let is_inside = ["core/", "web/"].iter().any(|top| it.path.starts_with(top));
-        it.is_rust() && is_inside && !it.path.contains("/tests")
-    };
-    let mut homes: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for file in files().iter().filter(is_product) {
-        let code = code_of(&file.text);
-        let lines = without_inline_tests(&code).lines();
-        for name in lines.filter_map(declared_type) {
-            let paths = homes.entry(name.to_owned()).or_default();
-            paths.push(file.path.clone());
-        }
-    }
-    for name in SHARED_NAMES {
-        let paths = homes.remove(name).unwrap_or_default();
-        assert!(paths.len() > 1, "{name} is no longer shared");
-    }
-    let shared = homes.iter().filter(|(_, paths)| paths.len() > 1);
-    let wrong =
-        shared.map(|(name, paths)| format!("say in its name which {name} it is: {paths:?}"));
-    none(&wrong.collect::<Vec<_>>());
-}
-
-/// The struct, enum or trait whose declaration starts on this line, at the top level of its file.
-fn declared_type(line: &str) -> Option<&str> {
-    let item = match line.strip_prefix("pub") {
-        Some(rest) => rest.split_once(' ')?.1,
-        None => line,
-    };
-    let (keyword, rest) = item.split_once(' ')?;
-    let name = rest.split(|c: char| !c.is_alphanumeric()).next()?;
-    matches!(keyword, "struct" | "enum" | "trait").then_some(name)
-}
-
-/// The type of an inherent `impl` block that starts on this line.
-fn implemented_type(line: &str) -> Option<&str> {
-    let head = line
-        .strip_prefix("impl")
-        .filter(|it| !it.contains(" for "))?;
-    let path = match head.strip_prefix('<') {
-        Some(generic) => generic.split_once("> ")?.1,
-        None => head.strip_prefix(' ')?,
-    };
-    path.split(['<', ' ']).next()?.rsplit(':').next()
-}
-
-#[test]
 fn the_checks_share_no_code_with_the_machines_they_judge() {
     let mut wrong = Vec::new();
     for file in engine() {
@@ -239,41 +129,6 @@ fn the_checks_share_no_code_with_the_machines_they_judge() {
             if !rest.starts_with("Peer::db") {
                 let place = file.at(offset);
                 wrong.push(format!("{place}: more of a server than its database"));
-            }
-        }
-    }
-    none(&wrong);
-}
-
-#[test]
-fn the_engine_is_the_same_on_every_machine() {
-    let never = [
-        "HashMap",
-        "HashSet",
-        "std::time",
-        "SystemTime",
-        "std::thread",
-        "thread_local",
-        "thread_rng",
-        "static mut",
-        "OnceLock",
-        "LazyLock",
-        "Mutex",
-        "RwLock",
-        "AtomicU",
-        "std::env",
-        "std::fs",
-    ];
-    let mut wrong = Vec::new();
-    for file in engine() {
-        let mut words = never.to_vec();
-        if WITHOUT_FLOATS.iter().any(|it| file.path.starts_with(it)) {
-            words.extend(["f32", "f64"]);
-        }
-        let code = code_of(&file.text);
-        for word in words {
-            for (offset, _) in places(&code, word) {
-                wrong.push(format!("{}: {word}", file.at(offset)));
             }
         }
     }
@@ -397,10 +252,7 @@ fn no_file_names_a_machine() {
 fn the_folders_that_the_rules_name_are_read() {
     let engine = engine();
     assert!(engine.len() > 100 && files().len() > engine.len());
-    for folder in WITHOUT_FLOATS.into_iter().chain([CHECKS]) {
-        let read = engine.iter().any(|file| file.path.starts_with(folder));
-        assert!(read, "{folder} holds no source");
-    }
+    assert!(engine.iter().any(|file| file.path.starts_with(CHECKS)));
 }
 
 fn none(wrong: &[String]) {

@@ -166,8 +166,7 @@ impl RecoveryLink {
             .built_from
             .get()
             .is_none_or(|(edition, ..)| edition != now.0);
-        // Keep the old link while playback is paused between two chapters. A lesson resumes at a chapter anyway, and
-        // building a link to any other position would force the page to load its second wasm file.
+        // Keep the old link while playback is paused between two chapters, because a lesson resumes at a chapter anyway.
         let is_between_chapters = place.ui.view() == "story" && !story.own && !story.here;
         let has_paused =
             self.built_from.get() != Some(now) && !lab.is_playing() && !is_between_chapters;

@@ -6,7 +6,7 @@ use web_sys::History;
 
 use crate::browser::host;
 
-/// The suffix of an entry's state if the entry shows the lesson list. `static/rest.js` checks for it too.
+/// The suffix of an entry's state if the entry shows the lesson list.
 const LIST: &str = " list";
 
 /// The state that the page stores in a history entry.

@@ -1,5 +1,5 @@
-//! Adds style sheets to the document on demand. Such a sheet is compiled into the code that uses it, so that it is not part
-//! of the initial download.
+//! Adds style sheets to the document on demand. Such a sheet is compiled into the code that uses it, so that the loading
+//! screen does not wait for it.
 
 use std::cell::RefCell;
 

@@ -49,20 +49,20 @@ pub(crate) fn rules() -> String {
 
 /// Fetches the JavaScript glue code that connects the wasm to the browser.
 pub(crate) async fn code() -> Result<String, CopyError> {
-    text(&first("link[rel=modulepreload]")?, "script").await
+    text(&first("link[rel=modulepreload]", "href")?, "script").await
 }
 
-/// The main wasm module, and the second module if the build split the code in two.
-pub(crate) async fn wasm() -> Result<(Uint8Array, Option<Uint8Array>), CopyError> {
-    let first = module(&first("link[rel=preload][as=fetch]")?).await?;
-    match addresses("meta[name=zablab-rest]", "content")?.first() {
-        Some(rest) => Ok((first, Some(module(rest).await?))),
-        None => Ok((first, None)),
+/// Fetches the wasm. Servers send it with all kinds of media types, so its bytes are validated instead.
+pub(crate) async fn wasm() -> Result<Uint8Array, CopyError> {
+    let address = first("meta[name=zablab-wasm]", "content")?;
+    match fetched(&address).await {
+        Some((_, bytes)) if WebAssembly::validate(&bytes)? => Ok(bytes),
+        _ => Err(missing(&address)),
     }
 }
 
-fn first(css: &str) -> Result<String, CopyError> {
-    let first = addresses(css, "href")?.into_iter().next();
+fn first(css: &str, attribute: &str) -> Result<String, CopyError> {
+    let first = addresses(css, attribute)?.into_iter().next();
     first.ok_or_else(|| missing(css))
 }
 
@@ -95,14 +95,6 @@ async fn text(address: &str, kind: &str) -> Result<String, CopyError> {
         .next();
     let good = media_type.contains(kind) && first.is_some_and(|first| first != '<');
     good.then_some(text).ok_or_else(|| missing(address))
-}
-
-/// Fetches a wasm module. Servers send it with all kinds of media types, so its bytes are validated instead.
-async fn module(address: &str) -> Result<Uint8Array, CopyError> {
-    match fetched(address).await {
-        Some((_, bytes)) if WebAssembly::validate(&bytes)? => Ok(bytes),
-        _ => Err(missing(address)),
-    }
 }
 
 /// The media type and the body of a successful response.

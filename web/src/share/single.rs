@@ -5,8 +5,7 @@
 //!   saved file    the same parts are read from its own elements            ├──► one text, offered as a file
 //!   what to show  `?s=…&lang=…#at=…` in <meta name="zablab">               ─┘
 //! ```
-//! The wasm of a release page is split into two files, see `static/rest.js`. A saved file contains both and needs both
-//! to start. [`crate::browser::place`] falls back to the `<meta>` element for what the URL does not say.
+//! [`crate::browser::place`] falls back to the `<meta>` element for what the URL does not say.
 
 use js_sys::{ArrayBuffer, Uint8Array};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -18,7 +17,7 @@ use zablab_view::Lang;
 use crate::browser::download::gzip;
 use crate::lesson_source::bundled::{self, SAVED_LESSONS};
 use crate::share::own_files::{self, CopyError};
-use crate::share::still::still;
+use crate::share::still::still_without_button;
 
 /// The opening tag of the element that shows the loading message.
 const LOADS: &str = "<p class=\"loads\">";
@@ -40,13 +39,9 @@ const BOOT: &str = "{
   const before = [...loads.childNodes];
   addEventListener('error', () => loads.replaceChildren(...before), { once: true });
   loads.textContent = loads.dataset.wait;
-  const unpacked = id => {
-    const packed = Uint8Array.from(atob(document.getElementById(id).textContent), c => c.charCodeAt(0));
-    const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
-    return new Response(stream, { headers: { 'Content-Type': 'application/wasm' } });
-  };
-  if (document.getElementById('zablab-rest')) rest.early = WebAssembly.compileStreaming(unpacked('zablab-rest'));
-  await __wbg_init({ module_or_path: unpacked('zablab-wasm') });
+  const packed = Uint8Array.from(atob(document.getElementById('zablab-wasm').textContent), c => c.charCodeAt(0));
+  const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
+  await __wbg_init({ module_or_path: new Response(stream, { headers: { 'Content-Type': 'application/wasm' } }) });
 }
 ";
 
@@ -76,7 +71,11 @@ impl Saved {
     /// The HTML that is shown before the page starts, or if it cannot run.
     fn body(&self) -> String {
         let title = escaped(&self.title);
-        let mut still = if self.still { still() } else { String::new() };
+        let mut still = if self.still {
+            still_without_button()
+        } else {
+            String::new()
+        };
         if still.is_empty() {
             still = format!(
                 "<main class=\"coming\"><h1 class=\"story-title\">{title}</h1>{LOADS}</p></main>"
@@ -98,26 +97,18 @@ impl Saved {
 /// Builds the HTML file, which opens at the saved URL's moment.
 pub(crate) async fn file(saved: &Saved) -> Result<String, CopyError> {
     let body = saved.body();
-    let (style, code, wasm, rest) = match own("zablab-wasm") {
+    let (style, code, wasm) = match own("zablab-wasm") {
         Some(wasm) => {
             let code = own("zablab-code").unwrap_or_default();
             let code = code.split(START).next().unwrap_or_default().to_owned();
             let style = own("zablab-style").unwrap_or_default();
-            (style, code, wasm, own("zablab-rest"))
+            (style, code, wasm)
         }
         None => {
             let (style, code) = (own_files::style().await?, own_files::code().await?);
-            let (wasm, rest) = own_files::wasm().await?;
-            let rest = match rest {
-                Some(rest) => Some(packed(&rest).await?),
-                None => None,
-            };
-            (style, code, packed(&wasm).await?, rest)
+            (style, code, packed(&own_files::wasm().await?).await?)
         }
     };
-    let rest = rest.map_or_else(String::new, |rest| {
-        format!("<script type=\"text/plain\" id=\"zablab-rest\">{rest}</script>\n")
-    });
     let lessons = match own(SAVED_LESSONS) {
         Some(lessons) => lessons,
         None => {
@@ -134,7 +125,7 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, CopyError> {
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta name=\"zablab\" content=\"{}\">\n<title>{}</title>\n<link rel=\"icon\" href=\"data:,\">\n\
          <style id=\"zablab-style\">{style}</style>\n\
-         <script type=\"text/plain\" id=\"zablab-wasm\">{wasm}</script>\n{rest}\
+         <script type=\"text/plain\" id=\"zablab-wasm\">{wasm}</script>\n\
          <script type=\"text/plain\" id=\"{SAVED_LESSONS}\">{lessons}</script>\n\
          <script type=\"module\" id=\"zablab-code\">{code}{START}{RECOVERY}{BOOT}</script>\n</head>\n\
          <body>{body}<script>{TOO_OLD}</script></body>\n</html>\n",

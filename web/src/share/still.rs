@@ -1,8 +1,8 @@
 //! Makes a static HTML copy of the story view (the page's mode for lessons). The copy is a placeholder that the page, or a
 //! saved file, shows until its code has loaded.
 //!
-//! The copy has no working controls. Its main button is replaced by an empty `.loads` element, which takes the loading
-//! message. Without a style sheet only the texts are visible.
+//! The copy has no working controls. The links beside its main button are replaced by an empty `.loads` element, which takes
+//! the loading message. Without a style sheet only the texts are visible.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -17,23 +17,29 @@ const GONE: &str =
 #[wasm_bindgen]
 #[must_use]
 pub fn still() -> String {
-    taken().unwrap_or_default()
+    taken(".act > .links").unwrap_or_default()
 }
 
-fn taken() -> Result<String, JsValue> {
+/// The copy for a saved file, which needs the button's room to say that scripts are turned off.
+pub(crate) fn still_without_button() -> String {
+    taken(".act > *").unwrap_or_default()
+}
+
+/// `replaced` selects the controls that make way for the loading message.
+fn taken(replaced: &str) -> Result<String, JsValue> {
     let document = gloo_utils::document();
     let Some(app) = document.query_selector(".app.storied")? else {
         return Ok(String::new());
     };
     let copy: Element = app.clone_node_with_deep(true)?.dyn_into()?;
-    for gone in all(&copy, GONE)? {
+    for gone in all(&copy, &format!("{GONE}, {replaced}"))? {
         gone.remove();
     }
     for button in all(&copy, "button")? {
         button.set_attribute("disabled", "")?;
     }
     if let Some(act) = copy.query_selector(".act")? {
-        act.set_inner_html("<p class=\"loads\"></p>");
+        act.insert_adjacent_html("beforeend", "<p class=\"loads\"></p>")?;
     }
     for element in all(&copy, "*")? {
         for name in element.get_attribute_names() {

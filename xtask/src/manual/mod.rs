@@ -10,6 +10,8 @@ use std::collections::BTreeSet;
 use std::env;
 use std::path::Path;
 
+use anyhow::Result;
+
 use self::html::Document;
 use self::links::{Kind, Links};
 use crate::{files, page, places};
@@ -20,7 +22,7 @@ const STYLE: &str = concat!(
 );
 
 /// Adds the manual to a built page, whose Help then links to it.
-pub(crate) fn add(page: &Path) -> Result<(), String> {
+pub(crate) fn add(page: &Path) -> Result<()> {
     for link in write(&places::root(), page, sources_on_github())? {
         println!("-- the manual links to a file that is not there: {link}");
     }
@@ -40,7 +42,7 @@ fn sources_on_github() -> Option<String> {
 }
 
 /// Writes the manual, and returns the links whose file is missing.
-fn write(root: &Path, page: &Path, sources: Option<String>) -> Result<Vec<String>, String> {
+fn write(root: &Path, page: &Path, sources: Option<String>) -> Result<Vec<String>> {
     files::clear(&page.join("manual"))?;
     files::write(&page.join("manual/manual.css"), STYLE)?;
     let mut links = Links::new(root, sources);
@@ -111,7 +113,7 @@ mod tests {
         let read = |name: &str| files::read(&page.path().join("manual").join(name)).expect(name);
         let linked = |sources: Option<&str>| {
             let missing = write(root.path(), page.path(), sources.map(str::to_owned));
-            assert_eq!(missing, Ok(vec!["docs/a.md: gone.md".to_owned()]));
+            assert_eq!(missing.expect("it is written"), ["docs/a.md: gone.md"]);
             let html = read("docs/a.html");
             let (_, main) = html.split_once("<main").expect("it has a main part");
             attributes(main, "href").join(" ")
@@ -123,8 +125,10 @@ mod tests {
             format!("{own} S/core/f.rs S/core https://rustup.rs")
         );
         assert_eq!(
-            files::below(&page.path().join("manual")).map(|it| it.join(" ")),
-            Ok("LICENSE.html docs/a.html docs/c.svg index.html manual.css tests/index.html".into())
+            files::below(&page.path().join("manual"))
+                .expect("it is a folder")
+                .join(" "),
+            "LICENSE.html docs/a.html docs/c.svg index.html manual.css tests/index.html"
         );
         assert!(read("LICENSE.html").contains("# &lt;b&gt;"));
     }
@@ -134,7 +138,7 @@ mod tests {
         let (root, page) = (places::root(), folder_with(&[("index.html", "")]));
         let page = page.path();
         files::copy(&root.join("static/examples"), &page.join("examples")).expect("it is copied");
-        assert_eq!(write(&root, page, None), Ok(Vec::new()));
+        assert_eq!(write(&root, page, None).expect("it is written"), [""; 0]);
         let (mut anchors, mut wrong) = (0, Vec::new());
         for name in files::below(&page.join("manual")).expect("it is a folder") {
             let file = page.join("manual").join(&name);

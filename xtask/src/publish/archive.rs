@@ -1,33 +1,35 @@
 //! Packs a folder into an archive that unpacks to a folder of the same name.
 
-use std::error::Error;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
 use std::time::UNIX_EPOCH;
 
+use anyhow::{Context, Result};
 use flate2::Compression;
 use flate2::write::DeflateEncoder;
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
+use xshell::{Shell, cmd};
 
-use crate::{files, shell};
+use crate::files;
 
 /// Writes a `.tar.gz`, which keeps the permission to execute.
-pub(super) fn tar(parent: &Path, folder: &str, file: &Path) -> Result<(), String> {
-    let mut tar = shell::command("tar");
+pub(super) fn tar(parent: &Path, folder: &str, file: &Path) -> Result<()> {
+    let sh = Shell::new()?;
+    let tar = cmd!(sh, "tar -czf {file} -C {parent} {folder}");
     // Without this, the tar of macOS adds a `._` file for extended attributes.
-    tar.env("COPYFILE_DISABLE", "1");
-    shell::run(tar.arg("-czf").arg(file).arg("-C").arg(parent).arg(folder))
+    Ok(tar.env("COPYFILE_DISABLE", "1").run()?)
 }
 
 /// Writes a zip with a library, because no zip program is installed on all systems.
-pub(super) fn zip(parent: &Path, folder: &str, file: &Path) -> Result<(), String> {
-    let bytes = zipped(parent, folder).map_err(|error| format!("{}: {error}", file.display()))?;
+pub(super) fn zip(parent: &Path, folder: &str, file: &Path) -> Result<()> {
+    let bytes =
+        zipped(parent, folder).with_context(|| format!("cannot pack {}", file.display()))?;
     files::write(file, bytes)
 }
 
-fn zipped(parent: &Path, folder: &str) -> Result<Vec<u8>, Box<dyn Error>> {
+fn zipped(parent: &Path, folder: &str) -> Result<Vec<u8>> {
     let mut zip = ZipArchiveWriter::new(Vec::new());
     for path in files::below(&parent.join(folder))? {
         let name = format!("{folder}/{path}");

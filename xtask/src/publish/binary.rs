@@ -2,17 +2,19 @@
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+
+use anyhow::{Result, bail};
+use xshell::{Shell, cmd};
 
 use super::{VERSION, archive};
 use crate::{files, places, shell};
 
 /// `cargo xtask binary [PROGRAM]`. If PROGRAM names an existing binary, it is tested and packed without being built.
-pub(crate) fn run(args: &[String]) -> Result<(), String> {
+pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     let program = match args {
-        [] => build()?,
+        [] => build(sh)?,
         [program] if Path::new(program).is_file() => PathBuf::from(program),
-        _ => return Err("binary takes no argument, or the path of a built `zablab`".to_owned()),
+        _ => bail!("binary takes no argument, or the path of a built `zablab`"),
     };
     let target = places::root().join("target");
     let (staging, name) = (
@@ -32,7 +34,7 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
 
 /// The target and its compiler flags. The C library is linked statically where the system allows it, so that the
 /// program runs on old Linux servers, and on Windows without the Visual C++ runtime.
-fn target_for(os: &str, arch: &str) -> Result<(String, &'static str), String> {
+fn target_for(os: &str, arch: &str) -> Result<(String, &'static str)> {
     match os {
         "linux" => Ok((format!("{arch}-unknown-linux-musl"), "")),
         "macos" => Ok((format!("{arch}-apple-darwin"), "")),
@@ -40,23 +42,23 @@ fn target_for(os: &str, arch: &str) -> Result<(String, &'static str), String> {
             format!("{arch}-pc-windows-msvc"),
             "-Ctarget-feature=+crt-static",
         )),
-        _ => Err(format!(
-            "no archive is made for {os}; use `cargo install --path core`"
-        )),
+        _ => bail!("no archive is made for {os}; use `cargo install --path core`"),
     }
 }
 
-fn build() -> Result<PathBuf, String> {
+fn build(sh: &Shell) -> Result<PathBuf> {
     let (target, flags) = target_for(OS, ARCH)?;
-    shell::run(shell::command("rustup").args(["target", "add", &target]))?;
+    cmd!(sh, "rustup target add {target}").run()?;
     let out = places::root().join("target");
-    let mut cargo = shell::cargo(&["build", "--release", "--package=zablab-core"]);
-    cargo.args(["--bin=zablab", "--target", &target]);
-    shell::run(cargo.env("CARGO_TARGET_DIR", &out).env("RUSTFLAGS", flags))?;
+    shell::cargo(sh, "build --release --package=zablab-core --bin=zablab")
+        .args(["--target", &target])
+        .env("CARGO_TARGET_DIR", &out)
+        .env("RUSTFLAGS", flags)
+        .run()?;
     Ok(out.join(format!("{target}/release/zablab{EXE_SUFFIX}")))
 }
 
-fn stage(program: &Path, folder: &Path) -> Result<(), String> {
+fn stage(program: &Path, folder: &Path) -> Result<()> {
     files::copy(program, &folder.join(format!("zablab{EXE_SUFFIX}")))?;
     for (from, to) in [
         ("LICENSE", "LICENSE"),
@@ -70,24 +72,20 @@ fn stage(program: &Path, folder: &Path) -> Result<(), String> {
 
 /// Runs a smoke test of the built binary. The test suite runs only on Linux, so this is the only check of the binaries for
 /// other systems before a release.
-fn try_out(folder: &Path) -> Result<(), String> {
-    let zablab = |args: &[&str]| {
-        let mut command = Command::new(folder.join(format!("zablab{EXE_SUFFIX}")));
-        command.current_dir(folder).args(args);
-        command
-    };
-    let version = shell::output(&mut zablab(&["--version"])).unwrap_or_default();
+fn try_out(folder: &Path) -> Result<()> {
+    let sh = Shell::new()?;
+    sh.change_dir(folder);
+    let zablab = folder.join(format!("zablab{EXE_SUFFIX}"));
+    let version = cmd!(sh, "{zablab} --version").read().unwrap_or_default();
     if version != format!("zablab {VERSION}") {
-        return Err(format!(
-            "the program answers `{version}` to --version, not `zablab {VERSION}`"
-        ));
+        bail!("the program answers `{version}` to --version, not `zablab {VERSION}`");
     }
-    shell::run_reading(&mut zablab(&["run", "two-disks.md"]), |_| ())?;
+    cmd!(sh, "{zablab} run two-disks.md").run()?;
     // This plays the bundled lessons, which are compiled into the program.
-    shell::run_reading(&mut zablab(&["lesson", "check"]), |_| ())
+    Ok(cmd!(sh, "{zablab} lesson check").run()?)
 }
 
-fn pack(staging: &Path, name: &str, out: &Path, as_zip: bool) -> Result<PathBuf, String> {
+fn pack(staging: &Path, name: &str, out: &Path, as_zip: bool) -> Result<PathBuf> {
     let file = out.join(format!("{name}.{}", if as_zip { "zip" } else { "tar.gz" }));
     match as_zip {
         true => archive::zip(staging, name, &file)?,
@@ -114,13 +112,14 @@ mod tests {
         assert_eq!(zip[3].1, "program");
 
         let tar = pack(home, "z", home, false).expect("it can be packed");
-        let listed = shell::output(Command::new("tar").arg("-tzf").arg(tar)).expect("it is a tar");
+        let sh = Shell::new().expect("a shell");
+        let listed = cmd!(sh, "tar -tzf {tar}").read().expect("it is a tar");
         assert!(expected.iter().all(|it| listed.contains(it)), "{listed}");
     }
 
     #[test]
     fn a_file_that_is_not_this_version_of_the_program_is_refused() {
         let folder = folder_with(&[(&format!("zablab{EXE_SUFFIX}"), "")]);
-        assert!(try_out(folder.path()).is_err_and(|why| why.contains(VERSION)));
+        assert!(try_out(folder.path()).is_err_and(|why| why.to_string().contains(VERSION)));
     }
 }

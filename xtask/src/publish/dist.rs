@@ -9,44 +9,46 @@
 
 use std::path::{Path, PathBuf, absolute};
 
+use anyhow::{Result, bail};
+use xshell::Shell;
+
 use super::{VERSION, archive};
 use crate::packages::root_on_debian;
-use crate::test::Stop;
 use crate::tools::Toolbox;
 use crate::{browser, files, manual, page, places, single};
 
 /// `cargo xtask dist`.
-pub(crate) fn run(args: &[String]) -> Result<(), String> {
+pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     if let Some(extra) = args.first() {
-        return Err(format!("dist takes no argument, found `{extra}`"));
+        bail!("dist takes no argument, found `{extra}`");
     }
-    need_chromium()?;
-    page::build(&Toolbox::for_release()?)?;
+    need_chromium(sh)?;
+    page::build(sh, &Toolbox::for_page(sh)?)?;
     add_packages(&places::dist())
 }
 
 /// `cargo xtask pack [FOLDER]`: like `dist`, but for a page that is already built. Its manual is rendered again.
-pub(crate) fn pack(args: &[String]) -> Result<(), String> {
+pub(crate) fn pack(sh: &Shell, args: &[String]) -> Result<()> {
     let folder = match args {
         [] => places::dist(),
-        [folder] => absolute(folder).map_err(files::failed(Path::new(folder)))?,
-        _ => return Err("pack takes one argument: the folder of a built page".to_owned()),
+        [folder] => absolute(folder)?,
+        _ => bail!("pack takes one argument: the folder of a built page"),
     };
     page::expect_in(&folder)?;
-    need_chromium()?;
+    need_chromium(sh)?;
     manual::add(&folder)?;
     add_packages(&folder)
 }
 
 /// Makes sure that Chromium is installed, so that a missing browser is reported before the long build instead of after it.
-fn need_chromium() -> Result<(), String> {
-    if browser::program().is_none() && root_on_debian() {
-        browser::chromium().map_err(|(Stop::Failed(why) | Stop::Missing(why))| why)?;
+fn need_chromium(sh: &Shell) -> Result<()> {
+    if browser::program().is_none() && root_on_debian(sh) {
+        browser::chromium(sh)?;
     }
     single::chromium().map(drop)
 }
 
-fn add_packages(dist: &Path) -> Result<(), String> {
+fn add_packages(dist: &Path) -> Result<()> {
     single::save(dist)?;
     let zip = dist.join(format!("zablab-{VERSION}-site.zip"));
     site_zip(dist, &staging("zip"), &zip)?;
@@ -58,14 +60,14 @@ fn staging(name: &str) -> PathBuf {
     places::root().join("target").join(name)
 }
 
-fn site_zip(dist: &Path, staging: &Path, file: &Path) -> Result<(), String> {
+fn site_zip(dist: &Path, staging: &Path, file: &Path) -> Result<()> {
     files::clear(staging)?;
     copy_page(dist, &staging.join("zablab"))?;
     archive::zip(staging, "zablab", file)
 }
 
 /// Packs the page in `dist` as an npm package, a `.tgz` at the path `file`.
-pub(crate) fn npm_package(dist: &Path, file: &Path) -> Result<(), String> {
+pub(crate) fn npm_package(dist: &Path, file: &Path) -> Result<()> {
     let staging = staging("npm");
     files::clear(&staging)?;
     copy_page(dist, &staging.join("package"))?;
@@ -78,7 +80,7 @@ pub(crate) fn npm_package(dist: &Path, file: &Path) -> Result<(), String> {
 }
 
 /// Copies the page with the licence, and without the archives that lie beside it.
-pub(super) fn copy_page(dist: &Path, to: &Path) -> Result<(), String> {
+pub(super) fn copy_page(dist: &Path, to: &Path) -> Result<()> {
     for name in files::names(dist)? {
         if !name.ends_with(".zip") && !name.ends_with(".tgz") {
             files::copy(&dist.join(&name), &to.join(name))?;

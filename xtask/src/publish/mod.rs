@@ -13,26 +13,28 @@ mod branch;
 pub(crate) mod dist;
 pub(crate) mod site;
 
+use anyhow::{Result, bail};
+
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// `cargo xtask tag TAG`.
-pub(crate) fn tag(args: &[String]) -> Result<(), String> {
+pub(crate) fn tag(args: &[String]) -> Result<()> {
     let [tag] = args else {
-        return Err(format!("tag takes one argument, such as v{VERSION}"));
+        bail!("tag takes one argument, such as v{VERSION}");
     };
     check_tag(tag)?;
     println!("{tag} is the version in Cargo.toml");
     Ok(())
 }
 
-fn check_tag(tag: &str) -> Result<(), String> {
+fn check_tag(tag: &str) -> Result<()> {
     if tag.strip_prefix('v') == Some(VERSION) {
         return Ok(());
     }
-    Err(format!(
+    bail!(
         "the tag is `{tag}`, but Cargo.toml has the version {VERSION}\n  \
          Use the tag v{VERSION}, or change the version, commit, and tag that commit."
-    ))
+    )
 }
 
 #[cfg(test)]
@@ -42,10 +44,13 @@ mod tests {
 
     #[test]
     fn only_the_version_in_cargo_toml_can_be_tagged() {
-        assert_eq!(check_tag(&format!("v{VERSION}")), Ok(()));
+        assert!(check_tag(&format!("v{VERSION}")).is_ok());
         for tag in [VERSION, "v99.0.0", &format!("v{VERSION}-rc.1"), "main", ""] {
             let refused = check_tag(tag);
-            assert!(refused.is_err_and(|why| why.contains(VERSION)), "{tag}");
+            assert!(
+                refused.is_err_and(|why| why.to_string().contains(VERSION)),
+                "{tag}"
+            );
         }
     }
 
@@ -68,13 +73,17 @@ mod tests {
 
     #[test]
     fn the_workflow_runs_every_part_of_the_tests() {
-        let line_after = |text: &str, start: &str| {
-            let (_, rest) = text.split_once(start).expect("the parts are listed");
-            rest.lines().next().unwrap_or_default().to_owned()
-        };
-        let jobs = line_after(&workflow("test.yml"), "parts: [");
-        for part in line_after(USAGE, "parts: ").split_whitespace() {
-            assert!(jobs.split([' ', ',', ']']).any(|it| it == part), "{part}");
+        let workflow = workflow("test.yml");
+        let jobs = workflow.lines().find(|it| it.contains("parts: ["));
+        let jobs = jobs.expect("the parts are listed");
+        let lists = USAGE.lines().filter_map(|it| it.split_once("parts: "));
+        let parts: Vec<&str> = lists.flat_map(|it| it.1.split_whitespace()).collect();
+        assert!(parts.contains(&"native") && parts.contains(&"semver"));
+        for part in parts {
+            assert!(
+                jobs.split([' ', ',', '[', ']']).any(|it| it == part),
+                "{part}"
+            );
         }
     }
 }

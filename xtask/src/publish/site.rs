@@ -6,10 +6,12 @@
 //!   versions.html   the list of releases
 //!   builds.txt      the code files of the last builds, one build a line
 //! ```
-//! The code files of earlier builds are kept, because a tab that is still open may need them: it loads the second wasm
-//! module lazily, and the Share dialog fetches all code again. Their names contain a hash, so they do not collide.
+//! The code files of earlier builds are kept, because a tab that is still open may need them: the Share dialog
+//! fetches all code again. Their names contain a hash, so they do not collide.
 
 use std::path::Path;
+
+use anyhow::{Result, bail};
 
 use super::branch::Branch;
 use super::{VERSION, check_tag, dist};
@@ -22,14 +24,14 @@ const BUILDS: &str = "builds.txt";
 const DOMAIN: &str = "CNAME";
 
 /// `cargo xtask site [--tag TAG] [--push]`.
-pub(crate) fn run(args: &[String]) -> Result<(), String> {
+pub(crate) fn run(args: &[String]) -> Result<()> {
     let mut args: Vec<&str> = args.iter().map(String::as_str).collect();
     let wants_push = args.contains(&"--push");
     args.retain(|it| *it != "--push");
     let release = match args[..] {
         [] => None,
         ["--tag", tag] => check_tag(tag).map(|()| Some(VERSION))?,
-        _ => return Err("use: cargo xtask site [--tag TAG] [--push]".to_owned()),
+        _ => bail!("use: cargo xtask site [--tag TAG] [--push]"),
     };
     let (root, dist) = (places::root(), places::dist());
     page::expect_in(&dist)?;
@@ -44,7 +46,7 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
 }
 
 /// Adds the page in `dist` to the site: as the release with this version or, for `None`, as the newest page at the root.
-fn add(dist: &Path, site: &Path, release: Option<&str>) -> Result<(), String> {
+fn add(dist: &Path, site: &Path, release: Option<&str>) -> Result<()> {
     match release {
         Some(version) if site.join(version).exists() => {
             println!("-- {version}/ is published already, and stays as it is");
@@ -59,7 +61,7 @@ fn add(dist: &Path, site: &Path, release: Option<&str>) -> Result<(), String> {
     list_releases(site)
 }
 
-fn replace_root(dist: &Path, site: &Path) -> Result<(), String> {
+fn replace_root(dist: &Path, site: &Path) -> Result<()> {
     let mut code = files::names(dist)?;
     code.retain(|name| [".js", ".css", ".wasm"].iter().any(|it| name.ends_with(it)));
     let newest = code.join(" ");
@@ -89,7 +91,7 @@ fn precedence(name: &str) -> Option<([u64; 3], bool)> {
     Some((numbers?.try_into().ok()?, suffix.is_empty()))
 }
 
-fn list_releases(site: &Path) -> Result<(), String> {
+fn list_releases(site: &Path) -> Result<()> {
     let mut versions = files::names(site)?;
     versions.retain(|it| precedence(it).is_some());
     if versions.is_empty() {
@@ -145,8 +147,8 @@ mod tests {
         }
         let expected = "CNAME LICENSE builds.txt code-0.wasm code-1.wasm index.html scenarios/1.txt style-same.css";
         assert_eq!(
-            files::below(site).map(|it| it.join(" ")),
-            Ok(expected.into())
+            files::below(site).expect("it is a folder").join(" "),
+            expected
         );
         assert_eq!(text(site, "index.html"), "<head></head>1");
 

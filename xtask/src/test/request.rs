@@ -1,32 +1,42 @@
 //! What the arguments of `cargo xtask test` ask for.
 
+use anyhow::{Context, Result};
+
 /// A part of the test run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Part {
     Formatting,
     Lints,
     Native,
-    Install,
     Oracle,
     Wasm,
     Page,
     Browsers,
+    Rustdoc,
+    Install,
+    Semver,
 }
 
-const PARTS: [(&str, Part); 8] = [
+const PARTS: [(&str, Part); 10] = [
     ("formatting", Part::Formatting),
     ("lints", Part::Lints),
     ("native", Part::Native),
-    ("install", Part::Install),
     ("oracle", Part::Oracle),
     ("wasm", Part::Wasm),
     ("page", Part::Page),
     ("browsers", Part::Browsers),
+    ("rustdoc", Part::Rustdoc),
+    ("install", Part::Install),
+    ("semver", Part::Semver),
 ];
 
+/// The parts that run only with `all` or by name, because each compiles the engine once more.
+const LONG_PARTS: [Part; 3] = [Part::Rustdoc, Part::Install, Part::Semver];
+
 const USAGE: &str = "
-  cargo xtask test [PART...]                parts: formatting lints native install oracle wasm page browsers
-  cargo xtask test quick                    formatting, lints, and native tests without the long random runs
+  cargo xtask test [PART...]                parts: formatting lints native oracle wasm page browsers
+  cargo xtask test all [PART...]            the same with the whole sweeps, and more parts: rustdoc install semver
+  cargo xtask test quick                    formatting, lints and native tests
   cargo xtask test native FILTER            the native tests with FILTER in their name
   cargo xtask test page FILTER [--release]  the same for page tests, on a quickly built page or the release page
   cargo xtask test browsers NAME            the suite in `firefox` or `webkit` alone, on a quickly built page";
@@ -34,8 +44,8 @@ const USAGE: &str = "
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Request {
     parts: Vec<Part>,
-    /// Whether to skip the long random tests.
-    pub(super) quick: bool,
+    /// Whether the whole sweeps run too, and not only their samples.
+    all: bool,
     /// If set, only tests whose name contains this text run.
     pub(super) filter: Option<String>,
     /// Whether filtered page tests run on the release page instead of the faster development build.
@@ -43,7 +53,7 @@ pub(super) struct Request {
 }
 
 impl Request {
-    pub(super) fn parse(args: &[String]) -> Result<Self, String> {
+    pub(super) fn parse(args: &[String]) -> Result<Self> {
         let part = |word: &str| PARTS.iter().find(|(name, _)| *name == word).map(|it| it.1);
         let filtered = |part, filter: &str, release| Self {
             parts: vec![part],
@@ -53,14 +63,17 @@ impl Request {
         };
         let is_filter = |word: &str| part(word).is_none() && !word.starts_with('-');
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
-        Ok(match args[..] {
+        let all = args.first() == Some(&"all");
+        let args = &args[usize::from(all)..];
+        let request = match *args {
             [] => Self {
-                parts: PARTS.map(|(_, part)| part).to_vec(),
+                parts: (PARTS.iter().map(|(_, part)| *part))
+                    .filter(|part| all || !LONG_PARTS.contains(part))
+                    .collect(),
                 ..Self::default()
             },
             ["quick"] => Self {
                 parts: vec![Part::Formatting, Part::Lints, Part::Native],
-                quick: true,
                 ..Self::default()
             },
             ["native", filter] if is_filter(filter) => filtered(Part::Native, filter, false),
@@ -70,14 +83,22 @@ impl Request {
                 filtered(Part::Page, filter, true)
             }
             _ => {
-                let known =
-                    |word| part(word).ok_or(format!("`{word}` is not expected here\n{USAGE}"));
+                let known = |word| {
+                    part(word).with_context(|| format!("`{word}` is not expected here\n{USAGE}"))
+                };
                 Self {
-                    parts: args.into_iter().map(known).collect::<Result<_, _>>()?,
+                    parts: args.iter().copied().map(known).collect::<Result<_>>()?,
                     ..Self::default()
                 }
             }
-        })
+        };
+        Ok(Self { all, ..request })
+    }
+
+    /// The arguments for a test program. The whole sweeps are the tests that it ignores by default.
+    pub(super) fn test_args(&self) -> Vec<&str> {
+        let sweeps = self.all.then_some("--include-ignored");
+        sweeps.into_iter().chain(self.filter.as_deref()).collect()
     }
 
     pub(super) fn wants(&self, part: Part) -> bool {
@@ -99,7 +120,7 @@ impl Request {
 mod tests {
     use super::*;
 
-    fn parse(line: &str) -> Result<Request, String> {
+    fn parse(line: &str) -> Result<Request> {
         Request::parse(
             &line
                 .split_whitespace()
@@ -109,10 +130,20 @@ mod tests {
     }
 
     #[test]
-    fn without_arguments_nothing_is_left_out() {
-        let all = parse("").expect("it is valid");
+    fn all_leaves_nothing_out() {
+        let all = parse("all").expect("it is valid");
         assert!(PARTS.iter().all(|(_, part)| all.wants(*part)));
-        assert!(!all.quick && all.filter.is_none() && !all.wants_quick_page());
+        assert!(all.test_args() == ["--include-ignored"] && !all.wants_quick_page());
+        let one = parse("all native swarm").expect("it is valid");
+        assert_eq!(one.test_args(), ["--include-ignored", "swarm"]);
+    }
+
+    #[test]
+    fn without_arguments_every_kind_of_check_runs_on_its_sample() {
+        let usual = parse("").expect("it is valid");
+        let kinds = parse("formatting lints native oracle wasm page browsers");
+        assert_eq!(usual, kinds.expect("it is valid"));
+        assert!(usual.test_args().is_empty() && !usual.wants_quick_page());
     }
 
     #[test]
@@ -137,7 +168,7 @@ mod tests {
     fn a_mistyped_part_is_named() {
         for (line, word) in [("pgae", "`pgae`"), ("lints motion", "`motion`")] {
             assert!(
-                parse(line).is_err_and(|why| why.starts_with(word)),
+                parse(line).is_err_and(|why| why.to_string().starts_with(word)),
                 "{line}"
             );
         }

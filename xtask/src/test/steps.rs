@@ -1,31 +1,22 @@
 //! Runs the named steps of a test run, measures their times, and prints a summary.
 //!
-//! A step passes, fails, or is skipped because a tool is missing. A skipped step is reported prominently, both when it
+//! A step passes, fails, or is skipped because a tool is [`Missing`]. A skipped step is reported prominently, both when it
 //! happens and in the summary. In CI it counts as a failure.
 
+use std::io::{self, BufRead, BufReader};
+use std::process::Command;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use super::programs::Timed;
+use anyhow::{Context, Result, ensure};
+use xshell::{Cmd, Shell};
+
+use crate::packages::Missing;
 use crate::shell;
 
-/// How many of the slowest tests the summary names.
-const SLOWEST: usize = 20;
-
-/// Why a step did not pass.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Stop {
-    /// The step ran and failed.
-    Failed(String),
-    /// The step could not run. The text says what to install and how.
-    Missing(String),
-}
-
-impl From<String> for Stop {
-    fn from(why: String) -> Self {
-        Self::Failed(why)
-    }
-}
+/// How many lines of a failed command's output the summary repeats, because CI may keep only the end of a log.
+const LAST_LINES: usize = 30;
+const UNPOISONED: &str = "nothing panics while it holds the lock";
 
 /// All steps of one run. Several threads may run steps at once.
 #[derive(Debug)]
@@ -33,7 +24,6 @@ pub(super) struct Steps {
     strict: bool,
     start: Instant,
     done: Mutex<Vec<Done>>,
-    tests: Mutex<Vec<Timed>>,
 }
 
 #[derive(Debug)]
@@ -42,10 +32,15 @@ struct Done {
     /// When the step began, measured from the start of the test run.
     began: Duration,
     took: Duration,
-    stop: Option<Stop>,
+    outcome: Outcome,
 }
 
-const UNPOISONED: &str = "nothing panics while it holds the lock";
+#[derive(Debug)]
+enum Outcome {
+    Passed,
+    Failed(anyhow::Error),
+    Skipped(anyhow::Error),
+}
 
 impl Steps {
     /// If `strict` is true, a step that lacks a tool fails instead of being skipped.
@@ -54,89 +49,41 @@ impl Steps {
             strict,
             start: Instant::now(),
             done: Mutex::default(),
-            tests: Mutex::default(),
         }
     }
 
-    /// Runs one step, and returns its result if it passed.
-    pub(super) fn step<T>(&self, name: &str, work: impl FnOnce() -> Result<T, Stop>) -> Option<T> {
-        shell::say(&format!("\n== {name} =="));
+    /// Runs one step in a shell of its own, and returns its result if it passed.
+    pub(super) fn step<T>(&self, name: &str, work: impl FnOnce(&Shell) -> Result<T>) -> Option<T> {
+        println!("\n== {name} ==");
         let began = self.start.elapsed();
-        let result = work();
-        let took = self.start.elapsed() - began;
-        let (made, stop) = match result {
-            Ok(made) => (Some(made), None),
-            Err(Stop::Missing(what)) if self.strict => (None, Some(Stop::Failed(what))),
-            Err(stop) => (None, Some(stop)),
+        let (made, outcome) = match shell::in_root().and_then(|sh| work(&sh)) {
+            Ok(made) => (Some(made), Outcome::Passed),
+            Err(error) if error.is::<Missing>() && !self.strict => (None, Outcome::Skipped(error)),
+            Err(error) => (None, Outcome::Failed(error)),
         };
-        shell::say(&match &stop {
-            None => format!("-- {name}: passed in {:.1} s", took.as_secs_f64()),
-            Some(Stop::Failed(why)) => format!("-- {name}: FAILED: {why}"),
-            Some(Stop::Missing(what)) => format!("-- {name}: SKIPPED: {what}"),
-        });
-        let name = name.to_owned();
         let done = Done {
-            name,
+            name: name.to_owned(),
             began,
-            took,
-            stop,
+            took: self.start.elapsed() - began,
+            outcome,
         };
+        done.print();
         self.done.lock().expect(UNPOISONED).push(done);
         made
     }
 
-    /// Like `step`, for a step that runs in parallel with others. Its output is buffered and printed when it ends.
-    pub(super) fn step_aside<T>(
-        &self,
-        name: &str,
-        work: impl FnOnce() -> Result<T, Stop>,
-    ) -> Option<T> {
-        println!("-- {name}: begins in the background");
-        shell::held_back(|| self.step(name, work))
-    }
-
-    /// Notes tests that ran, for the list of the slowest.
-    pub(super) fn note(&self, tests: Vec<Timed>) {
-        self.tests.lock().expect(UNPOISONED).extend(tests);
-    }
-
-    /// Prints the slowest tests and the result of each step. Returns an error if a step failed.
-    pub(super) fn summary(self) -> Result<(), String> {
-        let mut tests = self.tests.into_inner().expect(UNPOISONED);
-        tests.sort_by(|a, b| b.seconds.total_cmp(&a.seconds));
-        if !tests.is_empty() {
-            println!("\n== slowest of {} tests ==", tests.len());
-        }
-        for Timed { name, seconds } in tests.iter().take(SLOWEST) {
-            println!("{seconds:>7.1} s  {name}");
-        }
+    /// Prints the result of each step. Returns an error if a step failed.
+    pub(super) fn summary(self) -> Result<()> {
         println!("\n== summary ==\n{:>17}{:>10}", "began", "took");
         let mut done = self.done.into_inner().expect(UNPOISONED);
         done.sort_by_key(|step| step.began);
-        let mut failed = Vec::new();
-        let mut skipped = 0;
-        for Done {
-            name,
-            began,
-            took,
-            stop,
-        } in &done
-        {
-            let word = match stop {
-                None => "passed",
-                Some(Stop::Failed(_)) => {
-                    failed.push(name.as_str());
-                    "FAILED"
-                }
-                Some(Stop::Missing(_)) => {
-                    skipped += 1;
-                    "SKIPPED"
-                }
-            };
-            let (began, took) = (began.as_secs(), took.as_secs_f64());
-            println!("{word:<8}{began:>7} s{took:>8.1} s  {name}");
-            if let Some(Stop::Failed(text) | Stop::Missing(text)) = stop {
-                println!("          {}", text.replace('\n', "\n          "));
+        let (mut failed, mut skipped) = (Vec::new(), 0);
+        for step in &done {
+            step.print();
+            match step.outcome {
+                Outcome::Passed => {}
+                Outcome::Failed(_) => failed.push(step.name.as_str()),
+                Outcome::Skipped(_) => skipped += 1,
             }
         }
         let total = self.start.elapsed().as_secs();
@@ -146,35 +93,80 @@ impl Steps {
                 "\nATTENTION: {skipped} of the steps above did not run. What is missing is named there."
             );
         }
-        if failed.is_empty() {
-            Ok(())
-        } else {
-            Err(format!("failed: {}", failed.join(", ")))
-        }
+        ensure!(failed.is_empty(), "failed: {}", failed.join(", "));
+        Ok(())
     }
+}
+
+impl Done {
+    fn print(&self) {
+        let (word, why) = match &self.outcome {
+            Outcome::Passed => ("passed", String::new()),
+            Outcome::Failed(error) => ("FAILED", format!("{error:#}")),
+            Outcome::Skipped(error) => ("SKIPPED", format!("{error:#}")),
+        };
+        let (began, took) = (self.began.as_secs(), self.took.as_secs_f64());
+        println!("{word:<8}{began:>7} s{took:>8.1} s  {}", self.name);
+        why.lines().for_each(|line| println!("          {line}"));
+    }
+}
+
+/// Runs a command, and prints and returns the lines of both its streams. If it fails, the last ones are in the error.
+pub(super) fn run_logged(cmd: Cmd) -> Result<Vec<String>> {
+    let words = cmd.to_string();
+    println!("$ {words}");
+    let (reader, writer) = io::pipe()?;
+    // A backtrace would push the message of a failed test out of the last lines.
+    let mut child = Command::from(cmd.env("RUST_BACKTRACE", "0"))
+        .stdout(writer.try_clone()?)
+        .stderr(writer)
+        .spawn()
+        .with_context(|| format!("cannot run `{words}`"))?;
+    let mut lines = Vec::new();
+    for line in BufReader::new(reader).split(b'\n') {
+        let line = String::from_utf8_lossy(&line?).trim_end().to_owned();
+        println!("{line}");
+        lines.push(line);
+    }
+    let status = child.wait()?;
+    let last = lines[lines.len().saturating_sub(LAST_LINES)..].join("\n");
+    ensure!(status.success(), "`{words}` failed ({status})\n{last}");
+    Ok(lines)
 }
 
 #[cfg(test)]
 mod tests {
+    use anyhow::anyhow;
+    use xshell::cmd;
+
     use super::*;
 
-    fn run(strict: bool, stop: Option<Stop>) -> Result<(), String> {
+    fn run(strict: bool, result: Result<()>) -> Result<(), String> {
         let steps = Steps::new(strict);
-        steps.step("a step", || stop.map_or(Ok(()), Err));
-        steps.summary()
+        steps.step("a step", |_| result);
+        steps.summary().map_err(|error| error.to_string())
     }
 
     #[test]
     fn what_is_missing_fails_only_on_a_build_server() {
-        let missing = || Some(Stop::Missing("a browser".into()));
+        let missing = || Err(Missing("a browser".into()).into());
         assert_eq!(run(false, missing()), Ok(()));
         assert_eq!(run(true, missing()), Err("failed: a step".into()));
     }
 
     #[test]
     fn a_failed_step_fails_the_run() {
-        let failed = Some(Stop::Failed("one is not two".into()));
+        let failed = Err(anyhow!("one is not two"));
         assert_eq!(run(false, failed), Err("failed: a step".into()));
-        assert_eq!(run(true, None), Ok(()));
+        assert_eq!(run(true, Ok(())), Ok(()));
+    }
+
+    #[test]
+    fn both_streams_of_a_command_are_read_and_its_failure_is_told() -> Result<()> {
+        let sh = Shell::new()?;
+        assert!(run_logged(cmd!(sh, "cargo --version"))?[0].starts_with("cargo 1."));
+        let why = run_logged(cmd!(sh, "cargo --no-such-option")).map_err(|it| it.to_string());
+        assert!(why.is_err_and(|why| why.contains("failed") && why.contains("Usage")));
+        Ok(())
     }
 }

@@ -5,8 +5,11 @@
 
 use std::path::{Path, PathBuf};
 
+use anyhow::Result;
+use xshell::Shell;
+
 use super::{binstall, cargo_for_tools, program, version_of};
-use crate::{places, shell};
+use crate::places;
 
 const VERSION: &str = "0.2.130";
 const NAME: &str = "wasm-bindgen";
@@ -14,9 +17,9 @@ const NAME: &str = "wasm-bindgen";
 const TRUNK_CACHES: [&str; 3] = ["trunk", "dev.trunkrs.trunk", "trunkrs/trunk/cache"];
 
 /// A folder with a compatible `wasm-bindgen`.
-pub(super) fn any() -> Result<PathBuf, String> {
+pub(super) fn any(sh: &Shell) -> Result<PathBuf> {
     let home = places::tool(NAME, VERSION);
-    let works = |folder: &Path| version_of(&program(folder, NAME)).as_deref() == Some(VERSION);
+    let works = |folder: &Path| version_of(sh, &program(folder, NAME)).as_deref() == Some(VERSION);
     let on_path = places::on_path(NAME).and_then(|it| Some(it.parent()?.to_owned()));
     let of_trunk = TRUNK_CACHES.map(|it| {
         places::user_cache()
@@ -32,29 +35,28 @@ pub(super) fn any() -> Result<PathBuf, String> {
         return Ok(found);
     }
     if !works(&built()) {
-        binstall::try_install("wasm-bindgen-cli", VERSION, &home);
+        binstall::try_install(sh, "wasm-bindgen-cli", VERSION, &home);
     }
     if works(&prebuilt) {
         return Ok(prebuilt);
     }
-    build(&["--bin", NAME])
+    build(sh, &["--bin", NAME])
 }
 
 /// Builds programs of `xtask/wasm-bindgen`, unless they are up to date, and returns their folder. `selection` holds the
 /// cargo arguments that choose them, such as `--bin wasm-bindgen`.
-pub(super) fn build(selection: &[&str]) -> Result<PathBuf, String> {
+pub(super) fn build(sh: &Shell, selection: &[&str]) -> Result<PathBuf> {
     if !built().is_dir() {
         println!("-- {NAME}: built once, in about a minute");
     }
-    let mut cargo = cargo_for_tools();
-    cargo
+    cargo_for_tools(sh)
         .args(["build", "--locked", "--manifest-path"])
         .arg("xtask/wasm-bindgen/Cargo.toml")
         .args(selection)
         .arg("--target-dir")
         .arg(target())
-        .env("CARGO_FUTURE_INCOMPAT_REPORT_FREQUENCY", "never");
-    shell::run(&mut cargo)?;
+        .env("CARGO_FUTURE_INCOMPAT_REPORT_FREQUENCY", "never")
+        .run()?;
     Ok(built())
 }
 

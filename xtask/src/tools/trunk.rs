@@ -1,56 +1,29 @@
 //! Finds or installs trunk, which builds the page.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use super::{binstall, cargo_for_tools, program, version_of};
-use crate::{places, shell};
+use anyhow::Result;
+use xshell::Shell;
 
 /// The version that we install. Newer versions cannot be built with the project's Rust version.
 const VERSION: &str = "0.21.14";
 /// The oldest version that reads all options in `web/index.html`.
 const OLDEST: [u32; 3] = [0, 21, 0];
 
-pub(super) fn any() -> Result<PathBuf, String> {
-    let home = places::tool("trunk", VERSION);
-    let ours = program(&home.join("bin"), "trunk");
-    let works = |trunk: &Path| version_of(trunk).is_some_and(|it| is_compatible(&it));
-    let mut known = [ours.clone()].into_iter().chain(places::on_path("trunk"));
-    if let Some(found) = known.find(|trunk| works(trunk)) {
-        return Ok(found);
-    }
-    binstall::try_install("trunk", VERSION, &home);
-    if !works(&ours) {
-        build(&home)?;
-    }
-    Ok(ours)
+pub(super) fn any(sh: &Shell) -> Result<PathBuf> {
+    // Trunk needs no TLS, because we provide all tools that it would download.
+    super::find_or_install(
+        sh,
+        "trunk",
+        VERSION,
+        is_compatible,
+        &["--no-default-features"],
+    )
 }
 
 fn is_compatible(version: &str) -> bool {
     let numbers: Result<Vec<u32>, _> = version.split('.').map(str::parse).collect();
     numbers.is_ok_and(|numbers| numbers[..] >= OLDEST[..])
-}
-
-/// Builds trunk. It needs no TLS, because we provide all tools that it would download, and no optimisation, because its own
-/// work is only to copy files.
-fn build(home: &Path) -> Result<(), String> {
-    println!(
-        "-- trunk {VERSION}: built once, in a few minutes. With `cargo binstall` it would be downloaded"
-    );
-    let mut cargo = cargo_for_tools();
-    cargo
-        .args([
-            "install",
-            "trunk",
-            "--version",
-            VERSION,
-            "--locked",
-            "--force",
-        ])
-        .args(["--no-default-features", "--profile", "dev", "--root"])
-        .arg(home)
-        .env("CARGO_PROFILE_DEV_DEBUG", "0")
-        .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0");
-    shell::run(&mut cargo)
 }
 
 #[cfg(test)]

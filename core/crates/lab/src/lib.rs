@@ -74,6 +74,14 @@ mod share;
 pub mod share_link;
 mod staging;
 mod story;
+#[cfg(test)]
+#[path = "../../../../tests/src/sweep.rs"]
+#[allow(
+    dead_code,
+    clippy::disallowed_methods,
+    reason = "other test programs use the rest of it"
+)]
+mod sweep;
 pub mod task;
 #[cfg(test)]
 mod tests;

@@ -2,6 +2,9 @@
 //!
 //! Each module uses only those listed before it: [`protocol`], [`world`], [`check`], [`history`].
 
+// This crate decides what happens in a run, and functions on floats may round differently on another platform.
+#![warn(clippy::float_arithmetic, clippy::cast_precision_loss)]
+
 #[macro_use]
 extern crate zablab_store;
 

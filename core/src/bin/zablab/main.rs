@@ -4,6 +4,13 @@
 //! and everything else goes to standard error. The exit code is 0 when the command reached its result, 1 when an
 //! expectation, check or comparison failed, and 2 when the input was bad.
 
+#![allow(
+    clippy::disallowed_macros,
+    clippy::disallowed_methods,
+    clippy::disallowed_types,
+    reason = "only the engine is deterministic"
+)]
+
 mod args;
 mod backup;
 mod bench;

@@ -21,6 +21,7 @@ use zablab_core::base::SessionId;
 use zablab_core::model::{Acl, Txn, TxnBody, TxnHeader, Zxid};
 use zablab_core::storage::{encode_txn, log_writer, snapshot};
 use zablab_core::tree::Database;
+use zablab_tests::{Extent, sweep};
 
 use crate::datadirs::scratch;
 use crate::program::{program, zablab};
@@ -162,8 +163,8 @@ fn text(path: &Path) -> &str {
     path.to_str().expect("a path of the test")
 }
 
-#[test]
-fn a_backup_that_is_killed_is_whole_or_says_that_it_is_not() {
+sweep!(a_backup_that_is_killed_is_whole_or_says_that_it_is_not);
+fn a_backup_that_is_killed_is_whole_or_says_that_it_is_not(extent: Extent) {
     let room = scratch("kill-backup");
     let home = room.join("home");
     data_dir(&home, 3);
@@ -186,11 +187,12 @@ fn a_backup_that_is_killed_is_whole_or_says_that_it_is_not() {
     let whole = time_of(&words);
     let before = state(&home);
     let mut interrupted = 0;
-    for kill in 1..=KILLS {
+    let kills = extent.pick(KILLS / 4, KILLS);
+    for kill in 1..=kills {
         let vault = room.join(format!("vault-{kill}"));
         let words = full(&vault);
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        let ended = killed(&words, whole * kill / KILLS);
+        let ended = killed(&words, whole * kill / kills);
         assert_eq!(state(&home), before, "the source was changed");
         if vault.exists() {
             let listed = backup(&["list", "--vault", text(&vault)]);
@@ -222,11 +224,14 @@ fn a_backup_that_is_killed_is_whole_or_says_that_it_is_not() {
         assert!(left.is_empty(), "{left:?}");
         fs::remove_dir_all(&vault).expect("ours");
     }
-    assert!(interrupted > 3, "only {interrupted} were interrupted");
+    assert!(
+        interrupted > extent.pick(0, 3),
+        "only {interrupted} were interrupted"
+    );
 }
 
-#[test]
-fn a_restore_that_is_killed_leaves_a_whole_directory_or_none() {
+sweep!(a_restore_that_is_killed_leaves_a_whole_directory_or_none);
+fn a_restore_that_is_killed_leaves_a_whole_directory_or_none(extent: Extent) {
     let room = scratch("kill-restore");
     let (home, vault) = (room.join("home"), room.join("vault"));
     data_dir(&home, 4);
@@ -236,10 +241,11 @@ fn a_restore_that_is_killed_leaves_a_whole_directory_or_none() {
     let good = state(&first);
     let in_vault = || fs::read(vault.join("full-1/manifest.json")).expect("there");
     let manifest = in_vault();
-    for kill in 1..=KILLS {
+    let kills = extent.pick(KILLS / 4, KILLS);
+    for kill in 1..=kills {
         let to = room.join(format!("to-{kill}"));
         let words = ["restore", "--vault", text(&vault), "--to", text(&to)];
-        killed(&words, whole * kill / KILLS);
+        killed(&words, whole * kill / kills);
         assert_eq!(in_vault(), manifest);
         if !to.join("version-2").exists() {
             assert_eq!(backup(&words)["restored"], true);

@@ -41,7 +41,7 @@ cargo xtask bench-page --parts FILE
   --json       figures as JSON
   --peer FOLDER PAGE CSS
                this page beside the file PAGE in FOLDER, which is usable once the selector CSS matches
-  --parts FILE bytes by module of a wasm file with names: target/wasm32-unknown-unknown/page/zablab-web.wasm
+  --parts FILE bytes by module of a wasm file with names; docs/figures.md says how to build one
 ";
 
 /// A long run of five servers without faults. The performance budgets assume a run of this length.

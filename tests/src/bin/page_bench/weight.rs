@@ -5,6 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use zablab_core::lab::scenarios::SCENARIOS;
+
 use super::figure::Figure;
 
 /// A Node script that prints the size of a file after brotli. It is the fallback if `brotli` is not installed.
@@ -12,7 +14,7 @@ const WITH_NODE: &str = "const {constants: c, brotliCompressSync: brotli} = requ
     const text = require('fs').readFileSync(process.argv[1]); \
     console.log(brotli(text, {params: {[c.BROTLI_PARAM_QUALITY]: 11, [c.BROTLI_PARAM_SIZE_HINT]: text.length}}).length)";
 
-/// Measures the files that the first lesson needs, and the second wasm file, which `static/rest.js` loads later.
+/// Measures what the page fetches before its code, and all that it fetches for the largest lesson.
 pub(crate) fn figures() -> Vec<Figure> {
     let Some(dist) = env::var_os("ZABLAB_DIST").map(PathBuf::from) else {
         return Vec::new();
@@ -29,9 +31,6 @@ pub(crate) fn figures() -> Vec<Figure> {
     let files: Vec<PathBuf> = files
         .filter(|path| path.is_file() && !is_copy(path))
         .collect();
-    let (rest, first): (Vec<_>, Vec<_>) = files
-        .into_iter()
-        .partition(|file| file.to_string_lossy().ends_with("_rest.wasm"));
     let weigh = |files: &[PathBuf]| -> Option<f64> {
         let sizes: Option<Vec<f64>> = files.iter().map(|file| compressed(file)).collect();
         Some(sizes?.iter().sum::<f64>() / 1_000.0)
@@ -40,16 +39,22 @@ pub(crate) fn figures() -> Vec<Figure> {
         file.file_name()
             .is_some_and(|name| name.to_string_lossy().starts_with("zablab-web"))
     };
-    let (mut code, picture): (Vec<_>, Vec<_>) = first.into_iter().partition(is_code);
-    code.extend(["index", "leader-dies"].map(|it| dist.join(format!("scenarios/{it}.txt"))));
-    let [Some(picture), Some(code), Some(rest)] = [picture, code, rest].map(|it| weigh(&it)) else {
+    let (mut code, picture): (Vec<_>, Vec<_>) = files.into_iter().partition(is_code);
+    let in_scenarios = |name: String| dist.join("scenarios").join(name);
+    code.push(in_scenarios("index.txt".to_owned()));
+    let lessons = SCENARIOS.iter().filter_map(|it| {
+        weigh(&["txt", "opening.json"].map(|end| in_scenarios(format!("{}.{end}", it.id))))
+    });
+    let [Some(picture), Some(code), Some(lesson)] =
+        [weigh(&picture), weigh(&code), lessons.reduce(f64::max)]
+    else {
         eprintln!("(neither brotli nor node is here: the page is not weighed)");
         return Vec::new();
     };
     vec![
         Figure::new("first picture and text, brotli", picture, "KB").within(60.0, 60.0),
-        Figure::new("first lesson, brotli", picture + code, "KB").within(550.0, 300.0),
-        Figure::new("  the rest, behind it", rest, "KB"),
+        Figure::new("largest lesson, brotli", picture + code + lesson, "KB")
+            .within(1_500.0, 1_000.0),
     ]
 }
 

@@ -3,17 +3,21 @@
 
 use std::fs;
 
+use zablab_tests::browser::Site;
+
 use super::visit::{PROBE, ROOT, Visit};
+use crate::learning::first::article_with_frames;
 use crate::of;
 use crate::teaching::share::address;
 
 type Check = fn(&Visit);
 
 /// All checks, by name. `first_lesson` must come first, because it needs a browser that has never opened the page.
-pub(super) const ALL: [(&str, Check); 7] = [
+pub(super) const ALL: [(&str, Check); 8] = [
     ("the first lesson", first_lesson),
     ("a lesson of the ZAB course, on a phone", phone),
     ("a lesson of the persistence course, embedded", embed),
+    ("three frames with one download", frames),
     ("the full view", full_view),
     ("input as Safari reports it", safari_input),
     ("the projector", projector),
@@ -23,7 +27,7 @@ pub(super) const ALL: [(&str, Check); 7] = [
 fn first_lesson(page: &Visit) {
     page.open("?lang=en");
     let requests = "performance.getEntriesByType('resource').filter(it => it.name.endsWith('_bg.wasm')).length";
-    assert_eq!(page.value(requests), 1, "the preloaded wasm is not used");
+    assert_eq!(page.value(requests), 1, "the wasm is fetched twice");
     while page.value(&format!("{ROOT}.chapter[0]")) == "1" {
         page.go_on();
     }
@@ -78,6 +82,16 @@ fn embed(page: &Visit) {
     page.open_in_frame("?s=automatic-recovery&ui=embed&lang=en", (720, 450));
     page.read_to_the_end((680, 120));
     page.assert_native_digest("automatic-recovery");
+}
+
+fn frames(page: &Visit) {
+    let (site, gate) = Site::gated(page.folder.path());
+    page.open_article("frames.html", &article_with_frames(&site));
+    gate.open();
+    page.wait_until("ready.size === 3");
+    assert_eq!(gate.downloads(), 1);
+    // Errors are recorded inside a frame.
+    page.enter_frame();
 }
 
 fn full_view(page: &Visit) {

@@ -23,7 +23,7 @@ pub(super) struct Visit {
     pub(super) site: Site,
     /// A second web server, on another origin. It serves the test pages that embed ZabLab in a frame.
     host: Site,
-    folder: TempDir,
+    pub(super) folder: TempDir,
 }
 
 impl Deref for Visit {
@@ -65,10 +65,15 @@ impl Visit {
             "<!DOCTYPE html><link rel='icon' href='data:,'>\
              <iframe src='{page}{asked}' width='{width}' height='{height}'></iframe>"
         );
-        fs::write(self.folder.path().join(&name), article).expect("it can be written");
-        self.go(&(self.host.page() + &name));
+        self.open_article(&name, &article);
         self.enter_frame();
         self.wait_ready();
+    }
+
+    /// Opens an HTML text under this name, on another origin than the page's.
+    pub(super) fn open_article(&self, name: &str, html: &str) {
+        fs::write(self.folder.path().join(name), html).expect("it can be written");
+        self.go(&(self.host.page() + name));
     }
 
     pub(super) fn wait_ready(&self) {

@@ -2,6 +2,7 @@
 //! programs such as locks), and the external store that lock holders write to.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::{assert_sound, of, open_at, step};
 
@@ -110,10 +111,13 @@ fn a_session_runs_out_while_its_client_is_frozen() {
     });
 }
 
-#[test]
-fn an_unknown_outcome_has_a_shape_and_a_word() {
+sweep!(an_unknown_outcome_has_a_shape_and_a_word);
+fn an_unknown_outcome_has_a_shape_and_a_word(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height, theme, lang) in VIEWS {
+            if !extent.has_view(width, theme, lang) {
+                continue;
+            }
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(
@@ -143,10 +147,13 @@ fn an_unknown_outcome_has_a_shape_and_a_word() {
     });
 }
 
-#[test]
-fn a_lock_shows_its_holder_its_line_and_the_store() {
+sweep!(a_lock_shows_its_holder_its_line_and_the_store);
+fn a_lock_shows_its_holder_its_line_and_the_store(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height, theme, lang) in VIEWS {
+            if !extent.has_view(width, theme, lang) {
+                continue;
+            }
             let view = View::sized(width, height).theme(theme).lang(lang);
             for (scenario, beat, is) in [
                 ("lock-with-fencing", "refused", "refused"),

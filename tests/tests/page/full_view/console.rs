@@ -2,6 +2,7 @@
 //! shortcuts.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::{assert_sound, of, open_at, step};
 
@@ -43,8 +44,8 @@ async fn wait_for_line(page: &Page, line: &str) {
     page.wait_until(&format!("{LINE} === {line}")).await;
 }
 
-#[test]
-fn a_line_is_answered_in_every_layout_theme_and_language() {
+sweep!(a_line_is_answered_in_every_layout_theme_and_language);
+fn a_line_is_answered_in_every_layout_theme_and_language(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height) in SIZES {
             for (theme, lang) in [
@@ -53,6 +54,9 @@ fn a_line_is_answered_in_every_layout_theme_and_language() {
                 ("dark", "en"),
                 ("light", "zh-CN"),
             ] {
+                if !extent.has_view(width, theme, lang) {
+                    continue;
+                }
                 let view = View::sized(width, height).theme(theme).lang(lang);
                 let page = browser
                     .switch(&site.page(), "s=happy-path", "at=beat:end", &view)

@@ -4,6 +4,7 @@ use zablab_core::lab::{Action, Lab, ServerId};
 use zablab_core::view::Lang;
 use zablab_core::view::disk::FileAsk;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::{assert_sound, of, open_at, run_script, step};
 
@@ -47,8 +48,8 @@ async fn hover(page: &Page, css: &str) {
     page.value(&over).await;
 }
 
-#[test]
-fn the_pane_shows_the_newest_record_of_the_server_in_every_layout() {
+sweep!(the_pane_shows_the_newest_record_of_the_server_in_every_layout);
+fn the_pane_shows_the_newest_record_of_the_server_in_every_layout(extent: Extent) {
     let mut lab = Lab::open(Some("happy-path"));
     lab.dispatch(Action::SeekBeat("end".to_owned()));
     let view = lab.file(ServerId(2), &FileAsk::default());
@@ -56,6 +57,9 @@ fn the_pane_shows_the_newest_record_of_the_server_in_every_layout() {
     let zxid = part.row.zxid.expect("a record").to_string();
     in_browser(async |site, browser| {
         for (width, height, theme, lang) in VIEWS {
+            if !extent.has_view(width, theme, lang) {
+                continue;
+            }
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=happy-path", "at=beat:end", &view)

@@ -2,6 +2,7 @@
 
 use zablab_core::lab::{Action, Lab, ServerId};
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::{assert_sound, choose, of, open_at, step};
 
@@ -27,8 +28,8 @@ async fn stat(page: &Page, name: &str) -> String {
         .await
 }
 
-#[test]
-fn the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout() {
+sweep!(the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout);
+fn the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout(extent: Extent) {
     let mut lab = Lab::open(Some("happy-path"));
     lab.dispatch(Action::SeekBeat("end".to_owned()));
     let tree = lab.tree(ServerId(2), &Default::default());
@@ -36,6 +37,9 @@ fn the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout() {
     let paths: Vec<&str> = tree.rows.iter().map(|row| row.path.as_str()).collect();
     in_browser(async |site, browser| {
         for (width, height, theme, lang) in VIEWS {
+            if !extent.has_view(width, theme, lang) {
+                continue;
+            }
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=happy-path", "at=beat:end", &view)
@@ -135,10 +139,13 @@ fn a_server_without_power_says_that_its_memory_is_gone() {
     });
 }
 
-#[test]
-fn two_servers_are_compared_value_by_value() {
+sweep!(two_servers_are_compared_value_by_value);
+fn two_servers_are_compared_value_by_value(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height, theme, lang) in VIEWS {
+            if !extent.has_view(width, theme, lang) {
+                continue;
+            }
             let view = View::sized(width, height).theme(theme).lang(lang);
             let hash = "at=beat:majority-writes";
             let page = browser
@@ -169,10 +176,13 @@ fn two_servers_are_compared_value_by_value() {
     });
 }
 
-#[test]
-fn the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise() {
+sweep!(the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise);
+fn the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height, theme, lang) in VIEWS {
+            if !extent.has_view(width, theme, lang) {
+                continue;
+            }
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=not-on-disk", "at=beat:end", &view)

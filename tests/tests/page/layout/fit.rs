@@ -1,7 +1,7 @@
 //! Checks that no text is cut off and that every button can be reached.
 
-use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::{assert_sound, at_each_chapter, of, play_until, run_script};
 
@@ -24,9 +24,17 @@ async fn assert_nothing_is_cut(page: &Page, where_: &str) {
     assert_eq!(cut, "", "{where_}");
 }
 
-#[test]
-fn nothing_is_cut_off_in_any_scenario_size_or_language() {
+sweep!(the_full_view_of_four_lessons_is_not_cut_off_in_any_size_or_language);
+fn the_full_view_of_four_lessons_is_not_cut_off_in_any_size_or_language(extent: Extent) {
+    let all = [
+        "happy-path",
+        "leader-power-loss",
+        "minority-partition",
+        "late-followers",
+    ];
+    let ids = all.into_iter().filter(|id| extent.has_lesson(id));
     in_browser(async |site, browser| {
+        let mut wrong = Vec::new();
         for (width, height) in [
             (1440, 900),
             (1280, 800),
@@ -36,20 +44,18 @@ fn nothing_is_cut_off_in_any_scenario_size_or_language() {
             (390, 844),
         ] {
             for lang in ["en", "zh-CN"] {
-                for scenario in [
-                    "happy-path",
-                    "leader-power-loss",
-                    "minority-partition",
-                    "late-followers",
-                ] {
+                for id in ids.clone() {
                     let view = View::sized(width, height).lang(lang);
-                    let query = format!("s={scenario}&ui=full");
+                    let query = format!("s={id}&ui=full");
                     let page = browser.switch(&site.page(), &query, "", &view).await;
-                    let where_ = format!("{scenario} {width}x{height} {lang}");
-                    assert_nothing_is_cut(&page, &where_).await;
+                    let cut = page.value(CUT).await;
+                    wrong.extend(
+                        (cut != "").then(|| format!("{id} {width}x{height} {lang}: {cut}")),
+                    );
                 }
             }
         }
+        assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
     });
 }
 
@@ -108,11 +114,11 @@ async fn flaws(page: &Page, script: &str, place: &str) -> Vec<String> {
     wrong
 }
 
-#[test]
-fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
+sweep!(five_and_nine_servers_can_be_read_and_pressed_in_every_window);
+fn five_and_nine_servers_can_be_read_and_pressed_in_every_window(extent: Extent) {
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
-        for servers in [5, 9] {
+        for servers in extent.pick(vec![9], vec![5, 9]) {
             let script =
                 include_str!("crowded.zab").replace("servers=9", &format!("servers={servers}"));
             for (width, height) in [(1440, 900), (1280, 720), (800, 500), (390, 844)] {
@@ -136,10 +142,10 @@ fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
     });
 }
 
+sweep!(at_no_named_moment_a_text_is_cut_or_a_control_is_covered);
 /// Checks every chapter of every scenario. To save time, each scenario gets only one combination of window size, language and
-/// theme, in rotation. With `ZABLAB_EVERY_SIZE`, each scenario is checked in the first four sizes and in both languages.
-#[test]
-fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
+/// theme, chosen by its id. With `ZABLAB_EVERY_SIZE`, each scenario is checked in the first four sizes and in both languages.
+fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered(extent: Extent) {
     in_browser(async |site, browser| {
         let sizes = [
             (1440, 900),
@@ -157,8 +163,8 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
             ("en", "dark"),
         ];
         let mut wrong = Vec::new();
-        for (at, scenario) in SCENARIOS.iter().enumerate() {
-            let id = scenario.id;
+        for scenario in extent.lessons() {
+            let (id, at) = (scenario.id, sweep::spread(scenario.id));
             let (sizes, looks) = match std::env::var_os("ZABLAB_EVERY_SIZE") {
                 Some(_) => (&sizes[..4], &looks[..2]),
                 None => (&sizes[at % sizes.len()..][..1], &looks[at % 4..][..1]),

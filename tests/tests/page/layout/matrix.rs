@@ -3,6 +3,7 @@
 
 use serde_json::Value;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::of;
 
@@ -80,13 +81,16 @@ async fn judge_all(page: &Page, where_: &str, wrong: &mut Vec<String>) {
     judge(page, "error", where_, wrong).await;
 }
 
-#[test]
-fn no_rule_is_broken_in_any_language_theme_window_or_state() {
+sweep!(no_rule_is_broken_in_any_language_theme_window_or_state);
+fn no_rule_is_broken_in_any_language_theme_window_or_state(extent: Extent) {
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
         for (width, height) in SIZES {
             for lang in ["en", "zh-CN"] {
                 for theme in ["light", "dark"] {
+                    if !extent.has_view(width, theme, lang) {
+                        continue;
+                    }
                     let view = View::sized(width, height).lang(lang).theme(theme);
                     let query = "s=leader-power-loss";
                     let page = browser

@@ -3,21 +3,28 @@
 
 use zablab_core::lab::{Card, Group, Lab};
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use super::lessons::play;
 use super::story::{row, wait_for_chapter};
 use crate::{assert_sound, of};
 
-/// Plays every lesson of the group `theme` to its end, in both languages, and calls `look` on the last screen of each.
-async fn play_all(site: &Site, browser: &Browser, theme: Group, look: impl AsyncFn(&str, &Page)) {
-    let of_theme = |card: &Card| card.group == theme;
+/// Plays the lessons of the group `theme` to their end, in both languages, and calls `look` on the last screen of each.
+async fn play_all(
+    site: &Site,
+    browser: &Browser,
+    extent: Extent,
+    theme: Group,
+    look: impl AsyncFn(&str, &Page),
+) {
+    let of_theme = |card: &Card| card.group == theme && extent.has_lesson(&card.id);
     let cards = Lab::gallery().into_iter().filter(of_theme);
     let lessons = Lab::lessons();
     let windows = [(1440, 900), (390, 844), (800, 500)];
     let (mut played, mut flaws) = (0, Vec::new());
-    for (at, card) in cards.filter(|card| lessons.contains(&card.id)).enumerate() {
+    for card in cards.filter(|card| lessons.contains(&card.id)) {
         for (turn, lang, colours) in [(0, "en", "light"), (1, "zh-CN", "dark")] {
-            let (width, height) = windows[(at + turn) % windows.len()];
+            let (width, height) = windows[(sweep::spread(&card.id) + turn) % windows.len()];
             let mut view = View::sized(width, height).lang(lang).theme(colours);
             view.reduced_motion = true;
             let (id, query) = (&card.id, format!("s={}", card.id));
@@ -33,21 +40,21 @@ async fn play_all(site: &Site, browser: &Browser, theme: Group, look: impl Async
             played += 1;
         }
     }
-    assert!(played >= 20, "{played} of {theme:?}");
+    assert!(played >= extent.pick(2, 20), "{played} of {theme:?}");
     assert!(flaws.is_empty(), "{flaws:#?}");
 }
 
-#[test]
-fn each_belief_is_played_to_its_end_in_both_languages() {
+sweep!(each_belief_is_played_to_its_end_in_both_languages);
+fn each_belief_is_played_to_its_end_in_both_languages(extent: Extent) {
     in_browser(async |site, browser| {
-        play_all(&site, &browser, Group::Myths, async |_, _| {}).await;
+        play_all(&site, &browser, extent, Group::Myths, async |_, _| {}).await;
     });
 }
 
-#[test]
-fn each_defect_is_played_to_its_cure_in_both_languages_and_names_its_report() {
+sweep!(each_defect_is_played_to_its_cure_in_both_languages_and_names_its_report);
+fn each_defect_is_played_to_its_cure_in_both_languages_and_names_its_report(extent: Extent) {
     in_browser(async |site, browser| {
-        play_all(&site, &browser, Group::Museum, async |id, page| {
+        play_all(&site, &browser, extent, Group::Museum, async |id, page| {
             let about = Lab::gallery().into_iter().find(|card| card.id == id);
             let about = about.expect("it is in the gallery").about.en;
             let reported = about.contains("ZOOKEEPER-");

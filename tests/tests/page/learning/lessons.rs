@@ -5,6 +5,7 @@ use zablab_core::lab::scenarios::Scenario;
 use zablab_core::lab::{Card, Group, Lab};
 use zablab_core::view::Lang;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use super::story::{PAUSED, RIGHT, answer, chapter, wait_for_chapter};
 use crate::layout::fit::OVERPRINTED;
@@ -63,7 +64,7 @@ pub(crate) async fn play(page: &Page) -> (usize, Vec<String>) {
 }
 
 #[test]
-fn all_lessons_are_completed_in_both_languages() {
+fn the_first_course_is_completed_in_both_languages() {
     in_browser(async |site, browser| {
         for (lang, theme, (width, height), remember) in [
             ("en", "light", (1440, 900), "Remember"),
@@ -106,8 +107,8 @@ fn all_lessons_are_completed_in_both_languages() {
     });
 }
 
-#[test]
-fn the_later_courses_are_completed_in_both_languages() {
+sweep!(the_later_courses_are_completed_in_both_languages);
+fn the_later_courses_are_completed_in_both_languages(extent: Extent) {
     let is_of_course = |it: &Card| it.group.is_course() && it.group != Group::Start;
     let cards: Vec<Card> = Lab::gallery().into_iter().filter(is_of_course).collect();
     assert_eq!(cards.len(), 23);
@@ -119,12 +120,23 @@ fn the_later_courses_are_completed_in_both_languages() {
         ] {
             let mut view = View::sized(width, height).lang(lang.tag()).theme(theme);
             view.reduced_motion = true;
-            let first = format!("s={}", cards[0].id);
-            let page = browser.switch(&site.page(), &first, "", &view).await;
-            for (at, card) in cards.iter().enumerate() {
-                if at > 0 {
-                    page.press("next", "lesson").await;
+            let mut previous: Option<Page> = None;
+            for card in &cards {
+                if !extent.has_lesson(&card.id) {
+                    previous = None;
+                    continue;
                 }
+                let page = match previous {
+                    Some(page) => {
+                        page.press("next", "lesson").await;
+                        page
+                    }
+                    None => {
+                        browser
+                            .switch(&site.page(), &format!("s={}", card.id), "", &view)
+                            .await
+                    }
+                };
                 let title = json!(card.title.get(lang));
                 page.wait_until(&format!(
                     "document.querySelector('h1').textContent === {title} && {PAUSED}"
@@ -143,8 +155,9 @@ fn the_later_courses_are_completed_in_both_languages() {
                         .iter()
                         .map(|it| format!("{} {width}x{height}, {it}", card.id)),
                 );
+                assert_sound(&page, &site).await;
+                previous = Some(page);
             }
-            assert_sound(&page, &site).await;
         }
         assert!(wrong.is_empty(), "{wrong:#?}");
     });

@@ -1,7 +1,7 @@
 //! Tests of what a student uses: the animated lessons, the list of lessons, tasks (exercises) and practice questions.
 
 mod beside;
-mod first;
+pub(crate) mod first;
 mod gallery;
 mod hands;
 mod lessons;

@@ -39,7 +39,7 @@ async fn panic_at_next_chapter(page: &Page) {
 }
 
 /// Follows the link in the notice, and waits for the new page.
-pub(super) async fn follow_notice(page: &Page) {
+async fn follow_notice(page: &Page) {
     page.value("delete document.documentElement.dataset.ready")
         .await;
     page.click(&format!("{FAILURE} a")).await;

@@ -1,13 +1,11 @@
 //! Checks that in a small window the main button, a question and its answers are always visible. In an embedded page, the
 //! whole text must be visible too.
 
-use std::sync::LazyLock;
-
 use serde_json::{Value, json};
-use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::lab::{Action, Given, Lab, Question};
 use zablab_core::view::Lang;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 const IN_SIGHT: &str = include_str!("in_sight.js");
 
@@ -50,10 +48,6 @@ const READ: &str = "(async (look, letters) => {
     }
     return [...found, ['end', 'is not reached']];
 })";
-
-/// The questions of each scenario. All tests share this list, because building it means playing every scenario.
-static QUESTIONS: LazyLock<Vec<Vec<Question>>> =
-    LazyLock::new(|| SCENARIOS.iter().map(|it| questions(it.id)).collect());
 
 fn questions(scenario: &str) -> Vec<Question> {
     let mut lab = Lab::open_story(Some(scenario));
@@ -110,15 +104,16 @@ impl Window {
     }
 }
 
-/// Plays every bundled lesson, and asserts that the required elements are visible without scrolling. `choose` maps a
-/// lesson's index to the windows and languages to test it in.
-fn assert_in_sight(choose: impl Fn(usize) -> Vec<(Window, Lang)>) {
+/// Plays the bundled lessons, and asserts that the required elements are visible without scrolling. `choose` maps a
+/// lesson's id to the windows and languages to test it in.
+fn assert_in_sight(extent: Extent, choose: impl Fn(&str) -> Vec<(Window, Lang)>) {
     in_browser(async |site, browser| {
         let (mut wrong, mut explanations) = (Vec::new(), 0);
-        for (at, scenario) in SCENARIOS.iter().enumerate() {
-            for (window, lang) in choose(at) {
+        for scenario in extent.lessons() {
+            let questions = questions(scenario.id);
+            for (window, lang) in choose(scenario.id) {
                 let page = window.open(&browser, &site, scenario.id, lang).await;
-                let letters = json!(longest_answers(&QUESTIONS[at], lang));
+                let letters = json!(longest_answers(&questions, lang));
                 let found = page
                     .value(&format!("{READ}(() => ({}), {letters})", window.look()))
                     .await;
@@ -138,15 +133,18 @@ fn assert_in_sight(choose: impl Fn(usize) -> Vec<(Window, Lang)>) {
             wrong.len(),
             wrong.join("\n")
         );
-        assert!(explanations >= 80, "{explanations} explanations");
+        assert!(
+            explanations >= extent.pick(12, 80),
+            "{explanations} explanations"
+        );
     });
 }
 
-#[test]
-fn in_a_frame_every_chapter_question_and_explanation_is_whole() {
+sweep!(in_a_frame_every_chapter_question_and_explanation_is_whole);
+fn in_a_frame_every_chapter_question_and_explanation_is_whole(extent: Extent) {
     // In an article that is 720 pixels wide, the margins leave 684 for the frame. Test that width in English, which has the
     // longer texts.
-    assert_in_sight(|_| {
+    assert_in_sight(extent, |_| {
         vec![
             (window("embed", (684, 450), true, 230), Lang::En),
             (window("embed", (720, 450), true, 230), Lang::Zh),
@@ -154,9 +152,10 @@ fn in_a_frame_every_chapter_question_and_explanation_is_whole() {
     });
 }
 
-#[test]
-fn on_a_phone_and_at_twice_the_size_the_question_and_the_button_are_in_sight() {
-    assert_in_sight(|at| {
+sweep!(on_a_phone_and_at_twice_the_size_the_question_and_the_button_are_in_sight);
+fn on_a_phone_and_at_twice_the_size_the_question_and_the_button_are_in_sight(extent: Extent) {
+    assert_in_sight(extent, |id| {
+        let at = sweep::spread(id);
         let lang = [Lang::En, Lang::Zh][at / 3 % 2];
         let rotating = match at % 3 {
             0 => window("story", (390, 664), false, 220),

@@ -2,8 +2,10 @@
 //! showing the solution are tested too.
 
 use zablab_core::lab::Library;
+use zablab_core::lab::{Group, Lab};
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::tasks::{ReaderInput, WAYS_TO_WIN, presses};
+use zablab_tests::{Extent, sweep};
 
 use super::story::without_motion;
 use crate::{assert_sound, chapters, of, reload};
@@ -39,15 +41,21 @@ async fn play(page: &Page, way: &str) {
     }
 }
 
-#[test]
-fn every_bundled_task_is_won_through_the_buttons() {
+sweep!(every_bundled_task_is_won_through_the_buttons);
+fn every_bundled_task_is_won_through_the_buttons(extent: Extent) {
     in_browser(async |site, browser| {
-        for (at, (id, way)) in WAYS_TO_WIN.into_iter().enumerate() {
-            let view = match at {
-                ..6 => View::sized(390, 664),
-                _ => View::default(),
+        let of_first_course = |id: &str| {
+            Lab::gallery()
+                .iter()
+                .any(|it| it.id == id && it.group == Group::Start)
+        };
+        for (id, way) in WAYS_TO_WIN.into_iter().filter(|it| extent.has_lesson(it.0)) {
+            let view = match of_first_course(id) {
+                true => View::sized(390, 664),
+                false => View::default(),
             };
-            let page = enter(&browser, &site, id, view.lang(["en", "zh-CN"][at % 2])).await;
+            let lang = ["en", "zh-CN"][sweep::spread(id) % 2];
+            let page = enter(&browser, &site, id, view.lang(lang)).await;
             assert_eq!(
                 page.count("[data-kind=task][data-state=open]").await,
                 1,

@@ -9,7 +9,7 @@ use flate2::bufread::DeflateDecoder;
 use rawzip::ZipArchive;
 use zablab_tests::browser::{Page, Site, View, in_browser};
 
-use crate::{assert_sound, of};
+use crate::{assert_sound, digest, dist, of, script};
 
 /// JavaScript that intercepts downloads, and stores the file as base64 in `window.saved` instead.
 pub(crate) const KEEP: &str = "(() => { const make = URL.createObjectURL;
@@ -106,8 +106,19 @@ fn a_run_that_is_too_long_for_a_link_goes_by_file() {
         assert_eq!(page.count("[data-kind=share-text]").await, 0);
         page.press("sheet-close", "share").await;
         page.press("transport", "link").await;
-        page.wait_until("document.querySelector('.toast')?.textContent.length > 20")
-            .await;
+        page.wait_until(
+            "document.querySelector('.toast').textContent.includes('too long for a link')",
+        )
+        .await;
+
+        let run = (script(&page).await, digest(&page).await);
+        assert_eq!(run.0.matches("# a comment").count(), 200);
+        let folder = tempfile::tempdir().expect("a folder for the file");
+        let file = folder.path().join("run.html");
+        fs::write(&file, saved(&page, "file").await).expect("the file can be written");
+        page.go(&address(&file)).await;
+        page.wait_ready().await;
+        assert_eq!((script(&page).await, digest(&page).await), run);
     });
 }
 
@@ -163,11 +174,10 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
 
 /// Copies what the built page needs to run.
 pub(crate) fn copy_page(folder: &Path) {
-    let dist = std::env::var_os("ZABLAB_DIST").expect("there is a built page");
     for part in ["", "scenarios"] {
         let to = folder.join(part);
         fs::create_dir_all(&to).expect("a folder can be made");
-        let entries = fs::read_dir(Path::new(&dist).join(part)).expect("it is a folder");
+        let entries = fs::read_dir(dist().join(part)).expect("it is a folder");
         for entry in entries.flatten().filter(|it| it.path().is_file()) {
             fs::copy(entry.path(), to.join(entry.file_name())).expect("it can be copied");
         }
@@ -269,7 +279,7 @@ async fn help_links(page: &Page) -> Vec<(String, String)> {
 #[test]
 fn help_links_to_the_manual_and_the_download_beside_the_page() {
     in_browser(async |site, browser| {
-        let dist = PathBuf::from(std::env::var_os("ZABLAB_DIST").expect("there is a built page"));
+        let dist = dist();
         let view = View::sized(720, 450).lang("zh-CN").theme("dark");
         let page = browser.open(&site.page(), "", "", &view).await;
         let manual = site.page() + "manual/index.zh-CN.html";

@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use zablab_core::base::Mix;
 use zablab_core::lab::practice::{Case, LEVELS, PracticeKind};
 use zablab_core::lab::{Action, Given, Lab};
+use zablab_tests::{Extent, sweep};
 
 /// The number of seeds for each kind and level of question, unless `ZABLAB_SEEDS` asks for more.
-const SEEDS: u32 = 100;
+const SEEDS: u64 = 100;
 /// One in this many generated questions is also played as a full lesson, which takes much longer.
 const AS_LESSON: u32 = 25;
 const PERCENT_MAX: u32 = 60;
@@ -35,21 +36,18 @@ backups-2-4711 f3edae233634790d B1 + B2
 backups-3-4711 55e849589e5a53b9 B1 + B2 + B3
 ";
 
-fn seeds() -> u32 {
-    std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"))
-}
-
 fn kinds_and_levels() -> impl Iterator<Item = (PracticeKind, u8)> {
     let levels = |kind| (1..=LEVELS).map(move |level| (kind, level));
     PracticeKind::ALL.into_iter().flat_map(levels)
 }
 
-#[test]
-fn exactly_one_answer_is_right_and_none_usually() {
+sweep!(exactly_one_answer_is_right_and_none_usually);
+fn exactly_one_answer_is_right_and_none_usually(extent: Extent) {
+    let seeds = extent.seeds(SEEDS) as u32;
     let mut unbalanced = Vec::new();
     for (kind, level) in kinds_and_levels() {
         let mut counts = BTreeMap::<String, u32>::new();
-        for seed in 1..=seeds() {
+        for seed in 1..=seeds {
             let case = Case::new(kind, level, seed);
             let right = case.answers().iter().filter(|it| it.is_right);
             assert_eq!(right.count(), 1, "{case}: {case:#?}");
@@ -60,20 +58,25 @@ fn exactly_one_answer_is_right_and_none_usually() {
                 *counts.entry(guess).or_default() += 1;
             }
         }
-        let shares = counts.iter().map(|(it, count)| (it, count * 100 / seeds()));
+        let shares = counts.iter().map(|(it, count)| (it, count * 100 / seeds));
         let line = format!("{kind:?} {level}: {:?}", shares.collect::<Vec<_>>());
         println!("{line}");
-        if counts.values().any(|it| it * 100 > PERCENT_MAX * seeds()) {
+        if counts.values().any(|it| it * 100 > PERCENT_MAX * seeds) {
             unbalanced.push(line);
         }
     }
-    assert!(unbalanced.is_empty(), "{unbalanced:#?}");
+    // The sample has too few cases for their shares to mean anything.
+    assert!(
+        extent == Extent::Sample || unbalanced.is_empty(),
+        "{unbalanced:#?}"
+    );
 }
 
-#[test]
-fn the_lesson_of_a_case_passes_the_check_and_shows_what_the_answer_says() {
+sweep!(the_lesson_of_a_case_passes_the_check_and_shows_what_the_answer_says);
+fn the_lesson_of_a_case_passes_the_check_and_shows_what_the_answer_says(extent: Extent) {
+    let seeds = extent.seeds(SEEDS) as u32;
     for (kind, level) in kinds_and_levels() {
-        for seed in 1..=seeds() / AS_LESSON {
+        for seed in 1..=seeds.div_ceil(AS_LESSON) {
             let case = Case::new(kind, level, seed);
             let lesson = case.lesson();
             let checked = lesson.check();

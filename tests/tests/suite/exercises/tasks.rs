@@ -8,6 +8,7 @@ use zablab_core::lab::{Action, Direction, Lab, Library};
 use zablab_core::view::inspect::{MenuRow, Operation, Press};
 use zablab_core::view::{Lang, Target};
 use zablab_tests::tasks::{ReaderInput, WAYS_TO_WIN, presses};
+use zablab_tests::{Extent, sweep};
 
 fn in_task(id: &str) -> Lab {
     let mut lab = Lab::open_story(Some(id));
@@ -126,11 +127,12 @@ fn operations(rows: Vec<MenuRow>) -> Vec<Operation> {
     rows.into_iter().flat_map(of).collect()
 }
 
+sweep!(after_random_presses_the_page_and_the_judge_agree);
 /// Makes random presses in each task (exercise). The page must enforce the task's rules, and agree with the grader on whether
 /// the task is solved.
-#[test]
-fn after_random_presses_the_page_and_the_judge_agree() {
-    for (seed, (id, _)) in (0..).zip(WAYS_TO_WIN) {
+fn after_random_presses_the_page_and_the_judge_agree(extent: Extent) {
+    for (id, _) in WAYS_TO_WIN.into_iter().filter(|it| extent.has_lesson(it.0)) {
+        let seed = sweep::spread(id) as u64;
         let (mut lab, mut dice) = (in_task(id), Dice::new(seed, Subject::Generator));
         let judge = judge(&lab);
         let mut pick = |count: usize| dice.below(count as u64) as usize;

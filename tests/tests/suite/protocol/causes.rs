@@ -8,6 +8,7 @@ use zablab_core::check::{BrokenAssumption, DamageKind, Property, Violation};
 use zablab_core::history::{Keep, Timeline};
 use zablab_core::protocol::{Profile, Switch};
 use zablab_core::scenario::{Runner, parse};
+use zablab_tests::{Extent, sweep};
 use zablab_tests::{outages, scripts};
 
 const SEEDS: u64 = 120;
@@ -43,13 +44,14 @@ fn corrections(cause: &BrokenAssumption) -> Vec<&'static str> {
     }
 }
 
+sweep!(under_a_release_every_breach_is_cured_by_the_corrections_that_it_names);
 /// When the engine imitates a real release, each violation names the missing corrections (bug fixes) that caused it. Turning
 /// them on must remove the violation; otherwise the engine has a bug. This test misses engine bugs that a correction happens
 /// to avoid, so `core/tests/cli/real_servers/differential.rs` also starts real servers from the same random disks.
-#[test]
-fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names() {
+fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names(extent: Extent) {
     let mut cured = 0;
-    for (seed, profile) in (1..=SEEDS).flat_map(|it| [(it, Profile::V3_8_0), (it, Profile::V3_9_4)])
+    for (seed, profile) in
+        (1..=extent.seeds(SEEDS)).flat_map(|it| [(it, Profile::V3_8_0), (it, Profile::V3_9_4)])
     {
         let outages::Outages { mut lines, order } = outages::generate(seed, profile);
         lines.extend(order.map(|server| format!("restart {server}")));
@@ -73,7 +75,7 @@ fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names() {
             cured += 1;
         }
     }
-    assert!(cured > 50, "only {cured} breaches");
+    assert!(cured > extent.pick(0, 50), "only {cured} breaches");
 }
 
 /// A script whose violations are caused by the missing bug fix `settle-before-vote`. The same properties usually break

@@ -14,6 +14,7 @@ use zablab_core::scenario::runner::Witness;
 use zablab_core::scenario::{Options, Progress, Runner, parse, print, recorded};
 use zablab_core::world::step::Step;
 use zablab_core::world::{Client, Command, CrashKind, Endpoint, Recipe, RecipeState, World};
+use zablab_tests::{Extent, sweep};
 
 /// The number of runs per test.
 const SEEDS: u64 = 100;
@@ -203,13 +204,13 @@ fn played(seed: u64, exclusive: bool) -> Run {
     run
 }
 
-/// Plays all seeds. If `exclusive` is true no client freezes, and otherwise the external store checks fencing tokens.
+/// Plays the seeds. If `exclusive` is true no client freezes, and otherwise the external store checks fencing tokens.
 ///
 /// Returns how often a client acquired the lock, in how many steps two clients believed that they held it, and how many
 /// writes the external store refused.
-fn runs(exclusive: bool) -> [usize; 3] {
+fn runs(extent: Extent, exclusive: bool) -> [usize; 3] {
     let [mut held, mut doubled, mut refused] = [0; 3];
-    for seed in 1..=SEEDS {
+    for seed in 1..=extent.seeds(SEEDS) {
         let mut run = played(seed, exclusive);
         let before = run.guard.held;
         run.keep_busy();
@@ -229,17 +230,23 @@ fn runs(exclusive: bool) -> [usize; 3] {
     [held, doubled, refused]
 }
 
-#[test]
-fn while_no_client_freezes_nobody_holds_the_lock_beside_another() {
-    let [held, doubled, refused] = runs(true);
-    assert!(held > 500, "only {held} times somebody held the lock");
+sweep!(while_no_client_freezes_nobody_holds_the_lock_beside_another);
+fn while_no_client_freezes_nobody_holds_the_lock_beside_another(extent: Extent) {
+    let [held, doubled, refused] = runs(extent, true);
+    assert!(
+        held > extent.pick(50, 500),
+        "only {held} times somebody held the lock"
+    );
     assert_eq!((doubled, refused), (0, 0));
 }
 
-#[test]
-fn a_store_with_fencing_sees_tokens_in_order_even_when_clients_freeze() {
-    let [held, doubled, refused] = runs(false);
-    assert!(held > 500, "only {held} times somebody held the lock");
+sweep!(a_store_with_fencing_sees_tokens_in_order_even_when_clients_freeze);
+fn a_store_with_fencing_sees_tokens_in_order_even_when_clients_freeze(extent: Extent) {
+    let [held, doubled, refused] = runs(extent, false);
+    assert!(
+        held > extent.pick(50, 500),
+        "only {held} times somebody held the lock"
+    );
     assert!(
         doubled > 0 && refused > 0,
         "{doubled} steps with two, {refused} refused"

@@ -15,6 +15,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use zablab_core::scenario::generate::Class;
 use zablab_core::scenario::swarm::{Failure, Tally, judge};
+use zablab_tests::{Extent, sweep};
 
 /// The number of class A runs (only faults that ZooKeeper must survive), with seeds from 1.
 const SEEDS_A: u64 = 2_000;
@@ -25,16 +26,16 @@ const THREADS: usize = 2;
 /// The maximum number of failures that are printed in full.
 const TOLD: usize = 12;
 
-#[test]
-fn every_safety_property_survives_what_zookeeper_promises_to_survive() {
-    let swarm = Swarm::play(Class::A, SEEDS_A);
+sweep!(every_safety_property_survives_what_zookeeper_promises_to_survive);
+fn every_safety_property_survives_what_zookeeper_promises_to_survive(extent: Extent) {
+    let swarm = Swarm::play(Class::A, extent.seeds(SEEDS_A));
     swarm.must_be_clean();
     assert!(
         swarm.tally.violations == 0,
         "class A allows no breach, and lets none pass"
     );
     assert!(
-        swarm.tally.steps > SEEDS_A * 1_000,
+        swarm.tally.steps > extent.seeds(SEEDS_A) * 1_000,
         "only {} steps: scenarios end before they begin",
         swarm.tally.steps
     );
@@ -64,12 +65,12 @@ fn a_server_that_exits_after_its_disk_was_repaired_is_started_again() {
     assert!(judged.is_ok(), "{judged:?}");
 }
 
-#[test]
-fn whatever_happens_is_repeatable_and_explained() {
-    let swarm = Swarm::play(Class::B, SEEDS_B);
+sweep!(whatever_happens_is_repeatable_and_explained);
+fn whatever_happens_is_repeatable_and_explained(extent: Extent) {
+    let swarm = Swarm::play(Class::B, extent.seeds(SEEDS_B));
     swarm.must_be_clean();
     assert!(
-        u64::from(swarm.tally.violations) > SEEDS_B / 10,
+        u64::from(swarm.tally.violations) > extent.seeds(SEEDS_B) / 10,
         "only {} breaches: the faults do no harm, or nobody sees it",
         swarm.tally.violations
     );

@@ -1,6 +1,5 @@
 //! Tests of the script language, of its manual, and of the golden scripts, whose output is compared with a stored file.
 
-mod golden;
 mod language;
 mod loops_and_messages;
 mod manual;

@@ -6,12 +6,14 @@ use std::sync::Arc;
 use zablab_core::history::{Keep, Timeline};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Progress, Runner, parse, print, recorded};
+use zablab_tests::{Extent, sweep};
 
 /// The number of random runs for each fault class (A: faults that ZooKeeper must survive, B: any fault).
 const SEEDS: u64 = 100;
 
-#[test]
-fn random_runs_printed_from_their_recording_run_the_same_way_again() {
+sweep!(random_runs_printed_from_their_recording_run_the_same_way_again);
+fn random_runs_printed_from_their_recording_run_the_same_way_again(extent: Extent) {
+    let seeds = |class| (1..=extent.seeds(SEEDS)).map(move |seed| (class, seed));
     let mut between = 0;
     for (class, seed) in [Class::A, Class::B].into_iter().flat_map(seeds) {
         let (runner, _) = generate::play(seed, class);
@@ -28,7 +30,7 @@ fn random_runs_printed_from_their_recording_run_the_same_way_again() {
         assert_eq!(script, again, "{name}: a script of a script");
     }
     assert!(
-        between > 1_000,
+        between > extent.pick(100, 1_000),
         "only {between} commands between two events of one instant: nothing was shown"
     );
 }
@@ -69,10 +71,6 @@ fn a_run_with_backups_that_take_their_time_is_recorded_as_it_was() {
         second.world().vault().iter().count()
     );
     assert!(first.world().vault().get("s-1").is_some(), "{script}");
-}
-
-fn seeds(class: Class) -> impl Iterator<Item = (Class, u64)> {
-    (1..=SEEDS).map(move |seed| (class, seed))
 }
 
 /// Whether the line is an `at` with a non-zero event count after its time, such as `at 1.256s+2`.

@@ -14,6 +14,7 @@ use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::{Action, Progress, Runner, parse};
 use zablab_core::world::vault::{Declared, VaultEvent};
 use zablab_core::world::{Outcome, Step, World};
+use zablab_tests::{Extent, sweep};
 
 /// The number of random workloads.
 const SEEDS: u64 = 300;
@@ -391,10 +392,10 @@ fn played(seed: u64, damaged: bool) -> (Runner, [u32; 2]) {
     }
 }
 
-#[test]
-fn random_restores_never_lose_what_they_did_not_declare() {
+sweep!(random_restores_never_lose_what_they_did_not_declare);
+fn random_restores_never_lose_what_they_did_not_declare(extent: Extent) {
     let (mut restores, mut refusals, mut declared) = (0, 0, 0);
-    for seed in 1..=SEEDS {
+    for seed in 1..=extent.seeds(SEEDS) {
         let (runner, [restored, refused]) = played(seed, false);
         let failed: Vec<_> = runner.checks().iter().filter(|c| !c.ok).collect();
         assert!(failed.is_empty(), "seed {seed}: {failed:?}");
@@ -413,16 +414,18 @@ fn random_restores_never_lose_what_they_did_not_declare() {
         declared += u32::from(!monitor.declared().is_empty());
     }
     assert!(
-        restores > 400 && refusals > 20 && declared > 60,
+        restores > extent.pick(30, 400)
+            && refusals > extent.pick(0, 20)
+            && declared > extent.pick(3, 60),
         "{restores} restores, {refusals} refused, {declared} runs with a price"
     );
 }
 
+sweep!(random_damage_is_never_silent);
 /// With disks that only pretend to fsync, bit flips and manual copies, nothing panics and every violation names its cause.
-#[test]
-fn random_damage_is_never_silent() {
+fn random_damage_is_never_silent(extent: Extent) {
     let mut restores = 0;
-    for seed in 1..=SEEDS {
+    for seed in 1..=extent.seeds(SEEDS) {
         let (runner, [restored, _]) = played(seed, true);
         restores += restored;
         for violation in runner.timeline().monitor().verdicts().violations() {
@@ -431,5 +434,5 @@ fn random_damage_is_never_silent() {
             assert!(named, "seed {seed}: {violation:?}\n{script}");
         }
     }
-    assert!(restores > 300, "{restores} restores");
+    assert!(restores > extent.pick(20, 300), "{restores} restores");
 }

@@ -13,6 +13,7 @@ use zablab_core::scenario::{Action, Progress, Runner, parse};
 use zablab_core::storage::ReadFiles;
 use zablab_core::world::vault::{VaultFault, VaultOrder};
 use zablab_core::world::{Command, World};
+use zablab_tests::{Extent, sweep};
 
 /// The number of random scenarios.
 const SEEDS: u64 = 400;
@@ -201,12 +202,12 @@ fn an_older_tree_on_the_only_server_loses_what_came_after_and_says_so() {
     }
 }
 
+sweep!(random_operators_use_the_vault_and_a_durable_restore_stays);
 /// Random scenarios with any faults (class B) take backups and restore them by every method. With the bug fix
 /// `RestoreIsDurable` on, a restore that has reached the disk must persist, unless the disk only pretended to fsync.
-#[test]
-fn random_operators_use_the_vault_and_a_durable_restore_stays() {
+fn random_operators_use_the_vault_and_a_durable_restore_stays(extent: Extent) {
     let mut used = [0; 3];
-    for seed in 1..=SEEDS {
+    for seed in 1..=extent.seeds(SEEDS) {
         let (runner, _) = generate::play(seed, Class::B);
         for action in runner.program().actions() {
             let Action::Perform(command) = action else {
@@ -232,7 +233,10 @@ fn random_operators_use_the_vault_and_a_durable_restore_stays() {
             assert!(lied, "seed {seed}: {undone:?}");
         }
     }
-    assert!(used.iter().all(|times| *times > 10), "{used:?}");
+    assert!(
+        used.iter().all(|times| *times > extent.pick(0, 10)),
+        "{used:?}"
+    );
 }
 
 /// Replacing a backup policy, or stopping and resuming a backup, makes its scheduled timer events obsolete. They must be
@@ -248,14 +252,14 @@ fn a_rule_that_was_replaced_wakes_nobody() {
     assert_eq!(names.collect::<Vec<_>>(), ["b", "r-1", "r-2"]);
 }
 
+sweep!(random_operators_give_every_order);
 /// The random scenarios use each kind of backup and restore command often, and no command is refused. Class A (faults that
 /// ZooKeeper must survive) uses 9 kinds, and class B (any fault) uses 11.
-#[test]
-fn random_operators_give_every_order() {
+fn random_operators_give_every_order(extent: Extent) {
     for (class, least) in [(Class::A, 9), (Class::B, 11)] {
         let mut given: BTreeMap<&str, u32> = BTreeMap::new();
         let mut restored = 0;
-        for seed in 1..=SEEDS {
+        for seed in 1..=extent.seeds(SEEDS) {
             let (runner, error) = generate::play(seed, class);
             assert!(error.is_none(), "seed {seed} {}: {error:?}", class.letter());
             for action in runner.program().actions() {
@@ -269,8 +273,15 @@ fn random_operators_give_every_order() {
             restored += u32::from(monitor.disaster_cost_at(u64::MAX, &[], None).is_some());
         }
         let seldom = given.values().filter(|times| **times < 10).count();
-        assert!(given.len() == least && seldom == 0, "{given:?}");
-        assert!(restored > 20, "{restored} runs with a joint restore");
+        // The sample is too small to hold the rarest commands.
+        assert!(
+            extent == Extent::Sample || given.len() == least && seldom == 0,
+            "{given:?}"
+        );
+        assert!(
+            restored > extent.pick(0, 20),
+            "{restored} runs with a joint restore"
+        );
     }
 }
 

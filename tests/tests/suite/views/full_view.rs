@@ -11,13 +11,15 @@ use zablab_core::view::frame::{Phase, Role, ServerRow};
 use zablab_core::view::writes::{Notes, Writes};
 use zablab_core::view::{Frame, FrameInput, LogIndex, guarantee};
 use zablab_core::world::World;
+use zablab_tests::{Extent, sweep};
 
 const SEEDS: u64 = 12;
 
 /// Plays random runs, and calls `check` with the `Frame` (what the page would show) after every step that is not a heartbeat.
-fn in_random_runs(mut check: impl FnMut(&Frame, &World, &str)) {
-    let fixed = (1..=SEEDS).map(|seed| (format!("seed {seed}"), generate::play(seed, Class::A).0));
-    let changing = (1..=SEEDS / 2).map(|seed| {
+fn in_random_runs(extent: Extent, mut check: impl FnMut(&Frame, &World, &str)) {
+    let fixed = (1..=extent.seeds(SEEDS))
+        .map(|seed| (format!("seed {seed}"), generate::play(seed, Class::A).0));
+    let changing = (1..=extent.seeds(SEEDS) / 2).map(|seed| {
         let runner = generate::play_with_reconfigurations(seed).0;
         (format!("seed {seed} with reconfigurations"), runner)
     });
@@ -44,10 +46,10 @@ fn in_random_runs(mut check: impl FnMut(&Frame, &World, &str)) {
     }
 }
 
-#[test]
-fn what_is_said_of_elections_and_epochs_is_what_the_rows_show() {
+sweep!(what_is_said_of_elections_and_epochs_is_what_the_rows_show);
+fn what_is_said_of_elections_and_epochs_is_what_the_rows_show(extent: Extent) {
     let (mut restarts, mut choices, mut discoveries) = (0, 0, 0);
-    in_random_runs(|frame, world, place| {
+    in_random_runs(extent, |frame, world, place| {
         let added = world.hosts().iter().filter(|it| !it.is_spare);
         assert!(
             frame

@@ -15,6 +15,7 @@ use zablab_core::scenario::{Options, Runner, parse};
 use zablab_core::view::moves::{self, Move, MoveKind};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
 use zablab_tests::scripts;
+use zablab_tests::{Extent, sweep};
 
 /// The lessons whose moves are compared with golden files. Together they cover writes, a power loss, elections, DIFF, TRUNC
 /// and SNAP, a partition, an observer, recoveries and a restore.
@@ -52,9 +53,9 @@ fn lessons_have_their_golden_moves() {
     }
 }
 
-#[test]
-fn the_moves_of_every_script_keep_the_rules() {
-    for path in scripts::all() {
+sweep!(the_moves_of_every_script_keep_the_rules);
+fn the_moves_of_every_script_keep_the_rules(extent: Extent) {
+    for path in scripts::swept(extent) {
         let program = Arc::new(scripts::read(&path));
         let mut runner = Runner::new(program, Options::default()).without_causes();
         runner.finish_with(&mut ());
@@ -62,18 +63,18 @@ fn the_moves_of_every_script_keep_the_rules() {
     }
 }
 
-#[test]
-fn the_moves_of_random_runs_keep_the_rules() {
-    let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+sweep!(the_moves_of_random_runs_keep_the_rules);
+fn the_moves_of_random_runs_keep_the_rules(extent: Extent) {
+    let seeds = extent.seeds(SEEDS);
     for (seed, class) in (1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]) {
         let (runner, _) = generate::play(seed, class);
         check(runner.timeline()).unwrap_or_else(|why| panic!("seed {seed} {class:?}: {why}"));
     }
 }
 
-#[test]
-fn the_moves_of_random_reconfigurations_keep_the_rules() {
-    let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+sweep!(the_moves_of_random_reconfigurations_keep_the_rules);
+fn the_moves_of_random_reconfigurations_keep_the_rules(extent: Extent) {
+    let seeds = extent.seeds(SEEDS);
     for seed in 1..=seeds {
         let (runner, _) = generate::play_with_reconfigurations(seed);
         check(runner.timeline()).unwrap_or_else(|why| panic!("seed {seed}: {why}"));

@@ -14,6 +14,7 @@ use zablab_core::view::moves::{Focus, MoveKind, RecoveryPart};
 use zablab_core::view::stage::{Overlay, RecordLook, Server, Shot, ShownRole, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{Actor, Host};
+use zablab_tests::{Extent, sweep};
 
 /// Sizes of the animated picture in pixels: the usual size in each of three page layouts, then the two smallest sizes.
 pub(super) const BOXES: [(u32, u32); 5] =
@@ -21,9 +22,9 @@ pub(super) const BOXES: [(u32, u32); 5] =
 /// The number of random runs for each class of faults. `ZABLAB_SEEDS` asks for more runs, and `ZABLAB_SEED` for a single one.
 const SEEDS: u64 = 12;
 
-#[test]
-fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
-    let seeds = seeds();
+sweep!(the_stage_of_random_runs_is_the_engines_state_and_can_be_read);
+fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read(extent: Extent) {
+    let seeds = seeds(extent);
     let wrong = |class: Class| -> Vec<String> {
         let wrong = |seed| {
             Some(format!(
@@ -40,8 +41,8 @@ fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[test]
-fn the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read() {
+sweep!(the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read);
+fn the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read(extent: Extent) {
     let wrong = |seed| {
         let (runner, _) = generate::play_with_reconfigurations(seed);
         Some(format!(
@@ -49,13 +50,13 @@ fn the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read() {
             check(seed, runner.timeline()).err()?
         ))
     };
-    let wrong: Vec<String> = seeds().filter_map(wrong).collect();
+    let wrong: Vec<String> = seeds(extent).filter_map(wrong).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-fn seeds() -> RangeInclusive<u64> {
+fn seeds(extent: Extent) -> RangeInclusive<u64> {
     let number = |name| Some(std::env::var(name).ok()?.parse().expect("a number"));
-    number("ZABLAB_SEED").map_or(1..=number("ZABLAB_SEEDS").unwrap_or(SEEDS), |it| it..=it)
+    number("ZABLAB_SEED").map_or(1..=extent.seeds(SEEDS), |it| it..=it)
 }
 
 /// Checks the animated picture of one random run. For an even seed, all optional details are drawn. The language alternates
@@ -86,11 +87,11 @@ fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
     })
 }
 
-#[test]
-fn every_move_of_every_scenario_can_be_read_in_every_size() {
+sweep!(every_move_of_every_scenario_can_be_read_in_every_size);
+fn every_move_of_every_scenario_can_be_read_in_every_size(extent: Extent) {
     let mut wrong = Vec::new();
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open_story(Some(&id));
+    for id in extent.lessons().map(|it| it.id) {
+        let mut lab = Lab::open_story(Some(id));
         let mut shots = Vec::from_iter(lab.shot());
         while forward(&mut lab) {
             shots.extend(lab.shot());

@@ -11,6 +11,7 @@ use zablab_core::view::stage::{Overlay, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::SiteChange;
 use zablab_tests::scripts;
+use zablab_tests::{Extent, sweep};
 
 use super::stage::{BOXES, can_be_read};
 use super::stage_pictures::{Seen, at};
@@ -102,10 +103,10 @@ fn a_pending_change_has_a_gauge_for_each_list_until_it_is_active() {
     }
 }
 
-#[test]
-fn an_epoch_that_completes_a_change_shows_a_majority_of_each_list() {
+sweep!(an_epoch_that_completes_a_change_shows_a_majority_of_each_list);
+fn an_epoch_that_completes_a_change_shows_a_majority_of_each_list(extent: Extent) {
     let mut seen = 0;
-    for seed in 1..=60 {
+    for seed in 1..=extent.pick(20, 60) {
         let (runner, _) = generate::play_with_reconfigurations(seed);
         let stage = stage_of(runner.timeline());
         let shots = (0..=stage.moves().len()).map(|it| stage.shot(it, Overlay::default()));
@@ -119,7 +120,10 @@ fn an_epoch_that_completes_a_change_shows_a_majority_of_each_list() {
             seen += 1;
         }
     }
-    assert!(seen >= 5, "only {seen} epochs completed a change");
+    assert!(
+        seen >= extent.pick(1, 5),
+        "only {seen} epochs completed a change"
+    );
 }
 
 #[test]

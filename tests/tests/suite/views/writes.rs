@@ -22,6 +22,7 @@ use zablab_core::view::{Frame, FrameInput, LogIndex};
 use zablab_core::world::vault::VaultEvent;
 use zablab_core::world::{Outcome, Step, World};
 use zablab_tests::scripts;
+use zablab_tests::{Extent, sweep};
 
 /// The number of random runs for each fault class, unless `ZABLAB_SEEDS` asks for more.
 const SEEDS: u64 = 50;
@@ -40,13 +41,9 @@ macro_rules! ensure {
     };
 }
 
-fn seeds() -> u64 {
-    std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"))
-}
-
-#[test]
-fn the_model_agrees_with_the_checker_and_the_views_in_random_runs() {
-    let runs = (1..=seeds()).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]);
+sweep!(the_model_agrees_with_the_checker_and_the_views_in_random_runs);
+fn the_model_agrees_with_the_checker_and_the_views_in_random_runs(extent: Extent) {
+    let runs = (1..=extent.seeds(SEEDS)).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]);
     let wrong = runs.filter_map(|(seed, class)| {
         let why = check(generate::play(seed, class).0.timeline()).err()?;
         Some(format!("seed {seed} {class:?}: {why}"))
@@ -55,9 +52,9 @@ fn the_model_agrees_with_the_checker_and_the_views_in_random_runs() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-#[test]
-fn the_model_agrees_with_the_checker_and_the_views_under_reconfigurations() {
-    let wrong = (1..=seeds() / 2).filter_map(|seed| {
+sweep!(the_model_agrees_with_the_checker_and_the_views_under_reconfigurations);
+fn the_model_agrees_with_the_checker_and_the_views_under_reconfigurations(extent: Extent) {
+    let wrong = (1..=extent.seeds(SEEDS) / 2).filter_map(|seed| {
         let why = check(generate::play_with_reconfigurations(seed).0.timeline()).err()?;
         Some(format!("seed {seed}: {why}"))
     });
@@ -65,9 +62,9 @@ fn the_model_agrees_with_the_checker_and_the_views_under_reconfigurations() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-#[test]
-fn the_model_agrees_with_the_checker_and_the_views_in_scripts() {
-    let wrong = scripts::all().into_iter().filter_map(|path| {
+sweep!(the_model_agrees_with_the_checker_and_the_views_in_scripts);
+fn the_model_agrees_with_the_checker_and_the_views_in_scripts(extent: Extent) {
+    let wrong = scripts::swept(extent).into_iter().filter_map(|path| {
         let program = Arc::new(scripts::read(&path));
         let mut runner = Runner::new(program, Options::default()).without_causes();
         runner.finish_with(&mut ());

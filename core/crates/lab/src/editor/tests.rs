@@ -1,5 +1,7 @@
 //! Tests of the lesson editor. Each edits a lesson's text as the page does, and plays the lesson again to see what the edit did.
 
+use crate::sweep;
+use crate::sweep::Extent;
 use zablab_script::scenario::generate::{Class, play};
 use zablab_script::scenario::print;
 use zablab_sim::world::command::{Command, CrashKind};
@@ -89,11 +91,11 @@ fn moments(draft: &Draft, count: u64) -> Vec<PreviewMoment> {
     stops.take(count as usize).chain(spread).collect()
 }
 
-fn samples() -> impl Iterator<Item = (String, u64)> {
+fn samples(extent: Extent) -> impl Iterator<Item = (String, u64)> {
     let written = [(EXAMPLE.to_owned(), 16), (MIXED.to_owned(), 30)];
     written
         .into_iter()
-        .chain((1..=4).map(|seed| (random_lesson(seed), 2)))
+        .chain((1..=extent.seeds(4)).map(|seed| (random_lesson(seed), 2)))
 }
 
 /// The `expect` assertions that fail with the lesson's own seed.
@@ -103,9 +105,9 @@ fn failures(draft: &Draft) -> Vec<Text> {
     checked.problems.into_iter().map(|it| it.what).collect()
 }
 
-#[test]
-fn an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were() {
-    for (text, count) in samples() {
+sweep!(an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were);
+fn an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were(extent: Extent) {
+    for (text, count) in samples(extent) {
         let draft = read(&text);
         let before = events(&lab_of(&draft));
         for (nth, moment) in moments(&draft, count).into_iter().enumerate() {
@@ -129,10 +131,10 @@ fn an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were() {
     }
 }
 
-#[test]
-fn every_offered_fact_holds_where_it_is_inserted() {
+sweep!(every_offered_fact_holds_where_it_is_inserted);
+fn every_offered_fact_holds_where_it_is_inserted(extent: Extent) {
     let mut kinds = std::collections::BTreeSet::new();
-    for (text, count) in samples() {
+    for (text, count) in samples(extent) {
         let draft = read(&text);
         let (before, failed) = (events(&lab_of(&draft)), failures(&draft));
         for moment in moments(&draft, count) {
@@ -206,10 +208,10 @@ fn a_fact_in_an_answer_agrees_with_its_tick_at_the_chapter_that_judges_it() {
     }
 }
 
-#[test]
-fn a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds() {
-    for (id, _) in Lab::scenarios().into_iter().step_by(7) {
-        let lab = Lab::open_story(Some(&id));
+sweep!(a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds);
+fn a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds(extent: Extent) {
+    for id in extent.lessons().map(|it| it.id) {
+        let lab = Lab::open_story(Some(id));
         let mut draft = Draft::default();
         draft.read(lab.files_to_copy().expect("it has files").normalized());
         while draft.work() {}

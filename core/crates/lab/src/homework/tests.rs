@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use crate::sweep;
+use crate::sweep::Extent;
 use zablab_script::scenario::{Action as Line, parse};
 use zablab_store::base::Lang;
 use zablab_view::inspect::Operation;
@@ -84,9 +86,11 @@ fn servers_get_their_new_numbers_and_nothing_else_does() {
     );
 }
 
+sweep!(in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbered);
 /// The parser knows which numbers are server ids, so it serves as the reference for the rewriter, which only uses heuristics.
-#[test]
-fn in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbered() {
+fn in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbered(
+    extent: Extent,
+) {
     let lines = |script: &str| -> Vec<String> {
         let program = parse(script).expect("it is a script");
         let is_compared = |it: &&Line| match it {
@@ -99,7 +103,7 @@ fn in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbe
             .map(|it| format!("{it:?}"))
             .collect()
     };
-    for scenario in SCENARIOS.iter() {
+    for scenario in extent.lessons() {
         let original = scenario.lesson();
         let config = original.program().expect("it was read").config();
         let mut numbers: Vec<u8> = config.ensemble.voters.iter().map(|it| it.0).collect();

@@ -203,7 +203,17 @@ fn the_cards_alone_find_titles_and_terms() {
 #[test]
 fn any_text_can_be_a_query_and_a_long_one_has_few_terms() {
     let index = small_index();
-    for text in SCENARIOS.iter().take(4).flat_map(|it| it.texts) {
+    let ids = [
+        "admin-restore-corrected",
+        "admin-restore-shipped",
+        "all-must-agree",
+        "automatic-recovery",
+    ];
+    for text in SCENARIOS
+        .iter()
+        .filter(|it| ids.contains(&it.id))
+        .flat_map(|it| it.texts)
+    {
         assert!(Query::read(text).terms.len() <= query::TERMS_MAX);
         for line in text.lines().chain(["é.1+ 1.", "\u{0}😀ß", "+1 .5 ３．９"]) {
             let marks = index.find(line).marks(line);

@@ -139,7 +139,6 @@ impl StageInput<'_> {
 
     /// Picks the server whose files the animated picture lists. That is the server whose log or epoch file a chapter highlights
     /// (snapshots are drawn anyway). Failing that, if the texts mention files, it is the first server that loses a whole file.
-    #[inline(never)]
     fn server_with_files(&self, speaks_of_files: bool) -> Option<ServerId> {
         let timeline = &self.run.branches().first()?.whole().timeline;
         let recording = timeline.recording();

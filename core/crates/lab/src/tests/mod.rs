@@ -208,6 +208,8 @@ fn the_isolated_leader_claims_to_lead_until_it_gives_up() {
     let leader = &lab.frame().servers[2];
     assert_eq!((leader.role, leader.claims), (Some(Role::Leading), true));
     play(&mut lab, 300);
+    let former = &lab.frame().servers[2];
+    assert_eq!((former.role, former.claims), (Some(Role::Looking), false));
     lab.dispatch(Action::Perform(Command::Heal(None)));
     assert!(lab.frame().cuts.is_empty());
 }

@@ -1,6 +1,8 @@
 //! Tests of how messages in flight are animated between two simulation steps.
 
 use super::*;
+use crate::sweep;
+use crate::sweep::Extent;
 
 #[test]
 fn a_message_flies_for_600_ms_and_never_back() {
@@ -47,10 +49,10 @@ fn went(before: &[(u64, u32)], now: &[(u64, u32)]) -> (u32, u32) {
     both.fold((0, 0), |a, b| (a.0.max(b.0), a.1.max(b.1)))
 }
 
-#[test]
-fn no_message_jumps_while_the_run_plays() {
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open(Some(&id));
+sweep!(no_message_jumps_while_the_run_plays);
+fn no_message_jumps_while_the_run_plays(extent: Extent) {
+    for id in extent.lessons().map(|it| it.id) {
+        let mut lab = Lab::open(Some(id));
         lab.dispatch(Action::Seek(0));
         lab.dispatch(Action::Play);
         let mut before = Vec::new();

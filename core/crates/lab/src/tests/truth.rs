@@ -11,7 +11,8 @@
 use std::collections::BTreeMap;
 
 use super::gallery::at_each_beat;
-use crate::scenarios::SCENARIOS;
+use crate::sweep;
+use crate::sweep::Extent;
 use crate::{Action, Lab};
 use zablab_script::scenario::{generate, print};
 use zablab_sim::protocol::zab::state::{Phase, Status};
@@ -232,10 +233,10 @@ fn the_picture_and_the_menus_hold_in_random_runs_with_reconfigurations() {
     }
 }
 
-#[test]
-fn the_picture_says_what_data_disks_and_roles_say() {
+sweep!(the_picture_says_what_data_disks_and_roles_say);
+fn the_picture_says_what_data_disks_and_roles_say(extent: Extent) {
     let mut wrong = Vec::new();
-    for scenario in SCENARIOS {
+    for scenario in extent.lessons() {
         at_each_beat(scenario.id, |beat, lab| {
             let found = untruths(lab).into_iter();
             wrong.extend(found.map(|what| format!("{}: {beat}: {what}", scenario.id)));
@@ -291,10 +292,10 @@ fn disagreements(lab: &mut Lab) -> Vec<String> {
     wrong
 }
 
-#[test]
-fn bench_story_and_list_of_writes_agree_at_every_step() {
+sweep!(bench_story_and_list_of_writes_agree_at_every_step);
+fn bench_story_and_list_of_writes_agree_at_every_step(extent: Extent) {
     let mut wrong = BTreeMap::new();
-    for scenario in SCENARIOS {
+    for scenario in extent.lessons() {
         let mut lab = super::gallery::unveiled(scenario.id);
         for step in 0..=lab.transport().total {
             lab.dispatch(Action::Seek(step));

@@ -15,6 +15,7 @@ use zablab_core::scenario::generate::programs;
 use zablab_core::scenario::{parse, print};
 use zablab_core::world::client::RequestOutcome;
 use zablab_tests::scripts;
+use zablab_tests::{Extent, sweep};
 
 mod every_run;
 mod spoiled;
@@ -37,8 +38,9 @@ struct Tally {
     moved: u64,
 }
 
-#[test]
-fn five_hundred_client_programs_have_linear_histories() {
+sweep!(random_client_programs_have_linear_histories);
+fn random_client_programs_have_linear_histories(extent: Extent) {
+    let seeds = extent.seeds(SEEDS);
     let next = AtomicU64::new(1);
     let results = Mutex::new((Tally::default(), Vec::new()));
     std::thread::scope(|scope| {
@@ -46,7 +48,7 @@ fn five_hundred_client_programs_have_linear_histories() {
             scope.spawn(|| {
                 loop {
                     let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed > SEEDS {
+                    if seed > seeds {
                         return;
                     }
                     let (histories, wrong) = judged(seed);
@@ -59,13 +61,13 @@ fn five_hundred_client_programs_have_linear_histories() {
     });
     let (tally, wrong) = results.into_inner().expect("every thread has ended");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(tally.confirmed > 15 * SEEDS, "{tally:?}");
-    assert!(tally.failed > SEEDS, "{tally:?}");
-    assert!(tally.reads > 100 * SEEDS, "{tally:?}");
-    assert!(tally.in_doubt > SEEDS, "{tally:?}");
-    assert!(tally.events > SEEDS, "{tally:?}");
-    assert!(tally.epochs > 2 * SEEDS as i64, "{tally:?}");
-    assert!(tally.moved > SEEDS, "{tally:?}");
+    assert!(tally.confirmed > 15 * seeds, "{tally:?}");
+    assert!(tally.failed > seeds, "{tally:?}");
+    assert!(tally.reads > 100 * seeds, "{tally:?}");
+    assert!(tally.in_doubt > seeds, "{tally:?}");
+    assert!(tally.events > seeds, "{tally:?}");
+    assert!(tally.epochs > 2 * seeds as i64, "{tally:?}");
+    assert!(tally.moved > seeds, "{tally:?}");
 }
 
 /// Runs and checks a seed. Returns the clients' histories and, if a check failed, a report that includes the script that

@@ -2,6 +2,8 @@
 //! happens.
 
 use super::*;
+use crate::sweep;
+use crate::sweep::Extent;
 use zablab_sim::world::host::DownReason;
 use zablab_store::model::Zxid;
 use zablab_store::storage::{FileKind, ReadFiles};
@@ -69,10 +71,10 @@ fn restarted(lab: &mut Lab, server: u8) -> Option<Zxid> {
     panic!("S{server} neither starts nor refuses");
 }
 
-#[test]
-fn every_file_of_every_scenario_is_named_byte_by_byte_at_every_beat() {
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open(Some(&id));
+sweep!(every_file_of_every_scenario_is_named_byte_by_byte_at_every_beat);
+fn every_file_of_every_scenario_is_named_byte_by_byte_at_every_beat(extent: Extent) {
+    for id in extent.lessons().map(|it| it.id) {
+        let mut lab = Lab::open(Some(id));
         let flipped = lab.script().contains(" flip ");
         for beat in lab.beats() {
             lab.dispatch(Action::SeekBeat(beat.clone()));
@@ -167,11 +169,11 @@ fn a_flipped_bit_changes_the_verdict_and_what_recovery_would_do() {
     assert_eq!(restarted(&mut lab, 1), None, "and it does");
 }
 
-#[test]
-fn what_recovery_would_do_is_what_it_does() {
+sweep!(what_recovery_would_do_is_what_it_does);
+fn what_recovery_would_do_is_what_it_does(extent: Extent) {
     let mut told = [0, 0];
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open(Some(&id));
+    for id in extent.lessons().map(|it| it.id) {
+        let mut lab = Lab::open(Some(id));
         let end = lab.transport().total;
         for part in 1..8 {
             for kind in [CrashKind::Process, CrashKind::Power] {
@@ -213,7 +215,7 @@ fn what_recovery_would_do_is_what_it_does() {
             }
         }
     }
-    assert!(told[0] > 50, "{told:?}");
+    assert!(told[0] > extent.pick(2, 50), "{told:?}");
 }
 
 #[test]

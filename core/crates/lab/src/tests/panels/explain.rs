@@ -2,6 +2,8 @@
 //! several steps of every bundled lesson.
 
 use super::*;
+use crate::sweep;
+use crate::sweep::Extent;
 use zablab_store::base::ClientId;
 use zablab_view::Target;
 use zablab_view::frame::{EndView, Zx};
@@ -130,10 +132,10 @@ fn each_offer(found: &Inspection) -> impl Iterator<Item = &Offer> {
     found.offers.iter().flat_map(|group| &group.all)
 }
 
-#[test]
-fn everything_can_be_looked_at_and_says_what_the_bench_says() {
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open(Some(&id));
+sweep!(everything_can_be_looked_at_and_says_what_the_bench_says);
+fn everything_can_be_looked_at_and_says_what_the_bench_says(extent: Extent) {
+    for id in extent.lessons().map(|it| it.id) {
+        let mut lab = Lab::open(Some(id));
         for at in moments(&lab) {
             lab.dispatch(Action::Seek(at));
             let frame = lab.frame();
@@ -177,10 +179,10 @@ fn everything_can_be_looked_at_and_says_what_the_bench_says() {
     }
 }
 
-#[test]
-fn what_is_offered_can_be_done_and_what_is_refused_cannot() {
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open(Some(&id));
+sweep!(what_is_offered_can_be_done_and_what_is_refused_cannot);
+fn what_is_offered_can_be_done_and_what_is_refused_cannot(extent: Extent) {
+    for id in extent.lessons().map(|it| it.id) {
+        let mut lab = Lab::open(Some(id));
         for at in moments(&lab).into_iter().step_by(2) {
             lab.dispatch(Action::Seek(at));
             let here = lab.run().world().expect("a moment").clone();

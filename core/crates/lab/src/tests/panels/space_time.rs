@@ -1,6 +1,8 @@
 //! Tests of the space-time diagram (a line per server, an arrow per message), queried as the page does.
 
 use super::*;
+use crate::sweep;
+use crate::sweep::Extent;
 use zablab_view::frame::{EndView, Glyph, Zx};
 use zablab_view::space_time::{
     ArrowEnd, Column, DiagramRole, DiskWork, EventSymbol, SpaceTime, StationKind, TILE, Tile,
@@ -50,10 +52,10 @@ fn elements(window: &SpaceTime) -> usize {
     tiles + window.open.len() * 4 + lanes * 5
 }
 
-#[test]
-fn columns_are_in_order_and_stand_where_the_index_says() {
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open(Some(&id));
+sweep!(columns_are_in_order_and_stand_where_the_index_says);
+fn columns_are_in_order_and_stand_where_the_index_says(extent: Extent) {
+    for id in extent.lessons().map(|it| it.id) {
+        let mut lab = Lab::open(Some(id));
         let tiles = tiles(&mut lab);
         let columns = columns(&tiles);
         assert!(!columns.is_empty(), "{id}");
@@ -69,8 +71,8 @@ fn columns_are_in_order_and_stand_where_the_index_says() {
     }
 }
 
-#[test]
-fn a_tile_is_the_same_wherever_the_making_began() {
+sweep!(a_tile_is_the_same_wherever_the_making_began);
+fn a_tile_is_the_same_wherever_the_making_began(extent: Extent) {
     for id in [
         "leader-power-loss",
         "minority-partition",
@@ -79,7 +81,7 @@ fn a_tile_is_the_same_wherever_the_making_began() {
     ] {
         let mut lab = Lab::open(Some(id));
         let in_order = tiles(&mut lab);
-        for tile in in_order.iter().rev() {
+        for tile in in_order.iter().rev().take(extent.pick(3, usize::MAX)) {
             let mut fresh = Lab::open(Some(id));
             let cell = tile.index * TILE;
             let alone = window(&mut fresh, cell..cell + 1);

@@ -1,7 +1,4 @@
 //! Lists all files on one server's disk by name, for lessons that discuss individual files.
-//!
-//! The functions that list or point at files are `#[inline(never)]`, so that they can be split out
-//! of the code that the first lesson loads.
 
 use super::files::{FileCache, SnapshotState};
 use super::scene::Scene;
@@ -45,7 +42,6 @@ pub(crate) enum FileState {
 }
 
 /// The epoch files, logs and snapshots of a server.
-#[inline(never)]
 pub(crate) fn of(host: &Host, config: &Config, cache: &mut FileCache) -> Vec<ListedFile> {
     let listed = |name: FileName| {
         let content = host.disk.content(&name)?;
@@ -88,7 +84,6 @@ const fn damaged_if(is_damaged: bool) -> FileState {
 
 /// The current files and those deleted since playback last stopped, oldest first. Epoch files are omitted if the lesson never
 /// mentions epochs.
-#[inline(never)]
 pub(crate) fn in_scene(state: &State, before: &Scene, story: &Story) -> Vec<ListedFile> {
     let files = state.servers.iter().flat_map(|it| &it.listing);
     let is_wanted = |it: &&ListedFile| story.shows_epochs || !matches!(it.holds, Holds::Epoch(_));

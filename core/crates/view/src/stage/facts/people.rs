@@ -187,7 +187,6 @@ fn busy_with(
 
 /// The last values that a client has read from the znode that it watches. They show which updates
 /// it missed.
-#[inline(never)]
 fn values_read(client: &ClientFacts) -> Option<Vec<Text>> {
     let recipe = client.whole.recipe()?;
     recipe.standing.data.as_ref()?;

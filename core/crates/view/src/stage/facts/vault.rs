@@ -109,7 +109,6 @@ impl VaultTransfer {
 impl VaultFacts {
     /// Reads the state of the simulated backup storage. `named` holds the records of the writes that the lesson is about, and
     /// `mentioned` the records of writes to znodes that the lesson mentions.
-    #[inline(never)]
     pub(crate) fn of(
         writes: &Writes<'_>,
         named: &[Arc<Record>],

@@ -9,7 +9,6 @@ use zablab_store::base::ServerId;
 
 impl MarkCollector<'_> {
     /// Adds the list of the server's files. `most` is the number of files to reserve space for.
-    #[inline(never)]
     pub(super) fn listing(&mut self, server: ServerId, most: usize) {
         let (m, lang, files) = (self.plan.metrics, self.plan.lang, &self.scene.listing);
         let (side, between) = (self.side(), m.either(4.0, 2.0));

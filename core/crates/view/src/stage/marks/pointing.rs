@@ -6,7 +6,6 @@ use crate::stage::layout::geometry::area;
 use zablab_store::storage::snapshot;
 
 impl MarkCollector<'_> {
-    #[inline(never)]
     pub(super) fn point_at(&mut self, words: &[String]) {
         // If a chapter points at all servers, none is highlighted.
         let mut servers = self.columns.servers.iter();

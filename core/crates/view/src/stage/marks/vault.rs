@@ -89,7 +89,6 @@ impl MarkCollector<'_> {
     }
 
     /// Adds the vault and its backups. `most` is the number of backups to reserve space for.
-    #[inline(never)]
     pub(super) fn vault(&mut self, most: usize) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let (vault, place) = (&self.scene.state.vault, self.vault_box(most));

@@ -1,7 +1,7 @@
 //! Golden tests: each script under `scripts/` is run, and its output must equal the `.golden` file beside it.
 //!
 //! A `.zab` file never contains output. `NAME.golden` beside `NAME.zab` is what `zablab run` prints
-//! for it, byte for byte. `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test suite golden` writes
+//! for it, byte for byte. `ZABLAB_ACCEPT=1 cargo test --test golden` writes
 //! the golden files again. Review the diff like a change of code, and accept only what you can explain.
 //!
 //! A bundled lesson is tested in the same way if `scripts/scenarios/ID.golden` exists.
@@ -14,8 +14,11 @@ use std::convert::Infallible;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::ExitCode;
 use std::sync::Arc;
 
+use libtest_mimic::{Arguments, Failed, Trial};
+use zablab_core::lab::scenarios::{SCENARIOS as LESSONS, Scenario};
 use zablab_core::scenario::ast::Action;
 use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::show::heading;
@@ -33,60 +36,63 @@ const WORDS_MIN: usize = 4;
 /// The minimum length of a script's opening comment, in bytes.
 const HEADING_MIN: usize = 80;
 
-#[test]
-fn every_script_tells_its_golden_text() {
-    let accept = std::env::var_os("ZABLAB_ACCEPT").is_some();
-    let judge = |path: &Path| {
-        let text = told(path)?;
-        let golden = golden_of(path);
-        if accept {
-            return fs::write(&golden, text).map_err(|e| e.to_string());
-        }
-        match fs::read_to_string(&golden) {
-            Ok(wanted) if wanted == text => Ok(()),
-            Ok(wanted) => Err(difference(&wanted, &text)),
-            Err(e) => Err(format!("{}: {e}", golden.display())),
-        }
-    };
-    all_of(judge);
+fn main() -> ExitCode {
+    let golden = scripts().into_iter().map(|path| {
+        Trial::test(format!("golden::{}", short(&path)), move || {
+            is_a_sentence_with_a_reason(&path)?;
+            tells_its_golden_text(&path)
+        })
+    });
+    let lessons = LESSONS.iter().map(|it| {
+        let name = format!("golden::passes_on_the_command_line::{}", it.id);
+        Trial::test(name, move || passes_on_the_command_line(it))
+    });
+    let orphans = Trial::test(
+        "golden::every_text_has_its_script",
+        every_text_has_its_script,
+    );
+    let trials = golden.chain(lessons).chain([orphans]).collect();
+    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
 }
 
-#[test]
-fn every_scenario_of_the_page_passes_on_the_command_line() {
-    for it in zablab_core::lab::scenarios::SCENARIOS {
-        let (_, _, show) = read(&scenario(it.id)).expect(it.id);
-        // Like the command line, also run the lesson's `zab check` blocks, which may expect a violation.
-        let program = it.lesson().program().expect(it.id);
-        let (_, runner) = run(&Arc::new(program), &show).expect(it.id);
-        assert_eq!(complaints(&runner), "", "{}", it.id);
+fn tells_its_golden_text(path: &Path) -> Result<(), Failed> {
+    let (text, golden) = (told(path)?, golden_of(path));
+    if std::env::var_os("ZABLAB_ACCEPT").is_some() {
+        return Ok(fs::write(&golden, text)?);
+    }
+    match fs::read_to_string(&golden) {
+        Ok(wanted) if wanted == text => Ok(()),
+        Ok(wanted) => Err(difference(&wanted, &text).into()),
+        Err(e) => Err(format!("{}: {e}", golden.display()).into()),
     }
 }
 
-#[test]
-fn every_script_is_a_sentence_with_a_reason() {
-    all_of(|path| {
-        let name = stem(path);
-        if is_scenario(path) {
-            // A test script's file name must be a sentence. A bundled lesson is exempt, because it has a title.
-        } else if name.split('-').filter(|w| !w.is_empty()).count() < WORDS_MIN {
-            return Err(format!(
-                "the name has fewer than {WORDS_MIN} words joined by -"
-            ));
-        }
-        let (text, program, _) = read(path)?;
-        let said = heading(&text).join(" ");
-        if said.trim().len() < HEADING_MIN || !said.contains('.') {
-            return Err("the first comments do not say what is shown and why".to_owned());
-        }
-        match program.actions().last() {
-            Some(Action::Expect(_) | Action::Until { .. }) => Ok(()),
-            _ => Err("the last line is no expectation".to_owned()),
-        }
-    });
+fn passes_on_the_command_line(lesson: &Scenario) -> Result<(), Failed> {
+    let (_, _, show) = read(&scenario(lesson.id))?;
+    // Like the command line, also run the lesson's `zab check` blocks, which may expect a violation.
+    let program = lesson.lesson().program().expect(lesson.id);
+    let (_, runner) = run(&Arc::new(program), &show)?;
+    assert_eq!(complaints(&runner), "");
+    Ok(())
 }
 
-#[test]
-fn every_golden_text_has_its_script() {
+fn is_a_sentence_with_a_reason(path: &Path) -> Result<(), Failed> {
+    // A test script's file name must be a sentence. A bundled lesson is exempt, because it has a title.
+    if !is_scenario(path) && stem(path).split('-').filter(|w| !w.is_empty()).count() < WORDS_MIN {
+        return Err(format!("the name has fewer than {WORDS_MIN} words joined by -").into());
+    }
+    let (text, program, _) = read(path)?;
+    let said = heading(&text).join(" ");
+    if said.trim().len() < HEADING_MIN || !said.contains('.') {
+        return Err("the first comments do not say what is shown and why".into());
+    }
+    match program.actions().last() {
+        Some(Action::Expect(_) | Action::Until { .. }) => Ok(()),
+        _ => Err("the last line is no expectation".into()),
+    }
+}
+
+fn every_text_has_its_script() -> Result<(), Failed> {
     for golden in files("golden") {
         let script = match golden.parent().is_some_and(|p| p.ends_with(SCENARIOS)) {
             true => scenario(&stem(&golden)),
@@ -94,6 +100,7 @@ fn every_golden_text_has_its_script() {
         };
         assert!(script.is_file(), "{} has no script", golden.display());
     }
+    Ok(())
 }
 
 /// Runs a script twice, checks it, and returns its transcript.
@@ -167,17 +174,13 @@ fn difference(wanted: &str, found: &str) -> String {
     )
 }
 
-/// Applies `judge` to every script, and reports all failures together.
-fn all_of(judge: impl Fn(&Path) -> Result<(), String>) {
+/// The test scripts, and the bundled lessons that have a golden text.
+fn scripts() -> BTreeSet<PathBuf> {
     let mut scripts = files("zab");
     let told = files("golden").into_iter().map(|golden| stem(&golden));
     scripts.extend(told.map(|id| scenario(&id)).filter(|path| path.is_file()));
     assert!(!scripts.is_empty(), "there are no scripts");
-    let wrong: Vec<String> = scripts
-        .iter()
-        .filter_map(|path| Some(format!("{}\n{}", short(path), judge(path).err()?)))
-        .collect();
-    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+    scripts
 }
 
 /// Files of that kind in the folders below `scripts/`, in order.
@@ -217,8 +220,8 @@ fn stem(path: &Path) -> String {
         .into_owned()
 }
 
-/// The short name of a script: its folder and file name, such as `election/NAME`.
+/// The short name of a script: its folder and file name, such as `election::NAME`.
 fn short(path: &Path) -> String {
     let folder = path.parent().map(stem).unwrap_or_default();
-    format!("{folder}/{}", stem(path))
+    format!("{folder}::{}", stem(path))
 }

@@ -1,0 +1,16 @@
+# Runs the whole sweeps on main every night. A change runs only their samples.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      all: true

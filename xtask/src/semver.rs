@@ -1,0 +1,36 @@
+//! Compares the public Rust interface with that of the last release, using `cargo-semver-checks`.
+
+use anyhow::{Result, ensure};
+use xshell::{Shell, cmd};
+
+use crate::packages::{self, Missing};
+use crate::{places, tools};
+
+/// The commit of the last release.
+const BASELINE: &str = "c084987e";
+/// `zablab-core` only re-exports the other five, and the tool does not follow re-exports from other crates.
+const PACKAGES: [&str; 6] = ["store", "sim", "view", "script", "lab", "core"];
+const TOOL: &str = "cargo-semver-checks";
+/// Each version reads the rustdoc output of a few Rust versions only.
+const VERSION: &str = "0.51.0";
+
+pub(crate) fn check(sh: &Shell) -> Result<()> {
+    packages::git(sh)?;
+    let has_baseline = cmd!(sh, "git cat-file -e {BASELINE}").run().is_ok();
+    let how = format!("the commit {BASELINE}. In a shallow clone, run\n  git fetch --unshallow");
+    ensure!(has_baseline, Missing(how));
+    let tool = tools::find_or_install(sh, TOOL, VERSION, |it| it == VERSION, &[])?;
+    // Without a release type, the tool would allow any break once the version goes from 0.1 to 0.2.
+    cmd!(
+        sh,
+        "{tool} semver-checks --baseline-rev {BASELINE} --release-type minor --all-features"
+    )
+    .args(PACKAGES.map(|it| format!("--package=zablab-{it}")))
+    // The tool builds each package apart. A common folder lets those builds share their dependencies.
+    .env(
+        "CARGO_BUILD_BUILD_DIR",
+        places::cache().join("build/semver"),
+    )
+    .run()?;
+    Ok(())
+}
