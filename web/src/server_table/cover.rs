@@ -251,6 +251,10 @@ fn bracket(
             let free = gap.holds_words() && behind + width <= room;
             x1.checked_sub(width + 5).or(free.then_some(behind))
         }
+        // The bracket of an unusable backup may end where the range ends, whose own label then takes the room after both.
+        Some(gap) if gap.x2 == x2 && gap.has_room_behind(room) => {
+            x1.min(gap.x1).checked_sub(width + 5)
+        }
         _ => Some(x2 + 5),
     };
     let fuzzy = root.unwrap_or(backup).fuzzy_to;
@@ -324,15 +328,18 @@ impl Gap {
         self.x2 - self.free >= self.width
     }
 
+    const fn has_room_behind(&self, room: u32) -> bool {
+        self.x2 + 6 + self.width <= room
+    }
+
     fn draw(&self, room: u32, tiers: u32) -> Html {
         let (x1, x2) = (self.x1, self.x2);
         let y = (tiers - 1) * TIER + 5;
         // Put the label inside the "not backed up" range, or else after it. Failing that, put it one line up, where there
         // is room because that line's backup is older and ends further left. With only one line, put it before the range.
-        let behind = x2 + 6 + self.width <= room;
         let (x, line, side) = match (self.holds_words(), tiers) {
             (true, _) => (u32::midpoint(self.free, x2), y + 8, None),
-            (false, _) if behind => (x2 + 6, y + 8, Some("after")),
+            (false, _) if self.has_room_behind(room) => (x2 + 6, y + 8, Some("after")),
             (false, 1) => (x1.saturating_sub(6), y + 8, Some("out")),
             (false, _) => (x2, y + 8 - TIER, Some("out")),
         };

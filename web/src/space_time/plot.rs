@@ -25,8 +25,8 @@ use crate::words;
 /// The width in pixels assumed for an event's label when it is in another tile, so that its real width is unknown.
 const WORDS: i64 = 90;
 /// The minimum distance between two server or client lines at which a label fits between them, in thousandths of a percent
-/// of the plot's height.
-const CLOSE: u32 = 20_000;
+/// of the plot's height. In a low window, five lines are already too close.
+const CLOSE: u32 = 21_000;
 
 /// The layers of a tile, from bottom to top.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
