@@ -61,5 +61,6 @@
     const module = await moduleOf(frame);
     return module ? offer(Promise.resolve(module)) : load();
   };
-  window.zablabWasm = load();
+  // Removing this frame aborts its download, which is no error. The timer does not fire then.
+  window.zablabWasm = load().catch(error => new Promise((_, fail) => setTimeout(fail, 0, error)));
 }
