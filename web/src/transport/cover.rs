@@ -7,7 +7,7 @@
 use yew::prelude::*;
 use zablab_lab::{Cover, Transport};
 
-use super::slider::{CLOSE, place, span, track};
+use super::slider::{CLOSE, middle, place, span, track};
 use crate::context::{Layout, PageContext};
 use crate::server_table::gap_words;
 use crate::words::label_width;
@@ -82,7 +82,7 @@ fn hatched(context: &PageContext, t: &Transport, track: u64, roomy: bool) -> Htm
     let wide = t.scale.place(to, track) - t.scale.place(from, track);
     let inside = roomy && wide >= label_width(&text) + 8;
     let (width, height) = (span(from, to, t.scale), if inside { "13" } else { "7" });
-    let middle = place(u64::midpoint(from, to), t.scale);
+    let middle = middle(from, to, t.scale);
     html! {
         <svg class="ov" y="54%" width="100%" height="1">
             <rect class="covgap" x={place(from, t.scale)} y="14" {width} {height} />

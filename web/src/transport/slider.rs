@@ -227,6 +227,12 @@ pub(super) fn place(step: u64, scale: Scale) -> String {
     percent(scale.place(step, WHOLE))
 }
 
+/// The point halfway between two steps on the track, as a CSS percentage. The scale is uneven, so the middle step may lie
+/// elsewhere.
+pub(super) fn middle(from: u64, to: u64, scale: Scale) -> String {
+    percent(scale.place(from, WHOLE).midpoint(scale.place(to, WHOLE)))
+}
+
 /// The distance between two steps on the track, as a CSS percentage.
 pub(super) fn span(from: u64, to: u64, scale: Scale) -> String {
     percent(scale.place(to, WHOLE) - scale.place(from, WHOLE))
