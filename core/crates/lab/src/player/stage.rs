@@ -127,8 +127,9 @@ impl Player {
             is_safe_again: self.is_safe_again(),
             ..self.overlay()
         };
+        let is_interactive = self.is_interactive();
         if let Some(staging) = &mut self.staging {
-            staging.refresh_shots(overlay);
+            staging.refresh_shots(overlay, is_interactive);
         }
     }
 

@@ -119,9 +119,10 @@ impl Staging {
 
     /// Rebuilds the shots (the data for drawing the current move). An unchanged shot keeps its `Arc`, so that the page can skip
     /// laying it out again.
-    pub(crate) fn refresh_shots(&mut self, overlay: Overlay) {
+    pub(crate) fn refresh_shots(&mut self, overlay: Overlay, is_interactive: bool) {
         let (shot, other) = self.turns.shots(self.at, overlay);
         for (kept, new) in [(&mut self.shot, Some(shot)), (&mut self.other_shot, other)] {
+            let new = new.map(|it| it.interactive(is_interactive));
             if kept.as_deref() != new.as_ref() {
                 *kept = new.map(Arc::new);
             }

@@ -36,7 +36,7 @@ pub struct Animation {
 impl Animation {
     pub(crate) fn of(shot: &Shot, size: (f32, f32), lang: Lang) -> Self {
         let (outline, overlay) = (&*shot.outline, &shot.overlay);
-        let plan = StagePlan::new(outline, size, lang);
+        let plan = StagePlan::new(outline, shot.needs(), size, lang);
         let columns = StageColumns::of(&plan, &shot.after, outline);
         let drawn = |columns: &StageColumns, scene: &Scene| {
             drawn(marks::of(&plan, columns, scene, (outline, overlay)), &plan)

@@ -102,6 +102,7 @@ impl Stage {
             after: Arc::clone(&self.scenes[moves]),
             outline: Arc::clone(&self.outline),
             overlay,
+            is_interactive: false,
         }
     }
 

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use super::animation::Animation;
 use super::facts::scene::Scene;
+use super::layout::needs::Needs;
 use super::layout::outline::Outline;
+use super::layout::plan::StagePlan;
 use super::story::Overlay;
 use super::table::{self, Table};
 use super::timing::Timing;
@@ -20,6 +22,7 @@ pub struct Shot {
     pub(crate) after: Arc<Scene>,
     pub(crate) outline: Arc<Outline>,
     pub(crate) overlay: Overlay,
+    pub(crate) is_interactive: bool,
 }
 
 impl PartialEq for Shot {
@@ -27,6 +30,7 @@ impl PartialEq for Shot {
         Arc::ptr_eq(&self.before, &other.before)
             && Arc::ptr_eq(&self.after, &other.after)
             && self.overlay == other.overlay
+            && self.is_interactive == other.is_interactive
     }
 }
 
@@ -36,6 +40,32 @@ impl Shot {
     /// Lays out the move in a box of this size in pixels.
     pub fn animation(&self, width: u32, height: u32, lang: Lang) -> Animation {
         Animation::of(self, (width.max(1) as f32, height.max(1) as f32), lang)
+    }
+
+    /// The least height of a box of this width in which no label is smaller than 11 pixels. It is the same for all moves that
+    /// lead to one chapter.
+    #[doc(hidden)]
+    pub fn min_height(&self, width: u32, lang: Lang) -> u32 {
+        StagePlan::min_height(&self.outline, self.needs(), width.max(1) as f32, lang) as u32 + 1
+    }
+
+    /// Sets whether the reader can act on the picture. If so, even a low box keeps the things that can be pressed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn interactive(self, is_interactive: bool) -> Self {
+        Self {
+            is_interactive,
+            ..self
+        }
+    }
+
+    pub(crate) fn needs(&self) -> Needs {
+        let needs = self.outline.needs_of(&self.after);
+        if self.is_interactive {
+            needs.with_targets()
+        } else {
+            needs
+        }
     }
 
     /// An upper bound on the duration of the motion, for any size of box.

@@ -97,6 +97,11 @@ impl Story {
         own.flat_map(|(_, words)| words)
     }
 
+    pub(crate) fn points_at(&self, steps: u64, name: &str) -> bool {
+        self.pointed_at(steps)
+            .any(|it| it.eq_ignore_ascii_case(name))
+    }
+
     /// The display name of a backup, if it differs from its name in the script.
     pub(crate) fn backup_name(&self, id: &str) -> Option<&Text> {
         let named = self.backups.iter().find(|(it, _)| it == id);

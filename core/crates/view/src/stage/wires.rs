@@ -47,6 +47,9 @@ pub(crate) fn of(
     taken: &[Label],
 ) -> Vec<Wire> {
     let mut wires: Vec<Wire> = Vec::new();
+    if plan.lanes == 0 {
+        return wires;
+    }
     let mut taken: Vec<Area> = taken.iter().map(|it| it.area).collect();
     // Omit the messages left over from an earlier animation if there are too few lanes (horizontal tracks for arrows).
     let has_room = lanes_needed(sends, &outline.order) <= plan.lanes;

@@ -110,6 +110,9 @@ pub(crate) struct ZnodeShape {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct VoteFields {
     pub(crate) fields: [String; 3],
+    pub(crate) size: f32,
+    /// Whether the fields stand one below the other.
+    pub(crate) is_stacked: bool,
     pub(crate) is_beaten: bool,
 }
 
@@ -297,7 +300,7 @@ impl Shape {
                 ],
                 "post",
             ),
-            Self::Ballot(ballot) => ballot.draw(c, place, m),
+            Self::Ballot(ballot) => ballot.draw(c, place),
             Self::Candidate(text) => {
                 c.rect(place, 4.0, "fill-hue hue-lead");
                 c.centered(center, text, bold(m.font), "text-reverse");
@@ -378,14 +381,26 @@ impl ZnodeShape {
 }
 
 impl VoteFields {
-    fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
-        let field = |at: usize| {
-            area(
-                place.x + place.width / 3.0 * at as f32,
+    fn draw(&self, c: &mut Canvas, place: Area) {
+        // The fields have equal widths, so that two votes line up, unless a text needs more.
+        let mut widths = [0, 1, 2].map(|at| bold(self.size).width(&self.fields[at]));
+        if widths.iter().all(|it| it + 2.0 <= place.width / 3.0) {
+            widths = [0.0; 3];
+        }
+        let spare = (place.width - widths.iter().sum::<f32>()) / 3.0;
+        let field = |at: usize| match self.is_stacked {
+            true => area(
+                place.x,
+                place.y + place.height / 3.0 * at as f32,
+                place.width,
+                place.height / 3.0,
+            ),
+            false => area(
+                place.x + widths[..at].iter().sum::<f32>() + spare * at as f32,
                 place.y,
-                place.width / 3.0,
+                widths[at] + spare,
                 place.height,
-            )
+            ),
         };
         c.rect(
             place,
@@ -401,11 +416,9 @@ impl VoteFields {
         }
         for (at, text) in self.fields.iter().enumerate() {
             if at > 0 {
+                let (own, before) = (field(at), field(at - 1));
                 c.line(
-                    &[
-                        point(field(at).x, place.y),
-                        point(field(at).x, place.bottom()),
-                    ],
+                    &[point(own.x, own.y), point(before.right(), before.bottom())],
                     "divider",
                 );
             }
@@ -418,7 +431,7 @@ impl VoteFields {
                 field(at).center(),
                 text,
                 Font {
-                    size: m.font,
+                    size: self.size,
                     is_bold: at == 2,
                 },
                 class,

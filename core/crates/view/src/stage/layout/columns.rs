@@ -172,6 +172,7 @@ impl StageColumns {
         for &(id, want) in &wide {
             let others = (count - granted.len() - 1) as f32;
             let wanted = match want {
+                Want::Count | Want::Ballots if !plan.shows_memory() => continue,
                 // During a reconfiguration the leader shows two quorum counts. With many servers their full width may not fit.
                 // Ask only for the width that is left, because a request that is too large is refused entirely.
                 Want::Count if outline.has_joint_counts => {
@@ -281,6 +282,9 @@ impl StageColumns {
         (from, to): (End, End),
         lane: usize,
     ) -> Option<Route> {
+        if plan.lanes == 0 {
+            return None;
+        }
         let middle = |end: End| match end {
             End::Server(id) => self.server(id).map(ServerColumn::middle),
             End::Client(id) => self.client(id).map(|it| it.area.center().x),
@@ -345,7 +349,11 @@ impl ServerColumn {
 fn seats(plan: &StagePlan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
     let m = &plan.metrics;
     let place = |id: ClientId| outline.clients.iter().position(|(it, _)| *it == id);
-    let mut shown: Vec<usize> = scene.people.iter().filter_map(|it| place(it.id)).collect();
+    let mut people: Vec<_> = scene.people.iter().filter(|_| plan.has_clients).collect();
+    if scene.is_stop || scene.is_first {
+        people.order_by_key(|it| !outline.story.points_at(scene.steps, &it.name_in_script));
+    }
+    let mut shown: Vec<usize> = people.iter().filter_map(|it| place(it.id)).collect();
     let most = plan.clients_above.unwrap_or(2);
     shown.truncate(most);
     shown.order();
@@ -388,7 +396,7 @@ fn seats(plan: &StagePlan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
         } else {
             2.0 + share * slot as f32 + width / 2.0
         };
-        let y = plan.lane_y(plan.client_lane) - m.tag / 2.0 - m.either(38.0, 22.0);
+        let y = plan.network_top() - m.either(38.0, 22.0);
         Seat {
             id,
             area: Area::around(point(x, y), width, height),

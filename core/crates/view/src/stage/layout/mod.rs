@@ -3,6 +3,7 @@
 pub(crate) mod bundles;
 pub(crate) mod columns;
 pub(crate) mod geometry;
+pub(crate) mod needs;
 pub(crate) mod outline;
 pub(crate) mod plan;
 pub(crate) mod rows;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::bundles::lanes_needed;
 use super::columns::opened;
+use super::needs::Needs;
 use super::rows::{ROWS_MAX, Rows};
 use crate::Lang;
 use crate::stage::facts::cause::BreachCause;
@@ -50,6 +51,8 @@ pub(crate) struct Outline {
     /// middle of a log takes three rows.
     pub(crate) least_rows: usize,
     pub(crate) lanes: usize,
+    /// The step at which each chapter ends, with what it needs in a low box.
+    chapters: Vec<(u64, Needs)>,
     pub(crate) has_snapshots: bool,
     pub(crate) has_epochs: bool,
     pub(crate) has_counts: bool,
@@ -163,6 +166,7 @@ impl Outline {
             settled: settled(&scenes[0]),
             rows: 2,
             least_rows: 2,
+            chapters: Vec::new(),
             lanes: scenes
                 .iter()
                 .map(|it| lanes_needed(&it.sends, &order))
@@ -213,7 +217,13 @@ impl Outline {
                 outline.least_rows = 3;
             }
         }
+        outline.chapters = Needs::of_chapters(scenes, &outline);
         outline
+    }
+
+    pub(crate) fn needs_of(&self, scene: &Scene) -> Needs {
+        let chapter = self.chapters.iter().find(|(end, _)| scene.steps <= *end);
+        chapter.map(|(_, needs)| *needs).unwrap_or_default()
     }
 
     /// The index in `sites` of the site in which a machine stands.
@@ -244,6 +254,9 @@ impl Outline {
         let has_room = self.backups.is_none() && !self.has_store;
         self.listed = self.listed.max(other.listed).filter(|_| has_room);
         self.has_far_clients |= other.has_far_clients;
+        for ((_, own), (_, other)) in self.chapters.iter_mut().zip(&other.chapters) {
+            *own = own.and(*other);
+        }
     }
 
     /// How the line of a move agrees with the names and zxids on the stage.

@@ -16,15 +16,18 @@
 //!                   file transfers, a bracket, a label, a legend
 //! ```
 //!
-//! There are three sets of sizes, called designs: roomy for large pictures, tight for small ones, and upright for narrow ones.
-//! The chosen design is scaled up to fill a larger picture. If there is not enough height, the message lanes, the log rows and
-//! the memory box are reduced first, and only then is the picture scaled down.
+//! There are four sets of sizes, called designs: roomy for large pictures, tight for small ones, upright for narrow ones and
+//! compact for low ones. The chosen design is scaled up to fill a larger picture. If there is not enough height, the message
+//! lanes, the log rows and the memory box are reduced first, and then the picture is scaled down until its text is 11 pixels
+//! high. A still lower box gets the compact design, which drops what the chapter does not [need](super::needs). Its positions
+//! stay fixed only during that chapter.
 
 use super::geometry::{Area, area, within};
+use super::needs::{InMemory, Needs, OPTIONAL};
 use super::outline::Outline;
 use zablab_store::base::Lang;
 
-/// The sizes for one of the three designs: roomy for large pictures, tight for small ones, and upright for narrow ones.
+/// The sizes of one design.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Metrics {
     pub(crate) is_roomy: bool,
@@ -84,6 +87,15 @@ const UPRIGHT: Metrics = Metrics {
     memory: (110.0, 160.0),
     ..TIGHT
 };
+const COMPACT: Metrics = Metrics {
+    token: 26.0,
+    tag: 20.0,
+    lane: 22.0,
+    row: (20.0, 34.0),
+    ..TIGHT
+};
+/// The zoom at which the smallest text is still 11 pixels high.
+const ZOOM_MIN: f32 = 0.92;
 /// How far a leader's name square and its crown extend above the memory box, as a fraction of the square's size.
 const CROWN: f32 = 0.64;
 /// The maximum zoom of the tight design (for small pictures) if backups or files are shown, since they need room more than large
@@ -93,6 +105,8 @@ const ZOOM_WITH_FILES: f32 = ROOMY.small / TIGHT.small;
 const MEMORY_FOR_LISTS: f32 = 12.0;
 /// A picture narrower than this is scaled down as a whole.
 const WIDTH_MIN: f32 = 320.0;
+/// The width that each server must keep if clients stand beside the servers of a narrow picture, and of any other.
+const BESIDE_CLIENTS: (f32, f32) = (68.0, 44.0);
 
 /// The positions of everything that does not move during a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -101,7 +115,12 @@ pub(crate) struct StagePlan {
     pub(crate) lang: Lang,
     pub(crate) width: f32,
     pub(crate) height: f32,
-    pub(crate) is_upright: bool,
+    /// The pixels per unit of the picture.
+    pub(crate) zoom: f32,
+    pub(crate) is_compact: bool,
+    pub(crate) has_clients: bool,
+    pub(crate) has_footer: bool,
+    pub(crate) has_legend: bool,
     /// If clients are drawn above the servers, the number that fit there.
     pub(crate) clients_above: Option<usize>,
     /// The margins left and right of the servers.
@@ -111,7 +130,7 @@ pub(crate) struct StagePlan {
     /// there is no such panel.
     pub(crate) side: f32,
     /// The number of lanes (horizontal tracks above the servers) for messages between servers. `client_lane` is the index of the
-    /// lane for client messages, counted from the bottom.
+    /// lane for client messages, counted from the bottom. Without lanes, no links or messages are drawn.
     pub(crate) lanes: usize,
     pub(crate) client_lane: usize,
     pub(crate) rows: usize,
@@ -142,7 +161,12 @@ impl Metrics {
 }
 
 impl StagePlan {
-    pub(crate) fn new(outline: &Outline, (width, height): (f32, f32), lang: Lang) -> Self {
+    pub(crate) fn new(
+        outline: &Outline,
+        needs: Needs,
+        (width, height): (f32, f32),
+        lang: Lang,
+    ) -> Self {
         let (design, drawn) = match () {
             () if width >= 1_000.0 && height >= 540.0 => (ROOMY, (1_220.0, 600.0)),
             () if width < height * 1.35 && height >= 270.0 => (UPRIGHT, (374.0, 400.0)),
@@ -155,25 +179,50 @@ impl StagePlan {
         if design == TIGHT && (outline.backups.is_some() || outline.has_files) {
             zoom = zoom.min(ZOOM_WITH_FILES);
         }
-        loop {
-            let size = (width / zoom, height / zoom);
-            let (plan, lacking) = Self::at(outline, design, size, lang);
+        let least = least_zoom(width);
+        let all = Needs {
+            rows: outline.least_rows,
+            ..Needs::default()
+        }
+        .with_optional(0);
+        let at =
+            |design, parts, zoom| Self::at(outline, (design, parts), (width, height, zoom), lang);
+        let shrunk = |zoom: f32, lacking: f32| height / (height / zoom + lacking + 0.5);
+        while zoom >= least {
+            let (plan, lacking) = at(design, all, zoom);
             if lacking <= 0.0 {
                 return plan;
             }
-            zoom = height / (size.1 + lacking + 0.5);
+            zoom = shrunk(zoom, lacking);
+        }
+        let (mut zoom, mut dropped) = (least, 0);
+        loop {
+            let (plan, lacking) = at(COMPACT, needs.with_optional(dropped), zoom);
+            match () {
+                () if lacking <= 0.0 => return plan,
+                () if dropped < OPTIONAL => dropped += 1,
+                () => zoom = shrunk(zoom, lacking),
+            }
         }
     }
 
-    /// Computes the plan for a picture of this width and height, without zooming. Also returns how much more height the
-    /// content needs, if it does not fit.
+    /// The height in pixels below which the picture has nothing left to drop.
+    pub(crate) fn min_height(outline: &Outline, needs: Needs, width: f32, lang: Lang) -> f32 {
+        let zoom = least_zoom(width);
+        let (_, lacking) = Self::at(outline, (COMPACT, needs), (width, 0.0, zoom), lang);
+        (lacking + 0.1) * zoom
+    }
+
+    /// Computes the plan for a picture with these parts, in a box of this size and at this zoom. Also returns how much more height
+    /// the content needs, if it does not fit.
     fn at(
         outline: &Outline,
-        design: Metrics,
-        (width, height): (f32, f32),
+        (design, parts): (Metrics, Needs),
+        (width, height, zoom): (f32, f32, f32),
         lang: Lang,
     ) -> (Self, f32) {
-        let is_upright = design == UPRIGHT;
+        let (width, height) = (width / zoom, height / zoom);
+        let (is_upright, is_compact) = (design == UPRIGHT, design == COMPACT);
         let m = adjusted(design, outline, width, lang);
         let servers = outline.order.len() as f32;
         let side = match outline.backups.is_some() || outline.has_store {
@@ -185,16 +234,24 @@ impl StagePlan {
             false => m.either(290.0, 140.0),
         };
         let wings = outline.clients.len() as f32;
-        let wings_leave_room = width - (m.wing * wings).max(m.wing + side) >= servers * 44.0;
-        let stand_above = outline.clients.len() > 2
-            || !outline.clients.is_empty() && (is_upright || !wings_leave_room);
-        let has_right = !stand_above && outline.clients.iter().any(|(_, is_right)| *is_right);
+        let column = if width < 500.0 {
+            BESIDE_CLIENTS.0
+        } else {
+            BESIDE_CLIENTS.1
+        };
+        let has_right = outline.clients.iter().any(|(_, is_right)| *is_right);
+        // A compact picture is too low for a client above the panel at the right edge.
+        let fit_beside = !(is_upright || is_compact && has_right && side > 0.0)
+            && wings <= 2.0
+            && width - (m.wing * wings).max(m.wing + side) >= servers * column;
+        let has_clients = wings > 0.0 && (parts.clients || fit_beside);
+        let (stand_above, stand_beside) = (has_clients && !fit_beside, has_clients && fit_beside);
+        let has_right = has_right && stand_beside;
         let left = match () {
-            () if is_upright || width < 500.0 && (stand_above || outline.clients.is_empty()) => {
-                18.0
-            }
-            () if stand_above || outline.clients.is_empty() => m.wing * 0.8,
-            () => m.wing,
+            () if stand_beside => m.wing,
+            () if is_compact && width < 500.0 => 6.0,
+            () if is_upright || width < 500.0 => 18.0,
+            () => m.wing * 0.8,
         };
         let has_sites = !outline.sites.is_empty();
         let edge = if has_sites {
@@ -204,13 +261,14 @@ impl StagePlan {
         };
         let right = if has_right { m.wing } else { edge };
         let right = right.max(side + if side > 0.0 { m.gap.min(24.0) } else { 0.0 });
-        let has_key = left < 20.0 && !outline.story.writes.is_empty();
-        let note = if outline.story.has_brackets || has_key {
+        let has_legend = parts.legend && left < 20.0 && !outline.story.writes.is_empty();
+        let has_footer = parts.footer && outline.has_footer;
+        let note = if outline.story.has_brackets || has_legend {
             m.font + m.either(24.0, 12.0)
         } else {
             4.0
         };
-        let note = note.max(if outline.has_footer {
+        let note = note.max(if has_footer {
             m.tag + m.either(14.0, 8.0)
         } else {
             0.0
@@ -233,31 +291,35 @@ impl StagePlan {
             0.0
         };
         let below = plates + if has_sites { m.site_label() } else { 0.0 };
-        let above = if stand_above {
+        let clients = if stand_above {
             m.either(62.0, 38.0)
         } else {
             0.0
         };
-        let fixed = above
+        // The height above the memory boxes, apart from the lanes.
+        let above = clients
             + m.token * CROWN
-            + m.tag / 2.0
-            + m.either(8.0, 2.0)
-            + neck
-            + epochs
-            + m.pad * 0.3
-            + m.rim
-            + below
-            + note;
+            + if parts.wires {
+                m.tag / 2.0 + m.either(8.0, 2.0)
+            } else {
+                8.0
+            };
+        let fixed = above + neck + epochs + m.pad * 0.3 + m.rim + below + note;
 
         let wants_client_lane =
-            !outline.clients.is_empty() && (stand_above || outline.has_far_clients);
+            parts.wires && has_clients && (stand_above || outline.has_far_clients);
         let (mut lanes, mut own_lane, mut rows) = (
-            outline.lanes.min(2),
+            if parts.wires { outline.lanes.min(2) } else { 0 },
             usize::from(wants_client_lane),
             outline.rows,
         );
         let mut memory = m.memory.0;
         let least_memory = memory.min(m.token / 2.0 + m.either(120.0, 66.0));
+        let last_memory = match () {
+            () if is_compact => compact_memory(parts.memory),
+            () if below > 0.0 => least_memory - MEMORY_FOR_LISTS,
+            () => least_memory,
+        };
         let free = |lanes: usize| height - fixed - lanes as f32 * m.lane;
         if lanes > 1 && free(lanes + own_lane) < memory + rows as f32 * (m.row.0 + 10.0) {
             own_lane = 0;
@@ -276,9 +338,8 @@ impl StagePlan {
                 () if own_lane > 0 => own_lane = 0,
                 () if lanes > 1 => lanes = 1,
                 () if memory > least_memory => memory = least_memory,
-                () if rows > outline.least_rows => rows -= 1,
-                // To fit member lists and sites, shrink the memory box below its minimum before scaling down the whole picture.
-                () if below > 0.0 && memory == least_memory => memory -= MEMORY_FOR_LISTS,
+                () if rows > parts.rows => rows -= 1,
+                () if memory > last_memory => memory = last_memory,
                 () => break,
             }
         }
@@ -287,12 +348,7 @@ impl StagePlan {
         let row = within((free - m.memory.1 * 0.9) / rows as f32, m.row.0, m.row.1);
         let memory = (free - row * rows as f32).min(m.memory.1);
         let spare = (free - row * rows as f32 - memory) / 2.0;
-        let memory_top = spare
-            + above
-            + (lanes + own_lane) as f32 * m.lane
-            + m.token * CROWN
-            + m.tag / 2.0
-            + m.either(8.0, 2.0);
+        let memory_top = spare + above + (lanes + own_lane) as f32 * m.lane;
         let log_bottom = memory_top + memory + neck + row * rows as f32;
         let disk_bottom = log_bottom + epochs + m.pad * 0.3;
         let plan = Self {
@@ -300,7 +356,11 @@ impl StagePlan {
             lang,
             width,
             height,
-            is_upright,
+            zoom,
+            is_compact,
+            has_clients,
+            has_footer,
+            has_legend: has_legend || has_footer || outline.story.has_brackets,
             clients_above: stand_above.then(|| {
                 outline
                     .clients
@@ -312,7 +372,7 @@ impl StagePlan {
             side,
             lanes,
             client_lane: if own_lane > 0 || stand_above {
-                lanes + own_lane - 1
+                (lanes + own_lane).saturating_sub(1)
             } else {
                 0
             },
@@ -341,6 +401,19 @@ impl StagePlan {
     pub(crate) fn lane_y(&self, lane: usize) -> f32 {
         let m = &self.metrics;
         self.memory_top - m.token * CROWN - m.lane * (lane + 1) as f32
+    }
+
+    /// The upper edge of the message lanes, or of the servers if there are no lanes.
+    pub(crate) fn network_top(&self) -> f32 {
+        match self.lanes {
+            0 => self.memory_top - self.metrics.token * CROWN - 6.0,
+            lanes => self.lane_y((lanes - 1).max(self.client_lane)) - self.metrics.tag / 2.0,
+        }
+    }
+
+    /// Whether the memory boxes have room for more than the role.
+    pub(crate) fn shows_memory(&self) -> bool {
+        self.disk_top - self.memory_top + 0.1 >= compact_memory(InMemory::Line)
     }
 
     /// The y of the center of the footer, the strip below the disks that shows file transfers and labels.
@@ -406,6 +479,19 @@ impl StagePlan {
         let m = &self.metrics;
         let height = self.record_height().0.min(m.either(38.0, 20.0));
         (self.disk_top - m.rim - height - m.either(4.0, 2.0), height)
+    }
+}
+
+fn least_zoom(width: f32) -> f32 {
+    ZOOM_MIN.min(width / WIDTH_MIN)
+}
+
+/// The least height of a memory box in the compact design.
+const fn compact_memory(content: InMemory) -> f32 {
+    match content {
+        InMemory::Role => 43.0,
+        InMemory::Line => 62.0,
+        InMemory::Ballots => 76.0,
     }
 }
 

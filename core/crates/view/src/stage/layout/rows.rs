@@ -42,6 +42,8 @@ pub(crate) struct Rows {
     pub(crate) named: Vec<Option<usize>>,
     /// Whether some log lacks a write that the lesson is about, but has records before and after that write.
     pub(crate) has_gap: bool,
+    /// Whether a highlighted or damaged write, or the point at which two logs begin to differ, lies inside a merged row.
+    pub(crate) hides_difference: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -66,6 +68,7 @@ impl Rows {
             rows: Vec::new(),
             named: Vec::new(),
             has_gap: false,
+            hides_difference: false,
         };
         let top = rows
             .heights
@@ -237,6 +240,7 @@ impl Rows {
         while let Some((cost, at)) = self.rows.windows(2).map(cost).zip(0..).min()
             && (cost == 0 || self.rows.len() > most)
         {
+            self.hides_difference |= cost >= BOUNDARY;
             let (lower, upper) = (self.rows.remove(at), &mut self.rows[at]);
             upper.holders.0 = lower.holders.0;
             // A merged range gets a lower weight than a single record, so that it is merged again

@@ -34,7 +34,7 @@ impl MarkCollector<'_> {
                 Shape::Highlight,
             );
         }
-        let top = plan.lane_y(plan.lanes.max(plan.client_lane + 1) - 1) - m.tag / 2.0;
+        let top = plan.network_top();
         for (nth, x) in self.columns.gaps.iter().enumerate() {
             let line = area(*x, top, 0.0, plan.disk_bottom + m.rim - top);
             let mark = self.add(
@@ -46,9 +46,9 @@ impl MarkCollector<'_> {
             (mark.entrance, mark.data) = (Entrance::Grows, Some(("gap", nth.to_string(), "")));
         }
         self.bracket();
-        let has_footer = self.outline.has_footer && self.footer();
+        let has_footer = plan.has_footer && self.footer();
         match plan.has_no_margin() {
-            true => self.upright_names(!has_footer),
+            true => self.upright_names(plan.has_legend && !has_footer),
             false => self.names(left, first - m.either(18.0, 8.0)),
         }
     }
@@ -181,6 +181,9 @@ impl MarkCollector<'_> {
                 plan.disk_bottom,
             ),
         ] {
+            if plan.is_compact {
+                break;
+            }
             let place = Area::around(point(m.small / 2.0 + 0.5, (top + bottom) / 2.0), 0.0, 0.0);
             self.add(None, name, (Layer::Words, place), Shape::Upright(word))
                 .is_optional = true;

@@ -20,9 +20,12 @@ impl MarkCollector<'_> {
         let is_joint = activity.counts.iter().any(Count::is_joint);
         let top = match self.role_y(column, server, activity) {
             Some(y) => y + m.font / 2.0 + m.either(8.0, 3.0),
-            // Two quorum counts need extra height, so start closer to the square with the server's name. There is room, because
-            // the ring around that square is only drawn while the server is voting or timing out.
-            None if is_joint && server.role != ShownRole::Looking && !activity.times_out => {
+            // Two quorum counts or a compact box need extra height, so start closer to the square with the server's name. There is
+            // room, because the ring around that square is only drawn while the server is voting or timing out.
+            None if (is_joint || plan.is_compact)
+                && server.role != ShownRole::Looking
+                && !activity.times_out =>
+            {
                 plan.memory_top + column.token * 0.5 + 4.0
             }
             None => plan.memory_top + column.token * 0.8 + 3.0,
@@ -67,7 +70,7 @@ impl MarkCollector<'_> {
             &activity.counts[..]
         };
         match (&server.ballot, counts) {
-            _ if card.height < m.small => {}
+            _ if card.height < m.small || !plan.shows_memory() => {}
             (Some(_), [count]) if count.is_joint() && activity.comparison.is_none() && !is_bare => {
                 self.count(server.id, card, count)
             }
@@ -112,7 +115,7 @@ impl MarkCollector<'_> {
         }
     }
 
-    /// Whether to draw a vote with its three compared fields. That needs a wide column, and the picture for beginners omits them.
+    /// Whether a column is wide enough for the three fields of a vote side by side. The picture for beginners omits the fields.
     pub(super) fn shows_ballots(&self, column: &ServerColumn) -> bool {
         !self.outline.story.is_bare
             && column.width - 2.0 * self.plan.metrics.pad >= self.plan.metrics.either(130.0, 100.0)
@@ -128,8 +131,11 @@ impl MarkCollector<'_> {
     ) {
         let (m, lang, owner) = (self.plan.metrics, self.plan.lang, Some(End::Server(server)));
         let least = m.small + 5.0;
+        if self.outline.story.is_bare {
+            return self.candidate(server, card, vote);
+        }
         if !self.shows_ballots(column) || card.height < least {
-            return self.candidate(server, card, vote, count);
+            return self.small_ballot(server, card, vote, count);
         }
         let card = card.inset((card.width - 230.0).max(0.0) / 2.0, 0.0);
         let has_heads = card.height >= 2.0 * least + m.small + 12.0;
@@ -235,21 +241,79 @@ impl MarkCollector<'_> {
         }
     }
 
-    fn ballot(&mut self, server: ServerId, place: Area, vote: Vote, is_beaten: bool) {
-        let font = regular(self.plan.metrics.font);
-        let field = |criterion: Criterion| {
-            let text = match criterion {
-                Criterion::Epoch => format!("e{}", vote.peer_epoch),
-                Criterion::Zxid if vote.zxid.0 <= 0 => "0".to_owned(),
-                Criterion::Zxid => self.outline.zxids().of(vote.zxid),
-                Criterion::Id => vote.leader.to_string(),
-            };
-            font.fitting(place.width / 3.0 - 2.0, &[&*text, "…"])
+    fn fields(&self, vote: Vote) -> [String; 3] {
+        self.outline.criteria.map(|criterion| match criterion {
+            Criterion::Epoch => format!("e{}", vote.peer_epoch),
+            Criterion::Zxid if vote.zxid.0 <= 0 => "0".to_owned(),
+            Criterion::Zxid => self.outline.zxids().of(vote.zxid),
+            Criterion::Id => vote.leader.to_string(),
+        })
+    }
+
+    /// Adds a vote in a narrow column, with its fields one below the other, or close together in a line if the box is low.
+    fn small_ballot(&mut self, server: ServerId, card: Area, vote: Vote, count: &Count) {
+        let (m, room) = (self.plan.metrics, card.inset(-2.0, -2.0));
+        let (font, mut fields) = (bold(m.either(15.0, 12.0)), self.fields(vote));
+        let widest = |fields: &[String; 3]| {
+            fields
+                .iter()
+                .map(|it| font.width(it) + 2.0)
+                .fold(0.0, f32::max)
         };
-        let shape = Shape::Ballot(VoteFields {
-            fields: self.outline.criteria.map(field),
-            is_beaten,
+        let is_stacked = room.height > 3.0 * font.size + 0.5;
+        let in_line = font.width(&fields.concat()) + 9.0;
+        if room.width < if is_stacked { widest(&fields) } else { in_line } {
+            return self.candidate(server, card, vote);
+        }
+        let named = [0, 1, 2].map(|at| {
+            format!(
+                "{} {}",
+                words::criterion(self.outline.criteria[at], self.plan.lang),
+                fields[at]
+            )
         });
+        if is_stacked && widest(&named) <= room.width {
+            fields = named;
+        }
+        let height = (font.size + 4.0) * if is_stacked { 3.0 } else { 1.0 };
+        let place = Area {
+            height: height.min(room.height),
+            ..room
+        }
+        .inset(((room.width - 88.0) / 2.0).max(0.0), 0.0);
+        let shape = VoteFields {
+            fields,
+            size: font.size,
+            is_stacked,
+            is_beaten: false,
+        };
+        self.add_ballot(server, place, vote, shape);
+        let slots = area(
+            card.x,
+            place.bottom() + 7.0,
+            card.width,
+            m.either(22.0, 14.0),
+        );
+        if slots.bottom() <= card.bottom()
+            && !count.is_joint()
+            && card.width >= count.gauge().voters as f32 * 6.0
+        {
+            self.slots(server, slots, count);
+        }
+    }
+
+    fn ballot(&mut self, server: ServerId, place: Area, vote: Vote, is_beaten: bool) {
+        let shape = VoteFields {
+            fields: self.fields(vote),
+            size: self.plan.metrics.font,
+            is_stacked: false,
+            is_beaten,
+        };
+        self.add_ballot(server, place, vote, shape);
+    }
+
+    fn add_ballot(&mut self, server: ServerId, place: Area, vote: Vote, fields: VoteFields) {
+        let (is_beaten, shape) = (fields.is_beaten, Shape::Ballot(fields));
         let name = format!("ballot{}/{}/{}", vote.leader, vote.zxid, vote.peer_epoch);
         self.add(
             Some(End::Server(server)),
@@ -265,15 +329,10 @@ impl MarkCollector<'_> {
     }
 
     /// Adds a vote that shows only its candidate, for when the vote's other fields are not drawn.
-    fn candidate(&mut self, server: ServerId, card: Area, vote: Vote, count: &Count) {
+    fn candidate(&mut self, server: ServerId, card: Area, vote: Vote) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let height = card.height.min(m.either(34.0, 22.0));
-        let slots = m.either(22.0, 14.0);
-        let has_slots = !self.outline.story.is_bare
-            && card.height >= height + slots + 10.0
-            && !count.is_joint()
-            && card.width >= count.gauge().voters as f32 * 6.0;
-        let y = card.y + (card.height - height - if has_slots { slots + 10.0 } else { 0.0 }) / 2.0;
+        let y = card.y + (card.height - height) / 2.0;
         let texts = [
             say!(lang, "votes for {it}", "投给 {it}"; it = vote.leader),
             say!(lang, "for {it}", "投 {it}"; it = vote.leader),
@@ -290,12 +349,5 @@ impl MarkCollector<'_> {
             Shape::Candidate(text),
         )
         .data = Some(("ballot", format!("{server}/{}", vote.leader), "own"));
-        if has_slots {
-            self.slots(
-                server,
-                area(card.x, y + height + 9.0, card.width, slots),
-                count,
-            );
-        }
     }
 }

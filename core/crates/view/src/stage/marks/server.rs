@@ -133,18 +133,35 @@ impl MarkCollector<'_> {
         let y = plan.memory_top
             + column.token * if has_ring { 0.8 } else { 0.5 }
             + m.font * m.either(0.95, 0.8);
+        let floats = server
+            .records
+            .iter()
+            .chain(&activity.gone)
+            .any(|it| !it.is_durable);
+        let tray = if floats { plan.tray().1 + 2.0 } else { 0.0 };
+        let has_line = plan.is_compact
+            && plan.shows_memory()
+            && !self.outline.story.is_bare
+            && !(activity.counts.is_empty() && activity.znodes.is_empty());
         let card = match () {
+            () if !plan.shows_memory() => 0.0,
             // During a reconfiguration, reserve room for the quorum counts of both member lists. They matter more than the role
             // label, since the name square shows the role too.
             () if activity.comparison.is_none() && activity.counts.iter().any(Count::is_joint) => {
-                let floats = server.records.iter().any(|it| !it.is_durable);
-                2.0 * m.small + m.either(34.0, 13.0) + if floats { plan.tray().1 } else { 0.0 }
+                2.0 * m.small + m.either(34.0, 13.0)
             }
-            () if server.ballot.is_none() || server.is_read_only => 0.0,
+            () if server.ballot.is_none() || server.is_read_only => {
+                if has_line && !activity.times_out {
+                    24.0
+                } else {
+                    0.0
+                }
+            }
             () if self.shows_ballots(column) => m.either(112.0, 74.0),
-            () => m.either(40.0, 30.0),
+            () if self.outline.story.is_bare => m.either(40.0, 30.0),
+            () => m.either(72.0, 48.0),
         };
-        (y + m.font / 2.0 + card <= plan.disk_top - m.rim).then_some(y)
+        (y + m.font / 2.0 + card + tray <= plan.disk_top - m.rim).then_some(y)
     }
 
     /// Whether the server is isolated but no partition gap is drawn to show it.

@@ -62,14 +62,14 @@ impl MarkCollector<'_> {
     /// starts lower if a client is drawn on that side.
     pub(super) fn side(&self) -> Area {
         let (plan, m) = (self.plan, self.plan.metrics);
-        let has_client = plan.clients_above.is_none()
+        let has_client = plan.has_clients
+            && plan.clients_above.is_none()
             && self.outline.clients.iter().any(|(_, is_right)| *is_right);
-        let top = plan.memory_top
-            + if has_client {
-                m.either(92.0, 56.0)
-            } else {
-                0.0
-            };
+        let top = match () {
+            () if has_client => plan.memory_top + m.either(92.0, 56.0),
+            () if plan.lanes == 0 => plan.network_top(),
+            () => plan.memory_top,
+        };
         let bottom = plan.disk_bottom + m.rim;
         area(plan.width - plan.side - 1.0, top, plan.side, bottom - top)
     }
@@ -81,6 +81,7 @@ impl MarkCollector<'_> {
         let mut side = self.side();
         let top = match plan.clients_above {
             _ if self.outline.has_store => side.center().y,
+            _ if plan.lanes == 0 => side.y,
             Some(_) => plan.lane_y(0) + m.tag / 2.0 + 2.0,
             None if side.y > plan.memory_top => side.y,
             None => 2.0,
