@@ -1,38 +1,34 @@
 // A minimal slide deck: a clicker's keys step through the moments on a slide, then go to the next slide.
+const steps = [...document.querySelectorAll('section, [data-at]')];
 const slides = [...document.querySelectorAll('section')];
-let [slide, moment] = [0, 0];
+const frameOf = slide => slide.querySelector('iframe')?.contentWindow;
+let current;
 
-function show() {
-  slides.forEach((section, at) => {
-    section.hidden = at !== slide;
-    // Pause playback on the slides that are hidden.
-    if (at !== slide) section.querySelector('iframe')?.contentWindow.postMessage('slide:stop', '*');
-  });
-  document.body.dataset.slide = slide + 1;
-}
-
-function go(by) {
-  const moments = slides[slide].querySelectorAll('[data-at]');
-  const next = moment + by;
-  if (next >= 0 && next <= moments.length) {
-    moment = next;
-    const frame = slides[slide].querySelector('iframe');
-    const first = frame && new URL(frame.src).hash.replace('#at=', '');
-    const at = moment ? moments[moment - 1].dataset.at : first;
-    frame?.contentWindow.postMessage({ zablab: { at } }, '*');
-    return;
+function show(wanted) {
+  current = Math.min(Math.max(wanted, 0), steps.length - 1);
+  const { at, reveal } = steps[current].dataset;
+  const shown = steps[current].closest('section');
+  for (const slide of slides) {
+    slide.hidden = slide !== shown;
+    frameOf(slide)?.postMessage(slide.hidden ? 'slide:stop' : { zablab: { at, reveal: reveal !== undefined } }, '*');
   }
-  const to = Math.min(Math.max(slide + by, 0), slides.length - 1);
-  if (to === slide) return;
-  slide = to;
-  moment = by > 0 ? 0 : slides[to].querySelectorAll('[data-at]').length;
-  show();
+  document.body.dataset.slide = slides.indexOf(shown) + 1;
+  // The address keeps the place for a reload.
+  history.replaceState(null, '', `#${current}`);
 }
+
+// A frame misses what it is told before it has started.
+const started = new Set();
+addEventListener('message', ({ source, data }) => {
+  if (!data?.zablab?.ready || started.has(source)) return;
+  started.add(source);
+  show(current);
+});
 
 addEventListener('keydown', event => {
-  if (['ArrowRight', 'PageDown', ' '].includes(event.key)) go(1);
-  else if (['ArrowLeft', 'PageUp'].includes(event.key)) go(-1);
+  if (['ArrowRight', 'PageDown', ' '].includes(event.key)) show(current + 1);
+  else if (['ArrowLeft', 'PageUp'].includes(event.key)) show(current - 1);
   else return;
   event.preventDefault();
 });
-show();
+show(parseInt(location.hash.slice(1), 10) || 0);

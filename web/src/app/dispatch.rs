@@ -137,7 +137,9 @@ impl App {
     /// Records the reader's progress. If the run was edited, also saves it and updates the URL.
     fn keep_edits(&mut self) {
         let lab = self.session.lab.borrow();
-        self.unit.note(&lab);
+        if !self.frame.is_slide() {
+            self.unit.note(&lab);
+        }
         self.homework.note(&lab);
         if self.autosave.is_outdated(&lab) {
             self.write_address();
@@ -330,8 +332,14 @@ impl App {
             // has run.
             self.finish_first_work();
         }
-        if let Some(at) = asked.at {
-            self.go_to(at);
+        match (asked.at, asked.reveal) {
+            (Some(at), Some(reveals)) if !self.homework.is_open() => {
+                self.story.forget_choice();
+                self.frame.show_slide(&mut self.session, &at, reveals);
+                self.begin_work();
+            }
+            (Some(at), _) => self.go_to(at),
+            (None, _) => {}
         }
         for _ in 0..asked.step.unsigned_abs() {
             self.dispatch(link, HostFrame::step(self.session.place.ui, asked.step > 0));

@@ -9,16 +9,29 @@ use super::unit_state::UnitState;
 use super::{Msg, StoryRequest};
 use crate::browser::host::{self, Reported};
 use crate::browser::place::Ui;
+use crate::browser::projector;
+use crate::story;
 
 #[derive(Default)]
 pub(super) struct HostFrame {
     reported: Reported,
+    is_slide: bool,
 }
 
 impl HostFrame {
     /// Notes that the host page has sent a request, so that the next report has the full state instead of only the changes.
     pub(super) const fn note_request(&mut self) {
         self.reported.ask();
+    }
+
+    /// Whether the host is a slide deck that reveals the answers. They are then not the reader's own.
+    pub(super) const fn is_slide(&self) -> bool {
+        self.is_slide
+    }
+
+    pub(super) fn show_slide(&mut self, session: &mut PageSession, at: &str, reveals: bool) {
+        self.is_slide = true;
+        session.change(|lab| lab.show_slide(at, reveals));
     }
 
     /// Posts what has changed to the host page, if there is one.
@@ -34,9 +47,10 @@ impl HostFrame {
         if host::window().is_none() || lab.working().is_some() {
             return;
         }
+        let height = story::wanted_height().map(|it| projector::on_screen(it.into()).ceil() as u32);
         match homework.assigned() {
             Some(it) => self.reported.report_homework(it.for_host()),
-            None => self.reported.report(lab, story, unit.for_host(lab)),
+            None => self.reported.report(lab, story, unit.for_host(lab), height),
         }
     }
 

@@ -266,7 +266,9 @@ impl App {
             inspected: self.looks.inspected().cloned(),
             inspect: self.callbacks.inspect.clone(),
             take_lesson: self.callbacks.take_lesson.clone(),
-            lesson: self.origin(lab).into_context(self.editing.is_open()),
+            lesson: self
+                .origin(lab)
+                .into_context(self.editing.is_open(), self.frame.is_slide()),
         }
     }
 

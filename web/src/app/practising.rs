@@ -125,7 +125,7 @@ impl Practising {
         Some(html! {
             <div class={classes!("app", "storied", size.class(), is_embedded.then_some("reader"))} ref={session.root.clone()}>
                 if !is_embedded { { screen.story_top(size, &story) } }
-                <PracticeView {practice} {story} is_open={lab.is_asking()} shot={lab.shot()} {pictures} ask={&callbacks.practice} {on_story} />
+                <PracticeView {practice} {story} is_open={lab.is_asking()} shot={lab.shot()} {pictures} whole={screen.whole_page()} ask={&callbacks.practice} {on_story} />
                 { screen.notice() }
             </div>
         })

@@ -71,7 +71,7 @@ impl RunOwner<'_> {
         }
     }
 
-    pub(super) fn into_context(self, is_editing: bool) -> LessonContext {
+    pub(super) fn into_context(self, is_editing: bool, is_slide: bool) -> LessonContext {
         let address = match &self.unit {
             Some(it) => it.unit.address_of(Some(it.at)),
             None if self.lesson.shows_served_lesson(self.lab) => {
@@ -84,6 +84,7 @@ impl RunOwner<'_> {
             address,
             unit: self.unit,
             opens_lessons: !is_editing && host::window().is_none() && self.homework.is_none(),
+            is_slide,
             is_homework: self.homework.is_some(),
             onward: self.homework.and_then(|it| it.onward(self.lab)),
         }

@@ -9,7 +9,7 @@ use zablab_lab::{Action, Direction, Given, Lab, StoryView};
 use crate::browser::focus::focus_on;
 use crate::browser::place::{self, Ui};
 use crate::motion::{grow, is_still};
-use crate::story::{InUnit, asks, is_on_the_way};
+use crate::story::{InUnit, asks, is_on_the_way, scroll_text};
 use crate::widgets::progress::now_ms;
 
 /// A press of the main button is ignored for this many milliseconds after playback stops by itself. The user probably meant
@@ -266,7 +266,10 @@ impl StoryState {
 
     fn next_in_lecture(&mut self, lab: &Lab, unit: Option<&InUnit>) -> StoryEffect {
         let story = lab.story_view();
-        if lab.is_asking() {
+        if scroll_text(Direction::Forward) {
+            // A clicker cannot scroll, so Next first shows the rest of a long text.
+            StoryEffect::Ignore
+        } else if lab.is_asking() {
             // In a lecture nobody enters an answer, so Next reveals the right one.
             self.chosen = story
                 .question

@@ -1,9 +1,10 @@
 //! The `postMessage` protocol between an embedded page and its host page.
 //!
 //! ```text
-//!   host ──► { zablab: { at: "beat:split" } }   go there and pause (other keys: step: 1 or -1, lang, theme)
+//!   host ──► { zablab: { at: "beat:split" } }   go there and pause (other keys: step: 1 or -1, reveal, lang, theme)
 //!        ──► "slide:stop"                        a slide deck has left this slide: pause
 //!        ◄── { zablab: { ready: { questions }, scenario, at, answer: { id, right }, results, end } }   each on change
+//!        ◄── { zablab: { height } }              the height that the frame wants; see `static/embed.js`
 //! ```
 //! In a unit, the host may also send `part` (a lesson, numbered from 1) and `record` (the reader's stored progress), and receives
 //! `unit: { part, parts, finished, right, answered, questions, record, hosted }`.
@@ -33,6 +34,8 @@ const WORD_MAX: usize = 200;
 pub struct HostRequest {
     /// The position in the run to go to, such as `beat:split` or `commit:1.3`.
     pub(crate) at: Option<String>,
+    /// Sent with `at` by a slide deck: whether the question there is shown with its answer.
+    pub(crate) reveal: Option<bool>,
     /// How far to go forward, or back if negative. It counts chapters in the story view, and steps of the run in the full
     /// view.
     pub(crate) step: i32,
@@ -119,6 +122,7 @@ pub(crate) fn read(event: &MessageEvent) -> Option<HostRequest> {
     let step = get("step").and_then(|step| step.as_f64());
     Some(HostRequest {
         at: word("at"),
+        reveal: get("reveal").and_then(|it| it.as_bool()),
         step: step.map_or(0, |step| step.clamp(-1_000.0, 1_000.0) as i32),
         lang: word("lang"),
         theme: word("theme"),
@@ -141,6 +145,7 @@ pub(crate) struct Reported {
     unit: Option<UnitStatus>,
     homework: Option<HomeworkStatus>,
     at: String,
+    height: Option<u32>,
     /// How many questions have been answered or skipped.
     results: usize,
     answered: Option<(String, bool)>,
@@ -171,7 +176,13 @@ impl Reported {
     }
 
     /// Posts what has changed to the host.
-    pub(crate) fn report(&mut self, lab: &Lab, story_view: &StoryView, unit: Option<UnitStatus>) {
+    pub(crate) fn report(
+        &mut self,
+        lab: &Lab,
+        story_view: &StoryView,
+        unit: Option<UnitStatus>,
+        height: Option<u32>,
+    ) {
         let Some(host) = window() else {
             return;
         };
@@ -202,6 +213,10 @@ impl Reported {
             set(&news, "unit", unit.object().into());
         }
         self.unit = unit;
+        if let Some(pixels) = height.filter(|_| again || self.height != height) {
+            set(&news, "height", pixels.into());
+        }
+        self.height = height;
         if stands {
             self.add_moment(&news, lab, story_view, again);
         }

@@ -69,6 +69,11 @@ pub(crate) fn own(pixels: f64) -> f64 {
     ZOOM.get().map_or(pixels, |_| pixels / LARGER)
 }
 
+/// Converts layout pixels to screen pixels.
+pub(crate) fn on_screen(pixels: f64) -> f64 {
+    ZOOM.get().map_or(pixels, |_| pixels * LARGER)
+}
+
 /// Converts a length from `getBoundingClientRect` to layout pixels.
 pub(crate) fn own_box(pixels: f64) -> f64 {
     match ZOOM.get() {

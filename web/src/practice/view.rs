@@ -16,7 +16,7 @@ use crate::browser::focus::focus_on;
 use crate::browser::styles;
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::Destination;
-use crate::story::{Hint, Word as StoryWord, is_on_the_way, paragraph};
+use crate::story::{Hint, ScrollingText, Word as StoryWord, is_on_the_way, open_whole, paragraph};
 use crate::widgets::icon::Icon;
 use crate::widgets::live_region::LiveRegion;
 use crate::widgets::picker::Picker;
@@ -28,6 +28,8 @@ pub(crate) struct Props {
     pub(crate) is_open: bool,
     pub(crate) shot: Option<Arc<Shot>>,
     pub(crate) pictures: Html,
+    /// In an embedded page, the URL that opens the full page.
+    pub(crate) whole: Option<String>,
     pub(crate) ask: Callback<PracticeRequest>,
     pub(crate) on_story: Callback<StoryRequest>,
 }
@@ -100,6 +102,7 @@ fn head(lang: Lang, props: &Props) -> Html {
                 <span key="dots" class="practice-dots">{ for (0..Streak::GOAL).map(|at| html! { <i class={(at < streak.length()).then_some("done")}></i> }) }</span>
                 <b key="count" data-kind="practice" data-id="streak">{ count }</b>
             </div>
+            { open_whole(lang, props.whole.as_deref()) }
         </div>
     }
 }
@@ -116,7 +119,7 @@ fn question(lang: Lang, props: &Props) -> Html {
     let buttons = props.practice.lettered_answers().zip('A'..).map(button);
     html! {<>
         <div class="read">
-            <p>{ paragraph(props.story.prose.get(lang), case.situation().get(lang)) }</p>
+            <ScrollingText moment={(0, 0, false)}><p>{ paragraph(props.story.prose.get(lang), case.situation().get(lang)) }</p></ScrollingText>
             <h2 id="stem" tabindex="-1">{ case.stem().get(lang) }</h2>
         </div>
         <div class="act">
@@ -162,14 +165,14 @@ fn verdict(context: &PageContext, props: &Props) -> Html {
     html! {<>
         <div class="read">
             <p class="practice-move">if is_on_the_way(&props.story) { { props.story.text.get(lang) } }</p>
-            <div class="practice-verdict" data-kind="verdict" data-id={id}>
+            <ScrollingText moment={(0, 0, true)}><div class="practice-verdict" data-kind="verdict" data-id={id}>
                 <span>{ icon.at(20) }</span>
                 <div>
                     <h2>{ judged }{ lang.pick(" ", "") }{ summary }</h2>
                     if let Some(wrong) = wrong { { " " }<small>{ say::you_said(lang, wrong.get(lang)) }</small> }
                     <p>{ why }</p>
                 </div>
-            </div>
+            </div></ScrollingText>
         </div>
         <div class="act">
             <button type="button" class="btn primary onward" onclick={props.ask.reform(|_| PracticeRequest::Next(None))} data-kind="practice" data-id="next">

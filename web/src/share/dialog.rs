@@ -21,8 +21,8 @@ use crate::homework;
 use crate::lab_handle::LabHandle;
 use crate::share::link::{self, LinkOptions};
 use crate::share::own_files::CopyError;
-use crate::share::scorm;
 use crate::share::single::{self, Saved};
+use crate::share::{scorm, snippets};
 use crate::upload::Picked;
 use crate::widgets::icon::Icon;
 use crate::widgets::progress::in_next_frame;
@@ -68,7 +68,7 @@ crate::words::words! {
         "你是从本地文件打开的。生成链接需要网址，下面的文件不需要。";
     UseSite: "Use", "确定";
     Slide: "Slide", "幻灯片";
-    AboutSlide: "for reveal.js; the clicker goes through the chapters", "用于 reveal.js，翻页笔可逐章前进、后退";
+    AboutSlide: "for reveal.js; the clicker goes through chapters and answers", "用于 reveal.js，翻页笔可逐章前进并揭晓答案";
     Copy: "Copy", "复制";
     Copied: "Copied", "已复制";
     Selected: "Selected: press Ctrl+C", "已选中，请按 Ctrl+C";
@@ -183,16 +183,10 @@ pub(crate) fn Share(props: &Props) -> Html {
         embed: true,
         ..*wanted
     });
-    let article = format!(
-        "<iframe src=\"{framed}\" title=\"{}\" width=\"100%\" height=\"450\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\"></iframe>",
-        single::escaped(title)
-    );
-    let notebook = format!("IFrame(\"{framed}\", \"100%\", 450)");
-    let slide = slide(
-        &framed,
-        title,
-        &props.lab.ask(|lab| lab.moments_from(wanted.begin)),
-    );
+    let article = snippets::article(&framed, title);
+    let notebook = snippets::notebook(&framed);
+    let steps = props.lab.ask(|lab| lab.slide_steps(wanted.begin));
+    let slide = snippets::slide(&framed, title, &steps);
     let choice = |id: &'static str, label: &'static str, to: LinkOptions| {
         let on = *wanted == to;
         let (wanted, done) = (wanted.clone(), done.clone());
@@ -376,24 +370,6 @@ fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
                     aria-label={Word::Site.get(lang)} data-kind="field" data-id="site" /></form></div>
             <button type="submit" form="share-site-form" class="btn" data-kind="share" data-id="site">{ Word::UseSite.get(lang) }</button></li>
     }
-}
-
-/// The HTML of a reveal.js slide that embeds the page. Each moment after the first becomes a reveal.js fragment (a step
-/// within the slide). The frame fits the default slide size of 960 by 700.
-fn slide(framed: &str, title: &str, moments: &[String]) -> String {
-    /// Tells the `<iframe>` to go to the moment of the last visible reveal.js fragment, so that stepping works in both
-    /// directions.
-    const SCRIPT: &str = "(s => ['fragmentshown', 'fragmenthidden'].forEach(name => document.addEventListener(name, e => \
-        s.contains(e.fragment) && s.querySelector('iframe').contentWindow.postMessage({ zablab: { at: \
-        ([...s.querySelectorAll('.fragment.visible')].pop() || s).dataset.at } }, '*'))))(document.currentScript.parentNode)";
-    let at = |moment: &String| format!("data-at=\"{}\"", single::escaped(moment));
-    let first = moments.first().map(at).unwrap_or_default();
-    let fragment = |moment| format!("<i class=\"fragment\" {}></i>", at(moment));
-    let fragments: String = moments.iter().skip(1).map(fragment).collect();
-    format!(
-        "<section {first}><iframe src=\"{framed}\" title=\"{}\" width=\"960\" height=\"600\" style=\"max-width: 100%\"></iframe>{fragments}<script>{SCRIPT}</script></section>",
-        single::escaped(title)
-    )
 }
 
 /// A button in a row of choices: its id, its label, whether it is chosen, and what a press does.

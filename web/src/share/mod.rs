@@ -5,4 +5,5 @@ pub(crate) mod link;
 pub(crate) mod own_files;
 pub(crate) mod scorm;
 pub(crate) mod single;
+mod snippets;
 pub(crate) mod still;

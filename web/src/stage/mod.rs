@@ -20,6 +20,7 @@ use zablab_view::stage::Shot;
 
 use crate::lab_handle::LabHandle;
 use crate::motion::SizeObserver;
+use crate::widgets::progress::in_next_frame;
 use drawing::Drawing;
 pub(crate) use drawing::Stages;
 use hands::{ClickAreas, Hands};
@@ -53,8 +54,8 @@ impl PartialEq for Props {
 pub(crate) enum LayoutChange {
     /// The size of its box may have changed.
     Resized,
-    /// The clickable areas have moved.
-    ButtonsMoved,
+    /// The clickable areas have moved, or the box needs another minimum height.
+    Outdated,
 }
 
 /// The inputs of the last layout, so that the picture is not laid out again while they stay the same.
@@ -70,6 +71,8 @@ struct LaidOut {
 pub(crate) struct StageComponent {
     frame: NodeRef,
     svg: NodeRef,
+    /// An empty element that gives the box its minimum height, since the page uses no `style` attributes.
+    spacer: NodeRef,
     drawing: Option<Rc<RefCell<Drawing>>>,
     laid_out: Option<LaidOut>,
     pressables: Option<Rc<ClickAreas>>,
@@ -84,6 +87,7 @@ impl Component for StageComponent {
         Self {
             frame: NodeRef::default(),
             svg: NodeRef::default(),
+            spacer: NodeRef::default(),
             drawing: None,
             laid_out: None,
             pressables: None,
@@ -93,8 +97,14 @@ impl Component for StageComponent {
 
     fn update(&mut self, ctx: &Context<Self>, change: LayoutChange) -> bool {
         match change {
+            LayoutChange::Resized if self.new_min_height(ctx.props()).is_some() => {
+                // Browsers report an error if an element is resized from within its own `ResizeObserver`.
+                let link = ctx.link().clone();
+                in_next_frame(move || link.send_message(LayoutChange::Outdated));
+                false
+            }
             LayoutChange::Resized => self.lay_out(ctx.props()),
-            LayoutChange::ButtonsMoved => true,
+            LayoutChange::Outdated => true,
         }
     }
 
@@ -104,6 +114,7 @@ impl Component for StageComponent {
             <div class="stage-box" ref={self.frame.clone()}>
                 <svg class="stage" ref={self.svg.clone()} role="img" aria-label={props.label.clone()} data-kind="stage"></svg>
                 if let Some((lab, layout)) = props.hands.clone().zip(self.pressables.clone()) { <Hands {lab} {layout} tools={props.tools.clone()} /> }
+                <svg class="spacer" ref={self.spacer.clone()} width="0" height="0" aria-hidden="true"></svg>
                 <div class="sr">{ table(&props.shot, props.lang) }</div>
             </div>
         }
@@ -116,13 +127,28 @@ impl Component for StageComponent {
             let svg = self.svg.cast::<Element>();
             self.drawing = svg.map(|svg| ctx.props().stages.mount(svg));
         }
+        if let Some((spacer, height)) = self.new_min_height(ctx.props()) {
+            // This cannot fail, because the attribute's name is valid.
+            let _ = spacer.set_attribute("height", &height);
+        }
         if self.lay_out(ctx.props()) {
-            ctx.link().send_message(LayoutChange::ButtonsMoved);
+            ctx.link().send_message(LayoutChange::Outdated);
         }
     }
 }
 
 impl StageComponent {
+    /// The spacer and the height at which the labels stay readable, unless it has that height already.
+    fn new_min_height(&self, props: &Props) -> Option<(Element, String)> {
+        let (frame, spacer) = (
+            self.frame.cast::<Element>()?,
+            self.spacer.cast::<Element>()?,
+        );
+        let width = Some(frame.client_width().unsigned_abs()).filter(|it| *it > 0)?;
+        let height = props.shot.min_height(width, props.lang).to_string();
+        (spacer.get_attribute("height")? != height).then_some((spacer, height))
+    }
+
     /// Lays out and draws the picture for the element's current size. Returns true if the buttons must be rendered again.
     fn lay_out(&mut self, props: &Props) -> bool {
         let (Some(frame), Some(drawing)) = (self.frame.cast::<Element>(), &self.drawing) else {

@@ -57,9 +57,9 @@ impl Controls<'_> {
         let story = self.story;
         html! {
             if let Some(title) = &story.task {
-                <p class="challenge">{ say::task(self.lang, title.get(self.lang)) }</p>
+                <p class="challenge" lang={self.lang.tag()}>{ say::task(self.lang, title.get(self.lang)) }</p>
             } else if let Some(challenge) = &story.challenge {
-                <p class="challenge">{ say::to_try(self.lang, story.back_to.as_ref(), challenge) }</p>
+                <p class="challenge" lang={self.lang.tag()}>{ say::to_try(self.lang, story.back_to.as_ref(), challenge) }</p>
             }
         }
     }

@@ -8,6 +8,8 @@
 //!            text (left)          answers          main button (right): always at the same place
 //!   Stops    a dot for each chapter and a tick for each move; back and forward; timeline; full view
 //! ```
+//! A long text stands beside the stage instead. The stage and the main button are always visible, and the text scrolls.
+//!
 //! Lecture mode shows the same story larger, see [`present`]. The texts come from `lab.story_view()` and the picture from
 //! `lab.shot()`. The view works for any run; a lesson only adds its author's texts.
 
@@ -16,6 +18,7 @@ mod pictures;
 mod present;
 mod prose;
 mod read;
+mod scrolling;
 mod size;
 mod stops;
 mod story_words;
@@ -35,7 +38,9 @@ pub(crate) use act::Hint;
 pub(crate) use pictures::pictures;
 pub(crate) use present::Present;
 pub(crate) use prose::{formatted, paragraph};
-pub(crate) use size::SizeClass;
+pub(crate) use read::has_long_text;
+pub(crate) use scrolling::{ScrollingText, scroll_text, wanted_height};
+pub(crate) use size::{SizeClass, is_text_beside};
 pub(crate) use stops::Stops;
 pub(crate) use story_words::Word;
 pub(crate) use top::Top;
@@ -54,6 +59,8 @@ pub(crate) struct LessonContext {
     pub(crate) opens_lessons: bool,
     /// Whether the lesson is homework, in which case the student cannot switch to another view.
     pub(crate) is_homework: bool,
+    /// Whether a slide deck steps through the lesson and reveals its answers.
+    pub(crate) is_slide: bool,
     /// For homework, the label of the main button that leads on from the end of this lesson.
     pub(crate) onward: Option<crate::homework::Word>,
 }
@@ -106,6 +113,15 @@ fn end(story: &StoryView) -> Option<&'static str> {
     story.is_end.then_some("end")
 }
 
+/// The link from an embedded page to the whole one.
+pub(crate) fn open_whole(lang: Lang, address: Option<&str>) -> Html {
+    html! {
+        if let Some(address) = address {
+            <a class="open-whole" href={address.to_owned()} target="_blank" rel="noopener" data-kind="tool" data-id="open">{ Word::OpenInZabLab.get(lang) }</a>
+        }
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct CardProps {
     pub(crate) story: StoryView,
@@ -139,7 +155,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             if let Some(chapter) = chapter {
                 <p class="chap">{ format!("{}/{} ", story.number, story.chapters.len()) }<b lang={lesson.lang_tag()}>{ chapter.name.get(lang) }</b></p>
             }
-            <div class="read" data-kind={end(story)}>{ read::read(lang, &lesson, story, false) }</div>
+            <div class="read" data-kind={end(story)}>{ read::read(lang, &lesson, story, Html::default()) }</div>
             { controls.answers() }
             { controls.act() }
             { controls.challenge() }
@@ -150,7 +166,6 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) story: StoryView,
-    pub(crate) size: SizeClass,
     /// The index of the selected answer, and how sure the reader is of it (0 for a guess, up to 2 for sure).
     pub(crate) chosen: (Option<usize>, Option<usize>),
     pub(crate) playing: bool,
@@ -189,16 +204,14 @@ pub(crate) fn Story(props: &Props) -> Html {
                         title={Word::CompareWithFix.get(lang)} data-kind="story" data-id="compare">
                         { Icon::Compare.html() }<span>{ Word::CompareWithFix.get(lang) }</span></button>
                 }
-                if let Some(whole) = &props.whole {
-                    <a class="open-whole" href={whole.clone()} target="_blank" rel="noopener" data-kind="tool" data-id="open">{ Word::OpenInZabLab.get(lang) }</a>
-                }
+                { open_whole(lang, props.whole.as_deref()) }
             </div>
             <div class="views">
                 { props.pictures.clone() }
                 if let Some(timeline) = props.timeline.clone() { <section class="timeline">{ timeline }</section> }
             </div>
             <section class="tell" data-kind={end(story)}>
-                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, props.size == SizeClass::Phone) }{ controls.challenge() }</div>
+                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, controls.challenge()) }</div>
                 { controls.answers() }
                 { controls.act() }
             </section>

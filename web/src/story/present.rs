@@ -7,7 +7,7 @@ use yew::prelude::*;
 use zablab_lab::{Direction, Question, StoryView};
 use zablab_view::Lang;
 
-use super::prose::{box_classes, formatted, needs_box, paragraph};
+use super::scrolling::ScrollingText;
 use super::story_words::Word;
 use super::{asks, can_go_forward, end, is_on_the_way, many, read};
 use crate::app::StoryRequest;
@@ -35,15 +35,12 @@ pub(crate) struct Props {
 pub(crate) fn Present(props: &Props) -> Html {
     let PageContext { lang, lesson, .. } = use_page_context();
     let (story, on_story) = (&props.story, &props.on_story);
-    let (head, text) = match (&story.question, &story.answer) {
-        (Some(question), Some((_, given))) => (question.head.get(lang), &given.why),
-        (Some(question), None) => (question.stem.get(lang), &story.text),
-        (None, _) if story.challenge.is_some() && !needs_box(story.prose.get(lang)) => {
-            (Word::Remember.get(lang), &story.text)
-        }
-        (None, _) => (story.title.get(lang), &story.text),
+    let head = match &story.question {
+        Some(question) => question.stem.get(lang),
+        None if story.lesson && story.challenge.is_some() => Word::Remember.get(lang),
+        None => story.title.get(lang),
     };
-    let (asks, nodes) = (asks(story), read::nodes(lang, story));
+    let asks = asks(story);
     let does = match (asks, props.has_next_lesson) {
         (true, _) => Word::ShowAnswer,
         (false, true) => Word::LectureNextLesson,
@@ -64,13 +61,12 @@ pub(crate) fn Present(props: &Props) -> Html {
     };
     html! {<>
         <main class="page lecture" data-kind={end(story)}>
-            <div data-kind="caption" data-id="story">
+            <div class="read" data-kind="caption" data-id="story">
                 <h1 lang={lesson.lang_tag()}>{ head }</h1>
-                if !needs_box(nodes) {
-                    <p lang={lesson.lang_tag().filter(|_| !nodes.is_empty())} class="lecture-text">{ paragraph(nodes, text.get(lang)) }</p>
-                } else {
-                    <div lang={lesson.lang_tag()} key={read::key(story, nodes)} class={classes!("lecture-text", box_classes(nodes))} tabindex="0">{ formatted(nodes) }</div>
-                }
+                <ScrollingText lang={read::text_lang(lang, &lesson, story)} moment={read::moment(story)}>
+                    <div>{ read::chapter(lang, story) }</div>
+                    if let Some((question, given)) = read::answered(story) { <div class="reply">{ read::reply(lang, question, given) }</div> }
+                </ScrollingText>
             </div>
             { props.pictures.clone() }
             if let Some(question) = &story.question { { answers(lang, lesson.lang_tag(), question, !asks, props) } }

@@ -13,10 +13,9 @@ use crate::lesson_source::bundled;
 use crate::lesson_source::resolved;
 use crate::share::link;
 
-/// A text with more bytes than this is set in smaller type.
-const LONG: usize = 240;
-/// The story view is laid out for a paragraph of up to this many bytes, the longest in the bundled lessons.
-const PARAGRAPH_MAX: usize = 280;
+/// About this many bytes fill a line below the stage.
+const LINE: usize = 90;
+const LINES_BELOW_STAGE: usize = 4;
 
 pub(crate) fn formatted(nodes: &[Node]) -> Html {
     let text_at = |at: Option<usize>| match at.and_then(|at| nodes.get(at)) {
@@ -64,27 +63,18 @@ pub(crate) fn paragraph(nodes: &[Node], plain: &str) -> Html {
     }
 }
 
-/// Whether the text may overflow or needs its own styles, which is true for anything but one short, plain paragraph.
-pub(super) fn needs_box(nodes: &[Node]) -> bool {
-    let is_plain = |it: &Node| matches!(it, Node::Text(_) | Node::Server(_) | Node::Term { .. });
-    match nodes {
-        [] => false,
-        [Node::Element(Element::Paragraph, inside)] => {
-            !inside.iter().all(is_plain) || length(inside) > PARAGRAPH_MAX
-        }
-        _ => true,
-    }
+/// Whether the text has code, a table, or more lines than fit well below the stage.
+pub(super) fn is_long(nodes: &[Node]) -> bool {
+    lines(nodes) > LINES_BELOW_STAGE
 }
 
-/// The classes of the box around a formatted text; none if it needs no box.
-pub(super) fn box_classes(nodes: &[Node]) -> Classes {
-    if !needs_box(nodes) {
-        return Classes::new();
-    }
-    let is_paragraph =
-        |it: &Node| matches!(it, Node::Element(Element::Paragraph | Element::Takeaway, _));
-    let is_long = nodes.len() > 2 || !nodes.iter().all(is_paragraph) || length(nodes) > LONG;
-    classes!("formatted", is_long.then_some("lengthy"))
+fn lines(blocks: &[Node]) -> usize {
+    let of = |block: &Node| match block {
+        Node::CodeBlock(_) | Node::Element(Element::Table, _) => LINES_BELOW_STAGE + 1,
+        Node::Element(Element::List(_) | Element::Quote, inside) => lines(inside),
+        _ => length(std::slice::from_ref(block)).div_ceil(LINE),
+    };
+    blocks.iter().map(of).sum()
 }
 
 /// The length in bytes. A Chinese character has three bytes and takes about as much room as three English letters.
@@ -94,7 +84,7 @@ fn length(nodes: &[Node]) -> usize {
             text.len()
         }
         Node::Term { word, .. } => word.len(),
-        Node::Break => LONG / 4,
+        Node::Break => LINE / 2,
         Node::Element(_, inside) => length(inside),
     };
     nodes.iter().map(of).sum()
@@ -185,7 +175,8 @@ fn CodeBlock(props: &CodeProps) -> Html {
     html! {
         <div class="code-block">
             <button type="button" class="btn" lang={lang.tag()} {onclick} onblur={set_to(&label, Word::Copy)} data-kind="story" data-id="copy">{ label.get(lang) }</button>
-            <pre tabindex="0">{ &props.code }</pre>
+            // Each line is an element, so that the rest of a wrapped line can be indented.
+            <pre>{ for props.code.split_inclusive('\n').map(|line| html! { <span class={line.starts_with("# ").then_some("comment")}>{ line }</span> }) }</pre>
         </div>
     }
 }

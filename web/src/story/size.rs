@@ -13,7 +13,7 @@ pub(crate) enum SizeClass {
     Frame,
     /// A window that is less than 640 pixels wide, laid out in one column.
     Phone,
-    /// A narrow `<iframe>` in an article, laid out in one column. It never scrolls, so that swiping scrolls the article.
+    /// A narrow `<iframe>` in an article, laid out in one column. Its dimensions follow its height, because it may grow.
     Card,
 }
 
@@ -32,7 +32,7 @@ impl SizeClass {
     /// The size class for an `<iframe>` of this size in pixels.
     pub(crate) const fn framed(width: u32, height: u32) -> Self {
         match Self::of(width, height) {
-            Self::Phone if height <= 600 => Self::Card,
+            Self::Phone => Self::Card,
             size => size,
         }
     }
@@ -48,4 +48,10 @@ impl SizeClass {
             Self::Card => "s-phone s-card",
         }
     }
+}
+
+/// Whether the text stands beside the stage instead of below it. A very low window, such as a phone on its side, has no
+/// room below for any text.
+pub(crate) const fn is_text_beside(width: u32, height: u32, is_long: bool) -> bool {
+    width >= 680 && is_long || width >= 640 && height <= 400
 }

@@ -38,6 +38,7 @@ crate::words::words! {
     NextCourse: "Next course", "下一门课程";
     ChooseNext: "Choose another lesson", "选择其他课程";
     YouSaid: "You said: ", "你的回答：";
+    AnswerIs: "The answer: ", "答案：";
     HowSure: "How sure are you? Optional.", "有多大把握？可以不选。";
     Guess: "guess", "猜的";
     ThinkSo: "think so", "觉得是";

@@ -19,7 +19,7 @@ use zablab_lab::{Action, StoryView};
 use crate::app::StoryRequest;
 use crate::browser::styles;
 use crate::context::{PageContext, set_to, use_page_context};
-use crate::story::formatted;
+use crate::story::{ScrollingText, formatted, open_whole};
 use crate::widgets::icon::Icon;
 pub(crate) use status::fault_mark;
 use words::Word;
@@ -33,6 +33,8 @@ pub(crate) struct Props {
     pub(crate) has_next_lesson: bool,
     pub(crate) on_story: Callback<StoryRequest>,
     pub(crate) pictures: Html,
+    /// In an embedded page, the URL that opens the full page.
+    pub(crate) whole: Option<String>,
 }
 
 /// Everything below the top bar.
@@ -59,11 +61,12 @@ pub(crate) fn TaskScreen(props: &Props) -> Html {
             <div class="title-row">
                 <h1 class="story-title"><span class="task-badge">{ Word::Task.get(context.lang) }</span>{ " " }
                     <span lang={context.lesson.lang_tag()}>{ task.title.get(context.lang) }</span></h1>
+                { open_whole(context.lang, props.whole.as_deref()) }
                 { status::status(&context, task) }
             </div>
             <div class="views">{ props.pictures.clone() }</div>
             <section class="tell">
-                <div class="read" data-kind="caption" data-id="story"><div class="prose" tabindex="0">{ text }</div></div>
+                <div class="read" data-kind="caption" data-id="story"><ScrollingText moment={(props.story.number, props.story.moves.count, *is_hint_open)}>{ text }</ScrollingText></div>
                 { controls::controls(&context, props, &is_hint_open) }
             </section>
             { footer::footer(&context, props) }

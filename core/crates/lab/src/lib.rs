@@ -28,7 +28,7 @@
 //! ```text
 //!   lab                                          owns the features, and dispatches to them
 //!   jobs console inspect disks backup transport  features with their own state, or views of the run
-//!   controls share story what_if                 what buttons do, links, and the story's texts
+//!   controls share slides story what_if          what buttons do, links, and the story's texts
 //!   player                                       the shared core: show, jump, perform
 //!   staging beside reader screen playback        the parts of the player
 //!   run                                          branches, position and undo
@@ -71,6 +71,7 @@ mod screen;
 pub mod search;
 mod share;
 pub mod share_link;
+mod slides;
 mod staging;
 mod story;
 #[cfg(test)]
@@ -117,6 +118,8 @@ pub use run::{Bookmark, Shown};
 pub use screen::{Breach, EventCategory, EventFilter, EventPage};
 pub use search::Search;
 pub use share_link::{LINK_MAX, Shared};
+#[doc(hidden)]
+pub use slides::SlideStep;
 pub use staging::MoveProgress;
 pub use story::{Chapter, ChapterCaption, StoryView};
 pub use tools::{Tool, ToolButton};

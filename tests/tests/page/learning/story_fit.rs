@@ -1,5 +1,5 @@
-//! Checks that in a small window the main button, a question and its answers are always visible. In an embedded page, the
-//! whole text must be visible too.
+//! Checks the story view's order of priority in small windows: the stage is readable, the main button, a question and its
+//! answers are visible, and the text can be reached.
 
 use serde_json::{Value, json};
 use zablab_core::lab::{Action, Given, Lab, Question};
@@ -7,11 +7,14 @@ use zablab_core::view::Lang;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
+use crate::layout::fit::OVERPRINTED;
+use crate::teaching::teachers_lesson::carried;
+
 const IN_SIGHT: &str = include_str!("in_sight.js");
 
 /// A JavaScript function that plays a lesson from its first chapter, and answers its questions with `letters`. It calls
-/// `look` at each chapter, question and explanation, and once between two chapters. It returns each place with the result of
-/// `look`.
+/// `look` at each chapter, question and explanation, once between two chapters, and when the reader's own turn begins. It
+/// returns each place with the result of `look`.
 const READ: &str = "(async (look, letters) => {
     const found = [];
     const one = css => document.querySelector(css);
@@ -24,22 +27,33 @@ const READ: &str = "(async (look, letters) => {
         for (let n = 0; n < 100 && state() === before; n += 1) await task();
         await task();
     };
-    const see = what => found.push([`${document.documentElement.dataset.chapter} ${what}`, look()]);
+    // The stage follows the size of its box only when the browser draws a frame.
+    const see = async what => {
+        await new Promise(requestAnimationFrame);
+        await task();
+        found.push([`${document.documentElement.dataset.chapter} ${what}`, look()]);
+    };
     if (!document.documentElement.dataset.chapter.startsWith('1/')) await press('[data-kind=chapter][data-id=\"1\"]');
     for (let turn = 0; turn < 30; turn += 1) {
         const asks = one('[data-kind=answer]');
-        see(asks ? 'question' : one('.mine') ? 'explanation' : 'chapter');
+        await see(asks ? 'question' : one('.mine') ? 'explanation' : 'chapter');
         if (asks) {
             await press(`[data-kind=answer][data-id=${letters.shift()}]`);
-            see('chosen');
+            await see('chosen');
             await press('[data-kind=next]');
             continue;
         }
         const [number, all] = document.documentElement.dataset.chapter.split('/');
-        if (number === all) return found;
+        if (number === all) {
+            if (!one('.challenge')) return found;
+            one('[data-kind=next][data-id=story]').click();
+            for (let n = 0; n < 100 && one('.challenge'); n += 1) await task();
+            await see('own turn');
+            return found;
+        }
         if (one('[data-id=steps]') && number === '2') {
             await press('[data-id=steps]');
-            see('way');
+            await see('way');
             await press('[data-kind=move][data-id=back]');
         }
         // A chapter with `pace: move` takes a press for each move.
@@ -72,30 +86,18 @@ fn longest_answers(questions: &[Question], lang: Lang) -> Vec<char> {
     questions.iter().filter_map(longest).collect()
 }
 
-/// A window size and a view mode, with what must be visible there without scrolling.
+/// A view mode and a window size.
+#[derive(Clone, Copy)]
 struct Window {
     ui: &'static str,
     size: (u32, u32),
-    whole_text: bool,
-    /// The minimum height of the stage, in pixels.
-    stage: u32,
 }
 
-const fn window(ui: &'static str, size: (u32, u32), whole_text: bool, stage: u32) -> Window {
-    Window {
-        ui,
-        size,
-        whole_text,
-        stage,
-    }
+const fn window(ui: &'static str, size: (u32, u32)) -> Window {
+    Window { ui, size }
 }
 
 impl Window {
-    fn look(&self) -> String {
-        let wanted = json!({ "whole": self.whole_text, "stage": self.stage });
-        format!("{IN_SIGHT}({wanted})")
-    }
-
     async fn open(&self, browser: &Browser, site: &Site, scenario: &str, lang: Lang) -> Page {
         let mut view = View::sized(self.size.0, self.size.1).lang(lang.tag());
         view.reduced_motion = true;
@@ -115,14 +117,22 @@ fn assert_in_sight(extent: Extent, choose: impl Fn(&str) -> Vec<(Window, Lang)>)
                 let page = window.open(&browser, &site, scenario.id, lang).await;
                 let letters = json!(longest_answers(&questions, lang));
                 let found = page
-                    .value(&format!("{READ}(() => ({}), {letters})", window.look()))
+                    .value(&format!(
+                        "{READ}(() => ({IN_SIGHT} + {OVERPRINTED}), {letters})"
+                    ))
                     .await;
                 let found: Vec<(String, String)> = serde_json::from_value(found).expect("a list");
                 explanations += found
                     .iter()
                     .filter(|it| it.0.ends_with("explanation"))
                     .count();
-                let place = format!("{} {:?} {}", scenario.id, window.size, lang.tag());
+                let place = format!(
+                    "{} {} {:?} {}",
+                    scenario.id,
+                    window.ui,
+                    window.size,
+                    lang.tag()
+                );
                 let flaws = found.into_iter().filter(|(_, flaw)| !flaw.is_empty());
                 wrong.extend(flaws.map(|(moment, flaw)| format!("{place}, {moment}: {flaw}")));
             }
@@ -140,39 +150,113 @@ fn assert_in_sight(extent: Extent, choose: impl Fn(&str) -> Vec<(Window, Lang)>)
     });
 }
 
-sweep!(in_a_frame_every_chapter_question_and_explanation_is_whole);
-fn in_a_frame_every_chapter_question_and_explanation_is_whole(extent: Extent) {
-    // In an article that is 720 pixels wide, the margins leave 684 for the frame. Test that width in English, which has the
-    // longer texts.
-    assert_in_sight(extent, |_| {
-        vec![
-            (window("embed", (684, 450), true, 230), Lang::En),
-            (window("embed", (720, 450), true, 230), Lang::Zh),
-        ]
-    });
+/// Each window in both languages. The sample alternates between them.
+fn in_languages(extent: Extent, id: &str, windows: &[Window]) -> Vec<(Window, Lang)> {
+    let pairs = windows
+        .iter()
+        .zip(sweep::spread(id)..)
+        .flat_map(|(window, first)| {
+            (first..first + extent.pick(1, 2)).map(|at| (*window, [Lang::En, Lang::Zh][at % 2]))
+        });
+    pairs.collect()
 }
 
-sweep!(on_a_phone_and_at_twice_the_size_the_question_and_the_button_are_in_sight);
-fn on_a_phone_and_at_twice_the_size_the_question_and_the_button_are_in_sight(extent: Extent) {
+sweep!(in_an_article_everything_can_be_read);
+fn in_an_article_everything_can_be_read(extent: Extent) {
+    let windows = [window("embed", (720, 450)), window("embed", (358, 450))];
+    assert_in_sight(extent, |id| in_languages(extent, id, &windows));
+}
+
+sweep!(on_a_laptop_and_a_slide_everything_can_be_read);
+fn on_a_laptop_and_a_slide_everything_can_be_read(extent: Extent) {
+    let windows = [window("story", (1366, 650)), window("embed", (960, 600))];
+    assert_in_sight(extent, |id| in_languages(extent, id, &windows));
+}
+
+sweep!(on_a_phone_and_at_twice_the_size_everything_can_be_read);
+fn on_a_phone_and_at_twice_the_size_everything_can_be_read(extent: Extent) {
     assert_in_sight(extent, |id| {
         let at = sweep::spread(id);
-        let lang = [Lang::En, Lang::Zh][at / 3 % 2];
         let rotating = match at % 3 {
-            0 => window("story", (390, 664), false, 220),
-            1 => window("story", (720, 450), true, 230),
-            _ => window("story", (640, 360), true, 130),
+            // In an article that is 720 pixels wide, the margins leave 684 for the frame.
+            0 => window("embed", (684, 450)),
+            1 => window("story", (720, 450)),
+            _ => window("story", (640, 360)),
         };
-        vec![
-            (window("embed", (354, 450), true, 130), Lang::En),
-            (rotating, lang),
-        ]
+        let mut all = in_languages(extent, id, &[window("story", (390, 664))]);
+        all.push((rotating, [Lang::En, Lang::Zh][at / 3 % 2]));
+        all
     });
 }
 
 #[test]
-fn the_check_sees_a_question_that_is_cut_off_or_covered() {
+fn a_teachers_long_text_scrolls_and_outlasts_the_answer() {
+    const PAGE_DOWN: &str = "\u{e00f}";
+    let paragraphs =
+        "The first words of a paragraph that is repeated until it fits nowhere.\n\n".repeat(20);
+    let code = format!("echo {}\n\n  indented", "long ".repeat(40));
+    let lesson = format!(
+        "# Long\n\nIt begins.\n\n```zab\nensemble servers=3 seed=1\nuntil quiet\n```\n\n## One {{#one}}\n\n```zab\nrun 1s\n```\n\n\
+         {paragraphs}```sh\n{code}\n```\n\n| a | b |\n| - | - |\n| 1 | 2 |\n\n\
+         ### Which one?\n\n- [ ] This\n  > Not this.\n- [x] That\n  > Yes, that.\n\n## Two\n\n```zab\nrun 1s\n```\n\nIt ends.\n"
+    );
+    let hash = format!("at=beat:one&{}", carried(&lesson));
     in_browser(async |site, browser| {
-        let frame = window("embed", (720, 450), true, 0);
+        for (ui, width, height) in [
+            ("embed", 960, 600),
+            ("embed", 358, 450),
+            ("present", 1024, 768),
+        ] {
+            let mut view = View::sized(width, height);
+            view.reduced_motion = true;
+            let page = browser
+                .open(&site.page(), &format!("ui={ui}"), &hash, &view)
+                .await;
+            page.wait_until(&format!(
+                "!!document.querySelector('pre') && {IN_SIGHT} === ''"
+            ))
+            .await;
+            assert_eq!(
+                page.value("document.querySelector('pre').textContent")
+                    .await,
+                code
+            );
+            page.assert_accessible().await;
+            // In a lecture the clicker scrolls, wherever the focus is.
+            if ui == "embed" {
+                page.value("document.querySelector('.prose').focus()").await;
+            }
+            page.keys(PAGE_DOWN).await;
+            page.wait_until("document.querySelector('.prose').scrollTop > 0")
+                .await;
+            assert_eq!(page.count(".reply, .toast").await, 0);
+
+            page.value("document.querySelector('.prose').scrollTop = 1e6")
+                .await;
+            page.press("answer", "b").await;
+            page.click("[data-kind=next], [data-kind=hall][data-id=next]")
+                .await;
+            page.wait_until(&format!(
+                "!!document.querySelector('.reply') && {IN_SIGHT} === ''"
+            ))
+            .await;
+            let text = page
+                .value("document.querySelector('.read').innerText")
+                .await;
+            for part in ["The first words", "Which one?", "Yes, that."] {
+                assert!(
+                    text.as_str().is_some_and(|it| it.contains(part)),
+                    "{ui}: {part}"
+                );
+            }
+        }
+    });
+}
+
+#[test]
+fn the_check_sees_each_kind_of_flaw() {
+    in_browser(async |site, browser| {
+        let frame = window("embed", (720, 450));
         let page = frame.open(&browser, &site, "leader-dies", Lang::En).await;
         page.value("location.hash = 'at=beat:power-loss'").await;
         page.wait_until("document.querySelector('#stem') !== null")
@@ -180,7 +264,16 @@ fn the_check_sees_a_question_that_is_cut_off_or_covered() {
         for (rule, flaw) in [
             ("", ""),
             (".read { max-height: 20px; overflow: hidden }", "is cut"),
-            (".app .read h2 { font-size: 120px }", "is hidden"),
+            (
+                ".app .page .act { position: relative; top: 30px }",
+                "is hidden",
+            ),
+            (".app .pictures { display: none }", "no stage"),
+            ("svg.stage text { font-size: 8px !important }", " px"),
+            (
+                ".app .page .prose { max-height: 9px; overflow: hidden }",
+                "cannot be scrolled",
+            ),
             (
                 ".app .page .answers { position: relative; top: -50px }",
                 "is cut",
@@ -190,7 +283,7 @@ fn the_check_sees_a_question_that_is_cut_off_or_covered() {
                 "(s => (s.replaceSync('{rule}'), document.adoptedStyleSheets = [s], 0))(new CSSStyleSheet())"
             );
             page.value(&spoil).await;
-            let found: Value = page.value(&frame.look()).await;
+            let found: Value = page.value(IN_SIGHT).await;
             let found = found.as_str().expect("a text");
             assert!(
                 found.contains(flaw) && found.is_empty() == flaw.is_empty(),

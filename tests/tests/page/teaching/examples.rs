@@ -46,7 +46,15 @@ fn a_clicker_drives_a_deck_and_the_picture_on_it() {
         page.keys(RIGHT).await;
         slide("2").await;
         chapter("2").await;
-        for number in ["3", "5", "6"] {
+        for part in ["#stem", ".reply"] {
+            page.keys(PAGE_DOWN).await;
+            page.wait_until(&format!("!!frames[0].document.querySelector('{part}')"))
+                .await;
+            chapter("3").await;
+        }
+        page.client().refresh().await.expect("the deck reloads");
+        page.wait_until("frames[0].document.querySelector('.mine')?.textContent === 'The answer: No, it will survive'").await;
+        for number in ["5", "6"] {
             page.keys(PAGE_DOWN).await;
             chapter(number).await;
         }

@@ -8,5 +8,6 @@ mod framed;
 mod homework;
 mod scorm;
 pub(crate) mod share;
+mod snippets;
 pub(crate) mod teachers_lesson;
 mod units;

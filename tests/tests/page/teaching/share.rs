@@ -67,7 +67,7 @@ fn a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook() {
             page.press("share-choice", "begin").await;
             let framed = format!("{}?s=leader-dies&lang=zh-CN&ui=embed", site.page());
             page.wait_until(&format!(
-                "{}.value === 'IFrame(\"{framed}\", \"100%\", 450)'",
+                "{}.value === 'IFrame(\"{framed}\", \"100%\", 560)'",
                 of("share-text", "notebook")
             ))
             .await;

@@ -185,7 +185,7 @@ impl FullView<'_> {
 
     /// The caption: a description of the current step, or the lesson's text.
     fn caption(&self, context: &PageContext, lab: &Lab, frame: &Frame) -> Html {
-        let story = lab.story_view();
+        let story = lab.story_view_with_reply();
         let text = match story.lesson || lab.is_course_or_teachers() {
             true => {
                 html! { <LessonCard {story} chosen={self.chosen} playing={lab.is_playing()} on_story={self.screen.callbacks.story.clone()} /> }

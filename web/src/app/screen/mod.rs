@@ -18,6 +18,7 @@ use crate::browser::place::Ui;
 use crate::context::PageContext;
 use crate::lab_handle::LabHandle;
 use crate::panels::Panel;
+use crate::share::link::{self, LinkOptions};
 use crate::space_time::{DiagramHandle, SpaceTimeView};
 use crate::story::{SizeClass, Top};
 
@@ -58,6 +59,16 @@ impl RenderState<'_> {
                 on_lang={&self.callbacks.lang} on_theme={&self.callbacks.theme}
                 on_present={self.callbacks.story.reform(|_: MouseEvent| StoryRequest::View(Ui::Present))} />
         }
+    }
+
+    /// In an embedded page, the URL that shows the same moment in the whole page.
+    pub(super) fn whole_page(&self) -> Option<String> {
+        let wanted = LinkOptions {
+            lang: Some(self.context.lang),
+            ..LinkOptions::default()
+        };
+        let unit = self.context.lesson.unit.as_ref();
+        (self.context.ui == Ui::Embed).then(|| link::address(self.lab, unit, wanted))
     }
 
     /// The handle to the simulator that makes the objects on the stage clickable, or `None` if they should not be.

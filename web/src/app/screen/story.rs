@@ -7,7 +7,6 @@ use crate::app::editing::Editing;
 use crate::app::homework::HomeworkState;
 use crate::app::story_state::{StoryState, has_next_lesson};
 use crate::browser::place::Ui;
-use crate::share::link::{self, LinkOptions};
 use crate::story::{self, Present, SizeClass, Stops, Story};
 use crate::task::TaskScreen;
 use crate::widgets::live_region::LiveRegion;
@@ -29,13 +28,12 @@ pub(in crate::app) fn story_view(
         ..
     } = *screen;
     let unit = context.lesson.unit.as_ref();
-    let (mut story, lang) = (lab.story_view(), context.lang);
+    let (mut story, lang) = (lab.story_view_with_reply(), context.lang);
     let on_story = screen.callbacks.story.clone();
     let embedded = context.ui == Ui::Embed;
     if embedded {
-        // The embedding site chooses what its frame shows, so offer a next lesson only within a course (lessons meant to be
-        // taken in order).
-        story.then.take_if(|it| !it.group.is_course());
+        // The embedding site chooses what its frame shows, so the lesson ends with its own task.
+        (story.then, story.next_course) = (None, None);
         story.leads_to_list = false;
     }
     let size = if embedded {
@@ -46,8 +44,7 @@ pub(in crate::app) fn story_view(
     let (size, lang) = editing
         .preview_looks(&session.room, lang)
         .unwrap_or((size, lang));
-    // The smallest window size has no room for the side-by-side comparison with a second run.
-    let beside = lab.beside().filter(|_| size != SizeClass::Card);
+    let beside = lab.beside();
     let pictures = story::pictures(
         lab,
         &story,
@@ -59,8 +56,18 @@ pub(in crate::app) fn story_view(
     // Pass `playing=false`, so that screen readers announce every caption even during playback. In this view each caption
     // stays long enough to be read.
     let spoken = html! { <LiveRegion text={story.plain().get(lang).to_owned()} {lang} playing=false turning=false /> };
-    let class = classes!("app", "storied", size.class(), story::state(&story));
     let task = lab.task();
+    // The editor's preview has half of the window, and two stages need the whole width.
+    let width = session.room.width / if editing.is_open() { 2 } else { 1 };
+    let is_text_beside = beside.is_none()
+        && task.is_none()
+        && story::is_text_beside(
+            width,
+            session.room.height,
+            story::has_long_text(lang, &story),
+        );
+    let layout = is_text_beside.then_some("text-beside");
+    let class = classes!("app", "storied", size.class(), story::state(&story), layout);
     if context.ui == Ui::Present && task.is_none() {
         return html! {
             <div class={classes!(class, "presents")} ref={session.root.clone()}>
@@ -76,21 +83,15 @@ pub(in crate::app) fn story_view(
     let shows_timeline =
         (!embedded && beside.is_none() && !editing.is_open()).then_some(state.shows_timeline());
     let timeline = (shows_timeline == Some(true)).then(|| screen.timeline());
-    let whole = embedded.then(|| {
-        let wanted = LinkOptions {
-            lang: Some(lang),
-            ..LinkOptions::default()
-        };
-        link::address(lab, unit, wanted)
-    });
+    let whole = screen.whole_page();
     let footer = html! { <Stops story={story.clone()} is_lesson={story.lesson || lab.is_course_or_teachers()} timeline={shows_timeline} home={embedded.then_some(state.has_moved())} on_story={on_story.clone()} /> };
     html! {
         <div class={classes!(class, embedded.then_some("reader"))} ref={session.root.clone()}>
             if let Some(bar) = homework.bar(screen) { { bar } } else if !embedded && !editing.is_open() { { screen.story_top(size, &story) } }
             if let Some(task) = task {
-                <TaskScreen {task} has_next_lesson={has_next_lesson(lab, unit) && (story.then.is_some() || !embedded)} {story} {playing} {on_story} {pictures} />
+                <TaskScreen {task} has_next_lesson={has_next_lesson(lab, unit) && (unit.is_some() || !embedded)} {story} {playing} {on_story} {pictures} {whole} />
             } else {
-                <Story {story} {size} {chosen} {playing} {on_story} {pictures} {timeline} {footer} {whole} />
+                <Story {story} {chosen} {playing} {on_story} {pictures} {timeline} {footer} {whole} />
             }
             { screen.notice() }
             if screen.is_dragging && !embedded { { veil(lang) } }

@@ -249,6 +249,16 @@ impl Lab {
         questions::reopen_all(&mut self.player);
     }
 
+    /// Shows one of the [`Lab::slide_steps`]. This replaces the reader's answers.
+    #[doc(hidden)]
+    pub fn show_slide(&mut self, at: &str, reveals: bool) {
+        if self.task().is_some() {
+            self.dispatch(Action::BackToLesson);
+        }
+        crate::slides::set_answers(&mut self.player, at, reveals);
+        self.dispatch(Action::Go(at.to_owned()));
+    }
+
     pub(crate) fn skip_questions(&mut self, chapters: Vec<String>) {
         questions::skip(&mut self.player, chapters);
     }

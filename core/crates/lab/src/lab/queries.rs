@@ -247,6 +247,13 @@ impl Lab {
         story::story_view(&self.player, &self.library)
     }
 
+    /// Like [`Lab::story_view`], but an answered question stays with the chapter that asked it, even if a later chapter
+    /// explains it.
+    #[doc(hidden)]
+    pub fn story_view_with_reply(&self) -> StoryView {
+        story::with_reply(self.story_view(), &self.player)
+    }
+
     /// The author's caption for the current chapter, or `None` between two chapters.
     pub fn caption(&self) -> Option<ChapterCaption> {
         story::authored_caption(&self.player)
@@ -554,6 +561,12 @@ impl Lab {
     /// `is_beginning` is set, and otherwise at the current position.
     pub fn moments_from(&self, is_beginning: bool) -> Vec<String> {
         links::moments_from(&self.player, &self.library, is_beginning)
+    }
+
+    /// [`Lab::moments_from`] as the steps of a slide, which also reveal the answers.
+    #[doc(hidden)]
+    pub fn slide_steps(&self, is_beginning: bool) -> Vec<crate::SlideStep> {
+        crate::slides::steps(&self.player, self.moments_from(is_beginning))
     }
 
     /// The run as text for [`crate::Action::Restore`]; `None` while it is an unchanged lesson without further branches,

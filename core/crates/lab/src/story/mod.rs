@@ -273,6 +273,22 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
     }
 }
 
+/// Adds the chapter's own question and the reader's answer, if the view has no question.
+pub(crate) fn with_reply(mut story: StoryView, player: &Player) -> StoryView {
+    if story.question.is_none()
+        && story.here
+        && !story.own
+        && let Some(chapter) = story.chapters.get(story.number - 1)
+        && let Some(question) = player.reader.questions().find(|it| it.at == chapter.id)
+        && let Some(Given::Answer(at)) = player.reader.given(question)
+        && let Some(choice) = question.answers.get(at)
+    {
+        story.question = Some(question.clone());
+        story.answer = Some((at, choice.clone()));
+    }
+    story
+}
+
 /// The title of the chapter to which the run rewinds when the reader starts to experiment, or `None` if that is the last chapter.
 fn play_begins(player: &Player, beats: &[Beat]) -> Option<Text> {
     let (last, before) = beats.split_last()?;

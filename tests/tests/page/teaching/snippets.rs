@@ -1,0 +1,88 @@
+//! Tests of the markup that Share writes for an article and a slide, pasted into a page of another origin.
+
+use std::fs;
+
+use tempfile::TempDir;
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+
+use crate::{dist, of};
+
+/// Keeps the latest value of everything that the frame has reported.
+const LISTENER: &str = "<script>window.told = {}; addEventListener('message', e => Object.assign(told, e.data.zablab))</script>";
+
+/// Opens a page that consists of a snippet from Share and `script`. It is served until the other results are dropped.
+async fn pasted(
+    browser: &Browser,
+    site: &Site,
+    (kind, script): (&str, &str),
+    view: &View,
+) -> (Page, Site, TempDir) {
+    let page = browser
+        .open(&site.page(), "s=election&ui=story", "", view)
+        .await;
+    page.press("tool", "share").await;
+    let snippet = page
+        .value(&format!("{}.value", of("share-text", kind)))
+        .await;
+    let snippet = snippet.as_str().expect("a text");
+    let folder = TempDir::new().expect("a folder");
+    let html = format!(
+        "<!DOCTYPE html><meta name=viewport content='width=device-width'><link rel=icon href=data:,>{LISTENER}{snippet}<script>{script}</script>"
+    );
+    fs::write(folder.path().join("index.html"), html).expect("it is written");
+    let host = Site::lenient(folder.path());
+    page.go(&host.page()).await;
+    (page, host, folder)
+}
+
+#[test]
+fn a_frame_in_an_article_grows_with_its_text_but_not_beyond_the_window() {
+    in_browser(async |_, browser| {
+        let (site, view) = (Site::lenient(&dist()), View::sized(374, 900));
+        let (page, _host, _folder) = pasted(&browser, &site, ("article", ""), &view).await;
+        let height = "document.querySelector('iframe').clientHeight";
+        let go = async |at: &str| {
+            page.value(&format!(
+                "frames[0].postMessage({{ zablab: {{ at: '{at}' }} }}, '*')"
+            ))
+            .await;
+            page.wait_until(&format!("told.at === '{at}' && told.height <= {height}"))
+                .await;
+            page.value(height).await.as_u64().expect("a number")
+        };
+        page.wait_until("told.height > 0").await;
+        assert_eq!(page.value(height).await, 560);
+        let with_question = go("beat:first").await;
+        assert!((600..810).contains(&with_question), "{with_question}");
+        assert!(go("beat:start").await >= with_question);
+
+        let wish = "dispatchEvent(new MessageEvent('message', { data: { zablab: { height: 5000 } }, source: frames[0] }))";
+        page.value(wish).await;
+        assert_eq!(page.value(height).await, 810);
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_slide_resumes_at_its_fragment_and_reveals_the_answer_before_it_moves_on() {
+    // This does to the fragments what reveal.js does, which after a reload is earlier than the frame's start.
+    const DECK: &str = "const show = count => document.querySelectorAll('.fragment')
+        .forEach((it, at) => it.classList.toggle('visible', at < count)); window.show = show; show(1)";
+    in_browser(async |site, browser| {
+        let (page, _host, _folder) =
+            pasted(&browser, &site, ("slide", DECK), &View::default()).await;
+        for (fragments, state) in [
+            (1, "beat:first undefined"),
+            (2, "beat:first right"),
+            (3, "beat:three right"),
+            (1, "beat:first undefined"),
+        ] {
+            page.value(&format!("show({fragments})")).await;
+            page.wait_until(&format!(
+                "`${{told.at}} ${{told.results?.first}}` === '{state}'"
+            ))
+            .await;
+        }
+        page.assert_console_clean().await;
+    });
+}
