@@ -187,7 +187,13 @@ pub(crate) fn Chooser(props: &Props) -> Html {
     };
     let save = |format: &'static str| {
         let id = format.to_lowercase();
-        let name = format!("{}.{id}", file_name(material.title.get(props.lang)));
+        let form = match chosen.kind {
+            FigureForm::Moment => "",
+            FigureForm::Chart => Word::Chart.get(props.lang),
+            FigureForm::Animation => Word::Animation.get(props.lang),
+        };
+        let stem = file_name(&format!("{} {form}", material.title.get(props.lang)));
+        let name = format!("{stem}.{id}");
         let onclick = callback!([made, status, presses], move |_: MouseEvent| {
             presses.set(presses.get() + 1);
             let job = (Rc::clone(&made), Rc::clone(&presses), status.setter());

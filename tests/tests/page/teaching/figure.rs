@@ -36,6 +36,8 @@ const DIFFERENCE: &str = "async (...addresses) => {
 
 async fn open_chooser(page: &Page) {
     page.value(KEEP).await;
+    page.value("window.names = new Set(), void (HTMLAnchorElement.prototype.click = function () { names.add(this.download) })")
+        .await;
     page.press("tool", "share").await;
     page.press("share", "picture").await;
 }
@@ -90,6 +92,7 @@ fn a_picture_is_that_of_the_library_and_looks_the_same_in_rsvg() {
             let chart = saved(&page, "svg").await;
             let expected = figure.chart(&recent.moves[1..]).expect("there are moves");
             assert_eq!(String::from_utf8_lossy(&chart), expected.text);
+            assert_eq!(page.value("names.size").await, 3);
             assert_sound(&page, &site).await;
             let Some(png) = by_rsvg(&chart) else {
                 continue;

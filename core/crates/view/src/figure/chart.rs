@@ -205,34 +205,29 @@ impl<'a> Chart<'a> {
         number(&mut self.rows, nth, (left, y));
     }
 
-    /// Draws the file transfers between servers and the vault. Those of one move share a row.
+    /// Draws the file transfers between servers and the vault, each in a row of its own.
     fn add_transfers(&mut self, shot: &Shot, figure: &Figure) {
-        let (Some(vault), Some(first)) = (self.vault, shot.scene().transfers.first()) else {
+        let (Some(vault), m) = (self.vault, self.stage.plan.metrics) else {
             return;
         };
-        let (y, m) = (self.next_row(), self.stage.plan.metrics);
-        let mut nearest = f32::MIN;
         for transfer in &shot.scene().transfers {
-            let x = self.x(End::Server(transfer.server));
+            let (x, y) = (self.x(End::Server(transfer.server)), self.next_row());
             let ends = if transfer.is_back() {
                 (vault, x)
             } else {
                 (x, vault)
             };
             self.arrow(ends, DeliveryState::Arrives, y, "hue-copy");
-            nearest = nearest.max(x);
-        }
-        let names = transfer_words(first, shot.scene(), &shot.outline.story, figure.lang);
-        let name = bold(m.small).fitting(vault - nearest - m.tag - 3.0 * HEAD, &names);
-        let (center, width) = (
-            point((nearest + vault) / 2.0, y),
-            bold(m.small).width(&name),
-        );
-        let place = Area::around(center, width + m.tag, m.tag);
-        if !name.is_empty() {
-            self.rows.rect(place, m.tag / 2.0, "pill hue-copy");
-            self.rows
-                .centered(center, &name, bold(m.small), "text-hue hue-copy");
+            let names = transfer_words(transfer, shot.scene(), &shot.outline.story, figure.lang);
+            let name = bold(m.small).fitting(vault - x - m.tag - 3.5 * HEAD, &names);
+            if !name.is_empty() {
+                let width = bold(m.small).width(&name) + m.tag;
+                let center = point(self.label_x(ends, width), y);
+                let place = Area::around(center, width, m.tag);
+                self.rows.rect(place, m.tag / 2.0, "pill hue-copy");
+                self.rows
+                    .centered(center, &name, bold(m.small), "text-hue hue-copy");
+            }
         }
     }
 
@@ -258,39 +253,17 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Draws message arrows. Messages with the same label and a common sender or receiver share a row.
+    /// Draws each message in a row of its own. On a shared line, a broadcast would read as a relay from server to server.
     fn add_messages(&mut self, shot: &Shot, is_wanted: impl Fn(&Send) -> bool) {
-        let mut rows: Vec<(MessageLabel, Vec<&Send>)> = Vec::new();
-        let m = &self.stage.plan.metrics;
-        let look = |tag: &MessageLabel| tag.draw(Area::default(), false, m);
-        for send in shot
-            .scene()
-            .sends
-            .iter()
-            .filter(|it| is_wanted(it) && !it.is_earlier)
-        {
+        let (m, sends) = (&self.stage.plan.metrics, shot.scene().sends.iter());
+        for send in sends.filter(|it| is_wanted(it) && !it.is_earlier) {
             let tag = MessageLabel::of(send, false, (&self.stage.plan, &shot.outline));
-            let shared = rows.iter_mut().find(|(other, sends)| {
-                let is_star = sends.iter().all(|it| it.from == send.from)
-                    || sends.iter().all(|it| it.to == send.to);
-                is_star && look(other) == look(&tag)
-            });
-            match shared {
-                Some((_, sends)) => sends.push(send),
-                None => rows.push((tag, vec![send])),
-            }
-        }
-        for (tag, sends) in rows {
-            let y = self.next_row();
-            for send in &sends {
-                let ends = (self.x(send.from), self.x(send.to));
-                self.arrow(ends, send.course, y, tag.hue);
-            }
-            for x in self.tag_places(&sends, tag.width(m)) {
-                let place = Area::around(point(x, y), tag.width(m), m.tag);
-                self.rows
-                    .write(format_args!("{}", tag.draw(place, false, m)));
-            }
+            let (ends, y) = ((self.x(send.from), self.x(send.to)), self.next_row());
+            self.arrow(ends, send.course, y, tag.hue);
+            let center = point(self.label_x(ends, tag.width(m)), y);
+            let place = Area::around(center, tag.width(m), m.tag);
+            self.rows
+                .write(format_args!("{}", tag.draw(place, false, m)));
         }
     }
 
@@ -316,28 +289,23 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// The x positions of the message labels in one row. One label goes between each pair of neighbouring lifelines that
-    /// send or receive in this row, if it fits, and preferably where it covers no other lifeline. If no label fits, a single
-    /// one goes beside the arrows.
-    fn tag_places(&self, sends: &[&Send], width: f32) -> Vec<f32> {
-        let all: Vec<f32> = self.lifelines.iter().map(|(_, x, _)| *x).collect();
-        let is_end = |at: &usize| {
-            let end = self.lifelines[*at].0;
-            sends.iter().any(|it| it.from == end || it.to == end)
-        };
-        let ends: Vec<usize> = (0..all.len()).filter(is_end).collect();
+    /// The middle of an arrow's label. The label goes into the gap between lifelines that is nearest to the sender and wide
+    /// enough, or else onto the middle of the arrow. If the arrow is too short, the label goes beside it.
+    fn label_x(&self, (from, to): (f32, f32), width: f32) -> f32 {
+        let (left, right) = (from.min(to), from.max(to));
+        let all = self.lifelines.iter().map(|(_, x, _)| *x).chain(self.vault);
+        let crossed: Vec<f32> = all.filter(|x| (left..=right).contains(x)).collect();
         let middle = |a: f32, b: f32| (b - a >= width + 3.5 * HEAD).then_some((a + b) / 2.0);
-        let place = |it: &[usize]| {
-            let mut gaps = all[it[0]..=it[1]].windows(2);
-            gaps.find_map(|gap| middle(gap[0], gap[1]))
-                .or(middle(all[it[0]], all[it[1]]))
+        let mut gaps = crossed.windows(2).filter_map(|it| middle(it[0], it[1]));
+        let gap = if from < to {
+            gaps.next()
+        } else {
+            gaps.next_back()
         };
-        let places: Vec<f32> = ends.windows(2).filter_map(place).collect();
-        let (first, last) = (all[ends[0]], all[ends[ends.len() - 1]]);
-        match () {
-            () if !places.is_empty() => places,
-            () if first - HEAD - width >= self.edges.0 + GUTTER => vec![first - HEAD - width / 2.0],
-            () => vec![(last + HEAD).min(self.edges.1 - width) + width / 2.0],
+        match gap.or(middle(left, right)) {
+            Some(x) => x,
+            None if left - HEAD - width >= self.edges.0 + GUTTER => left - HEAD - width / 2.0,
+            None => (right + HEAD).min(self.edges.1 - width) + width / 2.0,
         }
     }
 
