@@ -58,7 +58,7 @@ use crate::browser::listen::listeners;
 use crate::browser::place::{self, Ui, UrlSettings};
 use crate::browser::saved_run;
 use crate::context::PageContext;
-use crate::figure::Figures;
+use crate::figure::{Figures, Scoring};
 use crate::gallery::note_done;
 use crate::lesson_source::{LoadResult, bundled};
 use crate::motion::is_still;
@@ -187,7 +187,7 @@ impl Component for App {
         html! {
             <ContextProvider<PageContext> context={context.clone()}>
                 <Definitions />
-                <Figures lab={self.session.handle(|_| ())}>{ self.main_view(&screen) }</Figures>
+                <Figures lab={self.session.handle(|_| ())} scoring={self.scoring(&lab)}>{ self.main_view(&screen) }</Figures>
                 { self.visits.list(&screen) }
                 { self.homework.grading(&screen) }
                 { self.unit.sheet(&lab, &self.callbacks.story) }
@@ -267,6 +267,18 @@ impl App {
             inspect: self.callbacks.inspect.clone(),
             take_lesson: self.callbacks.take_lesson.clone(),
             lesson: self.origin(lab).into_context(self.editing.is_open()),
+        }
+    }
+
+    fn scoring(&self, lab: &Lab) -> Scoring {
+        match self.homework.assigned() {
+            Some(it) if it.work().is_none() => Scoring::NotBegun,
+            Some(_) => Scoring::Lesson,
+            None if self.practising().and_then(|it| it.shown(lab)).is_some() => Scoring::Lesson,
+            None => self
+                .unit
+                .record(lab)
+                .map_or(Scoring::Unscored, Scoring::Unit),
         }
     }
 

@@ -69,6 +69,12 @@ impl UnitState {
         Some(InUnit { unit, at })
     }
 
+    /// The reader's progress, if the lab shows a lesson of the unit.
+    pub(super) fn record(&self, lab: &Lab) -> Option<UnitRecord> {
+        self.shown(lab)?;
+        Some(self.last.as_ref()?.record.clone())
+    }
+
     /// A lesson of the unit, numbered from 0.
     pub(super) fn lesson(&self, at: usize) -> Option<Arc<Lesson>> {
         let part = self.last.as_ref()?.unit.course.parts.get(at)?;

@@ -5,13 +5,13 @@
 mod chooser;
 mod handout;
 mod pixels;
+mod print;
 
-use gloo_events::EventListener;
 use yew::prelude::*;
 
-use crate::context::use_page_context;
 use crate::lab_handle::LabHandle;
 pub(crate) use chooser::Chooser;
+pub(crate) use print::{Scoring, print_handout};
 
 /// A handle to the lab that never triggers a render, because a picture is made only on request.
 type FigureHandle = LabHandle<()>;
@@ -19,6 +19,7 @@ type FigureHandle = LabHandle<()>;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lab: FigureHandle,
+    pub(crate) scoring: Scoring,
     pub(crate) children: Html,
 }
 
@@ -26,25 +27,6 @@ pub(crate) struct Props {
 /// story view is printed, this component also replaces the page with a handout.
 #[component]
 pub(crate) fn Figures(props: &Props) -> Html {
-    let context = use_page_context();
-    let printed = (
-        props.lab.clone(),
-        context.lang,
-        context.ui.view() == "story",
-        context.lesson.unit,
-    );
-    use_effect_with(printed, |printed| {
-        let (window, (lab, lang, is_story, unit)) = (gloo_utils::window(), printed.clone());
-        let show = move |_: &Event| {
-            if is_story || lab.ask(|it| it.story_view().lesson) {
-                lab.ask(|it| handout::show(it, unit.as_ref(), lang));
-            }
-        };
-        let listeners = [
-            EventListener::new(&window, "beforeprint", show),
-            EventListener::new(&window, "afterprint", |_| handout::remove()),
-        ];
-        move || drop(listeners)
-    });
-    html! { <ContextProvider<FigureHandle> context={props.lab.clone()}>{ props.children.clone() }</ContextProvider<FigureHandle>> }
+    let handout = print::use_handout(props.lab.clone(), props.scoring.clone());
+    html! { <ContextProvider<FigureHandle> context={props.lab.clone()}>{ props.children.clone() }{ handout }</ContextProvider<FigureHandle>> }
 }

@@ -16,7 +16,7 @@ use crate::browser::download;
 use crate::browser::focus::focus_on;
 use crate::browser::place;
 use crate::context::{set_to, use_page_context};
-use crate::figure::Chooser;
+use crate::figure::{Chooser, print_handout};
 use crate::homework;
 use crate::lab_handle::LabHandle;
 use crate::share::link::{self, LinkOptions};
@@ -48,6 +48,10 @@ crate::words::words! {
     AboutPlatform: "a zip (SCORM 1.2) for Moodle and others; always starts at the beginning", "zip 包（SCORM 1.2），用于 Moodle 等，总是从头开始";
     Picture: "Picture", "图片";
     AboutPicture: "this moment, a sequence chart or an animation, for slides and papers", "此刻的画面、时序图或动画，用于幻灯片和论文";
+    Handout: "Handout", "讲义";
+    AboutHandout: "pictures, texts and questions, on paper or as a PDF", "图、正文和问题，可打印或存为 PDF";
+    AboutUnitHandout: "the whole unit, with the chapters that answer its questions", "整个单元，包括揭晓答案的章节";
+    Print: "Print…", "打印……";
     Homework: "Homework", "作业";
     AboutHomework: "one link for the class; each student hands in a small file, and this page grades them", "全班共用一个链接，每人交一个小文件，由本页面批改";
     AboutHomeworkLink: "the same for all students; it has no solution", "所有学生用同一个链接，其中不含参考解法";
@@ -217,6 +221,13 @@ pub(crate) fn Share(props: &Props) -> Html {
     };
     let words = [Word::Picture, Word::AboutPicture, Word::Choose];
     let picture = row("picture", words, Html::default(), set_to(&is_picture, true));
+    let about = unit.map_or(Word::AboutHandout, |_| Word::AboutUnitHandout);
+    let print = callback!([node, wanted], move |_: MouseEvent| {
+        sheet::close(&node);
+        print_handout(wanted.lang.unwrap_or(lang));
+    });
+    let words = [Word::Handout, about, Word::Print];
+    let handout = row("handout", words, Html::default(), print);
     if link.is_empty() {
         return sheet(
             html! { <ul class="shlist"><li>{ context.word(PageWord::LinkWithoutDisks) }</li>{ picture }</ul> },
@@ -335,6 +346,7 @@ pub(crate) fn Share(props: &Props) -> Html {
                 if unit.is_none() || !wanted.begin { { text("slide", Word::Slide, Word::AboutSlide, slide) } }
             }
             { picture }
+            { handout }
             { file("file", Word::OneFile, Word::AboutFile, *wanted) }
             { file("platform", Word::Platform, Word::AboutPlatform, package) }
             { as_homework }

@@ -18,7 +18,7 @@ mod prose;
 mod read;
 mod size;
 mod stops;
-mod story_words;
+pub(crate) mod story_words;
 mod terms;
 mod top;
 mod unit;

@@ -80,7 +80,7 @@ crate::words::phrases! {
 }
 
 /// The text that invites the reader to experiment at the end of a lesson. It names the chapter that the experiment starts from.
-pub(super) fn to_try(lang: Lang, back_to: Option<&Text>, challenge: &Text) -> String {
+pub(crate) fn to_try(lang: Lang, back_to: Option<&Text>, challenge: &Text) -> String {
     let challenge = challenge.get(lang);
     match back_to.map(|chapter| chapter.get(lang)) {
         Some(chapter) => say!(

@@ -105,7 +105,7 @@ pub use disks::import::{ImportId, ImportView, Unread};
 pub use gallery::scenarios;
 pub use gallery::{Badge, Card, Group, Library, USUAL_SCENARIO, sandbox};
 pub use inspect::compare::{self, Comparison};
-pub use lab::{FIGURE_MOVES_MAX, HandoutPart, Lab, RecentMoves};
+pub use lab::{FIGURE_MOVES_MAX, Handout, HandoutPart, Lab, RecentMoves};
 pub use lesson::Flaw;
 #[cfg(feature = "embedded")]
 pub use lesson::check_lesson;

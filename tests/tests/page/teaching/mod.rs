@@ -5,6 +5,7 @@ mod editor;
 mod examples;
 mod figure;
 mod framed;
+mod handout;
 mod homework;
 mod scorm;
 pub(crate) mod share;

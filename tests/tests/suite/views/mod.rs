@@ -3,6 +3,7 @@
 mod contrast;
 mod full_view;
 mod moves;
+mod paper;
 mod stage;
 mod stage_backups;
 mod stage_members;

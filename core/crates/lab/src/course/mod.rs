@@ -20,6 +20,7 @@ pub use listing::{is_unit, normalized};
 pub use reading::{FileReport, Reading, UnitSource, bundled, without_waiting};
 pub use record::{Score, UnitRecord};
 
+use crate::Handout;
 use crate::lesson::{Lesson, LessonFiles, Prose};
 use zablab_store::base::Text;
 use zablab_view::Lang;
@@ -77,6 +78,17 @@ pub struct CourseFiles {
 }
 
 impl Course {
+    /// Runs each lesson for its handout, which is `None` if the script cannot be run. With a reader's `record`, each handout
+    /// ends at the first question that has no result yet.
+    pub fn handouts(&self, record: Option<&UnitRecord>) -> Vec<Option<Handout>> {
+        let scores = record.map(UnitRecord::scores);
+        let handout = |(at, part): (usize, &UnitEntry)| {
+            let answered = (scores.as_ref()).map(|all| all.get(at).map_or(0, |it| it.answered));
+            Handout::of_lesson(&part.lesson, answered)
+        };
+        self.parts.iter().enumerate().map(handout).collect()
+    }
+
     /// Returns the index of a lesson in this unit.
     pub fn position(&self, lesson: &Arc<Lesson>) -> Option<usize> {
         let lessons = || self.parts.iter().map(|it| &it.lesson);

@@ -1,16 +1,14 @@
-//! Collects the moments from which figures (exported pictures) and printed handouts are made.
+//! Collects the moments from which figures (exported pictures) are made.
 //!
 //! A copy of the `Lab` steps through the lesson as a reader would, so a figure matches the stage on the page. It never passes an
 //! unanswered question, so it cannot reveal the answer.
 
-use zablab_sim::history::Beat;
 use zablab_store::base::Text;
 use zablab_view::figure::FigureMoment;
 
 use super::Lab;
 use crate::action::Action;
 use crate::controls::{self, questions};
-use crate::lesson::guide::Question;
 use crate::playback::{PictureTimer, reading_ms};
 use crate::unit::Direction;
 
@@ -26,20 +24,9 @@ pub struct RecentMoves {
     pub chapter_start: usize,
 }
 
-/// One chapter of a printed handout.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HandoutPart {
-    /// The name of the chapter, or empty for a position between chapters.
-    pub name: Text,
-    /// The chapter's picture, and its text without the question.
-    pub moment: FigureMoment,
-    /// The question that is asked at this chapter.
-    pub question: Option<Question>,
-}
-
 /// A paused copy of a `Lab` in its mode for lessons. It can be stepped through without affecting the original.
 pub(super) struct Storyboard {
-    lab: Lab,
+    pub(super) lab: Lab,
 }
 
 impl Storyboard {
@@ -120,37 +107,6 @@ impl Storyboard {
             )),
             false => Ok(moves),
         }
-    }
-
-    pub(super) fn handout(mut self) -> Vec<HandoutPart> {
-        let main = self.lab.player.run.branch().whole();
-        let chapters = main.timeline.recording().beats.clone();
-        if main.source.is_none() || chapters.is_empty() {
-            return vec![HandoutPart {
-                name: Text::default(),
-                moment: self.present(),
-                question: None,
-            }];
-        }
-        self.lab.player.jump(0);
-        self.lab.player.reader.forget_answers();
-        self.lab.player.cut_at_question();
-        let part = |chapter: &Beat| {
-            let name = self.lab.player.reader.title_of(chapter);
-            self.lab
-                .dispatch(Action::Go(format!("beat:{}", chapter.name)));
-            let story = self.lab.story_view();
-            let text = story.text.clone();
-            HandoutPart {
-                name,
-                moment: FigureMoment {
-                    text,
-                    ..self.present()
-                },
-                question: story.question,
-            }
-        };
-        chapters.iter().map(part).collect()
     }
 
     /// Goes one move forward or back. Returns false if there is none in that direction.

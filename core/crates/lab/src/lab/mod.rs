@@ -6,6 +6,7 @@
 
 mod dispatch;
 mod figure;
+mod handout;
 mod queries;
 
 use std::sync::Arc;
@@ -30,7 +31,8 @@ use crate::lesson::Lesson;
 use crate::player::Player;
 use crate::run::ScriptRun;
 
-pub use self::figure::{FIGURE_MOVES_MAX, HandoutPart, RecentMoves};
+pub use self::figure::{FIGURE_MOVES_MAX, RecentMoves};
+pub use self::handout::{Handout, HandoutPart};
 
 /// A run and everything that a user can do with it.
 #[derive(Clone, Debug)]

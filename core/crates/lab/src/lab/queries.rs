@@ -21,7 +21,8 @@ use zablab_view::znode::ZnodeView;
 use zablab_view::{Frame, Lang, Target};
 
 use super::Lab;
-use super::figure::{HandoutPart, RecentMoves, Storyboard};
+use super::figure::{RecentMoves, Storyboard};
+use super::handout::{Handout, HandoutPart};
 use crate::anchor::{Anchor, AnchorOffer};
 use crate::backup::drill::{DrillView, Plan};
 use crate::backup::risk;
@@ -600,9 +601,10 @@ impl Lab {
     }
 
     /// All chapters for a printed handout, each as it looks before its question is answered. If the user has left the lesson's
-    /// scripted run, the handout has only the current position.
+    /// scripted run, the handout has only the current position. [`Handout::of`] adds the formatted texts and the task.
     pub fn handout(&self) -> Vec<HandoutPart> {
-        Storyboard::of(self).handout()
+        let chapters = Handout::collect(Storyboard::of(self), None).chapters;
+        chapters.into_iter().map(|(part, _)| part).collect()
     }
 }
 

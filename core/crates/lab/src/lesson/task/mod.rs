@@ -56,6 +56,16 @@ impl Task {
         &self.title
     }
 
+    /// What the author asks for.
+    pub const fn prose(&self) -> &Prose {
+        &self.prose
+    }
+
+    /// The items of the student's checklist.
+    pub fn goal_labels(&self) -> impl Iterator<Item = &Text> {
+        self.goals.iter().map(|it| &it.label)
+    }
+
     /// The most faults that the student may use, if there is a limit.
     pub const fn faults_max(&self) -> Option<u32> {
         self.faults_max

@@ -1,0 +1,105 @@
+//! Collects what a printed handout shows of a lesson.
+//!
+//! The chapters after a question give its answer away. So where answers are scored, a handout ends at the first question that
+//! the reader has neither answered nor skipped, as the screen does.
+
+use std::sync::Arc;
+
+use zablab_store::base::Text;
+use zablab_view::figure::FigureMoment;
+
+use super::Lab;
+use super::figure::Storyboard;
+use crate::action::Action;
+use crate::lesson::guide::Question;
+use crate::lesson::task::Task;
+use crate::lesson::{Lesson, Prose};
+use crate::reader::Given;
+use crate::story::StoryView;
+
+/// One chapter of a printed handout.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HandoutPart {
+    /// The name of the chapter, or empty for a position between chapters.
+    pub name: Text,
+    /// The chapter's picture, and its text without the question.
+    pub moment: FigureMoment,
+    /// The question that is asked at this chapter.
+    pub question: Option<Question>,
+}
+
+/// A lesson as it is printed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Handout {
+    /// Each chapter as it looks before its question is answered, with the author's formatted text.
+    pub chapters: Vec<(HandoutPart, Prose)>,
+    /// Whether the handout ends at a scored question that is still open. It then has neither `ending` nor `task`.
+    pub awaits_answer: bool,
+    /// The story view at the end of the lesson, which has its closing notes.
+    pub ending: Option<StoryView>,
+    /// The exercise that follows the last chapter.
+    pub task: Option<Arc<Task>>,
+}
+
+impl Handout {
+    /// The handout of what `lab` shows. A run of the reader's own has only its current position, unless it is an attempt at the
+    /// lesson's task.
+    pub fn of(lab: &Lab, is_scored: bool) -> Self {
+        let mut board = Storyboard::of(lab);
+        if board.lab.task().is_some() {
+            board.lab.dispatch(Action::BackToLesson);
+        }
+        let answered = is_scored.then(|| board.lab.results().len());
+        Self::collect(board, answered)
+    }
+
+    /// Runs a lesson for its handout. Returns `None` if its script cannot be run.
+    pub(crate) fn of_lesson(lesson: &Arc<Lesson>, answered: Option<usize>) -> Option<Self> {
+        let lab = Lab::open_lesson(Arc::clone(lesson)).ok()?;
+        Some(Self::collect(Storyboard::of(&lab), answered))
+    }
+
+    /// `answered` is the number of questions that the reader has answered or skipped, or `None` if answers are not scored.
+    pub(super) fn collect(mut board: Storyboard, answered: Option<usize>) -> Self {
+        let (mut handout, player) = (Self::default(), &mut board.lab.player);
+        let main = player.run.branch().whole();
+        let beats = main.timeline.recording().beats.clone();
+        if main.source.is_none() || beats.is_empty() {
+            let part = HandoutPart {
+                name: Text::default(),
+                moment: board.present(),
+                question: None,
+            };
+            handout.chapters.push((part, Prose::default()));
+            return handout;
+        }
+        let open = answered.and_then(|count| player.reader.questions().nth(count));
+        let open = open.map(|it| it.at.clone());
+        player.jump(0);
+        player.reader.forget_answers();
+        player.cut_at_question();
+        for beat in &beats {
+            (board.lab).dispatch(Action::Go(format!("beat:{}", beat.name)));
+            let story = board.lab.story_view();
+            let part = HandoutPart {
+                name: board.lab.player.reader.title_of(beat),
+                moment: FigureMoment {
+                    text: story.text,
+                    ..board.present()
+                },
+                question: story.question,
+            };
+            handout.chapters.push((part, story.prose));
+            if open.as_ref() == Some(&beat.name) {
+                handout.awaits_answer = true;
+                return handout;
+            }
+        }
+        // A lesson has not ended while its last chapter asks a question.
+        board.lab.dispatch(Action::Give(Given::Skipped));
+        handout.ending = Some(board.lab.story_view());
+        handout.task = board.lab.lesson().and_then(|it| it.task.clone());
+        handout
+    }
+}

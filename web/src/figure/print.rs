@@ -1,0 +1,93 @@
+//! Decides what the page prints, and puts the handout into the document while the browser prints.
+
+use std::cell::Cell;
+use std::pin::pin;
+use std::task::{Context, Waker};
+
+use gloo_events::EventListener;
+use yew::prelude::*;
+use zablab_lab::Lab;
+use zablab_lab::course::UnitRecord;
+use zablab_view::Lang;
+
+use super::{FigureHandle, handout};
+use crate::browser::host;
+use crate::context::{PageContext, use_page_context};
+
+thread_local! {
+    /// The language chosen in the "Share" dialog, if the current print was started there and not with the browser's command.
+    static FROM_SHARE: Cell<Option<Lang>> = const { Cell::new(None) };
+}
+
+/// What the reader's answers count towards.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Scoring {
+    Unscored,
+    /// Homework that still asks for the student's name. No lesson is on the screen yet.
+    NotBegun,
+    /// Homework or practice.
+    Lesson,
+    Unit(UnitRecord),
+}
+
+/// Opens the browser's print dialog with the handout for a class.
+pub(crate) fn print_handout(lang: Lang) {
+    FROM_SHARE.set(Some(lang));
+    if gloo_utils::window().print().is_err() {
+        FROM_SHARE.set(None);
+    }
+}
+
+/// The pages that replace the screen in print, or `None` if the screen is printed as it is.
+fn pages(context: &PageContext, lab: &Lab, scoring: &Scoring) -> Option<Html> {
+    let (story, is_from_share) = (lab.story_view(), FROM_SHARE.get().is_some());
+    let context = &PageContext {
+        lang: FROM_SHARE.get().unwrap_or(context.lang),
+        ..context.clone()
+    };
+    let has_handout = is_from_share || context.ui.view() == "story" || story.lesson;
+    if !has_handout || *scoring == Scoring::NotBegun {
+        return None;
+    }
+    // A frame reports each answer to its host, which may be a learning platform that grades it.
+    let is_framed = host::window().is_some();
+    let is_in_lesson = !story.own || lab.task().is_some();
+    Some(match (scoring, &context.lesson.unit) {
+        (Scoring::Unit(record), Some(shown)) if is_in_lesson => {
+            // A teacher needs the whole unit without answering it. Outside a frame, only the reader sees the score.
+            let record = (is_framed || !is_from_share).then_some(record);
+            handout::of_unit(context, lab, &shown.unit, record)
+        }
+        _ => handout::of_lesson(context, lab, is_framed || *scoring != Scoring::Unscored),
+    })
+}
+
+/// Returns the handout while the browser prints, and nothing at other times.
+#[hook]
+pub(super) fn use_handout(lab: FigureHandle, scoring: Scoring) -> Html {
+    let (context, shown) = (use_page_context(), use_state(|| None));
+    let (show, hide) = (shown.setter(), shown.setter());
+    use_effect_with((context, lab, scoring), move |printed| {
+        let (window, (context, lab, scoring)) = (gloo_utils::window(), printed.clone());
+        let before = move |_: &Event| {
+            show.set(lab.ask(|it| pages(&context, it, &scoring)));
+            render_now();
+        };
+        let after = move |_: &Event| {
+            FROM_SHARE.set(None);
+            hide.set(None);
+        };
+        let listeners = [
+            EventListener::new(&window, "beforeprint", before),
+            EventListener::new(&window, "afterprint", after),
+        ];
+        move || drop(listeners)
+    });
+    html! { if let Some(pages) = Option::<Html>::clone(&shown) { <div id="handout" class="handout">{ pages }</div> } }
+}
+
+/// The browser lays out the pages right after `beforeprint`, before Yew would render. The first poll of `flush` carries out
+/// all pending renders.
+fn render_now() {
+    let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
+}
