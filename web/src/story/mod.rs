@@ -21,7 +21,7 @@ mod read;
 mod scrolling;
 mod size;
 mod stops;
-mod story_words;
+pub(crate) mod story_words;
 mod terms;
 mod top;
 mod unit;
