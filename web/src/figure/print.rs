@@ -55,7 +55,7 @@ fn pages(context: &PageContext, lab: &Lab, scoring: &Scoring) -> Option<Html> {
     Some(match (scoring, &context.lesson.unit) {
         (Scoring::Unit(record), Some(shown)) if is_in_lesson => {
             // A teacher needs the whole unit without answering it. Outside a frame, only the reader sees the score.
-            let record = (is_framed || !is_from_share).then_some(record);
+            let record = is_framed.then_some(record);
             handout::of_unit(context, lab, &shown.unit, record)
         }
         _ => handout::of_lesson(context, lab, is_framed || *scoring != Scoring::Unscored),

@@ -7,7 +7,7 @@ use crate::of;
 const ESCAPE: &str = "\u{e00c}";
 
 /// Opens a host page on the same origin, with a text field and a frame for each address in `frames`.
-async fn host(browser: &Browser, site: &Site, frames: &[&str]) -> Page {
+pub(super) async fn host(browser: &Browser, site: &Site, frames: &[&str]) -> Page {
     let page = browser
         .open(&site.page(), "s=leader-dies", "", &View::default())
         .await;
@@ -37,7 +37,7 @@ fn inside(at: usize, what: &str) -> String {
     format!("frames.z{at}.document.documentElement.dataset.{what}")
 }
 
-async fn wait_ready(page: &Page, at: usize) {
+pub(super) async fn wait_ready(page: &Page, at: usize) {
     page.wait_until(&format!("{} === 'true'", inside(at, "ready")))
         .await;
 }

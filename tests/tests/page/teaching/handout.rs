@@ -7,15 +7,16 @@ use zablab_core::lab::homework::Homework;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_tests::browser::{Page, View, in_browser};
 
+use super::framed::{host, wait_ready};
 use super::teachers_lesson::{carried, still_view};
 use crate::of;
 
 const HOMEWORK: &str = include_str!("../../../../static/examples/homework.md");
 /// Reads the handout in the same task as the event, because a browser does not wait for a later render.
-const PRINT: &str = "(() => { dispatchEvent(new Event('beforeprint'));
-    const text = document.querySelector('.handout')?.textContent ?? '';
-    dispatchEvent(new Event('afterprint'));
-    return text })()";
+const PRINT: &str = "(page => { page.dispatchEvent(new Event('beforeprint'));
+    const text = page.document.querySelector('.handout')?.textContent ?? '';
+    page.dispatchEvent(new Event('afterprint'));
+    return text })(frames[0] ?? window)";
 
 async fn assert_prints(page: &Page, shown: &[&str], withheld: &[&str]) {
     let text = page.value(PRINT).await.to_string();
@@ -45,7 +46,7 @@ fn a_handout_has_the_tables_the_code_and_the_task_of_its_lesson() {
 }
 
 #[test]
-fn homework_practice_and_units_print_nothing_beyond_an_open_question() {
+fn homework_practice_and_frames_print_nothing_beyond_an_open_question() {
     in_browser(async |site, browser| {
         let view = still_view();
         let lesson = Lesson::read(LessonFiles {
@@ -85,12 +86,16 @@ fn homework_practice_and_units_print_nothing_beyond_an_open_question() {
         let query = "lesson=examples/unit.md";
         let page = browser.open(&site.page(), query, "", &view).await;
         let shown = ["Two short lessons", "Is your write lost?", "Lesson 2"];
-        assert_prints(&page, &shown, &["S3 returns"]).await;
+        assert_prints(&page, &[&shown[..], &["S3 returns"]].concat(), &[]).await;
         page.press("part", "1").await;
-        page.value("void (window.print = () => {})").await;
+        page.value("void (window.print = () => { window.printed = true })")
+            .await;
         page.press("tool", "share").await;
         page.press("share", "handout").await;
-        assert_prints(&page, &["S3 returns", "Lesson 2"], &[]).await;
+        page.wait_until("window.printed === true").await;
+
+        let page = host(&browser, &site, &[&format!("{query}&ui=embed")]).await;
+        wait_ready(&page, 0).await;
         assert_prints(&page, &shown, &["S3 returns"]).await;
     });
 }
