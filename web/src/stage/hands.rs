@@ -38,11 +38,11 @@ pub(super) struct ClickAreas {
     things: Vec<Pressable>,
     power_buttons: Vec<(ServerId, (f32, f32))>,
     site_buttons: Vec<SiteButton>,
-    is_small: bool,
+    button_size: f32,
 }
 
 impl ClickAreas {
-    pub(super) fn of(animation: &Animation, (width, height): (u32, u32), lab: &Lab) -> Self {
+    pub(super) fn of(animation: &Animation, (width, _): (u32, u32), lab: &Lab) -> Self {
         let zoom = width as f32 / animation.area().width;
         let mut things = animation.pressables();
         things.retain(|it| lab.has_menu(&it.target));
@@ -76,7 +76,7 @@ impl ClickAreas {
             things,
             power_buttons,
             site_buttons,
-            is_small: width < 900 || height < 440,
+            button_size: animation.button_size(),
         }
     }
 }
@@ -237,11 +237,11 @@ pub(super) fn Hands(props: &Props) -> Html {
             <g key={it.id.clone()} role="button" tabindex={if at == stop { "0" } else { "-1" }} aria-label={it.name.clone()} aria-haspopup="menu"
                 aria-expanded={(opened == Some(it)).to_string()} onclick={pressed(it)} {onfocus} data-kind="target" data-id={it.id.clone()}>
                 <rect x={whole(own.x - 3.0)} y={whole(own.y - 3.0)} width={whole(own.width + 6.0)} height={whole(own.height + 6.0)} rx="15" />
-                { knob(it, props.layout.is_small) }
+                { knob(it, props.layout.button_size <= LEAST) }
             </g>
         }
     };
-    let size = if props.layout.is_small { LEAST } else { 32.0 };
+    let size = props.layout.button_size;
     let power = |(server, (x, y)): &(ServerId, (f32, f32))| {
         let mut tools = props.tools.iter();
         let tool = tools.find(|it| it.server == *server && it.tool == Tool::Power)?;

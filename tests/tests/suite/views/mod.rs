@@ -7,4 +7,5 @@ mod stage;
 mod stage_backups;
 mod stage_members;
 mod stage_pictures;
+mod stage_summaries;
 mod writes;

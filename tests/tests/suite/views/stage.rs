@@ -54,7 +54,7 @@ fn the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read(ext
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-fn seeds(extent: Extent) -> RangeInclusive<u64> {
+pub(super) fn seeds(extent: Extent) -> RangeInclusive<u64> {
     let number = |name| Some(std::env::var(name).ok()?.parse().expect("a number"));
     number("ZABLAB_SEED").map_or(1..=extent.seeds(SEEDS), |it| it..=it)
 }
@@ -74,7 +74,14 @@ fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
         story,
     );
     super::moves::keep_the_rules(stage.moves(), timeline, &[])?;
-    equals_engine(&stage, timeline)?;
+    with_engine(&stage, timeline, |moves, host| {
+        let shown = stage
+            .scene(moves)
+            .state
+            .server(host.id)
+            .expect("every server is there");
+        is_as(shown, host).map_err(|what| format!("{what} of {} differs", host.id))
+    })?;
     recoveries_end_as_the_engines(&stage, timeline)?;
     (0..=stage.moves().len()).try_for_each(|moves| {
         let (shot, lang) = (
@@ -167,7 +174,17 @@ pub(super) fn can_be_read(
         if let Some(other) = labels[..at].iter().find(|it| it.area.overlaps(area)) {
             return fail(format!("{label:?} covers {other:?}"));
         }
-        if label.size * width as f32 / whole.width < 11.9 && height >= 316 {
+        if label.text == "…" {
+            return fail(format!("{label:?} says nothing"));
+        }
+        let least = if BOXES[..3].contains(&(width, height)) {
+            11.9
+        } else {
+            11.0
+        };
+        if label.size * width as f32 / whole.width < least
+            && (height >= 316 || height >= shot.min_height(width, lang))
+        {
             return fail(format!("{label:?} is too small in {whole:?}"));
         }
     }
@@ -191,9 +208,13 @@ pub(super) fn can_be_read(
     }
 }
 
-/// Checks that after each move, the picture shows every server in the state that it has in the engine. Moves may reorder steps,
-/// so each server is compared at its own last step shown so far, or at the last fault shown if that is later.
-fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
+/// Calls `check` with the number of each move and each server as the engine has it then. Moves may reorder steps, so a server is
+/// taken at its own last step shown so far, or at the last fault shown if that is later.
+pub(super) fn with_engine(
+    stage: &Stage,
+    timeline: &Timeline,
+    mut check: impl FnMut(usize, &Host) -> Result<(), String>,
+) -> Result<(), String> {
     let mut actors = Vec::new();
     timeline.replay_from(0, &mut |step| {
         actors.push(step.actor);
@@ -222,14 +243,9 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut walk = timeline.walk(0);
     for (steps, moves, id) in wanted {
         while walk.at() < steps && walk.next(timeline).is_some() {}
-        let shown = stage
-            .scene(moves)
-            .state
-            .server(id)
-            .expect("every server is there");
-        is_as(shown, walk.world().host(id)).map_err(|what| {
+        check(moves, walk.world().host(id)).map_err(|what| {
             format!(
-                "move {moves}, {:?}: {what} of {id} differs",
+                "move {moves}, {:?}: {what}",
                 stage.moves()[moves - 1].line.en
             )
         })?;

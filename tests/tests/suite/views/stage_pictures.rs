@@ -49,7 +49,7 @@ impl Seen {
     }
 }
 
-fn attribute<'a>(group: &'a SvgGroup, name: &str) -> &'a str {
+pub(super) fn attribute<'a>(group: &'a SvgGroup, name: &str) -> &'a str {
     let found = group.attributes.iter().find(|(it, _)| *it == name);
     found.map_or("", |(_, value)| value)
 }
@@ -166,7 +166,7 @@ fn a_lock_shows_its_queue_the_session_that_ends_and_the_store() {
     let moves = scenario("lock-with-fencing");
     let silence = at(&moves, "hears nothing from client a");
     assert_eq!(silence.states("session"), ["a silent", "b alive"]);
-    assert!(silence.says("S1/znode", "…0: a") && silence.says("S1/znode", "…1: b"));
+    assert!(silence.says("S1/znode", "a-1…0") && silence.says("S1/znode", "b-1…1"));
     assert_eq!(silence.states("watch"), ["S2/lock/a-1-0000000000"]);
     assert!(at(&moves, "The store refuses").says("store/", "below e1·6: refused"));
 }

@@ -22,6 +22,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::servers::stamp::Stamp;
+use crate::writes::ranges::ZxidRanges;
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
@@ -157,6 +158,29 @@ impl WholeLog {
     pub(crate) fn records(&self) -> impl DoubleEndedIterator<Item = Logged> {
         let files = self.files.iter();
         files.flat_map(|(entries, durable)| entries.iter().map(|it| it.logged(*durable)))
+    }
+
+    /// The zxids of the records up to `until`, without the torn ones.
+    pub(crate) fn ranges(&self, until: Zxid) -> ZxidRanges {
+        let mut ranges = ZxidRanges::default();
+        let mut parts: Vec<&[IndexedRecord]> = self.files.iter().map(|it| &it.0[..]).collect();
+        // Files are halved until each part is consecutive, so that a long log is not read record by record.
+        while let Some(part) = parts.pop() {
+            let Some((first, last)) = part.first().zip(part.last()) else {
+                continue;
+            };
+            let is_consecutive = part.len() == 1
+                || last.are_ascending
+                    && last.zxid.0.wrapping_sub(first.zxid.0) == part.len() as i64 - 1;
+            if last.damage == Some(RecordDamage::Torn) {
+                parts.push(&part[..part.len() - 1]);
+            } else if !is_consecutive {
+                parts.extend(part.chunks(part.len().div_ceil(2)));
+            } else if first.zxid <= until {
+                ranges.add((first.zxid, last.zxid.min(until)));
+            }
+        }
+        ranges
     }
 
     /// The records with this zxid, newest file first. There can be several, because a torn record

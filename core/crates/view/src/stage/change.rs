@@ -105,7 +105,7 @@ impl RenderedMark {
     fn group(&self) -> SvgGroup {
         let group = SvgGroup {
             key: Rc::clone(&self.mark.key),
-            attributes: Vec::new(),
+            attributes: Vec::from_iter(self.mark.zxids.clone().map(|it| ("data-zxids", it))),
             content: Rc::clone(&self.content),
         };
         match &self.mark.data {

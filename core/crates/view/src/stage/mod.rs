@@ -27,6 +27,7 @@
 //! forms that fits, and is omitted if none does. The classes of the SVG are styled in `static/stage.css`.
 
 mod animation;
+mod buttons;
 mod change;
 mod draw;
 mod facts;

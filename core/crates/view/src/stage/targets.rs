@@ -1,9 +1,10 @@
 //! The parts of a picture that can be pressed, computed from the final positions of its drawn elements and message arrows.
 
 use super::animation::Animation;
+use super::buttons::ButtonPlaces;
 use super::draw::Shape;
 use super::layout::columns::ServerColumn;
-use super::layout::geometry::{Area, Point, area, point, within};
+use super::layout::geometry::{Area, area, point, within};
 use super::marks::Mark;
 use crate::{Lang, Target};
 use zablab_sim::world::{Command, End, SiteChange};
@@ -20,7 +21,7 @@ pub struct Pressable {
     /// The area that responds to a press.
     pub area: Area,
     /// The center of the knob, the small button that opens the target's menu. It is `None` if the target has no knob of its
-    /// own: the znodes of a tree share one, and backups use the vault's.
+    /// own: the znodes of a tree share one, backups use the vault's, and a crowded picture may have no free place.
     pub knob: Option<(f32, f32)>,
 }
 
@@ -65,9 +66,71 @@ impl SiteButton {
     }
 }
 
+/// Everything that can be pressed, with the buttons in their final places.
+struct Controls {
+    sites: Vec<SiteButton>,
+    things: Vec<Pressable>,
+    power: Vec<(ServerId, (f32, f32))>,
+}
+
 impl Animation {
     /// The two buttons of each site: one for its link to the outside, and one for its power.
     pub fn site_buttons(&self) -> Vec<SiteButton> {
+        self.controls().sites
+    }
+
+    /// Everything that can be pressed after the motion has ended. Nested targets come after their containers.
+    pub fn pressables(&self) -> Vec<Pressable> {
+        self.controls().things
+    }
+
+    /// The center of each server's power button, if it has a free place. It is left of the server's name square, opposite the menu
+    /// button, or above the disk if the column is too narrow.
+    pub fn power_buttons(&self) -> Vec<(ServerId, (f32, f32))> {
+        self.controls().power
+    }
+
+    /// Places the buttons, the most important first.
+    fn controls(&self) -> Controls {
+        let (plan, mut places) = (&self.plan, ButtonPlaces::of(self));
+        let (sites, mut things, mut power) = (
+            self.place_site_buttons(&mut places),
+            self.things(),
+            Vec::new(),
+        );
+        for it in &mut things {
+            if let Target::Server(id) = it.target
+                && let Some(column) = self.columns.server(id)
+            {
+                let (x, home) = (column.middle(), Some(it.area));
+                let (menu, switch) = match beside_token(column, self.button_size() / plan.zoom) {
+                    Some((aside, y)) => (
+                        point(x + aside, plan.memory_top + y),
+                        point(x - aside, plan.memory_top + y),
+                    ),
+                    None => (
+                        point(x, it.area.bottom() + plan.metrics.tag * 0.3),
+                        point(x, plan.disk_top),
+                    ),
+                };
+                it.knob = places.take(menu, home);
+                power.extend(places.take(switch, home).map(|at| (id, at)));
+            }
+        }
+        for it in things
+            .iter_mut()
+            .filter(|it| !matches!(it.target, Target::Server(_)))
+        {
+            it.knob = it.knob.and_then(|(x, y)| places.take(point(x, y), None));
+        }
+        Controls {
+            sites,
+            things,
+            power,
+        }
+    }
+
+    fn place_site_buttons(&self, free: &mut ButtonPlaces) -> Vec<SiteButton> {
         let (plan, mut all) = (&self.plan, Vec::new());
         for mark in self
             .changes
@@ -99,18 +162,19 @@ impl Animation {
                 changes
                     .into_iter()
                     .zip(places)
-                    .map(|(change, place)| SiteButton {
-                        center: self.inside(place),
-                        ..SiteButton::of(site, change, plan.lang)
+                    .filter_map(|(change, place)| {
+                        Some(SiteButton {
+                            center: free.take(place, Some(frame))?,
+                            ..SiteButton::of(site, change, plan.lang)
+                        })
                     }),
             );
         }
         all
     }
 
-    /// Everything that can be pressed after the motion has ended. Nested targets come after their
-    /// containers.
-    pub fn pressables(&self) -> Vec<Pressable> {
+    /// The targets. Apart from the servers, each has its knob where it would best be.
+    fn things(&self) -> Vec<Pressable> {
         let drawn = self.changes.iter().filter_map(|it| it.to.as_ref());
         let mut all: Vec<Pressable> = Vec::new();
         for it in drawn.filter_map(|it| self.pressable(&it.mark)) {
@@ -140,17 +204,6 @@ impl Animation {
         all
     }
 
-    /// The center of each server's power button. It is left of the server's name square, opposite the menu button, or on top of
-    /// the disk if the column is too narrow.
-    pub fn power_buttons(&self) -> Vec<(ServerId, (f32, f32))> {
-        let place = |column: &ServerColumn| match beside_token(column) {
-            Some((x, y)) => point(column.middle() - x, self.plan.memory_top + y),
-            None => point(column.middle(), self.plan.disk_top),
-        };
-        let columns = self.columns.servers.iter();
-        columns.map(|it| (it.id, self.inside(place(it)))).collect()
-    }
-
     fn pressable(&self, mark: &Mark) -> Option<Pressable> {
         let (own, lang) = (mark.area, self.plan.lang);
         let Some((kind, id, state)) = &mark.data else {
@@ -162,16 +215,9 @@ impl Animation {
                 let column = self.columns.server(server)?;
                 let height = self.plan.disk_bottom + self.plan.metrics.rim - own.y;
                 let whole = area(column.x, own.y, column.width, height);
-                let knob = match beside_token(column) {
-                    Some((x, y)) => point(column.middle() + x, self.plan.memory_top + y),
-                    // A narrow column has no room beside the server's name square, so the menu button goes below the server.
-                    None => point(
-                        column.middle(),
-                        whole.bottom() + self.plan.metrics.tag * 0.2,
-                    ),
-                };
+
                 let name = say!(lang, "server {id}", "服务器 {id}"; id);
-                (Target::Server(server), id.clone(), name, whole, Some(knob))
+                (Target::Server(server), id.clone(), name, whole, None)
             }
             ("client", Some(End::Client(client))) => {
                 let name = say!(lang, "client {id}", "客户端 {id}"; id);
@@ -202,7 +248,7 @@ impl Animation {
             id,
             name,
             area: place,
-            knob: knob.map(|it| self.inside(it)),
+            knob: knob.map(|it| (it.x, it.y)),
         })
     }
 
@@ -222,7 +268,7 @@ impl Animation {
             id: format!("{a}-{b}"),
             name: say!(self.plan.lang, "link {a}–{b}", "链路 {a}–{b}"; a, b),
             area: Area::around(knob, size, size),
-            knob: Some(self.inside(knob)),
+            knob: Some((knob.x, knob.y)),
         })
     }
 
@@ -236,24 +282,16 @@ impl Animation {
                 id: format!("message-{id}"),
                 name: say!(lang, "message {it}", "消息 {it}"; it = label.text),
                 area: label.area,
-                knob: Some(self.inside(knob)),
+                knob: Some((knob.x, knob.y)),
             })
         })
-    }
-
-    /// Moves the center of a button so that the whole button lies within the picture.
-    fn inside(&self, knob: Point) -> (f32, f32) {
-        let edge = self.plan.metrics.tag * 0.45;
-        (
-            within(knob.x, edge, self.plan.width - edge),
-            within(knob.y, edge, self.plan.height - edge),
-        )
     }
 }
 
 /// The offset of a server's menu button from the center of its name square, or `None` if there is no room beside the square.
-fn beside_token(column: &ServerColumn) -> Option<(f32, f32)> {
-    (column.width >= column.token * 1.7).then_some((column.token * 0.62, column.token * 0.3))
+fn beside_token(column: &ServerColumn, button: f32) -> Option<(f32, f32)> {
+    let aside = (column.token * 0.62).max(column.token * 0.28 + button * 0.42);
+    (column.width + 5.0 >= 2.0 * aside + button).then_some((aside, column.token * 0.1))
 }
 
 fn around_both(one: Area, other: Area) -> Area {

@@ -404,10 +404,10 @@ pub(crate) fn titled_list(list: &Ensemble, lang: Lang) -> Vec<String> {
     texts
 }
 
-/// Short labels for a member list, for when there is no room to name its members: the number of voters (`n=3`), or an
-/// ellipsis.
+/// Short labels for a member list, for when there is no room to name its members: the number of voters (`n=3`), or only
+/// the braces of a list.
 fn size_of_list(list: &Ensemble) -> [String; 2] {
-    [format!("n={}", list.voters.len()), "…".to_owned()]
+    [format!("n={}", list.voters.len()), "{ }".to_owned()]
 }
 
 pub(crate) fn change_of_list(old: &Ensemble, new: &Ensemble, lang: Lang) -> Vec<String> {

@@ -9,6 +9,7 @@ use super::Writes;
 use super::fate::{NumberedWrite, Told};
 use super::holder::Holder;
 use super::id::WriteId;
+use super::ranges::ZxidRanges;
 use crate::servers::log_index::{LogIndex, RecordDamage};
 use crate::servers::server_row::{Cell, CellState, InLog};
 use crate::servers::stamp::Stamp;
@@ -16,7 +17,10 @@ use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::Phase;
 use zablab_sim::world::World;
 use zablab_store::base::{Gather, ServerId};
-use zablab_store::model::{Record, Zx, Zxid};
+use zablab_store::model::{Epoch, Record, Zx, Zxid};
+
+/// How many epochs before its own are searched for the writes in a snapshot. An imported disk may have any epoch.
+const EPOCHS_MAX: i64 = 256;
 
 /// What one server has of one write. Another write with the same zxid does not count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -143,6 +147,55 @@ impl<'a> Writes<'a> {
             older: oldest.and_then(|it| Some((it, before().rfind(|zxid| *zxid < first)?))),
             snapshot: holder.log.snapshot(),
         }
+    }
+
+    /// The records in a server's log that are older than the entries of `log`, and the writes in its snapshot.
+    pub(crate) fn summary_of(
+        &self,
+        server: ServerId,
+        log: &ServerLog,
+        logs: &mut LogIndex,
+    ) -> (ZxidRanges, ZxidRanges) {
+        if log.older.is_none() && log.snapshot <= Some(Zxid::ZERO) {
+            return Default::default();
+        }
+        let holder = &self.holder(server, logs);
+        let older = log.older.map(|(_, last)| holder.log.ranges(last));
+        let saved = log.snapshot.map(|end| self.in_snapshot(holder, end));
+        (older.unwrap_or_default(), saved.unwrap_or_default())
+    }
+
+    /// The writes in the snapshot that is named after `end`. The name alone does not tell: `e3·0` is no write, and does not say
+    /// where the earlier epochs ended.
+    fn in_snapshot(&self, holder: &Holder<'a>, end: Zxid) -> ZxidRanges {
+        let (mut ranges, newest) = (ZxidRanges::default(), end.epoch().0);
+        let inherited = self.commits().inherited_by(self.steps()).min(end);
+        for epoch in ((newest - EPOCHS_MAX).max(0)..=newest).map(Epoch) {
+            let has = |counter: u32| {
+                let zxid = Zxid::new(epoch, counter);
+                match self.with_zxid(zxid).next() {
+                    // The run has not seen the writes that only an imported snapshot holds.
+                    None => [end, inherited]
+                        .iter()
+                        .any(|it| it.epoch() == epoch && zxid <= *it),
+                    Some(_) => self
+                        .with_zxid(zxid)
+                        .any(|it| self.evidence(holder, &self.txn(it)).in_snapshot),
+                }
+            };
+            if has(1) {
+                // A history has the first writes of each epoch, so a binary search finds the last one.
+                let with_bit = |last: u32, bit: u32| {
+                    Some(last | 1 << bit).filter(|it| has(*it)).unwrap_or(last)
+                };
+                let last = (0..u32::BITS).rev().fold(0, with_bit);
+                ranges.add((Zxid::new(epoch, 1), Zxid::new(epoch, last)));
+            }
+        }
+        if ranges.last().is_none() && inherited > Zxid::ZERO {
+            ranges.add((inherited, inherited));
+        }
+        ranges
     }
 
     /// The state of a write on a server. `zxid` is only used if the write's transaction is unknown.

@@ -96,6 +96,8 @@ pub(crate) struct Words {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ZnodeShape {
     pub(crate) text: String,
+    /// A second line, which is empty unless the value has no room beside the name.
+    pub(crate) value: String,
     /// The start of the line from the parent to this znode, relative to the middle of the znode's upper edge.
     pub(crate) root: Point,
     pub(crate) is_ephemeral: bool,
@@ -362,18 +364,20 @@ impl ZnodeShape {
         };
         c.rect(
             place,
-            place.height / 2.0,
+            m.either(16.0, 9.5),
             &format!("znode {class} {ephemeral}"),
         );
-        c.centered(
-            center,
-            &self.text,
-            Font {
-                size: m.small,
-                is_bold: self.is_fresh,
-            },
-            text,
-        );
+        let font = Font {
+            size: m.small,
+            is_bold: self.is_fresh,
+        };
+        let half = if self.value.is_empty() {
+            0.0
+        } else {
+            m.small / 2.0 + 0.5
+        };
+        c.centered(point(center.x, center.y - half), &self.text, font, text);
+        c.centered(point(center.x, center.y + half), &self.value, font, text);
         if self.is_gone {
             strike(c, place.inset(4.0, 0.0), "hue-loss");
         }

@@ -59,6 +59,7 @@ impl StateBuilder<'_> {
                 log = self.writes.log_of(id, *most, self.logs);
             }
         }
+        let (older_zxids, in_snapshot) = self.writes.summary_of(id, &log, self.logs);
         let entries = log.entries.into_iter();
         let mut records: Vec<ServerWrite> = entries
             .filter_map(|it| held(it.id, it.zxid, it.record, &it.place))
@@ -98,6 +99,8 @@ impl StateBuilder<'_> {
             current,
             records,
             older: log.older,
+            older_zxids,
+            in_snapshot,
             snapshot: log.snapshot,
             tree: peer.map(|it| it.db().tree.clone()),
             ballot: peer.filter(|_| role == ShownRole::Looking).and_then(ballot),

@@ -13,6 +13,7 @@ use super::vault::VaultFacts;
 use crate::clients::ClientView;
 use crate::servers::log_index::RecordDamage;
 use crate::servers::server_row::{CellState, InLog};
+use crate::writes::ranges::ZxidRanges;
 use crate::writes::{Place, WriteId};
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Vote;
@@ -62,8 +63,11 @@ pub struct Server {
     pub records: Vec<ServerWrite>,
     /// The first and last zxid of the older log records that are not in `records`.
     pub older: Option<(Zxid, Zxid)>,
+    pub(crate) older_zxids: ZxidRanges,
     /// The zxid of the server's newest readable snapshot.
     pub snapshot: Option<Zxid>,
+    /// The writes that this snapshot is sure to contain.
+    pub(crate) in_snapshot: ZxidRanges,
     /// The server's data tree, or `None` while its process is down.
     pub tree: Option<DataTree>,
     pub(crate) ballot: Option<VoteState>,
@@ -93,6 +97,25 @@ pub(crate) struct SessionTimer {
 }
 
 impl Server {
+    /// Whether a picture of the log alone would leave out data that is on the disk.
+    pub(crate) fn rests_on_snapshot(&self) -> bool {
+        let mut logged = self.older_zxids.clone();
+        for it in self
+            .records
+            .iter()
+            .filter(|it| it.look != RecordLook::InSnapshot)
+        {
+            logged.add((it.zxid, it.zxid));
+        }
+        let has_unusable = self
+            .files
+            .newer
+            .as_ref()
+            .is_some_and(|it| it.zxid.counter() > 0);
+        !self.in_snapshot.all().iter().all(|it| logged.contains(*it))
+            || has_unusable && logged.last().is_none()
+    }
+
     pub(crate) fn watchers(&self, path: &str) -> Vec<ClientId> {
         let own = self.watches.iter().filter(|(it, _)| &**it == path);
         own.map(|(_, client)| *client).collect()

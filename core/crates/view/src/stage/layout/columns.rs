@@ -61,6 +61,8 @@ pub(crate) struct Seat {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Want {
     Count,
+    /// The server leads, but counts nothing while playback stops. It keeps its width unless that squeezes the others.
+    NextCount,
     Ballots,
     Files,
 }
@@ -80,6 +82,13 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
             () if opened == Some(server.id) => None,
             () if it.comparison.is_some() && !outline.story.is_bare => {
                 Some((server.id, Want::Ballots))
+            }
+            () if server.ballot.is_some() => None,
+            () if (scene.is_stop || scene.is_first)
+                && it.counts.is_empty()
+                && outline.order.len() > 3 =>
+            {
+                leads.then_some((server.id, Want::NextCount))
             }
             () => leads.then_some((server.id, Want::Count)),
         }
@@ -172,20 +181,22 @@ impl StageColumns {
         for &(id, want) in &wide {
             let others = (count - granted.len() - 1) as f32;
             let wanted = match want {
-                Want::Count | Want::Ballots if !plan.shows_memory() => continue,
+                Want::Count | Want::NextCount | Want::Ballots if !plan.shows_memory() => continue,
                 // During a reconfiguration the leader shows two quorum counts. With many servers their full width may not fit.
                 // Ask only for the width that is left, because a request that is too large is refused entirely.
                 Want::Count if outline.has_joint_counts => {
                     for_count.min(left_over - (SQUEEZED + 1.0) * others)
                 }
-                Want::Count => for_count,
+                Want::Count | Want::NextCount => for_count,
                 Want::Ballots => BALLOTS * m.either(1.4, 1.0),
                 Want::Files => (room - others * m.either(120.0, 44.0))
                     .min(room * if count > 1 { OPENED } else { 1.0 })
                     .min(m.either(620.0, 400.0)),
             };
             let least = match want {
-                _ if granted.is_empty() => SQUEEZED,
+                // The other servers must still show their own ballots.
+                Want::Ballots if granted.is_empty() => 2.0 * SQUEEZED,
+                _ if granted.is_empty() && want != Want::NextCount => SQUEEZED,
                 // With different member lists there may be a second leader. Squeeze the other columns more, so that its quorum
                 // count fits too.
                 Want::Count if outline.has_lists => 2.3 * SQUEEZED,

@@ -13,7 +13,7 @@ use crate::stage::facts::cause::BreachCause;
 
 use crate::stage::facts::scene::{Count, Counted, DiskActivity, Scene};
 use crate::stage::facts::sends::DeliveryState;
-use crate::stage::facts::state::{self, RecordLook, ShownRole};
+use crate::stage::facts::state::{RecordLook, ShownRole};
 use crate::stage::story::Story;
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Site;
@@ -109,7 +109,13 @@ impl Outline {
         }
         let mut epochs = servers()
             .flat_map(|it| &it.records)
-            .map(|it| it.zxid.epoch());
+            .map(|it| it.zxid)
+            .chain(
+                servers()
+                    .flat_map(|it| [it.older_zxids.first(), it.in_snapshot.first()])
+                    .flatten(),
+            )
+            .map(Zxid::epoch);
         let first_epoch = epochs.next().filter(|_| story.hides_epoch);
         let commands = timeline.recording().commands.iter();
         let mut commands = commands
@@ -120,21 +126,6 @@ impl Outline {
                 it,
                 Command::Snapshot(_) | Command::Purge { .. } | Command::AdminRestore { .. }
             )
-        };
-        // Whether the server's snapshot holds early writes that its log lacks. The snapshot must then be drawn, below the
-        // log.
-        let rests_on_snapshot = |it: &Arc<state::Server>| {
-            let logged = it
-                .records
-                .iter()
-                .find(|it| it.look != RecordLook::InSnapshot);
-            let first = it
-                .older
-                .map(|(first, _)| first)
-                .or(logged.map(|it| it.zxid));
-            it.snapshot.is_some_and(|end| {
-                end.counter() > 0 && first.is_none_or(|first| first > end || first.counter() > 1)
-            })
         };
         let activities = || scenes.iter().flat_map(|it| &it.activities);
         let counts = || activities().flat_map(|it| &it.counts);
@@ -174,7 +165,7 @@ impl Outline {
             has_snapshots: story.shows_snapshots
                 || recovers
                 || commands.any(is_of_snapshots)
-                || servers().any(rests_on_snapshot),
+                || servers().any(|it| it.rests_on_snapshot()),
             has_epochs: story.shows_epochs
                 || !story.is_bare
                     && story.focus.catch_ups

@@ -106,7 +106,7 @@ const MEMORY_FOR_LISTS: f32 = 12.0;
 /// A picture narrower than this is scaled down as a whole.
 const WIDTH_MIN: f32 = 320.0;
 /// The width that each server must keep if clients stand beside the servers of a narrow picture, and of any other.
-const BESIDE_CLIENTS: (f32, f32) = (68.0, 44.0);
+const BESIDE_CLIENTS: (f32, f32) = (76.0, 44.0);
 
 /// The positions of everything that does not move during a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -190,6 +190,10 @@ impl StagePlan {
         let shrunk = |zoom: f32, lacking: f32| height / (height / zoom + lacking + 0.5);
         while zoom >= least {
             let (plan, lacking) = at(design, all, zoom);
+            // In a low box, the log rows that the chapter is about matter more than a layout that never changes.
+            if height < drawn.1 && width < drawn.0 && plan.rows < needs.rows.min(outline.rows) {
+                break;
+            }
             if lacking <= 0.0 {
                 return plan;
             }
@@ -445,7 +449,7 @@ impl StagePlan {
 
     /// The distance between the centers of a site's two buttons.
     pub(crate) const fn site_button(&self) -> f32 {
-        self.metrics.either(36.0, 25.0)
+        self.metrics.either(36.0, 26.5)
     }
 
     /// Whether a site's buttons leave room for its name. If not, they sit on the frame's upper corners.

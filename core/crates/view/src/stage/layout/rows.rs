@@ -15,6 +15,7 @@ use super::outline::Outline;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::story::Which;
+use crate::writes::ranges::ZxidRanges;
 use zablab_store::base::Order;
 use zablab_store::model::Zxid;
 
@@ -123,15 +124,18 @@ impl Rows {
                 .map_or(0, |below| self.rows[below].top + 1)
     }
 
-    /// The newest zxid in a row, or `None` if the servers have different records at that position, or none at all.
-    pub(crate) fn last_of(&self, row: usize) -> Option<Zxid> {
-        let mut last = self
-            .heights
-            .iter()
-            .filter(|(_, height)| *height == self.rows[row].top);
-        last.next()
-            .filter(|_| last.next().is_none())
-            .map(|(zxid, _)| *zxid)
+    /// Cuts the ranges of one server into pieces that each lie in one row.
+    pub(crate) fn pieces(&self, ranges: &ZxidRanges) -> Vec<(usize, (Zxid, Zxid))> {
+        let mut pieces = Vec::new();
+        for &(mut first, last) in ranges.all() {
+            for &(zxid, height) in &self.heights {
+                if first <= zxid && zxid <= last {
+                    pieces.push((self.row_at(height), (first, zxid)));
+                    first = Zxid(zxid.0.saturating_add(1));
+                }
+            }
+        }
+        pieces
     }
 
     fn height_of(&self, zxid: Zxid) -> Option<usize> {
@@ -157,11 +161,13 @@ impl Rows {
         (server, log): (&Server, &[&ServerWrite]),
         bit: u32,
     ) {
-        let older = server.older.and_then(|(_, last)| self.height_of(last));
-        for row in self.rows.iter_mut().take(older.map_or(0, |it| it + 1)) {
-            row.holders = (row.holders.0 | bit, row.holders.1 | bit);
+        for &(zxid, height) in &self.heights {
+            if server.older_zxids.contains((zxid, zxid)) {
+                let row = &mut self.rows[height];
+                row.holders = (row.holders.0 | bit, row.holders.1 | bit);
+            }
         }
-        let snapshot = server.snapshot.filter(|_| outline.has_snapshots);
+        let snapshot = server.in_snapshot.last().filter(|_| outline.has_snapshots);
         if let Some(height) = snapshot.and_then(|it| self.height_of(it)) {
             self.rows[height].ends_snapshot = true;
         }
@@ -270,29 +276,43 @@ impl LayoutRow {
 fn heights(scene: &Scene, logs: &[Vec<&ServerWrite>], outline: &Outline) -> Vec<(Zxid, usize)> {
     let mut links: Vec<(Zxid, Option<Zxid>)> = Vec::new();
     for ((server, _), log) in scene.servers().zip(logs) {
-        let snapshot = server
-            .snapshot
-            .filter(|it| outline.has_snapshots && it.counter() > 0);
         let mut zxids: Vec<Zxid> = log.iter().map(|it| it.zxid).collect();
-        zxids.extend(
-            server
-                .older
-                .map(|(_, last)| last)
-                .into_iter()
-                .chain(snapshot),
-        );
+        let saved = server
+            .in_snapshot
+            .all()
+            .iter()
+            .filter(|_| outline.has_snapshots);
+        for (first, last) in saved.chain(server.older_zxids.all()) {
+            zxids.extend([first, last]);
+        }
+        // Where the log begins, or goes on after a gap, the part that only the snapshot holds ends.
+        let starts = server
+            .older_zxids
+            .all()
+            .iter()
+            .map(|it| it.0)
+            .chain(log.iter().map(|it| it.zxid));
+        let ends = starts.map(|it| Zxid(it.0.saturating_sub(1)));
+        zxids.extend(ends.filter(|it| server.in_snapshot.contains((*it, *it))));
         zxids.order();
         zxids.dedup();
-        // If a snapshot is newer than the end of the log, the records between the two are unknown. So the last log record is
-        // not treated as the predecessor of the snapshot's zxid.
-        let is_logged =
-            |zxid: &Zxid| Some(*zxid) != snapshot || log.iter().any(|it| it.zxid == *zxid);
-        let before = |at: usize| Some(zxids[at.checked_sub(1)?]).filter(|_| is_logged(&zxids[at]));
+        let before = |at: usize| Some(zxids[at.checked_sub(1)?]);
         links.extend((0..zxids.len()).map(|at| (zxids[at], before(at))));
     }
     let named = outline.story.writes.iter().zip(&scene.named_zxids);
     let highlighted = named.filter(|(it, _)| it.highlighted.contains(&scene.steps));
-    links.extend(highlighted.filter_map(|(_, zxid)| Some(((*zxid)?, None))));
+    for zxid in highlighted.filter_map(|(_, zxid)| *zxid) {
+        links.push((zxid, None));
+        // A write in the middle of a range only gets a row of its own if the range is also cut just before it.
+        let before = Zxid(zxid.0.saturating_sub(1));
+        let has_both = |it: &ZxidRanges| it.contains((before, zxid));
+        if scene
+            .servers()
+            .any(|(it, _)| has_both(&it.older_zxids) || has_both(&it.in_snapshot))
+        {
+            links.push((before, None));
+        }
+    }
     links.order();
     let mut heights: Vec<(Zxid, usize)> = Vec::new();
     for same in links.chunk_by(|a, b| a.0 == b.0) {

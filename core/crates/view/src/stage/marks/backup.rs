@@ -120,7 +120,7 @@ impl MarkCollector<'_> {
     /// Builds a card for each backup. All cards together get at most `spare` lines of text besides their titles.
     pub(super) fn backup_cards(
         &self,
-        backups: &[BackupFacts],
+        backups: &[&BackupFacts],
         spare: usize,
         room: f32,
     ) -> Vec<TextBox> {
@@ -137,7 +137,7 @@ impl MarkCollector<'_> {
         for (_, _, Reverse(at), nth) in queue.into_iter().skip(spare) {
             all[at][nth].1.text.clear();
         }
-        let cards = backups.iter().zip(all);
+        let cards = backups.iter().copied().zip(all);
         let card = |(backup, lines)| self.backup_card(backup, lines, room);
         cards.map(card).collect()
     }

@@ -13,6 +13,7 @@ use crate::stage::story::NamedWrite;
 use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::model::TxnBody;
+use zablab_store::phrase::Notation;
 
 /// The value of a record's `data-state` attribute. The full view uses the same values.
 const fn state_word(look: RecordLook) -> &'static str {
@@ -64,8 +65,8 @@ impl MarkCollector<'_> {
             );
         }
         let mut pile = Pile::of(self.scene, (server, activity), &self.rows);
-        if let Some(snapshot) = server.snapshot.filter(|_| pillar > 0.0) {
-            pile.rest_on(snapshot, &self.rows, self.scene);
+        if self.outline.has_snapshots {
+            pile.rest_on_snapshot(server, &self.rows);
         }
         pile.limit_floating((inner.width / m.either(64.0, 44.0)) as usize);
         let floating = pile.stacks.iter().filter(|it| !it.is_durable).count();
@@ -90,6 +91,7 @@ impl MarkCollector<'_> {
                 .single()
                 .map_or_else(|| "folded".to_owned(), |it| it.zxid.on_page().to_string());
             let entry = self.entry(server, stack, place);
+            let zxids = stack.number(Notation::Page).swap_remove(0);
             let mark = self.add(
                 owner,
                 &format!("record/{name}"),
@@ -97,6 +99,7 @@ impl MarkCollector<'_> {
                 Shape::Entry(entry),
             );
             mark.entrance = Entrance::Arrives;
+            mark.zxids = Some(zxids);
             mark.data = Some((
                 "entry",
                 format!("{}/{id}", server.id),

@@ -23,6 +23,16 @@ const LISTS_FROM: f32 = 76.0;
 const BESIDE_LIST: f32 = 48.0;
 
 impl MarkCollector<'_> {
+    /// The number of log rows that a snapshot reaches up to. It is zero only for a snapshot without writes.
+    fn reach(&self, server: &Server, file: &SnapshotFile) -> f32 {
+        let last = match server.snapshot == Some(file.zxid) {
+            true => server.in_snapshot.last(),
+            false => Some(file.zxid),
+        };
+        let least = if file.zxid.counter() > 0 { 0.5 } else { 0.0 };
+        last.map_or(0.0, |it| self.rows.reach_of(it)).max(least)
+    }
+
     pub(super) fn width_of_snapshots(
         &self,
         column: &ServerColumn,
@@ -30,12 +40,13 @@ impl MarkCollector<'_> {
         room: f32,
     ) -> f32 {
         let files = [&server.files.usable, &server.files.newer];
-        let has_one = (files.into_iter().flatten()).any(|it| self.rows.reach_of(it.zxid) > 0.0);
+        let has_one = (files.into_iter().flatten()).any(|it| self.reach(server, it) > 0.0);
         match self.outline.has_snapshots {
             true if column.is_open && room >= LISTS_FROM + BESIDE_LIST => {
                 (room * 0.42).max((room - BESIDE_LIST).min(LISTS_FROM + 12.0))
             }
-            true if has_one || room > 100.0 => (room * 0.22).max(room.min(24.0) * 0.3),
+            true if has_one && room < 60.0 => (room * 0.3).min(8.0),
+            true if has_one || room > 100.0 => room * 0.22,
             _ => 0.0,
         }
     }
@@ -50,7 +61,7 @@ impl MarkCollector<'_> {
         // snapshot or the server is recovering.
         files.retain(|it| {
             let is_needed = server.role.is_starting() || newest == Some(it.zxid);
-            self.rows.reach_of(it.zxid) > 0.0 || column.is_open && is_needed
+            self.reach(server, it) > 0.0 || column.is_open && is_needed
         });
         let (Some(main), other) = (files.pop(), files.pop()) else {
             return;
@@ -82,8 +93,8 @@ impl MarkCollector<'_> {
             };
             (plan.row * reach - between).max(least)
         };
-        let sure = height_of(self.rows.reach_of(file.zxid));
-        let height = (file.fuzzy_to).map_or(sure, |to| height_of(self.rows.reach_of(to)));
+        let sure = height_of(self.reach(server, file));
+        let height = (file.fuzzy_to).map_or(sure, |to| height_of(self.rows.reach_of(to)).max(sure));
         let place = Area {
             y: foot.y - between / 2.0 - height,
             height,

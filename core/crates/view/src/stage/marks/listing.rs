@@ -25,7 +25,7 @@ impl MarkCollector<'_> {
         let names = match hidden {
             0 => [String::new(), name],
             _ => [
-                say!(lang, "{name}, {hidden} older", "{name}，另 {hidden} 个"; name, hidden),
+                say!(lang, "{name}, {hidden} more", "{name}，另 {hidden} 个"; name, hidden),
                 format!("{name} +{hidden}"),
             ],
         };
@@ -33,13 +33,18 @@ impl MarkCollector<'_> {
         self.add(None, "files", (Layer::Machine, place), Shape::Cabinet(lid))
             .data = Some(("files", server.to_string(), ""));
         let inset = m.either(11.0, 5.0);
-        for (nth, file) in files[hidden..].iter().enumerate() {
+        let ids: Vec<String> = files
+            .iter()
+            .map(|it| format!("{server}/{}", it.name))
+            .collect();
+        for (nth, at) in self.kept(&ids, hidden).into_iter().enumerate() {
+            let file = &files[at];
             let y = place.bottom() - between - pitch * (nth + 1) as f32;
             let own = area(place.x, y, place.width, pitch - between).inset(inset, 0.0);
             let (card, state) = self.file(file, own);
             let key = format!("files/{}", file.name);
             self.add(None, &key, (Layer::Card, own), Shape::Card(card))
-                .data = Some(("file", format!("{server}/{}", file.name), state));
+                .data = Some(("file", ids[at].clone(), state));
         }
     }
 
@@ -77,7 +82,7 @@ impl MarkCollector<'_> {
                 ""
             };
             let short = names.iter().map(|it| format!("{sign}{it}"));
-            let texts: Vec<String> = long.chain(short).collect();
+            let texts: Vec<String> = long.chain(short).chain(names.iter().cloned()).collect();
             vec![fitting(font, room, &texts, tone)]
         };
         lines.retain(|it| !it.text.is_empty());

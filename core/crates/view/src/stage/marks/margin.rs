@@ -135,6 +135,10 @@ impl MarkCollector<'_> {
             };
             self.side_label(&format!("head{nth}"), (x, middle(row)), words);
         }
+        // Beside a low memory box, the line would run through the text of a client.
+        if !plan.shows_memory() {
+            return;
+        }
         self.add(
             None,
             "boundary",

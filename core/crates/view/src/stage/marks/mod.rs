@@ -65,6 +65,8 @@ pub(crate) struct Mark {
     pub(crate) source: Option<Area>,
     /// The values of the SVG attributes `data-kind`, `data-id` and `data-state`.
     pub(crate) data: Option<(&'static str, String, &'static str)>,
+    /// The value of `data-zxids`: all records that a box stands for, however short its label is.
+    pub(crate) zxids: Option<String>,
     /// Whether the mark is omitted if its text would overlap another text.
     pub(crate) is_optional: bool,
 }
@@ -181,6 +183,7 @@ impl MarkCollector<'_> {
             delay: 0.0,
             source: None,
             data: None,
+            zxids: None,
             is_optional: false,
         })
     }

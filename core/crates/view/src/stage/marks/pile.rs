@@ -6,6 +6,7 @@ use crate::stage::facts::scene::{Activity, Scene};
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::layout::rows::Rows;
 use crate::stage::words;
+use crate::writes::ranges::ZxidRanges;
 use zablab_store::model::Zxid;
 use zablab_store::phrase::Notation;
 
@@ -20,9 +21,8 @@ pub(crate) struct Stack<'a> {
     pub(crate) row: usize,
     /// The records in this box. Only the newest records of a log are read, so the list may be incomplete or empty.
     pub(crate) records: Vec<&'a ServerWrite>,
-    /// The first and last zxid in this box, if known.
-    first: Option<Zxid>,
-    last: Option<Zxid>,
+    /// All zxids in this box. They come from this server alone, because others may have different records in the same row.
+    zxids: ZxidRanges,
     /// How the box is drawn: like its damaged or lost record if it has one, and otherwise like its least advanced record.
     pub(crate) look: RecordLook,
     pub(crate) is_durable: bool,
@@ -34,80 +34,51 @@ impl<'a> Pile<'a> {
         (server, activity): (&'a Server, &'a Activity),
         rows: &Rows,
     ) -> Self {
-        let mut stacks: Vec<Stack<'a>> = Vec::new();
+        let mut pile = Self { stacks: Vec::new() };
         let log = scene.log(server, activity);
-        if let Some((first, last)) = server.older {
-            let (low, high) = (
-                rows.row_of(first).unwrap_or(0),
-                rows.row_of(last).unwrap_or(0),
-            );
-            let next = log.iter().find(|it| it.zxid > last);
-            stacks.extend((low..=high).map(|row| Stack {
-                row,
-                records: Vec::new(),
-                first: (row == low).then_some(first),
-                last: if row == high {
-                    Some(last)
-                } else {
-                    rows.last_of(row)
-                },
-                // Older records are not read, so their state is inferred from the oldest record that was read.
-                look: match next.map(|it| it.look) {
-                    Some(look @ (RecordLook::Durable | RecordLook::Applied)) => look,
-                    _ => RecordLook::Committed,
-                },
-                is_durable: true,
-            }));
+        // Older records are not read, so their state is inferred from the oldest record that was read.
+        let next = log
+            .iter()
+            .find(|it| Some(it.zxid) > server.older_zxids.last());
+        let look = match next.map(|it| it.look) {
+            Some(look @ (RecordLook::Durable | RecordLook::Applied)) => look,
+            _ => RecordLook::Committed,
+        };
+        for (row, range) in rows.pieces(&server.older_zxids) {
+            pile.stack(row, true, look).add(range, look, None);
         }
         for held in log {
             let row = rows.row_of(held.zxid).unwrap_or(0);
-            let mate = stacks
-                .iter_mut()
-                .rfind(|it| (it.row, it.is_durable) == (row, held.is_durable));
-            match mate {
-                Some(stack) => stack.add(held),
-                None => stacks.push(Stack {
-                    row,
-                    records: vec![held],
-                    first: Some(held.zxid),
-                    last: Some(held.zxid),
-                    look: held.look,
-                    is_durable: held.is_durable,
-                }),
-            }
+            pile.stack(row, held.is_durable, held.look).add_record(held);
         }
-        Self { stacks }
+        pile
     }
 
-    /// Fills the rows below the log with the writes that only the snapshot holds, so that they do
-    /// not look lost.
-    pub(crate) fn rest_on(&mut self, snapshot: Zxid, rows: &Rows, scene: &Scene) {
-        // Leave out a write that some server shows as truncated or as outside the ensemble's history, because no later snapshot
-        // contains it.
-        let is_abandoned = |zxid: Zxid| {
-            let mut logs = scene
-                .servers()
-                .flat_map(|(server, it)| scene.log(server, it));
-            logs.any(|it| {
-                it.zxid == zxid && matches!(it.look, RecordLook::Stray | RecordLook::Dropped)
-            })
-        };
-        let is_logged = |it: &&Stack<'_>| it.look != RecordLook::InSnapshot && !it.look.is_gone();
-        let lowest = self.stacks.iter().filter(is_logged).map(|it| it.row).min();
-        let covered = (rows.reach_of(snapshot) as usize).min(lowest.unwrap_or(usize::MAX));
-        for row in 0..covered {
-            let last = rows.last_of(row).filter(|it| *it <= snapshot);
-            let is_left_out = rows.is_single(row) && last.is_some_and(is_abandoned);
-            if !is_left_out && self.stacks.iter().all(|it| it.row != row) {
-                self.stacks.push(Stack {
-                    row,
-                    records: Vec::new(),
-                    first: None,
-                    last,
-                    look: RecordLook::InSnapshot,
-                    is_durable: true,
-                });
+    /// Adds the writes that only the snapshot holds, so that they do not look lost.
+    pub(crate) fn rest_on_snapshot(&mut self, server: &Server, rows: &Rows) {
+        let look = RecordLook::InSnapshot;
+        for (row, range) in rows.pieces(&server.in_snapshot) {
+            if !self.stacks.iter().any(|it| it.zxids.contains(range)) {
+                self.stack(row, true, look).add(range, look, None);
             }
+        }
+    }
+
+    /// The box of a row, on the disk or above it. A new one gets this look.
+    fn stack(&mut self, row: usize, is_durable: bool, look: RecordLook) -> &mut Stack<'a> {
+        match self
+            .stacks
+            .iter()
+            .position(|it| (it.row, it.is_durable) == (row, is_durable))
+        {
+            Some(at) => &mut self.stacks[at],
+            None => self.stacks.push_mut(Stack {
+                row,
+                records: Vec::new(),
+                zxids: ZxidRanges::default(),
+                look,
+                is_durable,
+            }),
         }
     }
 
@@ -122,30 +93,34 @@ impl<'a> Pile<'a> {
                 return;
             }
             for held in self.stacks.remove(floating[1]).records {
-                self.stacks[floating[0]].add(held);
+                self.stacks[floating[0]].add_record(held);
             }
         }
     }
 }
 
 impl<'a> Stack<'a> {
-    /// Adds a record to the box. Records that are still in the server's log or memory take precedence: if the box has any, it
-    /// does not show those that are gone or only in a snapshot.
-    fn add(&mut self, held: &'a ServerWrite) {
-        let is_absent = |look: RecordLook| look.is_gone() || look == RecordLook::InSnapshot;
-        if is_absent(held.look) && !is_absent(self.look) {
+    fn add_record(&mut self, held: &'a ServerWrite) {
+        self.add((held.zxid, held.zxid), held.look, Some(held));
+    }
+
+    /// Adds zxids to the box. It shows only one kind of them: those in the server's log or memory, or else those that are only in
+    /// its snapshot, or else those that are gone.
+    fn add(&mut self, range: (Zxid, Zxid), look: RecordLook, held: Option<&'a ServerWrite>) {
+        let absence = |look: RecordLook| (look.is_gone(), look == RecordLook::InSnapshot);
+        if absence(look) > absence(self.look) {
             return;
         }
-        if is_absent(self.look) && !is_absent(held.look) {
+        if absence(look) < absence(self.look) {
             self.records.clear();
-            (self.first, self.look) = (Some(held.zxid), held.look);
+            (self.zxids, self.look) = (ZxidRanges::default(), look);
         }
-        self.look = match self.look.max(held.look) {
+        self.look = match self.look.max(look) {
             worst if worst > RecordLook::InSnapshot => worst,
-            _ => self.look.min(held.look),
+            _ => self.look.min(look),
         };
-        self.last = self.last.max(Some(held.zxid));
-        self.records.push(held);
+        self.zxids.add(range);
+        self.records.extend(held);
     }
 
     /// The only record in this box, or `None` if the box stands for a range of records.
@@ -153,11 +128,11 @@ impl<'a> Stack<'a> {
         self.records
             .first()
             .copied()
-            .filter(|_| self.first == self.last)
+            .filter(|_| self.zxids.first() == self.last())
     }
 
-    pub(crate) const fn last(&self) -> Option<Zxid> {
-        self.last
+    pub(crate) fn last(&self) -> Option<Zxid> {
+        self.zxids.last()
     }
 
     /// The label for the state of the box's records, in a long and a short form.
@@ -171,33 +146,29 @@ impl<'a> Stack<'a> {
         }
     }
 
-    /// The label for the box's zxid or range of zxids in several forms, longest first.
-    pub(crate) fn number(&self, zxids: Notation) -> [String; 4] {
-        let Some(last) = self.last else {
-            return ["…", "", "", ""].map(str::to_owned);
+    /// The label for the box's zxid or range of zxids in several forms, longest first. The shortest name only the last record.
+    pub(crate) fn number(&self, zxids: Notation) -> Vec<String> {
+        // A range may run on into the next epoch, but not across records that are missing.
+        let parts = self.zxids.all().chunk_by(|_, next| next.0.counter() == 1);
+        let parts: Vec<(Zxid, Zxid)> = parts.map(|it| (it[0].0, it[it.len() - 1].1)).collect();
+        let Some(&(first, last)) = parts.last() else {
+            return vec![String::new()];
         };
-        match self.first {
-            Some(first) if first == last => [
-                zxids.of(last),
-                last.counter().to_string(),
-                String::new(),
-                String::new(),
-            ],
-            first => {
-                let up_to = format!("…{}", zxids.of(last));
-                [
-                    first.map_or_else(
-                        || up_to.clone(),
-                        |first| words::range((first, last)).english(zxids),
-                    ),
-                    up_to,
-                    first
-                        .filter(|it| it.epoch() == last.epoch())
-                        .map(|it| format!("{}–{}", it.counter(), last.counter()))
-                        .unwrap_or_default(),
-                    "…".to_owned(),
-                ]
+        let written: Vec<String> = parts
+            .iter()
+            .map(|it| words::range(*it).english(zxids))
+            .collect();
+        let mut texts = vec![written.join(", ")];
+        if let [_, .., newest] = &written[..] {
+            texts.push(format!("…, {newest}"));
+        } else if first != last {
+            texts.push(format!("…{}", zxids.of(last)));
+            // Counters alone are ambiguous after the first epoch.
+            if first.epoch() == last.epoch() && last.epoch().0 <= 1 {
+                texts.push(format!("{}–{}", first.counter(), last.counter()));
             }
         }
+        texts.extend([zxids.of(last), last.counter().to_string()]);
+        texts
     }
 }

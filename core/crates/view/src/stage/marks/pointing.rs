@@ -6,6 +6,17 @@ use crate::stage::layout::geometry::area;
 use zablab_store::storage::snapshot;
 
 impl MarkCollector<'_> {
+    /// Which of these backups or files, oldest first, are drawn if `hidden` of them have no room. Those that the chapter
+    /// points at go last.
+    pub(super) fn kept(&self, names: &[String], hidden: usize) -> Vec<usize> {
+        let mut kept: Vec<usize> = (0..names.len()).collect();
+        let is_other = |at: &usize| !self.outline.story.points_at(self.scene.steps, &names[*at]);
+        for _ in 0..hidden {
+            kept.remove(kept.iter().position(is_other).unwrap_or(0));
+        }
+        kept
+    }
+
     pub(super) fn point_at(&mut self, words: &[String]) {
         // If a chapter points at all servers, none is highlighted.
         let mut servers = self.columns.servers.iter();

@@ -8,7 +8,7 @@ use crate::stage::draw::{Shape, StageIcon, ZnodeShape};
 use crate::stage::facts::state::Server;
 use crate::stage::facts::znodes::{ZnodeFacts, split};
 use crate::stage::layout::geometry::{Area, Point, area, point};
-use crate::stage::layout::width::{bold, regular};
+use crate::stage::layout::width::{Font, bold, regular};
 use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::base::{ClientId, Order, ServerId};
@@ -18,8 +18,8 @@ const WITH_PATH: usize = 0;
 const WITH_NAME: usize = 1;
 const VALUE: usize = 2;
 const NAME: usize = 3;
-/// The maximum length, in characters, of a value that may be shown alone, without its znode's name.
-const SHORT_VALUE: usize = 8;
+/// Below this width, a znode has almost no margin and padding.
+const NARROW: f32 = 50.0;
 
 impl MarkCollector<'_> {
     pub(super) fn tree(&mut self, whole: &Server, mut card: Area, znodes: &[ZnodeFacts]) {
@@ -28,7 +28,7 @@ impl MarkCollector<'_> {
         if znodes.is_empty() {
             return;
         }
-        if card.width < m.either(64.0, 44.0) || card.height < height {
+        if card.width < m.either(64.0, 30.0) || card.height < height {
             let size = card.width.min(card.height).min(26.0);
             let place = Area::around(card.center(), size, size);
             self.add(
@@ -39,6 +39,10 @@ impl MarkCollector<'_> {
             );
             return;
         }
+        // In a narrow column, the name of a znode matters more than the margin around it.
+        if card.width < NARROW {
+            card = card.inset(1.5 - m.pad, 0.0);
+        }
         // Choose the same paths on every server, so that the drawn trees only differ where the real trees do.
         let paths: Vec<&Arc<str>> = self
             .scene
@@ -47,13 +51,17 @@ impl MarkCollector<'_> {
             .filter(|it| self.pitch_for(it).is_some())
             .collect();
         let all = self.scene.activities.iter().flat_map(|it| &it.znodes);
-        let is_crowded = all.map(|it| it.siblings).max() > Some(2) && card.width > 120.0;
-        let room = card.width
-            - if is_crowded {
-                regular(m.small).width("+99")
-            } else {
-                0.0
-            };
+        // The number of the other znodes stands at the right, unless it would take the room of the first one.
+        let first = paths
+            .first()
+            .and_then(|it| self.pitch_for(it))
+            .unwrap_or(0.0);
+        let room = match card.width - regular(m.small).width("+9") - 3.5 {
+            _ if all.map(|it| it.siblings).max() <= Some(2) => card.width,
+            _ if card.width > 120.0 => card.width - regular(m.small).width("+99"),
+            left if left >= first - 8.0 => left,
+            _ => card.width,
+        };
         let (mut across, mut pitch) = (0, 0.0);
         for wanted in paths.iter().filter_map(|it| self.pitch_for(it)) {
             if across > 0 && wanted.max(pitch) * (across + 1) as f32 > room {
@@ -66,7 +74,36 @@ impl MarkCollector<'_> {
         if fit(to_disk) > fit(card.height).max(across) && self.may_reach_disk(&paths) {
             card.height = to_disk;
         }
-        let down = fit(card.height);
+        // A znode whose value does not fit beside its name gets a second line, if there is room for the znodes that the chapter mentions.
+        let mentioned = self.outline.story.mentioned_at(self.scene.steps);
+        let wanted = paths
+            .iter()
+            .filter(|it| mentioned.contains(it))
+            .count()
+            .max(1);
+        let is_cramped = |it: &ZnodeFacts| {
+            let texts = self.znode_texts(it);
+            paths.iter().take(wanted).any(|path| **path == it.path)
+                && !texts[VALUE].is_empty()
+                && self.znode_font(it).width(&texts[WITH_NAME]) > room - m.either(12.0, 7.0)
+        };
+        let tall = height + m.small - 1.0;
+        let lowest = if self.may_reach_disk(&[]) {
+            to_disk
+        } else {
+            card.height
+        };
+        let has_two_lines =
+            znodes.iter().any(is_cramped) && lowest + 3.0 >= (tall + 3.0) * wanted as f32;
+        let (height, down) = if has_two_lines {
+            (card.height, across) = (lowest, 0);
+            (
+                tall,
+                (((lowest + 3.0) / (tall + 3.0)) as usize).min(paths.len()),
+            )
+        } else {
+            (height, fit(card.height))
+        };
         let chosen = &paths[..across.max(down)];
         let mut shown: Vec<&ZnodeFacts> = znodes
             .iter()
@@ -86,6 +123,7 @@ impl MarkCollector<'_> {
                     ..card
                 },
                 &shown,
+                height,
             ),
             false => self.fan(
                 server,
@@ -149,9 +187,9 @@ impl MarkCollector<'_> {
     }
 
     /// Adds the znodes as a vertical list. Returns the area of the last.
-    fn list(&mut self, server: ServerId, card: Area, znodes: &[&ZnodeFacts]) -> Area {
+    fn list(&mut self, server: ServerId, card: Area, znodes: &[&ZnodeFacts], height: f32) -> Area {
         let m = self.plan.metrics;
-        let (height, padding) = (m.either(32.0, 19.0), m.either(28.0, 14.0));
+        let padding = m.either(28.0, 14.0);
         let widths = znodes
             .iter()
             .map(|it| bold(m.small).width(&self.znode_texts(it)[WITH_PATH]) + padding);
@@ -160,14 +198,7 @@ impl MarkCollector<'_> {
         place.y -= (height + 3.0) * (znodes.len() + 1) as f32 / 2.0;
         for znode in znodes {
             place.y += height + 3.0;
-            // If there is no room for both name and value, show the value if it is short and unique. The value is what changes,
-            // and a unique one also identifies the znode.
-            let alike = znodes.iter().filter(|it| it.value == znode.value);
-            let is_short = znode.value.chars().count() <= SHORT_VALUE;
-            let is_telling = is_short && alike.count() == 1 && !znode.is_gone;
-            let short = if is_telling { VALUE } else { NAME };
-            let forms = [WITH_PATH, WITH_NAME, short, NAME];
-            self.znode(server, znode, (place, Point::default()), &forms);
+            self.znode(server, znode, (place, Point::default()));
         }
         place
     }
@@ -191,18 +222,7 @@ impl MarkCollector<'_> {
             pitch,
             height,
         );
-        // The forms of the label to try, longest first. If only one znode is shown, its value is preferred to its name:
-        // there is no other znode to confuse it with, and the value is what changes.
-        let forms = [
-            WITH_PATH,
-            WITH_NAME,
-            if matches!(znodes, [it] if !it.is_gone) {
-                VALUE
-            } else {
-                NAME
-            },
-            NAME,
-        ];
+
         for family in znodes.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0) {
             let (parent, width) = (split(&family[0].path).0, pitch * family.len() as f32);
             let root = point(
@@ -222,7 +242,11 @@ impl MarkCollector<'_> {
                 let words = fitting(
                     regular(m.small),
                     room,
-                    &[parent, split(parent).1, "…"],
+                    &[
+                        parent,
+                        split(parent).1,
+                        &regular(m.small).shortened(room, parent),
+                    ],
                     "text-quiet",
                 );
                 self.label(
@@ -234,46 +258,61 @@ impl MarkCollector<'_> {
             for znode in family {
                 slot.x += pitch;
                 let (place, root) = (
-                    slot.inset(m.either(3.0, 1.5), 0.0),
+                    slot.inset(
+                        if card.width < NARROW {
+                            0.0
+                        } else {
+                            m.either(3.0, 1.5)
+                        },
+                        0.0,
+                    ),
                     point(root.x - slot.center().x, root.y - slot.y),
                 );
-                self.znode(
-                    server,
-                    znode,
-                    (place, root),
-                    &forms[usize::from(has_parents)..],
-                );
+                self.znode(server, znode, (place, root));
             }
         }
         slot
     }
 
-    fn znode(
-        &mut self,
-        server: ServerId,
-        znode: &ZnodeFacts,
-        (place, root): (Area, Point),
-        forms: &[usize],
-    ) {
+    fn znode_font(&self, znode: &ZnodeFacts) -> Font {
+        Font {
+            size: self.plan.metrics.small,
+            is_bold: znode.is_fresh,
+        }
+    }
+
+    /// Adds a znode. If its name and its value do not both fit, the name stays.
+    fn znode(&mut self, server: ServerId, znode: &ZnodeFacts, (place, root): (Area, Point)) {
         let m = self.plan.metrics;
         let (texts, font, room) = (
             self.znode_texts(znode),
-            bold(m.small),
-            place.width - m.either(12.0, 7.0),
+            self.znode_font(znode),
+            place.width
+                - if place.width < NARROW {
+                    4.0
+                } else {
+                    m.either(12.0, 7.0)
+                },
         );
-        let mut choices: Vec<String> = forms.iter().map(|form| texts[*form].clone()).collect();
-        // A truncated value is better than the name alone, if there is room for a few characters.
-        if room >= font.width(&texts[NAME]) + 4.0 * m.small {
-            let before_name = forms.iter().position(|it| *it == NAME).unwrap_or(0);
-            choices.insert(before_name, font.shortened(room, &texts[WITH_NAME]));
+        let has_two_lines = place.height > m.either(32.0, 19.0) + 1.0 && !texts[VALUE].is_empty();
+        let (name, has_parent) = (&texts[NAME], root.y < 0.0);
+        let mut choices = Vec::new();
+        if !has_two_lines {
+            choices.extend_from_slice(&texts[usize::from(has_parent)..=WITH_NAME]);
+            // A truncated value is better than the name alone, if there is room for a few characters.
+            if room >= font.width(name) + 4.0 * m.small {
+                choices.push(font.shortened(room, &texts[WITH_NAME]));
+            }
         }
-        let text = font.fitting(room, &choices);
+        if !has_parent {
+            choices.extend([znode.path.to_string(), words::short_path(&znode.path)]);
+        }
+        // The number of a sequential znode tells it from its siblings.
+        let number = name.find('…').map_or("", |at| &name[at..]);
+        choices.extend([name.clone(), number.to_owned(), font.shortened(room, name)]);
         let node = ZnodeShape {
-            text: if text.is_empty() {
-                font.shortened(room, &texts[NAME])
-            } else {
-                text
-            },
+            text: font.fitting(room, &choices),
+            value: font.shortened(room, if has_two_lines { &texts[VALUE] } else { "" }),
             root,
             is_ephemeral: znode.owner.is_some(),
             is_orphan: znode.is_orphan,
@@ -353,7 +392,7 @@ impl MarkCollector<'_> {
     }
 
     /// All forms of a znode's text, longest first. The value of a sequential znode is left out, because its number is what
-    /// matters. An ephemeral znode without a value shows its owner instead.
+    /// matters. An ephemeral znode without a value shows its owner in brackets.
     pub(super) fn znode_texts(&self, znode: &ZnodeFacts) -> [String; 4] {
         let (path, (name, is_sequential)) = (&znode.path, words::znode_name(&znode.path));
         let named = self
@@ -381,12 +420,20 @@ impl MarkCollector<'_> {
             }
             () if let Some(owner) = owner.filter(|_| is_sequential || value.is_empty()) => {
                 let owner = owner.name.get(self.plan.lang);
-                let short = name.find('…').map_or(&*name, |at| &name[at..]);
+                // The recipes name a znode after its owner already.
+                let is_named = name
+                    .strip_prefix(owner)
+                    .is_some_and(|it| it.starts_with('-'));
+                let owner = if is_named {
+                    String::new()
+                } else {
+                    format!(" ({owner})")
+                };
                 [
-                    format!("{}: {owner}", if is_sequential { &*name } else { path }),
-                    format!("{short}: {owner}"),
-                    format!("{short}: {owner}"),
-                    short.to_owned(),
+                    format!("{}{owner}", if is_sequential { &*name } else { path }),
+                    format!("{name}{owner}"),
+                    owner.trim_start().to_owned(),
+                    name,
                 ]
             }
             () if is_sequential => [name.clone(), name.clone(), String::new(), name],

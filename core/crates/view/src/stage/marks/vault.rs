@@ -103,10 +103,15 @@ impl MarkCollector<'_> {
         let room = place.height - lid - between + 0.01;
         let fit = |lines| (room / (TextBox::height(lines, &m) + between)) as usize;
         let hidden = (vault.backups.len()).saturating_sub(fit(2).max(fit(1).min(BY_NAME_MAX)));
-        let shown = &vault.backups[hidden..];
+        let ids: Vec<String> = vault.backups.iter().map(|it| it.name.to_string()).collect();
+        let shown: Vec<_> = self
+            .kept(&ids, hidden)
+            .iter()
+            .map(|at| &vault.backups[*at])
+            .collect();
         let spare = room - (TextBox::height(1, &m) + between) * shown.len() as f32;
         let lines = (spare / (TextBox::height(1, &m) - TextBox::height(0, &m))) as usize;
-        let cards = self.backup_cards(shown, lines, place.width - m.either(32.0, 12.0));
+        let cards = self.backup_cards(&shown, lines, place.width - m.either(32.0, 12.0));
 
         let name = lang.pick("vault", "备份库");
         let (names, hue) = match hidden {
@@ -120,7 +125,7 @@ impl MarkCollector<'_> {
             0 => ([String::new(), name.to_owned()], "hue-copy"),
             _ => (
                 [
-                    say!(lang, "{name}, {hidden} older", "{name}，另 {hidden} 份"; name, hidden),
+                    say!(lang, "{name}, {hidden} more", "{name}，另 {hidden} 份"; name, hidden),
                     format!("{name} +{hidden}"),
                 ],
                 "hue-copy",
