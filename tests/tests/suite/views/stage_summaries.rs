@@ -177,7 +177,7 @@ fn check_lesson(id: &str) -> Result<(), String> {
             .recording()
             .beats
             .partition_point(|it| it.at_step < steps);
-        if *heights.entry((chapter, is_interactive)).or_insert(least) != least || least > 260 {
+        if *heights.entry((chapter, is_interactive)).or_insert(least) != least || least > 240 {
             return Err(format!("{:?} asks for {least} pixels", shot.line.en));
         }
         if !is_chapter {
@@ -304,8 +304,8 @@ fn shows_disk(picture: &Picture, host: &Host, timeline: &Timeline) -> Result<(),
 /// What a disk holds, read without the code of the views.
 struct OnDisk {
     logged: BTreeSet<Zxid>,
-    /// The first zxid of each log file that cannot be read to its end.
-    damaged: Vec<Zxid>,
+    /// The bytes after the last readable record of each log. Intact records may follow a damaged one.
+    unread: Vec<u8>,
     /// The newest readable snapshot, and the writes that the checker knows to lead to it.
     snapshot: Zxid,
     saved: BTreeSet<Zxid>,
@@ -315,19 +315,16 @@ struct OnDisk {
 
 impl OnDisk {
     fn of(disk: &Disk, timeline: &Timeline) -> Self {
-        let (mut logged, mut damaged) = (BTreeSet::new(), Vec::new());
-        for (first, name) in scan::log_files(disk) {
-            let alone = Disk::holding([(
-                name.clone(),
-                disk.content(&name).expect("it is listed").clone(),
-            )]);
-            for found in scan::records(&alone, Zxid::ZERO, LastLog::MayBeTorn) {
-                let Ok(found) = found else {
-                    damaged.push(first);
-                    break;
-                };
+        let (mut logged, mut unread) = (BTreeSet::new(), Vec::new());
+        for (_, name) in scan::log_files(disk) {
+            let content = disk.content(&name).expect("it is listed");
+            let (alone, mut end) = (Disk::holding([(name.clone(), content.clone())]), 0);
+            for found in scan::records(&alone, Zxid::ZERO, LastLog::MayBeTorn).map_while(Result::ok)
+            {
                 logged.insert(found.record.zxid());
+                end = found.end;
             }
+            unread.extend_from_slice(&content.read(end..content.data_end().max(end)));
         }
         let (mut snapshot, mut newest) = (Zxid::ZERO, Zxid::ZERO);
         for name in &disk.names() {
@@ -348,7 +345,7 @@ impl OnDisk {
         };
         Self {
             logged,
-            damaged,
+            unread,
             snapshot,
             saved: leading_to(snapshot),
             pending: leading_to(newest),
@@ -359,7 +356,7 @@ impl OnDisk {
         self.logged.contains(&zxid)
             || self.saved.contains(&zxid)
             || self.pending.contains(&zxid)
-            || self.damaged.iter().any(|it| *it <= zxid)
+            || self.unread.windows(8).any(|it| it == zxid.0.to_be_bytes())
     }
 }
 

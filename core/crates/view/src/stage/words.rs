@@ -404,10 +404,9 @@ pub(crate) fn titled_list(list: &Ensemble, lang: Lang) -> Vec<String> {
     texts
 }
 
-/// Short labels for a member list, for when there is no room to name its members: the number of voters (`n=3`), or only
-/// the braces of a list.
+/// Short labels for a member list, for when there is no room to name its members: the number of voters (`n=3` or `#3`).
 fn size_of_list(list: &Ensemble) -> [String; 2] {
-    [format!("n={}", list.voters.len()), "{ }".to_owned()]
+    ["n=", "#"].map(|sign| format!("{sign}{}", list.voters.len()))
 }
 
 pub(crate) fn change_of_list(old: &Ensemble, new: &Ensemble, lang: Lang) -> Vec<String> {

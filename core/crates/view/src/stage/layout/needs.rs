@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
-use super::columns::partings;
+use super::columns::{opened, partings};
 use super::outline::Outline;
 use super::rows::Rows;
 use crate::stage::facts::cause::BreachCause;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::sends::DeliveryState;
+use zablab_sim::world::End;
 
 /// The parts of the picture that must have room.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Needs {
     pub(crate) wires: bool,
     pub(crate) clients: bool,
+    /// The area below the disks. The chapter's text says the same, so even a chapter that uses it gives it up in the end.
     pub(crate) footer: bool,
     /// The legend that names the highlighted write in a picture without a left margin.
     pub(crate) legend: bool,
@@ -40,9 +42,11 @@ impl Needs {
             let mut needs = Self::at(end, outline);
             let votes = |it: &Scene| it.state.servers.iter().any(|it| it.ballot.is_some());
             if votes(end) || outline.story.focus.elections && way.iter().any(|it| votes(it)) {
-                needs.memory = match outline.story.is_bare {
-                    true => InMemory::Line,
-                    false => InMemory::Ballots,
+                // Up to three servers have room for the fields of a vote in one line.
+                let is_narrow = outline.order.len() > 3 || outline.has_panel();
+                needs.memory = match !outline.story.is_bare && (is_narrow || votes(end)) {
+                    true => InMemory::Ballots,
+                    false => InMemory::Line,
                 };
             }
             chapters.push((end.steps, needs));
@@ -63,6 +67,7 @@ impl Needs {
         let has_cut_link = !scene.state.cuts.is_empty() && partings(scene, outline).is_empty();
         let mut people = scene.people.iter();
         let has_line = story.shows_trees
+            || opened(scene, outline).is_some()
             || !story.mentioned_at(scene.steps).is_empty()
             || scene.servers().any(|(server, it)| {
                 !it.counts.is_empty()
@@ -70,18 +75,22 @@ impl Needs {
                     || outline.has_expiry && server.sessions.iter().any(|it| it.is_silent)
             });
         // The panel at the right edge is as high as the servers.
-        let has_panel = outline.backups.is_some() || outline.has_store || outline.listed.is_some();
         let has_long_panel = scene.state.vault.backups.len().max(scene.listing.len()) > 2;
         let needs_third_row = has_long_panel || Rows::of(scene, outline, 2).hides_difference;
         Self {
             wires: has_cut_link || messages.clone().next().is_some(),
             clients: people.any(|it| is_shown(&it.name_in_script))
                 || story.read.is_some()
+                || outline.has_expiry && outline.clients.len() > 1
+                || scene.state.cuts.iter().any(|it| {
+                    has_cut_link && matches!(it, (End::Client(_), _) | (_, End::Client(_)))
+                })
                 || messages.any(|it| !it.is_between_servers()),
             footer: scene.restore.is_some()
+                || story.has_brackets
                 || BreachCause::shown(&outline.causes, scene.steps).is_some(),
             legend: false,
-            memory: match has_panel || has_line && !story.is_bare {
+            memory: match outline.has_panel() || has_line && !story.is_bare {
                 true => InMemory::Line,
                 false => InMemory::Role,
             },
@@ -102,7 +111,8 @@ impl Needs {
 
     /// These needs, and the optional parts that are left after `dropped` of them have been given up.
     pub(crate) fn with_optional(self, dropped: usize) -> Self {
-        self.and(Self {
+        let footer = self.footer && dropped < OPTIONAL;
+        Self { footer, ..self }.and(Self {
             legend: dropped < 1,
             footer: dropped < 2,
             wires: dropped < 3,

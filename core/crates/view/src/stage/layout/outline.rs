@@ -212,6 +212,11 @@ impl Outline {
         outline
     }
 
+    /// Whether the vault, the external store or a list of files stands at the right edge.
+    pub(crate) const fn has_panel(&self) -> bool {
+        self.backups.is_some() || self.has_store || self.listed.is_some()
+    }
+
     pub(crate) fn needs_of(&self, scene: &Scene) -> Needs {
         let chapter = self.chapters.iter().find(|(end, _)| scene.steps <= *end);
         chapter.map(|(_, needs)| *needs).unwrap_or_default()

@@ -213,7 +213,12 @@ impl StagePlan {
     /// The height in pixels below which the picture has nothing left to drop.
     pub(crate) fn min_height(outline: &Outline, needs: Needs, width: f32, lang: Lang) -> f32 {
         let zoom = least_zoom(width);
-        let (_, lacking) = Self::at(outline, (COMPACT, needs), (width, 0.0, zoom), lang);
+        let (_, lacking) = Self::at(
+            outline,
+            (COMPACT, needs.with_optional(OPTIONAL)),
+            (width, 0.0, zoom),
+            lang,
+        );
         (lacking + 0.1) * zoom
     }
 
@@ -267,7 +272,8 @@ impl StagePlan {
         let right = right.max(side + if side > 0.0 { m.gap.min(24.0) } else { 0.0 });
         let has_legend = parts.legend && left < 20.0 && !outline.story.writes.is_empty();
         let has_footer = parts.footer && outline.has_footer;
-        let note = if outline.story.has_brackets || has_legend {
+        let has_bracket = parts.footer && outline.story.has_brackets;
+        let note = if has_bracket || has_legend {
             m.font + m.either(24.0, 12.0)
         } else {
             4.0
@@ -363,8 +369,8 @@ impl StagePlan {
             zoom,
             is_compact,
             has_clients,
-            has_footer,
-            has_legend: has_legend || has_footer || outline.story.has_brackets,
+            has_footer: has_footer || has_bracket,
+            has_legend: has_legend || has_footer || has_bracket,
             clients_above: stand_above.then(|| {
                 outline
                     .clients

@@ -21,7 +21,7 @@ impl MarkCollector<'_> {
         }
         let cause = BreachCause::shown(&self.outline.causes, self.scene.steps);
         let (first, last) = self.columns.extent();
-        if !self.scene.transfers.is_empty() {
+        if !self.scene.transfers.is_empty() && self.plan.has_footer {
             self.transfers();
         } else if let Some(restore) = &self.scene.restore {
             let texts = restore_words(restore, overlay.asks, self.outline.zxids(), lang);
@@ -51,7 +51,7 @@ impl MarkCollector<'_> {
         let width = bold(m.small).width(&text) + m.tag;
         let x = within(x, width / 2.0 + 1.0, plan.width - width / 2.0 - 1.0);
         let place = Area::around(point(x, plan.footer_y()), width, m.tag);
-        if !text.is_empty() {
+        if !text.is_empty() && plan.has_footer {
             self.add(None, kind, (Layer::Words, place), Shape::Flag(text, hue))
                 .data = Some((kind, kind.to_owned(), state));
         }
@@ -112,12 +112,14 @@ impl MarkCollector<'_> {
             // not cross them.
             let from = bottom.max(plan.foot);
             let stem = area(column.middle(), from, 0.0, plan.footer_y() - from);
-            self.add(
-                None,
-                "cause/stem",
-                (Layer::Outline, stem),
-                Shape::Line("cause"),
-            );
+            if plan.has_footer {
+                self.add(
+                    None,
+                    "cause/stem",
+                    (Layer::Outline, stem),
+                    Shape::Line("cause"),
+                );
+            }
         }
         let texts: Vec<String> = cause
             .texts

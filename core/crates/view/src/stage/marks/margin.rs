@@ -45,8 +45,10 @@ impl MarkCollector<'_> {
             );
             (mark.entrance, mark.data) = (Entrance::Grows, Some(("gap", nth.to_string(), "")));
         }
-        self.bracket();
-        let has_footer = plan.has_footer && self.footer();
+        if plan.has_footer {
+            self.bracket();
+        }
+        let has_footer = self.outline.has_footer && self.footer();
         match plan.has_no_margin() {
             true => self.upright_names(plan.has_legend && !has_footer),
             false => self.names(left, first - m.either(18.0, 8.0)),

@@ -51,7 +51,10 @@ impl MarkCollector<'_> {
         };
         let nth = self.outline.lists.iter().position(|it| it == active);
         let shape = Shape::Plate {
-            text: bold(m.small).fitting(place.width - m.either(12.0, 3.0), &texts),
+            text: bold(m.small).fitting(
+                place.width - m.either(12.0, 3.0).min(place.width / 20.0),
+                &texts,
+            ),
             class: PLATES[nth.unwrap_or(0) % PLATES.len()],
             is_pending: pending.is_some(),
         };
