@@ -106,7 +106,7 @@ const MEMORY_FOR_LISTS: f32 = 12.0;
 /// A picture narrower than this is scaled down as a whole.
 const WIDTH_MIN: f32 = 320.0;
 /// The width that each server must keep if clients stand beside the servers of a narrow picture, and of any other.
-const BESIDE_CLIENTS: (f32, f32) = (68.0, 44.0);
+const BESIDE_CLIENTS: (f32, f32) = (76.0, 44.0);
 
 /// The positions of everything that does not move during a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -190,6 +190,10 @@ impl StagePlan {
         let shrunk = |zoom: f32, lacking: f32| height / (height / zoom + lacking + 0.5);
         while zoom >= least {
             let (plan, lacking) = at(design, all, zoom);
+            // In a low box, the log rows that the chapter is about matter more than a layout that never changes.
+            if height < drawn.1 && width < drawn.0 && plan.rows < needs.rows.min(outline.rows) {
+                break;
+            }
             if lacking <= 0.0 {
                 return plan;
             }
@@ -209,7 +213,12 @@ impl StagePlan {
     /// The height in pixels below which the picture has nothing left to drop.
     pub(crate) fn min_height(outline: &Outline, needs: Needs, width: f32, lang: Lang) -> f32 {
         let zoom = least_zoom(width);
-        let (_, lacking) = Self::at(outline, (COMPACT, needs), (width, 0.0, zoom), lang);
+        let (_, lacking) = Self::at(
+            outline,
+            (COMPACT, needs.with_optional(OPTIONAL)),
+            (width, 0.0, zoom),
+            lang,
+        );
         (lacking + 0.1) * zoom
     }
 
@@ -263,7 +272,8 @@ impl StagePlan {
         let right = right.max(side + if side > 0.0 { m.gap.min(24.0) } else { 0.0 });
         let has_legend = parts.legend && left < 20.0 && !outline.story.writes.is_empty();
         let has_footer = parts.footer && outline.has_footer;
-        let note = if outline.story.has_brackets || has_legend {
+        let has_bracket = parts.footer && outline.story.has_brackets;
+        let note = if has_bracket || has_legend {
             m.font + m.either(24.0, 12.0)
         } else {
             4.0
@@ -359,8 +369,8 @@ impl StagePlan {
             zoom,
             is_compact,
             has_clients,
-            has_footer,
-            has_legend: has_legend || has_footer || outline.story.has_brackets,
+            has_footer: has_footer || has_bracket,
+            has_legend: has_legend || has_footer || has_bracket,
             clients_above: stand_above.then(|| {
                 outline
                     .clients
@@ -445,7 +455,7 @@ impl StagePlan {
 
     /// The distance between the centers of a site's two buttons.
     pub(crate) const fn site_button(&self) -> f32 {
-        self.metrics.either(36.0, 25.0)
+        self.metrics.either(36.0, 26.5)
     }
 
     /// Whether a site's buttons leave room for its name. If not, they sit on the frame's upper corners.

@@ -45,8 +45,10 @@ impl MarkCollector<'_> {
             );
             (mark.entrance, mark.data) = (Entrance::Grows, Some(("gap", nth.to_string(), "")));
         }
-        self.bracket();
-        let has_footer = plan.has_footer && self.footer();
+        if plan.has_footer {
+            self.bracket();
+        }
+        let has_footer = self.outline.has_footer && self.footer();
         match plan.has_no_margin() {
             true => self.upright_names(plan.has_legend && !has_footer),
             false => self.names(left, first - m.either(18.0, 8.0)),
@@ -134,6 +136,10 @@ impl MarkCollector<'_> {
                 false => fitting(regular(m.small), x - left, &texts, "text-quiet"),
             };
             self.side_label(&format!("head{nth}"), (x, middle(row)), words);
+        }
+        // Beside a low memory box, the line would run through the text of a client.
+        if !plan.shows_memory() {
+            return;
         }
         self.add(
             None,
