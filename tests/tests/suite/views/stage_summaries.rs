@@ -168,8 +168,8 @@ fn check_lesson(id: &str) -> Result<(), String> {
         is_interactive,
     } in moments(id)
     {
-        if let Some(other) = beside {
-            readable(&other, random_size(&other, &mut dice))?;
+        if let Some(other) = &beside {
+            readable(other, random_size(other, &mut dice))?;
         }
         let (size, steps) = (random_size(&shot, &mut dice), shot.scene().steps);
         let (picture, least) = (readable(&shot, size)?, shot.min_height(PHONE, Lang::En));
@@ -177,7 +177,13 @@ fn check_lesson(id: &str) -> Result<(), String> {
             .recording()
             .beats
             .partition_point(|it| it.at_step < steps);
-        if *heights.entry((chapter, is_interactive)).or_insert(least) != least || least > 240 {
+        // Within a chapter, the height changes only when free play begins or a second run appears.
+        if *heights
+            .entry((chapter, is_interactive, beside.is_some()))
+            .or_insert(least)
+            != least
+            || least > 240
+        {
             return Err(format!("{:?} asks for {least} pixels", shot.line.en));
         }
         if !is_chapter {

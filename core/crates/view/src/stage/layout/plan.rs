@@ -101,7 +101,7 @@ const CROWN: f32 = 0.64;
 /// The maximum zoom of the tight design (for small pictures) if backups or files are shown, since they need room more than large
 /// text. At this zoom the text is as large as in the roomy design (for large pictures).
 const ZOOM_WITH_FILES: f32 = ROOMY.small / TIGHT.small;
-/// How far the memory box may shrink below its minimum height, to make room for member lists or sites (data centres).
+/// How far the memory box may shrink below its minimum height, to make room for member lists, sites or a gap in a log.
 const MEMORY_FOR_LISTS: f32 = 12.0;
 /// A picture narrower than this is scaled down as a whole.
 const WIDTH_MIN: f32 = 320.0;
@@ -327,7 +327,7 @@ impl StagePlan {
         let least_memory = memory.min(m.token / 2.0 + m.either(120.0, 66.0));
         let last_memory = match () {
             () if is_compact => compact_memory(parts.memory),
-            () if below > 0.0 => least_memory - MEMORY_FOR_LISTS,
+            () if below > 0.0 || outline.least_rows > 2 => least_memory - MEMORY_FOR_LISTS,
             () => least_memory,
         };
         let free = |lanes: usize| height - fixed - lanes as f32 * m.lane;
