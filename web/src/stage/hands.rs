@@ -42,7 +42,7 @@ pub(super) struct ClickAreas {
 }
 
 impl ClickAreas {
-    pub(super) fn of(animation: &Animation, (width, _): (u32, u32), lab: &Lab) -> Self {
+    pub(super) fn of(animation: &Animation, width: u32, lab: &Lab) -> Self {
         let zoom = width as f32 / animation.area().width;
         let mut things = animation.pressables();
         things.retain(|it| lab.has_menu(&it.target));

@@ -144,7 +144,7 @@ impl StageComponent {
         }
         self.laid_out = Some(wanted);
         let animation = props.shot.animation(size.0, size.1, props.lang);
-        let layout = |lab: &LabHandle<u64>| lab.ask(|lab| ClickAreas::of(&animation, size, lab));
+        let layout = |lab: &LabHandle<u64>| lab.ask(|lab| ClickAreas::of(&animation, size.0, lab));
         self.pressables = props.hands.as_ref().map(layout).map(Rc::new);
         let mut drawing = drawing.borrow_mut();
         drawing.begin(animation, props.stages.moment_ms());

@@ -102,6 +102,7 @@ struct Moment {
     beside: Option<Arc<Shot>>,
     is_chapter: bool,
     is_interactive: bool,
+    is_asking: bool,
 }
 
 fn moments(id: &str) -> Vec<Moment> {
@@ -112,6 +113,7 @@ fn moments(id: &str) -> Vec<Moment> {
             beside: lab.beside().and_then(|it| it.shot),
             is_chapter: lab.story_view().here,
             is_interactive: lab.has_hands(),
+            is_asking: lab.is_asking(),
         });
         if !forward(&mut lab) {
             return moments;
@@ -166,6 +168,7 @@ fn check_lesson(id: &str) -> Result<(), String> {
         beside,
         is_chapter,
         is_interactive,
+        is_asking,
     } in moments(id)
     {
         if let Some(other) = &beside {
@@ -177,9 +180,9 @@ fn check_lesson(id: &str) -> Result<(), String> {
             .recording()
             .beats
             .partition_point(|it| it.at_step < steps);
-        // Within a chapter, the height changes only when free play begins or a second run appears.
+        // Within a chapter, the height changes only when free play begins or an answer reveals more of a second run.
         if *heights
-            .entry((chapter, is_interactive, beside.is_some()))
+            .entry((chapter, is_interactive, beside.is_some() && is_asking))
             .or_insert(least)
             != least
             || least > 240
