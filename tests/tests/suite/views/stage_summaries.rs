@@ -102,6 +102,7 @@ struct Moment {
     beside: Option<Arc<Shot>>,
     is_chapter: bool,
     is_interactive: bool,
+    is_asking: bool,
 }
 
 fn moments(id: &str) -> Vec<Moment> {
@@ -112,6 +113,7 @@ fn moments(id: &str) -> Vec<Moment> {
             beside: lab.beside().and_then(|it| it.shot),
             is_chapter: lab.story_view().here,
             is_interactive: lab.has_hands(),
+            is_asking: lab.is_asking(),
         });
         if !forward(&mut lab) {
             return moments;
@@ -166,10 +168,11 @@ fn check_lesson(id: &str) -> Result<(), String> {
         beside,
         is_chapter,
         is_interactive,
+        is_asking,
     } in moments(id)
     {
-        if let Some(other) = beside {
-            readable(&other, random_size(&other, &mut dice))?;
+        if let Some(other) = &beside {
+            readable(other, random_size(other, &mut dice))?;
         }
         let (size, steps) = (random_size(&shot, &mut dice), shot.scene().steps);
         let (picture, least) = (readable(&shot, size)?, shot.min_height(PHONE, Lang::En));
@@ -177,7 +180,13 @@ fn check_lesson(id: &str) -> Result<(), String> {
             .recording()
             .beats
             .partition_point(|it| it.at_step < steps);
-        if *heights.entry((chapter, is_interactive)).or_insert(least) != least || least > 240 {
+        // Within a chapter, the height changes only when free play begins or an answer reveals more of a second run.
+        if *heights
+            .entry((chapter, is_interactive, beside.is_some() && is_asking))
+            .or_insert(least)
+            != least
+            || least > 240
+        {
             return Err(format!("{:?} asks for {least} pixels", shot.line.en));
         }
         if !is_chapter {
