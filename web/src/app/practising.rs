@@ -12,7 +12,7 @@ use crate::browser::place::{self, Complaint, Ui};
 use crate::browser::saved_run;
 use crate::help::shortcuts::Shortcut;
 use crate::practice::{PracticeRequest, PracticeState, PracticeView};
-use crate::story::{self, SizeClass};
+use crate::story::{self};
 
 #[derive(Default)]
 pub(super) struct Practising {
@@ -118,7 +118,7 @@ impl Practising {
         } = *screen;
         let practice = self.shown_in(lab, context.ui)?.clone();
         let (story, on_story) = (lab.story_view(), &callbacks.story);
-        let size = SizeClass::of(session.room.width, session.room.height);
+        let size = screen.size_class();
         let stages = (session.time.stages(), None);
         let pictures = story::pictures(lab, &story, None, context.lang, stages);
         let is_embedded = context.ui == Ui::Embed;

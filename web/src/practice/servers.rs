@@ -19,6 +19,8 @@ use crate::motion::SizeObserver;
 
 /// The room for the label above a server, in pixels.
 const ABOVE: f32 = 50.0;
+/// How far a label may extend above a stage that has no room for wires. The style sheet keeps this free in low windows.
+const OVERHANG: f32 = 32.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -55,7 +57,7 @@ pub(super) fn Servers(props: &Props) -> Html {
                 continue;
             };
             let (area, whole) = (thing.area, |length: f32| (length as i32).to_string());
-            let top = (area.y * zoom - ABOVE).max(0.0);
+            let top = (area.y * zoom - ABOVE).max(-OVERHANG);
             buttons.push(html! {
                 <foreignObject key={at} x={whole(area.x * zoom)} y={whole(top)} width={whole(area.width * zoom)}
                     height={whole((area.y + area.height) * zoom - top)}>

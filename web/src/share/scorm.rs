@@ -25,7 +25,6 @@ pub(crate) fn package(saved: &Saved, page: &str) -> Result<Vec<u8>, Box<dyn Erro
     let fill = |text: &str| {
         text.replace("{lang}", saved.lang.tag())
             .replace("{identifier}", &identifier(saved))
-            .replace("{scenario}", scenario(saved))
             .replace("{title}", &escaped(&saved.title))
     };
     let now = UtcDateTime::from_unix((js_sys::Date::now() / 1_000.0) as i64);

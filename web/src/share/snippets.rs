@@ -40,7 +40,7 @@ pub(super) fn slide(address: &str, title: &str, steps: &[SlideStep]) -> String {
     let fragment = |step| format!("<i class=\"fragment\" {}></i>", attributes(step));
     let fragments: String = steps.iter().skip(1).map(fragment).collect();
     format!(
-        "<section {first}><iframe src=\"{address}\" title=\"{}\" width=\"960\" height=\"600\" style=\"max-width: 100%\"></iframe>{fragments}<script>{script}</script></section>",
+        "<section {first}><iframe src=\"{address}\" title=\"{}\" width=\"960\" height=\"600\" style=\"max-width: 100%; border: 0\"></iframe>{fragments}<script>{script}</script></section>",
         escaped(title)
     )
 }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use zablab_lab::Direction;
 
 use crate::browser::projector::own_box;
+use crate::motion::SizeObserver;
 
 /// Browsers round scroll positions, so this many hidden pixels count as none.
 const ROUNDING: i32 = 2;
@@ -26,6 +27,14 @@ pub(crate) fn ScrollingText(props: &Props) -> Html {
             show_newest(&text);
         }
     });
+    // The observer is made anew after each render, because another text may overflow a box of the same size.
+    let observed = node.clone();
+    use_effect(move || {
+        let observer = observed.cast::<Element>().map(|text| {
+            SizeObserver::of(&text, callback!([text], move |()| update_tab_stop(&text)))
+        });
+        move || drop(observer)
+    });
     // The Page keys also step through the lesson, which they do again once the text is at its end.
     let onkeydown = |event: KeyboardEvent| {
         let direction = match event.key().as_str() {
@@ -37,7 +46,18 @@ pub(crate) fn ScrollingText(props: &Props) -> Html {
             event.prevent_default();
         }
     };
-    html! { <div class="prose formatted" ref={node} lang={props.lang} tabindex="0" {onkeydown}>{ props.children.clone() }</div> }
+    html! { <div class="prose formatted" ref={node} lang={props.lang} {onkeydown}>{ props.children.clone() }</div> }
+}
+
+/// The keyboard needs to reach the box only if it scrolls.
+fn update_tab_stop(text: &Element) {
+    let scrolls =
+        text.scroll_height() > text.client_height() || text.scroll_width() > text.client_width();
+    // This cannot fail, because the attribute's name is valid.
+    let _ = match scrolls {
+        true => text.set_attribute("tabindex", "0"),
+        false => text.remove_attribute("tabindex"),
+    };
 }
 
 /// Scrolls to the reply if there is one, and otherwise to the top.

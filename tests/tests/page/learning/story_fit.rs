@@ -177,14 +177,15 @@ sweep!(on_a_phone_and_at_twice_the_size_everything_can_be_read);
 fn on_a_phone_and_at_twice_the_size_everything_can_be_read(extent: Extent) {
     assert_in_sight(extent, |id| {
         let at = sweep::spread(id);
-        let rotating = match at % 3 {
+        let rotating = match at % 4 {
             // In an article that is 720 pixels wide, the margins leave 684 for the frame.
             0 => window("embed", (684, 450)),
             1 => window("story", (720, 450)),
+            2 => window("embed", (354, 560)),
             _ => window("story", (640, 360)),
         };
         let mut all = in_languages(extent, id, &[window("story", (390, 664))]);
-        all.push((rotating, [Lang::En, Lang::Zh][at / 3 % 2]));
+        all.push((rotating, [Lang::En, Lang::Zh][at / 4 % 2]));
         all
     });
 }

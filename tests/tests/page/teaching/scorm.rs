@@ -200,20 +200,17 @@ fn a_learning_platform_keeps_place_score_and_end() {
         learner.wait_kept("lesson_status", "completed").await;
         assert_eq!(learner.kept("score.raw").await, "100");
 
-        // A wrong answer keeps the score at 0, even if the student goes on to the next lesson and answers correctly there.
+        // A wrong answer keeps the score at 0. The lesson ends with its own task, which changes neither score nor place.
         learner
             .open_with(json!({ "cmi.core.lesson_location": "beat:power-loss" }))
             .await;
         learner.answer("a").await;
         learner.go("returned").await;
-        learner.press("next", "lesson").await;
         learner
-            .lesson_shows("documentElement.dataset.chapter.startsWith('1/')")
+            .lesson_shows("querySelector('.onward').textContent === 'Do the task'")
             .await;
-        let next = zablab_core::lab::Lab::lessons().swap_remove(1);
-        let (chapter, right) = first_question(&next);
-        learner.go(&chapter).await;
-        learner.answer(&right).await;
+        learner.press("next", "story").await;
+        learner.lesson_shows("querySelector('.task') != null").await;
         assert_eq!(learner.kept("score.raw").await, "0");
         assert_eq!(learner.kept("lesson_location").await, "beat:returned");
 
@@ -238,19 +235,6 @@ fn a_learning_platform_keeps_place_score_and_end() {
         assert_eq!(learner.page.value("kept").await, review);
         learner.page.assert_console_clean().await;
     });
-}
-
-/// The chapter of a lesson's first question, and the letter of its right answer.
-fn first_question(lesson: &str) -> (String, String) {
-    use zablab_core::lab::{Action, Lab};
-    let mut lab = Lab::open_story(Some(lesson));
-    while !lab.is_asking() {
-        lab.dispatch(Action::NextChapter);
-    }
-    let question = lab.story_view().question.expect("it asks");
-    let right = question.answers.iter().position(|answer| answer.right);
-    let letter = char::from(b'a' + right.expect("one is right") as u8);
-    (question.at, letter.to_string())
 }
 
 #[test]

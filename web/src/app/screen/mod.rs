@@ -61,6 +61,14 @@ impl RenderState<'_> {
         }
     }
 
+    pub(super) const fn size_class(&self) -> SizeClass {
+        let room = &self.session.room;
+        match self.context.ui {
+            Ui::Embed => SizeClass::framed(room.width, room.height),
+            _ => SizeClass::of(room.width, room.height),
+        }
+    }
+
     /// In an embedded page, the URL that shows the same moment in the whole page.
     pub(super) fn whole_page(&self) -> Option<String> {
         let wanted = LinkOptions {

@@ -7,7 +7,7 @@ use crate::app::editing::Editing;
 use crate::app::homework::HomeworkState;
 use crate::app::story_state::{StoryState, has_next_lesson};
 use crate::browser::place::Ui;
-use crate::story::{self, Present, SizeClass, Stops, Story};
+use crate::story::{self, Present, Stops, Story};
 use crate::task::TaskScreen;
 use crate::widgets::live_region::LiveRegion;
 use crate::widgets::toast::veil;
@@ -36,14 +36,9 @@ pub(in crate::app) fn story_view(
         (story.then, story.next_course) = (None, None);
         story.leads_to_list = false;
     }
-    let size = if embedded {
-        SizeClass::framed(session.room.width, session.room.height)
-    } else {
-        SizeClass::of(session.room.width, session.room.height)
-    };
     let (size, lang) = editing
         .preview_looks(&session.room, lang)
-        .unwrap_or((size, lang));
+        .unwrap_or((screen.size_class(), lang));
     let beside = lab.beside();
     let pictures = story::pictures(
         lab,
