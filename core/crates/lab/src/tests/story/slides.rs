@@ -9,7 +9,7 @@ fn a_slide_asks_and_then_answers_every_question_in_both_directions(extent: Exten
     for lesson in extent.lessons() {
         let mut lab = Lab::open_story(Some(lesson.id));
         let steps = lab.slide_steps(true);
-        let mut show = |step: &crate::SlideStep| {
+        let mut show = |step: &SlideStep| {
             lab.show_slide(&step.at, step.reveals);
             let story = lab.story_view();
             let is_right = story.answer.map(|it| it.1.right);
@@ -21,7 +21,7 @@ fn a_slide_asks_and_then_answers_every_question_in_both_directions(extent: Exten
         assert_eq!(forward, backward, "{}", lesson.id);
 
         let shown: Vec<_> = forward.into_iter().filter_map(|it| it.1).collect();
-        let questions = lab.player.reader.questions();
+        let questions = lab.player().reader.questions();
         let expected =
             questions.flat_map(|it| [None, Some(true)].map(|answer| (it.at.clone(), answer)));
         assert_eq!(shown, expected.collect::<Vec<_>>(), "{}", lesson.id);
