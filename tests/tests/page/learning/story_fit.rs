@@ -48,6 +48,8 @@ const READ: &str = "(async (look, letters) => {
             if (!one('.challenge')) return found;
             one('[data-kind=next][data-id=story]').click();
             for (let n = 0; n < 100 && one('.challenge'); n += 1) await task();
+            // A new stage learns its minimum height in the first frame, and the text its room in the second.
+            await new Promise(requestAnimationFrame);
             await see('own turn');
             return found;
         }

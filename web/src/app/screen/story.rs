@@ -54,13 +54,9 @@ pub(in crate::app) fn story_view(
     let task = lab.task();
     // The editor's preview has half of the window, and two stages need the whole width.
     let width = session.room.width / if editing.is_open() { 2 } else { 1 };
-    let is_text_beside = beside.is_none()
-        && task.is_none()
-        && story::is_text_beside(
-            width,
-            session.room.height,
-            story::has_long_text(lang, &story),
-        );
+    let is_long = beside.is_none() && story::has_long_text(lang, &story);
+    let is_text_beside =
+        task.is_none() && story::is_text_beside(width, session.room.height, is_long);
     let layout = is_text_beside.then_some("text-beside");
     let class = classes!("app", "storied", size.class(), story::state(&story), layout);
     if context.ui == Ui::Present && task.is_none() {
