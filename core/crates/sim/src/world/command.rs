@@ -157,6 +157,8 @@ pub enum Command {
         server: Option<ServerId>,
         mode: WriteBack,
     },
+    /// Cancels all armed faults: the crashes that wait for a crash point, and the losses and delays that wait for a packet.
+    Disarm,
 }
 
 /// When a kernel writes back what nobody has synced.
@@ -266,7 +268,7 @@ impl Command {
                     None => Other(class, Affected::Other),
                 }
             }
-            Self::Fencing(_) => Other(Operation, Affected::Other),
+            Self::Fencing(_) | Self::Disarm => Other(Operation, Affected::Other),
             Self::Vault(order) => {
                 let class = match order {
                     VaultOrder::Fault(VaultFault::Cut(false) | VaultFault::Capacity(None)) => {

@@ -11,7 +11,7 @@ use super::links::network::{Channel, Conn, HeldEvent};
 use super::message::{End, Message};
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
-use super::traps::CrashTrap;
+use super::traps::{CrashTrap, Traps};
 use super::world::World;
 use crate::protocol::zab::Peer;
 use crate::protocol::{Input, Timer};
@@ -82,6 +82,7 @@ impl World {
                 let id = self.client_id(client)?;
                 self.resume_client(id)?;
             }
+            Command::Disarm => self.traps = Traps::default(),
             Command::Fencing(on) => self.store.set_fencing(*on),
             Command::Crash { server, kind } => {
                 self.needs_up(*server)?;

@@ -256,6 +256,11 @@ fn is_ack(outcome: &Outcome) -> bool {
 }
 
 impl World {
+    /// Whether a crash, a loss or a delay still waits for its moment.
+    pub fn has_armed_faults(&self) -> bool {
+        self.traps != Traps::default()
+    }
+
     pub(super) fn set_packet_trap(
         &mut self,
         packet: &PacketMatch,

@@ -90,6 +90,7 @@ pub(super) fn sentence(command: &Command) -> Phrase {
                 }
             }
         }
+        Command::Disarm => phrase!("The armed faults are cancelled.", "取消预设的故障。"),
         Command::Fencing(true) => phrase!(
             "The store outside now refuses writes with an old token.",
             "外部存储开始拒绝令牌过旧的写入。"

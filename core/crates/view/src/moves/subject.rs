@@ -718,6 +718,7 @@ fn interrupts(step: &Step) -> bool {
             Command::Client { .. }
                 | Command::Invoke { .. }
                 | Command::CrashAt { .. }
+                | Command::Disarm
                 | Command::PowerLoss { .. }
                 | Command::Lose(_)
                 | Command::Late { .. }

@@ -67,6 +67,7 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
         }
         "lose" => Command::Lose(packet(args, scope)?),
         "late" => late(args, scope)?,
+        "disarm" => Command::Disarm,
         "store" => Command::Fencing(value::yes_no(&args.required("fencing")?)?),
         "pause" => match scope.endpoint(&args.word(expected::END)?)? {
             Endpoint::Server(server) => Command::Pause(server),
