@@ -13,3 +13,21 @@ pub struct Consequence {
     /// was committed.
     pub is_success: bool,
 }
+
+/// The result of the reader's own run, and that of the lesson for comparison.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct RunResult {
+    pub(crate) own: Consequence,
+    pub(crate) lesson: Option<Consequence>,
+}
+
+/// A run that the reader has begun by acting in the middle of a lesson.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OwnRun {
+    /// Whether the run has ended with its answer, so that the main button leads back to the lesson.
+    pub has_ended: bool,
+    /// How the lesson itself ends, unless that could give an answer away.
+    pub in_lesson: Option<Consequence>,
+}

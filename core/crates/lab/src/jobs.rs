@@ -9,8 +9,8 @@ use zablab_script::scenario::{Images, Problem, ScriptError};
 use zablab_store::base::Text;
 use zablab_view::inspect::PastChange;
 
-use crate::controls::places;
 use crate::controls::steps::GrowthJob;
+use crate::controls::{places, questions};
 use crate::disks::import::Imports;
 use crate::gallery::Library;
 use crate::lesson::Lesson;
@@ -71,9 +71,9 @@ impl LabJobs {
         }
     }
 
-    pub(crate) fn what_if(&mut self, player: &mut Player, change: PastChange) {
+    pub(crate) fn what_if(&mut self, player: &mut Player, change: PastChange, seen: Option<u64>) {
         player.clock.pause();
-        match WhatIfReplay::start(&player.run, change) {
+        match WhatIfReplay::start(&player.run, change, seen) {
             Ok(replay) => self.job = Some(LabJob::WhatIf(Box::new(replay))),
             Err((kind, why)) => player.status.say(kind, why),
         }
@@ -202,7 +202,23 @@ impl LabJobs {
                 .status
                 .set_notice(Some(located(error_notice(&error)))),
             Slice::Done(branch, notice) => {
-                replace_run(player, library, branch, lesson);
+                match lesson.as_ref().and_then(|it| lesson_left_in(&branch, it)) {
+                    Some((main, from)) => {
+                        let parent = Some(main.name.clone());
+                        replace_run(player, library, main, lesson);
+                        questions::skip_before(player, from);
+                        let name = player.run.free_branch_name();
+                        player.run.add_branch(BranchState {
+                            name,
+                            from,
+                            parent,
+                            source: None,
+                            ..branch
+                        });
+                        player.jump(u64::MAX);
+                    }
+                    None => replace_run(player, library, branch, lesson),
+                }
                 player.status.set_notice(notice.map(located));
                 if let Some(arrival) = link {
                     places::arrive(player, arrival);
@@ -247,6 +263,16 @@ impl LabJobs {
         // The saved position may lie beyond the end of the script. In that case, simulate the missing steps.
         self.grow((at > len).then(|| GrowthJob::to(at)));
     }
+}
+
+/// If a link carries a run in which a reader has left this lesson, returns the lesson's own branch and the step of the departure.
+/// Whoever opens the link can then go back to the lesson too.
+fn lesson_left_in(branch: &BranchState, lesson: &Lesson) -> Option<(BranchState, u64)> {
+    let from = branch
+        .noted_departure()
+        .filter(|_| branch.source.as_deref() != Some(lesson.script()))?;
+    let (main, _) = ScriptRun::to_end(lesson.script()).ok()?;
+    (from <= main.timeline.len() && branch.agrees_with(&main, from)).then_some((main, from))
 }
 
 /// Replaces the current run with a loaded branch. A lesson is shown at its opening chapter, and any other script at its end.

@@ -98,7 +98,7 @@ pub use backup::drill::{self, DrillView};
 pub use backup::risk;
 pub use beside::{Beside, Parting};
 pub use breakpoints::{Breakpoint, Condition};
-pub use consequence::Consequence;
+pub use consequence::{Consequence, OwnRun};
 pub use console::{Completed, ConsoleLine, ConsoleView, LineKind};
 pub use disks::export::{DiskFile, Download};
 pub use disks::import::{ImportId, ImportView, Unread};

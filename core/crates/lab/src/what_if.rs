@@ -44,6 +44,7 @@ pub(crate) struct WhatIfReplay {
     shown: u64,
     /// The total number of commands to replay.
     commands: usize,
+    disarms: bool,
 }
 
 /// A command of the original branch that is still to be replayed, with its time.
@@ -140,12 +141,22 @@ impl Fork {
 }
 
 impl WhatIfReplay {
-    pub(crate) fn start(run: &Run, change: PastChange) -> Result<Self, (NoticeKind, Text)> {
+    /// With `seen`, the reader leaves a lesson: only that many steps are replayed, and the armed faults are then dropped.
+    pub(crate) fn start(
+        run: &Run,
+        change: PastChange,
+        seen: Option<u64>,
+    ) -> Result<Self, (NoticeKind, Text)> {
         run.check_room_for_branch()
             .map_err(|why| (NoticeKind::Limit, why))?;
         let old = run.branch();
         let fork = Fork::of(old, change).map_err(|why| (NoticeKind::Refused, why))?;
         let mut branch = old.fork(fork.after, String::new());
+        let cut = seen.map(|it| old.cut(it.max(fork.after + 1)));
+        let old = cut.as_ref().unwrap_or(old);
+        if seen.is_some() {
+            branch.note_departure();
+        }
         let left_out = usize::from(fork.command.is_none());
         if let Some(command) = fork.command {
             branch
@@ -162,11 +173,15 @@ impl WhatIfReplay {
             until: old.timeline.now(),
             skipped: Vec::new(),
             wanted: fork.message,
+            disarms: seen.is_some(),
         })
     }
 
     /// Adds the finished branch to the run and shows it.
-    pub(crate) fn finish(self, player: &mut Player) {
+    pub(crate) fn finish(mut self, player: &mut Player) {
+        if self.disarms {
+            self.branch.disarm();
+        }
         player.adopt(self.branch, self.shown, |branch, old| {
             branch_notice(branch, old, &self.skipped)
         });

@@ -13,6 +13,7 @@
 //! - `moves`: groups of similar steps, each described by one sentence.
 //! - `stage`: the animated picture of a run, as SVG.
 //! - `figure`: the stage as a file, which is a still picture, a sequence chart or an animation.
+//! - `outcome`: how a run has turned out for the ensemble and for the open writes.
 //! - `breach`: which guarantee was violated, and which assumption did not hold.
 //! - `text`: captions, messages and disk writes as lines of text.
 //! - `target`: names for the things on the page that a reader can inspect.
@@ -41,6 +42,8 @@ mod full_view;
 pub mod inspect;
 mod members;
 pub mod moves;
+#[doc(hidden)]
+pub mod outcome;
 mod panels;
 mod servers;
 pub mod space_time;

@@ -112,7 +112,7 @@ fn moments(id: &str) -> Vec<Moment> {
             shot: lab.shot().expect("it has a stage"),
             beside: lab.beside().and_then(|it| it.shot),
             is_chapter: lab.story_view().here,
-            is_interactive: lab.has_hands(),
+            is_interactive: lab.story_view().plays,
             is_asking: lab.is_asking(),
         });
         if !forward(&mut lab) {

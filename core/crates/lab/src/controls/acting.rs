@@ -39,11 +39,27 @@ pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) 
 
 /// Performs an operation chosen from a menu, and simulates until no server or write changes its state any more.
 pub(crate) fn act(player: &mut Player, operation: &Operation, watch: bool) {
-    let (from, edition) = (player.position(), player.run.edition());
-    player.perform_operation(operation);
-    if player.run.edition() != edition {
-        play_out(player, from, watch);
+    act_with(player, player.commands_of(operation), watch);
+}
+
+pub(crate) fn act_with(player: &mut Player, commands: Vec<Command>, watch: bool) {
+    let (mut from, edition) = (player.position(), player.run.edition());
+    let seen = player.seen();
+    player.perform(commands);
+    if player.run.edition() == edition {
+        return;
     }
+    if watch && !seen.missing.is_empty() {
+        // A move must end before the command, or the missing steps could be folded into a later one. The moves are built anew
+        // when the run grows, so it grows first.
+        grow_until_quiet(player);
+        player.stage_way(MovePosition::after(seen.steps), seen.steps);
+        let before = player
+            .staging()
+            .and_then(|it| it.position_before(&seen.missing));
+        from = before.unwrap_or(from);
+    }
+    play_out(player, from, watch);
 }
 
 /// Shows the effects of an edit that was made at position `from`. The run continues until no server or write changes its
@@ -97,10 +113,15 @@ pub(crate) fn begin_free_play(player: &mut Player) {
         return;
     };
     let title = text!("your own run", "你自己的运行");
-    let branch = BranchState {
+    let mut branch = BranchState {
         title,
         ..main.fork(start, player.run.free_branch_name())
     };
+    // A task is judged on the lesson's run as it is, and its author may have armed a fault for it.
+    if player.run.lesson().is_none_or(|it| it.task().is_none()) {
+        branch.disarm();
+    }
+    let start = branch.timeline.len();
     player.clock.pause();
     player.reader.forget_task();
     player.adopt(branch, start, |_, _| Text::default());
@@ -119,8 +140,6 @@ pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
 
 fn show_way(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
     if watch && player.staging().is_some() {
-        // Clear the summary of the previous action's result, which would hide the captions of the steps that are played now.
-        player.reader.set_consequence(None);
         moves::play(player, from, end);
     } else {
         player.pause_at(end);

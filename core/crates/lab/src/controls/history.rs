@@ -2,6 +2,7 @@
 
 use zablab_store::base::Text;
 
+use super::returning;
 use crate::gallery::Library;
 use crate::notice::NoticeKind;
 use crate::player::Player;
@@ -11,6 +12,7 @@ use crate::unit::Direction;
 /// Undoes an edit, or redoes one if `direction` is forward. False if there is none.
 pub(crate) fn travel(player: &mut Player, direction: Direction, library: &Library) -> bool {
     let before = player.run.lesson().cloned();
+    let departure = player.run.branch().departure();
     let (edit, done) = match direction {
         Direction::Back => (player.run.undo(), text!("Undone", "已撤销")),
         Direction::Forward => (player.run.redo(), text!("Redone", "已重做")),
@@ -20,6 +22,12 @@ pub(crate) fn travel(player: &mut Player, direction: Direction, library: &Librar
     };
     player.clock.pause();
     player.show_replaced_run(before.as_ref(), at, library);
+    let is_back = direction == Direction::Back
+        && player.run.shown() == 0
+        && player.run.lesson() == before.as_ref();
+    if let Some(departure) = departure.filter(|_| is_back && player.reader.is_story()) {
+        returning::show_left_move(player, departure);
+    }
     let text = text!("{done}: {name}", "{done}：{name}"; done, name);
     player.status.say(NoticeKind::Done, text);
     true

@@ -9,6 +9,7 @@
 //!   playing              let time pass
 //!   moves, steps, places go through the moves of the stage, by a unit, or to a named moment
 //!   questions, history   answer or skip; undo, redo and branches
+//!   returning            go back from the reader's own run to the lesson
 //! ```
 
 pub(crate) mod acting;
@@ -18,6 +19,7 @@ pub(crate) mod next;
 pub(crate) mod places;
 pub(crate) mod playing;
 pub(crate) mod questions;
+pub(crate) mod returning;
 pub(crate) mod steps;
 pub(crate) mod task;
 
@@ -33,7 +35,7 @@ pub(crate) fn settle(player: &mut Player) {
     if !player.clock.is_playing() {
         let is_shown = player.run.branch().source.is_none()
             && !player.place().is_on_the_way
-            && !player.reader.is_in_task(&player.run);
+            && task::view(player).is_none_or(|it| it.is_quiet && !it.is_solved);
         let consequence = is_shown.then(|| story::consequence(player)).flatten();
         player.reader.set_consequence(consequence);
     }

@@ -93,6 +93,8 @@ fn begin_move(player: &mut Player, at: usize, watch: bool, way_end: Option<usize
         way_end.map_or(PlayRange::ThisMove, PlayRange::ToMove),
         timer,
     );
+    // The result of the reader's run would hide the caption of the move.
+    player.reader.set_consequence(None);
     player.show(steps);
 }
 

@@ -39,7 +39,7 @@ pub(crate) fn skip_to(player: &mut Player, anchor: &str) {
     }
 }
 
-pub(super) fn skip_before(player: &mut Player, steps: u64) {
+pub(crate) fn skip_before(player: &mut Player, steps: u64) {
     let beats = &player.run.branches()[0].whole().timeline.recording().beats;
     let before = beats.iter().filter(|beat| beat.at_step < steps);
     let chapters = before.map(|beat| beat.name.clone()).collect();

@@ -128,6 +128,7 @@ fn chapters(story: &[WrittenAction]) -> Vec<ChapterDraft> {
                 all.push(std::mem::take(&mut open));
                 continue;
             }
+            Action::Note(note) if note == crate::run::DEPARTURE_NOTE => continue,
             Action::Note(note) => {
                 open.notes.push(note.clone());
                 continue;

@@ -95,6 +95,9 @@ impl Lab {
             }
 
             Action::SendWrite { watch } => match player.reader.write_commands(&player.run) {
+                Some(commands) if player.run.branch().departure().is_some() => {
+                    acting::act_with(player, commands, watch)
+                }
                 Some(commands) => self.try_out(commands, watch),
                 None => acting::write_anywhere(player, watch),
             },
@@ -112,7 +115,7 @@ impl Lab {
             Action::Perform(command) => player.perform(vec![command]),
             Action::Write(server) => player.perform_operation(&Operation::Write(server)),
             Action::Isolate(server) => player.perform_operation(&Operation::Isolate(server)),
-            Action::WhatIf(change) => self.jobs.what_if(player, change),
+            Action::WhatIf(change) => self.jobs.what_if(player, change, None),
             Action::Drill(plan) => self.drills.begin(player, plan),
             Action::KeepTrial(at) => self.drills.keep_trial(player, at),
 
@@ -252,7 +255,7 @@ impl Lab {
     /// Shows one of the [`Lab::slide_steps`]. This replaces the reader's answers.
     #[doc(hidden)]
     pub fn show_slide(&mut self, at: &str, reveals: bool) {
-        if self.task().is_some() {
+        if self.task().is_some() || self.own_run().is_some() {
             self.dispatch(Action::BackToLesson);
         }
         crate::slides::set_answers(&mut self.player, at, reveals);
@@ -452,11 +455,19 @@ impl Lab {
     }
 
     /// Changes a past event and replays the run from there in a new branch. If the replay finishes at once, the branch is shown
-    /// from its fork point until nothing more happens.
+    /// from its fork point until nothing more happens. Of a lesson, only what the reader has seen is replayed.
     fn change_past(&mut self, change: PastChange, watch: bool) {
         let edition = self.edition();
         let after = Fork::of(self.player.run.branch(), change.clone()).map_or(0, |it| it.after);
-        self.jobs.what_if(&mut self.player, change);
+        let leaves = self.player.leaves_lesson_at(after);
+        if leaves {
+            self.player
+                .reader
+                .note_departure(after, self.player.position());
+        }
+        let seen = self.player.seen();
+        let seen = leaves.then(|| seen.steps - u64::from(seen.is_before_fault));
+        self.jobs.what_if(&mut self.player, change, seen);
         self.work(REPLAYED_AT_ONCE);
         if self.edition() != edition {
             let from = MovePosition::after(after.min(self.player.run.at()));

@@ -255,6 +255,12 @@ impl Lab {
         story::with_reply(self.story_view(), &self.player)
     }
 
+    /// Set while the reader is in a run that they have begun by acting in the middle of a lesson.
+    #[doc(hidden)]
+    pub fn own_run(&self) -> Option<crate::OwnRun> {
+        story::own_run(&self.player)
+    }
+
     /// The author's caption for the current chapter, or `None` between two chapters.
     pub fn caption(&self) -> Option<ChapterCaption> {
         story::authored_caption(&self.player)
@@ -322,9 +328,9 @@ impl Lab {
         self.player.clock.timer().held_ms()
     }
 
-    /// Whether the objects on the stage open their menus. In the story view, that is so in an unsolved task and in free play.
+    /// Whether the objects on the stage open their menus, as they do everywhere but in a solved task.
     pub fn has_hands(&self) -> bool {
-        self.player.is_interactive()
+        self.player.opens_menus()
     }
 
     /// Whether a task or the tools of free play limit what the reader may do.
@@ -638,7 +644,7 @@ fn menu_filter(player: &Player) -> Option<MenuFilter<'_>> {
             Arc::clone(it.judge().task()),
             it.faults(&run.branch().timeline, run.at()),
         ),
-        None if guide.tools.is_empty() || !player.is_guided_play() => return None,
+        None if !player.is_guided_play() => return None,
         None => (Arc::new(Task::of_tools(&guide.tools)), 0),
     };
     Some(MenuFilter {

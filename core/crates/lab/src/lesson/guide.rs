@@ -6,6 +6,7 @@
 use super::Prose;
 use crate::tools::Tool;
 use zablab_store::base::Text;
+use zablab_store::phrase::you;
 use zablab_view::followed::Follow;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -93,6 +94,15 @@ pub struct Choice {
 }
 
 impl Guide {
+    /// What the lesson calls each client that it names, by the client's name in the script.
+    pub(crate) fn client_names(&self) -> Vec<(String, Text)> {
+        let called = |(id, name): &(String, Text)| match name.is_empty() {
+            true => (id.clone(), you()),
+            false => (id.clone(), name.clone()),
+        };
+        self.people.iter().map(called).collect()
+    }
+
     /// Whether the lesson tracks a write that the reader sends, as opposed to only having questions.
     pub(crate) const fn has_write(&self) -> bool {
         !self.writes.is_empty()

@@ -37,10 +37,14 @@ impl Player {
         commands: Vec<Command>,
         edit: bool,
     ) -> Result<(), (NoticeKind, Text)> {
-        let now = self.run.branch();
-        let at_head = self.run.is_at_head() && now.rest.is_none();
+        let (now, seen) = (self.run.branch(), self.seen());
+        let leaves = self.leaves_lesson_at(seen.steps);
+        // If the lesson's fault is about to be shown, its step is repeated without the fault.
+        let repeats = leaves && seen.is_before_fault;
+        let at = seen.steps - u64::from(repeats);
+        let at_head = !leaves && at == now.timeline.len() && now.rest.is_none();
         // Steps that were only simulated ahead, to find the next place to stop, may be overwritten without starting a new branch.
-        let foreseen = now.foreseen.is_some_and(|from| self.run.at() >= from);
+        let foreseen = !leaves && now.foreseen.is_some_and(|from| at >= from);
         let extends = at_head || foreseen;
         if !extends {
             self.run
@@ -50,12 +54,17 @@ impl Player {
         let mut branch = if at_head {
             now.clone()
         } else if foreseen {
-            now.cut(self.run.at())
+            now.cut(at)
         } else {
-            self.run
-                .branch()
-                .fork(self.run.at(), self.run.free_branch_name())
+            now.fork(at, self.run.free_branch_name())
         };
+        if leaves {
+            branch.note_departure();
+            branch.disarm();
+        }
+        if repeats {
+            branch.step();
+        }
         let mut done = Text::default();
         for command in commands {
             match branch.perform(command) {
@@ -67,6 +76,9 @@ impl Player {
         if edit {
             self.run.begin_edit(done.clone());
         }
+        if leaves {
+            self.reader.note_departure(at, self.position());
+        }
         let shown = branch.timeline.len();
         if extends {
             self.run.extend_branch(branch);
@@ -76,6 +88,23 @@ impl Player {
         }
         self.jump(shown);
         Ok(())
+    }
+
+    /// Whether a command after `steps` steps would be the reader's first one in the middle of a lesson. Outside the story view, a
+    /// command at the end of the run only continues it.
+    pub(crate) fn leaves_lesson_at(&self, steps: u64) -> bool {
+        let (run, branch) = (&self.run, self.run.branch());
+        match branch.departure() {
+            Some(departure) => steps <= departure,
+            None if branch.source.is_none() || self.reader.is_sandbox(run) => false,
+            None if self.reader.is_story() => {
+                run.lesson().is_some() || steps < branch.timeline.len()
+            }
+            None => {
+                run.lesson().is_some()
+                    && steps < branch.foreseen.unwrap_or(branch.whole().timeline.len())
+            }
+        }
     }
 
     /// Adds a branch that has already been simulated, such as a replay with one past event changed, and shows it at step `shown`.

@@ -7,7 +7,7 @@ use zablab_view::stage::Overlay;
 
 use super::Player;
 use crate::reader::{Given, ReaderPlace};
-use crate::staging::{StageInput, Staging};
+use crate::staging::{Seen, StageInput, Staging};
 
 impl Player {
     /// The state of the stage, or `None` in a view without one.
@@ -63,7 +63,23 @@ impl Player {
         }
     }
 
-    /// Whether the objects on the stage open their menus. In the story view, that is so in an unsolved task and in free play.
+    pub(crate) fn seen(&self) -> Seen {
+        let staging = self.current_staging();
+        match staging.filter(|it| it.position().steps == self.run.at()) {
+            Some(staging) => staging.seen(),
+            None => Seen {
+                steps: self.run.at(),
+                ..Seen::default()
+            },
+        }
+    }
+
+    /// Whether the objects on the stage open their menus, as they do everywhere but in a solved task.
+    pub(crate) fn opens_menus(&self) -> bool {
+        self.needs_stage() && !self.reader.is_task_solved(&self.run)
+    }
+
+    /// Whether the reader is expected to act. In the story view, that is so in an unsolved task and in a run of their own.
     /// In other views, the stage must be on, and no unanswered question may be shown.
     pub(crate) fn is_interactive(&self) -> bool {
         let (run, reader) = (&self.run, &self.reader);
@@ -74,13 +90,12 @@ impl Player {
         }
     }
 
-    /// Whether this is free play in a lesson that follows a write or chooses tools. Such a lesson asks for several actions in
-    /// a certain order, so the run stops at each result instead of continuing until the ensemble is idle.
+    /// Whether this is free play in a lesson that chooses the reader's tools. Such a lesson asks for several actions in a certain
+    /// order, so the run stops at each result instead of continuing until the ensemble is idle.
     pub(crate) fn is_guided_play(&self) -> bool {
         let (run, reader) = (&self.run, &self.reader);
-        let is_free = reader.is_story() && reader.plays_freely(run) && !reader.is_in_task(run);
-        let guide = reader.guide().filter(|_| is_free);
-        guide.is_some_and(|it| it.has_write() || !it.tools.is_empty())
+        let is_free = reader.is_story() && run.is_free_play() && !reader.is_in_task(run);
+        is_free && reader.guide().is_some_and(|it| !it.tools.is_empty())
     }
 
     /// Shows a position on the stage, without animating the way there. Does nothing if the view has no such picture.

@@ -32,8 +32,8 @@ impl ReaderState {
         writes.iter().rfind(has_begun).or(writes.first())
     }
 
-    /// The commands that send the lesson's first tracked write, and the directly following writes that are narrated together with
-    /// it (`with`). `None` if the lesson tracks no write.
+    /// The commands that send the write that the lesson tracks now, and the directly following writes that are narrated together
+    /// with it (`with`). `None` if the lesson tracks no write.
     pub(crate) fn write_commands(&self, run: &Run) -> Option<Vec<Command>> {
         let lesson = self.guide.as_ref().filter(|it| it.has_write())?;
         let main = run.branches()[0].whole();
@@ -49,8 +49,9 @@ impl ReaderState {
             });
             Some(Command::clone(&asked.next()?.command))
         };
-        let together = lesson.writes.iter().skip(1).take_while(|write| write.with);
-        let writes = lesson.writes.iter().take(1).chain(together);
+        let current = self.write_at(run, run.at())?;
+        let mut groups = lesson.writes.chunk_by(|_, later| later.with);
+        let writes = groups.find(|it| it.contains(current))?.iter();
         Some(writes.filter_map(asked).collect())
     }
 

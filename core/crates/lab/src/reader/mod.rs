@@ -13,8 +13,9 @@ use std::sync::Arc;
 
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
+use zablab_view::moves::MovePosition;
 
-use crate::consequence::Consequence;
+use crate::consequence::RunResult;
 use crate::group::Group;
 use crate::lesson;
 use crate::lesson::guide::{Guide, Question};
@@ -43,6 +44,16 @@ pub(crate) struct ReaderProgress {
     pub(crate) chapters_turned: usize,
 }
 
+/// What was on the screen when the reader last left the lesson by acting in it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LeftAt {
+    /// The step at which their run forked. It may lie before or after `position`.
+    pub(crate) departure: u64,
+    pub(crate) position: MovePosition,
+    pub(crate) chapters_turned: usize,
+    pub(crate) is_story: bool,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ReaderState {
     /// Whether the page is in its mode for lessons, the story view. Other views ask only the questions of a lesson that tracks a
@@ -56,8 +67,9 @@ pub(crate) struct ReaderState {
     guide: Option<Guide>,
     progress: ReaderProgress,
     task: Option<TaskSession>,
+    left_at: Option<LeftAt>,
     /// A summary of what the reader's own commands caused, such as a lost write, as of the last pause.
-    consequence: Option<Consequence>,
+    consequence: Option<RunResult>,
 }
 
 impl ReaderState {
@@ -124,11 +136,24 @@ impl ReaderState {
         self.progress.chapters_turned += 1;
     }
 
-    pub(crate) const fn consequence(&self) -> Option<&Consequence> {
+    pub(crate) const fn left_at(&self) -> Option<LeftAt> {
+        self.left_at
+    }
+
+    pub(crate) const fn note_departure(&mut self, departure: u64, position: MovePosition) {
+        self.left_at = Some(LeftAt {
+            departure,
+            position,
+            chapters_turned: self.progress.chapters_turned,
+            is_story: self.is_story,
+        });
+    }
+
+    pub(crate) const fn consequence(&self) -> Option<&RunResult> {
         self.consequence.as_ref()
     }
 
-    pub(crate) fn set_consequence(&mut self, consequence: Option<Consequence>) {
+    pub(crate) fn set_consequence(&mut self, consequence: Option<RunResult>) {
         self.consequence = consequence;
     }
 

@@ -17,7 +17,7 @@ impl ReaderState {
         let (main, branch) = (&run.branches()[0], run.branch());
         let is_own = branch.source.is_none() && branch.parent.as_ref() == Some(&main.name);
         let start = main.whole().beat(&task.from);
-        start.filter(|it| is_own && branch.from == *it)
+        start.filter(|it| is_own && branch.from == *it && branch.departure().is_none())
     }
 
     pub(crate) fn is_in_task(&self, run: &Run) -> bool {

@@ -197,6 +197,6 @@ impl BranchState {
         let mut commands = self.timeline.recording().commands.iter();
         self.parent.is_some()
             && self.source.is_none()
-            && !commands.any(|done| done.at_step >= self.from)
+            && !commands.any(|done| done.at_step >= self.from && *done.command != Command::Disarm)
     }
 }

@@ -21,6 +21,7 @@ use zablab_view::{Text, caption};
 
 use super::coverage::Coverage;
 use super::milestones::Milestones;
+use super::outages::Outages;
 use super::recoveries::Recoveries;
 use super::trace::Traces;
 
@@ -33,6 +34,7 @@ pub(crate) struct BranchIndex {
     pub(crate) traces: Traces,
     /// The events at which breakpoints can stop, such as a new leader.
     pub(crate) milestones: Milestones,
+    pub(crate) outages: Outages,
     /// How servers recovered.
     pub(crate) recoveries: Recoveries,
     /// When backups were copied.
@@ -76,6 +78,7 @@ impl BranchIndex {
             return;
         }
         self.milestones.note(step, timeline);
+        self.outages.note(step, timeline.world());
         self.recoveries.note(step, timeline.world());
         self.coverage.note(step);
         let died = step.outcomes.iter().find_map(|o| match o {
@@ -145,6 +148,7 @@ impl BranchIndex {
         Self {
             traces: self.traces.before(steps),
             milestones: self.milestones.before(steps),
+            outages: self.outages.before(steps),
             recoveries: self.recoveries.before(steps),
             coverage: self.coverage.before(steps),
             decisions: self.decisions.up_to(steps).to_vec(),

@@ -54,7 +54,7 @@ impl Milestones {
     }
 }
 
-fn stands_elsewhere(step: &Step) -> bool {
+pub(super) fn stands_elsewhere(step: &Step) -> bool {
     let place = |status: &zablab_sim::protocol::zab::state::Status| {
         (status.role, status.phase, status.leader)
     };

@@ -7,15 +7,17 @@
 //! The run's own position is kept at the step of the move's [`MovePosition`], so panels, links and faults work as in every other
 //! view.
 
+mod seen;
 mod story;
 mod turns;
 
 use std::sync::Arc;
 
-use zablab_store::base::Text;
+use zablab_store::base::{StepId, Text};
 use zablab_view::moves::MovePosition;
 use zablab_view::stage::{Overlay, Shot};
 
+pub(crate) use self::seen::Seen;
 use self::turns::Turns;
 use crate::beside::SideBySide;
 use crate::playback::{PictureTimer, PlaybackClock, reading_ms};
@@ -89,6 +91,15 @@ impl Staging {
 
     pub(crate) fn position(&self) -> MovePosition {
         self.turns.all[self.at].position
+    }
+
+    pub(crate) fn seen(&self) -> Seen {
+        self.turns.seen(self.at)
+    }
+
+    /// The position before the first move that describes one of these steps.
+    pub(crate) fn position_before(&self, steps: &[StepId]) -> Option<MovePosition> {
+        self.turns.position_before(steps)
     }
 
     pub(crate) const fn index(&self) -> usize {

@@ -14,7 +14,6 @@ use super::StageInput;
 use crate::group::Group;
 use crate::lesson::guide::Guide;
 use crate::reader::writes_in_spotlight;
-use zablab_store::phrase::you;
 
 impl StageInput<'_> {
     /// Returns what the stage should name, highlight and show. `timeline` belongs to the main run or to the run that is shown
@@ -34,11 +33,7 @@ impl StageInput<'_> {
             None => Vec::new(),
         };
         if let Some(lesson) = &source.guide {
-            let called = |(id, name): &(String, Text)| match name.is_empty() {
-                true => (id.clone(), you()),
-                false => (id.clone(), name.clone()),
-            };
-            story.people = lesson.people.iter().map(called).collect();
+            story.people = lesson.client_names();
             story.backups = lesson.backups.clone();
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
         }

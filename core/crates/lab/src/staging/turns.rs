@@ -7,11 +7,11 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use zablab_store::base::{Instant, Order, Text};
+use zablab_store::base::{Instant, Order, StepId, Text};
 use zablab_view::moves::{Move, MovePosition};
 use zablab_view::stage::{Overlay, Shot, Stage};
 
-use super::StageInput;
+use super::{Seen, StageInput};
 use crate::beside::SideBySide;
 use crate::lesson::Lesson;
 use crate::run::Run;
@@ -160,6 +160,17 @@ impl Turns {
         self.all
             .binary_search_by_key(&position, |it| it.position)
             .ok()
+    }
+
+    pub(super) fn seen(&self, at: usize) -> Seen {
+        let turn = &self.all[at];
+        Seen::after(self.stage.moves(), turn.moves.0, turn.position.steps)
+    }
+
+    pub(super) fn position_before(&self, steps: &[StepId]) -> Option<MovePosition> {
+        let mut moves = self.stage.moves().iter();
+        let before = moves.position(|it| it.steps.iter().any(|it| steps.contains(it)))?;
+        Some(self.all.iter().rfind(|it| it.moves.0 == before)?.position)
     }
 
     pub(super) fn is_stop(&self, at: usize) -> bool {

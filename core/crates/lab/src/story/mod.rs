@@ -15,7 +15,8 @@ use zablab_view::frame::Phase;
 
 use self::buttons::tool_buttons;
 use self::corrections_note::corrections_note;
-use crate::consequence::Consequence;
+use crate::commands::dry_run;
+use crate::consequence::{Consequence, OwnRun};
 use crate::gallery::{Card, Library, lesson_after};
 use crate::group::Group;
 use crate::lesson::Prose;
@@ -26,6 +27,8 @@ use crate::staging::MoveProgress;
 use crate::tools::ToolButton;
 
 pub(crate) use self::consequence::consequence;
+#[cfg(test)]
+pub(crate) use self::consequence::consequence_since;
 
 /// A chapter: a named moment of the script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -194,8 +197,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
     let lesson = guide.filter(|lesson| lesson.has_write());
     let plays = player.reader.plays_freely(&player.run);
     let last = number == chapters.len() && here && !own && !player.place().is_asking();
-    let has_hands = player.is_interactive();
-    let is_sandbox = has_hands && player.reader.is_sandbox(&player.run);
+    let is_sandbox = player.is_interactive() && player.reader.is_sandbox(&player.run);
     let serves = player
         .screen
         .frame()
@@ -228,7 +230,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         own,
         plays,
         writes: is_sandbox && serves,
-        has_hands,
+        has_hands: player.opens_menus(),
         tool_buttons: if plays {
             tool_buttons(player)
         } else {
@@ -243,7 +245,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
             .map(|authored| authored.next.clone())
             .unwrap_or_default(),
         lesson: lesson.is_some(),
-        sends: own && lesson.is_some() && !has_sent(player),
+        sends: own && can_send(player),
         questions: guide.map_or(0, |lesson| lesson.questions.len()),
         question: asked.cloned(),
         answer,
@@ -252,7 +254,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
             .filter(|_| own && player.run.branch().is_untouched())
             .or(invitation),
         hints: guide
-            .filter(|_| own)
+            .filter(|_| player.run.is_free_play())
             .map(|it| it.hints.clone())
             .unwrap_or_default(),
         challenge: guide
@@ -268,7 +270,11 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         leads_to_list: ended.is_some() && then.is_none(),
         then,
         corrections_note: corrections_note(player).filter(|_| last && !is_sandbox),
-        consequence: player.reader.consequence().cloned().filter(|_| own),
+        consequence: player
+            .reader
+            .consequence()
+            .filter(|_| own)
+            .map(|it| it.own.clone()),
         chapters,
     }
 }
@@ -300,10 +306,24 @@ fn play_begins(player: &Player, beats: &[Beat]) -> Option<Text> {
     Some(authored.name.clone()).filter(|name| !name.is_empty())
 }
 
-fn has_sent(player: &Player) -> bool {
-    let frame = player.screen.frame();
-    let write = frame.followed.as_ref();
-    write.is_some_and(|write| write.answer != zablab_view::frame::ClientOutcome::NotSent)
+/// Whether the write that the lesson tracks is still to be sent, and its client is there to send it.
+fn can_send(player: &Player) -> bool {
+    let write = player.screen.frame().followed.as_ref();
+    write.is_none_or(|write| write.answer == zablab_view::frame::ClientOutcome::NotSent)
+        && (player.reader.write_commands(&player.run))
+            .zip(player.run.world())
+            .is_some_and(|(commands, world)| {
+                !commands.is_empty() && dry_run(world, &commands).is_ok()
+            })
+}
+
+pub(crate) fn own_run(player: &Player) -> Option<OwnRun> {
+    player.run.branch().departure()?;
+    let result = player.reader.consequence();
+    Some(OwnRun {
+        has_ended: result.is_some() && player.run.is_at_head() && !can_send(player),
+        in_lesson: result.and_then(|it| it.lesson.clone()),
+    })
 }
 
 /// The generated description of the current step, shortened to at most two sentences.

@@ -182,7 +182,7 @@ fn without_a_majority_it_comes_to_rest_and_says_why_nothing_can_be_written() {
     press(&mut lab, "S2-S3", &["cut"]);
     choose(&mut lab, &Target::Server(ServerId(1)), &["crash-process"]);
     assert!(watch(&mut lab).0.len() < 20);
-    assert_eq!(consequence(&lab), "No server serves clients now.");
+    assert_eq!(consequence(&lab), "No write can be committed now.");
     assert!(!lab.story_view().writes);
     lab.dispatch(Action::SendWrite { watch: true });
     assert!(

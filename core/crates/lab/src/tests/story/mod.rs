@@ -7,6 +7,7 @@ mod lesson_check;
 mod menus;
 mod moves;
 mod names;
+mod own_run;
 mod slides;
 mod wording;
 mod writes;

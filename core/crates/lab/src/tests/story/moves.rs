@@ -34,7 +34,7 @@ fn has_label(lab: &Lab, text: &str) -> bool {
 }
 
 /// Skips any open question, and advances by one move. Returns false at the last chapter.
-fn forward(lab: &mut Lab) -> bool {
+pub(super) fn forward(lab: &mut Lab) -> bool {
     if lab.is_asking() {
         lab.dispatch(Action::Give(Given::Skipped));
     }

@@ -9,7 +9,9 @@ use zablab_view::writes::{Fate, Gone};
 const READY: &str = "ensemble servers=3 seed=4\nuntil leader 3\nuntil quiet\nclient a server=3 servers=3\nuntil quiet\n";
 
 fn said(lab: &Lab) -> String {
-    let said = crate::story::consequence(lab.player()).unwrap_or_default();
+    let said = crate::story::consequence_since(lab.player(), 0)
+        .unwrap_or_default()
+        .own;
     format!("{} {}", said.head.en, said.text.en)
 }
 
@@ -52,7 +54,7 @@ fn an_overruled_write_that_is_still_on_a_disk_is_not_said_to_be_nowhere() {
     assert!(matches!(write.fate, Fate::Dropped(Gone::Overruled { .. })));
     assert_eq!(write.durable_on, [ServerId(3)]);
     assert!(
-        said(&lab).ends_with("S2 began e2 without it."),
+        said(&lab).contains("because S2 began e2 without it."),
         "{}",
         said(&lab)
     );

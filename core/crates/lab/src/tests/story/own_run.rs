@@ -1,0 +1,271 @@
+//! Tests of the run that a reader begins by acting in the middle of a lesson.
+
+use zablab_store::base::rng::{Dice, Subject};
+use zablab_view::inspect::{MenuItem, Offer, Operation};
+use zablab_view::moves::MovePosition;
+use zablab_view::{Lang, guarantee};
+
+use super::moves::forward;
+use super::*;
+use crate::sweep::Extent;
+use crate::{Given, sweep};
+
+fn act(lab: &mut Lab, command: Command) {
+    let (operation, watch) = (Operation::Do(command), false);
+    lab.dispatch(Action::Act { operation, watch });
+}
+
+fn said(lab: &Lab) -> String {
+    lab.story_view().plain().en
+}
+
+fn leader_dies_at(chapter: &str) -> Lab {
+    let mut lab = Lab::open_story(Some("leader-dies"));
+    lab.dispatch(Action::Go(format!("beat:{chapter}")));
+    lab
+}
+
+fn random_offer(lab: &mut Lab, dice: &mut Dice) -> Option<Offer> {
+    let things = lab.shot()?.animation(1_220, 600, Lang::En).pressables();
+    let menu = lab.menu_page(&dice.pick(&things).target)?;
+    let items: Vec<&MenuItem> = menu.items.iter().collect();
+    let mut offers = items.first().map(|_| dice.pick(&items))?.offers();
+    offers.retain(|it| it.refusal.is_none());
+    offers.first().map(|_| (*dice.pick(&offers)).clone())
+}
+
+/// Compares the closing answer with the checker's verdicts and with what the servers do.
+fn assert_true_answer(lab: &Lab, place: &str) {
+    let answer = lab.story_view().consequence;
+    let answer = answer.unwrap_or_else(|| panic!("{place}: no answer"));
+    let (said, run) = (said(lab), lab.run());
+    let place = format!("{place}: {said}");
+    let verdicts = run.branch().timeline.monitor().verdicts();
+    let broken = verdicts.violations().filter(|it| it.at.0 < run.at());
+    let broken: Vec<_> = broken.collect();
+    if said.contains("although its client got an OK") {
+        return assert!(!broken.is_empty(), "{place}");
+    }
+    let mut new = broken.iter().filter(|it| it.at.0 >= run.own_start());
+    match new.clone().next() {
+        Some(_) => assert!(
+            new.any(|it| said.contains(&guarantee::name(it.property).en)),
+            "{place}"
+        ),
+        None => assert!(!said.contains("is broken"), "{place}"),
+    }
+    for row in &lab.frame().servers {
+        if said.contains(&format!("{} leads, and ", row.id)) {
+            assert_eq!(
+                (&row.power, row.leader),
+                (&Power::Up, Some(row.id)),
+                "{place}"
+            );
+        }
+    }
+    assert!(!answer.head.zh.is_empty(), "{place}");
+}
+
+sweep!(any_action_at_any_move_adds_only_itself_replays_and_is_answered);
+fn any_action_at_any_move_adds_only_itself_replays_and_is_answered(extent: Extent) {
+    let mut tried = 0;
+    for lesson in extent.lessons() {
+        let mut reading = Lab::open_story(Some(lesson.id));
+        if reading.player().reader.is_sandbox(reading.run()) {
+            continue;
+        }
+        let mut moves = vec![reading.clone()];
+        while forward(&mut reading) {
+            moves.push(reading.clone());
+        }
+        let mut dice = Dice::new(sweep::spread(lesson.id) as u64, Subject::Generator);
+        for _ in 0..extent.pick(3, 8) {
+            let mut lab = dice.pick(&moves).clone();
+            if let Some(offer) = random_offer(&mut lab, &mut dice) {
+                let place = format!("{} at {:?}, {}", lesson.id, lab.position(), offer.id);
+                assert_own_run(lab, offer.operation, &place);
+                tried += 1;
+            }
+        }
+    }
+    assert!(tried >= extent.pick(20, 600), "{tried}");
+}
+
+fn assert_own_run(mut lab: Lab, operation: Operation, place: &str) {
+    let (before, seen) = (lab.clone(), lab.player().seen());
+    let asked = lab.player().commands_of(&operation);
+    lab.dispatch(Action::Act {
+        operation,
+        watch: false,
+    });
+    finish(&mut lab);
+    assert_eq!(lab.notice(), None, "{place}");
+    let (own, main) = (lab.run().branch(), before.run().branch());
+    let departure = own.departure().expect("the reader has left the lesson");
+    assert!(
+        lab.task().is_none() && own.agrees_with(main, departure),
+        "{place}"
+    );
+
+    let commands = |it: &run::BranchState, end: u64| -> Vec<Command> {
+        let all = it.timeline.recording().commands.iter();
+        let all = all.filter(|it| (departure..end).contains(&it.at_step));
+        all.map(|it| Command::clone(&it.command))
+            .filter(|it| *it != Command::Disarm)
+            .collect()
+    };
+    let added = commands(own, u64::MAX);
+    if asked.is_empty() {
+        // A message is lost or delayed where it was sent, and only what the reader has seen since then is repeated.
+        let repeated = commands(main, seen.steps);
+        assert!(added[1..].iter().all(|it| repeated.contains(it)), "{place}");
+    } else {
+        assert_eq!(added, asked, "{place}");
+        assert_eq!(
+            departure + u64::from(seen.is_before_fault),
+            seen.steps,
+            "{place}"
+        );
+        let all = &own.timeline.recording().commands;
+        let first = all[all.len() - asked.len()].at_step;
+        assert!(!own.timeline.world_at(first).has_armed_faults(), "{place}");
+    }
+    assert_true_answer(&lab, place);
+    if std::env::var("SAY").is_ok() {
+        println!("{place}\n    {}", said(&lab));
+    }
+
+    let mut linked = before.clone();
+    linked.dispatch(Action::Follow(lab.shared()));
+    finish(&mut linked);
+    assert_eq!(linked.notice(), None, "{place}");
+    assert_eq!(linked.frame().digest, lab.frame().digest, "{place}");
+    assert_eq!(consequence(&linked), consequence(&lab), "{place}");
+
+    lab.dispatch(Action::BackToLesson);
+    assert_eq!(lab.position(), before.position(), "{place}");
+    assert_eq!(lab.story_view(), before.story_view(), "{place}");
+    assert_eq!(
+        (lab.results(), lab.saved()),
+        (before.results(), None),
+        "{place}"
+    );
+}
+
+#[test]
+fn the_leader_lives_whenever_a_follower_is_cut_off_before_its_crash_is_shown() {
+    let mut reading = leader_dies_at("copies");
+    let mut moves = 0;
+    while reading.frame().servers[2].power == Power::Up {
+        let mut lab = reading.clone();
+        act(&mut lab, crash(2, CrashKind::Power));
+        let said = said(&lab);
+        assert!(
+            said.starts_with("The write is done. Your client got the OK for /orders/3 after"),
+            "{said}"
+        );
+        assert!(
+            said.ends_with("S3 leads, and 2 of 3 servers serve. There was no outage."),
+            "{said}"
+        );
+        assert!(lab.script().contains("\ndisarm\n"));
+        assert!(forward(&mut reading));
+        moves += 1;
+    }
+    assert!(moves > 1);
+}
+
+#[test]
+fn events_that_the_moves_have_put_off_are_shown_before_the_action() {
+    let mut cases = 0;
+    for id in ["happy-path", "election", "one-write"] {
+        let mut reading = Lab::open_story(Some(id));
+        while forward(&mut reading) {
+            let seen = reading.player().seen();
+            if seen.missing.is_empty() {
+                continue;
+            }
+            let mut lab = reading.clone();
+            let operation = Operation::Isolate(ServerId(1));
+            lab.dispatch(Action::Act {
+                operation,
+                watch: true,
+            });
+            let place = format!("{id} {:?}", reading.position());
+            assert!(lab.position() <= MovePosition::after(seen.steps), "{place}");
+            let now = lab.player().seen();
+            assert_eq!(now.steps, seen.steps, "{place}: nothing is undone");
+            assert!(
+                now.missing.iter().all(|it| seen.missing.contains(it)),
+                "{place}"
+            );
+            cases += 1;
+        }
+    }
+    assert!(cases > 3, "{cases}");
+}
+
+#[test]
+fn a_stuck_ensemble_says_what_is_missing_and_then_how_long_it_was_stuck() {
+    let mut lab = leader_dies_at("power-loss");
+    assert!(lab.is_asking());
+    act(&mut lab, crash(2, CrashKind::Power));
+    assert_eq!(
+        consequence(&lab),
+        "The write is safe, but not committed yet."
+    );
+    assert!(
+        said(&lab).ends_with("1 of 3 servers runs; a majority is 2."),
+        "{}",
+        said(&lab)
+    );
+    act(&mut lab, Command::Restart(ServerId(3)));
+    assert_eq!(consequence(&lab), "The write is done, without an OK.");
+    assert!(
+        said(&lab).contains("Writes were unavailable for"),
+        "{}",
+        said(&lab)
+    );
+    lab.dispatch(Action::Undo);
+    lab.dispatch(Action::Undo);
+    assert!(lab.is_asking() && lab.results().is_empty());
+}
+
+#[test]
+fn the_end_of_the_lesson_is_told_only_when_no_question_is_open() {
+    let in_lesson = |lab: &mut Lab| {
+        lab.dispatch(Action::SeekBeat("copies".to_owned()));
+        act(lab, crash(2, CrashKind::Power));
+        lab.own_run()
+            .expect("an own run")
+            .in_lesson
+            .map(|it| it.head.en)
+    };
+    let mut lab = leader_dies_at("copies");
+    assert_eq!(in_lesson(&mut lab), None);
+    lab.dispatch(Action::Go("beat:power-loss".to_owned()));
+    lab.dispatch(Action::Give(Given::Answer(1)));
+    while forward(&mut lab) {}
+    assert_eq!(
+        in_lesson(&mut lab).as_deref(),
+        Some("The write is done, without an OK.")
+    );
+}
+
+#[test]
+fn a_failed_attempt_at_a_task_is_explained() {
+    let mut lab = leader_dies_at("returned");
+    lab.dispatch(Action::FreePlay);
+    lab.dispatch(Action::SendWrite { watch: false });
+    for _ in 0..2 {
+        lab.dispatch(Action::Next { watch: false });
+    }
+    act(&mut lab, crash(3, CrashKind::Power));
+    assert_eq!(consequence(&lab), "");
+    lab.dispatch(Action::NextChapter);
+    assert!(
+        said(&lab).contains("S1 and S2 already had it"),
+        "{}",
+        said(&lab)
+    );
+}

@@ -1,0 +1,197 @@
+//! What became of the writes that were open at an earlier moment of a run, and why.
+
+use zablab_sim::world::{Client, End, Invocation, RequestOutcome};
+use zablab_store::base::{Order, ServerId};
+use zablab_store::phrase::Phrase;
+
+use super::{Service, lasting};
+use crate::caption::SubjectNames;
+use crate::members::quorum;
+use crate::servers::log_index::LogIndex;
+use crate::writes::{Fate, Gone, Told, WriteId, WriteState, Writes};
+
+/// How many of each client's newest requests are looked at, so that the cost does not grow with the run.
+const NEWEST: usize = 24;
+
+/// The present state of the clients' writes that were undecided at an earlier moment, were sent after it, or have changed their
+/// fate since. The oldest comes first.
+#[derive(Clone, Debug)]
+pub struct OpenWrites(Vec<WriteState>);
+
+impl OpenWrites {
+    pub fn between(then: &Writes<'_>, now: &Writes<'_>, logs: &mut LogIndex) -> Self {
+        let mut asked = Vec::new();
+        for client in now.world().clients() {
+            let count = client.history.len();
+            for entry in count.saturating_sub(NEWEST)..count {
+                let it = &client.history[entry];
+                if it.request.is_write() {
+                    asked.push((it.invoked, WriteId::request(client.id, entry as u32)));
+                }
+            }
+        }
+        asked.order();
+        let open = asked.into_iter().filter_map(|(_, id)| {
+            let state = now.state(id, logs);
+            let before = then.invocation(id).map(|_| then.state(id, logs));
+            let was_settled = before.is_some_and(|it| {
+                it.told != Told::Waiting
+                    && match it.fate {
+                        Fate::OnItsWay | Fate::Open | Fate::AtRisk => false,
+                        Fate::Lost(_) | Fate::Dropped(_) => state.fate.gone().is_some(),
+                        fate => fate == state.fate,
+                    }
+            });
+            (!was_settled).then_some(state)
+        });
+        Self(open.collect())
+    }
+
+    /// The write that a summary describes: the newest that was not simply confirmed, or else the newest. While the ensemble takes
+    /// writes, one that is merely in progress comes last.
+    pub fn main(&self, service: Service) -> Option<&WriteState> {
+        self.0.iter().max_by_key(|it| {
+            let is_in_progress = it.told == Told::Waiting && service.takes_writes();
+            (
+                !is_in_progress,
+                it.fate != Fate::Kept,
+                !matches!(it.told, Told::Ok(_)),
+            )
+        })
+    }
+
+    /// Counts the writes, if there are several.
+    pub fn tally(&self) -> Option<Phrase> {
+        let is_committed = |it: &&WriteState| matches!(it.fate, Fate::Kept | Fate::AtRisk);
+        let (n, all) = (self.0.iter().filter(is_committed).count(), self.0.len());
+        (all > 1).then(|| {
+            phrase!("Committed: {n} of {all} recent writes.", "最近 {all} 次写入中有 {n} 次已提交。"; n, all)
+        })
+    }
+}
+
+/// One write of a client, to be described.
+pub struct WriteOutcome<'a> {
+    state: &'a WriteState,
+    writes: &'a Writes<'a>,
+    client: &'a Client,
+    asked: &'a Invocation,
+}
+
+impl<'a> WriteOutcome<'a> {
+    /// `None` if no client has asked for the write.
+    pub fn of(state: &'a WriteState, writes: &'a Writes<'a>) -> Option<Self> {
+        let WriteId::Request { client, .. } = state.id else {
+            return None;
+        };
+        Some(Self {
+            asked: writes.invocation(state.id)?,
+            client: &writes.world().clients()[usize::from(client.0)],
+            state,
+            writes,
+        })
+    }
+
+    pub fn verdict(&self) -> Phrase {
+        match (self.state.fate, self.state.told) {
+            (_, Told::Refused(_)) => phrase!("The write is refused.", "写入被拒绝。"),
+            (Fate::Lost(Gone::Declared), _) => {
+                phrase!(
+                    "The restore gave up the write.",
+                    "恢复备份时放弃了这次写入。"
+                )
+            }
+            (Fate::Lost(_), Told::Ok(_)) => phrase!(
+                "The write is lost, although its client got an OK.",
+                "写入丢了，尽管客户端收到过成功响应。"
+            ),
+            (Fate::Lost(_) | Fate::Dropped(_) | Fate::NeverProposed, _) => {
+                phrase!("The write is lost.", "写入丢了。")
+            }
+            (Fate::Kept, Told::Ok(_)) => phrase!("The write is done.", "写入成功。"),
+            (Fate::Kept, _) => phrase!(
+                "The write is done, without an OK.",
+                "写入已生效，只是没有得到响应。"
+            ),
+            (Fate::AtRisk, _) => phrase!(
+                "The write is committed, but it can still be lost.",
+                "写入已提交，但仍可能丢失。"
+            ),
+            (Fate::Open, _) if self.is_on_majority() => phrase!(
+                "The write is safe, but not committed yet.",
+                "写入不会丢，只是尚未提交。"
+            ),
+            (Fate::Open, _) => phrase!("The write is not decided yet.", "写入的去留未定。"),
+            (Fate::NotSent, Told::Waiting) => {
+                phrase!("The write is not sent yet.", "写入还没有发出去。")
+            }
+            (Fate::NotSent, _) => phrase!("The write was never sent.", "写入没有发出去。"),
+            (Fate::OnItsWay, _) => phrase!("The write is on its way.", "写入还在路上。"),
+        }
+    }
+
+    /// What the write's client was told, and when.
+    pub fn reply(&self) -> Phrase {
+        let (client, request) = (Phrase::client(&self.client.name), &self.asked.request);
+        let path = request.path().unwrap_or(request.word());
+        match (self.state.told, &self.asked.outcome) {
+            (Told::Refused(error), _) => {
+                phrase!("{client} got {error} for {path}.", "{client}写 {path}，收到 {error}。"; client, error, path)
+            }
+            (_, RequestOutcome::Told { at, .. }) => phrase!(
+                "{client} got the OK for {path} after {time}.", "{client}写 {path}，{time}后收到成功响应。";
+                client, path, time = lasting(at.since(self.asked.invoked))
+            ),
+            (_, RequestOutcome::Pending) => {
+                phrase!("{client} still waits for {path}.", "{client}写 {path}，仍在等待。"; client, path)
+            }
+            _ => {
+                phrase!("{client} got no answer for {path}.", "{client}写 {path}，没有收到响应。"; client, path)
+            }
+        }
+    }
+
+    /// Why the write has its fate. `at_fault` is its state when the last fault struck.
+    pub fn reason(&self, at_fault: Option<&WriteState>) -> Option<Phrase> {
+        let (state, world) = (self.state, self.writes.world());
+        let names = |ids: &[ServerId]| {
+            let ends: Vec<End> = ids.iter().copied().map(End::Server).collect();
+            SubjectNames::of(&ends, world)
+        };
+        let who = names(&state.durable_on).with("has", "have");
+        let places = at_fault.iter().flat_map(|it| &it.places);
+        let survivors = places.filter(|it| it.is_held() && world.host(it.server).is_up());
+        let survivors: Vec<ServerId> = survivors.map(|it| it.server).collect();
+        Some(match (state.fate, state.told) {
+            (_, Told::Refused(_)) | (Fate::OnItsWay, _) => return None,
+            (Fate::NotSent, _) => phrase!(
+                "No server has accepted its connection.",
+                "没有服务器接受它的连接。"
+            ),
+            (Fate::NeverProposed, _) => {
+                phrase!("No leader proposed it.", "没有 Leader 为它发起提案。")
+            }
+            (Fate::Lost(gone) | Fate::Dropped(gone), _) => {
+                phrase!("It is gone because {why}.", "原因是{why}。"; why = gone.text())
+            }
+            (Fate::Kept, Told::Unknown) if !survivors.is_empty() => phrase!(
+                "It survives because {who} already had it at the time of the fault.",
+                "故障发生时 {who} 已经收到它，所以它保住了。"; who = names(&survivors).text
+            ),
+            _ if state.durable_on.is_empty() => {
+                phrase!("No server has it on disk.", "还没有服务器落盘。")
+            }
+            _ if self.is_on_majority() => {
+                phrase!("{who} it on disk: a majority.", "{who} 已落盘，达到过半。"; who)
+            }
+            _ => {
+                phrase!("Only {who} it on disk, which is no majority.", "只有 {who} 落盘，没有过半。"; who)
+            }
+        })
+    }
+
+    fn is_on_majority(&self) -> bool {
+        let mut lists = quorum::distinct(&self.state.lists);
+        lists.all(|it| it.is_quorum(self.state.durable_on.iter().copied()))
+    }
+}
