@@ -106,6 +106,7 @@ impl App {
             }
             Action::Open(id) => self.begin_visit_of(id),
             Action::Load(_) => self.leave_lesson(),
+            Action::Act { .. } => crate::story::what_if::note_first_use(),
             _ => {}
         }
         let opens = matches!(action, Action::Open(_) | Action::Load(_));
@@ -315,6 +316,16 @@ impl App {
             // This answers a report. Reporting again would make the two pages answer each other for ever.
             Some(is_stored) => self.homework.note_stored(is_stored),
             None => self.frame.note_request(),
+        }
+        if let Some(is_scored) = asked.scored {
+            self.frame.set_scored(is_scored);
+        }
+        // The host steps through the lesson, and knows nothing of the reader's own run.
+        if asked.step != 0
+            && self.session.place.ui.view() == "story"
+            && self.session.lab.borrow().own_run().is_some()
+        {
+            self.act(Action::BackToLesson);
         }
         if asked.pause || asked.at.is_some() {
             self.act(Action::Pause);

@@ -16,6 +16,7 @@ use crate::story;
 pub(super) struct HostFrame {
     reported: Reported,
     is_slide: bool,
+    is_scored: bool,
 }
 
 impl HostFrame {
@@ -27,6 +28,15 @@ impl HostFrame {
     /// Whether the host is a slide deck that reveals the answers. They are then not the reader's own.
     pub(super) const fn is_slide(&self) -> bool {
         self.is_slide
+    }
+
+    /// Whether the host has said that it keeps a score of the answers.
+    pub(super) const fn is_scored(&self) -> bool {
+        self.is_scored
+    }
+
+    pub(super) const fn set_scored(&mut self, is_scored: bool) {
+        self.is_scored = is_scored;
     }
 
     pub(super) fn show_slide(&mut self, session: &mut PageSession, at: &str, reveals: bool) {

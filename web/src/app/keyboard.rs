@@ -106,7 +106,9 @@ pub(super) fn message(shortcut: Shortcut, event: &KeyboardEvent, lab: &Lab, ui: 
         Shortcut::Theme => Msg::Theme,
         Shortcut::Story(request) => Msg::Story(request),
         Shortcut::Chapter(number) if in_story => Msg::Story(StoryRequest::Chapter(number)),
-        Shortcut::Crash if in_story && !has_power_buttons(lab) => return None,
+        Shortcut::Crash if in_story && lab.limits_actions() && !has_power_buttons(lab) => {
+            return None;
+        }
         Shortcut::Crash | Shortcut::Restart | Shortcut::Freeze if lab.has_hands() => {
             Msg::Act(Action::Act {
                 operation: Operation::Do(fault(shortcut, event, lab)?),

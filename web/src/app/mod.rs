@@ -266,10 +266,20 @@ impl App {
             inspected: self.looks.inspected().cloned(),
             inspect: self.callbacks.inspect.clone(),
             take_lesson: self.callbacks.take_lesson.clone(),
-            lesson: self
-                .origin(lab)
-                .into_context(self.editing.is_open(), self.frame.is_slide()),
+            lesson: self.origin(lab).into_context(
+                self.editing.is_open(),
+                self.frame.is_slide(),
+                self.is_locked(lab),
+            ),
         }
+    }
+
+    /// Whether an open question counts for a score. On slides and in a lecture, the speaker reveals the answers.
+    fn is_locked(&self, lab: &Lab) -> bool {
+        let is_shown_to_class = self.frame.is_slide() || self.session.place.ui == Ui::Present;
+        lab.is_asking()
+            && !is_shown_to_class
+            && (self.frame.is_scored() || !matches!(self.scoring(lab), Scoring::Unscored))
     }
 
     fn scoring(&self, lab: &Lab) -> Scoring {

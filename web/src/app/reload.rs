@@ -71,7 +71,12 @@ impl RunOwner<'_> {
         }
     }
 
-    pub(super) fn into_context(self, is_editing: bool, is_slide: bool) -> LessonContext {
+    pub(super) fn into_context(
+        self,
+        is_editing: bool,
+        is_slide: bool,
+        is_locked: bool,
+    ) -> LessonContext {
         let address = match &self.unit {
             Some(it) => it.unit.address_of(Some(it.at)),
             None if self.lesson.shows_served_lesson(self.lab) => {
@@ -85,6 +90,8 @@ impl RunOwner<'_> {
             unit: self.unit,
             opens_lessons: !is_editing && host::window().is_none() && self.homework.is_none(),
             is_slide,
+            is_locked,
+            own_run: self.lab.own_run(),
             is_homework: self.homework.is_some(),
             onward: self.homework.and_then(|it| it.onward(self.lab)),
         }

@@ -233,6 +233,14 @@ impl StoryState {
             StoryRequest::FreePlay if ui.view() != "story" && has_task(lab) => {
                 StoryEffect::ShowTask
             }
+            StoryRequest::Next
+                if ui.view() == "story" && lab.own_run().is_some_and(|it| it.has_ended) =>
+            {
+                StoryEffect::Replace(StoryRequest::Lesson)
+            }
+            StoryRequest::Back if ui.view() == "story" && lab.own_run().is_some() => {
+                StoryEffect::Replace(StoryRequest::Lesson)
+            }
             StoryRequest::Next if ui == Ui::Present => self.next_in_lecture(lab, unit),
             StoryRequest::Blank => {
                 self.is_blank = !self.is_blank;
@@ -242,6 +250,13 @@ impl StoryState {
             StoryRequest::Choose(answer) if answer >= open_answers(lab) => StoryEffect::Ignore,
             StoryRequest::Choose(answer) => {
                 self.chosen = Some(answer);
+                // Enter must now submit the answer, instead of pressing whichever button was used last.
+                if ui != Ui::Present {
+                    focus_on(&format!(
+                        "input[data-kind=answer][data-id={}]",
+                        char::from(b'a' + answer as u8)
+                    ));
+                }
                 StoryEffect::Render
             }
             StoryRequest::Sure(sure) => {
@@ -275,6 +290,8 @@ impl StoryState {
                 .question
                 .and_then(|it| it.answers.iter().position(|a| a.right));
             StoryEffect::Replace(StoryRequest::Answer)
+        } else if story.sends && !lab.is_playing() && !is_on_the_way(&story) {
+            StoryEffect::Replace(StoryRequest::Send)
         } else if has_next_lesson(lab, unit) {
             // A presenter's remote control has only "next" and "previous", so at the end of a lesson Next opens the following
             // lesson.
@@ -295,7 +312,12 @@ impl StoryState {
         if request.removes_its_button() {
             self.refocus.set(true);
         }
-        self.forget_choice();
+        // The answer that was selected before an own run is still selected after it.
+        if lab.own_run().is_none()
+            || matches!(request, StoryRequest::Chapter(_) | StoryRequest::Previous)
+        {
+            self.forget_choice();
+        }
         self.moved = true;
         self.arrived_ms = None;
         let mut actions = vec![action];

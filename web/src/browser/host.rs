@@ -1,7 +1,7 @@
 //! The `postMessage` protocol between an embedded page and its host page.
 //!
 //! ```text
-//!   host ──► { zablab: { at: "beat:split" } }   go there and pause (other keys: step: 1 or -1, reveal, lang, theme)
+//!   host ──► { zablab: { at: "beat:split" } }   go there and pause (other keys: step: 1 or -1, reveal, scored, lang, theme)
 //!        ──► "slide:stop"                        a slide deck has left this slide: pause
 //!        ◄── { zablab: { ready: { questions }, scenario, at, answer: { id, right }, results, end } }   each on change
 //!        ◄── { zablab: { height } }              the height that the frame wants; see `static/embed.js`
@@ -36,6 +36,8 @@ pub struct HostRequest {
     pub(crate) at: Option<String>,
     /// Sent with `at` by a slide deck: whether the question there is shown with its answer.
     pub(crate) reveal: Option<bool>,
+    /// Whether the host keeps a score of the answers. An open question then locks the stage's menus.
+    pub(crate) scored: Option<bool>,
     /// How far to go forward, or back if negative. It counts chapters in the story view, and steps of the run in the full
     /// view.
     pub(crate) step: i32,
@@ -123,6 +125,7 @@ pub(crate) fn read(event: &MessageEvent) -> Option<HostRequest> {
     Some(HostRequest {
         at: word("at"),
         reveal: get("reveal").and_then(|it| it.as_bool()),
+        scored: get("scored").and_then(|it| it.as_bool()),
         step: step.map_or(0, |step| step.clamp(-1_000.0, 1_000.0) as i32),
         lang: word("lang"),
         theme: word("theme"),

@@ -5,7 +5,7 @@ use zablab_lab::{Group, Question, StoryView};
 use zablab_view::{Lang, Text};
 
 use super::story_words::{self as say, Word};
-use super::{InUnit, LessonContext, asks, is_first_screen, is_on_the_way, many};
+use super::{InUnit, LessonContext, asks, is_first_screen, is_on_the_way, many, what_if};
 use crate::app::StoryRequest;
 use crate::context::{PageContext, set_to, toggle, use_page_context};
 use crate::widgets::icon::Icon;
@@ -92,10 +92,13 @@ impl Controls<'_> {
         let (story, lang) = (self.story, self.lang);
         let next_course = story.next_course.map(Group::title);
         let plain = |word: Word, id, request| (None, word.get(lang), id, request);
+        let leads_back = self.by_moves && self.lesson.leads_back();
         let (above, label, id, request) = if asks(story) {
             plain(Word::Answer, "answer", StoryRequest::Answer)
         } else if is_on_the_way(story) {
             plain(Word::NextStep, "story", StoryRequest::Next)
+        } else if leads_back {
+            plain(Word::BackToLesson, "back", StoryRequest::Next)
         } else if story.sends && !self.playing {
             plain(Word::SendWrite, "story", StoryRequest::Send)
         } else if let Some(word) = self.lesson.onward.filter(|_| story.is_at_last_chapter()) {
@@ -120,7 +123,7 @@ impl Controls<'_> {
             plain(Word::ChooseNext, "list", StoryRequest::AllLessons)
         } else if story.is_end {
             plain(self.own_turn(), "story", StoryRequest::FreePlay)
-        } else if story.has_hands && story.own && self.by_moves {
+        } else if story.own && self.by_moves {
             plain(Word::LetTimePass, "story", StoryRequest::Next)
         } else if story.next.get(lang).is_empty() {
             plain(Word::Continue, "story", StoryRequest::Next)
@@ -135,7 +138,7 @@ impl Controls<'_> {
         html! {
             <button type="button" class="btn primary onward" onclick={self.press(request)} aria-disabled={lacks_choice.then_some("true")}
                 data-kind="next" data-id={id}>
-                <span lang={label_lang}>if let Some(above) = above { <small>{ above }</small> }{ label.to_owned() }</span>{ Icon::Next.html() }
+                <span lang={label_lang} data-kind={leads_back.then_some("story")} data-id={leads_back.then_some("lesson")}>if let Some(above) = above { <small>{ above }</small> }{ label.to_owned() }</span>{ Icon::Next.html() }
                 if self.playing && story.moves.hold_ms.is_some() { <span class="wait-line"><i></i></span> }
             </button>
         }
@@ -174,7 +177,7 @@ impl Controls<'_> {
             };
             return html! {<>
                 { pause }
-                if story.has_hands { { self.link("story", "finish", signed(Icon::NextNotable, Word::Finish), StoryRequest::Finish) } }
+                if story.plays { { self.link("story", "finish", signed(Icon::NextNotable, Word::Finish), StoryRequest::Finish) } }
             </>};
         }
         let hints = Text::joined(story.hints.iter().cloned(), " ", "");
@@ -187,7 +190,7 @@ impl Controls<'_> {
                 if story.writes && self.by_moves && self.ending_unit().is_none() {
                     { self.link("next", "story", html! { { Word::LetTimePass.get(lang) } }, StoryRequest::Next) }
                 } else if !story.lesson { { self.link("story", "write", signed(Icon::Write, Word::SendAny), StoryRequest::Send) } }
-                if story.own { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), StoryRequest::Undo) } }
+                if story.own && !self.by_moves { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), StoryRequest::Undo) } }
                 { hint }
             </>};
         }
@@ -202,6 +205,7 @@ impl Controls<'_> {
             if self.by_moves && story.moves.of > 1 && !is_first_screen(story) {
                 { self.link("story", "steps", html! { { say::step_by_step(lang, story.moves.of) } }, StoryRequest::StepByStep) }
             }
+            if self.by_moves && !is_first_screen(story) { { what_if::link(lang) } }
             if !self.by_moves && story.answer.is_some() { { self.link("story", "watch", signed(Icon::Again, Word::WatchAgain), StoryRequest::Again) } }
         </>}
     }

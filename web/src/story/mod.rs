@@ -25,9 +25,10 @@ pub(crate) mod story_words;
 mod terms;
 mod top;
 mod unit;
+pub(crate) mod what_if;
 
 use yew::prelude::*;
-use zablab_lab::{Question, StoryView};
+use zablab_lab::{OwnRun, Question, StoryView};
 use zablab_view::Lang;
 
 use crate::app::StoryRequest;
@@ -61,11 +62,19 @@ pub(crate) struct LessonContext {
     pub(crate) is_homework: bool,
     /// Whether a slide deck steps through the lesson and reveals its answers.
     pub(crate) is_slide: bool,
+    /// Whether an open question counts for a score, so that the reader may not try out its answer on the stage.
+    pub(crate) is_locked: bool,
+    pub(crate) own_run: Option<OwnRun>,
     /// For homework, the label of the main button that leads on from the end of this lesson.
     pub(crate) onward: Option<crate::homework::Word>,
 }
 
 impl LessonContext {
+    /// Whether the reader's own run has ended, and the main button leads back to the lesson.
+    fn leads_back(&self) -> bool {
+        self.own_run.as_ref().is_some_and(|it| it.has_ended)
+    }
+
     /// The `lang` attribute for the lesson's texts.
     pub(crate) fn lang_tag(&self) -> Option<&'static str> {
         self.lang.map(Lang::tag)

@@ -64,7 +64,7 @@ pub(crate) fn Present(props: &Props) -> Html {
             <div class="read" data-kind="caption" data-id="story">
                 <h1 lang={lesson.lang_tag()}>{ head }</h1>
                 <ScrollingText lang={read::text_lang(lang, &lesson, story)} moment={read::moment(story)}>
-                    <div>{ read::chapter(lang, story) }</div>
+                    <div>{ read::chapter(lang, &lesson, story) }</div>
                     if let Some((question, given)) = read::answered(story) { <div class="reply">{ read::reply(lang, question, given) }</div> }
                 </ScrollingText>
             </div>
@@ -73,7 +73,9 @@ pub(crate) fn Present(props: &Props) -> Html {
         </main>
         <footer class="lecture-keys">
             { hint(Word::SpaceKey.get(lang), does, ("hall", "next"), StoryRequest::Next) }
-            if story.number > 1 || is_on_the_way(story) { { hint("←", Word::LectureBack, ("hall", "back"), StoryRequest::Back) } }
+            if lesson.own_run.is_some() {
+                { hint("←", Word::LectureReturn, ("story", "lesson"), StoryRequest::Lesson) }
+            } else if story.number > 1 || is_on_the_way(story) { { hint("←", Word::LectureBack, ("hall", "back"), StoryRequest::Back) } }
             if can_go_forward(story) { { hint("⇧ →", Word::LectureStep, ("move", "next"), StoryRequest::Move(Direction::Forward)) } }
             if story.moves.can_go_back { { hint("⇧ ←", Word::LectureStepBack, ("move", "back"), StoryRequest::Move(Direction::Back)) } }
             if props.playing || is_on_the_way(story) { { hint("K", toggles, ("hall", toggle_id), StoryRequest::PlayOrPause) } }

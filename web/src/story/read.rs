@@ -9,7 +9,7 @@ use super::prose::{formatted, is_long};
 use super::scrolling::ScrollingText;
 use super::story_words::Word;
 use super::terms::with_issues;
-use super::{LessonContext, asks};
+use super::{LessonContext, asks, what_if};
 use crate::widgets::icon::Icon;
 
 /// Renders the lesson's current text, followed by `end`. An open question is placed below the scrolling part, so it stays
@@ -20,7 +20,7 @@ pub(super) fn read(lang: Lang, lesson: &LessonContext, story: &StoryView, end: H
         <ScrollingText lang={text_lang(lang, lesson, story)} moment={moment(story)}>
             <div>
                 if story.lesson && story.challenge.is_some() { <h2 class="lead-in" lang={lang.tag()}>{ Word::Remember.get(lang) }</h2> }
-                { chapter(lang, story) }
+                { chapter(lang, lesson, story) }
                 if let Some((question, _)) = answered(story) { <h2 class="asked">{ stem(question) }</h2> }
             </div>
             if let Some((question, given)) = answered(story) {
@@ -72,13 +72,16 @@ fn formatted_or_plain(nodes: &[Node], plain: &str) -> Html {
     }
 }
 
-pub(super) fn chapter(lang: Lang, story: &StoryView) -> Html {
+pub(super) fn chapter(lang: Lang, lesson: &LessonContext, story: &StoryView) -> Html {
     let text = |text: &Text| formatted_or_plain(nodes(lang, story), text.get(lang));
     match (&story.consequence, &story.turn) {
         (Some(it), _) if it.is_success => {
             html! { <div class="success" data-kind="success">{ Icon::Tick.at(22) }<div><h2>{ it.head.get(lang) }</h2>{ text(&it.text) }</div></div> }
         }
-        (Some(it), _) => html! {<><h2>{ it.head.get(lang) }</h2>{ text(&it.text) }</>},
+        (Some(it), _) => {
+            let in_lesson = lesson.own_run.as_ref().and_then(|it| it.in_lesson.as_ref());
+            what_if::result(lang, it, in_lesson)
+        }
         (None, Some(turn)) => html! {<><h2>{ Word::YourTurn.get(lang) }</h2>{ text(turn) }</>},
         (None, None) => text(&story.text),
     }

@@ -37,11 +37,13 @@ pub(crate) fn Stops(props: &Props) -> Html {
                 { icon.html() }<span>{ word.get(lang) }</span></button>
         }
     };
+    let has_lesson = props.is_lesson || context.lesson.own_run.is_some();
     html! {
         <footer class="stopbar">
             if story.own {
-                <span class="own">{ if props.is_lesson { Word::OwnRun.get(lang) } else { Word::OwnRunAlone.get(lang) } }</span>
-                if props.is_lesson {
+                <span class="own">{ Word::OwnRun.get(lang) }if has_lesson && story.number > 0 { <span>{ say::from_chapter(lang, story.number) }</span> }</span>
+                <button type="button" class="link" onclick={props.on_story.reform(|_| StoryRequest::Undo)} data-kind="story" data-id="undo">{ Icon::Undo.html() }{ Word::UndoLast.get(lang) }</button>
+                if has_lesson && !context.lesson.leads_back() {
                     <button type="button" class="btn" onclick={props.on_story.reform(|_| StoryRequest::Lesson)} data-kind="story" data-id="lesson">{ Word::BackToLesson.get(lang) }</button>
                 }
             } else {

@@ -24,6 +24,7 @@ crate::words::words! {
     ShowAnswer: "show the answer", "显示答案";
     GoOn: "next", "下一步";
     LectureBack: "back", "后退";
+    LectureReturn: "back to the lesson", "回到课程";
     LectureStep: "one step", "前进一步";
     LectureStepBack: "step back", "后退一步";
     LecturePause: "pause", "暂停";
@@ -59,8 +60,7 @@ crate::words::words! {
     LetTimePass: "Let time pass", "让时间继续";
     Finish: "To the result", "直接看结果";
     UndoLast: "Undo", "撤销";
-    OwnRun: "Your own run. The lesson is kept.", "这是你自己的运行，不影响课程。";
-    OwnRunAlone: "Your own run.", "这是你自己的运行。";
+    OwnRun: "Your own run", "你自己的运行";
     BackToLesson: "Back to the lesson", "回到课程";
 }
 
@@ -73,6 +73,7 @@ crate::words::phrases! {
     step(done: usize, all: usize): ", step {done} of {all}", "，第 {done} 步，共 {all} 步";
     /// The link that goes to the next chapter one move at a time.
     step_by_step(moves: usize): "Step by step ({moves})", "逐步查看（{moves} 步）";
+    from_chapter(n: usize): " from chapter {n}", "（从第 {n} 章开始）";
     first_difference(after: &str): "This write differs after {after}", "{after} 后，这次写入有了差别";
     /// Announces the exercise at the end of a lesson.
     task(title: &str): "Task: {title}", "任务：{title}";

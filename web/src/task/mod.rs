@@ -19,7 +19,7 @@ use zablab_lab::{Action, StoryView};
 use crate::app::StoryRequest;
 use crate::browser::styles;
 use crate::context::{PageContext, set_to, use_page_context};
-use crate::story::{ScrollingText, formatted, open_whole};
+use crate::story::{ScrollingText, formatted, open_whole, what_if};
 use crate::widgets::icon::Icon;
 pub(crate) use status::fault_mark;
 use words::Word;
@@ -103,7 +103,9 @@ fn text(context: &PageContext, props: &Props) -> Html {
         _ => "",
     };
     html! {<>
-        if task.is_at_start { <div lang={context.lesson.lang_tag()}>{ formatted(task.prose.get(lang)) }</div> } else { <p>{ line }</p> }
+        if task.is_at_start { <div lang={context.lesson.lang_tag()}>{ formatted(task.prose.get(lang)) }</div> }
+        else if let Some(it) = &props.story.consequence { { what_if::result(lang, it, None) } }
+        else { <p>{ line }</p> }
         if !note.is_empty() { { below(note) } }
     </>}
 }

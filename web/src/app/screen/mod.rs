@@ -81,8 +81,7 @@ impl RenderState<'_> {
 
     /// The handle to the simulator that makes the objects on the stage clickable, or `None` if they should not be.
     fn hands(&self) -> Option<LabHandle<u64>> {
-        self.lab
-            .has_hands()
+        (self.lab.has_hands() && !self.context.lesson.is_locked)
             .then(|| self.session.handle(Lab::version))
     }
 

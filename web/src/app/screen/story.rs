@@ -1,6 +1,7 @@
 //! Lays out the story view: on its own, in an `<iframe>`, in a lecture or as the editor's preview.
 
 use yew::prelude::*;
+use zablab_lab::Group;
 
 use super::RenderState;
 use crate::app::editing::Editing;
@@ -75,7 +76,7 @@ pub(in crate::app) fn story_view(
         (!embedded && beside.is_none() && !editing.is_open()).then_some(state.shows_timeline());
     let timeline = (shows_timeline == Some(true)).then(|| screen.timeline());
     let whole = screen.whole_page();
-    let footer = html! { <Stops story={story.clone()} is_lesson={story.lesson || lab.is_course_or_teachers()} timeline={shows_timeline} home={embedded.then_some(state.has_moved())} on_story={on_story.clone()} /> };
+    let footer = html! { <Stops story={story.clone()} is_lesson={lab.lesson().is_some() && lab.group() != Some(Group::Sandbox)} timeline={shows_timeline} home={embedded.then_some(state.has_moved())} on_story={on_story.clone()} /> };
     html! {
         <div class={classes!(class, embedded.then_some("reader"))} ref={session.root.clone()}>
             if let Some(bar) = homework.bar(screen) { { bar } } else if !embedded && !editing.is_open() { { screen.story_top(size, &story) } }
