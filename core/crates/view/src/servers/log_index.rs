@@ -21,8 +21,8 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::ranges::ZxidRanges;
 use crate::servers::stamp::Stamp;
-use crate::writes::ranges::ZxidRanges;
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::log_writer::{HEADER_LEN, RECORD_FRAME};

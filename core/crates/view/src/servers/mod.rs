@@ -3,5 +3,6 @@
 pub mod cover;
 pub mod log_index;
 pub mod past_decisions;
+pub(crate) mod ranges;
 pub(crate) mod server_row;
 pub(crate) mod stamp;

@@ -27,7 +27,6 @@ mod id;
 mod leaderless;
 mod notes;
 mod place;
-pub(crate) mod ranges;
 mod transit;
 
 use std::cell::OnceCell;

@@ -12,10 +12,10 @@
 //! drawn taller.
 
 use super::outline::Outline;
+use crate::servers::ranges::ZxidRanges;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::story::Which;
-use crate::writes::ranges::ZxidRanges;
 use zablab_store::base::Order;
 use zablab_store::model::Zxid;
 

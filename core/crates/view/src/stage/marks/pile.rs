@@ -2,11 +2,11 @@
 //! box.
 
 use crate::Lang;
+use crate::servers::ranges::ZxidRanges;
 use crate::stage::facts::scene::{Activity, Scene};
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::layout::rows::Rows;
 use crate::stage::words;
-use crate::writes::ranges::ZxidRanges;
 use zablab_store::model::Zxid;
 use zablab_store::phrase::Notation;
 
