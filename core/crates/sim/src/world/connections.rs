@@ -13,6 +13,7 @@ use super::message::{End, Payload};
 use super::recipe::ProgramEvent;
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
+use super::watching::ClientWatches;
 use super::world::World;
 use crate::protocol::zab::Peer;
 use crate::protocol::{ClientPacket, Profile, ServerPacket};
@@ -33,6 +34,18 @@ impl World {
         let id = ClientId(self.clients.len() as u16);
         let client = Client::new(id, name.to_owned(), servers, timeout, self.now);
         self.clients.push(client);
+        self.wake_client(id, Duration::ZERO);
+    }
+
+    /// Starts over after an expiry, as an application does with a new `ZooKeeper` object. The request numbers go on, because
+    /// the client keeps its history.
+    pub(super) fn renew_session(&mut self, id: ClientId) {
+        let now = self.now;
+        let client = self.client_mut(id);
+        (client.state, client.created, client.failed_attempts) = (ClientState::Connecting, now, 0);
+        (client.session, client.password, client.last_zxid) =
+            (SessionId(0), Password::default(), Zxid::ZERO);
+        client.watches = ClientWatches::default();
         self.wake_client(id, Duration::ZERO);
     }
 

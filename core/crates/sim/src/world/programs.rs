@@ -160,7 +160,12 @@ impl World {
         };
         let wishes = running.program.hear(heard);
         let standing = running.program.standing();
-        if running.standing != standing {
+        if matches!(running.recipe, Recipe::Write { .. })
+            && running.standing.state == standing.state
+        {
+            // The reply already reports each confirmed write, so the new count is no outcome of its own.
+            running.standing = standing;
+        } else if running.standing != standing {
             if running.standing.state != standing.state {
                 running.since = now;
             }
@@ -209,6 +214,10 @@ impl World {
                     self.agenda.cancel(before);
                 }
             }
+            ProgramEffect::NewSession if self.client(id).closing => {
+                self.hear(id, ProgramEvent::Stop, outcomes)
+            }
+            ProgramEffect::NewSession => self.renew_session(id),
             ProgramEffect::Store { token } => {
                 let highest = self.store.highest();
                 let accepted = self.store.write(id, token, self.now);

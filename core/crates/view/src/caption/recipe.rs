@@ -27,6 +27,9 @@ pub(super) fn begun(client: &Phrase, recipe: Recipe, path: &str) -> Phrase {
             "{client} comes to the barrier {path}. It opens when {size} clients are there.",
             "{client}来到屏障 {path}，到齐 {size} 个客户端才会打开。"; client, path, size
         ),
+        Recipe::Write { .. } => {
+            phrase!("{client} keeps writing to {path}.", "{client}持续写入 {path}。"; client, path)
+        }
         Recipe::Group => {
             phrase!("{client} joins the group {path}.", "{client}加入组 {path}。"; client, path)
         }
@@ -54,6 +57,9 @@ pub(super) fn sentence(client: &Phrase, recipe: Recipe, path: &str, now: &Standi
         Recipe::Election => election(client, path, now),
         Recipe::Barrier { .. } => barrier(client, path, now),
         Recipe::Group => group(client, path, now),
+        Recipe::Write { .. } => {
+            phrase!("{client} counts {path} up, four times a second.", "{client}每秒把 {path} 的值递增四次。"; client, path)
+        }
     }
 }
 

@@ -469,6 +469,9 @@ pub(crate) fn standing(running: &Running, path: &Phrase, session_over: bool) -> 
         }
         (RecipeState::Following, None) => phrase!("on standby at {path}", "{path} 备用"; path),
         (RecipeState::Doubting, _) => phrase!("unsure of {path}", "不确定 {path}"; path),
+        (RecipeState::Producing, _) if matches!(running.recipe, world::Recipe::Write { .. }) => {
+            phrase!("keeps writing {path}", "持续写入 {path}"; path)
+        }
         (RecipeState::Producing, _) => {
             phrase!("{path}: {n} put so far", "{path} 已放入 {n} 个"; n, path = running.path)
         }

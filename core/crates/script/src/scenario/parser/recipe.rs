@@ -15,8 +15,9 @@ const ITEMS_MAX: u64 = 1_000;
 pub fn begin(client: String, args: &mut Args) -> Result<Command, ScriptError> {
     let what = sentence!("the name of a recipe", "典型用法名（recipe）");
     let name = args.keyword(what)?;
-    if !Recipe::WORDS.contains(&name.text.as_str()) {
-        return Err(name.expected_word(what, Recipe::WORDS));
+    let words = Recipe::WORDS.into_iter().chain(["write"]);
+    if !words.clone().any(|it| it == name.text) {
+        return Err(name.expected_word(what, words));
     }
     let path = value::path(args.next(expected::PATH)?)?;
     let recipe = match name.text.as_str() {
@@ -34,6 +35,15 @@ pub fn begin(client: String, args: &mut Args) -> Result<Command, ScriptError> {
             .ok_or_else(|| args.missing(sentence!("size=...", "size=…（客户端数量）")))?,
             hold: hold(args)?,
         },
+        "write" => {
+            let what = sentence!("the first value", "起始值");
+            let from = args
+                .option("from")
+                .map(|it| value::number(&it, what, 0, u32::MAX.into()));
+            Recipe::Write {
+                from: from.transpose()?.unwrap_or(1) as u32,
+            }
+        }
         _ => Recipe::Group,
     };
     Ok(Command::Recipe {

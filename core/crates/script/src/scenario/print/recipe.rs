@@ -15,7 +15,8 @@ pub fn recipe(recipe: Recipe, path: &str) -> String {
             line.add("size", size);
             line.add_some("hold", hold);
         }
-        Recipe::Config | Recipe::Election | Recipe::Group => {}
+        Recipe::Config | Recipe::Election | Recipe::Group | Recipe::Write { from: 1 } => {}
+        Recipe::Write { from } => line.add("from", from),
     }
     line.0
 }

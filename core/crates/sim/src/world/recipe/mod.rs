@@ -32,6 +32,7 @@ mod place;
 mod queue;
 #[cfg(test)]
 mod tests;
+mod writer;
 
 pub use self::asking::Tag;
 use self::barrier::Barrier;
@@ -40,6 +41,7 @@ use self::election::ElectionRecipe;
 use self::group::GroupMember;
 use self::lock::Lock;
 use self::queue::{Consumer, Producer};
+use self::writer::SteadyWriter;
 use zablab_store::base::Duration;
 use zablab_store::model::txn::Data;
 use zablab_store::model::{Reply, Request, WatchEvent, Zxid};
@@ -72,10 +74,14 @@ pub enum Recipe {
     },
     /// Joins a group and tracks its members.
     Group,
+    /// Writes the numbers from `from` upwards to a znode, one every [`Self::WRITE_INTERVAL`], until it is stopped.
+    Write { from: u32 },
 }
 
 impl Recipe {
-    /// The names of the recipes in scripts, without duplicates.
+    pub const WRITE_INTERVAL: Duration = Duration::from_ms(250);
+
+    /// The names in scripts of the recipes by which clients coordinate, which are all but `write`.
     pub const WORDS: [&str; 6] = ["lock", "queue", "config", "election", "barrier", "group"];
 
     /// The name of this recipe in scripts.
@@ -87,6 +93,7 @@ impl Recipe {
             Self::Election => "election",
             Self::Barrier { .. } => "barrier",
             Self::Group => "group",
+            Self::Write { .. } => "write",
         }
     }
 }
@@ -106,7 +113,7 @@ pub enum RecipeState {
     Following,
     /// The connection is lost, so the client cannot know whether it still holds the lock or leads.
     Doubting,
-    /// The client puts items into a queue.
+    /// The client puts items into a queue, or keeps writing.
     Producing,
     /// The client takes items from a queue.
     Taking,
@@ -178,9 +185,10 @@ impl RecipeState {
 pub struct Standing {
     pub state: RecipeState,
     /// A count whose meaning depends on the recipe: queue items put or taken, configuration values seen, clients at the
-    /// barrier, or members of the group. It is 0 for the other recipes.
+    /// barrier, members of the group, or confirmed writes. It is 0 for the other recipes.
     pub count: u32,
-    /// For a consumer, the item that it took last. For a configuration reader, the value that it read last.
+    /// For a consumer, the item that it took last. For a configuration reader, the value that it read last. For a steady
+    /// writer, the value that was confirmed last.
     pub data: Option<Data>,
     /// The fencing token: the zxid that created the client's znode. It distinguishes this lock holder or leader from earlier
     /// ones.
@@ -257,6 +265,8 @@ pub enum ProgramEffect {
         /// The fencing token to present.
         token: Zxid,
     },
+    /// Replaces an expired session. If the client was closed instead, the recipe is stopped.
+    NewSession,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -268,6 +278,7 @@ pub(super) enum RecipeProgram {
     Election(ElectionRecipe),
     Barrier(Barrier),
     Group(GroupMember),
+    Writer(SteadyWriter),
 }
 
 impl RecipeProgram {
@@ -287,6 +298,7 @@ impl RecipeProgram {
                 Self::Barrier(Barrier::new(path, name, size as usize, hold))
             }
             Recipe::Group => Self::Group(GroupMember::new(path, name)),
+            Recipe::Write { from } => Self::Writer(SteadyWriter::new(path, from)),
         }
     }
 
@@ -300,6 +312,7 @@ impl RecipeProgram {
             Self::Election(program) => program.hear(heard),
             Self::Barrier(program) => program.hear(heard),
             Self::Group(program) => program.hear(heard),
+            Self::Writer(program) => program.hear(heard),
         }
     }
 
@@ -322,6 +335,7 @@ impl RecipeProgram {
             Self::Election(program) => program.standing(),
             Self::Barrier(program) => program.standing(),
             Self::Group(program) => program.standing(),
+            Self::Writer(program) => program.standing(),
         }
     }
 }

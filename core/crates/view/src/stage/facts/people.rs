@@ -5,7 +5,7 @@ use crate::clients::{self, ClientState, ClockView, OutcomeView};
 use crate::stage::story::{NamedWrite, Story, Which};
 use crate::stage::words;
 use crate::{Text, caption};
-use zablab_sim::world::{ExternalStore, Invocation, RecipeState, RequestOutcome};
+use zablab_sim::world::{ExternalStore, Invocation, Recipe, RecipeState, RequestOutcome};
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, ReplyBody};
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -56,13 +56,13 @@ impl Person {
         let has_ended = matches!(view.state, ClientState::Closed | ClientState::Expired);
         let is_read_only = client.whole.is_read_only && view.state == ClientState::Connected;
         let (does, mut status, mut tone) = busy_with(client, earlier, story);
-        if view.recipe.is_some() {
+        if shows_recipe(client) {
             (status, tone) = recipe_status(client, store);
         }
         match view.state {
             // If the external store has refused the client's write, show that instead of the session state, because the refusal
             // is what a lesson on locks wants to show.
-            _ if view.recipe.is_some() && tone == StatusTone::Bad => {}
+            _ if shows_recipe(client) && tone == StatusTone::Bad => {}
             _ if view.paused => {
                 (status, tone) = (vec![phrase!("frozen", "已冻结")], StatusTone::Neutral)
             }
@@ -103,6 +103,14 @@ impl Person {
     }
 }
 
+/// A steady writer is shown with its last request and the result, like a client without a recipe.
+fn shows_recipe(client: &ClientFacts) -> bool {
+    client
+        .whole
+        .recipe()
+        .is_some_and(|it| !matches!(it.recipe, Recipe::Write { .. }))
+}
+
 fn busy_with(
     client: &ClientFacts,
     earlier: usize,
@@ -113,7 +121,7 @@ fn busy_with(
     {
         return (texts, Vec::new(), StatusTone::Neutral);
     }
-    if let Some(recipe) = client.whole.recipe() {
+    if let Some(recipe) = client.whole.recipe().filter(|_| shows_recipe(client)) {
         let is_over = (client.view.session.as_ref()).is_some_and(|it| it.clock == ClockView::Over);
         let paths = [recipe.path.phrase(), phrase!("it", "")];
         let is_mistaken = is_over && recipe.standing.state == RecipeState::Holding;

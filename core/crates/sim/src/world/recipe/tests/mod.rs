@@ -210,6 +210,9 @@ impl Town {
                     fellow.asked += 1;
                     fellow.asks.push_back((tag, request));
                 }
+                ProgramEffect::NewSession => {
+                    unreachable!("only the steady writer renews its session")
+                }
                 ProgramEffect::Wake(_) => fellow.asleep = true,
                 ProgramEffect::Store { token } => fellow.stored.push(token),
             }
