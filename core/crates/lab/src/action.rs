@@ -170,6 +170,11 @@ pub enum Action {
     Columns(Option<i32>),
     /// Dismisses the status message that is shown to the user.
     Dismiss,
+    /// Has a client count the value of a znode up, starting with `from`, and plays on until it is stopped.
+    KeepWriting {
+        path: String,
+        from: u32,
+    },
 }
 
 impl From<Operation> for Action {

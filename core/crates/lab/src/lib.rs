@@ -90,6 +90,8 @@ pub mod transport;
 pub mod unit;
 mod what_if;
 mod work;
+#[doc(hidden)]
+pub mod write_form;
 
 pub use action::{Action, Direction, Speed};
 pub use anchor::{Anchor, AnchorOffer};

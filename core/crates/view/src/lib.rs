@@ -39,6 +39,8 @@ pub mod disk;
 pub mod figure;
 mod full_view;
 pub mod inspect;
+#[doc(hidden)]
+pub mod live;
 mod members;
 pub mod moves;
 mod panels;

@@ -11,10 +11,11 @@ use zablab_view::frame::Phase;
 use zablab_view::inspect::Operation;
 use zablab_view::moves::MovePosition;
 
-use super::{moves, playing};
+use super::{live, moves, playing};
 use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::run::BranchState;
+use crate::write_form::WriteForm;
 
 /// Performs commands, and continues the run to their first visible result: a client gets a reply or loses its connection, a
 /// server starts serving, or a quorum is lost or regained.
@@ -27,6 +28,9 @@ pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) 
         .is_some_and(|it| it.kind != NoticeKind::Branched)
     {
         return;
+    }
+    if player.is_live() {
+        return live::play_from_here(player);
     }
     let news = player.look_ahead(BranchState::next_news);
     if watch && player.staging().is_some() {
@@ -58,8 +62,21 @@ pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
     {
         player.status.set_notice(None);
     }
+    if player.is_live() {
+        return live::play_from_here(player);
+    }
     let end = grow_until_quiet(player);
     show_way(player, from, end, watch);
+}
+
+pub(crate) fn keep_writing(player: &mut Player, path: String, from: u32) {
+    let (position, edition) = (player.position(), player.run.edition());
+    if let Some(form) = WriteForm::of(player) {
+        player.perform(form.steady_commands(path, from));
+    }
+    if player.run.edition() != edition {
+        play_out(player, position, false);
+    }
 }
 
 /// Sends a write through a server that is serving clients, preferably one that already has a client.

@@ -8,11 +8,13 @@
 //!   acting               do something, and see what comes of it
 //!   playing              let time pass
 //!   moves, steps, places go through the moves of the stage, by a unit, or to a named moment
+//!   live                 play on while a client keeps writing
 //!   questions, history   answer or skip; undo, redo and branches
 //! ```
 
 pub(crate) mod acting;
 pub(crate) mod history;
+mod live;
 pub(crate) mod moves;
 pub(crate) mod next;
 pub(crate) mod places;
@@ -30,7 +32,9 @@ use crate::story;
 pub(crate) fn settle(player: &mut Player) {
     task::update(player);
     player.update_stage();
-    if !player.clock.is_playing() {
+    if player.is_live() {
+        player.reader.set_consequence(story::live_status(player));
+    } else if !player.clock.is_playing() {
         let is_shown = player.run.branch().source.is_none()
             && !player.place().is_on_the_way
             && !player.reader.is_in_task(&player.run);

@@ -7,7 +7,7 @@
 //! If the stage is shown, similar steps are played together as one *move*, and a second press ends only the current move.
 
 use super::playing::{go_on_to, hold_step};
-use super::{acting, moves, places, questions, say_quiet};
+use super::{acting, live, moves, places, questions, say_quiet};
 use crate::playback::PlayRange;
 use crate::player::Player;
 use crate::run::BranchState;
@@ -33,6 +33,7 @@ pub(crate) fn play(player: &mut Player) {
 pub(crate) fn next(player: &mut Player, watch: bool) {
     match player.clock.range() {
         Some(PlayRange::ToStep { end, .. }) => return player.pause_at(end),
+        Some(PlayRange::Live) => return live::play_next(player, 0),
         _ if player.clock.timer().is_moving() => return player.clock.finish_motion(),
         Some(PlayRange::ToMove(_)) if player.clock.is_playing() => return moves::end_move(player),
         _ if player.place().is_on_the_way => return moves::step(player, Direction::Forward, watch),
@@ -60,6 +61,9 @@ pub(crate) fn next_chapter(player: &mut Player) {
 }
 
 fn go_to_next_stop(player: &mut Player, watch: bool) {
+    if player.is_live() {
+        return live::play_next(player, 0);
+    }
     if places::turn_chapter(player) {
         return;
     }

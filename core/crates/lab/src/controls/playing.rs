@@ -1,6 +1,6 @@
 //! Playback: shows the next picture when the clock says so, and pauses where there is something to read.
 
-use super::{moves, say_breakpoint};
+use super::{live, moves, say_breakpoint};
 use crate::playback::{PictureTimer, PlayRange};
 use crate::player::Player;
 use crate::unit::Unit;
@@ -59,6 +59,7 @@ pub(crate) fn advance(player: &mut Player, wall_us: u64) -> bool {
     match range {
         // Time that is left over is dropped, so that an animation always starts from its beginning.
         PlayRange::ThisMove | PlayRange::ToMove(_) => moves::end_move(player),
+        PlayRange::Live => live::play_next(player, left_us),
         PlayRange::ToStep { .. } | PlayRange::Onward => show_due_steps(player, range, left_us),
     }
     true

@@ -109,6 +109,8 @@ impl Lab {
                 }
                 operation => acting::act(player, &operation, watch),
             },
+            Action::KeepWriting { .. } if player.reader.is_in_task(&player.run) => {}
+            Action::KeepWriting { path, from } => acting::keep_writing(player, path, from),
             Action::Perform(command) => player.perform(vec![command]),
             Action::Write(server) => player.perform_operation(&Operation::Write(server)),
             Action::Isolate(server) => player.perform_operation(&Operation::Isolate(server)),

@@ -8,6 +8,7 @@ mod dispatch;
 mod figure;
 mod handout;
 mod queries;
+mod sandbox;
 
 use std::sync::Arc;
 

@@ -32,11 +32,13 @@ pub(crate) enum PlayRange {
     ToStep { end: u64, longest_us: u64 },
     /// From step to step, until there is a reason to pause.
     Onward,
+    /// From picture to picture, for as long as a client keeps writing.
+    Live,
 }
 
 impl PlayRange {
     const fn is_of_moves(self) -> bool {
-        matches!(self, Self::ThisMove | Self::ToMove(_))
+        matches!(self, Self::ThisMove | Self::ToMove(_) | Self::Live)
     }
 }
 

@@ -5,6 +5,7 @@
 //! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs, consoles or panels.
 
 mod edits;
+mod live;
 mod stage;
 
 use std::sync::Arc;

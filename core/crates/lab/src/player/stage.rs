@@ -34,7 +34,7 @@ impl Player {
         std::mem::replace(&mut self.wants_stage, wanted) != wanted && !self.reader.is_story()
     }
 
-    const fn needs_stage(&self) -> bool {
+    pub(super) const fn needs_stage(&self) -> bool {
         self.reader.is_story() || self.wants_stage
     }
 
@@ -85,7 +85,10 @@ impl Player {
 
     /// Shows a position on the stage, without animating the way there. Does nothing if the view has no such picture.
     pub(crate) fn stage_at(&mut self, position: MovePosition) {
-        if self.needs_stage() {
+        if self.is_live() && position.steps == self.run.at() {
+            self.forget_stage();
+            self.stage_live(false);
+        } else if self.needs_stage() {
             self.clock.stop();
             let old = self.staging.take();
             self.staging = Some(Staging::at(&mut self.stage_input(), old, position));

@@ -16,6 +16,7 @@ use zablab_sim::world::{Actor, Outcome, Step};
 use zablab_store::base::{Instant, ServerId, StepLog};
 use zablab_store::model::Zxid;
 use zablab_view::inspect::concern::is_of_role;
+use zablab_view::live::LiveLog;
 use zablab_view::writes::{Commits, Notes};
 use zablab_view::{Text, caption};
 
@@ -50,6 +51,7 @@ pub(crate) struct BranchIndex {
     copies: Vec<(u64, Copied)>,
     /// Facts about earlier steps, such as commits and replies, from which the state of each write is derived.
     pub(crate) notes: Notes,
+    pub(crate) live: LiveLog,
 }
 
 /// A snapshot or a backup.
@@ -70,6 +72,7 @@ impl BranchIndex {
         let weight = classify::weight(step);
         self.traces.push(step, weight, timeline.world());
         self.notes.note(step, timeline.world(), timeline.monitor());
+        self.live.note(step, timeline.world());
         self.note_invariants(timeline.monitor(), shown);
         // Most steps of a long run are heartbeats.
         if weight == Weight::Background {
@@ -153,6 +156,7 @@ impl BranchIndex {
             deaths: self.deaths.up_to(steps).to_vec(),
             copies: self.copies.up_to(steps).to_vec(),
             notes: self.notes.before(steps),
+            live: self.live.before(steps),
             invariants: self.invariants.map(|since| since.filter(|at| *at <= steps)),
         }
     }

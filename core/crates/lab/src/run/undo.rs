@@ -77,6 +77,10 @@ impl Run {
         self.history.undo.last().map(|(name, _)| name)
     }
 
+    pub(crate) fn state_before_edit(&self) -> Option<&RunState> {
+        self.history.undo.last().map(|(_, state)| state)
+    }
+
     pub(crate) fn redo_name(&self) -> Option<&Text> {
         self.history.redo.last().map(|(name, _)| name)
     }

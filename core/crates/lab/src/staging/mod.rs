@@ -13,8 +13,9 @@ mod turns;
 use std::sync::Arc;
 
 use zablab_store::base::Text;
+use zablab_view::LogIndex;
 use zablab_view::moves::MovePosition;
-use zablab_view::stage::{Overlay, Shot};
+use zablab_view::stage::{Overlay, Shot, Stage};
 
 use self::turns::Turns;
 use crate::beside::SideBySide;
@@ -72,6 +73,27 @@ impl Staging {
             shot: None,
             other_shot: None,
         }
+    }
+
+    /// Creates the stage for the run's position during live playback. `before` is the previous picture.
+    pub(crate) fn live(
+        input: &mut StageInput,
+        logs: &mut LogIndex,
+        before: Option<&Shot>,
+        is_animated: bool,
+    ) -> Option<Self> {
+        let branch = input.run.branch();
+        let story = input.stage_story(&branch.timeline);
+
+        let indexes = (&branch.index.notes, &branch.index.live, logs);
+        let stage = Stage::live(&branch.timeline, indexes, story, before, is_animated)?;
+        Some(Self {
+            shot: Some(Arc::new(stage.shot(1, Overlay::default()))),
+            turns: Arc::new(Turns::live(input, stage)),
+            at: 1,
+            is_stale: false,
+            other_shot: None,
+        })
     }
 
     pub(crate) const fn is_stale(&self) -> bool {

@@ -152,6 +152,21 @@ impl Turns {
         turns
     }
 
+    /// The single turn of a [`Stage::live`].
+    pub(super) fn live(input: &mut StageInput, stage: Stage) -> Self {
+        let span = stage.span();
+        let mut turns = Self {
+            source: TurnsKey::of(input.run, input.beside),
+            continues_earlier: true,
+            all: Vec::new(),
+            other: None,
+            stops: vec![span.start, span.end],
+            stage,
+        };
+        turns.all = turns.merged(input);
+        turns
+    }
+
     pub(super) fn is_of(&self, run: &Run, beside: &SideBySide) -> bool {
         self.source == TurnsKey::of(run, beside)
     }
@@ -320,6 +335,19 @@ fn stretch(run: &Run, steps: u64) -> Range<u64> {
         (0, first)
     } else {
         (first, timeline.len())
+    };
+    // Steady writing after the last chapter is played live, so its thousands of steps need no moves.
+    let period = run.branch().index.live.period(steps);
+    let last = timeline.recording().beats.last().map_or(0, |it| it.at_step);
+    let origin = if period.start > last {
+        period.start
+    } else {
+        origin
+    };
+    let end = if period.end > last {
+        end.min(period.end)
+    } else {
+        end
     };
     let start = origin + (steps - origin) / STRETCH * STRETCH;
     start..end.min(start + STRETCH)

@@ -137,6 +137,17 @@ impl StoryView {
     }
 }
 
+/// The text while a client keeps writing.
+pub(crate) fn live_status(player: &Player) -> Option<Consequence> {
+    let (head, text) =
+        zablab_view::live::status(&player.run.branch().index.live, player.run.world()?)?;
+    Some(Consequence {
+        head,
+        text,
+        is_success: false,
+    })
+}
+
 /// Returns the title of the lesson, or a default one for a user's script.
 pub(crate) fn title(player: &Player) -> Text {
     player.run.lesson().map_or_else(
@@ -204,8 +215,8 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         .any(|it| it.phase == Some(Phase::Broadcast));
     let invitation = (is_sandbox && here && player.run.last_command().is_none()).then(|| {
         text!(
-            "Write something, or press a server, a link or the vault. What you do happens at once, and you can undo it.",
-            "写入一条数据，或者点一下服务器、链路、备份库。操作立即生效，也可以撤销。"
+            "Start writing, then press a server or a link to break it. What you do happens at once, and you can undo it.",
+            "先写入数据，再点服务器或链路制造故障。操作立即生效，也可以撤销。"
         )
     });
     let ended = player
@@ -268,7 +279,11 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         leads_to_list: ended.is_some() && then.is_none(),
         then,
         corrections_note: corrections_note(player).filter(|_| last && !is_sandbox),
-        consequence: player.reader.consequence().cloned().filter(|_| own),
+        consequence: player
+            .reader
+            .consequence()
+            .cloned()
+            .filter(|_| own || player.is_live()),
         chapters,
     }
 }

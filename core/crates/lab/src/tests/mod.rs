@@ -5,6 +5,7 @@ mod console;
 mod edits;
 mod faults;
 pub(crate) mod gallery;
+mod live;
 mod members;
 mod motion;
 mod panels;

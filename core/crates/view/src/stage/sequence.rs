@@ -12,9 +12,12 @@ use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
 use super::story::{Overlay, Story};
-use crate::moves::{self, Move, MovePosition};
+use crate::live::LiveLog;
+use crate::moves::{self, Move, MoveKind, MovePosition};
 use crate::writes::{Notes, Writes};
+use crate::{LogIndex, caption};
 use zablab_sim::history::Timeline;
+use zablab_sim::world::Cause;
 use zablab_store::phrase::Phrase;
 
 /// A range of a run's steps, prepared for animation: its moves and the state to draw after each.
@@ -59,6 +62,60 @@ impl Stage {
             scenes,
             outline: Arc::new(outline),
         }
+    }
+
+    /// Builds a stage of one move, which leads from the picture `before` to the moment that `timeline` has sought. Of the steps in
+    /// between only the last is drawn, and only if it is a [`crate::live::LiveEvent`]. Returns `None` before the first step.
+    #[doc(hidden)]
+    pub fn live(
+        timeline: &Timeline,
+        (notes, log, logs): (&Notes, &LiveLog, &mut LogIndex),
+        story: Story,
+        before: Option<&Shot>,
+        is_animated: bool,
+    ) -> Option<Self> {
+        let moment = timeline.here()?;
+        let (world, step, steps) = (&moment.world, moment.step.as_ref()?, moment.world.steps());
+        let told = log.event_at(steps).map(|_| step);
+        let said = told
+            .map(|it| caption::captions(it, world))
+            .unwrap_or_default();
+        let moves = vec![Move {
+            at: step.at,
+            position: MovePosition::after(steps),
+            steps: vec![step.id],
+            told: told.iter().map(|it| it.id).collect(),
+            kind: match step.cause {
+                Cause::Command(_) => MoveKind::Fault,
+                _ => MoveKind::Plain,
+            },
+            line: caption::main(&said)
+                .map(caption::Caption::short)
+                .unwrap_or_default(),
+        }];
+        let mut replay = StageReplay::new(timeline, notes, &story);
+        let earlier = before.filter(|_| is_animated).map(|it| &it.after.state);
+        let found = replay.leap(earlier, world, told, logs);
+        let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
+        let span = step.id.0..steps;
+        let mut scenes = compose::scenes(
+            (found, replay.traffic),
+            (span.start, &moves),
+            &story,
+            &writes,
+        );
+        let mut outline = Outline::of(&scenes, story, timeline, &span);
+        outline.keep_steady(before.map(|it| &*it.outline));
+        if !is_animated {
+            scenes[0] = Arc::clone(&scenes[1]);
+        }
+        Some(Self {
+            span,
+            moves,
+            phrases: vec![Phrase::default()],
+            scenes,
+            outline: Arc::new(outline),
+        })
     }
 
     /// Makes two stages use the same layout, so that they can be shown side by side.

@@ -152,6 +152,43 @@ impl<'a> StageReplay<'a> {
         }
     }
 
+    /// Like [`Self::run`] for a single move from the state `before` to `world`, without replaying anything. `logs` is kept by
+    /// the caller, so that only the new records are decoded.
+    pub(crate) fn leap(
+        &mut self,
+        before: Option<&State>,
+        world: &World,
+        told: Option<&Step>,
+        logs: &mut LogIndex,
+    ) -> Vec<MoveFindings> {
+        self.last.extend(
+            before
+                .iter()
+                .flat_map(|it| &it.servers)
+                .map(|it| (it.id, Arc::clone(it))),
+        );
+        let mut found = MoveFindings {
+            is_stop: true,
+            ..MoveFindings::default()
+        };
+        std::mem::swap(&mut self.logs, logs);
+        self.read_all(world, &mut found);
+        std::mem::swap(&mut self.logs, logs);
+        found.in_flight = None;
+        if let Some(step) = told {
+            self.traffic.note(step, 1, true);
+            found.told.push(step.clone());
+        }
+        let whole = before.or(found.whole.as_ref()).cloned();
+        vec![
+            MoveFindings {
+                whole,
+                ..MoveFindings::default()
+            },
+            found,
+        ]
+    }
+
     fn reader<'b>(&'b mut self, world: &'b World) -> StateBuilder<'b> {
         StateBuilder {
             world,

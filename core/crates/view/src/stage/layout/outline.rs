@@ -23,6 +23,9 @@ use zablab_store::base::{ClientId, Duration, Order, ServerId};
 use zablab_store::model::{Ensemble, Epoch, Zxid};
 use zablab_store::phrase::{Notation, Phrase, Wording};
 
+/// The number of log rows while a client keeps writing.
+const LIVE_ROWS: usize = 4;
+
 /// The facts about a whole run that its layout depends on.
 #[derive(Clone, Debug)]
 pub(crate) struct Outline {
@@ -253,6 +256,20 @@ impl Outline {
         for ((_, own), (_, other)) in self.chapters.iter_mut().zip(&other.chapters) {
             *own = own.and(*other);
         }
+    }
+
+    /// Keeps the layout from jumping in a run whose future is unknown: reserves what a failover needs, and gives up no room
+    /// that the previous picture had. The newest committed records keep their own rows, so that the logs visibly grow.
+    pub(crate) fn keep_steady(&mut self, before: Option<&Self>) {
+        if let Some(before) = before {
+            self.make_room_for(before);
+        }
+        (self.rows, self.has_counts, self.has_far_clients) = (LIVE_ROWS, true, true);
+        (self.has_comparisons, self.has_epochs) = (false, false);
+        self.settled = Zxid::new(
+            self.settled.epoch(),
+            self.settled.counter().saturating_sub(LIVE_ROWS as u32),
+        );
     }
 
     /// How the line of a move agrees with the names and zxids on the stage.

@@ -1,0 +1,67 @@
+//! What a front end reads to show the controls of the sandbox.
+
+use zablab_sim::protocol::Profile;
+use zablab_view::live::WriteStrip;
+
+use super::Lab;
+use crate::action::{Action, Speed};
+use crate::gallery::sandbox;
+use crate::group::Group;
+use crate::write_form::WriteForm;
+
+#[doc(hidden)]
+impl Lab {
+    pub fn is_sandbox(&self) -> bool {
+        self.player.reader.is_sandbox(&self.player.run)
+    }
+
+    /// Whether a client keeps writing, so that playback has no end.
+    pub fn is_live(&self) -> bool {
+        self.player.is_live()
+    }
+
+    pub const fn speed(&self) -> Speed {
+        self.player.clock.speed()
+    }
+
+    pub fn write_form(&self) -> Option<WriteForm<'_>> {
+        WriteForm::of(&self.player)
+    }
+
+    pub fn write_strip(&self) -> Option<WriteStrip> {
+        let run = &self.player.run;
+        WriteStrip::of(&run.branch().index.live, run.world()?)
+    }
+
+    /// The number of voters with which the run began.
+    pub fn first_voters(&self) -> usize {
+        self.player
+            .run
+            .branch()
+            .timeline
+            .world()
+            .config()
+            .ensemble
+            .voters
+            .len()
+    }
+
+    /// The action that starts an empty sandbox of 3, 5 or 7 voters, with the observers and the release of this one.
+    pub fn resized_sandbox(&self, voters: u8) -> Action {
+        let config = self.player.run.branch().timeline.world().config();
+        match (config.ensemble.observers.len() as u8, config.profile) {
+            (0, Profile::Zablab) => Action::Open(format!("sandbox-{voters}")),
+            (observers, profile) => Action::Load(sandbox(voters, observers, profile.name())),
+        }
+    }
+
+    /// Whether there is an edit to undo, other than having come here from a lesson.
+    pub fn can_undo_in_sandbox(&self) -> bool {
+        let before = self.player.run.state_before_edit();
+        before.is_some_and(|it| {
+            it.lesson
+                .as_ref()
+                .is_none_or(|it| it.group == Some(Group::Sandbox))
+        })
+    }
+}

@@ -1,0 +1,164 @@
+//! Records confirmed writes, outages, faults and elections, from the moment at which a client first keeps writing.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use crate::moves::decisions;
+use zablab_sim::protocol::Decision;
+use zablab_sim::protocol::zab::Packet;
+use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncPlan};
+use zablab_sim::world::{
+    Actor, Cause, Client, Command, Outcome, Payload, Recipe, RequestOutcome, Step, World,
+};
+use zablab_store::base::{Duration, Instant, ServerId, StepLog};
+use zablab_store::model::ErrorCode;
+
+/// A longer time without a confirmed write is an outage.
+const GAP_MAX: Duration = Duration::from_s(1);
+
+/// A step that is not routine, and so gets a picture of its own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LiveEvent {
+    Command(Arc<Command>),
+    /// A server has given up its role, or has started.
+    Looking,
+    /// A candidate has seen a quorum of votes for itself.
+    Votes,
+    Leads(ServerId),
+    /// A server whose log differs from the leader's receives DIFF, TRUNC or SNAP.
+    CatchesUp(ServerId, SyncPlan),
+    CaughtUp,
+}
+
+/// Each list is ordered by the number of steps after which its entries hold.
+#[derive(Clone, Debug, Default)]
+pub struct LiveLog {
+    /// When steady writing began, or `None` where it ended.
+    periods: Vec<(u64, Option<Instant>)>,
+    pub(super) confirmed: Vec<(u64, Instant)>,
+    pub(super) outages: Vec<(u64, Range<Instant>)>,
+    pub(super) events: Vec<(u64, (Instant, LiveEvent))>,
+    plans: Vec<(u64, (ServerId, SyncPlan))>,
+}
+
+/// The first client that runs the recipe `write`.
+pub fn steady_writer(world: &World) -> Option<&Client> {
+    world.clients().iter().find(|client| {
+        client
+            .recipe()
+            .is_some_and(|it| it.is_running() && matches!(it.recipe, Recipe::Write { .. }))
+    })
+}
+
+impl LiveLog {
+    /// Records a step. `world` is the state right after it.
+    pub fn note(&mut self, step: &Step, world: &World) {
+        let (steps, is_writing) = (step.id.0 + 1, steady_writer(world).is_some());
+        if !is_writing && self.periods.is_empty() {
+            return;
+        }
+        let is_confirmed = step.outcomes.iter().any(|it| confirms(it, world));
+        if (is_confirmed || !is_writing)
+            && let Some(outage) = self.open_outage(steps, step.at)
+        {
+            self.outages.push((steps, outage));
+        }
+        if is_confirmed {
+            self.confirmed.push((steps, step.at));
+        }
+        if is_writing != self.writing_since(steps).is_some() {
+            self.periods.push((steps, is_writing.then_some(step.at)));
+        }
+        for decision in decisions(step) {
+            if let Decision::PlannedSync { learner, plan, .. } = decision {
+                self.plans.push((steps, (*learner, *plan)));
+            }
+        }
+        if let Some(event) = self.event_of(step) {
+            self.events.push((steps, (step.at, event)));
+        }
+    }
+
+    fn event_of(&self, step: &Step) -> Option<LiveEvent> {
+        if let Cause::Command(command) = &step.cause {
+            return Some(LiveEvent::Command(Arc::clone(command)));
+        }
+        let Actor::Server(server) = step.actor else {
+            return None;
+        };
+        let catch_up = || {
+            let (_, (_, plan)) = self.plans.iter().rfind(|(_, (it, _))| *it == server)?;
+            (plan.mode != SyncMode::Diff || plan.count > 0).then_some(*plan)
+        };
+        if let Cause::Delivered(message) = &step.cause {
+            match message.payload {
+                Payload::Peer(Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) => {
+                    return Some(LiveEvent::CatchesUp(server, catch_up()?));
+                }
+                Payload::Peer(Packet::UpToDate) => return catch_up().map(|_| LiveEvent::CaughtUp),
+                _ => {}
+            }
+        }
+        decisions(step).find_map(|it| match it {
+            Decision::WentLooking { .. } | Decision::Recovered { .. } => Some(LiveEvent::Looking),
+            Decision::QuorumOfVotes { vote } if vote.leader == server => Some(LiveEvent::Votes),
+            Decision::Established { .. } => Some(LiveEvent::Leads(server)),
+            _ => None,
+        })
+    }
+
+    /// The log of the first `steps` steps, for a fork.
+    #[must_use]
+    pub fn before(&self, steps: u64) -> Self {
+        Self {
+            periods: self.periods.up_to(steps).to_vec(),
+            confirmed: self.confirmed.up_to(steps).to_vec(),
+            outages: self.outages.up_to(steps).to_vec(),
+            events: self.events.up_to(steps).to_vec(),
+            plans: self.plans.up_to(steps).to_vec(),
+        }
+    }
+
+    /// When the steady writing began that goes on after `steps` steps.
+    pub fn writing_since(&self, steps: u64) -> Option<Instant> {
+        self.periods.up_to(steps).last()?.1
+    }
+
+    pub(super) fn first_start(&self, steps: u64) -> Option<Instant> {
+        self.periods.up_to(steps).first()?.1
+    }
+
+    /// The positions around `steps` between which steady writing neither begins nor ends.
+    pub fn period(&self, steps: u64) -> Range<u64> {
+        let start = self.periods.up_to(steps).last().map_or(0, |it| it.0);
+        start
+            ..self
+                .periods
+                .beyond(steps)
+                .first()
+                .map_or(u64::MAX, |it| it.0)
+    }
+
+    /// The event of the last of the first `steps` steps.
+    pub fn event_at(&self, steps: u64) -> Option<&LiveEvent> {
+        let (at, (_, event)) = self.events.up_to(steps).last()?;
+        (*at == steps).then_some(event)
+    }
+
+    pub(super) fn open_outage(&self, steps: u64, now: Instant) -> Option<Range<Instant>> {
+        let began = self.writing_since(steps)?;
+        let last = self.confirmed.up_to(steps).last();
+        let start = last.map_or(began, |(_, at)| began.max(*at));
+        (now.since(start) > GAP_MAX).then_some(start..now)
+    }
+}
+
+fn confirms(outcome: &Outcome, world: &World) -> bool {
+    let Outcome::Told { client, entry, .. } = outcome else {
+        return false;
+    };
+    let asked = &world.clients()[usize::from(client.0)].history[*entry as usize];
+    asked.request.is_write()
+        && matches!(&asked.outcome, RequestOutcome::Told { reply, .. } if reply.outcome() == ErrorCode::Ok)
+}

@@ -1,0 +1,112 @@
+//! The strip of confirmed writes: one tick for each OK of the last 20 seconds, with outages, faults and new leaders.
+
+use std::ops::Range;
+
+use super::log::{LiveEvent, LiveLog};
+use crate::Text;
+use zablab_sim::world::command::CommandClass;
+use zablab_sim::world::{Command, World};
+use zablab_store::base::{Instant, StepLog};
+
+/// Positions are in milliseconds from the left edge.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WriteStrip {
+    /// The time from the start of steady writing to the left edge.
+    pub offset_ms: u64,
+    /// The number of confirmed writes, including those that have left the strip.
+    pub total: usize,
+    pub ticks: Vec<u64>,
+    pub gaps: Vec<StripGap>,
+    pub marks: Vec<StripMark>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StripGap {
+    pub span: Range<u64>,
+    /// The length of the whole outage, even if it began beyond the left edge.
+    pub length: Text,
+    pub is_open: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StripMark {
+    pub at: u64,
+    /// `fault`, `repair` or `leader`.
+    pub kind: &'static str,
+    pub label: Text,
+}
+
+impl WriteStrip {
+    pub const WIDTH_MS: u64 = 20_000;
+
+    /// The strip at the moment of `world`, or `None` if no client has kept writing so far.
+    pub fn of(log: &LiveLog, world: &World) -> Option<Self> {
+        let (steps, now) = (world.steps(), world.now());
+        let origin = log.first_start(steps)?;
+        let edge = origin.max(Instant(now.0.saturating_sub(Self::WIDTH_MS * 1_000)));
+        let place = |at: Instant| at.max(edge).since(edge).as_ms();
+        let gap = |outage: &Range<Instant>, is_open| StripGap {
+            span: place(outage.start)..place(outage.end),
+            length: length_of(outage),
+            is_open,
+        };
+        let (confirmed, outages, events) = (
+            log.confirmed.up_to(steps),
+            log.outages.up_to(steps),
+            log.events.up_to(steps),
+        );
+        let ticks = &confirmed[confirmed.partition_point(|(_, at)| *at < edge)..];
+        let outages = &outages[outages.partition_point(|(_, it)| it.end <= edge)..];
+        let events = &events[events.partition_point(|(_, (at, _))| *at < edge)..];
+        let open = log.open_outage(steps, now).map(|it| gap(&it, true));
+        Some(Self {
+            offset_ms: edge.since(origin).as_ms(),
+            total: confirmed.len(),
+            ticks: ticks.iter().map(|(_, at)| place(*at)).collect(),
+            gaps: outages
+                .iter()
+                .map(|(_, it)| gap(it, false))
+                .chain(open)
+                .collect(),
+            marks: events
+                .iter()
+                .filter_map(|(_, (at, it))| mark(place(*at), it))
+                .collect(),
+        })
+    }
+}
+
+pub(super) fn length_of(outage: &Range<Instant>) -> Text {
+    let tenths = (outage.end.since(outage.start).as_ms() + 50) / 100;
+    text!("{whole}.{tenth} s", "{whole}.{tenth} 秒"; whole = tenths / 10, tenth = tenths % 10)
+}
+
+fn mark(at: u64, event: &LiveEvent) -> Option<StripMark> {
+    let (kind, label) = match event {
+        LiveEvent::Leads(server) => ("leader", text!("{server} leads", "{server} 当选"; server)),
+        LiveEvent::Command(command) => match (&**command, command.class()) {
+            (Command::Crash { server, .. }, _) => {
+                ("fault", text!("{server} down", "{server} 宕机"; server))
+            }
+            (Command::Pause(server), _) => {
+                ("fault", text!("{server} frozen", "{server} 冻结"; server))
+            }
+            (Command::Partition(_), _) => ("fault", text!("split", "分区")),
+            (Command::Cut(..) | Command::CutOneWay { .. }, _) => {
+                ("fault", text!("link cut", "链路断开"))
+            }
+            (Command::Restart(server) | Command::Resume(server), _) => {
+                ("repair", text!("{server} back", "{server} 恢复"; server))
+            }
+            (_, CommandClass::Operation) => return None,
+            (_, CommandClass::Repair) => ("repair", text!("repair", "修复")),
+            (_, CommandClass::Restore(_)) => ("repair", text!("restore", "恢复备份")),
+            _ => ("fault", text!("fault", "故障")),
+        },
+        _ => return None,
+    };
+    Some(StripMark { at, kind, label })
+}
