@@ -37,6 +37,7 @@ mod menu;
 mod motion;
 mod panels;
 mod practice;
+mod sandbox;
 mod server_table;
 mod share;
 mod space_time;

@@ -177,6 +177,8 @@ pub(crate) struct Props {
     pub(crate) footer: Html,
     /// In an embedded page, the URL that opens the full page.
     pub(crate) whole: Option<String>,
+    /// In a sandbox, the choice of its size, and the controls that replace the main button.
+    pub(crate) sandbox: Option<(Html, Html)>,
 }
 
 /// Everything below the top bar.
@@ -196,7 +198,7 @@ pub(crate) fn Story(props: &Props) -> Html {
         on_story,
     };
     html! {
-        <main class="page">
+        <main class={classes!("page", props.sandbox.is_some().then_some("sandbox"))}>
             <div class="title-row"><h1 class="story-title" lang={lesson.lang_tag()}>{ story.title.get(lang) }</h1>
                 if let Some(unit) = &lesson.unit { { unit.button(lang, on_story) } }
                 if let Some(compares) = story.compares.filter(|_| props.whole.is_none()) {
@@ -204,6 +206,7 @@ pub(crate) fn Story(props: &Props) -> Html {
                         title={Word::CompareWithFix.get(lang)} data-kind="story" data-id="compare">
                         { Icon::Compare.html() }<span>{ Word::CompareWithFix.get(lang) }</span></button>
                 }
+                if let Some((sizes, _)) = &props.sandbox { { sizes.clone() } }
                 { open_whole(lang, props.whole.as_deref()) }
             </div>
             <div class="views">
@@ -213,7 +216,7 @@ pub(crate) fn Story(props: &Props) -> Html {
             <section class="tell" data-kind={end(story)}>
                 <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, controls.challenge()) }</div>
                 { controls.answers() }
-                { controls.act() }
+                if let Some((_, act)) = &props.sandbox { { act.clone() } } else { { controls.act() } }
             </section>
             { props.footer.clone() }
         </main>

@@ -69,20 +69,20 @@ pub(crate) fn TransportBar(props: &Props) -> Html {
         Layout::Phone => html! {
             <footer class="transport mtrans" aria-label={label}>
                 <div class="mt1">{ slider }{ count(&context, props) }</div>
-                <div class="mt2">{ keys(&context, t) }<span class="pair">{ speed(&context, t) }{ more() }</span></div>
+                <div class="mt2">{ keys(&context, t) }<span class="pair">{ speed(&context, t.speed) }{ more() }</span></div>
             </footer>
         },
         Layout::Embed => html! {
             <footer class="transport" aria-label={label}>
                 { keys(&context, t) }{ slider }{ count(&context, props) }
-                <div class="opts">{ speed(&context, t) }{ link }{ more() }</div>
+                <div class="opts">{ speed(&context, t.speed) }{ link }{ more() }</div>
             </footer>
         },
         Layout::Widescreen => html! {
             <footer class="transport" aria-label={label}>
                 { branch(&context, props) }{ keys(&context, t) }{ slider }{ count(&context, props) }
                 <div class="opts">
-                    { unit(&context, t) }{ speed(&context, t) }{ edits(&context, t) }
+                    { unit(&context, t) }{ speed(&context, t.speed) }{ edits(&context, t) }
                     { marks(&context, props) }
                     { link }
                 </div>
@@ -154,13 +154,13 @@ pub(crate) fn edits(context: &PageContext, t: &Transport) -> Html {
     </>}
 }
 
-fn speed(context: &PageContext, t: &Transport) -> Html {
-    let label = format!("{}: {}", context.word(page::Word::Speed), t.speed.label());
-    let face = html! {<>{ t.speed.label() }{ Icon::Down.at(12) }</>};
+pub(crate) fn speed(context: &PageContext, current: Speed) -> Html {
+    let label = format!("{}: {}", context.word(page::Word::Speed), current.label());
+    let face = html! {<>{ current.label() }{ Icon::Down.at(12) }</>};
     let item = |speed: Speed| {
         html! {
             <Item kind="speed" id={speed.per_mille().to_string()} onclick={context.ask(Action::SetSpeed(speed))}
-                on={speed == t.speed}>{ speed.label() }</Item>
+                on={speed == current}>{ speed.label() }</Item>
         }
     };
     html! {

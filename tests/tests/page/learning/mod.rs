@@ -8,6 +8,7 @@ mod lessons;
 mod loading;
 mod practice;
 mod recovery;
+mod sandbox;
 mod stage;
 pub(crate) mod story;
 mod story_fit;

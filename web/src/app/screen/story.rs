@@ -7,6 +7,7 @@ use crate::app::editing::Editing;
 use crate::app::homework::HomeworkState;
 use crate::app::story_state::{StoryState, has_next_lesson};
 use crate::browser::place::Ui;
+use crate::sandbox::{self, SandboxControls};
 use crate::story::{self, Present, Stops, Story};
 use crate::task::TaskScreen;
 use crate::widgets::live_region::LiveRegion;
@@ -49,14 +50,30 @@ pub(in crate::app) fn story_view(
     );
     let (chosen, playing) = (state.chosen(), lab.is_playing());
     // Pass `playing=false`, so that screen readers announce every caption even during playback. In this view each caption
-    // stays long enough to be read.
-    let spoken = html! { <LiveRegion text={story.plain().get(lang).to_owned()} {lang} playing=false turning=false /> };
+    // stays long enough to be read. While a client keeps writing, only outages and recoveries are announced.
+    let spoken = match story.consequence.as_ref().filter(|_| lab.is_live()) {
+        Some(status) => status.head.clone(),
+        None => story.plain(),
+    };
+    let spoken = html! { <LiveRegion text={spoken.get(lang).to_owned()} {lang} playing=false turning=false /> };
     let task = lab.task();
     // The editor's preview has half of the window, and two stages need the whole width.
     let width = session.room.width / if editing.is_open() { 2 } else { 1 };
     let is_long = beside.is_none() && story::has_long_text(lang, &story);
     let is_text_beside =
         task.is_none() && story::is_text_beside(width, session.room.height, is_long);
+    let stage_width = if is_text_beside { width / 2 } else { width };
+    let strip = lab
+        .write_strip()
+        .map(|it| sandbox::strip(&it, lang, stage_width));
+    let pictures = html! {<>{ pictures }{ for strip }</>};
+    // In a unit or in homework, the main button has to lead on to the next part.
+    let is_sandbox =
+        lab.is_sandbox() && unit.is_none() && !context.lesson.is_homework && !editing.is_open();
+    let sandbox = is_sandbox.then(|| {
+        let controls = html! { <SandboxControls lab={session.handle(zablab_lab::Lab::version)} story={story.clone()} on_story={&on_story} /> };
+        (sandbox::sizes(context, lab), controls)
+    });
     let layout = is_text_beside.then_some("text-beside");
     let class = classes!("app", "storied", size.class(), story::state(&story), layout);
     if context.ui == Ui::Present && task.is_none() {
@@ -82,7 +99,7 @@ pub(in crate::app) fn story_view(
             if let Some(task) = task {
                 <TaskScreen {task} has_next_lesson={has_next_lesson(lab, unit) && (unit.is_some() || !embedded)} {story} {playing} {on_story} {pictures} {whole} />
             } else {
-                <Story {story} {chosen} {playing} {on_story} {pictures} {timeline} {footer} {whole} />
+                <Story {story} {chosen} {playing} {on_story} {pictures} {timeline} {footer} {whole} {sandbox} />
             }
             { screen.notice() }
             if screen.is_dragging && !embedded { { veil(lang) } }

@@ -102,7 +102,10 @@ impl PageSession {
     /// the previous action's notices.
     pub(super) fn change<T>(&mut self, change: impl FnOnce(&mut Lab) -> T) -> T {
         self.notices.clear();
-        self.time.catch_up();
+        // Live playback could go on to a picture that the reader has not seen.
+        if !self.lab.borrow().is_live() {
+            self.time.catch_up();
+        }
         change(&mut self.lab.borrow_mut())
     }
 

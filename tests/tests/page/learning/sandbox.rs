@@ -1,0 +1,111 @@
+//! Tests of the sandbox's controls: steady writing with its strip, the form, and the number of servers.
+
+use zablab_tests::browser::{Page, View, in_browser};
+
+use super::story::without_motion;
+use crate::{assert_sound, of, reload, wait_for_state};
+
+const ENTER: &str = "\u{e007}";
+const SERVERS: &str = "document.querySelectorAll('[data-kind=stage] [data-kind=server]').length";
+
+/// Advances the page's clock until an element matches the selector.
+async fn play_until(page: &Page, selector: &str) {
+    for _ in 0..400 {
+        if page.count(selector).await > 0 {
+            return;
+        }
+        page.value("(testClock.stall(230), testClock.frame())")
+            .await;
+    }
+    panic!("nothing matches {selector}");
+}
+
+#[test]
+fn five_servers_keep_writing_through_a_split_and_its_repair_in_at_most_eight_presses() {
+    in_browser(async |site, browser| {
+        for view in [
+            View::sized(1366, 768),
+            without_motion(View::sized(390, 664)),
+        ] {
+            let page = browser.open(&site.page(), "s=sandbox-3", "", &view).await;
+            page.value("(window.presses = 0, addEventListener('click', () => presses++, true))")
+                .await;
+            page.press("servers", "5").await;
+            page.wait_until(&format!("{} !== null", of("target", "S5")))
+                .await;
+            wait_for_state(&page, "S5", "leading").await;
+            page.take_clock().await;
+            page.press("write-form", "keep").await;
+            play_until(&page, "[data-kind=write-strip][aria-label*=': 4.']").await;
+            page.open_menu("S5").await;
+            page.wait_until("document.documentElement.dataset.playback === 'paused'")
+                .await;
+            page.press("verb", "links").await;
+            page.press("verb", "split-4-5").await;
+            play_until(&page, "[data-kind=outage][data-state=open]").await;
+            assert_eq!(spoken(&page).await, "No write is being confirmed.");
+            play_until(&page, "[data-kind=outage][data-state=over]").await;
+            wait_for_state(&page, "S3", "leading").await;
+            wait_for_state(&page, "S5", "looking").await;
+            let resumed = spoken(&page).await;
+            assert!(resumed.starts_with("Writes resumed after"), "{resumed}");
+
+            page.press("verb", "heal").await;
+            play_until(&page, "[data-kind=message][data-name=diff]").await;
+            play_until(
+                &page,
+                "[data-kind=server][data-id=S5][data-state=following]",
+            )
+            .await;
+            assert_eq!(page.count("[data-kind=strip-mark]").await, 3);
+            assert_eq!(spoken(&page).await, resumed);
+            assert!(page.value("presses").await.as_u64() <= Some(8));
+
+            let strip = page.text("[data-kind=write-strip]").await;
+            reload(&page).await;
+            page.wait_until(&format!("{} !== null", of("story", "play")))
+                .await;
+            assert_eq!(page.text("[data-kind=write-strip]").await, strip);
+            assert_sound(&page, &site).await;
+        }
+    });
+}
+
+async fn spoken(page: &Page) -> String {
+    let text = page
+        .value(&format!("{}.textContent", of("speaker", "captions")))
+        .await;
+    text.as_str().expect("a text").to_owned()
+}
+
+#[test]
+fn what_is_typed_outlasts_an_error_and_another_size_can_be_undone() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(720, 450));
+        let page = browser.open(&site.page(), "s=sandbox-3", "", &view).await;
+        assert_eq!(page.count("[data-kind=story][data-id=undo]").await, 0);
+        page.press("write-form", "value").await;
+        page.keys("f l t ? \"z\" 1").await;
+        page.press("write-form", "path").await;
+        page.keys(&format!("/stock/a{ENTER}")).await;
+        page.wait_until(&format!(
+            "{}.textContent.startsWith('NONODE: /stock does')",
+            of("write-form", "error")
+        ))
+        .await;
+        assert_sound(&page, &site).await;
+        page.keys(&format!("\u{e003}\u{e003}{ENTER}")).await;
+        let written = format!("{} !== null", of("znode", "S1/stock"));
+        page.wait_until(&written).await;
+        assert_eq!(
+            page.value(&format!("{}.value", of("write-form", "value")))
+                .await,
+            "f l t ? \"z\" 1"
+        );
+        page.press("servers", "7").await;
+        page.wait_until(&format!("{SERVERS} === 7")).await;
+        page.press("story", "undo").await;
+        page.wait_until(&format!("{SERVERS} === 3 && {written}"))
+            .await;
+    });
+}
