@@ -1,8 +1,8 @@
 //! Renders the entries of a menu: on the stage, in the table's menus and in the Details panel.
 
 use yew::prelude::*;
-use zablab_lab::ToolButton;
 use zablab_lab::task::is_fault;
+use zablab_lab::{ServerId, ToolButton};
 use zablab_view::Lang;
 use zablab_view::inspect::{MenuIcon, MenuItem, Operation};
 
@@ -16,9 +16,13 @@ crate::words::words! {
 
 pub(crate) struct MenuList<'a> {
     pub(crate) lang: Lang,
-    /// On the stage, entries are numbered and say their effect, and a submenu is an entry to choose. Elsewhere, entries show
+    /// On the stage, entries are numbered, and a submenu is an entry to choose. Elsewhere, entries show
     /// their script line, and submenus unfold in place.
     pub(crate) is_on_stage: bool,
+    /// Whether an entry's effect is its second line. Otherwise it is a tooltip.
+    pub(crate) shows_effects: bool,
+    /// Gets the servers that the entry under the pointer or the focus would cut off.
+    pub(crate) preview: Callback<Vec<ServerId>>,
     /// Whether to mark the entries that use up one of a task's faults.
     pub(crate) shows_costs: bool,
     /// The label of an entry that does the job of one of these tools has that tool's `data-` attributes.
@@ -51,9 +55,20 @@ impl MenuList<'_> {
         let tool = self.tools.iter().find(|it| Some(&it.command) == command);
         let refusal = offer.and_then(|it| it.refusal.as_ref());
         let (detailed, grave) = (offer.filter(|_| !is_on_stage), Word::Grave.get(lang));
+        let (apart, others) = offer
+            .filter(|_| is_on_stage)
+            .and_then(|it| it.split())
+            .unwrap_or_default();
+        let sizes = (!apart.is_empty()).then(|| format!("{} | {others}", apart.len()));
+        let split = apart
+            .iter()
+            .fold("split".to_owned(), |id, it| format!("{id}-{}", it.0));
+        let preview = self.preview.reform(move |()| apart.clone());
+        let note = refusal.or(self.shows_effects.then_some(effect));
         let (id, item) = (item.id().to_owned(), item.clone());
         html! {
             <button type="button" key={id.clone()} class="menu-item" role={is_on_stage.then_some("menuitem")} onclick={self.choose.reform(move |_| item.clone())}
+                onmouseenter={preview.reform(|_| ())} onfocus={preview.reform(|_| ())} title={(note.is_none() && !effect.is_empty()).then(|| effect.get(lang).to_owned())}
                 aria-disabled={refusal.map(|_| "true")} disabled={refusal.is_some() && !is_on_stage}
                 data-kind={if is_on_stage { "verb" } else { "deed" }} data-id={id.clone()}>
                 { drawing(icon).at(20) }
@@ -63,8 +78,9 @@ impl MenuList<'_> {
                         if detailed.is_some_and(|it| it.destructive) { <i title={grave}>{ "!" }<span class="sr">{ grave }</span></i> }
                     </b>
                     if let Some(it) = detailed.filter(|_| refusal.is_none()) { <code>{ &it.line }</code> }
-                    else { <small>{ refusal.unwrap_or(effect).get(lang) }</small> }
+                    else if let Some(note) = note { <small>{ note.get(lang) }</small> }
                 </span>
+                if let Some(sizes) = sizes { <small class="split-sizes" data-kind="verb" data-id={split}>{ sizes }</small> }
                 if self.shows_costs && command.is_some_and(is_fault) { <em class="fault-cost">{ fault_mark(true) }<span>{ Word::OneFault.get(lang) }</span></em> }
                 if is_on_stage && at < 9 { <kbd aria-hidden="true">{ at + 1 }</kbd> }
             </button>

@@ -22,6 +22,8 @@ pub(super) fn operations(context: &PageContext, offers: &[Offers], on_done: &Cal
         lang: context.lang,
         is_on_stage: false,
         shows_costs: false,
+        shows_effects: false,
+        preview: Callback::noop(),
         tools: &[],
         choose,
     };

@@ -1,8 +1,8 @@
 //! Makes the objects on the stage clickable. A click pauses playback and opens a menu. Closing the menu without a choice resumes
 //! playback.
 //!
-//! The buttons are in a second `<svg>` over the picture. It is measured in pixels, so that the small round handles on the
-//! objects keep their size however the picture is scaled. Together the buttons form one tab stop.
+//! The targets are invisible rectangles in a second `<svg>` over the picture, which is measured in pixels. Together they form one
+//! tab stop. A mouse or a finger never leaves the focus on them, so that the arrow keys keep driving the lesson.
 
 use std::rc::Rc;
 
@@ -11,22 +11,21 @@ use web_sys::{Element, Node};
 use yew::prelude::*;
 use zablab_lab::{Action, Lab, ServerId, Tool, ToolButton};
 use zablab_view::inspect::Operation;
-use zablab_view::stage::{Animation, Area, Pressable, SiteButton};
+use zablab_view::stage::{Animation, Area, Pressable, Shot};
 use zablab_view::{Lang, Target};
 
-use super::XHTML;
+use super::buttons::StageButtons;
 use super::menu::{MenuChoice, StageMenu};
+use super::whole;
 use crate::browser::focus::focus;
 use crate::browser::listen::listen;
 use crate::context::use_page_context;
 use crate::lab_handle::LabHandle;
-use crate::widgets::icon::Icon;
 use crate::widgets::popover::holds;
 
-/// The minimum width and height of a button, in pixels. The next constant, `REACH`, is the diameter of the click area around
-/// the small round handle that marks an object as clickable.
+/// The minimum width and height of a target, and the distance of its outline from the object, in pixels.
 const LEAST: f32 = 24.0;
-const REACH: i32 = 44;
+const MARGIN: f32 = 3.0;
 
 crate::words::words! {
     Things: "Things on the stage", "舞台上的对象";
@@ -36,48 +35,37 @@ crate::words::words! {
 #[derive(PartialEq)]
 pub(super) struct ClickAreas {
     things: Vec<Pressable>,
-    power_buttons: Vec<(ServerId, (f32, f32))>,
-    site_buttons: Vec<SiteButton>,
-    button_size: f32,
+    buttons: StageButtons,
 }
 
 impl ClickAreas {
-    pub(super) fn of(animation: &Animation, width: u32, lab: &Lab) -> Self {
-        let zoom = width as f32 / animation.area().width;
+    pub(super) fn of(shot: &Shot, animation: &Animation, width: u32, lab: &Lab) -> Self {
+        let picture = animation.area();
+        let zoom = width as f32 / picture.width;
+        let span = |start: f32, length: f32, limit: f32| {
+            let (middle, half) = (
+                (start + length / 2.0) * zoom,
+                (length * zoom).max(LEAST) / 2.0 + MARGIN,
+            );
+            let start = (middle - half).max(1.0);
+            (
+                start,
+                ((middle + half).min(limit * zoom - 1.0) - start).max(0.0),
+            )
+        };
         let mut things = animation.pressables();
         things.retain(|it| lab.has_menu(&it.target));
         for it in &mut things {
-            let own = it.area;
-            let (width, height) = (
-                (own.width * zoom).max(LEAST),
-                (own.height * zoom).max(LEAST),
-            );
-            it.area = Area {
-                x: (own.x + own.width / 2.0) * zoom - width / 2.0,
-                y: (own.y + own.height / 2.0) * zoom - height / 2.0,
-                width,
-                height,
-            };
-            it.knob = it.knob.map(|(x, y)| (x * zoom, y * zoom));
+            let own = &mut it.area;
+            (own.x, own.width) = span(own.x, own.width, picture.width);
+            (own.y, own.height) = span(own.y, own.height, picture.height);
+            it.knob = it.knob.map(|(x, y)| (x * zoom, y * zoom + MARGIN));
         }
-        let mut power_buttons = animation.power_buttons();
-        for (_, (x, y)) in &mut power_buttons {
-            (*x, *y) = (*x * zoom, *y * zoom);
-        }
-        // If the lesson limits the actions, the faults of a site are only in the menus, which check them and show their cost.
-        let mut site_buttons = match lab.limits_actions() {
-            true => Vec::new(),
-            false => animation.site_buttons(),
+        let buttons = match shot.is_interactive() {
+            true => StageButtons::of(animation, zoom, lab),
+            false => StageButtons::default(),
         };
-        for it in &mut site_buttons {
-            it.center = (it.center.0 * zoom, it.center.1 * zoom);
-        }
-        Self {
-            things,
-            power_buttons,
-            site_buttons,
-            button_size: animation.button_size(),
-        }
+        Self { things, buttons }
     }
 }
 
@@ -95,6 +83,10 @@ struct OpenMenu {
     target: Target,
     /// Whether the run was playing when the menu opened.
     resumes: bool,
+    /// The time stamp of the event that opened it.
+    since: f64,
+    /// The element that gets the focus back, unless a pointer on the stage opened the menu.
+    opener: Option<Element>,
 }
 
 /// The buttons, and the open menu if there is one.
@@ -103,6 +95,8 @@ pub(super) fn Hands(props: &Props) -> Html {
     let (context, root, things) = (use_page_context(), use_node_ref(), &props.layout.things);
     let open = use_state_eq(|| None::<OpenMenu>);
     let current = use_state_eq(|| None::<Target>);
+    // The servers that the split under the pointer or the focus would cut off.
+    let apart = use_state_eq(Vec::<ServerId>::new);
     let has_keyboard = use_mut_ref(|| false);
     let (shown, playing) = props.lab.ask(|lab| (lab.shown(), lab.is_playing()));
     let stop = things
@@ -121,12 +115,13 @@ pub(super) fn Hands(props: &Props) -> Html {
     {
         let (root, close) = (root.clone(), close.clone());
         use_effect_with((*open).clone(), move |open| {
-            let outside = open.is_some().then(|| {
+            let outside = open.as_ref().map(|it| it.since).map(|since| {
                 listen(&gloo_utils::document(), "click", move |event: &Event| {
                     // A click on an item that opens a submenu removes that item from the document. Ignore such targets, or
                     // the click would count as outside the menu and close it.
                     let at = event.target_dyn_into::<Node>().filter(Node::is_connected);
-                    if at.is_some_and(|at| !holds(&root, &at)) {
+                    // A link outside may have opened the menu, and its click arrives here afterwards.
+                    if event.time_stamp() > since && at.is_some_and(|at| !holds(&root, &at)) {
                         close.emit(());
                     }
                 })
@@ -145,31 +140,43 @@ pub(super) fn Hands(props: &Props) -> Html {
         });
     }
 
-    let press = callback!(
-        [open, current, close, context.act],
-        move |target: Target| {
-            current.set(Some(target.clone()));
-            if open.as_ref().is_some_and(|it| it.target == target) {
-                return close.emit(());
-            }
-            let resumes = playing || open.as_ref().is_some_and(|it| it.resumes);
-            act.emit(Action::Hold);
-            open.set(Some(OpenMenu { target, resumes }));
+    let press = callback!([open, current, close, context.act], move |(
+        target,
+        since,
+        is_pointer,
+    ): (
+        Target,
+        f64,
+        bool
+    )| {
+        current.set(Some(target.clone()));
+        if open.as_ref().is_some_and(|it| it.target == target) {
+            return close.emit(());
         }
-    );
+        let resumes = playing || open.as_ref().is_some_and(|it| it.resumes);
+        act.emit(Action::Hold);
+        let opener = gloo_utils::document()
+            .active_element()
+            .filter(|_| !is_pointer);
+        open.set(Some(OpenMenu {
+            target,
+            resumes,
+            since,
+            opener,
+        }));
+    });
     let watch = !context.still;
-    let on_choice = callback!(
-        [open, close, root, context.act, context.inspect],
-        move |choice| {
-            focus_thing(&root, stop);
-            match choice {
-                MenuChoice::Nothing => return close.emit(()),
-                MenuChoice::Details => inspect.emit(open.as_ref().map(|it| it.target.clone())),
-                MenuChoice::Does(operation) => act.emit(Action::Act { operation, watch }),
-            }
-            open.set(None);
+    let on_choice = callback!([open, close, context.act, context.inspect], move |choice| {
+        let opener = open.as_ref().and_then(|it| it.opener.clone());
+        focus(opener.map(JsCast::unchecked_into));
+        match choice {
+            MenuChoice::PageKey => {}
+            MenuChoice::Nothing => return close.emit(()),
+            MenuChoice::Details => inspect.emit(open.as_ref().map(|it| it.target.clone())),
+            MenuChoice::Does(operation) => act.emit(Action::Act { operation, watch }),
         }
-    );
+        open.set(None);
+    });
     let onkeydown = callback!(
         [
             props.layout,
@@ -196,7 +203,7 @@ pub(super) fn Hands(props: &Props) -> Html {
                     .things
                     .get(stop)
                     .into_iter()
-                    .for_each(|it| press.emit(it.target.clone())),
+                    .for_each(|it| press.emit((it.target.clone(), event.time_stamp(), false))),
                 "z" | "Z" => act.emit(Action::Undo),
                 _ => return,
             }
@@ -216,106 +223,62 @@ pub(super) fn Hands(props: &Props) -> Html {
                 .map(Rc::new)
         },
     );
-    let pressed = |it: &Pressable| {
-        let target = it.target.clone();
-        callback!([press, has_keyboard], move |_: MouseEvent| {
-            *has_keyboard.borrow_mut() = false;
-            press.emit(target.clone());
-        })
-    };
-    let reach = |it: &Pressable| {
-        let (x, y) = it.knob?;
-        Some(
-            html! { <circle class="reach" cx={whole(x)} cy={whole(y)} r={(REACH / 2).to_string()} onclick={pressed(it)} /> },
-        )
-    };
     let button = |(at, it): (usize, &Pressable)| {
+        let onclick = callback!(
+            [press, has_keyboard, it.target],
+            move |event: MouseEvent| {
+                *has_keyboard.borrow_mut() = false;
+                press.emit((target.clone(), event.time_stamp(), event.detail() > 0));
+            }
+        );
         let onfocus = callback!([current, it.target], move |_| current
             .set(Some(target.clone())));
-        let own = it.area;
+        let is_apart =
+            opened.is_some() && matches!(it.target, Target::Server(id) if apart.contains(&id));
+        let name = it.knob.map(|(x, bottom)| {
+            let (y, size) = (it.area.y, bottom - it.area.y);
+            rect(
+                "name",
+                Area {
+                    x: x - size / 2.0,
+                    y,
+                    width: size,
+                    height: size,
+                },
+            )
+        });
         html! {
             <g key={it.id.clone()} role="button" tabindex={if at == stop { "0" } else { "-1" }} aria-label={it.name.clone()} aria-haspopup="menu"
-                aria-expanded={(opened == Some(it)).to_string()} onclick={pressed(it)} {onfocus} data-kind="target" data-id={it.id.clone()}>
-                <rect x={whole(own.x - 3.0)} y={whole(own.y - 3.0)} width={whole(own.width + 6.0)} height={whole(own.height + 6.0)} rx="15" />
-                { knob(it, props.layout.button_size <= LEAST) }
+                aria-expanded={(opened == Some(it)).to_string()} {onclick} {onfocus} data-kind="target" data-id={it.id.clone()} data-state={is_apart.then_some("apart")}>
+                { rect("outline", it.area) }{ name.unwrap_or_default() }
             </g>
         }
     };
-    let size = props.layout.button_size;
-    let power = |(server, (x, y)): &(ServerId, (f32, f32))| {
-        let mut tools = props.tools.iter();
-        let tool = tools.find(|it| it.server == *server && it.tool == Tool::Power)?;
-        let operation = Operation::Do(tool.command.clone());
-        let onclick = context.act.reform(move |_| Action::Act {
-            operation: operation.clone(),
-            watch,
-        });
-        let label = tool.label.get(context.lang);
-        // The power button is not a tab stop, because the first item of the server's menu does the same.
-        Some(html! {
-            <foreignObject key={server.0} x={whole(x - size / 2.0)} y={whole(y - size / 2.0)} width={whole(size)} height={whole(size)}>
-                <button xmlns={XHTML} type="button" class="power-knob" tabindex="-1" {onclick} title={label.to_owned()} aria-label={format!("{label} {server}")}
-                    data-kind={tool.tool.word()} data-id={server.to_string()}>{ Icon::Power.html() }</button>
-            </foreignObject>
-        })
-    };
-    let site = |it: &SiteButton| {
-        let operation = Operation::Do(it.command.clone());
-        let onclick = context.act.reform(move |_| Action::Act {
-            operation: operation.clone(),
-            watch,
-        });
-        let icon = match (it.is_power, it.repairs) {
-            (true, _) => Icon::Power,
-            (false, true) => Icon::Heal,
-            (false, false) => Icon::Cut,
-        };
-        let (x, y) = it.center;
-        html! {
-            <foreignObject key={it.id.clone()} x={whole(x - size / 2.0)} y={whole(y - size / 2.0)} width={whole(size)} height={whole(size)}>
-                <button xmlns={XHTML} type="button" class="power-knob" {onclick} title={it.label.clone()} aria-label={it.label.clone()}
-                    data-kind="site-button" data-id={it.id.clone()}>{ icon.html() }</button>
-            </foreignObject>
-        }
-    };
+    let perform = context.act.reform(move |command| Action::Act {
+        operation: Operation::Do(command),
+        watch,
+    });
+    let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
+    let on_preview = callback!([apart], move |servers| apart.set(servers));
     let mut tools = props.tools.clone();
     let is_open = |server| opened.is_some_and(|it| it.target == Target::Server(server));
     tools.retain(|it| it.tool != Tool::Power && is_open(it.server));
     html! {
-        <div class={classes!("hands", playing.then_some("in-motion"))} ref={root.clone()}>
-            <svg role="toolbar" aria-label={Word::Things.get(context.lang)} {onkeydown}>
-                <g>{ for things.iter().filter_map(reach) }</g>
-                <g>{ for things.iter().enumerate().map(button) }</g>
+        <div class="hands" ref={root.clone()}>
+            <svg role="toolbar" aria-label={Word::Things.get(context.lang)} {onkeydown} onmousedown={keep_focus.clone()}>
+                { for things.iter().enumerate().map(button) }
             </svg>
-            <svg role="none">{ for props.layout.power_buttons.iter().filter_map(power) }</svg>
-            if !props.layout.site_buttons.is_empty() {
-                <svg role="none">{ for props.layout.site_buttons.iter().map(site) }</svg>
-            }
+            <svg role="none" onmousedown={keep_focus}>{ props.layout.buttons.html(&props.tools, opened.is_some(), context.lang, &perform) }</svg>
             if let Some((it, menu)) = opened.zip((*menu).clone()) {
-                <StageMenu key={it.id.clone()} {menu} {tools} shows_costs={props.lab.ask(|lab| lab.task().is_some())} beside={it.area} stage={root} {on_choice} />
+                <StageMenu key={it.id.clone()} {menu} {tools} shows_costs={props.lab.ask(|lab| lab.task().is_some())} thing={it.clone()}
+                    has_keyboard={*has_keyboard.borrow()} stage={root} {on_choice} {on_preview} />
             }
         </div>
     }
 }
 
-pub(super) fn whole(length: f32) -> String {
-    (length as i32).to_string()
-}
-
-fn knob(thing: &Pressable, is_small: bool) -> Html {
-    let Some((x, y)) = thing.knob else {
-        return Html::default();
-    };
-    let (radius, size) = if is_small { (9, 14) } else { (13, 18) };
-    let icon = match thing.target {
-        Target::Link(..) => Icon::Cut,
-        _ => Icon::Down,
-    };
-    html! {
-        <g class="knob" transform={format!("translate({} {})", x as i32 - size / 2, y as i32 - size / 2)}>
-            <circle cx={(size / 2).to_string()} cy={(size / 2).to_string()} r={radius.to_string()} />{ icon.at(size as u32) }
-        </g>
-    }
+fn rect(part: &'static str, area: Area) -> Html {
+    html! { <rect class={format!("target-{part}")} x={whole(area.x)} y={whole(area.y)} width={whole(area.width)} height={whole(area.height)} rx="12" /> }
 }
 
 fn focus_thing(root: &NodeRef, at: usize) {

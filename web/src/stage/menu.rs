@@ -1,31 +1,28 @@
-//! The menu of an object on the stage. It opens beside the object, or on a phone as a sheet over the text.
+//! The menu of an object on the stage. It opens below the object's name, or on a phone as a sheet over the text.
 
 use std::rc::Rc;
 
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_lab::ToolButton;
-use zablab_view::Lang;
+use zablab_lab::{ServerId, ToolButton};
 use zablab_view::inspect::{MenuItem, MenuPage, Operation};
-use zablab_view::stage::Area;
+use zablab_view::stage::{Area, Pressable};
+use zablab_view::{Lang, Target};
 
-use super::XHTML;
-use super::hands::whole;
+use super::{XHTML, placed, whole};
 use crate::browser::focus::{find_all, focus};
 use crate::browser::projector;
-use crate::context::{Layout, use_page_context, window_size};
+use crate::context::{use_page_context, window_size};
 use crate::menu::MenuList;
 use crate::widgets::icon::{Icon, icon_button};
 use crate::widgets::popover::on_key;
 
-/// The menu's width in pixels. It and the sizes below match `static/styles/story/hands.css`. A menu that is taller than
-/// these sizes predict scrolls.
-const WIDTH: f32 = 350.0;
-/// The extra width for showing an item's cost, in an exercise that allows only a limited number of faults.
-const COST_WIDTH: f32 = 70.0;
-const HEAD: f32 = 76.0;
-const ROW: f32 = 50.0;
-const GAP: f32 = 16.0;
+/// The menu's width in pixels, and its width if the entries have a second line or show their cost.
+const WIDTH: (f32, f32) = (290.0, 370.0);
+/// The distance from the object and from the edges of the window.
+const GAP: f32 = 6.0;
+/// In a narrower window, the menu is a sheet at the bottom.
+const SHEET_BELOW: u32 = 600;
 
 crate::words::words! {
     Back: "Back", "返回";
@@ -36,6 +33,8 @@ crate::words::words! {
 /// What the reader chose in a menu.
 pub(super) enum MenuChoice {
     Nothing,
+    /// A key that moves through the lesson, and that the page handles next.
+    PageKey,
     /// Opens the inspector on the object.
     Details,
     Does(Operation),
@@ -47,8 +46,11 @@ pub(super) struct Props {
     pub(super) tools: Vec<ToolButton>,
     /// Whether to mark the items that use up one of the faults that an exercise allows.
     pub(super) shows_costs: bool,
-    /// The area of the object that the menu belongs to, in pixels relative to the picture.
-    pub(super) beside: Area,
+    /// The object that the menu belongs to, measured in pixels of the stage.
+    pub(super) thing: Pressable,
+    /// Whether the arrow keys were moving between the objects on the stage before the menu opened.
+    pub(super) has_keyboard: bool,
+    pub(super) on_preview: Callback<Vec<ServerId>>,
     pub(super) stage: NodeRef,
     pub(super) on_choice: Callback<MenuChoice>,
 }
@@ -79,19 +81,28 @@ pub(super) fn StageMenu(props: &Props) -> Html {
     let back = callback!([way], move |()| way
         .set(way[..way.len().saturating_sub(1)].to_vec()));
     let close = props.on_choice.reform(|()| MenuChoice::Nothing);
-    let onkeydown = callback!([node, pick, back, close], move |event: KeyboardEvent| {
-        let key = event.key();
-        match (&*key, key.parse::<usize>()) {
-            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
-            (_, Ok(number @ 1..)) => pick.emit(number - 1),
-            ("ArrowLeft" | "Backspace", _) => back.emit(()),
-            ("Tab", _) => close.emit(()),
-            // Consume this key, or the page would treat it as "next".
-            ("ArrowRight", _) => {}
-            _ => return on_key(&event, &node, &close),
+    let keeps_arrows = props.has_keyboard || !way.is_empty();
+    let onkeydown = callback!(
+        [node, pick, back, close, props.on_choice],
+        move |event: KeyboardEvent| {
+            let key = event.key();
+            match (&*key, key.parse::<usize>()) {
+                _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+                (_, Ok(number)) => pick.emit(number.wrapping_sub(1)),
+                // A presentation clicker sends one of these pairs.
+                ("PageDown" | "PageUp", _) => return on_choice.emit(MenuChoice::PageKey),
+                ("ArrowRight" | "ArrowLeft", _) if !keeps_arrows => {
+                    return on_choice.emit(MenuChoice::PageKey);
+                }
+                ("ArrowLeft" | "Backspace", _) => back.emit(()),
+                ("Tab", _) => close.emit(()),
+                // Consume this key, or the page would treat it as "next".
+                ("ArrowRight", _) => {}
+                _ => return on_key(&event, &node, &close),
+            }
+            event.prevent_default();
         }
-        event.prevent_default();
-    });
+    );
     let button = |icon: Icon, word: Word, id: &'static str, press: Callback<MouseEvent>| {
         icon_button(
             "btn i quiet",
@@ -102,20 +113,27 @@ pub(super) fn StageMenu(props: &Props) -> Html {
             press,
         )
     };
+    // A label alone does not say what a restore would undo.
+    let shows_effects = matches!(props.thing.target, Target::Vault | Target::Backup(_));
+    // The splits with another server are listed here directly, so the title has the attributes of their submenu.
+    let pairs = (page.id == "links" && page.items.iter().any(|it| it.id() == "single"))
+        .then_some("isolate-pair");
     let list = MenuList {
+        shows_effects,
+        preview: props.on_preview.clone(),
         lang,
         is_on_stage: true,
         shows_costs: props.shows_costs,
         tools: &props.tools,
         choose,
     };
-    let is_sheet = context.layout == Layout::Phone;
+    let is_sheet = window_size().0 < SHEET_BELOW;
     let inside = html! {
-        <div xmlns={XHTML} class={classes!("stage-menu", is_sheet.then_some("from-below"), (page.items.len() > 4).then_some("long"))} ref={node} role="dialog"
+        <div xmlns={XHTML} class={classes!("stage-menu", is_sheet.then_some("from-below"), (page.items.len() > 5).then_some("long"))} ref={node} role="dialog"
             aria-label={props.menu.title.get(lang).to_owned()} {onkeydown} data-kind="menu" data-id="stage">
             <div class="menu-head">
                 if !way.is_empty() { { button(Icon::StepBack, Word::Back, "back", back.reform(|_| ())) } }
-                <p><b>{ page.title.get(lang) }</b>{ " " }<span>{ page.about.get(lang) }</span></p>
+                <p><b data-kind={pairs.map(|_| "verb")} data-id={pairs}>{ page.title.get(lang) }</b>{ " " }<span>{ page.about.get(lang) }</span></p>
                 if context.ui.view() == "full" { { button(Icon::Find, Word::Details, "details", props.on_choice.reform(|_| MenuChoice::Details)) } }
                 { button(Icon::Close, Word::Close, "close", close.reform(|_| ())) }
             </div>
@@ -125,39 +143,40 @@ pub(super) fn StageMenu(props: &Props) -> Html {
     if is_sheet {
         return inside;
     }
-    let place = place(props, page.items.len());
-    html! {
-        <svg class="menu-place" role="none">
-            <foreignObject x={whole(place.x)} y={whole(place.y)} width={whole(place.width)} height={whole(place.height)}>{ inside }</foreignObject>
-        </svg>
-    }
+    let (column, above) = place(
+        props,
+        if shows_effects || props.shows_costs {
+            WIDTH.1
+        } else {
+            WIDTH.0
+        },
+    );
+    // The empty element above the menu shrinks if the menu would reach below the window.
+    let inside = html! { <div xmlns={XHTML} class="menu-column"><svg width="0" height={whole(above)} aria-hidden="true"></svg>{ inside }</div> };
+    html! { <svg class="menu-place" role="none">{ placed(column, inside) }</svg> }
 }
 
-/// The area for a menu, in pixels of the stage: beside its object and inside the window.
-fn place(props: &Props, rows: usize) -> Area {
+/// The column of the window in which the menu stands, in pixels of the stage, and the free height that it wants above itself.
+fn place(props: &Props, width: f32) -> (Area, f32) {
     let stage = props
         .stage
         .cast::<Element>()
         .map(|it| it.get_bounding_client_rect());
-    let own = |length: f64| projector::own_box(length) as f32;
-    let [left, top, right, height] = stage.map_or([0.0; 4], |it| {
-        [it.left(), it.top(), it.width(), it.height()].map(own)
+    let [left, top] = stage.map_or([0.0; 2], |it| {
+        [it.left(), it.top()].map(|it| projector::own_box(it) as f32)
     });
-    let (thing, bottom) = (props.beside, window_size().1 as f32 - top - GAP / 2.0);
-    let width = WIDTH + if props.shows_costs { COST_WIDTH } else { 0.0 };
-    let x = match thing.right() + GAP + width <= right {
-        true => thing.right() + GAP,
-        false => (thing.x - GAP - width).max(GAP / 2.0 - left),
-    };
-    // Start the menu low enough that the neighbouring server's icon and role stay visible and, if there is room, high
-    // enough that it does not cover the page's main button.
-    let (below_role, needed) = ((thing.height / 5.0).min(84.0), HEAD + ROW * rows as f32);
-    let wanted = (thing.y + below_role).min((height - needed).max(2.0 * below_role));
-    let y = wanted.min(bottom - needed).max(GAP / 2.0 - top);
-    Area {
-        x,
-        y,
+    let (own, window) = (props.thing.area, window_size());
+    let (x, y) = props
+        .thing
+        .knob
+        .unwrap_or((own.x + own.width / 2.0, own.bottom()));
+    let column = Area {
+        x: (x - width / 2.0)
+            .min(window.0 as f32 - 3.0 * GAP - left - width)
+            .max(GAP - left),
+        y: GAP - top,
         width,
-        height: bottom - y,
-    }
+        height: window.1 as f32 - 2.0 * GAP,
+    };
+    (column, (top + y).max(0.0))
 }

@@ -4,6 +4,7 @@
 //! When a move begins, Yew renders the component and the move is laid out for the size of the box. In each animation frame after
 //! that, `Stages::follow` writes the SVG groups that have changed directly to the DOM, without Yew.
 
+mod buttons;
 mod drawing;
 mod hands;
 mod menu;
@@ -16,7 +17,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::ToolButton;
 use zablab_view::Lang;
-use zablab_view::stage::Shot;
+use zablab_view::stage::{Area, Shot};
 
 use crate::lab_handle::LabHandle;
 use crate::motion::SizeObserver;
@@ -170,12 +171,23 @@ impl StageComponent {
         }
         self.laid_out = Some(wanted);
         let animation = props.shot.animation(size.0, size.1, props.lang);
-        let layout = |lab: &LabHandle<u64>| lab.ask(|lab| ClickAreas::of(&animation, size.0, lab));
+        let layout = |lab: &LabHandle<u64>| {
+            lab.ask(|lab| ClickAreas::of(&props.shot, &animation, size.0, lab))
+        };
         self.pressables = props.hands.as_ref().map(layout).map(Rc::new);
         let mut drawing = drawing.borrow_mut();
         drawing.begin(animation, props.stages.moment_ms());
         has_hands
     }
+}
+
+/// Puts HTML at a place that is given in pixels of the stage, without a `style` attribute.
+fn placed(area: Area, inside: Html) -> Html {
+    html! { <foreignObject x={whole(area.x)} y={whole(area.y)} width={whole(area.width)} height={whole(area.height)}>{ inside }</foreignObject> }
+}
+
+fn whole(length: f32) -> String {
+    (length as i32).to_string()
 }
 
 fn table(shot: &Shot, lang: Lang) -> Html {

@@ -333,7 +333,7 @@ impl ConsoleControl<'_> {
         commands.extend(leaves.map(|old| Command::Close {
             client: old.name.clone(),
         }));
-        if let Err(why) = self.act(commands, true) {
+        if let Err(why) = self.act(self.player.with_client_sides(commands), true) {
             match old {
                 Some(old) => self.refuse(old.id, why),
                 None => self.player.status.say(NoticeKind::Refused, why),

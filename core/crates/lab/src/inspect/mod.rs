@@ -9,6 +9,7 @@
 
 pub mod compare;
 pub(crate) mod panels;
+pub(crate) mod short_menu;
 pub(crate) mod space_time;
 
 use zablab_script::scenario::print;
@@ -335,7 +336,10 @@ impl InspectInput<'_> {
     ) -> Result<String, Text> {
         match operation {
             Operation::WhatIf(change) => self.try_change(change, cache),
-            operation => dry_run(world, &of_operation(world, operation)),
+            operation => dry_run(
+                world,
+                &offers::with_client_sides(world, of_operation(world, operation)),
+            ),
         }
     }
 

@@ -344,8 +344,9 @@ impl Lab {
         let mut menu = self
             .inspector
             .menu(input, target, names, filter.is_none())?;
-        if let Some(filter) = filter {
-            filter.apply(target, &mut menu);
+        match filter {
+            Some(filter) => filter.apply(target, &mut menu),
+            None => crate::inspect::short_menu::arrange(&self.player, target, &mut menu),
         }
         Some(menu)
     }

@@ -4,7 +4,7 @@
 use zablab_sim::world::{Command, Step};
 use zablab_store::base::Text;
 use zablab_view::caption;
-use zablab_view::inspect::Operation;
+use zablab_view::inspect::{Operation, offers};
 
 use super::Player;
 use crate::commands::of_operation;
@@ -24,10 +24,18 @@ impl Player {
     }
 
     pub(crate) fn commands_of(&self, operation: &Operation) -> Vec<Command> {
-        let world = self.run.world();
-        world
-            .map(|it| of_operation(it, operation))
-            .unwrap_or_default()
+        let commands = self.run.world().map(|it| of_operation(it, operation));
+        self.with_client_sides(commands.unwrap_or_default())
+    }
+
+    /// Keeps clients on their server's side of a split, except in a task, where each added cut would count as a fault.
+    pub(crate) fn with_client_sides(&self, commands: Vec<Command>) -> Vec<Command> {
+        match self.run.world() {
+            Some(world) if !self.reader.is_in_task(&self.run) => {
+                offers::with_client_sides(world, commands)
+            }
+            _ => commands,
+        }
     }
 
     /// Performs either all commands or none. If `edit` is false, they get no undo entry of their own, and are undone together

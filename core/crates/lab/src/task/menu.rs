@@ -247,25 +247,30 @@ impl MenuFilter<'_> {
     }
 
     fn offer(&self, id: &str, command: &Command) -> MenuItem {
-        let (label, effect) = match command {
-            Command::Invoke { request, .. } => (
-                match words::write_name(command, self.guide) {
-                    None if request.is_write() => Text::same(print::request(request)),
-                    _ => words::action(command, self.guide),
-                },
-                match request.is_write() {
-                    true => text!("Goes through the leader", "要经过 Leader"),
-                    false => Text::default(),
-                },
-            ),
-            _ => (words::action(command, self.guide), Text::default()),
-        };
-        MenuItem::Offer(Offer::command(id, label, command.clone()).with_effect(effect))
+        MenuItem::Offer(labelled_offer(id, command, self.guide))
     }
 }
 
+/// The menu entry for a command of a lesson, in the lesson's words.
+pub(crate) fn labelled_offer(id: &str, command: &Command, guide: &Guide) -> Offer {
+    let (label, effect) = match command {
+        Command::Invoke { request, .. } => (
+            match words::write_name(command, guide) {
+                None if request.is_write() => Text::same(print::request(request)),
+                _ => words::action(command, guide),
+            },
+            match request.is_write() {
+                true => text!("Goes through the leader", "要经过 Leader"),
+                false => Text::default(),
+            },
+        ),
+        _ => (words::action(command, guide), Text::default()),
+    };
+    Offer::command(id, label, command.clone()).with_effect(effect)
+}
+
 /// Removes the entry with this id from a menu or from one of its submenus.
-fn take(items: &mut Vec<MenuItem>, id: &str) -> Option<MenuItem> {
+pub(crate) fn take(items: &mut Vec<MenuItem>, id: &str) -> Option<MenuItem> {
     if let Some(at) = items.iter().position(|it| it.id() == id) {
         return Some(items.remove(at));
     }

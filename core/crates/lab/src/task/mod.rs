@@ -2,7 +2,7 @@
 //!
 //! The [`Task`] itself and its [`Judge`] belong to the lesson, because checking a lesson includes solving its task.
 
-mod menu;
+pub(crate) mod menu;
 mod session;
 #[cfg(test)]
 mod tests;

@@ -122,7 +122,8 @@ impl MenuPage {
         })
     }
 
-    fn new(title: Text, items: Vec<MenuItem>) -> Self {
+    #[doc(hidden)]
+    pub fn new(title: Text, items: Vec<MenuItem>) -> Self {
         Self {
             title,
             items,
@@ -131,7 +132,8 @@ impl MenuPage {
     }
 
     /// The entry that opens this page, or `None` if the page is empty.
-    fn entry(mut self, id: &str, icon: MenuIcon, effect: Text) -> Option<MenuItem> {
+    #[doc(hidden)]
+    pub fn entry(mut self, id: &str, icon: MenuIcon, effect: Text) -> Option<MenuItem> {
         (self.id, self.icon, self.effect) = (id.to_owned(), icon, effect);
         (!self.items.is_empty()).then_some(MenuItem::Page(self))
     }

@@ -23,6 +23,7 @@ mod message;
 pub mod offers;
 pub mod operation;
 mod server;
+mod sides;
 mod step;
 pub mod target;
 mod vault;

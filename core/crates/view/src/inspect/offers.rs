@@ -4,6 +4,8 @@
 use std::sync::Arc;
 
 use super::operation::{BackupNames, Offer, Offers, Operation, PastChange};
+pub use super::sides::{cut_off, with_client_sides};
+use super::sides::{partition, splits};
 use super::{InspectContext, members, vault, znode};
 use crate::caption;
 use crate::full_view::frame::Zx;
@@ -11,9 +13,7 @@ use crate::inspect::target::Target;
 use crate::members::machines;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::command::{Argument, FAULTS, Fault, MenuEntry, MenuSection, Syntax};
-use zablab_sim::world::{
-    Cause, Command, CrashKind, CrashPoint, End, Endpoint, Host, PacketMatch, World,
-};
+use zablab_sim::world::{Cause, Command, CrashKind, CrashPoint, End, Endpoint, Host, PacketMatch};
 use zablab_store::base::{ClientId, Duration, ServerId, Text};
 use zablab_store::model::Request;
 use zablab_store::storage::ReadFiles;
@@ -88,7 +88,7 @@ fn server(id: ServerId, look: &InspectContext<'_>, names: BackupNames) -> Vec<Of
             text!("Cut all its links", "断开它的所有链路"),
             Operation::Isolate(id),
         )
-        .with_effect(text!("It keeps running, alone", "它仍在运行，只是孤立")),
+        .with_effect(text!("Also those to its clients", "与客户端的也断开")),
         c(
             "heal",
             text!("Heal all links", "恢复所有链路"),
@@ -119,13 +119,14 @@ fn server(id: ServerId, look: &InspectContext<'_>, names: BackupNames) -> Vec<Of
             purge,
         ),
     ]);
+    operations.extend(machines::find(look.world, id).map(|it| vault::full_backup(it, look)));
     operations.extend(faults(MenuSection::Host, id, None, look));
     let mut groups = vec![
         Offers::new(text!("Server", "服务器"), operations),
         points(text!("Lose power later", "稍后断电"), id, CrashKind::Power),
         disk(id, look),
         links(id, look),
-        partitions(id, look.world),
+        splits(id, look.world),
         points(
             text!("Kill the process later", "稍后杀死进程"),
             id,
@@ -242,39 +243,6 @@ fn links(id: ServerId, look: &InspectContext<'_>) -> Offers {
         text!("Links", "链路"),
         others.map(|host| one(host.id)).collect(),
     )
-}
-
-/// Offers to cut a server off: alone, or, among more than three servers, together with one other.
-fn partitions(id: ServerId, world: &World) -> Offers {
-    let offer = |id: &str, label, servers: &[ServerId]| {
-        let effect = text!("Clients stay with their server", "客户端仍连着各自的服务器");
-        Offer::command(id, label, cut_off(world, servers)).with_effect(effect)
-    };
-    let (mut all, count) = (Vec::new(), machines::in_service(world).count());
-    all.extend((count > 1).then(|| offer("cut-off", text!("Cut it off", "隔离它"), &[id])));
-    for other in machines::in_service(world).map(|it| it.id) {
-        if other != id && count > 3 {
-            let label = text!("Cut off {id} and {other}", "隔离 {id} 和 {other}"; id, other);
-            all.push(offer(&format!("isolate-{other}"), label, &[id, other]));
-        }
-    }
-    Offers::new(text!("Partition", "网络分区"), all)
-}
-
-/// The partition that separates these servers and their clients from all others.
-pub fn cut_off(world: &World, servers: &[ServerId]) -> Command {
-    let clients = world.clients().iter();
-    let clients = clients.filter(|it| it.server.is_some_and(|it| servers.contains(&it)));
-    let clients = clients.map(|it| Endpoint::Client(it.name.clone()));
-    let servers = servers.iter().map(|it| Endpoint::Server(*it));
-    partition(world, servers.chain(clients).collect())
-}
-
-/// Clients that a partition does not name are in its first group, so only the other servers are listed there.
-fn partition(world: &World, apart: Vec<Endpoint>) -> Command {
-    let servers = machines::in_service(world).map(|it| Endpoint::Server(it.id));
-    let others = servers.filter(|it| !apart.contains(it)).collect();
-    Command::Partition(vec![others, apart])
 }
 
 fn link(a: ServerId, b: ServerId, look: &InspectContext<'_>) -> Offers {

@@ -59,6 +59,15 @@ pub(super) fn all(look: &InspectContext<'_>, names: BackupNames) -> Vec<Offers> 
     servers.chain([faults(look)]).collect()
 }
 
+/// The full backup of a server, for that server's own menu.
+pub(super) fn full_backup(host: &Host, look: &InspectContext<'_>) -> Offer {
+    Offer {
+        id: "backup".to_owned(),
+        label: text!("Take a full backup", "全量备份"),
+        ..ways_to_take(host, look, &[]).all.remove(0)
+    }
+}
+
 fn ways_to_take(host: &Host, look: &InspectContext<'_>, names: BackupNames) -> Offers {
     let from = host.id;
     let name = free_name(look, "b");

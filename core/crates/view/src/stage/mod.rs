@@ -45,6 +45,7 @@ mod wires;
 mod words;
 
 pub use animation::Animation;
+pub use buttons::SiteButton;
 pub use draw::definitions;
 pub use facts::scene::Scene;
 pub use facts::sends::{DeliveryState, Send};
@@ -55,7 +56,7 @@ pub use shot::Shot;
 pub use story::{NamedWrite, Overlay, Story, Which};
 pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;
-pub use targets::{Pressable, SiteButton};
+pub use targets::Pressable;
 
 // The earlier names, kept for compatibility.
 #[doc(hidden)]

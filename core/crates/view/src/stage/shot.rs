@@ -59,6 +59,11 @@ impl Shot {
         }
     }
 
+    #[doc(hidden)]
+    pub const fn is_interactive(&self) -> bool {
+        self.is_interactive
+    }
+
     pub(crate) fn needs(&self) -> Needs {
         let needs = self.outline.needs_of(&self.after);
         if self.is_interactive {

@@ -12,6 +12,8 @@ pub(crate) enum StageIcon {
     Cross,
     Plus,
     Scissors,
+    BlockedLeft,
+    BlockedRight,
     Tree,
     Bell,
     Bolt,
@@ -36,6 +38,8 @@ impl StageIcon {
             Self::Scissors => {
                 r#"<path d="M-4-3.5 11 6M-4 3.5 11-6M-7-9a3.5 3.5 0 1 0 .1 0M-7 2a3.5 3.5 0 1 0 .1 0" class="pen"/>"#
             }
+            Self::BlockedLeft => r#"<path d="M11 0H-5M1-6-5 0 1 6M-10-9V9" class="pen"/>"#,
+            Self::BlockedRight => r#"<path d="M-11 0H5M-1-6 5 0-1 6M10-9V9" class="pen"/>"#,
             Self::Tree => {
                 r#"<path d="M0-6V6M0-6-8 6M0-6 8 6" class="pen"/><path d="M0-10a3 3 0 1 0 .1 0M-8 3a3 3 0 1 0 .1 0M0 3a3 3 0 1 0 .1 0M8 3a3 3 0 1 0 .1 0" class="fill-hue"/>"#
             }

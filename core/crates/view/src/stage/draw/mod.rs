@@ -15,6 +15,7 @@ use super::layout::geometry::{Area, Coarse, Fine, Point, Route, area, point};
 use super::layout::plan::Metrics;
 use super::layout::width::{Font, bold, regular};
 use super::svg::{Canvas, TextAnchor};
+use zablab_sim::world::End;
 
 /// The appearance of one element (a mark) of the stage. Its texts have already been chosen to fit. A `&'static str` field is
 /// usually a CSS class.
@@ -36,6 +37,10 @@ pub(crate) enum Shape {
         lane: f32,
         is_broken: bool,
     },
+    /// A cut link between opposite corners of its box. Its middle is this far above the straight line.
+    Arc(f32),
+    /// The sign on the cut link between these ends.
+    CutSign(StageIcon, (End, End)),
     Partition,
     /// The line between memory and disk.
     Boundary,
@@ -179,6 +184,17 @@ impl Shape {
                         "connection"
                     },
                 );
+            }
+            Self::Arc(rise) => {
+                let (bend, end) = (
+                    point(center.x, center.y - 2.0 * rise),
+                    point(place.right(), place.bottom()),
+                );
+                c.path(&format_args!("M{top_left}Q{bend} {end}"), "cut-link");
+            }
+            Self::CutSign(icon, _) => {
+                c.circle(center, place.width * 0.55, "fill-paper");
+                c.icon(icon.markup(), center, place.width * 0.9, "hue-loss");
             }
             Self::Partition => {
                 let (step, reach) = (m.either(16.0, 11.0), m.either(6.0, 3.0));

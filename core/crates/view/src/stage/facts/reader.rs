@@ -167,6 +167,9 @@ impl StateBuilder<'_> {
                 .collect(),
             sides: cover::groups(world),
             cuts: world.cuts().collect(),
+            one_way_cuts: (world.cuts().flat_map(|(a, b)| [(a, b), (b, a)]))
+                .filter(|(from, to)| !world.is_cut_from(*to, *from))
+                .collect(),
             vault: match world.vault().iter().next().is_some() || world.vault().cut {
                 true => Arc::new(VaultFacts::of(&self.writes, self.named, self.mentioned)),
                 false => Arc::default(),

@@ -33,6 +33,8 @@ pub struct State {
     pub sides: Vec<Vec<ServerId>>,
     /// The links that are cut.
     pub cuts: Vec<(End, End)>,
+    /// Those of `cuts` that still work in the other direction, each as sender and receiver.
+    pub(crate) one_way_cuts: Vec<(End, End)>,
     pub(crate) vault: Arc<VaultFacts>,
     /// The store outside ZooKeeper that lock holders write to, or `None` until the run uses it.
     pub(crate) store: Option<ExternalStore>,

@@ -2,6 +2,7 @@
 
 pub(crate) mod bundles;
 pub(crate) mod columns;
+pub(crate) mod cuts;
 pub(crate) mod geometry;
 pub(crate) mod needs;
 pub(crate) mod outline;

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use super::columns::{opened, partings};
+use super::columns::opened;
+use super::cuts::single_cuts;
 use super::outline::Outline;
 use super::rows::Rows;
 use crate::stage::facts::cause::BreachCause;
@@ -63,8 +64,7 @@ impl Needs {
                 || it.course != DeliveryState::Arrives
                     && matches!(it.word, "proposal" | "ack" | "commit")
         });
-        // Without a gap between the servers, only a dotted line shows that a link is cut.
-        let has_cut_link = !scene.state.cuts.is_empty() && partings(scene, outline).is_empty();
+        let cuts = single_cuts(scene, outline);
         let mut people = scene.people.iter();
         let has_line = story.shows_trees
             || opened(scene, outline).is_some()
@@ -78,13 +78,13 @@ impl Needs {
         let has_long_panel = scene.state.vault.backups.len().max(scene.listing.len()) > 2;
         let needs_third_row = has_long_panel || Rows::of(scene, outline, 2).hides_difference;
         Self {
-            wires: has_cut_link || messages.clone().next().is_some(),
+            wires: !cuts.is_empty() || messages.clone().next().is_some(),
             clients: people.any(|it| is_shown(&it.name_in_script))
                 || story.read.is_some()
                 || outline.has_expiry && outline.clients.len() > 1
-                || scene.state.cuts.iter().any(|it| {
-                    has_cut_link && matches!(it, (End::Client(_), _) | (_, End::Client(_)))
-                })
+                || cuts
+                    .iter()
+                    .any(|it| matches!(it, (End::Client(_), _) | (_, End::Client(_))))
                 || messages.any(|it| !it.is_between_servers()),
             footer: scene.restore.is_some()
                 || story.has_brackets

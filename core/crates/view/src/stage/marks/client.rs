@@ -65,6 +65,7 @@ impl MarkCollector<'_> {
             }
             if let Some(server) = person.server.map(End::Server)
                 && let Some(route) = self.columns.route(plan, (end, server), 0)
+                && !self.has_arc((end, server))
             {
                 let is_broken =
                     !person.is_connected || state.is_down(server) || state.is_cut(end, server);

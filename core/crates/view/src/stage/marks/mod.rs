@@ -5,6 +5,7 @@
 
 mod backup;
 mod client;
+mod cuts;
 mod disk;
 mod files;
 mod footer;
@@ -34,6 +35,7 @@ use std::rc::Rc;
 use super::draw::{Shape, Words};
 use super::facts::scene::Scene;
 use super::layout::columns::StageColumns;
+use super::layout::cuts::single_cuts;
 use super::layout::geometry::{Area, Point};
 use super::layout::outline::Outline;
 use super::layout::plan::StagePlan;
@@ -107,6 +109,7 @@ struct MarkCollector<'a> {
     outline: &'a Outline,
     overlay: &'a Overlay,
     rows: Rows,
+    cuts: Vec<(End, End)>,
     marks: Vec<Mark>,
 }
 
@@ -123,6 +126,7 @@ pub(crate) fn of(
         outline,
         overlay,
         rows: Rows::of(scene, outline, plan.rows),
+        cuts: single_cuts(scene, outline),
         marks: Vec::new(),
     };
     for (server, activity) in scene.servers() {
@@ -140,6 +144,7 @@ pub(crate) fn of(
     }
     sheet.sites();
     sheet.clients();
+    sheet.cut_links();
     if outline.has_store {
         sheet.store();
     }

@@ -113,7 +113,9 @@ impl MarkCollector<'_> {
             return;
         };
         let ends = (End::Server(server.id), End::Server(leader));
-        if let Some(route) = self.columns.route(plan, ends, 0) {
+        if let Some(route) = self.columns.route(plan, ends, 0)
+            && !self.has_arc(ends)
+        {
             let is_broken = state.is_down(ends.1) || state.is_cut(ends.0, ends.1);
             self.link(owner, &format!("link/{leader}"), route, is_broken);
         }

@@ -1,0 +1,68 @@
+//! The marks of cut links. Working links share their lanes, so each cut link gets an arc of its own, with a sign on it.
+
+use super::{Layer, MarkCollector};
+use crate::stage::draw::{Shape, StageIcon};
+use crate::stage::layout::geometry::{Area, area, mix, point, within};
+use zablab_sim::world::End;
+
+/// The places along an arc that are tried for its sign.
+const SHARES: [f32; 7] = [0.5, 0.38, 0.62, 0.27, 0.73, 0.17, 0.83];
+
+impl MarkCollector<'_> {
+    /// Whether an arc takes the place of the usual line between two ends.
+    pub(super) fn has_arc(&self, (a, b): (End, End)) -> bool {
+        self.cuts.contains(&(a, b)) || self.cuts.contains(&(b, a))
+    }
+
+    pub(super) fn cut_links(&mut self) {
+        let (plan, size) = (self.plan, self.plan.metrics.tag * 0.72);
+        let ((left, right), mut signs) = (self.columns.extent(), Vec::<Area>::new());
+        for ends in self.cuts.clone() {
+            let Some(route) = self.columns.route(plan, ends, 0) else {
+                continue;
+            };
+            let (from, to) = (route.from, route.to);
+            // A longer arc is higher. The line of a client that stands above the lanes is straight.
+            let (across, room) = (
+                to.x - from.x,
+                from.y.min(to.y) - plan.network_top() - size / 2.0,
+            );
+            let rise = room.max(0.0) * within(across.abs() / (right - left) * 1.3, 0.0, 1.0);
+            let places = SHARES.map(|share| {
+                let y = mix(from.y, to.y, share) - 4.0 * rise * share * (1.0 - share);
+                Area::around(point(mix(from.x, to.x, share), y), size, size)
+            });
+            let is_free = |place: &Area| !signs.iter().any(|it| it.overlaps(*place));
+            let sign = places.into_iter().find(is_free).unwrap_or(places[0]);
+            signs.push(sign);
+
+            let (icon, state) = match self.scene.state.one_way_cuts.contains(&ends) {
+                true if across > 0.0 => (StageIcon::BlockedRight, "one-way"),
+                true => (StageIcon::BlockedLeft, "one-way"),
+                false => (StageIcon::Scissors, "both-ways"),
+            };
+            let id = format!("{}-{}", self.name_of(ends.0), self.name_of(ends.1));
+            let line = (Layer::Machine, area(from.x, from.y, across, to.y - from.y));
+            self.add(None, &format!("arc/link/{id}"), line, Shape::Arc(rise));
+            let mark = self.add(
+                None,
+                &format!("cut/link/{id}"),
+                (Layer::Words, sign),
+                Shape::CutSign(icon, ends),
+            );
+            mark.data = Some(("cut", id, state));
+        }
+    }
+
+    fn name_of(&self, end: End) -> String {
+        match end {
+            End::Server(id) => id.to_string(),
+            End::Client(id) => {
+                let person = self.scene.people.iter().find(|it| it.id == id);
+                person
+                    .map(|it| it.name_in_script.clone())
+                    .unwrap_or_default()
+            }
+        }
+    }
+}
