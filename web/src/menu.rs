@@ -68,7 +68,7 @@ impl MenuList<'_> {
         let (id, item) = (item.id().to_owned(), item.clone());
         html! {
             <button type="button" key={id.clone()} class="menu-item" role={is_on_stage.then_some("menuitem")} onclick={self.choose.reform(move |_| item.clone())}
-                onmouseenter={preview.reform(|_| ())} onfocus={preview.reform(|_| ())} title={(note.is_none() && !effect.is_empty()).then(|| effect.get(lang).to_owned())}
+                onmouseover={preview.reform(|_| ())} onfocus={preview.reform(|_| ())} title={(note.is_none() && !effect.is_empty()).then(|| effect.get(lang).to_owned())}
                 aria-disabled={refusal.map(|_| "true")} disabled={refusal.is_some() && !is_on_stage}
                 data-kind={if is_on_stage { "verb" } else { "deed" }} data-id={id.clone()}>
                 { drawing(icon).at(20) }

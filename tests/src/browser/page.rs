@@ -231,6 +231,13 @@ impl Page {
         self.click(&thing).await;
     }
 
+    /// Opens the menu of an object on the stage. A server or the vault is clicked on its name, since a znode or a backup may
+    /// lie on its centre.
+    pub async fn open_menu(&self, id: &str) {
+        self.click(&format!("[data-kind=target][data-id='{id}'] > :last-child"))
+            .await;
+    }
+
     /// Sends one drag event with local files and directories to the page. `kind` is `dragEnter`, `dragOver` or `drop`.
     pub async fn drag(&self, kind: &str, paths: &[&Path]) {
         let files: Vec<String> = paths

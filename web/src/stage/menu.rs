@@ -19,7 +19,7 @@ use crate::widgets::popover::on_key;
 
 /// The menu's width in pixels, and its width if the entries have a second line or show their cost.
 const WIDTH: (f32, f32) = (290.0, 370.0);
-/// The distance from the object and from the edges of the window.
+/// The distance from the edges of the window.
 const GAP: f32 = 6.0;
 /// In a narrower window, the menu is a sheet at the bottom.
 const SHEET_BELOW: u32 = 600;
@@ -178,5 +178,5 @@ fn place(props: &Props, width: f32) -> (Area, f32) {
         width,
         height: window.1 as f32 - 2.0 * GAP,
     };
-    (column, (top + y).max(0.0))
+    (column, (top + y - GAP).max(0.0))
 }

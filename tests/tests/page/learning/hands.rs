@@ -19,12 +19,6 @@ async fn wait_for(page: &Page, kind: &str, id: &str) {
     page.wait_until(&format!("{} !== null", of(kind, id))).await;
 }
 
-/// Clicks the knob (the menu button) of a stage object. The knob is reachable even if something covers the object's centre.
-async fn press_knob(page: &Page, id: &str) {
-    page.click(&format!("[data-kind=target][data-id='{id}'] .knob"))
-        .await;
-}
-
 #[test]
 fn two_backups_bring_a_deleted_znode_back_in_eleven_presses() {
     in_browser(async |site, browser| {
@@ -45,8 +39,7 @@ fn two_backups_bring_a_deleted_znode_back_in_eleven_presses() {
         for (thing, verbs, copies) in deeds {
             match thing {
                 "" => page.press("next", "write").await,
-                "vault" => press_knob(&page, thing).await,
-                thing => page.press("target", thing).await,
+                thing => page.open_menu(thing).await,
             }
             for verb in verbs {
                 page.press("verb", verb).await;
@@ -85,7 +78,7 @@ fn the_stage_is_one_tab_stop_and_keys_cut_the_power_and_undo_it() {
         page.keys(ENTER).await;
         wait_for(&page, "verb", "crash-power").await;
         page.keys(DOWN).await;
-        assert_eq!(focused(&page).await, "verb crash-process");
+        assert_eq!(focused(&page).await, "verb links");
         assert_sound(&page, &site).await;
         page.keys(ESCAPE).await;
         page.wait_until(&format!("{MENU} === null")).await;
@@ -143,7 +136,7 @@ fn the_full_view_shows_the_stage_or_the_table_and_remembers_which() {
                 &view,
             )
             .await;
-        press_knob(&page, "S1").await;
+        page.open_menu("S1").await;
         assert_sound(&page, &site).await;
         page.press("verb", "crash-power").await;
         wait_for_state(&page, "S1", "down").await;
@@ -182,5 +175,71 @@ fn one_press_cuts_a_site_off_or_takes_its_power_and_a_second_repairs_it() {
             wait_for_state(&page, "S4", role).await;
         }
         assert_sound(&page, &site).await;
+    });
+}
+
+#[test]
+fn three_presses_split_five_servers_and_one_repairs_them_in_any_window() {
+    in_browser(async |site, browser| {
+        for (width, height, query) in [
+            (1366, 768, "density=projector"),
+            (720, 450, "ui=embed"),
+            (358, 450, "ui=embed"),
+        ] {
+            let view = without_motion(View::sized(width, height));
+            let page = browser
+                .open(&site.page(), &format!("s=sandbox-5&{query}"), "", &view)
+                .await;
+            page.open_menu("S5").await;
+            page.press("verb", "links").await;
+            wait_for(&page, "verb", "split-4-5").await;
+            let is_inside = format!(
+                "(it => it.left >= 0 && it.top >= 0 && it.right <= innerWidth && it.bottom <= innerHeight + 1)({MENU}.getBoundingClientRect())"
+            );
+            assert_eq!(page.value(&is_inside).await, true, "{width}");
+            assert_sound(&page, &site).await;
+            crate::focus(&page, "verb", "isolate-S4").await;
+            page.wait_until("[...document.querySelectorAll('[data-state=apart]')].map(it => it.dataset.id).join() === 'S4,S5'").await;
+            page.press("verb", "split-4-5").await;
+            wait_for_state(&page, "S5", "looking").await;
+            assert_eq!(page.count("[data-kind=gap]").await, 1);
+            assert_sound(&page, &site).await;
+            page.press("verb", "heal").await;
+            wait_for_state(&page, "S5", "following").await;
+            assert_eq!(
+                page.count("[data-kind=gap], [data-kind=cut], [data-kind=verb]")
+                    .await,
+                0
+            );
+            page.value("sessionStorage.clear()").await;
+        }
+    });
+}
+
+#[test]
+fn after_a_mouse_press_the_keys_of_a_clicker_reach_the_page_and_digits_do_not() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::default());
+        let page = browser
+            .open(&site.page(), "s=sandbox-3&ui=present", "", &view)
+            .await;
+        for key in [RIGHT, "\u{e00f}"] {
+            let before = crate::step(&page).await;
+            page.open_menu("S1").await;
+            wait_for(&page, "verb", "crash-power").await;
+            page.keys("09").await;
+            assert_eq!(page.count("[data-kind=menu]").await, 1);
+            assert_eq!(crate::step(&page).await, before);
+            page.keys(ESCAPE).await;
+            page.wait_until(&format!("{MENU} === null")).await;
+            assert_eq!(page.count(".hands :focus").await, 0);
+            page.open_menu("S1").await;
+            wait_for(&page, "verb", "crash-power").await;
+            page.keys(key).await;
+            page.wait_until(&format!(
+                "{MENU} === null && document.documentElement.dataset.step > {before}"
+            ))
+            .await;
+        }
     });
 }

@@ -319,7 +319,7 @@ fn the_tools_of_free_play_are_on_the_stage_or_in_the_menu_of_their_server() {
                 for tool in tools {
                     let before = crate::step(&page).await;
                     if *tool != "power" {
-                        page.click("[data-kind=target][data-id=S1] .knob").await;
+                        page.open_menu("S1").await;
                     }
                     page.press(tool, "S1").await;
                     page.wait_until(&format!(

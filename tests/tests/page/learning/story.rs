@@ -245,8 +245,7 @@ fn a_fault_of_ones_own_has_its_verdict_and_the_lesson_is_kept() {
         // Send a write, and cut the power of S3 while the write is still in flight. The test controls the page's clock, so
         // that the write does not advance between the presses.
         page.take_clock().await;
-        page.click("[data-kind=target][data-id=client-a] .knob")
-            .await;
+        page.open_menu("client-a").await;
         page.press("verb", "offer-1").await;
         page.press("power", "S3").await;
         page.value(super::stage::PLAY_TO_REST).await;

@@ -31,8 +31,7 @@ async fn play(page: &Page, way: &str) {
             ReaderInput::Next => page.press("next", "story").await,
             ReaderInput::Skip => page.press("story", "finish").await,
             ReaderInput::Menu(thing, lines) => {
-                page.click(&format!("[data-kind=target][data-id='{thing}'] .knob"))
-                    .await;
+                page.open_menu(thing).await;
                 for line in lines.split('/') {
                     page.press("verb", line).await;
                 }
@@ -86,7 +85,7 @@ fn faults_run_out_an_undo_is_free_and_the_solution_comes_after_the_hints() {
         .await;
         assert_eq!(page.text(STATE).await, "Not yet\n0 of 3 faults");
         play(&page, "S3:crash-power S1:crash-power S1:wipe").await;
-        page.click("[data-kind=target][data-id=S2] .knob").await;
+        page.open_menu("S2").await;
         let refused = page
             .text("[data-kind=verb][data-id=wipe][aria-disabled]")
             .await;

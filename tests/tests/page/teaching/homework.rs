@@ -56,8 +56,7 @@ fn a_student_works_on_a_locked_variant_and_the_teacher_replays_his_file() {
         );
         page.press("next", "story").await;
         for server in ["S4", "S3"] {
-            page.click(&format!("[data-kind=target][data-id={server}] .knob"))
-                .await;
+            page.open_menu(server).await;
             page.press("verb", "crash-power").await;
         }
         page.press("story", "finish").await;

@@ -221,11 +221,10 @@ fn readable(shot: &Shot, ((width, height), lang): Size) -> Result<Picture, Strin
 
 fn buttons_cover_nothing(animation: &Animation, width: u32) -> Result<(), String> {
     let radius = (animation.button_size() / 2.0 - 2.1) * animation.area().width / width as f32;
-    let knobs = animation.pressables().into_iter().filter_map(|it| it.knob);
     let power = animation.power_buttons().into_iter().map(|(_, at)| at);
     let sites = animation.site_buttons().into_iter().map(|it| it.center);
     let labels = animation.labels();
-    for (x, y) in knobs.chain(power).chain(sites) {
+    for (x, y) in power.chain(sites) {
         for label in &labels {
             let it = label.area;
             if (x - x.clamp(it.x, it.right())).hypot(y - y.clamp(it.y, it.bottom())) < radius {

@@ -45,7 +45,11 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
             let requests = requests.map(|(nth, it)| offer(&format!("request-{nth}"), it));
             let title = text!("Other requests", "其他请求");
             rows.extend(page("requests", MenuIcon::Other, title, requests.collect()));
-            rows.append(all);
+            rows.extend(take(all, "heal-all").or_else(|| take(all, "cut-off")));
+            rows.extend(all.extract_if(.., |it| matches!(it.id(), "pause" | "resume")));
+            let mut more = items_of(all, "more");
+            more.append(all);
+            rows.extend(page("more", MenuIcon::More, text!("More", "更多"), more));
             *all = rows;
             if let Some(name) = words::person(&client.name, guide) {
                 menu.title = name;

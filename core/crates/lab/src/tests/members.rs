@@ -23,13 +23,16 @@ fn ids(frame: &Frame, is_it: fn(&zablab_view::frame::ServerRow) -> bool) -> Vec<
     rows.map(|row| row.id.0).collect()
 }
 
-/// Opens the submenu `page` in the menu of S1, and performs its entry `id`.
+/// Opens the submenu `page` below "More" in the menu of S1, and performs its entry `id`.
 fn choose(lab: &mut Lab, page: &str, id: &str) {
     let menu = lab
         .menu_page(&Target::Server(ServerId(1)))
         .map(Menu::from)
         .expect("a menu");
-    let row = menu.rows.into_iter().find(|it| it.id == page);
+    let Some(Press::Opens(more)) = menu.rows.last().map(|it| it.press.clone()) else {
+        panic!("no further page");
+    };
+    let row = more.rows.into_iter().find(|it| it.id == page);
     let Some(Press::Opens(page)) = row.map(|it| it.press) else {
         panic!("no page {page}");
     };

@@ -61,6 +61,7 @@ fn of_command(command: &Command) -> MenuIcon {
         Command::Slow { .. } => MenuIcon::Slow,
         Command::Disk { fault, .. } if !matches!(fault, DiskFault::Delete { .. }) => MenuIcon::Disk,
         Command::Disk { .. } | Command::Wipe(_) | Command::Purge { .. } => MenuIcon::Delete,
+        Command::Snapshot(_) => MenuIcon::Disk,
         Command::AddMachine { .. } => MenuIcon::Add,
         Command::Vault(VaultOrder::Take(order)) if order.parent.is_some() => MenuIcon::Add,
         Command::Vault(VaultOrder::Take(_)) | Command::Backup { .. } => MenuIcon::Backup,

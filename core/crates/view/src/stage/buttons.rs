@@ -89,8 +89,8 @@ impl Animation {
         let (height, labels) = (self.button_size() / plan.zoom, self.labels());
         let ys = [
             plan.network_top() - height / 2.0,
-            plan.disk_top - height * 0.2,
             plan.memory_top,
+            plan.disk_top,
             plan.disk_bottom,
         ];
         let places = ys.map(|y| Area::around(point(x, y), height * 2.4, height));
@@ -98,9 +98,9 @@ impl Animation {
             it.y >= 0.0
                 && !labels
                     .iter()
-                    .any(|label| label.area.overlaps(it.inset(1.0, 1.0)))
+                    .any(|label| label.area.overlaps(it.inset(-3.0, 1.0)))
         };
-        Some(places.into_iter().find(is_free).unwrap_or(places[1]))
+        Some(places.into_iter().find(is_free).unwrap_or(places[2]))
     }
 
     fn place_site_buttons(&self, free: &mut ButtonPlaces) -> Vec<SiteButton> {

@@ -60,10 +60,7 @@ fn the_allowed_verbs_filter_the_menus() {
         ("crash, wipe", "crash-power crash-process wipe"),
         ("partition", "isolate"),
         ("get", "read"),
-        (
-            "crash, pause",
-            "crash-power crash-process pause links disk more",
-        ),
+        ("crash, pause", "crash-power links pause more"),
     ] {
         let mut lab = free("old-value", "door", allow);
         let s1 = Target::Server(ServerId(1));

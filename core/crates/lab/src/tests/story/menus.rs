@@ -1,7 +1,7 @@
 //! Tests of the menus of servers, clients and other objects on the stage, and of what their entries do.
 
 use super::*;
-use zablab_view::inspect::{Menu, MenuIcon, MenuItem, Press};
+use zablab_view::inspect::{Menu, MenuIcon, MenuItem, Offer, Press};
 use zablab_view::stage::Pressable;
 use zablab_view::{Lang, Target};
 
@@ -9,7 +9,14 @@ fn sandbox() -> Lab {
     Lab::open_story(Some("sandbox-3"))
 }
 
-fn pressables(lab: &Lab) -> Vec<Pressable> {
+/// The enabled entries on all pages of a target's menu.
+pub(super) fn offers(lab: &mut Lab, target: &Target) -> Vec<Offer> {
+    let menu = lab.menu_page(target).expect("a menu");
+    let all = menu.items.iter().flat_map(MenuItem::offers);
+    all.filter(|it| it.refusal.is_none()).cloned().collect()
+}
+
+pub(super) fn pressables(lab: &Lab) -> Vec<Pressable> {
     let shot = lab.shot().expect("a stage");
     shot.animation(1_220, 600, Lang::En).pressables()
 }
@@ -135,8 +142,56 @@ fn a_backup_that_holds_the_deletion_can_be_restored_to_just_before_it() {
 }
 
 #[test]
+fn one_server_is_backed_up_and_restored_from_its_own_menu() {
+    let mut lab = sandbox();
+    write(&mut lab);
+    for lines in [
+        &["more", "backup"][..],
+        &["crash-power"],
+        &["wipe"],
+        &["restore", "restore-b1"],
+        &["restart"],
+    ] {
+        press(&mut lab, "S1", lines);
+    }
+    assert!(lab.script().contains("\ncopy b1 to=1\n"));
+    assert_eq!(serving(&lab), 3);
+}
+
+#[test]
+fn the_short_menu_of_a_server_loses_no_entry() {
+    for id in [
+        "sandbox-7",
+        "three-sites",
+        "one-restored",
+        "disk-full",
+        "overtaken-history",
+    ] {
+        let mut lab = Lab::open(Some(id));
+        lab.dispatch(Action::Seek(lab.transport().total * 3 / 4));
+        for row in &lab.frame().servers {
+            let target = Target::Server(row.id);
+            let listed = offers(&mut lab, &target);
+            assert!(lab.menu_page(&target).expect("a menu").items.len() <= 5);
+            for offer in lab.offers(&target).into_iter().flat_map(|it| it.all) {
+                // The table offers `heal` even if nothing is cut.
+                let is_needed = offer.refusal.is_none() && offer.id != "heal";
+                assert!(
+                    !is_needed || listed.iter().any(|it| it.id == offer.id),
+                    "{id}: {offer:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
 fn a_fault_plays_until_the_others_have_dealt_with_it() {
-    for lines in [&["crash-power"][..], &["pause"], &["links", "isolate"]] {
+    for (lines, repair) in [
+        (&["crash-power"][..], "restart"),
+        (&["pause"], "resume"),
+        (&["links", "isolate"], "heal"),
+    ] {
         let mut lab = sandbox();
         write(&mut lab);
         press(&mut lab, "S3", lines);
@@ -147,7 +202,8 @@ fn a_fault_plays_until_the_others_have_dealt_with_it() {
             .menu_page(&Target::Server(ServerId(3)))
             .map(Menu::from)
             .expect("a menu");
-        press(&mut lab, "S3", &[ids(&cure)[0]]);
+        assert!(!ids(&cure).contains(&lines[0]), "{lines:?}");
+        press(&mut lab, "S3", &[repair]);
         assert_eq!(serving(&lab), 3, "{lines:?}");
         assert_eq!(lab.frame().servers[2].leader, Some(ServerId(2)));
     }
@@ -180,7 +236,11 @@ fn without_a_majority_it_comes_to_rest_and_says_why_nothing_can_be_written() {
     let mut lab = sandbox();
     write(&mut lab);
     press(&mut lab, "S2-S3", &["cut"]);
-    choose(&mut lab, &Target::Server(ServerId(1)), &["crash-process"]);
+    choose(
+        &mut lab,
+        &Target::Server(ServerId(1)),
+        &["more", "crash-process"],
+    );
     assert!(watch(&mut lab).0.len() < 20);
     assert_eq!(consequence(&lab), "No server serves clients now.");
     assert!(!lab.story_view().writes);
@@ -221,20 +281,10 @@ fn a_menu_has_what_makes_sense_now_and_says_why_the_rest_does_not() {
     let mut lab = sandbox();
     let s1 = Target::Server(ServerId(1));
     let menu = lab.menu_page(&s1).map(Menu::from).expect("a menu");
-    assert_eq!(
-        ids(&menu),
-        [
-            "crash-power",
-            "crash-process",
-            "pause",
-            "links",
-            "disk",
-            "more"
-        ]
-    );
+    assert_eq!(ids(&menu), ["crash-power", "links", "pause", "more"]);
     press(&mut lab, "S1", &["crash-power"]);
     let menu = lab.menu_page(&s1).map(Menu::from).expect("a menu");
-    assert_eq!(ids(&menu), ["restart", "links", "wipe", "disk", "more"]);
+    assert_eq!(ids(&menu), ["restart", "wipe", "more"]);
     let menu = lab
         .menu_page(&Target::Vault)
         .map(Menu::from)
@@ -301,7 +351,7 @@ fn the_console_gets_its_answer_while_the_stage_is_shown() {
 }
 
 #[test]
-fn every_server_has_a_power_button_that_covers_no_knob() {
+fn every_server_has_a_power_button_that_is_away_from_its_name_and_its_middle() {
     for id in ["sandbox-3", "sandbox-5"] {
         let lab = Lab::open_story(Some(id));
         let servers = lab.frame().servers.len();
@@ -313,7 +363,11 @@ fn every_server_has_a_power_button_that_covers_no_knob() {
             let animation = shot.animation(width, height, Lang::En);
             let buttons = animation.power_buttons();
             assert_eq!(buttons.len(), servers);
-            for (x, y) in animation.pressables().iter().filter_map(|it| it.knob) {
+            let places = animation.pressables().into_iter().filter_map(|it| {
+                let (x, y) = it.knob?;
+                Some([(x, y), (x, it.area.y + it.area.height / 2.0)])
+            });
+            for (x, y) in places.flatten() {
                 let is_apart = |(_, at): &(_, (f32, f32))| (at.0 - x).hypot(at.1 - y) >= 24.0;
                 assert!(buttons.iter().all(is_apart), "{id} {width}: {x} {y}");
             }

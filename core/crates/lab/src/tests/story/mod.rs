@@ -8,6 +8,8 @@ mod menus;
 mod moves;
 mod names;
 mod slides;
+mod splits;
+mod suggestions;
 mod wording;
 mod writes;
 
