@@ -4,7 +4,7 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_view::{Text, text};
+use zablab_view::{Lang, Text, text};
 
 use crate::context::{set_to, use_page_context};
 use crate::lab_handle::LabHandle;
@@ -81,7 +81,7 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
             { field("path", Word::Path, &path, view.path) }
             { field("value", Word::Value, &value, view.value) }
             <button type="button" class="btn primary" onclick={send.reform(|_| false)} data-kind={kind} data-id={id}>{ Word::Write.get(lang) }
-                if let Some(name) = client { <small>{ text!("as {name}", "客户端 {name}"; name).get(lang) }</small> }
+                if let Some(name) = client { <small>{ text!("client {name}", "客户端 {name}"; name).get(lang) }</small> }
             </button>
             <p id="write-error" aria-live="polite" data-kind="write-form" data-id="error">{ for error }</p>
         </div>

@@ -5,6 +5,7 @@ mod strip;
 
 use yew::prelude::*;
 use zablab_lab::{Action, Lab, StoryView};
+use zablab_view::Lang;
 
 use crate::app::StoryRequest;
 use crate::browser::styles;

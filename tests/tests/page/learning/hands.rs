@@ -20,7 +20,7 @@ async fn wait_for(page: &Page, kind: &str, id: &str) {
 }
 
 #[test]
-fn two_backups_bring_a_deleted_znode_back_in_eleven_presses() {
+fn two_backups_bring_a_deleted_znode_back_in_twelve_presses() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=sandbox-3", "").await;
         assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
@@ -30,7 +30,7 @@ fn two_backups_bring_a_deleted_znode_back_in_eleven_presses() {
         let znodes = "[data-kind=znode][data-id$='/key2'][data-state=present]";
         let deeds: [(&str, &[&str], u64); 6] = [
             ("", &[], 0),
-            ("vault", &["full"], 0),
+            ("S1", &["more", "backup"], 0),
             ("", &[], 3),
             ("vault", &["incremental"], 3),
             ("S1/key2", &["delete"], 0),
@@ -53,7 +53,7 @@ fn two_backups_bring_a_deleted_znode_back_in_eleven_presses() {
                 .await;
             assert_eq!(page.count(znodes).await, copies, "{thing} {verbs:?}");
         }
-        assert_eq!(page.value("presses").await, 11);
+        assert_eq!(page.value("presses").await, 12);
         let said = page.text("[data-kind=success]").await;
         assert!(
             said.contains("The restore is finished.") && said.contains("/key2 is back."),

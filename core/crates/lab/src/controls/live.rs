@@ -8,15 +8,15 @@ use zablab_sim::world::Recipe;
 use zablab_store::base::Instant;
 use zablab_view::live::LiveEvent;
 
-use super::say_quiet;
+use super::{say_breakpoint, say_quiet};
 use crate::notice::NoticeKind;
 use crate::playback::{PictureTimer, PlayRange};
 use crate::player::Player;
 use crate::unit::Direction;
 
 const TURN_US: u64 = Recipe::WRITE_INTERVAL.as_us();
-/// How long the deciding vote of an election, and the new leader, stay on the screen.
-const ELECTION_US: u64 = 800_000;
+/// How long the deciding vote of an election, a new leader and a server that has caught up stay on the screen.
+const RESULT_US: u64 = 800_000;
 /// Playback leaves room to stop the writer and to see the result, so that the run's script stays within the limit.
 const LAST_STEP: u64 = STEPS_MAX - 10_000;
 
@@ -24,9 +24,9 @@ const LAST_STEP: u64 = STEPS_MAX - 10_000;
 pub(super) fn play_from_here(player: &mut Player) {
     let event = player.run.branch().index.live.event_at(player.run.at());
     let still_us = match event {
-        None | Some(LiveEvent::Looking) => Some(TURN_US),
+        None | Some(LiveEvent::NewRole) => Some(TURN_US),
         Some(LiveEvent::Command(it)) if it.client().is_some() => Some(TURN_US),
-        Some(LiveEvent::Votes | LiveEvent::Leads(_)) => Some(ELECTION_US),
+        Some(LiveEvent::Votes | LiveEvent::Leads(_) | LiveEvent::CaughtUp) => Some(RESULT_US),
         Some(_) => None,
     };
     let motion_ms = player.stage_live(still_us.is_none());
@@ -39,7 +39,7 @@ pub(super) fn play_next(player: &mut Player, late_us: u64) {
     player.clock.stop();
     if let Some(steps) = next_picture(player, LAST_STEP) {
         player.jump(steps);
-        if player.is_live() {
+        if player.is_live() && !halts_at(player, steps) {
             play_from_here(player);
             player.clock.pass(late_us.min(TURN_US));
         }
@@ -87,8 +87,17 @@ fn next_picture(player: &mut Player, last_step: u64) -> Option<u64> {
         let is_due = next
             .or(branch.timeline.next_at())
             .is_some_and(|it| it < end);
-        !is_due || branch.index.live.event_at(steps).is_some() || !player.grow_to(steps + 1)
+        !is_due
+            || branch.index.live.event_at(steps).is_some()
+            || halts_at(player, steps)
+            || !player.grow_to(steps + 1)
     })
+}
+
+/// Outside the story view, playback pauses at a breakpoint and where an invariant is violated.
+fn halts_at(player: &mut Player, steps: u64) -> bool {
+    !player.reader.is_story()
+        && (say_breakpoint(player, steps) || player.run.branch().broken().any(|it| it == steps))
 }
 
 /// A picture is taken just before the writer's next turn, when the previous write has reached every server.

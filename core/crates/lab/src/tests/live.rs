@@ -165,6 +165,20 @@ fn the_writer_goes_on_with_a_new_session_and_ends_when_its_client_is_closed() {
     assert!((0..8).any(|_| !lab.advance(250_000)) && !lab.is_live());
 }
 
+#[test]
+fn the_full_view_pauses_at_a_breakpoint() {
+    let mut lab = writing(3);
+    lab.show_stage(true);
+    lab.ask_questions(false);
+    lab.dispatch(Action::Break("commit:1.5".to_owned(), true));
+    lab.dispatch(Action::Play);
+    assert!((0..20).any(|_| !lab.advance(250_000)));
+    assert_eq!(
+        lab.run().branch().place_of("commit:1.5"),
+        Ok(lab.run().at())
+    );
+}
+
 /// Compares the strip with the client's own history.
 fn assert_strip_is_true(lab: &Lab) {
     let (strip, now, client) = (strip(lab), world(lab).now(), &world(lab).clients()[0]);
@@ -321,23 +335,4 @@ fn another_size_starts_afresh_and_can_be_undone() {
     assert!(lab.first_voters() == 7 && lab.write_strip().is_none() && lab.can_undo_in_sandbox());
     lab.dispatch(Action::Undo);
     assert_eq!(world(&lab).digest(), digest);
-}
-
-#[test]
-fn zz_cost() {
-    let mut lab = writing(5);
-    for _ in 0..6 {
-        let t = std::time::Instant::now();
-        watch(&mut lab, 10_000, |l| {
-            l.story_view();
-            form(l).view();
-            strip(l);
-        });
-        println!("{} {:?}", lab.run().at(), t.elapsed());
-        let t = std::time::Instant::now();
-        lab.dispatch(Action::Step(30000));
-        finish(&mut lab);
-        lab.dispatch(Action::Play);
-        println!(" sim {:?}", t.elapsed());
-    }
 }

@@ -21,8 +21,8 @@ const GAP_MAX: Duration = Duration::from_s(1);
 #[non_exhaustive]
 pub enum LiveEvent {
     Command(Arc<Command>),
-    /// A server has given up its role, or has started.
-    Looking,
+    /// A server has started, has given up its role, or is about to catch up.
+    NewRole,
     /// A candidate has seen a quorum of votes for itself.
     Votes,
     Leads(ServerId),
@@ -89,7 +89,7 @@ impl LiveLog {
         };
         let catch_up = || {
             let (_, (_, plan)) = self.plans.iter().rfind(|(_, (it, _))| *it == server)?;
-            (plan.mode != SyncMode::Diff || plan.count > 0).then_some(*plan)
+            Some(*plan).filter(changes_log)
         };
         if let Cause::Delivered(message) = &step.cause {
             match message.payload {
@@ -101,7 +101,8 @@ impl LiveLog {
             }
         }
         decisions(step).find_map(|it| match it {
-            Decision::WentLooking { .. } | Decision::Recovered { .. } => Some(LiveEvent::Looking),
+            Decision::WentLooking { .. } | Decision::Recovered { .. } => Some(LiveEvent::NewRole),
+            Decision::PlannedSync { plan, .. } if changes_log(plan) => Some(LiveEvent::NewRole),
             Decision::QuorumOfVotes { vote } if vote.leader == server => Some(LiveEvent::Votes),
             Decision::Established { .. } => Some(LiveEvent::Leads(server)),
             _ => None,
@@ -152,6 +153,10 @@ impl LiveLog {
         let start = last.map_or(began, |(_, at)| began.max(*at));
         (now.since(start) > GAP_MAX).then_some(start..now)
     }
+}
+
+fn changes_log(plan: &SyncPlan) -> bool {
+    plan.mode != SyncMode::Diff || plan.count > 0
 }
 
 fn confirms(outcome: &Outcome, world: &World) -> bool {

@@ -12,7 +12,7 @@ use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
 use super::story::{Overlay, Story};
-use crate::live::LiveLog;
+use crate::live::{LiveEvent, LiveLog};
 use crate::moves::{self, Move, MoveKind, MovePosition};
 use crate::writes::{Notes, Writes};
 use crate::{LogIndex, caption};
@@ -65,7 +65,7 @@ impl Stage {
     }
 
     /// Builds a stage of one move, which leads from the picture `before` to the moment that `timeline` has sought. Of the steps in
-    /// between only the last is drawn, and only if it is a [`crate::live::LiveEvent`]. Returns `None` before the first step.
+    /// between only the last is drawn, and only if it is a [`LiveEvent`]. Returns `None` before the first step.
     #[doc(hidden)]
     pub fn live(
         timeline: &Timeline,
@@ -76,7 +76,11 @@ impl Stage {
     ) -> Option<Self> {
         let moment = timeline.here()?;
         let (world, step, steps) = (&moment.world, moment.step.as_ref()?, moment.world.steps());
-        let told = log.event_at(steps).map(|_| step);
+        // A change of role passes too quickly for its messages to be read.
+        let told = log
+            .event_at(steps)
+            .filter(|it| **it != LiveEvent::NewRole)
+            .map(|_| step);
         let said = told
             .map(|it| caption::captions(it, world))
             .unwrap_or_default();
