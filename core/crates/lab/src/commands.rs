@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use zablab_script::scenario::print;
-use zablab_sim::world::{Client, ClientState, Command, Endpoint, World};
+use zablab_sim::world::{Client, ClientState, Command, Endpoint, Recipe, World};
 use zablab_store::base::{Duration, ServerId, Text};
 use zablab_store::model::Request;
 use zablab_view::inspect::{Operation, next_write};
+use zablab_view::live::steady_writer;
 use zablab_view::machines;
 
 /// The session timeout that zkCli.sh asks for.
@@ -15,6 +16,18 @@ pub(crate) const CONSOLE_TIMEOUT: Duration = Duration::from_s(30);
 /// Returns the engine commands for a menu operation. A what-if operation has none, because it changes a past event instead.
 pub(crate) fn of_operation(world: &World, operation: &Operation) -> Vec<Command> {
     match operation {
+        // The strip follows one steady writer, so a new one replaces the old.
+        Operation::Do(
+            command @ Command::Recipe {
+                recipe: Recipe::Write { .. },
+                ..
+            },
+        ) => {
+            let stop = steady_writer(world).map(|it| Command::Stop {
+                client: it.name.clone(),
+            });
+            stop.into_iter().chain([command.clone()]).collect()
+        }
         Operation::Do(command) => vec![command.clone()],
         Operation::Isolate(server) => vec![isolation(world, *server)],
         Operation::Connect(server) => {

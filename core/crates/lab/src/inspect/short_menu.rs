@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use zablab_sim::world::{Client, Command, Host};
+use zablab_sim::world::{Client, Command, Host, Recipe};
 use zablab_store::base::{ServerId, Text};
 use zablab_view::Target;
 use zablab_view::inspect::{MenuIcon, MenuItem, MenuPage, Offer};
@@ -13,6 +13,7 @@ use crate::lesson::guide::Guide;
 use crate::lesson::task::words;
 use crate::player::Player;
 use crate::task::menu::{labelled_offer, take};
+use crate::write_form::WriteForm;
 
 /// The maximum number of entries in a client's page of other requests.
 const REQUESTS_MAX: usize = 5;
@@ -40,7 +41,15 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
         }
         Target::Client(id) => {
             let client = &world.clients()[usize::from(id.0)];
-            let mut rows = taken(all, "write read");
+            let mut rows = Vec::from_iter(take_over_writing(player, client));
+            rows.extend(taken(
+                all,
+                if rows.is_empty() {
+                    "write read"
+                } else {
+                    "read"
+                },
+            ));
             let requests = (1..).zip(requests(player, guide, client));
             let requests = requests.map(|(nth, it)| offer(&format!("request-{nth}"), it));
             let title = text!("Other requests", "其他请求");
@@ -134,6 +143,26 @@ fn name_split(server: ServerId, offer: &mut Offer) {
         [a, b] => text!("With {a} and {b}", "和 {a}、{b} 一起"; a, b),
         _ => text!("{server} alone", "只隔离 {server}"; server),
     };
+}
+
+/// While another client keeps writing, the entry with which this one goes on counting instead.
+fn take_over_writing(player: &Player, client: &Client) -> Option<MenuItem> {
+    let form = WriteForm::of(player)?.view();
+    form.steady_writer.filter(|it| *it != client.name)?;
+    let command = Command::Recipe {
+        client: client.name.clone(),
+        recipe: Recipe::Write {
+            from: form.value.parse().unwrap_or(1),
+        },
+        path: form.path,
+    };
+    let mut offer = Offer::command(
+        "writer",
+        text!("Make it the writer", "改由它持续写入"),
+        command.clone(),
+    );
+    offer.refusal = dry_run(player.run.world()?, &[command]).err();
+    Some(MenuItem::Offer(offer))
 }
 
 /// The client's last request, so that it can be tried again, and those that it sends in the lesson from the start of free play.

@@ -140,3 +140,22 @@ fn after_random_cuts_exactly_the_cut_links_are_marked_and_no_client_spans_a_spli
     }
     assert!(signs > 20 && splits > 3, "{signs} {splits}");
 }
+
+#[test]
+fn a_client_at_another_server_takes_the_steady_writing_over() {
+    let mut lab = Lab::open_story(Some("sandbox-3"));
+    at(&mut lab, 2, "write");
+    at(&mut lab, 1, "write");
+    lab.dispatch(Action::KeepWriting {
+        path: "/stock".to_owned(),
+        from: 7,
+    });
+    let first = Target::Client(world(&lab).clients()[0].id);
+    act(&mut lab, &first, "writer");
+    let script = lab.script();
+    assert!(
+        script.contains("\nb stop\na recipe write /stock"),
+        "{script}"
+    );
+    assert!(lab.is_live() && offers(&mut lab, &first).iter().all(|it| it.id != "writer"));
+}
