@@ -22,6 +22,7 @@ use crate::browser::listen::listen;
 use crate::context::use_page_context;
 use crate::lab_handle::LabHandle;
 use crate::widgets::popover::holds;
+use crate::widgets::progress::in_next_frame;
 
 /// The minimum width and height of a target, and the distance of its outline from the object, in pixels.
 const LEAST: f32 = 24.0;
@@ -170,7 +171,11 @@ pub(super) fn Hands(props: &Props) -> Html {
         let opener = open.as_ref().and_then(|it| it.opener.clone());
         focus(opener.map(JsCast::unchecked_into));
         match choice {
-            MenuChoice::PageKey => {}
+            // The page ignores a key whose target has left the document.
+            MenuChoice::PageKey => {
+                let open = open.setter();
+                return in_next_frame(move || open.set(None));
+            }
             MenuChoice::Nothing => return close.emit(()),
             MenuChoice::Details => inspect.emit(open.as_ref().map(|it| it.target.clone())),
             MenuChoice::Does(operation) => act.emit(Action::Act { operation, watch }),

@@ -152,6 +152,7 @@ fn a_client_at_another_server_takes_the_steady_writing_over() {
     });
     let first = Target::Client(world(&lab).clients()[0].id);
     act(&mut lab, &first, "writer");
+    lab.dispatch(Action::Pause);
     let script = lab.script();
     assert!(
         script.contains("\nb stop\na recipe write /stock"),
