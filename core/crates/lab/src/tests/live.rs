@@ -179,6 +179,51 @@ fn the_full_view_pauses_at_a_breakpoint() {
     );
 }
 
+#[test]
+fn trunc_and_snap_are_drawn_and_named() {
+    for (word, faults) in [
+        ("trunc", "partition 1,2 3,a\nrun 5s\nheal"),
+        ("snap", "crash 1 power\nwipe 1\nrun 1s\nrestart 1"),
+    ] {
+        let mut lab = at_end(&format!(
+            "zablab 1\nensemble servers=3\nuntil quiet\nclient a server=3\na recipe write /n\nrun 1100ms\n{faults}\n"
+        ));
+        lab.ask_questions(true);
+        lab.dispatch(Action::Play);
+        let mut said = String::new();
+        watch(&mut lab, 6_000, |lab| {
+            if lab
+                .shot()
+                .is_some_and(|it| it.scene().sends.iter().any(|it| it.word == word))
+            {
+                said = lab.story_view().plain().en;
+            }
+        });
+        assert!(said.contains(&word.to_uppercase()), "{word}: {said}");
+    }
+}
+
+#[test]
+fn a_write_from_a_clients_menu_makes_it_the_writer() {
+    let mut lab = Lab::open_story(Some("sandbox-3"));
+    write(&mut lab, "", "");
+    lab.dispatch(Action::Connect(ServerId(2)));
+    assert_eq!(form(&lab).view().client.as_deref(), Some("a"));
+    let offers = lab
+        .offers(&zablab_view::Target::Client(ClientId(1)))
+        .into_iter();
+    let offer = offers
+        .flat_map(|it| it.all)
+        .find(|it| it.id == "write")
+        .expect("it is offered");
+    lab.dispatch(Action::Act {
+        operation: offer.operation,
+        watch: false,
+    });
+    toggle(&mut lab, "");
+    assert_eq!(form(&lab).view().steady_writer.as_deref(), Some("b"));
+}
+
 /// Compares the strip with the client's own history.
 fn assert_strip_is_true(lab: &Lab) {
     let (strip, now, client) = (strip(lab), world(lab).now(), &world(lab).clients()[0]);

@@ -29,7 +29,8 @@ pub fn status(log: &LiveLog, world: &World) -> Option<(Text, Text)> {
     let text = match leader(world) {
         Some((leader, count)) => {
             let leads = text!("{leader} leads, with {count} of {all} servers.", "{leader} 是 Leader，{all} 台中有 {count} 台正常工作。"; leader, count, all = machines::in_service(world).count());
-            let more = if is_out {
+            let is_catching_up = matches!(log.event_at(steps), Some(LiveEvent::CatchesUp(..)));
+            let more = if is_out && !is_catching_up {
                 Some(obstacle(writer, world, leader))
             } else {
                 catch_up(log, steps)
