@@ -181,8 +181,9 @@ fn the_full_view_pauses_at_a_breakpoint() {
 
 #[test]
 fn trunc_and_snap_are_drawn_and_named() {
+    // The client stays cut off, because after a write in the new epoch the old leader would need a SNAP.
     for (word, faults) in [
-        ("trunc", "partition 1,2 3,a\nrun 5s\nheal"),
+        ("trunc", "partition 1,2 3,a\nrun 5s\nheal 1 3\nheal 2 3"),
         ("snap", "crash 1 power\nwipe 1\nrun 1s\nrestart 1"),
     ] {
         let mut lab = at_end(&format!(
