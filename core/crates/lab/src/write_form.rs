@@ -223,7 +223,7 @@ impl<'a> WriteForm<'a> {
 
     fn suggestion(&self) -> (String, String) {
         let counted = || {
-            let client = self.client()?;
+            let client = steady_writer(self.world).or_else(|| self.client())?;
             let running = client.recipe()?;
             let Recipe::Write { from } = running.recipe else {
                 return None;

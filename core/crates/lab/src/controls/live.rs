@@ -23,6 +23,10 @@ const LAST_STEP: u64 = STEPS_MAX - 10_000;
 /// Shows the current moment, coming from the picture that is on the stage, and plays on from there.
 pub(super) fn play_from_here(player: &mut Player) {
     let event = player.run.branch().index.live.event_at(player.run.at());
+    // The script is otherwise written at the next pause, which may never come.
+    if matches!(event, Some(LiveEvent::Command(_))) {
+        player.screen.update_script(&player.run);
+    }
     let still_us = match event {
         None | Some(LiveEvent::NewRole) => Some(TURN_US),
         Some(LiveEvent::Command(it)) if it.client().is_some() => Some(TURN_US),
