@@ -8,6 +8,8 @@ use super::story_words::{self as say, Word};
 use super::{InUnit, LessonContext, asks, is_first_screen, is_on_the_way, many, what_if};
 use crate::app::StoryRequest;
 use crate::context::{PageContext, set_to, toggle, use_page_context};
+use crate::lab_handle::LabHandle;
+use crate::sandbox::WriteLink;
 use crate::widgets::icon::Icon;
 
 /// The inputs for rendering a lesson's controls at the current moment.
@@ -20,6 +22,7 @@ pub(super) struct Controls<'a> {
     pub(super) playing: bool,
     /// True in the story view, which steps by moves. The full view steps by chapters.
     pub(super) by_moves: bool,
+    pub(super) writer: Option<&'a LabHandle<u64>>,
     pub(super) on_story: &'a Callback<StoryRequest>,
 }
 
@@ -182,14 +185,17 @@ impl Controls<'_> {
         }
         let hints = Text::joined(story.hints.iter().cloned(), " ", "");
         let hint = html! { if !hints.is_empty() { <Hint text={hints.get(lang).to_owned()} /> } };
+        let writes_any = !story.lesson && !(self.by_moves && self.lesson.own_run.is_some());
+        let form = html! { if let Some(lab) = self.writer { <WriteLink lab={lab.clone()} is_second={writes_any || story.sends} /> } };
         if story.sends && !self.playing {
-            return hint;
+            return html! {<>{ form }{ hint }</>};
         }
         if story.plays {
             return html! {<>
                 if story.writes && self.by_moves && self.ending_unit().is_none() {
                     { self.link("next", "story", html! { { Word::LetTimePass.get(lang) } }, StoryRequest::Next) }
-                } else if !story.lesson { { self.link("story", "write", signed(Icon::Write, Word::SendAny), StoryRequest::Send) } }
+                } else if writes_any { { self.link("story", "write", html! { { Word::SendAny.get(lang) } }, StoryRequest::Send) } }
+                { form }
                 if story.own && !self.by_moves { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), StoryRequest::Undo) } }
                 { hint }
             </>};

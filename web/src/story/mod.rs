@@ -33,6 +33,7 @@ use zablab_view::Lang;
 
 use crate::app::StoryRequest;
 use crate::context::{PageContext, use_page_context};
+use crate::lab_handle::LabHandle;
 use crate::widgets::icon::Icon;
 use act::Controls;
 pub(crate) use act::Hint;
@@ -153,6 +154,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
         chosen: props.chosen,
         playing: props.playing,
         by_moves: false,
+        writer: None,
         on_story,
     };
     let chapter = story
@@ -186,6 +188,10 @@ pub(crate) struct Props {
     pub(crate) footer: Html,
     /// In an embedded page, the URL that opens the full page.
     pub(crate) whole: Option<String>,
+    /// In a sandbox, the choice of its size, and the controls that replace the main button.
+    pub(crate) sandbox: Option<(Html, Html)>,
+    /// Set if the reader may write to a path of their own.
+    pub(crate) writer: Option<LabHandle<u64>>,
 }
 
 /// Everything below the top bar.
@@ -202,10 +208,11 @@ pub(crate) fn Story(props: &Props) -> Html {
         chosen: props.chosen,
         playing: props.playing,
         by_moves: true,
+        writer: props.writer.as_ref(),
         on_story,
     };
     html! {
-        <main class="page">
+        <main class={classes!("page", props.sandbox.is_some().then_some("sandbox"))}>
             <div class="title-row"><h1 class="story-title" lang={lesson.lang_tag()}>{ story.title.get(lang) }</h1>
                 if let Some(unit) = &lesson.unit { { unit.button(lang, on_story) } }
                 if let Some(compares) = story.compares.filter(|_| props.whole.is_none()) {
@@ -213,6 +220,7 @@ pub(crate) fn Story(props: &Props) -> Html {
                         title={Word::CompareWithFix.get(lang)} data-kind="story" data-id="compare">
                         { Icon::Compare.html() }<span>{ Word::CompareWithFix.get(lang) }</span></button>
                 }
+                if let Some((sizes, _)) = &props.sandbox { { sizes.clone() } }
                 { open_whole(lang, props.whole.as_deref()) }
             </div>
             <div class="views">
@@ -222,7 +230,7 @@ pub(crate) fn Story(props: &Props) -> Html {
             <section class="tell" data-kind={end(story)}>
                 <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, controls.challenge()) }</div>
                 { controls.answers() }
-                { controls.act() }
+                if let Some((_, act)) = &props.sandbox { { act.clone() } } else { { controls.act() } }
             </section>
             { props.footer.clone() }
         </main>

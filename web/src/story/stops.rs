@@ -19,6 +19,7 @@ pub(crate) struct Props {
     pub(crate) story: StoryView,
     /// Whether there is a lesson to return to after the reader has taken control of the simulation.
     pub(crate) is_lesson: bool,
+    pub(crate) can_undo: bool,
     /// Whether the space-time diagram (the "timeline") is shown, or `None` if there is no room for it.
     pub(crate) timeline: Option<bool>,
     /// `Some` in an embedded page, which offers no other views. The value is true once the reader has left the moment that
@@ -37,17 +38,23 @@ pub(crate) fn Stops(props: &Props) -> Html {
                 { icon.html() }<span>{ word.get(lang) }</span></button>
         }
     };
+    let undo = html! {
+        if props.can_undo {
+            <button type="button" class="link" onclick={props.on_story.reform(|_| StoryRequest::Undo)} data-kind="story" data-id="undo">{ Icon::Undo.html() }{ Word::UndoLast.get(lang) }</button>
+        }
+    };
     let has_lesson = props.is_lesson || context.lesson.own_run.is_some();
     html! {
         <footer class="stopbar">
             if story.own {
                 <span class="own">{ Word::OwnRun.get(lang) }if has_lesson && story.number > 0 { <span>{ say::from_chapter(lang, story.number) }</span> }</span>
-                <button type="button" class="link" onclick={props.on_story.reform(|_| StoryRequest::Undo)} data-kind="story" data-id="undo">{ Icon::Undo.html() }{ Word::UndoLast.get(lang) }</button>
+                { undo }
                 if has_lesson && !context.lesson.leads_back() {
                     <button type="button" class="btn" onclick={props.on_story.reform(|_| StoryRequest::Lesson)} data-kind="story" data-id="lesson">{ Word::BackToLesson.get(lang) }</button>
                 }
             } else {
                 { chapters(lang, story, &props.on_story) }
+                { undo }
                 if asks(story) { <span class="rest-hidden">{ Word::Hidden.get(lang) }</span> }
             }
             <div class="more home">if props.home == Some(true) { { button("home", Icon::Undo, Word::Home, StoryRequest::Home) } }</div>

@@ -21,6 +21,12 @@ pub(crate) struct RunResult {
     pub(crate) lesson: Option<Consequence>,
 }
 
+impl From<Consequence> for RunResult {
+    fn from(own: Consequence) -> Self {
+        Self { own, lesson: None }
+    }
+}
+
 /// A run that the reader has begun by acting in the middle of a lesson.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -207,15 +207,15 @@ impl LabJobs {
                         let parent = Some(main.name.clone());
                         replace_run(player, library, main, lesson);
                         questions::skip_before(player, from);
-                        let name = player.run.free_branch_name();
-                        player.run.add_branch(BranchState {
-                            name,
+                        let title = text!("your own run", "你自己的运行");
+                        let own = BranchState {
+                            title,
                             from,
                             parent,
                             source: None,
                             ..branch
-                        });
-                        player.jump(u64::MAX);
+                        };
+                        player.adopt(own, u64::MAX, |_, _| Text::default());
                     }
                     None => replace_run(player, library, branch, lesson),
                 }

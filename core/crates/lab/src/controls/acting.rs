@@ -11,10 +11,11 @@ use zablab_view::frame::Phase;
 use zablab_view::inspect::Operation;
 use zablab_view::moves::MovePosition;
 
-use super::{moves, playing};
+use super::{live, moves, playing};
 use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::run::BranchState;
+use crate::write_form::WriteForm;
 
 /// Performs commands, and continues the run to their first visible result: a client gets a reply or loses its connection, a
 /// server starts serving, or a quorum is lost or regained.
@@ -27,6 +28,9 @@ pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) 
         .is_some_and(|it| it.kind != NoticeKind::Branched)
     {
         return;
+    }
+    if player.is_live() {
+        return live::play_from_here(player);
     }
     let news = player.look_ahead(BranchState::next_news);
     if watch && player.staging().is_some() {
@@ -49,7 +53,7 @@ pub(crate) fn act_with(player: &mut Player, commands: Vec<Command>, watch: bool)
     if player.run.edition() == edition {
         return;
     }
-    if watch && !seen.missing.is_empty() {
+    if watch && !seen.missing.is_empty() && !player.is_live() {
         // A move must end before the command, or the missing steps could be folded into a later one. The moves are built anew
         // when the run grows, so it grows first.
         grow_until_quiet(player);
@@ -74,8 +78,17 @@ pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
     {
         player.status.set_notice(None);
     }
+    if player.is_live() {
+        return live::play_from_here(player);
+    }
     let end = grow_until_quiet(player);
     show_way(player, from, end, watch);
+}
+
+pub(crate) fn keep_writing(player: &mut Player, path: String, from: u32) {
+    if let Some(form) = WriteForm::of(player) {
+        act_with(player, form.steady_commands(path, from), false);
+    }
 }
 
 /// Sends a write through a server that is serving clients, preferably one that already has a client.

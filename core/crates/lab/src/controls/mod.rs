@@ -8,12 +8,14 @@
 //!   acting               do something, and see what comes of it
 //!   playing              let time pass
 //!   moves, steps, places go through the moves of the stage, by a unit, or to a named moment
+//!   live                 play on while a client keeps writing
 //!   questions, history   answer or skip; undo, redo and branches
 //!   returning            go back from the reader's own run to the lesson
 //! ```
 
 pub(crate) mod acting;
 pub(crate) mod history;
+mod live;
 pub(crate) mod moves;
 pub(crate) mod next;
 pub(crate) mod places;
@@ -32,7 +34,11 @@ use crate::story;
 pub(crate) fn settle(player: &mut Player) {
     task::update(player);
     player.update_stage();
-    if !player.clock.is_playing() {
+    if player.is_live() {
+        player
+            .reader
+            .set_consequence(story::live_status(player).map(Into::into));
+    } else if !player.clock.is_playing() {
         let is_shown = player.run.branch().source.is_none()
             && !player.place().is_on_the_way
             && task::view(player).is_none_or(|it| it.is_quiet && !it.is_solved);

@@ -34,14 +34,14 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     let (branch, world) = (run.branch(), run.world()?);
     let now = branch.writes(world);
     if let Some(own) = lost_an_answered_write(player, &now, &mut logs) {
-        return Some(RunResult { own, lesson: None });
+        return Some(own.into());
     }
     if let Some(mut own) =
         backup_outcome(run).or_else(|| read_outcome(player, player.screen.frame()))
     {
         let broken = broken_guarantee(player).map(|it| it.text());
         own.text = Text::joined([own.text].into_iter().chain(broken), " ", "");
-        return Some(RunResult { own, lesson: None });
+        return Some(own.into());
     }
 
     let earlier = branch.timeline.world_at(since);

@@ -9,6 +9,8 @@ mod moves;
 mod names;
 mod own_run;
 mod slides;
+mod splits;
+mod suggestions;
 mod wording;
 mod writes;
 

@@ -1,0 +1,122 @@
+//! Acting in the middle of a lesson, and coming back to it.
+
+use zablab_tests::browser::{Page, View, in_browser};
+
+use super::story::{wait_for_chapter, without_motion};
+use crate::{assert_sound, digest, of, reload};
+
+async fn wait_for(page: &Page, kind: &str, id: &str) {
+    page.wait_until(&format!("{} !== null", of(kind, id))).await;
+}
+
+async fn cut_power_of_s2(page: &Page) -> String {
+    page.open_menu("S2").await;
+    page.press("verb", "crash-power").await;
+    wait_for(page, "result", "own").await;
+    page.text("[data-kind=result]").await
+}
+
+#[test]
+fn two_presses_cut_a_followers_power_and_one_leads_back() {
+    in_browser(async |site, browser| {
+        for (ui, view) in [
+            ("story", View::sized(1366, 768)),
+            ("story", without_motion(View::sized(390, 664))),
+            ("embed", without_motion(View::sized(720, 450))),
+            ("present", without_motion(View::sized(1920, 1080))),
+        ] {
+            let query = format!("s=leader-dies&ui={ui}");
+            let page = browser
+                .open(&site.page(), &query, "at=beat:copies", &view)
+                .await;
+            let before = (digest(&page).await, page.root("data-link").await);
+            page.open_menu("S2").await;
+            page.press("verb", "crash-power").await;
+            if !view.reduced_motion {
+                page.press("story", "finish").await;
+            }
+            wait_for(&page, "result", "own").await;
+            let said = page.text("[data-kind=result]").await;
+            assert!(
+                said.contains("got the OK") && said.contains("S3 leads"),
+                "{ui}: {said}"
+            );
+            assert_eq!(
+                page.count("[data-id=S3][data-state=leading], [data-id=S2][data-state=down]")
+                    .await,
+                2
+            );
+            assert_eq!(page.count("[data-kind=result][data-id=lesson]").await, 0);
+            assert_sound(&page, &site).await;
+
+            page.press("story", "lesson").await;
+            wait_for_chapter(&page, 2).await;
+            assert_eq!((digest(&page).await, page.root("data-link").await), before);
+            assert_eq!(page.count(".lecture").await == 1, ui == "present");
+        }
+    });
+}
+
+#[test]
+fn a_question_waits_for_the_reader_even_over_a_reload() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::default());
+        let page = browser
+            .open(&site.page(), "s=leader-dies", "at=beat:power-loss", &view)
+            .await;
+        let said = cut_power_of_s2(&page).await;
+        assert!(
+            said.contains("1 of 3 servers runs; a majority is 2"),
+            "{said}"
+        );
+        reload(&page).await;
+        wait_for(&page, "result", "own").await;
+        page.press("story", "lesson").await;
+        wait_for(&page, "answer", "b").await;
+
+        // Enter submits the chosen answer, although a chapter's dot was pressed last.
+        page.press("chapter", "3").await;
+        page.keys("b").await;
+        page.keys("\u{e007}").await;
+        page.wait_until("document.querySelector('.reply') !== null")
+            .await;
+    });
+}
+
+#[test]
+fn the_link_opens_the_leaders_menu_and_the_reader_can_write_any_path() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::default());
+        let page = browser
+            .open(&site.page(), "s=leader-dies", "at=beat:copies", &view)
+            .await;
+        page.press("story", "what-if").await;
+        page.press("verb", "crash-power").await;
+        wait_for(&page, "result", "own").await;
+        assert_eq!(page.count("[data-id=S3][data-state=down]").await, 1);
+        page.press("write-form", "open").await;
+        page.wait_until("document.activeElement.dataset.id === 'path'")
+            .await;
+        page.keys("/mine\u{e007}").await;
+        page.wait_until(&format!(
+            "!!{}?.textContent.includes('OK for /mine')",
+            of("result", "own")
+        ))
+        .await;
+        assert_sound(&page, &site).await;
+    });
+}
+
+#[test]
+fn a_question_that_counts_for_a_score_locks_the_menus_until_it_is_closed() {
+    in_browser(async |site, browser| {
+        let (query, view) = ("lesson=examples/unit.md", without_motion(View::default()));
+        let page = browser
+            .open(&site.page(), query, "part=1&at=beat:power-loss", &view)
+            .await;
+        wait_for(&page, "answer", "a").await;
+        assert_eq!(page.count("[data-kind=target]").await, 0);
+        page.press("skip", "question").await;
+        assert!(cut_power_of_s2(&page).await.contains("a majority is 2"));
+    });
+}
