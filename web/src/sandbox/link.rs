@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 use zablab_lab::Lab;
+use zablab_view::Lang;
 
 use super::WriteForm;
 use crate::browser::focus::{focus, focus_on};

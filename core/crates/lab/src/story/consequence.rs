@@ -206,7 +206,8 @@ fn lost_an_answered_write(
     lost.retain(|it| {
         then.invocation(it.id).is_none() || !then.state(it.id, logs).is_broken_promise()
     });
-    let zxid = lost.iter().filter_map(|write| write.zxid).min()?.on_page();
+    let first = lost.iter().min_by_key(|it| it.zxid)?;
+    let (zxid, cause) = (first.zxid?.on_page(), first.fate.gone()?.text());
     let breaches = player.screen.breaches(run);
     let why = breaches.iter().find_map(|breach| breach.why.clone());
     // Free play challenges the reader to lose a write. Elsewhere that may not be what they wanted.
@@ -220,7 +221,8 @@ fn lost_an_answered_write(
             "你做到了：一次已返回成功的写入丢了。"
         ),
     };
-    let gone = text!("No leader will bring {zxid} back.", "{zxid} 再也找不回来。"; zxid);
+    let gone =
+        text!("{zxid} is gone because {cause}.", "{zxid} 丢了，原因是{cause}。"; zxid, cause);
     let service = Service::of(now.world()).sentence(now.world()).text();
     Some(Consequence {
         head,
