@@ -185,7 +185,7 @@ impl Controls<'_> {
         }
         let hints = Text::joined(story.hints.iter().cloned(), " ", "");
         let hint = html! { if !hints.is_empty() { <Hint text={hints.get(lang).to_owned()} /> } };
-        let writes_any = !story.lesson && !(self.by_moves && self.lesson.own_run.is_some());
+        let writes_any = !story.lesson && (self.writer.is_none() || self.lesson.own_run.is_none());
         let form = html! { if let Some(lab) = self.writer { <WriteLink lab={lab.clone()} is_second={writes_any || story.sends} /> } };
         if story.sends && !self.playing {
             return html! {<>{ form }{ hint }</>};

@@ -78,6 +78,8 @@ struct Replica {
     run: Run,
     reader: ReaderState,
     screen: Screen,
+    /// For each of the main run's commands that has been repeated, the number of steps before it in this run.
+    repeated_at: Vec<u64>,
 }
 
 impl SideBySide {
@@ -199,6 +201,7 @@ impl Replica {
             run,
             reader,
             screen: Screen::default(),
+            repeated_at: Vec::new(),
         })
     }
 }
@@ -221,7 +224,10 @@ fn play_by_rules(
         *replica = Some(Replica::new(main, first.lesson().cloned()));
         done.clear();
     }
-    let other = replica.as_mut()?.run.branch_mut();
+    let Replica {
+        run, repeated_at, ..
+    } = &mut **replica.as_mut()?;
+    let other = run.branch_mut();
     let named = other.timeline.recording().beats.len();
     let mut beats = recording.beats.iter().skip(named).peekable();
     let seen = recording.commands_before(at).max(done.len());
@@ -231,6 +237,7 @@ fn play_by_rules(
             other.timeline.beat(&beat.name);
         }
         other.keep_up_with(branch, recorded.at_step, Some(recorded.at));
+        repeated_at.push(other.timeline.len());
         // A command that is impossible in the second run is skipped.
         let _ = other.perform((*recorded.command).clone());
         done.push(recorded.clone());
@@ -240,9 +247,12 @@ fn play_by_rules(
         other.timeline.beat(&beat.name);
     }
     other.keep_up_with(branch, at, Some(now));
+    // The second run may be ahead already, with later commands at this very instant.
+    let next_command = repeated_at.get(recording.commands_before(at));
+    let end = other.timeline.briefs().first_at(Instant(now.0 + 1));
     Some(match other.agrees_with(branch, at) {
         true => at,
-        false => other.timeline.briefs().first_at(Instant(now.0 + 1)),
+        false => next_command.map_or(end, |it| end.min(*it)),
     })
 }
 

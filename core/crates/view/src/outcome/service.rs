@@ -101,6 +101,15 @@ impl Service {
                 "The largest connected group has {n} of {voters}; {needed}.",
                 "{voters}中，彼此连通的最多只有 {n} 台，{needed}。"; n, voters, needed
             ),
+            Self::NoLeader
+                if machines::cuts(world)
+                    .any(|it| matches!(it, (End::Server(_), End::Server(_)))) =>
+            {
+                phrase!(
+                    "Enough servers run, but links are cut, and they have not agreed on a leader.",
+                    "运行的服务器数量足够，但有链路中断，还没有确立 Leader。"
+                )
+            }
             Self::NoLeader => phrase!(
                 "Enough servers run, but they have not agreed on a leader.",
                 "运行的服务器数量足够，但还没有确立 Leader。"

@@ -44,7 +44,9 @@ fn assert_true_answer(lab: &Lab, place: &str) {
     let broken = verdicts.violations().filter(|it| it.at.0 < run.at());
     let broken: Vec<_> = broken.collect();
     if said.contains("although its client got an OK") {
-        return assert!(!broken.is_empty(), "{place}");
+        // Without a leader, overwriting a concurrent write is how the protocol works, so the checker does not report it.
+        let has_leader = run.branch().timeline.world().config().protocol.has_leader();
+        return assert!(!broken.is_empty() || !has_leader, "{place}");
     }
     let mut new = broken.iter().filter(|it| it.at.0 >= run.own_start());
     match new.clone().next() {
@@ -131,9 +133,6 @@ fn assert_own_run(mut lab: Lab, operation: Operation, place: &str) {
         assert!(!own.timeline.world_at(first).has_armed_faults(), "{place}");
     }
     assert_true_answer(&lab, place);
-    if std::env::var("SAY").is_ok() {
-        println!("{place}\n    {}", said(&lab));
-    }
 
     let mut linked = before.clone();
     linked.dispatch(Action::Follow(lab.shared()));
