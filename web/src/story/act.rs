@@ -181,6 +181,7 @@ impl Controls<'_> {
             return html! {<>
                 { pause }
                 if story.plays { { self.link("story", "finish", signed(Icon::NextNotable, Word::Finish), StoryRequest::Finish) } }
+                else { { what_if::link(lang) } }
             </>};
         }
         let hints = Text::joined(story.hints.iter().cloned(), " ", "");

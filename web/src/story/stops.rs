@@ -43,11 +43,16 @@ pub(crate) fn Stops(props: &Props) -> Html {
             <button type="button" class="link" onclick={props.on_story.reform(|_| StoryRequest::Undo)} data-kind="story" data-id="undo">{ Icon::Undo.html() }{ Word::UndoLast.get(lang) }</button>
         }
     };
+    let from = context
+        .lesson
+        .own_run
+        .as_ref()
+        .map_or(story.number, |it| it.chapter);
     let has_lesson = props.is_lesson || context.lesson.own_run.is_some();
     html! {
         <footer class="stopbar">
             if story.own {
-                <span class="own">{ Word::OwnRun.get(lang) }if has_lesson && story.number > 0 { <span>{ say::from_chapter(lang, story.number) }</span> }</span>
+                <span class="own">{ Word::OwnRun.get(lang) }if has_lesson && from > 0 { <span>{ say::from_chapter(lang, from) }</span> }</span>
                 { undo }
                 if has_lesson && !context.lesson.leads_back() {
                     <button type="button" class="btn" onclick={props.on_story.reform(|_| StoryRequest::Lesson)} data-kind="story" data-id="lesson">{ Word::BackToLesson.get(lang) }</button>

@@ -32,6 +32,8 @@ impl From<Consequence> for RunResult {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OwnRun {
+    /// The chapter that the reader was at or on the way to, counted from 1.
+    pub chapter: usize,
     /// Whether the run has ended with its answer, so that the main button leads back to the lesson.
     pub has_ended: bool,
     /// How the lesson itself ends, unless that could give an answer away.

@@ -12,9 +12,10 @@ use zablab_view::inspect::Operation;
 use zablab_view::moves::MovePosition;
 
 use super::{live, moves, playing};
+use crate::inspect::panels::step_told;
 use crate::notice::NoticeKind;
 use crate::player::Player;
-use crate::run::BranchState;
+use crate::run::{BranchState, Run};
 use crate::write_form::WriteForm;
 
 /// Performs commands, and continues the run to their first visible result: a client gets a reply or loses its connection, a
@@ -82,7 +83,21 @@ pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
         return live::play_from_here(player);
     }
     let end = grow_until_quiet(player);
-    show_way(player, from, end, watch);
+    show_way(player, from, end_of_read(&player.run).unwrap_or(end), watch);
+}
+
+/// If the last command is a read, the position at which its client learns the result. The reader wants to compare that with what
+/// the servers hold at that moment.
+fn end_of_read(run: &Run) -> Option<u64> {
+    let (_, Command::Invoke { client, request }) = run.last_command()? else {
+        return None;
+    };
+    let client = run
+        .world()?
+        .client_named(client)
+        .filter(|_| !request.is_write())?;
+    let told = step_told(run, client.id, client.history.len().checked_sub(1)? as u32)?;
+    Some(told + 1).filter(|it| *it > run.at())
 }
 
 pub(crate) fn keep_writing(player: &mut Player, path: String, from: u32) {

@@ -82,8 +82,8 @@ fn say_breakpoint(player: &mut Player, steps: u64) -> bool {
 
 pub(crate) fn say_quiet(player: &mut Player) {
     let text = text!(
-        "Nothing more will happen. Write something, or break a server.",
-        "之后不会再有事发生。可以写入数据，或弄坏一台服务器。"
+        "Nothing more will happen. Write something, or break or repair a server.",
+        "之后不会再有事发生。可以写入数据，也可以弄坏或修复一台服务器。"
     );
     player.status.say(NoticeKind::Done, text);
 }

@@ -53,7 +53,12 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
             let requests = (1..).zip(requests(player, guide, client));
             let requests = requests.map(|(nth, it)| offer(&format!("request-{nth}"), it));
             let title = text!("Other requests", "其他请求");
-            rows.extend(page("requests", MenuIcon::Other, title, requests.collect()));
+            let mut requests: Vec<MenuItem> = requests.collect();
+            // In a lesson about one write, that is what the reader has come for.
+            if requests.len() == 1 && guide.has_write() {
+                rows.insert(0, requests.remove(0));
+            }
+            rows.extend(page("requests", MenuIcon::Other, title, requests));
             rows.extend(take(all, "heal-all").or_else(|| take(all, "cut-off")));
             rows.extend(all.extract_if(.., |it| matches!(it.id(), "pause" | "resume")));
             let mut more = items_of(all, "more");
@@ -116,7 +121,10 @@ fn network(server: ServerId, mut single: Vec<MenuItem>) -> Option<MenuItem> {
             name_split(server, offer);
         }
     }
-    let all = take(&mut single, "isolate");
+    let mut all = take(&mut single, "isolate");
+    if let Some(MenuItem::Offer(it)) = &mut all {
+        it.label = text!("From all servers and clients", "与所有服务器和客户端断开");
+    }
     single.extend(all);
     match rows.len() {
         ..=1 => rows.extend(single),

@@ -65,7 +65,10 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
         let fault = last_fault(player, since).map(|it| branch.timeline.world_at(it));
         let at_fault = fault.map(|it| branch.writes(&it).state(state.id, &mut logs));
         let write = WriteOutcome::of(state, &now)?;
-        sentences.extend([write.verdict(), write.reply()]);
+        let verdict = write
+            .verdict_of_retry(&mut logs)
+            .unwrap_or_else(|| write.verdict());
+        sentences.extend([verdict, write.reply()]);
         sentences.extend(write.reason(at_fault.as_ref()));
         sentences.extend(open.tally());
     } else if !player.reader.is_story() {
@@ -82,8 +85,12 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
         sentences.extend(outage(player, since));
     }
     sentences.extend(broken_guarantee(player));
+    let has_no_detail = sentences.len() == 1;
+    if main.is_none() {
+        sentences.extend(nothing_lost(player, &now, &mut logs));
+    }
     let mut own = worded(player, &sentences);
-    if main.is_none() && (since + 1 == run.at() || own.text.is_empty()) {
+    if main.is_none() && (since + 1 == run.at() || has_no_detail) {
         // A command may have no other effect than the one that the last move describes.
         let parts = player.move_line().into_iter().chain([own.text]);
         own.text = Text::joined(parts.filter(|it| !it.is_empty()), " ", "");
@@ -127,6 +134,25 @@ fn outage(player: &Player, since: u64) -> Option<Phrase> {
         None => last_fault(player, since)
             .map(|_| phrase!("There was no outage.", "集群的写入没有中断。")),
     }
+}
+
+/// Says that the data is safe, if there is any, and both the checker and the state of the newest writes say so.
+fn nothing_lost(player: &Player, now: &Writes<'_>, logs: &mut LogIndex) -> Option<Phrase> {
+    let mut broken = player
+        .run
+        .branch()
+        .timeline
+        .monitor()
+        .verdicts()
+        .violations();
+    let mut confirmed = now.confirmed(NEWEST);
+    confirmed.retain(|it| now.invocation(*it).is_some());
+    let is_safe = !confirmed.is_empty()
+        && broken.all(|it| it.at.0 >= player.run.at())
+        && confirmed
+            .iter()
+            .all(|it| now.state(*it, logs).fate == Fate::Kept);
+    is_safe.then(|| phrase!("No confirmed write is lost.", "已确认的写入都还在。"))
 }
 
 /// Names the first guarantee that the checker has found broken since the reader took over.
@@ -177,8 +203,8 @@ fn read_outcome(player: &Player, frame: &Frame) -> Option<Consequence> {
     Some(Consequence {
         head: text!("{server} answers “{data}”.", "{server} 返回“{data}”。"; server, data),
         text: text!(
-            "A server answers a read from its own data, without asking the leader.",
-            "服务器直接用自己的数据响应读取，不会去问 Leader。"
+            "A server answers a read from its own data, without asking any other.",
+            "服务器直接用自己的数据响应读取，不会去问其他服务器。"
         ),
         is_success: false,
     })

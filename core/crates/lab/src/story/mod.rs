@@ -329,9 +329,12 @@ fn can_send(player: &Player) -> bool {
 }
 
 pub(crate) fn own_run(player: &Player) -> Option<OwnRun> {
-    player.run.branch().departure()?;
+    let departure = player.run.branch().departure()?;
+    let chapters = &player.run.branches()[0].whole().timeline.recording().beats;
+    let passed = chapters.partition_point(|it| it.at_step < departure);
     let result = player.reader.consequence();
     Some(OwnRun {
+        chapter: chapters.len().min(passed + 1),
         has_ended: result.is_some()
             && player.run.is_at_head()
             && !player.is_live()

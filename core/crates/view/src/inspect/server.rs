@@ -64,6 +64,7 @@ fn about(row: &ServerRow) -> Text {
         (Power::Up, Some(Role::Following), Some(phase)) if !row.counts => {
             text!("follower without a vote, {phase}", "没有投票权的 Follower，{phase}"; phase = caption::phase(phase))
         }
+        (Power::Up, Some(Role::Looking), _) => words::role(Role::Looking),
         (Power::Up, Some(role), Some(phase)) => {
             let (role, phase) = (words::role(role), caption::phase(phase));
             text!("{role}, {phase}", "{role}，{phase}"; role, phase)

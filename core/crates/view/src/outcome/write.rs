@@ -2,6 +2,7 @@
 
 use zablab_sim::world::{Client, End, Invocation, RequestOutcome};
 use zablab_store::base::{Order, ServerId};
+use zablab_store::model::ErrorCode;
 use zablab_store::phrase::Phrase;
 
 use super::{Service, lasting};
@@ -38,7 +39,9 @@ impl OpenWrites {
                 it.told != Told::Waiting
                     && match it.fate {
                         Fate::OnItsWay | Fate::Open | Fate::AtRisk => false,
-                        Fate::Lost(_) | Fate::Dropped(_) => state.fate.gone().is_some(),
+                        Fate::Lost(_) | Fate::Dropped(_) => {
+                            state.fate.gone().is_some() && it.durable_on == state.durable_on
+                        }
                         fate => fate == state.fate,
                     }
             });
@@ -163,6 +166,13 @@ impl<'a> WriteOutcome<'a> {
         let survivors = places.filter(|it| it.is_held() && world.host(it.server).is_up());
         let survivors: Vec<ServerId> = survivors.map(|it| it.server).collect();
         Some(match (state.fate, state.told) {
+            (_, Told::Refused(ErrorCode::NodeExists)) => {
+                phrase!("The znode exists already.", "这个 znode 已经存在。")
+            }
+            (_, Told::Refused(ErrorCode::NoNode)) => phrase!(
+                "The znode or its parent does not exist.",
+                "这个 znode 或它的父节点不存在。"
+            ),
             (_, Told::Refused(_)) | (Fate::OnItsWay, _) => return None,
             (Fate::NotSent, _) => phrase!(
                 "No server has accepted its connection.",
@@ -171,12 +181,16 @@ impl<'a> WriteOutcome<'a> {
             (Fate::NeverProposed, _) => {
                 phrase!("No leader proposed it.", "没有 Leader 为它发起提案。")
             }
+            (Fate::Dropped(Gone::Overruled { leader, .. }), _) => phrase!(
+                "The new leader, {leader}, began without it, so every copy has to be discarded.",
+                "新 Leader {leader} 上任时没有这次写入，所以它的副本都要丢弃。"; leader
+            ),
             (Fate::Lost(gone) | Fate::Dropped(gone), _) => {
-                phrase!("It is gone because {why}.", "原因是{why}。"; why = gone.text())
+                phrase!("It is gone because {why}.", "写入之所以丢失，是因为{why}。"; why = gone.text())
             }
             (Fate::Kept, Told::Unknown) if !survivors.is_empty() => phrase!(
-                "It survives because {who} already had it at the time of the fault.",
-                "故障发生时 {who} 已经收到它，所以它保住了。"; who = names(&survivors).text
+                "At the time of the fault {who} already had it, and now a majority has it on disk.",
+                "故障发生时 {who} 已经收到它，现在过半的服务器已落盘。"; who = names(&survivors).text
             ),
             _ if state.durable_on.is_empty() => {
                 phrase!("No server has it on disk.", "还没有服务器落盘。")
@@ -188,6 +202,27 @@ impl<'a> WriteOutcome<'a> {
                 phrase!("Only {who} it on disk, which is no majority.", "只有 {who} 落盘，没有过半。"; who)
             }
         })
+    }
+
+    /// If this write has failed, but its client's previous write to the same path is still there, a verdict that tells them apart.
+    pub fn verdict_of_retry(&self, logs: &mut LogIndex) -> Option<Phrase> {
+        let WriteId::Request { client, entry } = self.state.id else {
+            return None;
+        };
+        let has_failed = matches!(self.state.fate, Fate::NeverProposed | Fate::Dropped(_));
+        let path = self.asked.request.path().filter(|_| has_failed)?;
+        let mut earlier = (0..entry).rev().take(NEWEST).filter(|it| {
+            let request = &self.client.history[*it as usize].request;
+            request.is_write() && request.path() == Some(path)
+        });
+        let stands = earlier.any(|it| {
+            let state = self.writes.of_request(client, it, logs);
+            matches!(state.fate, Fate::Kept | Fate::AtRisk | Fate::Open)
+                && !matches!(state.told, Told::Refused(_))
+        });
+        stands.then(|| phrase!(
+            "This write is lost, but the earlier one to {path} is not.", "这次写入丢了，但之前对 {path} 的写入还在。"; path
+        ))
     }
 
     fn is_on_majority(&self) -> bool {

@@ -64,8 +64,8 @@ impl Animation {
         self.place_site_buttons(&mut ButtonPlaces::of(self))
     }
 
-    /// The center of each server's power button, if it has a free place. It is in the server's upper right corner, or on the
-    /// lower edge of a narrow server, where a press that is meant for the menu does not hit it.
+    /// The center of each server's power button, if it has a free place. It is in the server's upper right corner, or in the
+    /// lower one of a narrow server, where a press that is meant for the menu does not hit it.
     pub fn power_buttons(&self) -> Vec<(ServerId, (f32, f32))> {
         let (plan, mut free) = (&self.plan, ButtonPlaces::of(self));
         self.place_site_buttons(&mut free);
@@ -73,7 +73,8 @@ impl Animation {
         let places = self.columns.servers.iter().filter_map(|it| {
             let wanted = match it.width >= it.token * 1.5 + size * 2.3 {
                 true => point(it.x + it.width - size * 0.65, plan.memory_top + size * 0.65),
-                false => point(it.middle(), bottom + size * 0.2),
+                // The labels of a log are centered, so a button in the corner rarely has to move aside.
+                false => point(it.x + it.width - free.radius, bottom + size * 0.2),
             };
             let home = area(it.x, plan.memory_top, it.width, bottom - plan.memory_top);
             Some((it.id, free.take(wanted, Some(home))?))

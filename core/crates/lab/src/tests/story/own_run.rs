@@ -192,10 +192,15 @@ fn events_that_the_moves_have_put_off_are_shown_before_the_action() {
             });
             let place = format!("{id} {:?}", reading.position());
             assert!(lab.position() <= MovePosition::after(seen.steps), "{place}");
+            while lab.position() < MovePosition::after(seen.steps) {
+                let (direction, watch) = (Direction::Forward, false);
+                lab.dispatch(Action::Move { direction, watch });
+            }
+            // The picture passes through the true state of the run in which the action happens.
             let now = lab.player().seen();
-            assert_eq!(now.steps, seen.steps, "{place}: nothing is undone");
-            assert!(
-                now.missing.iter().all(|it| seen.missing.contains(it)),
+            assert_eq!(
+                (now.steps, now.missing),
+                (seen.steps, Vec::new()),
                 "{place}"
             );
             cases += 1;
@@ -264,6 +269,24 @@ fn a_failed_attempt_at_a_task_is_explained() {
     lab.dispatch(Action::NextChapter);
     assert!(
         said(&lab).contains("S1 and S2 already had it"),
+        "{}",
+        said(&lab)
+    );
+}
+
+#[test]
+fn a_failed_retry_is_not_mistaken_for_the_loss_of_the_first_write() {
+    let mut lab = leader_dies_at("copies");
+    act(&mut lab, crash(2, CrashKind::Power));
+    lab.dispatch(Action::Perform(crash(3, CrashKind::Power)));
+    lab.dispatch(Action::SendWrite { watch: false });
+    assert_eq!(
+        consequence(&lab),
+        "This write is lost, but the earlier one to /orders/3 is not."
+    );
+    act(&mut lab, Command::Restart(ServerId(2)));
+    assert!(
+        said(&lab).ends_with("No confirmed write is lost."),
         "{}",
         said(&lab)
     );
