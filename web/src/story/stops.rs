@@ -7,7 +7,7 @@ use zablab_lab::{Chapter, Direction, StoryView};
 use zablab_view::Lang;
 
 use super::story_words::{self as say, Word};
-use super::{asks, can_go_forward, is_on_the_way};
+use super::{asks, can_go_forward, is_first_screen, is_on_the_way};
 use crate::app::StoryRequest;
 use crate::browser::focus::focus;
 use crate::browser::place::Ui;
@@ -85,11 +85,12 @@ fn chapters(lang: Lang, story: &StoryView, on_story: &Callback<StoryRequest>) ->
             std::cmp::Ordering::Greater => ("coming-up", ""),
             _ => ("gone", chapter.name.get(lang)),
         };
+        // The first screen has few Tab stops, and there the dot would only lead to itself. Digits reach the other chapters.
         let hidden = chapter.step.is_none();
         html! {
             <li class={classes!(class, (hidden && asks(story)).then_some("hid"))}>
                 if on_the_way && at == story.number { { ticks(moves.done, moves.of) } }
-                <button type="button" onclick={on_story.reform(move |_| StoryRequest::Chapter(number))} disabled={hidden} tabindex={(number != story.number.max(1)).then_some("-1")}
+                <button type="button" onclick={on_story.reform(move |_| StoryRequest::Chapter(number))} disabled={hidden} tabindex={(number != story.number.max(1) || is_first_screen(story)).then_some("-1")}
                     aria-current={(number == story.number).then_some("step")} data-kind="chapter" data-id={number.to_string()}>
                     <span class="sr">{ say::chapter(lang, number) }{ " " }{ name }</span>
                 </button>
@@ -136,7 +137,9 @@ fn keys(lang: Lang, story: &StoryView, on_story: &Callback<StoryRequest>) -> Htm
     html! {
         <div class="keys">
             if has_past {
-                { key(Icon::First, Word::ChapterBack, ("story", "back"), StoryRequest::Back) }
+                // This is no Tab stop, because the dots and the left arrow do the same.
+                <button type="button" class="btn i" tabindex="-1" onclick={on_story.reform(|_| StoryRequest::Back)} title={Word::ChapterBack.get(lang)}
+                    data-kind="story" data-id="back">{ Icon::First.html() }<span class="sr">{ Word::ChapterBack.get(lang) }</span></button>
                 { key(Icon::Again, Word::Again, ("story", "again"), StoryRequest::Again) }
             }
             if story.moves.can_go_back { { key(Icon::StepBack, Word::StepBack, ("move", "back"), StoryRequest::Move(Direction::Back)) } }

@@ -20,11 +20,12 @@ crate::words::words! {
     InLesson: "At the end of the lesson", "课程本来的结局";
 }
 
+/// The link is no Tab stop, because the stage is one and opens the same menu.
 pub(super) fn link(lang: Lang) -> Html {
     // The menu opens after this click has ended, or the click would count as one outside the menu.
     let onclick = |_: MouseEvent| in_next_frame(|| _ = open_leaders_menu());
     html! {
-        <button type="button" class="link what-if" aria-haspopup="menu" {onclick} data-kind="story" data-id="what-if">
+        <button type="button" class="link what-if" tabindex="-1" aria-haspopup="menu" {onclick} data-kind="story" data-id="what-if">
             <span>{ Word::WhatIf.get(lang) }if place::remembered(KNOWS).is_none() { <span class="how">{ Word::PressServer.get(lang) }</span> }</span>
         </button>
     }

@@ -124,6 +124,7 @@ fn what_if_a_message_in_flight_were_lost_is_a_branch_that_its_script_makes_again
         assert_eq!(digest(&page).await, here, "it comes back over a reload");
         // Running the copied script from the start must give the same final state as the branch.
         page.keys("\u{e010}").await;
+        page.wait_until(&format!("{branches} !== '{here}'")).await;
         let end = digest(&page).await;
         run_script(&page, &made).await;
         page.wait_until(&format!(

@@ -47,9 +47,10 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     let earlier = branch.timeline.world_at(since);
     let open = OpenWrites::between(&branch.writes(&earlier), &now, &mut logs);
     let (service, mut sentences) = (Service::of(world), Vec::new());
-    // Free play is about the lesson's write, even when that was decided long ago.
+    // The table and free play follow one write, even when that was decided long ago.
+    let is_table = player.staging().is_none();
     let followed = || {
-        let is_about_it = run.is_free_play() && player.reader.guide()?.has_write();
+        let is_about_it = is_table || run.is_free_play() && player.reader.guide()?.has_write();
         let zxid = player
             .screen
             .frame()
@@ -68,11 +69,18 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
         let verdict = write
             .verdict_of_retry(&mut logs)
             .unwrap_or_else(|| write.verdict());
+        // The table shows the client and the ensemble anyway, and has little room for text.
+        if is_table {
+            let why = write
+                .reason(at_fault.as_ref())
+                .unwrap_or_else(|| write.reply());
+            return Some(worded(player, &[verdict, why]).into());
+        }
         sentences.extend([verdict, write.reply()]);
         sentences.extend(write.reason(at_fault.as_ref()));
         sentences.extend(open.tally());
     } else if !player.reader.is_story() {
-        // The full view shows the state of the ensemble anyway.
+        // The full view has panels for the state of the ensemble.
         return None;
     } else if !service.takes_writes() {
         sentences.push(phrase!(

@@ -90,7 +90,7 @@ impl Animation {
         let (height, labels) = (self.button_size() / plan.zoom, self.labels());
         let ys = [
             plan.network_top() - height / 2.0,
-            plan.memory_top,
+            plan.memory_top - height / 2.0,
             plan.disk_top,
             plan.disk_bottom,
         ];
