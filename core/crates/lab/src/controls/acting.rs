@@ -83,13 +83,29 @@ pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
         return live::play_from_here(player);
     }
     let end = grow_until_quiet(player);
-    show_way(player, from, end_of_read(&player.run).unwrap_or(end), watch);
+    let read = end_of_read(&player.run).filter(|it| *it < end);
+    // A result is shown where the run ends, also after a reload or in a link, so the steps beyond the reply are dropped.
+    if let Some(read) = read {
+        let branch = player.run.branch();
+        let shorter = BranchState {
+            foreseen: branch.foreseen,
+            ..branch.cut(read)
+        };
+        let at = player.run.at();
+        player
+            .run
+            .swap_branch(player.run.shown(), Arc::new(shorter));
+        player.show(at);
+    }
+    show_way(player, from, read.unwrap_or(end), watch);
 }
 
-/// If the last command is a read, the position at which its client learns the result. The reader wants to compare that with what
+/// If the reader has just sent a read, the position at which its client learns the result. The reader wants to compare that with what
 /// the servers hold at that moment.
 fn end_of_read(run: &Run) -> Option<u64> {
-    let (_, Command::Invoke { client, request }) = run.last_command()? else {
+    let last = run.branch().timeline.recording().commands.last();
+    let last = last.filter(|it| it.at_step + 1 == run.at())?;
+    let Command::Invoke { client, request } = &*last.command else {
         return None;
     };
     let client = run
