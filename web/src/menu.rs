@@ -14,6 +14,9 @@ crate::words::words! {
     Grave: "may lose data", "可能丢失数据";
 }
 
+/// The id of the entry that opens the failure map.
+pub(crate) const MAP_ENTRY: &str = "map";
+
 pub(crate) struct MenuList<'a> {
     pub(crate) lang: Lang,
     /// On the stage, entries are numbered, and a submenu is an entry to choose. Elsewhere, entries show
@@ -64,6 +67,11 @@ impl MenuList<'_> {
             .iter()
             .fold("split".to_owned(), |id, it| format!("{id}-{}", it.0));
         let preview = self.preview.reform(move |()| apart.clone());
+        let icon = if item.id() == MAP_ENTRY {
+            Icon::Grid
+        } else {
+            drawing(icon)
+        };
         let note = refusal.or(self.shows_effects.then_some(effect));
         let (id, item) = (item.id().to_owned(), item.clone());
         html! {
@@ -71,7 +79,7 @@ impl MenuList<'_> {
                 onmouseover={preview.reform(|_| ())} onfocus={preview.reform(|_| ())} title={(note.is_none() && !effect.is_empty()).then(|| effect.get(lang).to_owned())}
                 aria-disabled={refusal.map(|_| "true")} disabled={refusal.is_some() && !is_on_stage}
                 data-kind={if is_on_stage { "verb" } else { "deed" }} data-id={id.clone()}>
-                { drawing(icon).at(20) }
+                { icon.at(20) }
                 <span data-kind={tool.map(|it| it.tool.word())} data-id={tool.map(|it| it.server.to_string())}>
                     <b>{ label.get(lang) }if offer.is_none() { { "…" } }
                         // A destructive operation is marked with a symbol, not only with a colour.

@@ -5,6 +5,7 @@ use std::ops::ControlFlow;
 
 use yew::html::Scope;
 use yew::prelude::*;
+use zablab_lab::map::MapAction;
 use zablab_lab::{Action, Given};
 use zablab_view::Target;
 
@@ -15,7 +16,7 @@ use super::practising::PracticeEffect;
 use super::story_state::StoryEffect;
 use super::teachers_lesson::TeachersLesson;
 use super::unit_state::UnitEffect;
-use super::{App, Msg, StoryRequest, keyboard};
+use super::{App, Msg, StoryRequest, keyboard, map_state};
 use crate::browser::host::HostRequest;
 use crate::browser::place::{self, Ui};
 use crate::browser::saved_run;
@@ -106,6 +107,7 @@ impl App {
             }
             Action::Open(id) => self.begin_visit_of(id),
             Action::Load(_) => self.leave_lesson(),
+            Action::Map(_) if self.session.place.ui == Ui::Full => self.show_view(Ui::Story),
             Action::Act { .. } => crate::story::what_if::note_first_use(),
             _ => {}
         }
@@ -181,9 +183,13 @@ impl App {
         message.is_some_and(|message| self.dispatch(link, message))
     }
 
-    /// Handles the Escape key: leaves lecture mode, or else closes one open item, such as a notice. If nothing is open,
+    /// Handles the Escape key: leaves a map or lecture mode, or else closes one open item, such as a notice. If nothing is open,
     /// removes the keyboard focus. Returns true if the page must be rendered again.
     fn on_escape(&mut self) -> bool {
+        if map_state::has_page(&self.session.lab.borrow()) {
+            self.act(Action::Map(MapAction::Close));
+            return true;
+        }
         if self.session.place.ui == Ui::Present {
             return self.on_story(StoryRequest::View(Ui::Story));
         }
@@ -205,6 +211,17 @@ impl App {
         if self
             .homework
             .intercepts(request, &lab, &self.callbacks.homework)
+        {
+            return false;
+        }
+        if let Some(action) = map_state::action_for(request, &lab, ui) {
+            drop(lab);
+            self.act(Action::Map(action));
+            return true;
+        }
+        // The lesson under a map stays where the reader has left it.
+        if map_state::has_page(&lab)
+            && !matches!(request, StoryRequest::View(_) | StoryRequest::AllLessons)
         {
             return false;
         }
@@ -323,7 +340,8 @@ impl App {
         // The host steps through the lesson, and knows nothing of the reader's own run.
         if asked.step != 0
             && self.session.place.ui.view() == "story"
-            && self.session.lab.borrow().own_run().is_some()
+            && (self.session.lab.borrow().own_run().is_some()
+                || map_state::has_page(&self.session.lab.borrow()))
         {
             self.act(Action::BackToLesson);
         }

@@ -21,6 +21,7 @@ mod framed;
 mod homework;
 mod keyboard;
 mod looks;
+mod map_state;
 mod messages;
 mod navigation;
 mod practising;
@@ -43,6 +44,7 @@ use self::framed::HostFrame;
 use self::homework::HomeworkState;
 use self::keyboard::Keyboard;
 use self::looks::Looks;
+use self::map_state::MapState;
 use self::messages::Callbacks;
 pub use self::messages::Msg;
 use self::practising::Practising;
@@ -77,6 +79,7 @@ pub struct Props {
 pub struct App {
     session: PageSession,
     story: StoryState,
+    map: MapState,
     looks: Looks,
     keyboard: Keyboard,
     visits: Visits,
@@ -126,6 +129,7 @@ impl Component for App {
             autosave: Autosave::new(&lab, disks.clone()),
             session: PageSession::new(lab, place, complaints, on_step, on_sight),
             story: StoryState::remembered(),
+            map: MapState::default(),
             looks: Looks::default(),
             keyboard: Keyboard::default(),
             visits: Visits::at_start(),
@@ -141,12 +145,13 @@ impl Component for App {
             callbacks: Callbacks::new(ctx.link()),
             _listeners: listeners(ctx.link()),
         };
+        app.map.read_address();
         if let Some(home) = app.lesson.home() {
             app.unit.open(home.unit.clone());
         }
         if let Some(lesson) = lesson.filter(|_| !comes_back) {
             app.open_lesson(lesson);
-        } else if let Some(carried) = carried {
+        } else if let Some(carried) = carried.filter(|_| !comes_back) {
             app.follow_link(carried);
         } else if let Some(saved) = saved.filter(|_| disks.is_some()) {
             upload::bring_back(&app.session.lab, saved, app.callbacks.brought.clone());
@@ -162,12 +167,20 @@ impl Component for App {
         if let Some(draft) = Editing::draft_before_reload() {
             app.open_editor(draft);
         }
+        app.follow_map();
+        if app.session.lab.borrow().is_mapping() {
+            app.begin_work();
+        }
         app
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         self.session.time.hurry(!matches!(msg, Msg::Stepped));
-        self.dispatch(ctx.link(), msg)
+        let has_changed = self.dispatch(ctx.link(), msg);
+        if has_changed {
+            self.follow_map();
+        }
+        has_changed
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
@@ -235,6 +248,7 @@ impl Component for App {
         }
         self.frame.report(&lab, &story, &self.unit, &self.homework);
         self.story.drawn(&story, playing);
+        self.map.drawn(&lab);
     }
 }
 
@@ -270,15 +284,27 @@ impl App {
                 self.editing.is_open(),
                 self.frame.is_slide(),
                 self.is_locked(lab),
+                self.offers_map(lab),
             ),
         }
     }
 
-    /// Whether an open question counts for a score. On slides and in a lecture, the speaker reveals the answers.
+    /// Whether an open question counts for a score.
     fn is_locked(&self, lab: &Lab) -> bool {
+        lab.is_asking() && self.is_scored(lab)
+    }
+
+    /// A map could solve the task of a homework, and the views of practice and `ui=min` have no room for one.
+    fn offers_map(&self, lab: &Lab) -> bool {
+        self.session.place.ui != Ui::Min
+            && !matches!(self.scoring(lab), Scoring::Lesson | Scoring::NotBegun)
+            && lab.offers_map(self.is_scored(lab))
+    }
+
+    /// On slides and in a lecture, the speaker reveals the answers.
+    fn is_scored(&self, lab: &Lab) -> bool {
         let is_shown_to_class = self.frame.is_slide() || self.session.place.ui == Ui::Present;
-        lab.is_asking()
-            && !is_shown_to_class
+        !is_shown_to_class
             && (self.frame.is_scored() || !matches!(self.scoring(lab), Scoring::Unscored))
     }
 

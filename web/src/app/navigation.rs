@@ -61,7 +61,33 @@ impl App {
     pub(super) fn write_address(&self) {
         let lab = self.session.lab.borrow();
         let practice = self.practising().and_then(|it| it.shown(&lab));
-        place::write_address(&self.origin(&lab).shown(practice), self.session.place.ui);
+        let origin = self.origin(&lab);
+        let map = (self.keeps_map_in_address() && lab.map_fragment().is_some())
+            .then(|| link::fragment(&lab, origin.unit.as_ref()));
+        place::write_address(
+            &origin.shown(practice),
+            self.session.place.ui,
+            &map.unwrap_or_default(),
+        );
+    }
+
+    /// A frame, a draft and a homework reload at a place of their own.
+    fn keeps_map_in_address(&self) -> bool {
+        self.session.place.ui != Ui::Embed && !self.editing.is_open() && !self.homework.is_open()
+    }
+
+    /// Opens the map that the URL names, and writes the reader's choices on a map into the URL.
+    pub(super) fn follow_map(&mut self) {
+        let lab = self.session.lab.borrow();
+        let is_offered = self.offers_map(&lab);
+        let awaited = self.map.take_awaited(&lab, is_offered);
+        drop(lab);
+        if let Some(action) = awaited {
+            self.act(Action::Map(action));
+        }
+        if self.map.note_address(&self.session.lab.borrow()) && self.keeps_map_in_address() {
+            self.write_address();
+        }
     }
 
     /// Goes to a named moment of the run, such as `commit:1.3`. A notice is shown if there is no such moment.
@@ -148,6 +174,7 @@ impl App {
         self.session.notices.clear_complaints();
         // Read language and theme first, because the calls below may rewrite the URL.
         self.session.place.follow_looks();
+        self.map.read_address();
         let fragment = place::hash();
         if self.unit.is_meant_by(&fragment) {
             if let Some(at) = self.unit.part_named_by(&fragment) {
@@ -177,6 +204,7 @@ impl App {
     }
 
     fn return_to(&mut self, left: Left) {
+        self.map.read_address();
         self.editing.close();
         self.leave_lesson();
         self.story.forget_choice();

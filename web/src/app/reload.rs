@@ -76,6 +76,7 @@ impl RunOwner<'_> {
         is_editing: bool,
         is_slide: bool,
         is_locked: bool,
+        offers_map: bool,
     ) -> LessonContext {
         let address = match &self.unit {
             Some(it) => it.unit.address_of(Some(it.at)),
@@ -92,6 +93,9 @@ impl RunOwner<'_> {
             is_slide,
             is_locked,
             own_run: self.lab.own_run(),
+            offers_map,
+            shows_map: self.lab.map().is_some(),
+            is_from_map: self.lab.map_behind().is_some(),
             is_homework: self.homework.is_some(),
             onward: self.homework.and_then(|it| it.onward(self.lab)),
         }
@@ -123,7 +127,8 @@ impl Autosave {
         let is_current = |saved: &String| match lesson {
             Some(Ok(found)) => found.has_saved_run(saved),
             Some(Err(_)) => false,
-            None => !has_run_in_address,
+            // The page itself has written the run beside a map. The saved one also has its branches and answers.
+            None => !has_run_in_address || place::named_map().is_some(),
         };
         let saved = saved_run::read().filter(is_current);
         // A practice question is rebuilt from its name alone, so it is unanswered after a reload.

@@ -57,6 +57,8 @@ pub enum StoryRequest {
     Undo,
     /// Ends free play, and returns to the lesson's scripted run.
     Lesson,
+    /// Opens the failure map, or returns to it from one of its runs.
+    Map,
     /// Opens the lesson that follows.
     NextLesson,
     /// Shows the lesson list and the score of the open unit.
@@ -218,6 +220,9 @@ impl StoryState {
         ui: Ui,
         unit: Option<&InUnit>,
     ) -> StoryEffect {
+        let way_back = lab
+            .map_behind()
+            .map_or(StoryRequest::Lesson, |_| StoryRequest::Map);
         match request {
             // During playback the main button skips the animation, but once playback stops it sends one of these requests.
             // Ignore a press right after the stop, because it was probably meant to skip.
@@ -236,10 +241,10 @@ impl StoryState {
             StoryRequest::Next
                 if ui.view() == "story" && lab.own_run().is_some_and(|it| it.has_ended) =>
             {
-                StoryEffect::Replace(StoryRequest::Lesson)
+                StoryEffect::Replace(way_back)
             }
             StoryRequest::Back if ui.view() == "story" && lab.own_run().is_some() => {
-                StoryEffect::Replace(StoryRequest::Lesson)
+                StoryEffect::Replace(way_back)
             }
             StoryRequest::Next if ui == Ui::Present => self.next_in_lecture(lab, unit),
             StoryRequest::Blank => {

@@ -12,6 +12,7 @@
 //!
 //! Fragment keys:
 //! - `at`: a position in the run, such as `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14` or `3.2s`.
+//! - `map`, with `cell`, `compare` and others: a failure map of the run at that position.
 //! - `run`: a whole encoded run, see [`zablab_lab::Shared`].
 //! - `lesson`: a whole encoded teacher's lesson, see [`crate::lesson_source`].
 //!
@@ -218,7 +219,7 @@ impl UrlSettings {
             ServerDisplay::Stage
         });
         let ui = ui.unwrap_or_else(|| match &scenario {
-            _ if is_lesson => Ui::Story,
+            _ if is_lesson || named_map().is_some() => Ui::Story,
             Some(id) if at.is_some() || hash.len() > 1 => Ui::for_moment_in(id),
             Some(_) => Ui::Story,
             None if bare && remembered("view").as_deref() != Some("full") => Ui::Story,
@@ -370,6 +371,11 @@ pub(crate) fn named_practice() -> Option<String> {
     value("practice")
 }
 
+/// The value of `#map=`.
+pub(crate) fn named_map() -> Option<String> {
+    hash_value("map")
+}
+
 pub(crate) fn names_view() -> bool {
     value("ui").is_some()
 }
@@ -418,8 +424,8 @@ pub(crate) enum UrlContent {
 }
 
 /// Writes the current content (`shown`) and view (`ui`) into the URL, so that a reload restores them. A sandboxed frame may
-/// forbid this.
-pub(crate) fn write_address(shown: &UrlContent, ui: Ui) {
+/// forbid this. `map` is the start of the fragment while a failure map is open, and otherwise empty.
+pub(crate) fn write_address(shown: &UrlContent, ui: Ui, map: &str) {
     let (id, usual_ui, fragment) = match shown {
         UrlContent::Scenario(id) => (Some(id.as_str()), Some(Ui::Story), ""),
         UrlContent::ServedLesson | UrlContent::Practice(_) => (None, Some(Ui::Story), ""),
@@ -457,7 +463,8 @@ pub(crate) fn write_address(shown: &UrlContent, ui: Ui) {
     }
     let query = query.to_string().as_string().unwrap_or_default();
     let path = window.location().pathname().unwrap_or_default();
-    let address = path.clone() + &behind("?", &query) + &behind("#", fragment);
+    let fragment = map.to_owned() + &behind(if map.is_empty() { "" } else { "&" }, fragment);
+    let address = path.clone() + &behind("?", &query) + &behind("#", &fragment);
     // Skip an unchanged URL, because replacing it takes milliseconds even then.
     let hash = window.location().hash().unwrap_or_default();
     if address == path + &search + &hash {

@@ -2,15 +2,17 @@
 
 use std::cell::Cell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+use zablab_lab::map::ShownMap;
 use zablab_lab::{Lab, RecentMoves};
 use zablab_view::figure::{Figure, FigureMoment, Film, Style, Svg};
 use zablab_view::{Lang, Text};
 
-use super::{FigureHandle, pixels};
+use super::{FigureHandle, map, pixels};
 use crate::browser::download;
 use crate::browser::focus::focus_on;
 use crate::context::use_page_context;
@@ -65,6 +67,8 @@ struct Material {
     style: Style,
     moment: FigureMoment,
     recent: RecentMoves,
+    /// The map that stands in place of the stage.
+    map: Option<Arc<ShownMap>>,
 }
 
 /// The picture rendered for the chosen options.
@@ -84,6 +88,7 @@ impl Material {
             style: Style::of(&own_files::rules()),
             moment: lab.present_moment(),
             recent: lab.recent_moves(),
+            map: lab.map().filter(|it| it.view.is_some()).cloned(),
         }
     }
 
@@ -101,6 +106,7 @@ impl Material {
         let (first, last) = self.range(chosen);
         let moves = self.recent.moves.get(first..=last).unwrap_or_default();
         let (svg, film) = match chosen.kind {
+            FigureForm::Moment if let Some(it) = &self.map => (map::svg(it, lang)?, None),
             FigureForm::Moment => (figure.still(&self.moment), None),
             FigureForm::Chart => (figure.chart(moves)?, None),
             FigureForm::Animation => figure.film(moves).map(|it| (it.to_svg(), Some(it)))?,
@@ -210,8 +216,10 @@ pub(crate) fn Chooser(props: &Props) -> Html {
     html! {<>
         <div class="shopts">
             { group(Word::Shows, &[("moment", Word::Moment, kind(FigureForm::Moment)), ("chart", Word::Chart, kind(FigureForm::Chart)), ("animation", Word::Animation, kind(FigureForm::Animation))]) }
-            { group(Word::Colours, &[("colour", Word::Colour, grey(false)), ("grey", Word::Grey, grey(true))]) }
-            { group(Word::Caption, &[("caption", Word::With, caption(true)), ("bare", Word::Without, caption(false))]) }
+            if material.map.is_none() || chosen.kind != FigureForm::Moment {
+                { group(Word::Colours, &[("colour", Word::Colour, grey(false)), ("grey", Word::Grey, grey(true))]) }
+                { group(Word::Caption, &[("caption", Word::With, caption(true)), ("bare", Word::Without, caption(false))]) }
+            }
             if chosen.kind != FigureForm::Moment && !material.recent.moves.is_empty() {
                 <div class="shrange">{ end(Word::From, "figure-from", true) }{ end(Word::To, "figure-to", false) }</div>
             }

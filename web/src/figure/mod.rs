@@ -4,6 +4,7 @@
 
 mod chooser;
 mod handout;
+mod map;
 mod pixels;
 mod print;
 
@@ -11,6 +12,7 @@ use yew::prelude::*;
 
 use crate::lab_handle::LabHandle;
 pub(crate) use chooser::Chooser;
+pub(crate) use map::save_map;
 pub(crate) use print::{Scoring, print_handout};
 
 /// A handle to the lab that never triggers a render, because a picture is made only on request.

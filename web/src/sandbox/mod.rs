@@ -96,6 +96,7 @@ pub(crate) fn SandboxControls(props: &Props) -> Html {
             <WriteForm lab={lab.clone()} is_sandbox=true />
             <div class="links">
                 { time }
+                if props.story.consequence.is_some() && !is_live && !has_more { { story::what_if::map_link(context.lang, &context.lesson, &props.on_story) } }
                 if is_live { { speed(&context, lab.ask(Lab::speed)) } }
                 if has_more { { link(("story", "finish"), Icon::NextNotable, say(story::Word::Finish), ask(StoryRequest::Finish)) } }
             </div>

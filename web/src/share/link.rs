@@ -97,11 +97,10 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
     if lab.has_disks() {
         return String::new();
     }
-    let mut hash = match lab.saved() {
-        _ if wanted.begin && unit.is_some() => String::new(),
-        _ if wanted.begin => lab.fragment_from_beginning(),
-        Some(_) => in_part(unit, lab.shared().fragment()),
-        None => in_part(unit, place::moment(&lab.anchor())),
+    let mut hash = match wanted.begin {
+        true if unit.is_some() => String::new(),
+        true => lab.fragment_from_beginning(),
+        false => fragment(lab, unit),
     };
     // If a second run with the bug fixed is shown beside this one, the link shows it too.
     let beside = match lab.compares() {
@@ -119,6 +118,16 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
         }
     }
     place::link(shown, wanted.lang, wanted.embed, &hash)
+}
+
+/// The keys of a URL fragment that name the open map, the moment, and the run if it was edited.
+pub(crate) fn fragment(lab: &Lab, unit: Option<&InUnit>) -> String {
+    let moment = match lab.saved() {
+        Some(_) => lab.shared().fragment(),
+        None => place::moment(&lab.anchor()),
+    };
+    let map = lab.map_fragment().map(|it| it + "&");
+    in_part(unit, map.unwrap_or_default() + &moment)
 }
 
 /// The action that opens the run encoded in the URL, if there is one, or an error if it cannot be decoded.

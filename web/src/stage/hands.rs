@@ -9,13 +9,14 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 use yew::prelude::*;
+use zablab_lab::map::MapAction;
 use zablab_lab::{Action, Lab, ServerId, Tool, ToolButton};
 use zablab_view::inspect::Operation;
 use zablab_view::stage::{Animation, Area, Pressable, Shot};
 use zablab_view::{Lang, Target};
 
 use super::buttons::StageButtons;
-use super::menu::{MenuChoice, StageMenu};
+use super::menu::{MenuChoice, StageMenu, map_entry};
 use super::whole;
 use crate::browser::focus::focus;
 use crate::browser::listen::listen;
@@ -178,6 +179,11 @@ pub(super) fn Hands(props: &Props) -> Html {
             }
             MenuChoice::Nothing => return close.emit(()),
             MenuChoice::Details => inspect.emit(open.as_ref().map(|it| it.target.clone())),
+            MenuChoice::Map => {
+                if let Some(Target::Server(id)) = open.as_ref().map(|it| &it.target) {
+                    act.emit(Action::Map(MapAction::Open(Some(*id))));
+                }
+            }
             MenuChoice::Does(operation) => act.emit(Action::Act { operation, watch }),
         }
         open.set(None);
@@ -227,10 +233,13 @@ pub(super) fn Hands(props: &Props) -> Html {
     let menu = use_memo(
         (opened.map(|it| it.target.clone()), shown),
         |(target, _)| {
-            props
+            let mut menu = props
                 .lab
-                .ask_mut(|lab: &mut Lab| lab.menu_page(target.as_ref()?))
-                .map(Rc::new)
+                .ask_mut(|lab: &mut Lab| lab.menu_page(target.as_ref()?))?;
+            if context.lesson.offers_map && matches!(target, Some(Target::Server(_))) {
+                menu.items.push(map_entry());
+            }
+            Some(Rc::new(menu))
         },
     );
     let button = |(at, it): (usize, &Pressable)| {

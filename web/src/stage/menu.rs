@@ -7,13 +7,13 @@ use yew::prelude::*;
 use zablab_lab::{ServerId, ToolButton};
 use zablab_view::inspect::{MenuItem, MenuPage, Operation};
 use zablab_view::stage::{Area, Pressable};
-use zablab_view::{Lang, Target};
+use zablab_view::{Lang, Target, Text};
 
 use super::{XHTML, placed, whole};
 use crate::browser::focus::{find_all, focus};
 use crate::browser::projector;
 use crate::context::{use_page_context, window_size};
-use crate::menu::MenuList;
+use crate::menu::{MAP_ENTRY, MenuList};
 use crate::widgets::icon::{Icon, icon_button};
 use crate::widgets::popover::on_key;
 
@@ -37,6 +37,7 @@ pub(super) enum MenuChoice {
     PageKey,
     /// Opens the inspector on the object.
     Details,
+    Map,
     Does(Operation),
 }
 
@@ -70,6 +71,7 @@ pub(super) fn StageMenu(props: &Props) -> Html {
     let choose = callback!([props.on_choice, way], move |item| match item {
         MenuItem::Offer(it) if it.refusal.is_none() =>
             on_choice.emit(MenuChoice::Does(it.operation)),
+        MenuItem::Page(it) if it.id == MAP_ENTRY => on_choice.emit(MenuChoice::Map),
         MenuItem::Page(it) => way.set([&way[..], &[Rc::new(it)]].concat()),
         _ => {}
     });
@@ -154,6 +156,14 @@ pub(super) fn StageMenu(props: &Props) -> Html {
     // The empty element above the menu shrinks if the menu would reach below the window.
     let inside = html! { <div xmlns={XHTML} class="menu-column"><svg width="0" height={whole(above)} aria-hidden="true"></svg>{ inside }</div> };
     html! { <svg class="menu-place" role="none">{ placed(column, inside) }</svg> }
+}
+
+/// The last entry of a server's menu. It looks like a submenu, because it leads to further choices.
+pub(super) fn map_entry() -> MenuItem {
+    let [en, zh] = [Lang::En, Lang::Zh].map(|it| crate::story::Word::TryEveryMoment.get(it));
+    let mut page = MenuPage::new(Text::new(en, zh), Vec::new());
+    page.id = MAP_ENTRY.to_owned();
+    MenuItem::Page(page)
 }
 
 /// The column of the window in which the menu stands, in pixels of the stage, and the free height that it wants above itself.

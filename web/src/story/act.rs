@@ -100,6 +100,8 @@ impl Controls<'_> {
             plain(Word::Answer, "answer", StoryRequest::Answer)
         } else if is_on_the_way(story) {
             plain(Word::NextStep, "story", StoryRequest::Next)
+        } else if leads_back && self.lesson.is_from_map {
+            plain(Word::BackToMap, "back", StoryRequest::Next)
         } else if leads_back {
             plain(Word::BackToLesson, "back", StoryRequest::Next)
         } else if story.sends && !self.playing {
@@ -141,7 +143,7 @@ impl Controls<'_> {
         html! {
             <button type="button" class="btn primary onward" onclick={self.press(request)} aria-disabled={lacks_choice.then_some("true")}
                 data-kind="next" data-id={id}>
-                <span lang={label_lang} data-kind={leads_back.then_some("story")} data-id={leads_back.then_some("lesson")}>if let Some(above) = above { <small>{ above }</small> }{ label.to_owned() }</span>{ Icon::Next.html() }
+                <span lang={label_lang} data-kind={leads_back.then_some("story")} data-id={leads_back.then_some(if self.lesson.is_from_map { "map" } else { "lesson" })}>if let Some(above) = above { <small>{ above }</small> }{ label.to_owned() }</span>{ Icon::Next.html() }
                 if self.playing && story.moves.hold_ms.is_some() { <span class="wait-line"><i></i></span> }
             </button>
         }
@@ -197,6 +199,7 @@ impl Controls<'_> {
                     { self.link("next", "story", html! { { Word::LetTimePass.get(lang) } }, StoryRequest::Next) }
                 } else if writes_any { { self.link("story", "write", html! { { Word::SendAny.get(lang) } }, StoryRequest::Send) } }
                 { form }
+                if self.by_moves && story.consequence.is_some() { { what_if::map_link(lang, self.lesson, self.on_story) } }
                 if story.own && !self.by_moves { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), StoryRequest::Undo) } }
                 { hint }
             </>};
@@ -212,7 +215,7 @@ impl Controls<'_> {
             if self.by_moves && story.moves.of > 1 && !is_first_screen(story) {
                 { self.link("story", "steps", html! { { say::step_by_step(lang, story.moves.of) } }, StoryRequest::StepByStep) }
             }
-            if self.by_moves && !is_first_screen(story) { { what_if::link(lang) } }
+            if self.by_moves && !is_first_screen(story) && !self.lesson.shows_map { { what_if::link(lang) } }
             if !self.by_moves && story.answer.is_some() { { self.link("story", "watch", signed(Icon::Again, Word::WatchAgain), StoryRequest::Again) } }
         </>}
     }

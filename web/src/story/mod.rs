@@ -66,6 +66,10 @@ pub(crate) struct LessonContext {
     /// Whether an open question counts for a score, so that the reader may not try out its answer on the stage.
     pub(crate) is_locked: bool,
     pub(crate) own_run: Option<OwnRun>,
+    pub(crate) offers_map: bool,
+    pub(crate) shows_map: bool,
+    /// Whether the run on the stage comes from a map, and leads back to it.
+    pub(crate) is_from_map: bool,
     /// For homework, the label of the main button that leads on from the end of this lesson.
     pub(crate) onward: Option<crate::homework::Word>,
 }

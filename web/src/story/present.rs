@@ -73,7 +73,9 @@ pub(crate) fn Present(props: &Props) -> Html {
         </main>
         <footer class="lecture-keys">
             { hint(Word::SpaceKey.get(lang), does, ("hall", "next"), StoryRequest::Next) }
-            if lesson.own_run.is_some() {
+            if lesson.is_from_map {
+                { hint("←", Word::LectureMap, ("story", "map"), StoryRequest::Map) }
+            } else if lesson.own_run.is_some() {
                 { hint("←", Word::LectureReturn, ("story", "lesson"), StoryRequest::Lesson) }
             } else if story.number > 1 || is_on_the_way(story) { { hint("←", Word::LectureBack, ("hall", "back"), StoryRequest::Back) } }
             if can_go_forward(story) { { hint("⇧ →", Word::LectureStep, ("move", "next"), StoryRequest::Move(Direction::Forward)) } }

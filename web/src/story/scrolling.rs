@@ -12,6 +12,8 @@ const ROUNDING: i32 = 2;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
+    #[prop_or("prose formatted")]
+    pub(crate) class: &'static str,
     #[prop_or_default]
     pub(crate) lang: Option<&'static str>,
     /// The chapter, the move, and whether a reply or hint is shown. When these change, the box scrolls to the new text.
@@ -46,7 +48,7 @@ pub(crate) fn ScrollingText(props: &Props) -> Html {
             event.prevent_default();
         }
     };
-    html! { <div class="prose formatted" ref={node} lang={props.lang} {onkeydown}>{ props.children.clone() }</div> }
+    html! { <div class={props.class} ref={node} lang={props.lang} {onkeydown}>{ props.children.clone() }</div> }
 }
 
 /// The keyboard needs to reach the box only if it scrolls.
@@ -90,9 +92,10 @@ pub(crate) fn scroll_text(direction: Direction) -> bool {
 /// `None` outside the story view.
 pub(crate) fn wanted_height() -> Option<i32> {
     const STAGE: i32 = 290;
+    const MAP: i32 = 420;
     let (app, text, stage) = (find(".storied")?, find(".prose")?, find(".pictures")?);
     let for_text = text.scroll_height() - text.client_height();
-    let for_stage = STAGE - stage.client_height();
+    let for_stage = find(".map").map_or(STAGE, |_| MAP) - stage.client_height();
     let is_beside =
         text.get_bounding_client_rect().left() >= stage.get_bounding_client_rect().right();
     let more = match is_beside {

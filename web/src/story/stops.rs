@@ -19,6 +19,7 @@ pub(crate) struct Props {
     pub(crate) story: StoryView,
     /// Whether there is a lesson to return to after the reader has taken control of the simulation.
     pub(crate) is_lesson: bool,
+    pub(crate) is_sandbox: bool,
     pub(crate) can_undo: bool,
     /// Whether the space-time diagram (the "timeline") is shown, or `None` if there is no room for it.
     pub(crate) timeline: Option<bool>,
@@ -48,14 +49,23 @@ pub(crate) fn Stops(props: &Props) -> Html {
         .own_run
         .as_ref()
         .map_or(story.number, |it| it.chapter);
+    let (is_from_map, leads_back) = (context.lesson.is_from_map, context.lesson.leads_back());
+    let back = if props.is_sandbox {
+        Word::BackToSandbox
+    } else {
+        Word::BackToLesson
+    };
     let has_lesson = props.is_lesson || context.lesson.own_run.is_some();
     html! {
         <footer class="stopbar">
             if story.own {
-                <span class="own">{ Word::OwnRun.get(lang) }if has_lesson && from > 0 { <span>{ say::from_chapter(lang, from) }</span> }</span>
+                <span class="own">{ Word::OwnRun.get(lang) }if is_from_map { <span>{ Word::FromMap.get(lang) }</span> } else if has_lesson && from > 0 { <span>{ say::from_chapter(lang, from) }</span> }</span>
                 { undo }
-                if has_lesson && !context.lesson.leads_back() {
-                    <button type="button" class="btn" onclick={props.on_story.reform(|_| StoryRequest::Lesson)} data-kind="story" data-id="lesson">{ Word::BackToLesson.get(lang) }</button>
+                if is_from_map && !leads_back {
+                    <button type="button" class="btn" onclick={props.on_story.reform(|_| StoryRequest::Map)} data-kind="story" data-id="map">{ Word::BackToMap.get(lang) }</button>
+                }
+                if has_lesson && (is_from_map || !leads_back) {
+                    <button type="button" class="btn" onclick={props.on_story.reform(|_| StoryRequest::Lesson)} data-kind="story" data-id="lesson">{ back.get(lang) }</button>
                 }
             } else {
                 { chapters(lang, story, &props.on_story) }

@@ -24,6 +24,7 @@ crate::words::words! {
     ShowAnswer: "show the answer", "显示答案";
     GoOn: "next", "下一步";
     LectureBack: "back", "后退";
+    LectureMap: "back to the map", "回到故障图";
     LectureReturn: "back to the lesson", "回到课程";
     LectureStep: "one step", "前进一步";
     LectureStepBack: "step back", "后退一步";
@@ -62,6 +63,10 @@ crate::words::words! {
     UndoLast: "Undo", "撤销";
     OwnRun: "Your own run", "你自己的运行";
     BackToLesson: "Back to the lesson", "回到课程";
+    BackToSandbox: "Back to the sandbox", "回到沙盒";
+    BackToMap: "Back to the map", "回到故障图";
+    FromMap: " from the map", "（来自故障图）";
+    TryEveryMoment: "Try every moment", "试遍每个时刻";
 }
 
 crate::words::phrases! {

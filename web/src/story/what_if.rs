@@ -6,8 +6,11 @@ use yew::prelude::*;
 use zablab_lab::Consequence;
 use zablab_view::Lang;
 
+use super::LessonContext;
 use super::terms::with_issues;
+use crate::app::StoryRequest;
 use crate::browser::place;
+use crate::widgets::icon::Icon;
 use crate::widgets::progress::in_next_frame;
 
 /// The key under which the browser remembers that the reader has found out that servers can be pressed.
@@ -28,6 +31,21 @@ pub(super) fn link(lang: Lang) -> Html {
         <button type="button" class="link what-if" tabindex="-1" aria-haspopup="menu" {onclick} data-kind="story" data-id="what-if">
             <span>{ Word::WhatIf.get(lang) }if place::remembered(KNOWS).is_none() { <span class="how">{ Word::PressServer.get(lang) }</span> }</span>
         </button>
+    }
+}
+
+/// The link below the answer of an own run. It is no Tab stop, because a server's menu has the same entry.
+pub(crate) fn map_link(
+    lang: Lang,
+    lesson: &LessonContext,
+    on_story: &Callback<StoryRequest>,
+) -> Html {
+    let label = super::Word::TryEveryMoment.get(lang);
+    html! {
+        if lesson.offers_map && !lesson.is_from_map {
+            <button type="button" class="link every-moment" tabindex="-1" title={label} onclick={on_story.reform(|_| StoryRequest::Map)} data-kind="map" data-id="open">
+                { Icon::Grid.html() }<span>{ label }{ "…" }</span></button>
+        }
     }
 }
 

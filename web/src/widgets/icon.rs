@@ -45,6 +45,8 @@ pub(crate) enum Icon {
     Disk,
     Slow,
     Trash,
+    Grid,
+    Dash,
 }
 
 impl Icon {
@@ -103,6 +105,10 @@ impl Icon {
             Self::Trash => {
                 "M3 4.500H13M6.500 4.500V2.500H9.500V4.500M4.500 4.500 5 13.500H11L11.500 4.500"
             }
+            Self::Grid => {
+                "M2.500 2.500h4v4h-4ZM9.500 2.500h4v4h-4ZM2.500 9.500h4v4h-4ZM9.500 9.500h4v4h-4Z"
+            }
+            Self::Dash => "M4 8H12",
             Self::Tick => "M3 8.500 6.500 12 13 4.500",
             Self::More => "M8 2.800v.7M8 7.700v.7M8 12.500v.7",
         }

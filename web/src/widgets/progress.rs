@@ -10,6 +10,8 @@ use crate::words::{self, Word};
 
 /// How many milliseconds of an animation frame a job may take. The rest is for rendering.
 const SLICE_MS: f64 = 6.0;
+/// Nothing is animated while a map fills, so it may take two frames at a time.
+const MAP_SLICE_MS: f64 = 28.0;
 /// How many steps run between two checks of the clock.
 const STEPS: u64 = 64;
 
@@ -23,7 +25,13 @@ pub(crate) fn now_ms() -> f64 {
 pub(crate) fn slice(lab: &mut Lab) -> bool {
     let start_ms = now_ms();
     while lab.work(STEPS) {
-        if now_ms() - start_ms >= SLICE_MS {
+        if now_ms() - start_ms
+            >= if lab.is_mapping() {
+                MAP_SLICE_MS
+            } else {
+                SLICE_MS
+            }
+        {
             return true;
         }
     }

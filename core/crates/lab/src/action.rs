@@ -9,6 +9,7 @@ use zablab_view::inspect::{Operation, PastChange};
 
 use crate::backup::drill::Plan;
 use crate::lesson::Lesson;
+use crate::map_action::MapAction;
 use crate::reader::Given;
 use crate::screen::EventFilter;
 use crate::share_link::{Shared, Unreadable, decoded, ends_before_run, value};
@@ -175,6 +176,9 @@ pub enum Action {
         path: String,
         from: u32,
     },
+    /// Acts on the failure map.
+    #[doc(hidden)]
+    Map(MapAction),
 }
 
 impl From<Operation> for Action {

@@ -27,6 +27,7 @@
 //!
 //! ```text
 //!   lab                                          owns the features, and dispatches to them
+//!   map                                          the failure map that the reader has open
 //!   jobs console inspect disks backup transport  features with their own state, or views of the run
 //!   controls share slides story what_if          what buttons do, links, and the story's texts
 //!   player                                       the shared core: show, jump, perform
@@ -60,6 +61,9 @@ mod jobs;
 mod lab;
 pub mod lesson;
 mod lesson_link;
+#[doc(hidden)]
+pub mod map;
+mod map_action;
 mod notice;
 mod other_rules;
 pub mod playback;

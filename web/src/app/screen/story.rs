@@ -8,6 +8,7 @@ use crate::app::editing::Editing;
 use crate::app::homework::HomeworkState;
 use crate::app::story_state::{StoryState, has_next_lesson};
 use crate::browser::place::Ui;
+use crate::map::MapScreen;
 use crate::sandbox::{self, SandboxControls};
 use crate::story::{self, Present, Stops, Story};
 use crate::task::TaskScreen;
@@ -41,14 +42,32 @@ pub(in crate::app) fn story_view(
     let (size, lang) = editing
         .preview_looks(&session.room, lang)
         .unwrap_or((screen.size_class(), lang));
+    let map = lab.map().map(|map| MapScreen {
+        context,
+        map,
+        story: &story,
+    });
+    if let Some(map) = map.as_ref().filter(|it| !it.map.is_chapters) {
+        let presents = context.ui == Ui::Present;
+        return html! {
+            <div class={classes!("app", "storied", size.class(), embedded.then_some("reader"), presents.then_some("presents"))} ref={session.root.clone()}>
+                if !embedded && !presents && !editing.is_open() { { screen.story_top(size, &story) } }
+                { map.page(lab, screen.whole_page().as_deref()) }
+                { screen.notice() }
+            </div>
+        };
+    }
     let beside = lab.beside();
-    let pictures = story::pictures(
-        lab,
-        &story,
-        beside.as_ref(),
-        lang,
-        (session.time.stages(), screen.hands()),
-    );
+    let pictures = match map {
+        Some(map) => map.in_chapter(),
+        None => story::pictures(
+            lab,
+            &story,
+            beside.as_ref(),
+            lang,
+            (session.time.stages(), screen.hands()),
+        ),
+    };
     let (chosen, playing) = (state.chosen(), lab.is_playing());
     // Pass `playing=false`, so that screen readers announce every caption even during playback. In this view each caption
     // stays long enough to be read. While a client keeps writing, only outages and recoveries are announced.
@@ -69,8 +88,11 @@ pub(in crate::app) fn story_view(
         .map(|it| sandbox::strip(&it, lang, stage_width));
     let pictures = html! {<>{ pictures }{ for strip }</>};
     // In a unit or in homework, the main button has to lead on to the next part.
-    let is_sandbox =
-        lab.is_sandbox() && unit.is_none() && !context.lesson.is_homework && !editing.is_open();
+    let is_sandbox = lab.is_sandbox()
+        && unit.is_none()
+        && !context.lesson.is_from_map
+        && !context.lesson.is_homework
+        && !editing.is_open();
     let writer = (story.own && !lab.limits_actions()).then(|| session.handle(Lab::version));
     let sandbox = is_sandbox.then(|| {
         let controls = html! { <SandboxControls lab={session.handle(Lab::version)} story={story.clone()} on_story={&on_story} /> };
@@ -88,13 +110,14 @@ pub(in crate::app) fn story_view(
             </div>
         };
     }
-    // `None` means that the timeline is not offered: in an embedded page, in the editor, or beside a second run, which
-    // leaves no room for it.
+    // `None` means that the timeline is not offered: in an embedded page, in the editor, or beside a second run or a map, which
+    // leave no room for it.
     let shows_timeline =
-        (!embedded && beside.is_none() && !editing.is_open()).then_some(state.shows_timeline());
+        (!embedded && beside.is_none() && lab.map().is_none() && !editing.is_open())
+            .then_some(state.shows_timeline());
     let timeline = (shows_timeline == Some(true)).then(|| screen.timeline());
     let whole = screen.whole_page();
-    let footer = html! { <Stops story={story.clone()} can_undo={lab.can_undo_own()} is_lesson={lab.lesson().is_some() && !lab.is_sandbox()} timeline={shows_timeline} home={embedded.then_some(state.has_moved())} on_story={on_story.clone()} /> };
+    let footer = html! { <Stops story={story.clone()} can_undo={lab.can_undo_own() && !context.lesson.is_from_map} is_sandbox={lab.is_sandbox()} is_lesson={lab.lesson().is_some() && !lab.is_sandbox()} timeline={shows_timeline} home={embedded.then_some(state.has_moved())} on_story={on_story.clone()} /> };
     html! {
         <div class={classes!(class, embedded.then_some("reader"))} ref={session.root.clone()}>
             if let Some(bar) = homework.bar(screen) { { bar } } else if !embedded && !editing.is_open() { { screen.story_top(size, &story) } }

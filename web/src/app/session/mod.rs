@@ -96,6 +96,10 @@ impl PageSession {
         self.time.catch_up();
         self.lab.borrow_mut().ask_questions(ui.view() == "story");
         self.fit_room();
+        // The story view may show a map at this chapter.
+        if self.lab.borrow().is_mapping() {
+            self.time.set_running(true);
+        }
     }
 
     /// Applies `change` to the simulator, after advancing it by the playback time since the clock's last tick. Also clears
@@ -137,6 +141,9 @@ impl PageSession {
     /// first.
     pub(super) fn work_ahead(&self) {
         let until_ms = now_ms() + FIRST_WAIT_MS;
-        while progress::slice(&mut self.lab.borrow_mut()) && now_ms() < until_ms {}
+        while progress::slice(&mut self.lab.borrow_mut())
+            && !self.lab.borrow().is_mapping()
+            && now_ms() < until_ms
+        {}
     }
 }

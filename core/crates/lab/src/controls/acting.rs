@@ -182,6 +182,14 @@ pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
     end > at
 }
 
+/// Shows steps that have been simulated already, up to `end`.
+pub(crate) fn play_to(player: &mut Player, end: u64, watch: bool) {
+    match player.is_live() {
+        true => live::play_from_here(player),
+        false => show_way(player, player.position(), end, watch),
+    }
+}
+
 fn show_way(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
     if watch && player.staging().is_some() {
         moves::play(player, from, end);

@@ -23,6 +23,7 @@ use crate::inspect::compare::ComparedBranches;
 use crate::inspect::panels;
 use crate::jobs::{JobContext, LabJobs};
 use crate::lesson::Lesson;
+use crate::map::Maps;
 use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::reader::Given;
@@ -45,12 +46,19 @@ impl Lab {
         if !action.keeps_console_waiting() {
             self.consoles.release_playback();
         }
-        if let Some(action) = task::dispatch(&mut self.player, action) {
+        if let Some(action) = self.maps.intercept(&mut self.player, action)
+            && let Some(action) = task::dispatch(&mut self.player, action)
+        {
             self.route(action);
             self.player.breakpoints.update(self.player.run.branch());
             self.print_replies();
         }
+        self.settle();
+    }
+
+    fn settle(&mut self) {
         controls::settle(&mut self.player);
+        self.maps.settle(&mut self.player, &self.imports);
     }
 
     fn route(&mut self, action: Action) {
@@ -118,6 +126,7 @@ impl Lab {
             Action::Write(server) => player.perform_operation(&Operation::Write(server)),
             Action::Isolate(server) => player.perform_operation(&Operation::Isolate(server)),
             Action::WhatIf(change) => self.jobs.what_if(player, change, None),
+            Action::Map(action) => self.maps.act(player, &self.imports, action),
             Action::Drill(plan) => self.drills.begin(player, plan),
             Action::KeepTrial(at) => self.drills.keep_trial(player, at),
 
@@ -160,7 +169,10 @@ impl Lab {
                 script,
                 at,
             } => self.follow_link(scenario, &script, LinkDestination::Named(at)),
-            Action::Restore(saved) => self.with_jobs(|jobs, it| jobs.restore(it, &saved)),
+            Action::Restore(saved) => {
+                self.maps = Maps::default();
+                self.with_jobs(|jobs, it| jobs.restore(it, &saved));
+            }
             Action::Stop if self.jobs.is_busy() => self.jobs.cancel(),
             Action::Stop => self.imports.stop(),
 
@@ -196,7 +208,7 @@ impl Lab {
             self.print_replies();
         }
         if !self.is_playing() || has_moved && self.player.staging().is_some() {
-            controls::settle(&mut self.player);
+            self.settle();
         }
         self.is_playing()
     }
@@ -215,6 +227,12 @@ impl Lab {
             if self.work_on_import(steps) {
                 return true;
             }
+            if self.maps.is_busy() {
+                if self.maps.advance(&mut self.player, steps) {
+                    self.settle();
+                }
+                return true;
+            }
             let Player {
                 run,
                 screen,
@@ -227,20 +245,22 @@ impl Lab {
         let is_new_run = self.with_jobs(|jobs, it| jobs.advance(it, steps));
         if is_new_run {
             self.consoles = Consoles::default();
+            self.maps = Maps::default();
             self.compared = ComparedBranches::default();
         }
         self.print_replies();
         if !self.jobs.is_busy() {
             self.player.breakpoints.update(self.player.run.branch());
-            controls::settle(&mut self.player);
+            self.settle();
         }
-        self.jobs.is_busy() || self.imports.is_busy()
+        self.jobs.is_busy() || self.imports.is_busy() || self.maps.is_busy()
     }
 
     /// Turns the story view on or off. In that view, every lesson asks its questions. Questions before the current step count as
     /// skipped.
     pub fn ask_questions(&mut self, asks: bool) {
         controls::set_story(&mut self.player, asks);
+        self.maps.settle(&mut self.player, &self.imports);
     }
 
     /// Sets whether the stage is shown in all views, and not only in the story view. Wherever it is shown, playback animates
@@ -252,6 +272,7 @@ impl Lab {
     /// Forgets all answers, so that the lesson's questions are asked again.
     pub fn forget_answers(&mut self) {
         questions::reopen_all(&mut self.player);
+        self.maps.settle(&mut self.player, &self.imports);
     }
 
     /// Shows one of the [`Lab::slide_steps`]. This replaces the reader's answers.

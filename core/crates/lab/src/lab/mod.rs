@@ -7,6 +7,7 @@
 mod dispatch;
 mod figure;
 mod handout;
+mod map;
 mod queries;
 mod sandbox;
 
@@ -29,6 +30,7 @@ use crate::inspect::compare::ComparedBranches;
 use crate::inspect::space_time::SpaceTimes;
 use crate::jobs::LabJobs;
 use crate::lesson::Lesson;
+use crate::map::Maps;
 use crate::player::Player;
 use crate::run::ScriptRun;
 
@@ -48,6 +50,7 @@ pub struct Lab {
     disks: DiskCache,
     imports: Imports,
     drills: Drills,
+    maps: Maps,
 }
 
 impl Lab {
@@ -68,6 +71,7 @@ impl Lab {
             disks: DiskCache::default(),
             imports: Imports::default(),
             drills: Drills::default(),
+            maps: Maps::default(),
         })
     }
 
@@ -120,6 +124,7 @@ impl Lab {
         player.cut_at_question();
         places::go_to_opening(player);
         player.update_stage();
+        lab.maps.settle(player, &lab.imports);
         Ok(lab)
     }
 }

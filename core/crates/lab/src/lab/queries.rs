@@ -245,7 +245,12 @@ impl Lab {
 
     /// The texts and buttons of the story view.
     pub fn story_view(&self) -> StoryView {
-        story::story_view(&self.player, &self.library)
+        let mut view = story::story_view(&self.player, &self.library);
+        // The main button has to play a map's run to its end.
+        if self.maps.is_watching(&self.player) {
+            (view.sends, view.writes) = (false, false);
+        }
+        view
     }
 
     /// Like [`Lab::story_view`], but an answered question stays with the chapter that asked it, even if a later chapter
@@ -258,7 +263,11 @@ impl Lab {
     /// Set while the reader is in a run that they have begun by acting in the middle of a lesson.
     #[doc(hidden)]
     pub fn own_run(&self) -> Option<crate::OwnRun> {
-        story::own_run(&self.player)
+        let mut own = story::own_run(&self.player)?;
+        own.has_ended |= self.maps.is_watching(&self.player)
+            && self.player.reader.consequence().is_some()
+            && !self.is_live();
+        Some(own)
     }
 
     /// The author's caption for the current chapter, or `None` between two chapters.
@@ -547,12 +556,12 @@ impl Lab {
 
     /// The most descriptive name for the current position: a chapter, a crash or a commit, or else the step number.
     pub fn anchor(&self) -> Anchor {
-        links::anchor(&self.player)
+        links::anchor(self.linked_player())
     }
 
     /// The script of the current branch and the current step, for a link.
     pub fn shared(&self) -> Shared {
-        links::shared(&self.player)
+        links::shared(self.linked_player())
     }
 
     /// The URL fragment of a link to a lesson's first chapter, or to step 0 of any other script. Unless the run is an
@@ -561,7 +570,7 @@ impl Lab {
     /// It is empty if an unchanged lesson opens there by default. It is also empty for a lesson from a teacher's file,
     /// because a link to that always opens the unchanged lesson.
     pub fn fragment_from_beginning(&self) -> String {
-        links::fragment_from_beginning(&self.player)
+        links::fragment_from_beginning(self.linked_player())
     }
 
     /// Returns the names of the positions that someone who opens a link would pass through: the start, and then all later
@@ -580,12 +589,12 @@ impl Lab {
     /// The run as text for [`crate::Action::Restore`]; `None` while it is an unchanged lesson without further branches,
     /// bookmarks or breakpoints.
     pub fn saved(&self) -> Option<String> {
-        saved_run::saved(&self.player)
+        saved_run::saved(self.linked_player())
     }
 
     /// Like [`Lab::saved`], but also for an unchanged lesson, to keep the reader's answers and place.
     pub fn saved_in_any_case(&self) -> String {
-        saved_run::saved_in_any_case(&self.player)
+        saved_run::saved_in_any_case(self.linked_player())
     }
 
     /// The lesson's Markdown files for the editor to copy, or `None` if the user has left the lesson's scripted run.

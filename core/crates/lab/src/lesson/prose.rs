@@ -196,6 +196,16 @@ fn split(
     out.extend((done < text.len()).then(|| Node::Text(text[done..].to_owned())));
 }
 
+impl Node {
+    /// Splits a generated sentence at the names of servers.
+    #[doc(hidden)]
+    pub fn with_servers(text: &str) -> Vec<Self> {
+        let mut nodes = Vec::new();
+        split(text, &[], &mut BTreeSet::new(), &mut nodes);
+        nodes
+    }
+}
+
 /// Whether offset `at` lies inside a Latin word or a path. Chinese text has no word boundaries, so this is always false there.
 fn continues_word(text: &str, at: usize) -> bool {
     let is_part = |c: char| c.is_ascii_alphanumeric() || "/_".contains(c);

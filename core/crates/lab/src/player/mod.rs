@@ -165,6 +165,13 @@ impl Player {
         }
     }
 
+    /// Goes back to a copy of this player. The counters go on, so that no cache takes a later state for one that it has seen.
+    pub(crate) fn return_to(&mut self, earlier: Self) {
+        let later = std::mem::replace(self, earlier);
+        self.run.succeed(&later.run);
+        self.status = later.status;
+    }
+
     /// Drops what was derived from the old run, whose lesson was `before`, and shows step `at` of the new one.
     pub(crate) fn show_replaced_run(
         &mut self,

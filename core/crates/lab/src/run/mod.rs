@@ -34,6 +34,7 @@ pub(crate) use self::branch::BranchState;
 pub(crate) use self::branch_index::BranchIndex;
 pub(crate) use self::coverage::CopySpan;
 pub(crate) use self::departure::DEPARTURE_NOTE;
+pub(crate) use self::disk_names::with_aliases;
 pub use self::events::EventLine;
 pub(crate) use self::events::{event, events};
 pub(crate) use self::script_run::{ScriptRun, Slice, script_notice};
@@ -103,6 +104,11 @@ impl Run {
     /// Marks the run as edited, for a change to data that is saved with the run but stored elsewhere, such as the breakpoints.
     pub(crate) const fn next_edition(&mut self) {
         self.edition += 1;
+    }
+
+    /// Makes this copy of an earlier state count as an edit of `later`.
+    pub(crate) const fn succeed(&mut self, later: &Self) {
+        self.edition = later.edition + 1;
     }
 
     /// The current position, as the number of steps of the shown branch that have happened.

@@ -1,0 +1,87 @@
+//! Finds the selected cell in a map whose columns split, vanish and come back.
+
+use zablab_store::base::ServerId;
+
+use crate::explore::{MapCell, MapRow, MapView, Outcome};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Selection {
+    /// The keys of the row and the event that the reader has chosen. The other fields apply if the map lacks them.
+    pub(super) keys: Option<(String, String)>,
+    pub(super) server: Option<ServerId>,
+    pub(super) steps: Option<u64>,
+}
+
+impl Selection {
+    /// The indices of the row and the column. A vanished cell gives way to its left neighbour.
+    pub(super) fn find(&self, view: &MapView) -> Option<(usize, usize)> {
+        if *self == Self::default()
+            && let Some(cell) = first_failure(view)
+        {
+            return Some(cell);
+        }
+        let (row, columns) = (self.row(&view.rows), &view.columns);
+        let cells = &view.rows.get(row)?.cells;
+        let chosen = self.keys.as_ref().and_then(|(_, key)| {
+            columns
+                .iter()
+                .position(|it| it.events.iter().any(|it| it.key == *key))
+        });
+        let column = chosen.or_else(|| match self.steps {
+            Some(steps) => columns.iter().rposition(|it| it.events[0].steps <= steps),
+            None => cells
+                .iter()
+                .position(|it| it.as_ref().is_some_and(|it| it.border.is_some())),
+        });
+        let mut nearest = (0..=column.unwrap_or(0)).rev().chain(0..columns.len());
+        Some((
+            row,
+            nearest.find(|at| columns.get(*at).is_some_and(|it| !it.is_absent))?,
+        ))
+    }
+
+    fn row(&self, rows: &[MapRow]) -> usize {
+        let alone = |row: &MapRow| {
+            let mut failing = row.servers.iter().filter(|it| it.fails);
+            failing.next().copied().filter(|_| failing.next().is_none())
+        };
+        let chosen = self
+            .keys
+            .as_ref()
+            .and_then(|(key, _)| rows.iter().position(|it| it.key == *key));
+        let found = chosen.or_else(|| match self.server {
+            // A server without a row of its own shares that of the other followers, which is the last of its kind.
+            Some(id) => (rows
+                .iter()
+                .position(|it| alone(it).is_some_and(|it| it.id == id)))
+            .or_else(|| {
+                rows.iter()
+                    .rposition(|it| alone(it).is_some_and(|it| !it.leads && it.id < id))
+            }),
+            None => rows
+                .iter()
+                .position(|it| alone(it).is_some_and(|it| it.leads)),
+        });
+        found.unwrap_or(0)
+    }
+}
+
+fn first_failure(view: &MapView) -> Option<(usize, usize)> {
+    let fails = |cell: &Option<MapCell>| {
+        cell.as_ref()
+            .is_some_and(|it| matches!(it.outcome, Outcome::Lost | Outcome::Fails))
+    };
+    let mut rows = view.rows.iter().enumerate();
+    rows.find_map(|(at, row)| Some((at, row.cells.iter().position(fails)?)))
+}
+
+/// The keys of the run that a cell describes.
+pub fn cell_keys(view: &MapView, (row, column): (usize, usize)) -> Option<(String, String)> {
+    let event = view
+        .columns
+        .get(column)
+        .filter(|it| !it.is_absent)?
+        .events
+        .last()?;
+    Some((view.rows.get(row)?.key.clone(), event.key.clone()))
+}
