@@ -8,7 +8,7 @@ use crate::stage::layout::width::{bold, regular};
 use crate::stage::svg::{Canvas, Escaped, TextAnchor};
 use crate::stage::{Animation, SvgGroup};
 
-pub(super) const MARGIN: f32 = 24.0;
+pub const MARGIN: f32 = 24.0;
 const TITLE: Type = Type(32.0);
 const TEXT: Type = Type(23.0);
 /// The height of the run's name above each picture when two runs are compared.
@@ -71,7 +71,8 @@ impl Figure {
     }
 
     /// Writes the title of a figure of this width and returns the y at which the picture begins.
-    pub(super) fn head(&self, c: &mut Canvas, width: f32) -> f32 {
+    #[doc(hidden)]
+    pub fn head(&self, c: &mut Canvas, width: f32) -> f32 {
         let place = area(MARGIN, MARGIN / 2.0, width - 2.0 * MARGIN, 0.0);
         place.y + TITLE.write(c, self.caption(self.title.get(self.lang)), place)
     }

@@ -24,6 +24,17 @@ pub use film::Film;
 use layout::FigureLayout;
 pub use style::Style;
 
+/// What a higher layer needs to draw a figure of its own in the same style.
+#[doc(hidden)]
+pub mod drawing {
+    pub use super::layout::MARGIN;
+    pub use super::wrap::lines;
+    pub use crate::stage::draw::icon::{CROWN, StageIcon};
+    pub use crate::stage::layout::geometry::{Point, area, point};
+    pub use crate::stage::layout::width::{Font, bold, regular};
+    pub use crate::stage::svg::{Canvas, TextAnchor};
+}
+
 /// One position in a lesson or run, with the move that leads to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FigureMoment {

@@ -8,7 +8,7 @@ const OPENING: &str = "（“‘";
 
 /// Wraps a text into lines at most `room` wide. Lines break at spaces and between Chinese
 /// characters, and inside a word only if it is too long for a line.
-pub(super) fn lines(text: &str, font: Font, room: f32) -> Vec<&str> {
+pub fn lines(text: &str, font: Font, room: f32) -> Vec<&str> {
     let is_chinese = |c: char| c > '\u{2e7f}';
     let (mut lines, mut start, mut allowed, mut before) = (Vec::new(), 0, 0, ' ');
     for (at, c) in text.char_indices() {

@@ -29,7 +29,7 @@
 mod animation;
 mod buttons;
 mod change;
-mod draw;
+pub(crate) mod draw;
 mod facts;
 pub(crate) mod layout;
 pub(crate) mod marks;

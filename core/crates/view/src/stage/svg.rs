@@ -73,7 +73,7 @@ impl SvgGroup {
 
 /// Whether a text starts at, is centred on or ends at its position, like SVG's `text-anchor`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TextAnchor {
+pub enum TextAnchor {
     Start,
     Middle,
     End,
@@ -81,13 +81,13 @@ pub(crate) enum TextAnchor {
 
 /// A buffer of SVG elements.
 #[derive(Debug, Default)]
-pub(crate) struct Canvas {
+pub struct Canvas {
     svg: String,
     pub(crate) labels: Vec<Label>,
 }
 
 impl Canvas {
-    pub(crate) fn content(&self) -> Rc<str> {
+    pub fn content(&self) -> Rc<str> {
         Rc::from(&*self.svg)
     }
 
@@ -96,7 +96,7 @@ impl Canvas {
         let _ = self.svg.write_fmt(markup);
     }
 
-    pub(crate) fn rect(&mut self, area: Area, radius: f32, class: &str) {
+    pub fn rect(&mut self, area: Area, radius: f32, class: &str) {
         let [x, y, width, height, radius] = [
             area.x,
             area.y,
@@ -117,7 +117,7 @@ impl Canvas {
         ));
     }
 
-    pub(crate) fn circle(&mut self, center: Point, radius: f32, class: &str) {
+    pub fn circle(&mut self, center: Point, radius: f32, class: &str) {
         self.ellipse(center, (radius, radius), class);
     }
 
@@ -126,14 +126,14 @@ impl Canvas {
     }
 
     /// Straight lines through the points.
-    pub(crate) fn line(&mut self, points: &[Point], class: &str) {
+    pub fn line(&mut self, points: &[Point], class: &str) {
         let pieces: Vec<String> = points.iter().map(Point::to_string).collect();
         self.path(&format_args!("M{}", pieces.join("L")), class);
     }
 
     /// Draws an icon at `center` with this size. `markup` is designed for a box of 24 units around
     /// the origin.
-    pub(crate) fn icon(&mut self, markup: &str, center: Point, size: f32, class: &str) {
+    pub fn icon(&mut self, markup: &str, center: Point, size: f32, class: &str) {
         let scale = Fine(size / 24.0);
         self.write(format_args!(
             r#"<g transform="translate({center}) scale({scale})" class="{class}">{markup}</g>"#
@@ -141,14 +141,7 @@ impl Canvas {
     }
 
     /// Draws a line of text that is vertically centered on `at`.
-    pub(crate) fn text(
-        &mut self,
-        at: Point,
-        anchor: TextAnchor,
-        text: &str,
-        font: Font,
-        class: &str,
-    ) {
+    pub fn text(&mut self, at: Point, anchor: TextAnchor, text: &str, font: Font, class: &str) {
         if text.is_empty() {
             return;
         }
@@ -171,7 +164,7 @@ impl Canvas {
         });
     }
 
-    pub(crate) fn centered(&mut self, at: Point, text: &str, font: Font, class: &str) {
+    pub fn centered(&mut self, at: Point, text: &str, font: Font, class: &str) {
         self.text(at, TextAnchor::Middle, text, font, class);
     }
 

@@ -1,8 +1,11 @@
 //! SVG icons, each drawn in a box of 24 units around the origin. They inherit their colour from the enclosing SVG group.
 
+/// The mark of a leader. Its lower edge is at the origin.
+pub const CROWN: &str = r#"<path d="M-11 0-12-11-5.5-6 0-13 5.5-6 12-11 11 0Z"/>"#;
+
 /// An icon. The icons for messages match their symbols in the space-time diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum StageIcon {
+pub enum StageIcon {
     Square,
     Triangle,
     Diamond,
@@ -25,7 +28,7 @@ pub(crate) enum StageIcon {
 }
 
 impl StageIcon {
-    pub(crate) const fn markup(self) -> &'static str {
+    pub const fn markup(self) -> &'static str {
         match self {
             Self::Square => r#"<path d="M-8-8H8V8H-8Z" class="fill-hue"/>"#,
             Self::Triangle => r#"<path d="M0-10 10 8H-10Z" class="fill-hue"/>"#,

@@ -2,6 +2,7 @@
 //! bubble.
 
 use super::StageIcon;
+use super::icon::CROWN;
 use crate::stage::facts::state::ShownRole;
 use crate::stage::layout::geometry::{Area, Coarse, point};
 use crate::stage::layout::plan::Metrics;
@@ -39,8 +40,7 @@ impl ServerToken {
             _ => ("", None),
         };
         if let Some(class) = crown {
-            let markup = r#"<path d="M-11 0-12-11-5.5-6 0-13 5.5-6 12-11 11 0Z"/>"#;
-            c.icon(markup, point(center.x, place.y + 1.0), size / 2.0, class);
+            c.icon(CROWN, point(center.x, place.y + 1.0), size / 2.0, class);
         }
         c.rect(
             place,

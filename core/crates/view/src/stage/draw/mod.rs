@@ -1,6 +1,6 @@
 //! Turns each shape of the stage into SVG that fills a given bounding box. It does not read the simulation's state.
 
-mod icon;
+pub(crate) mod icon;
 mod machine;
 mod record;
 mod storage;

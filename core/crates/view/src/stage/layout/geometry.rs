@@ -29,9 +29,9 @@ pub struct Area {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Point {
-    pub(crate) x: f32,
-    pub(crate) y: f32,
+pub struct Point {
+    pub x: f32,
+    pub y: f32,
 }
 
 /// The path of a message line. It runs vertically from `from` to the height `lane`, horizontally along the lane, and vertically
@@ -51,7 +51,7 @@ pub(crate) struct Coarse(pub(crate) f32);
 /// A number that is written with three decimals, for scales and opacities.
 pub(crate) struct Fine(pub(crate) f32);
 
-pub(crate) const fn area(x: f32, y: f32, width: f32, height: f32) -> Area {
+pub const fn area(x: f32, y: f32, width: f32, height: f32) -> Area {
     Area {
         x,
         y,
@@ -60,7 +60,7 @@ pub(crate) const fn area(x: f32, y: f32, width: f32, height: f32) -> Area {
     }
 }
 
-pub(crate) const fn point(x: f32, y: f32) -> Point {
+pub const fn point(x: f32, y: f32) -> Point {
     Point { x, y }
 }
 
@@ -74,7 +74,8 @@ pub(crate) const fn mix(from: f32, to: f32, share: f32) -> f32 {
 }
 
 impl Area {
-    pub(crate) const fn around(center: Point, width: f32, height: f32) -> Self {
+    #[doc(hidden)]
+    pub const fn around(center: Point, width: f32, height: f32) -> Self {
         area(
             center.x - width / 2.0,
             center.y - height / 2.0,
@@ -99,7 +100,8 @@ impl Area {
             && other.y < self.bottom()
     }
 
-    pub(crate) const fn center(self) -> Point {
+    #[doc(hidden)]
+    pub const fn center(self) -> Point {
         point(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 

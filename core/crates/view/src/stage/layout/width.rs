@@ -19,19 +19,19 @@ const BOLD: [u8; 95] = [
 
 /// The size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Font {
+pub struct Font {
     pub(crate) size: f32,
     pub(crate) is_bold: bool,
 }
 
-pub(crate) const fn regular(size: f32) -> Font {
+pub const fn regular(size: f32) -> Font {
     Font {
         size,
         is_bold: false,
     }
 }
 
-pub(crate) const fn bold(size: f32) -> Font {
+pub const fn bold(size: f32) -> Font {
     Font {
         size,
         is_bold: true,
@@ -39,7 +39,7 @@ pub(crate) const fn bold(size: f32) -> Font {
 }
 
 impl Font {
-    pub(crate) fn width(self, text: &str) -> f32 {
+    pub fn width(self, text: &str) -> f32 {
         let table = if self.is_bold { &BOLD } else { &REGULAR };
         let hundredths = |c: char| match c {
             ' '..='~' => u32::from(table[c as usize - 32]),
@@ -62,7 +62,7 @@ impl Font {
 
     /// Returns the text, cut off with an ellipsis if it is wider than `room`. This is for texts that have no shorter form,
     /// such as names that users chose.
-    pub(crate) fn shortened(self, room: f32, text: &str) -> String {
+    pub fn shortened(self, room: f32, text: &str) -> String {
         if self.width(text) <= room {
             return text.to_owned();
         }
