@@ -26,7 +26,7 @@ pub enum LineRole {
     Script,
     /// A line of a code block tagged `zab check`.
     Check,
-    /// A line of settings, in a code block tagged `lesson`, `task` or `write`.
+    /// A line of settings, in a code block tagged `lesson`, `map`, `task` or `write`.
     Setting,
     /// A line of any other code block.
     Code,
@@ -71,6 +71,7 @@ fn units(text: &str) -> u32 {
 pub(super) struct LessonLines {
     texts: Vec<String>,
     kinds: Vec<LineRole>,
+    maps: Vec<Range<u32>>,
 }
 
 impl LessonLines {
@@ -79,6 +80,7 @@ impl LessonLines {
         let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
         let index = |offset| ends.partition_point(|end| *end < offset);
         let mut kinds = vec![LineRole::Text; texts.len()];
+        let mut maps = Vec::new();
         let options = Options::ENABLE_TABLES
             | Options::ENABLE_TASKLISTS
             | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
@@ -100,6 +102,9 @@ impl LessonLines {
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if depth == 0 => {
                     kinds[rows].fill(LineRole::Fence);
                     block = Some(kind_in_block(info));
+                    if info.trim().eq_ignore_ascii_case("map") {
+                        maps.push(first as u32 + 1..last as u32 + 2);
+                    }
                 }
                 Event::Text(_) if let Some(kind) = block => kinds[rows].fill(kind),
                 Event::TaskListMarker(_) => {
@@ -120,7 +125,7 @@ impl LessonLines {
                 _ => {}
             }
         }
-        Self { texts, kinds }
+        Self { texts, kinds, maps }
     }
 
     /// All line numbers.
@@ -169,6 +174,11 @@ impl LessonLines {
         let (found, value) = self.text(line).split_once([':', '：'])?;
         let is_it = self.kind(line) == LineRole::Setting && found.trim().eq_ignore_ascii_case(key);
         is_it.then(|| value.trim())
+    }
+
+    /// Whether the line belongs to a code block tagged `map`.
+    pub(super) fn is_of_map(&self, line: u32) -> bool {
+        self.maps.iter().any(|it| it.contains(&line))
     }
 
     /// Adds a block at the end of a section, with an empty line on both sides.
@@ -226,7 +236,7 @@ fn kind_in_block(info: &str) -> LineRole {
     match info.split_whitespace().collect::<Vec<_>>()[..] {
         ["zab"] => LineRole::Script,
         ["zab", "check"] => LineRole::Check,
-        ["lesson" | "task" | "write"] => LineRole::Setting,
+        ["lesson" | "map" | "task" | "write"] => LineRole::Setting,
         _ => LineRole::Code,
     }
 }

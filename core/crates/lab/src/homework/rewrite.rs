@@ -121,12 +121,12 @@ impl Rewriter<'_> {
         match (kind, &*key.trim().to_lowercase()) {
             ("zab", _) => self.line_of_script(line),
             ("zab check" | "zab solution", _) => self.command(line),
-            ("task", "goal" | "offer") => {
+            ("task", "goal" | "offer") | ("map", "fact") => {
                 let fact = line[key.len()..].trim_start_matches([':', '：']).trim();
                 let unquoted = fact.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
                 format!("{key}: {}", self.command(unquoted.unwrap_or(fact)))
             }
-            ("write", "client" | "path" | "data") => line.to_owned(),
+            ("write", "client" | "path" | "data") | ("map", _) => line.to_owned(),
             _ => self.prose(line),
         }
     }

@@ -181,6 +181,9 @@ impl Assembly {
             }
         }
         for (at, task) in tasks.into_iter().enumerate() {
+            if let Some((line, _)) = task.0.map {
+                self.problems.warn(line, outline::misplaced_map());
+            }
             self.add_task(task, at == 0);
         }
     }
@@ -280,6 +283,9 @@ impl Assembly {
                 self.script.lines.push(line);
             }
             self.lesson.chapters.insert(id.clone(), chapter.clone());
+            if at == 0 {
+                self.add_map(section, &id);
+            }
             if let Some(question) = section.questions.get(at) {
                 self.add_question((question, pair.1.map(|it| &it.questions[at])), &id);
             }
@@ -405,7 +411,7 @@ fn as_sentence(answer: Text) -> Text {
 }
 
 /// Returns the chapter id in a setting, without the leading `#` that authors often copy from the heading.
-fn chapter_named(setting: &Setting) -> &str {
+pub(super) fn chapter_named(setting: &Setting) -> &str {
     setting.value.trim_start_matches('#')
 }
 

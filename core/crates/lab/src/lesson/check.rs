@@ -65,7 +65,7 @@ impl Lesson {
 
     /// Like [`Self::check`], with a limit on the steps of the runs with all seeds together, for a page that must not freeze.
     /// `expect` assertions beyond the limit are not checked. The check of the lesson's exercise does not count against the
-    /// limit.
+    /// limit, and its maps get the same number of steps again.
     pub fn check_within(&self, steps: u64) -> Checked {
         self.check_with(OTHER_SEEDS, steps)
     }
@@ -74,6 +74,7 @@ impl Lesson {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
         let holds = check(&self.source, other_seeds, steps, &mut problems)
+            && super::map_block::check(self, steps, &mut problems)
             && super::task_block::check(self, &mut problems);
         Checked {
             problems: problems.sorted(),

@@ -126,7 +126,11 @@ fn our_fence(tag: &Tag) -> Option<String> {
     };
     let info = info.to_ascii_lowercase();
     let words: Vec<&str> = info.split_whitespace().collect();
-    matches!(words.first(), Some(&("zab" | "lesson" | "task" | "write"))).then(|| words.join(" "))
+    matches!(
+        words.first(),
+        Some(&("zab" | "lesson" | "map" | "task" | "write"))
+    )
+    .then(|| words.join(" "))
 }
 
 fn block(open: OpenElement, problems: &mut Problems) -> Option<Block> {

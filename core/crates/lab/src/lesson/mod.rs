@@ -14,6 +14,7 @@ mod head;
 #[cfg(feature = "embedded")]
 pub(crate) mod house_rules;
 mod introduction;
+mod map_block;
 mod markdown;
 mod outline;
 mod problem;
@@ -38,6 +39,8 @@ pub use folder::{check_lesson, convert_lesson};
 use guide::Guide;
 pub(crate) use head::FrontMatter;
 pub(crate) use introduction::Introduction;
+#[doc(hidden)]
+pub use map_block::MapBlock;
 pub(crate) use markdown::{escaped, with_plain_line_ends};
 pub use problem::{Flaw, LessonProblem};
 pub use prose::{Element, Node, Prose};
@@ -81,6 +84,8 @@ pub struct Lesson {
     /// How the lesson would go differently on a ZooKeeper release.
     pub(crate) release: Option<Text>,
     pub(crate) task: Option<Arc<Task>>,
+    /// The failure maps by the ids of their chapters. A block with a mistake is `None`.
+    maps: Vec<(String, Option<MapBlock>)>,
     source: LessonSource,
 }
 

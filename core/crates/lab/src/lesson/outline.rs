@@ -7,6 +7,7 @@ use super::problem::Problems;
 use super::prose::{Element, Node};
 use super::script::LessonScript;
 use super::settings::{SettingScope, Settings};
+use zablab_store::base::Text;
 
 #[derive(Debug, Default)]
 pub(super) struct LessonOutline {
@@ -37,6 +38,8 @@ pub(super) struct Section {
     /// The client writes that the lesson tracks, each as the line number and settings of a code block tagged `write`. Only the
     /// section before the first chapter has any.
     pub(super) writes: Vec<(u32, Settings)>,
+    /// The line number and settings of the chapter's code block tagged `map`.
+    pub(super) map: Option<(u32, Settings)>,
 }
 
 #[derive(Debug, Default)]
@@ -134,6 +137,11 @@ impl LessonOutline {
                     write.read(&text, line, SettingScope::Write, problems);
                     self.top.writes.push((line, write));
                 }
+                ("map", None) if !is_top && section.map.is_none() => {
+                    let (_, map) = section.map.insert((line, Settings::default()));
+                    map.read(&text, line, SettingScope::Map, problems);
+                }
+                ("map", _) => problems.warn(line, misplaced_map()),
                 ("lesson", Some(question)) => {
                     question.settings.read(&text, line, SettingScope::Question, problems);
                 }
@@ -143,8 +151,8 @@ impl LessonOutline {
                 }
                 ("zab", _) => section.script.add_block(line, &text),
                 _ => problems.warn(line, text!(
-                    "This block is ignored. Write zab, zab check, zab solution, lesson, task or write behind its fence.",
-                    "这个代码块被忽略了。它的类型应为 zab、zab check、zab solution、lesson、task 或 write。"
+                    "This block is ignored. Write zab, zab check, zab solution, lesson, map, task or write behind its fence.",
+                    "这个代码块被忽略了。它的类型应为 zab、zab check、zab solution、lesson、map、task 或 write。"
                 )),
             },
             Block::Answers(answers) => {
@@ -185,6 +193,13 @@ impl Section {
             (Some(_), node) => question.explanation.push(node),
         }
     }
+}
+
+pub(super) fn misplaced_map() -> Text {
+    text!(
+        "This map is ignored. A ## chapter can have one map, above its questions.",
+        "这张故障图被忽略了。每个 ## 章节最多一张，须写在问题之前。"
+    )
 }
 
 /// For each block, whether answers come before the next heading.

@@ -1,4 +1,4 @@
-//! Parses a lesson's settings: the `key: value` lines in Markdown code blocks tagged `lesson`, `task` or `write`.
+//! Parses a lesson's settings: the `key: value` lines in Markdown code blocks tagged `lesson`, `map`, `task` or `write`.
 
 use super::problem::Problems;
 use zablab_script::scenario::error::nearest;
@@ -12,15 +12,17 @@ pub(super) enum SettingScope {
     Question,
     Task,
     Write,
+    Map,
 }
 
 impl SettingScope {
-    const ALL: [Self; 5] = [
+    const ALL: [Self; 6] = [
         Self::Top,
         Self::Chapter,
         Self::Question,
         Self::Task,
         Self::Write,
+        Self::Map,
     ];
 
     const fn keys(self) -> &'static [&'static str] {
@@ -71,6 +73,15 @@ impl SettingScope {
             Self::Write => &[
                 "client", "path", "data", "name", "row", "label", "after", "together",
             ],
+            Self::Map => &[
+                "write",
+                "fact",
+                "from",
+                "to",
+                "fault",
+                "repair-after",
+                "compare",
+            ],
         }
     }
 
@@ -81,6 +92,7 @@ impl SettingScope {
             Self::Question => text!("below a ### question", "### 问题之下"),
             Self::Task => text!("in a task block", "task 代码块中"),
             Self::Write => text!("in a write block", "write 代码块中"),
+            Self::Map => text!("in a map block", "map 代码块中"),
         }
     }
 }
@@ -88,7 +100,7 @@ impl SettingScope {
 #[derive(Debug)]
 pub(super) struct Setting {
     pub(super) line: u32,
-    key: String,
+    pub(super) key: String,
     /// The word between the key and the colon, such as `b` in `name b: Colleague`.
     pub(super) subject: String,
     pub(super) value: String,
@@ -138,6 +150,10 @@ impl Settings {
         }
     }
 
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Setting> {
+        self.0.iter()
+    }
+
     pub(super) fn all<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a Setting> {
         self.0.iter().filter(move |it| it.key == key)
     }
@@ -170,9 +186,12 @@ impl Settings {
 }
 
 fn unknown(key: &str, place: SettingScope) -> Text {
+    // A task has `faults` and a map has `fault`. In either block, the other word is a misspelling.
+    let is_misspelt = |it: &&str| it.trim_end_matches('s') == key.trim_end_matches('s');
     if let Some(other) = SettingScope::ALL
         .into_iter()
         .find(|it| it.keys().contains(&key))
+        && !place.keys().iter().any(is_misspelt)
     {
         let place = other.description();
         return text!("“{key}” is ignored here. It belongs {place}.", "“{key}”在这里无效，应写在{place}。"; key, place);

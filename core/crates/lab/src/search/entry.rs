@@ -74,7 +74,7 @@ fn add_prose(file: &str, prose: &mut String) {
         }
         let mut rest = match (fence, line.split_once(':')) {
             (Some("lesson" | "task"), Some(("button" | "hint" | "summary", text))) => text,
-            (Some("lesson" | "task" | "write" | "zab"), _) => continue,
+            (Some("lesson" | "map" | "task" | "write" | "zab"), _) => continue,
             _ => line,
         };
         // Skip the text that readers do not see: the `expect` claim of an answer, the id of a chapter, and the address of a link.
