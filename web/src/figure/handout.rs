@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 use zablab_lab::course::UnitRecord;
+use zablab_lab::explore::{MapView, figure};
 use zablab_lab::lesson::{Node, Prose};
 use zablab_lab::task::Task;
 use zablab_lab::{Handout, HandoutPart, Lab, StoryView};
@@ -109,7 +110,10 @@ fn prose(nodes: &[Node]) -> Html {
 fn lesson(lang: Lang, handout: &Handout) -> Html {
     let (mut sections, mut last_picture) = (Vec::new(), Html::default());
     for (at, (part, text)) in handout.chapters.iter().enumerate() {
-        let drawn = picture(lang, &part.moment);
+        let drawn = match handout.maps.iter().find(|it| it.0 == at) {
+            Some((_, title, map)) => map_picture(lang, title, map),
+            None => picture(lang, &part.moment),
+        };
         // A second question about one moment is a chapter without a text, and needs no second picture.
         let continues = part.moment.text.is_empty() && drawn == last_picture;
         let is_last = at + 1 == handout.chapters.len();
@@ -142,6 +146,12 @@ fn picture(lang: Lang, moment: &FigureMoment) -> Html {
         }
         None => stage(None, &moment.shot),
     }
+}
+
+fn map_picture(lang: Lang, title: &Text, map: &MapView) -> Html {
+    // The figure escapes every text that it draws.
+    let svg = Html::from_html_unchecked(figure::picture(map, lang).to_svg(title.get(lang)).into());
+    html! { <figure class="handout-map"><figcaption>{ title.get(lang) }</figcaption>{ svg }</figure> }
 }
 
 /// `ending` is given for the last chapter of a lesson.

@@ -11,11 +11,15 @@ use zablab_view::figure::FigureMoment;
 use super::Lab;
 use super::figure::Storyboard;
 use crate::action::Action;
+use crate::explore::{MapView, figure};
 use crate::lesson::guide::Question;
 use crate::lesson::task::Task;
 use crate::lesson::{Lesson, Prose};
 use crate::reader::Given;
 use crate::story::StoryView;
+
+/// The steps that one map may take. A browser waits for the handout, so a chapter with a larger map shows its stage.
+const MAP_STEPS_MAX: u64 = 1_000_000;
 
 /// One chapter of a printed handout.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,6 +44,9 @@ pub struct Handout {
     pub ending: Option<StoryView>,
     /// The exercise that follows the last chapter.
     pub task: Option<Arc<Task>>,
+    /// The failure maps that are printed in place of the stage, each with the index of its chapter and its title.
+    #[doc(hidden)]
+    pub maps: Vec<(usize, Text, MapView)>,
 }
 
 impl Handout {
@@ -90,6 +97,9 @@ impl Handout {
                 },
                 question: story.question,
             };
+            if let Some((title, map)) = board.lab.lesson().and_then(|it| map_of(it, &beat.name)) {
+                handout.maps.push((handout.chapters.len(), title, map));
+            }
             handout.chapters.push((part, story.prose));
             if open.as_ref() == Some(&beat.name) {
                 handout.awaits_answer = true;
@@ -102,4 +112,11 @@ impl Handout {
         handout.task = board.lab.lesson().and_then(|it| it.task.clone());
         handout
     }
+}
+
+fn map_of(lesson: &Lesson, chapter: &str) -> Option<(Text, MapView)> {
+    let mut explorer = lesson.map_at(chapter)?.explorer();
+    explorer.advance(MAP_STEPS_MAX);
+    let map = lesson.with_wording(|it| explorer.view(it))?;
+    (!explorer.is_busy()).then(|| (figure::title(&map, explorer.compared()), map))
 }
