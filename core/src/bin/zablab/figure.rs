@@ -16,7 +16,7 @@ use crate::args::{FigureKind, FigureOptions};
 use crate::lesson::file::{LessonPaths, is_markdown};
 use crate::output::{self, CliError};
 
-const STYLE: &str = concat!(
+pub const STYLE: &str = concat!(
     include_str!("../../../../static/tokens.css"),
     include_str!("../../../../static/stage.css"),
 );

@@ -17,6 +17,7 @@ mod bench;
 mod boot;
 mod diff;
 mod exactness;
+mod explore;
 mod export;
 mod figure;
 mod inspect;
@@ -60,6 +61,7 @@ fn carry_out(verb: CliVerb) -> Result<bool, CliError> {
         CliVerb::Run(options) => run::run(&options),
         CliVerb::Replay(options) => replay::run(&options),
         CliVerb::Boot(options) => boot::run(&options),
+        CliVerb::Explore(options) => explore::run(&options),
         CliVerb::Export(options) => export::run(&options),
         CliVerb::Figure(options) => figure::run(&options),
         CliVerb::Inspect(options) => inspect::run(&options),

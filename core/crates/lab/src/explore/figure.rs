@@ -60,6 +60,36 @@ pub fn title(map: &MapView, compared: Option<&str>) -> Text {
     Text::joined(parts.chain(compared.map(Text::same)), " · ", " · ")
 }
 
+pub fn columns_heading() -> Text {
+    text!("Just after", "在此之后")
+}
+
+/// What is said of events that the compared settings do not have.
+pub fn absence() -> Text {
+    text!("Does not happen", "不会发生")
+}
+
+/// The signs beside a cell's symbol, which [`mark_notes`] explains.
+pub fn marks(cell: &MapCell) -> &'static str {
+    match (cell.also.is_empty(), cell.broken.is_empty()) {
+        (true, true) => "",
+        (true, false) => "!",
+        (false, true) => "*",
+        (false, false) => "*!",
+    }
+}
+
+pub fn mark_notes(map: &MapView) -> Vec<Text> {
+    let mut notes = guarantee_notes(map);
+    if cells(map).any(|it| !it.also.is_empty()) {
+        notes.push(text!(
+            "“*” marks an outcome that depends on the seed or the order of restarts.",
+            "“*”表示结果取决于种子或重启顺序。"
+        ));
+    }
+    notes
+}
+
 /// The sentences about broken guarantees. A cell whose fault breaks one is marked with "!".
 pub fn guarantee_notes(map: &MapView) -> Vec<Text> {
     let mut broken = Vec::new();
@@ -150,13 +180,7 @@ impl<'a> Drawing<'a> {
                 "左上角的小标记是原有配置下的结果。"
             ));
         }
-        if cells(map).any(|it| !it.also.is_empty()) {
-            self.add_note(&text!(
-                "“*” marks an outcome that depends on the seed or the order of restarts.",
-                "“*”表示结果取决于种子或重启顺序。"
-            ));
-        }
-        for note in guarantee_notes(map).iter().chain([&map.scope]) {
+        for note in mark_notes(map).iter().chain([&map.scope]) {
             self.add_note(note);
         }
     }
@@ -169,7 +193,7 @@ impl<'a> Drawing<'a> {
     fn add_table(&mut self, columns: Range<usize>) {
         let (map, top, left, width) = (self.map, self.y, self.left, self.column_width);
         let middle = |nth: usize| left + width * (nth as f32 + 0.5);
-        let just_after = text!("Just after", "紧接在此之后");
+        let just_after = columns_heading();
         self.label(
             point(left - 10.0, top + 13.0),
             TextAnchor::End,
@@ -223,8 +247,8 @@ impl<'a> Drawing<'a> {
 
     fn add_absence(&mut self, place: Area) {
         self.canvas.rect(place, 4.0, "vacancy");
-        let words = self.lang.pick("Does not happen", "不会发生");
-        let (all, center) = (lines(words, SMALL, place.width - GAP), place.center());
+        let words = absence();
+        let (all, center) = (lines(words.get(self.lang), SMALL, place.width - GAP), place.center());
         for (nth, line) in all.iter().enumerate() {
             let y = center.y + 18.0 * (nth as f32 + 0.5 - all.len() as f32 / 2.0);
             self.canvas
@@ -294,12 +318,10 @@ impl<'a> Drawing<'a> {
         if let Some(original) = cell.original {
             self.add_outcome(original, area(place.x + 3.0, place.y + 3.0, 19.0, 18.0));
         }
-        let marks = [("*", cell.also.len()), ("!", cell.broken.len())];
-        let marks: String = marks.iter().filter(|it| it.1 > 0).map(|it| it.0).collect();
         let at = point(place.right() - 6.0, place.y + 13.0);
         let class = format!("text-hue {}", symbol(cell.outcome).1);
         self.canvas
-            .text(at, TextAnchor::End, &marks, bold(17.0), &class);
+            .text(at, TextAnchor::End, marks(cell), bold(17.0), &class);
     }
 
     fn add_outcome(&mut self, outcome: Outcome, place: Area) {

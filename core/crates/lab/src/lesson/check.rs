@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::problem::{LessonProblem, Problems};
 use super::script::{LessonScript, beat_of};
 use super::{Lesson, LessonSource};
-use zablab_script::scenario::{Action, Options, Program, Progress, Runner, ScriptError};
+use zablab_script::scenario::{Options, Program, Progress, Runner, ScriptError};
 use zablab_store::base::Text;
 
 /// How many other seeds a lesson is played with.
@@ -197,11 +197,5 @@ fn failures(
 fn reseeded(program: &Program, seed: u64) -> Program {
     let mut config = program.config();
     Arc::make_mut(&mut config).seed = seed;
-    let mut reseeded = Program::of([Action::Ensemble(config)]);
-    let others = program
-        .lines
-        .iter()
-        .filter(|it| !matches!(it.action, Action::Ensemble(_)));
-    reseeded.lines.extend(others.cloned());
-    reseeded
+    program.with_config(config)
 }

@@ -11,7 +11,7 @@ use super::outline::Section;
 use super::problem::Problems;
 use super::script::{LessonScript, beat_of};
 use super::settings::{Setting, Settings};
-use crate::explore::{Explorer, FaultKind, MapRequest, Subject, parse_fact};
+use crate::explore::{Explorer, FaultKind, MapRequest, Subject};
 use crate::other_rules::with_rules;
 
 /// The number of steps after which the check looks whether a map's rows and columns are known.
@@ -112,9 +112,7 @@ fn apply(block: &mut MapBlock, setting: &Setting, script: &LessonScript) -> Resu
             ));
         }
         "write" => request.subject = Subject::WriteTo(Some(value.clone())),
-        "fact" => {
-            request.subject = Subject::Fact(parse_fact(value).map_err(|it| it.problem.text())?)
-        }
+        "fact" => request.subject = Subject::Fact(value.clone()),
         "from" => request.from = Some(beat_in(script, chapter_named(setting))?),
         "to" => request.to = Some(beat_in(script, chapter_named(setting))?),
         "fault" => {

@@ -379,6 +379,18 @@ impl Program {
         });
         found.unwrap_or_default()
     }
+
+    /// The same program with another `ensemble` line.
+    #[doc(hidden)]
+    pub fn with_config(&self, config: Arc<Config>) -> Self {
+        let mut changed = Self::of([Action::Ensemble(config)]);
+        let others = self
+            .lines
+            .iter()
+            .filter(|it| !matches!(it.action, Action::Ensemble(_)));
+        changed.lines.extend(others.cloned());
+        changed
+    }
 }
 
 impl PartialEq for Program {

@@ -28,7 +28,7 @@ pub use style::Style;
 #[doc(hidden)]
 pub mod drawing {
     pub use super::layout::MARGIN;
-    pub use super::wrap::lines;
+    pub use super::wrap::{lines, lines_fitting};
     pub use crate::stage::draw::icon::{CROWN, StageIcon};
     pub use crate::stage::layout::geometry::{Point, area, point};
     pub use crate::stage::layout::width::{Font, bold, regular};

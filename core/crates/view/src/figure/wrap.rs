@@ -9,6 +9,11 @@ const OPENING: &str = "（“‘";
 /// Wraps a text into lines at most `room` wide. Lines break at spaces and between Chinese
 /// characters, and inside a word only if it is too long for a line.
 pub fn lines(text: &str, font: Font, room: f32) -> Vec<&str> {
+    lines_fitting(text, &|line| font.width(line) <= room)
+}
+
+/// Like [`lines`], with another measure of width, such as the columns of a terminal.
+pub fn lines_fitting<'a>(text: &'a str, fits: &dyn Fn(&str) -> bool) -> Vec<&'a str> {
     let is_chinese = |c: char| c > '\u{2e7f}';
     let (mut lines, mut start, mut allowed, mut before) = (Vec::new(), 0, 0, ' ');
     for (at, c) in text.char_indices() {
@@ -16,7 +21,7 @@ pub fn lines(text: &str, font: Font, room: f32) -> Vec<&str> {
         if may_break && !CLOSING.contains(c) && !OPENING.contains(before) {
             allowed = at;
         }
-        while c != ' ' && at > start && font.width(&text[start..at + c.len_utf8()]) > room {
+        while c != ' ' && at > start && !fits(&text[start..at + c.len_utf8()]) {
             let end = if allowed > start { allowed } else { at };
             lines.push(text[start..end].trim_end());
             start = end;

@@ -1,6 +1,6 @@
 //! The options of `figure`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{ArgAction, Args};
 use zablab_core::base::Lang;
@@ -63,15 +63,20 @@ impl FigureOptions {
     }
 
     pub(super) fn check(&self) -> Result<(), &'static str> {
-        let extension = self.out.extension();
-        if !extension.is_some_and(|it| it.eq_ignore_ascii_case("svg")) {
-            Err(
-                "it writes SVG, so --out must end in .svg; `rsvg-convert x.svg -o x.png` makes a PNG of that",
-            )
-        } else if self.chart && self.animate {
+        check_svg_name(&self.out)?;
+        if self.chart && self.animate {
             Err("choose one of --chart and --animate")
         } else {
             Ok(())
         }
+    }
+}
+
+pub(super) fn check_svg_name(out: &Path) -> Result<(), &'static str> {
+    match out.extension() {
+        Some(it) if it.eq_ignore_ascii_case("svg") => Ok(()),
+        _ => Err(
+            "it writes SVG, so --out must end in .svg; `rsvg-convert x.svg -o x.png` makes a PNG of that",
+        ),
     }
 }

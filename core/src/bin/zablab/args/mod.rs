@@ -3,6 +3,7 @@
 
 mod backup;
 mod disks;
+mod explore;
 mod figure;
 mod lesson;
 mod runs;
@@ -19,6 +20,7 @@ use clap_complete::Shell;
 
 pub use self::backup::{BackupVerb, ListOptions, RestoreOptions, TakeOptions, VerifyOptions};
 pub use self::disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, RecoverArgs};
+pub use self::explore::ExploreOptions;
 pub use self::figure::{FigureKind, FigureOptions};
 pub use self::lesson::{GradeOptions, LessonOptions, LessonVerb};
 pub use self::runs::{BenchOptions, ReplayOptions, RunOptions, ShrinkOptions, SwarmOptions};
@@ -37,6 +39,8 @@ Exit codes:
 pub enum CliVerb {
     /// Run a script, or every script of a folder, and print what happens
     Run(RunOptions),
+    /// Inject a fault after every event of a run, and print the map of outcomes
+    Explore(ExploreOptions),
     /// Draw a moment, a sequence chart or an animation as SVG
     Figure(FigureOptions),
     /// Find the smallest script that still fails
@@ -110,6 +114,7 @@ impl CliVerb {
     /// Checks the rules between options that clap cannot express, or cannot explain.
     fn check(&self, matches: &ArgMatches) -> Result<(), &'static str> {
         match self {
+            Self::Explore(options) => options.check(),
             Self::Figure(options) => options.check(),
             Self::Recover(options) => options.check(),
             Self::Boot(options) => options.check(),

@@ -606,7 +606,8 @@ fn named_property(claim: &Claim) -> Option<Property> {
 }
 
 /// The configuration with another release. Bug fixes that were explicitly turned off stay off.
-fn under_profile(config: &Config, profile: Profile) -> Config {
+#[doc(hidden)]
+pub fn under_profile(config: &Config, profile: Profile) -> Config {
     let own = config.profile.switches();
     let named = config.switches.off().filter(|s| own.on(*s));
     let switches = named.fold(profile.switches(), |s: Switches, w| s.with(w, false));
