@@ -159,6 +159,8 @@ pub enum Command {
     },
     /// Cancels all armed faults: the crashes that wait for a crash point, and the losses and delays that wait for a packet.
     Disarm,
+    /// Draws all later random choices from this seed, so that one past can be continued in several ways.
+    Reseed(u64),
 }
 
 /// When a kernel writes back what nobody has synced.
@@ -268,7 +270,7 @@ impl Command {
                     None => Other(class, Affected::Other),
                 }
             }
-            Self::Fencing(_) | Self::Disarm => Other(Operation, Affected::Other),
+            Self::Fencing(_) | Self::Disarm | Self::Reseed(_) => Other(Operation, Affected::Other),
             Self::Vault(order) => {
                 let class = match order {
                     VaultOrder::Fault(VaultFault::Cut(false) | VaultFault::Capacity(None)) => {

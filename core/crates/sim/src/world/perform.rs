@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::agenda::{Event, Signal};
 use super::client::CLIENTS_MAX;
 use super::command::{Command, CrashKind, CrashPoint, DiskFault, Endpoint, WriteBack};
+use super::dice::AllDice;
 use super::host::DownReason;
 use super::links::network::{Channel, Conn, HeldEvent};
 use super::message::{End, Message};
@@ -83,6 +84,7 @@ impl World {
                 self.resume_client(id)?;
             }
             Command::Disarm => self.traps = Traps::default(),
+            Command::Reseed(seed) => self.dice = AllDice::new(*seed),
             Command::Fencing(on) => self.store.set_fencing(*on),
             Command::Crash { server, kind } => {
                 self.needs_up(*server)?;

@@ -91,6 +91,9 @@ pub(super) fn sentence(command: &Command) -> Phrase {
             }
         }
         Command::Disarm => phrase!("The armed faults are cancelled.", "取消预设的故障。"),
+        Command::Reseed(seed) => {
+            phrase!("Random delays now come from seed {seed}.", "此后的随机延迟改用种子 {seed}。"; seed)
+        }
         Command::Fencing(true) => phrase!(
             "The store outside now refuses writes with an old token.",
             "外部存储开始拒绝令牌过旧的写入。"

@@ -719,6 +719,7 @@ fn interrupts(step: &Step) -> bool {
                 | Command::Invoke { .. }
                 | Command::CrashAt { .. }
                 | Command::Disarm
+                | Command::Reseed(_)
                 | Command::PowerLoss { .. }
                 | Command::Lose(_)
                 | Command::Late { .. }

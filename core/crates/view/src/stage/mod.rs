@@ -56,6 +56,8 @@ pub use shot::Shot;
 pub use story::{NamedWrite, Overlay, Story, Which};
 pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;
+#[doc(hidden)]
+pub use tag::message_name;
 pub use targets::Pressable;
 
 // The earlier names, kept for compatibility.

@@ -4,12 +4,15 @@
 use std::rc::Rc;
 
 use super::draw::StageIcon;
-use super::facts::sends::Send;
+use super::facts::sends::{Send, is_bad_news};
 use super::layout::geometry::{Area, area, point};
 use super::layout::outline::Outline;
 use super::layout::plan::{Metrics, StagePlan};
 use super::layout::width::bold;
 use super::svg::{Canvas, TextAnchor};
+use super::words;
+use crate::Text;
+use zablab_sim::world::Payload;
 
 /// The rounded label that shows the name of a message.
 pub(crate) struct MessageLabel {
@@ -21,22 +24,7 @@ pub(crate) struct MessageLabel {
 
 impl MessageLabel {
     pub(crate) fn of(send: &Send, is_short: bool, (plan, outline): (&StagePlan, &Outline)) -> Self {
-        let (hue, icon) = match send.word {
-            _ if send.is_bad_news => ("hue-loss", StageIcon::Cross),
-            "proposal" => ("hue-volatile", StageIcon::Square),
-            "ack" => ("hue-durable", StageIcon::Triangle),
-            "commit" | "inform" | "commitandactivate" | "informandactivate" => {
-                ("hue-committed", StageIcon::Diamond)
-            }
-            "notification" | "followerinfo" | "observerinfo" | "leaderinfo" | "ackepoch"
-            | "newleader" | "uptodate" => ("hue-lead", StageIcon::Hexagon),
-            "diff" => ("hue-copy", StageIcon::Plus),
-            "snap" => ("hue-copy", StageIcon::Tree),
-            "trunc" => ("hue-loss", StageIcon::Scissors),
-            "reply" | "connected" => ("hue-committed", StageIcon::Tick),
-            "event" => ("hue-slate", StageIcon::Bell),
-            _ => ("hue-slate", StageIcon::Request),
-        };
+        let (hue, icon) = look(send.word, send.is_bad_news);
         let (name, about) = (
             send.name.get(plan.lang),
             outline.label(&send.about, plan.lang),
@@ -113,5 +101,32 @@ impl MessageLabel {
             );
         }
         c.content()
+    }
+}
+
+/// The name and the colour class that the stage gives a message.
+pub fn message_name(payload: &Payload) -> (Text, &'static str) {
+    (
+        words::message(payload).0,
+        look(payload.word(), is_bad_news(payload)).0,
+    )
+}
+
+fn look(word: &str, is_bad_news: bool) -> (&'static str, StageIcon) {
+    match word {
+        _ if is_bad_news => ("hue-loss", StageIcon::Cross),
+        "proposal" => ("hue-volatile", StageIcon::Square),
+        "ack" => ("hue-durable", StageIcon::Triangle),
+        "commit" | "inform" | "commitandactivate" | "informandactivate" => {
+            ("hue-committed", StageIcon::Diamond)
+        }
+        "notification" | "followerinfo" | "observerinfo" | "leaderinfo" | "ackepoch"
+        | "newleader" | "uptodate" => ("hue-lead", StageIcon::Hexagon),
+        "diff" => ("hue-copy", StageIcon::Plus),
+        "snap" => ("hue-copy", StageIcon::Tree),
+        "trunc" => ("hue-loss", StageIcon::Scissors),
+        "reply" | "connected" => ("hue-committed", StageIcon::Tick),
+        "event" => ("hue-slate", StageIcon::Bell),
+        _ => ("hue-slate", StageIcon::Request),
     }
 }

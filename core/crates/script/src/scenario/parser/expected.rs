@@ -9,6 +9,7 @@ pub const CLIENT: Phrase = sentence!("a client", "客户端名");
 pub const COUNT: Phrase = sentence!("how many", "数量");
 pub const PATH: Phrase = sentence!("a path like /p", "路径，如 /p");
 pub const YES_NO: Phrase = sentence!("yes or no", "yes 或 no");
+pub const SEED: Phrase = sentence!("a seed", "随机种子");
 pub const SIZE: Phrase = sentence!("a size", "大小");
 pub const OPEN: Phrase = sentence!("{", "{");
 pub const DEED: Phrase = sentence!("what the client does", "客户端的操作");

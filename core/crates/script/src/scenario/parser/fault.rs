@@ -68,6 +68,10 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
         "lose" => Command::Lose(packet(args, scope)?),
         "late" => late(args, scope)?,
         "disarm" => Command::Disarm,
+        "reseed" => {
+            let seed = args.word(expected::SEED)?;
+            Command::Reseed(value::number(&seed, expected::SEED, 0, u64::MAX)?)
+        }
         "store" => Command::Fencing(value::yes_no(&args.required("fencing")?)?),
         "pause" => match scope.endpoint(&args.word(expected::END)?)? {
             Endpoint::Server(server) => Command::Pause(server),

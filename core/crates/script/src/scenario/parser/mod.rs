@@ -89,10 +89,10 @@ pub const UNRESERVED_VERBS: [&str; 5] = ["start", "repeat", "add", "members", "s
 /// The unreserved verbs that `members.rs` parses.
 const MEMBER_VERBS: [&str; 3] = ["add", "members", "site"];
 
-/// The fault verbs in [`FAULTS`] that are not in `VERBS`, and `disarm`. They are not reserved, so that adding one cannot break a
-/// stored script that uses the word as a name.
+/// The fault verbs in [`FAULTS`] that are not in `VERBS`, `disarm` and `reseed`. They are not reserved, so that adding one cannot
+/// break a stored script that uses the word as a name.
 fn unreserved_fault_verbs<'a>() -> impl Iterator<Item = &'a str> + Clone {
-    let verbs = FAULTS.iter().map(Fault::verb).chain(["disarm"]);
+    let verbs = FAULTS.iter().map(Fault::verb).chain(["disarm", "reseed"]);
     verbs
         .filter(|it| !VERBS.contains(it))
         .map(|it| -> &'a str { it })

@@ -212,6 +212,7 @@ pub fn command(command: &Command) -> String {
             }
         }
         Command::Disarm => "disarm".to_owned(),
+        Command::Reseed(seed) => format!("reseed {seed}"),
         Command::Fencing(on) => format!("store fencing={}", yes_no(*on)),
         Command::Crash { server, kind } => format!("crash {} {}", server.0, kind.word()),
         Command::CrashAt {

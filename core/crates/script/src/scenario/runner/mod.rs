@@ -12,6 +12,7 @@
 //! A failed claim does not stop the run. A command that the simulation refuses does stop it, because the later lines assume that
 //! the command took effect.
 
+mod interrupt;
 mod last_version;
 mod trial;
 
@@ -220,13 +221,24 @@ impl Runner {
     /// longer searched for automatically, because that replays a script that is still growing. Call [`Self::find_causes`]
     /// for it.
     pub fn play(&mut self, action: Action, witness: &mut impl Witness) -> Result<(), ScriptError> {
+        self.play_up_to(action, u64::MAX, witness)
+    }
+
+    /// Like [`Self::play`], but returns in the middle of the line once the run has `steps` steps.
+    #[doc(hidden)]
+    pub fn play_up_to(
+        &mut self,
+        action: Action,
+        steps: u64,
+        witness: &mut impl Witness,
+    ) -> Result<(), ScriptError> {
         let line = self.program.lines.len() as u32 + FIRST_LINE;
         let at = Position { line, column: 1 };
         self.finds_causes = false;
         Arc::make_mut(&mut self.program)
             .lines
             .push(Line { at, action });
-        while self.next < self.program.lines.len() {
+        while self.next < self.program.lines.len() && self.timeline.len() < steps {
             match self.wait {
                 Some(wait) => self.go_on(wait, witness)?,
                 None => self.begin_line(witness)?,
@@ -283,6 +295,12 @@ impl Runner {
     /// The line that runs next or is waiting.
     pub fn line(&self) -> Option<&Line> {
         self.program.lines.get(self.next)
+    }
+
+    /// Whether `expect` would find this claim true now.
+    #[doc(hidden)]
+    pub fn holds(&self, claim: &Claim) -> bool {
+        self.scene().holds(claim)
     }
 
     /// The results so far.
@@ -485,11 +503,7 @@ impl Runner {
             return Ok(());
         }
         self.timeline.advance_to(instant);
-        let done = if self.here.0 == instant {
-            self.here.1
-        } else {
-            0
-        };
+        let done = self.events_at(instant);
         if done == wanted {
             self.line_done();
             return Ok(());
@@ -525,14 +539,19 @@ impl Runner {
             return Ok(false);
         };
         self.book.note(step);
-        let count = if self.here.0 == step.at {
+        let now = step.at;
+        self.here = (now, self.events_at(now) + 1);
+        self.tell(witness);
+        Ok(true)
+    }
+
+    /// How many events have happened at this instant, which must not be in the past.
+    fn events_at(&self, instant: Instant) -> u64 {
+        if self.here.0 == instant {
             self.here.1
         } else {
             0
-        };
-        self.here = (step.at, count + 1);
-        self.tell(witness);
-        Ok(true)
+        }
     }
 
     fn make_room(&self, at: Position) -> Result<(), ScriptError> {

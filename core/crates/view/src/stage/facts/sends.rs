@@ -371,7 +371,7 @@ fn joined(all: &[(Arc<Message>, DeliveryState, usize)], under_way: &[Arc<Message
     sends.into_iter().map(finish).collect()
 }
 
-fn is_bad_news(payload: &Payload) -> bool {
+pub(crate) fn is_bad_news(payload: &Payload) -> bool {
     match payload {
         Payload::ToClient(ServerPacket::Reply { reply, .. }) => reply.outcome() != ErrorCode::Ok,
         Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) => *timeout_ms <= 0,
