@@ -34,6 +34,7 @@
 //!   run                                          branches, position and undo
 //!   gallery task                                 the list of lessons, and a student's session in a task
 //!   lesson                                       a lesson as it was written, with its task and judge
+//!   explore                                      the failure map of a script
 //! ```
 
 #[macro_use]
@@ -51,6 +52,8 @@ mod controls;
 pub mod course;
 mod disks;
 pub mod editor;
+#[doc(hidden)]
+pub mod explore;
 mod gallery;
 pub mod glossary;
 mod group;

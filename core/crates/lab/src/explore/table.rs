@@ -1,0 +1,286 @@
+//! Arranges the results of a map's runs in columns, and says what was tried.
+
+use std::collections::BTreeMap;
+use std::mem::discriminant;
+
+use zablab_script::scenario::print;
+use zablab_store::base::{Duration, Order, Text};
+use zablab_store::phrase::{Phrase, Wording};
+use zablab_view::outcome::lasting;
+
+use super::REPEATS;
+use super::event::{Event, Place};
+use super::explain::{is_reader, writer};
+use super::grid::Grid;
+use super::plan::Plan;
+use super::request::FaultKind;
+use super::rows::{Row, id_list};
+use super::stretch::Judged;
+use super::trial::{STAGGER, settling_time};
+use super::view::{MapCell, MapColumn, MapEvent, MapRow, MapView, Outcome, RowServer};
+
+pub(super) struct Table<'a> {
+    pub(super) grid: &'a Grid,
+    /// During a comparison, the map under the script's own settings.
+    pub(super) original: Option<&'a Grid>,
+    /// How many runs of each cell count.
+    pub(super) rounds: usize,
+    pub(super) wording: &'a Wording<'a>,
+}
+
+/// The results of all rows after one event.
+struct Slot<'a> {
+    event: &'a Event,
+    is_absent: bool,
+    cells: Vec<Option<MapCell>>,
+}
+
+impl Slot<'_> {
+    /// Whether the two fit in one column, as far as their results are known.
+    fn is_like(&self, other: &Self) -> bool {
+        let kind = |it: &Self| (it.is_absent, discriminant(&it.event.place));
+        let is_of_servers = matches!(self.event.place, Place::At(_) | Place::On(_));
+        let mut cells = self.cells.iter().zip(&other.cells);
+        self.event.name == other.event.name
+            && kind(self) == kind(other)
+            && (is_of_servers || self.event.place == other.event.place)
+            && cells.all(|(a, b)| a.is_none() || b.is_none() || a == b)
+    }
+}
+
+impl<'a> Table<'a> {
+    pub(super) fn view(&self) -> MapView {
+        let (plan, slots) = (&*self.grid.plan, self.slots());
+        let columns: Vec<&[Slot<'_>]> = slots.chunk_by(Slot::is_like).collect();
+        let rows = self.grid.rows.iter().enumerate();
+        MapView {
+            subject: subject(plan),
+            title: text!("{fault} at every moment", "在每个时刻{fault}"; fault = self.grid.fault.name()),
+            rows_heading: match self.grid.fault {
+                FaultKind::Power => text!("Who loses power", "谁断电"),
+                FaultKind::Kill => text!("Who is killed", "谁被杀掉"),
+                FaultKind::Isolation => text!("Who is cut off", "谁被隔离"),
+                FaultKind::Connection => text!("Who is disconnected", "谁断开连接"),
+            },
+            columns: columns.iter().map(|it| self.column(it)).collect(),
+            rows: rows
+                .map(|(index, row)| self.row(index, row, &columns))
+                .collect(),
+            legend: self.legend(),
+            scope: self.scope(),
+            broken_anyway: plan.broken_anyway.clone(),
+        }
+    }
+
+    /// The events in their order. One that only the original run has keeps its place behind its predecessor there.
+    fn slots(&self) -> Vec<Slot<'a>> {
+        let events = &self.grid.plan.events;
+        let mut by_key: BTreeMap<String, u64> = BTreeMap::new();
+        by_key.extend(events.iter().map(|it| it.key.clone()).zip(0..));
+        let mut counterparts = vec![None; events.len()];
+        let mut absent: Vec<Vec<&Event>> = vec![Vec::new(); events.len()];
+        let mut place = 0;
+        for (index, event) in self
+            .original
+            .iter()
+            .flat_map(|it| &it.plan.events)
+            .enumerate()
+        {
+            match by_key.get(&event.key) {
+                Some(own) => {
+                    place = *own as usize;
+                    counterparts[place] = Some(index);
+                }
+                None => absent[place].push(event),
+            }
+        }
+        let same_row = |row| self.original?.rows.iter().position(|it| it == row);
+        let rows: Vec<Option<usize>> = self.grid.rows.iter().map(same_row).collect();
+        let mut slots = Vec::new();
+        for (index, event) in events.iter().enumerate() {
+            let cells = (0..rows.len())
+                .map(|row| self.cell(row, index, rows[row].zip(counterparts[index])));
+            slots.push(Slot {
+                event,
+                is_absent: false,
+                cells: cells.collect(),
+            });
+            slots.extend(absent[index].iter().map(|event| Slot {
+                event,
+                is_absent: true,
+                cells: vec![None; rows.len()],
+            }));
+        }
+        slots
+    }
+
+    fn cell(
+        &self,
+        row: usize,
+        event: usize,
+        counterpart: Option<(usize, usize)>,
+    ) -> Option<MapCell> {
+        let endings = self.grid.endings_of(row, event).take(self.rounds);
+        let outcome = endings.clone().next()?.outcome;
+        let original =
+            counterpart.and_then(|(row, event)| self.original?.endings_of(row, event).next());
+        Some(MapCell {
+            outcome,
+            original: original.map(|it| it.outcome).filter(|it| *it != outcome),
+            also: distinct(
+                endings
+                    .clone()
+                    .map(|it| it.outcome)
+                    .filter(|it| *it != outcome)
+                    .collect(),
+            ),
+            broken: distinct(endings.flat_map(|it| it.broken.clone()).collect()),
+            border: None,
+        })
+    }
+
+    fn column(&self, slots: &[Slot<'_>]) -> MapColumn {
+        let (plan, last) = (&self.grid.plan, &slots[slots.len() - 1]);
+        let servers = slots.iter().filter_map(|it| match it.event.place {
+            Place::At(id) | Place::On(id) => Some(id),
+            _ => None,
+        });
+        let ids = id_list(&distinct(servers.collect()));
+        let place = match &last.event.place {
+            Place::At(_) => text!("at {ids}", "到达 {ids}"; ids),
+            Place::On(_) => text!("on {ids}", "{ids}"; ids),
+            Place::Sent(_) => text!("is sent", "发出"),
+            Place::Client(name) if is_reader(name, self.wording) => text!("at you", "你"),
+            Place::Client(name) => {
+                let person = self.wording.people.iter().find(|it| it.0 == *name);
+                let who = person.map_or_else(
+                    || text!("client {name}", "客户端 {name}"; name),
+                    |it| it.1.clone(),
+                );
+                text!("at {who}", "{who}"; who)
+            }
+            Place::Nowhere => Text::default(),
+        };
+        let event = |it: &Slot<'_>| MapEvent {
+            key: it.event.key.clone(),
+            steps: it.event.steps - u64::from(plan.stretch.settles),
+        };
+        MapColumn {
+            events: slots.iter().map(event).collect(),
+            name: last.event.name.clone(),
+            place,
+            time: match last.is_absent {
+                true => Text::default(),
+                false => time(last.event.at.since(plan.events[0].at)),
+            },
+            hue: last.event.hue,
+            is_absent: last.is_absent,
+        }
+    }
+
+    fn row(&self, index: usize, row: &Row, columns: &[&[Slot<'_>]]) -> MapRow {
+        let (plan, wording) = (&self.grid.plan, self.wording);
+        let is_yours = writer(plan).is_some_and(|it| is_reader(it, wording));
+        let [name, short_name] = plan.roles.names(row, is_yours).map(|it| it.worded(wording));
+        let mut left = None;
+        let cell = |slots: &&[Slot<'_>]| {
+            let mut cell = slots[slots.len() - 1].cells[index].clone()?;
+            let before = left.replace(cell.outcome).filter(|it| *it != cell.outcome);
+            cell.border = before.map(|it| border(slots[0].event, it).worded(wording));
+            Some(cell)
+        };
+        let servers = plan
+            .roles
+            .servers
+            .iter()
+            .filter(|_| matches!(row, Row::Servers(_)));
+        MapRow {
+            key: row.key(),
+            name,
+            short_name,
+            servers: servers
+                .map(|(id, role)| RowServer {
+                    id: *id,
+                    fails: row.servers().contains(id),
+                    leads: role.leads,
+                })
+                .collect(),
+            cells: columns.iter().map(cell).collect(),
+        }
+    }
+
+    fn runs(&self) -> usize {
+        self.grid.endings.len().min(self.grid.cells() * self.rounds)
+    }
+
+    fn legend(&self) -> Vec<(Outcome, usize)> {
+        use Outcome::{Confirmed, Dropped, Fails, Holds, Kept, Lost, Unavailable};
+        let outcomes: &[Outcome] = match self.grid.plan.write() {
+            Some(_) => &[Dropped, Kept, Confirmed, Lost, Unavailable],
+            None => &[Holds, Fails],
+        };
+        let endings = &self.grid.endings[..self.runs()];
+        let counted = outcomes.iter().map(|outcome| {
+            (
+                *outcome,
+                endings.iter().filter(|it| it.outcome == *outcome).count(),
+            )
+        });
+        counted.filter(|it| *it != (Unavailable, 0)).collect()
+    }
+
+    fn scope(&self) -> Text {
+        let (plan, fault) = (&self.grid.plan, self.grid.fault);
+        let (runs, seed, after) = (self.runs(), plan.config().seed, time(plan.repair_after));
+        let has_servers = fault != FaultKind::Connection;
+        let sentences = [
+            Some(text!("{runs} runs, seed {seed}.", "共运行 {runs} 次，种子 {seed}。"; runs, seed)),
+            Some(match fault {
+                FaultKind::Power | FaultKind::Kill => text!("The servers restart together after {after}, lowest id first.", "服务器在 {after}后一起重启，编号小的在先。"; after),
+                FaultKind::Isolation => text!("The links heal together after {after}.", "链路在 {after}后同时恢复。"; after),
+                FaultKind::Connection => text!("The client reconnects by itself.", "客户端自行重连。"),
+            }),
+            plan.write().is_none().then(|| text!("The fact is checked {time} after the fault.", "故障发生 {time}后检验条件。"; time = time(plan.repair_after + settling_time(plan)))),
+            (self.rounds > 1).then(|| match has_servers {
+                true => text!("Each cell is repeated with {n} other seeds, and with repairs in other orders, {gap} apart.", "每格另用 {n} 个种子重复，并按不同顺序、每隔 {gap}修复一台。"; n = REPEATS, gap = time(STAGGER)),
+                false => text!("Each cell is repeated with {n} other seeds.", "每格另用 {n} 个种子重复。"; n = REPEATS),
+            }),
+            (has_servers && plan.roles.shares_rows()).then(|| text!("Of sets with equal roles, only the one shown is tried.", "角色相同的组合只试了图中的那一组。")),
+            plan.stretch.settles.then(|| text!("Older data is on disk at the start.", "开始时，旧数据均已落盘。")),
+        ];
+        Text::joined(sentences.into_iter().flatten(), " ", "")
+    }
+}
+
+fn subject(plan: &Plan) -> Text {
+    match &plan.stretch.subject {
+        Judged::Fact(claim) => Text::same(print::claim(claim)),
+        Judged::Write(id) => match plan
+            .start()
+            .writes()
+            .invocation(*id)
+            .and_then(|it| it.request.path())
+        {
+            Some(path) => text!("One write to {path}", "写一次 {path}"; path),
+            None => text!("One write", "一次写入"),
+        },
+    }
+}
+
+fn border(event: &Event, before: Outcome) -> Phrase {
+    phrase!("Until {event}, the outcome is “{before}”.", "在 {event} 之前，结果是“{before}”。"; event = event.clause, before = before.name())
+}
+
+fn time(time: Duration) -> Text {
+    match time.as_ms() {
+        0 => text!("0 ms", "0 毫秒"),
+        ms if ms.is_multiple_of(1_000) => text!("{s} s", "{s} 秒"; s = ms / 1_000),
+        _ => lasting(time).text(),
+    }
+}
+
+fn distinct<T: Ord>(mut all: Vec<T>) -> Vec<T> {
+    all.order();
+    all.dedup();
+    all
+}
