@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::problem::{LessonProblem, Problems};
 use super::script::{LessonScript, beat_of};
 use super::{Lesson, LessonSource};
-use zablab_script::scenario::{Action, Options, Program, Progress, Runner, ScriptError};
+use zablab_script::scenario::{Options, Program, Progress, Runner, ScriptError};
 use zablab_store::base::Text;
 
 /// How many other seeds a lesson is played with.
@@ -65,7 +65,7 @@ impl Lesson {
 
     /// Like [`Self::check`], with a limit on the steps of the runs with all seeds together, for a page that must not freeze.
     /// `expect` assertions beyond the limit are not checked. The check of the lesson's exercise does not count against the
-    /// limit.
+    /// limit, and its maps get the same number of steps again.
     pub fn check_within(&self, steps: u64) -> Checked {
         self.check_with(OTHER_SEEDS, steps)
     }
@@ -74,6 +74,7 @@ impl Lesson {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
         let holds = check(&self.source, other_seeds, steps, &mut problems)
+            && super::map_block::check(self, steps, &mut problems)
             && super::task_block::check(self, &mut problems);
         Checked {
             problems: problems.sorted(),
@@ -196,11 +197,5 @@ fn failures(
 fn reseeded(program: &Program, seed: u64) -> Program {
     let mut config = program.config();
     Arc::make_mut(&mut config).seed = seed;
-    let mut reseeded = Program::of([Action::Ensemble(config)]);
-    let others = program
-        .lines
-        .iter()
-        .filter(|it| !matches!(it.action, Action::Ensemble(_)));
-    reseeded.lines.extend(others.cloned());
-    reseeded
+    program.with_config(config)
 }

@@ -29,7 +29,7 @@
 mod animation;
 mod buttons;
 mod change;
-mod draw;
+pub(crate) mod draw;
 mod facts;
 pub(crate) mod layout;
 pub(crate) mod marks;
@@ -56,6 +56,8 @@ pub use shot::Shot;
 pub use story::{NamedWrite, Overlay, Story, Which};
 pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;
+#[doc(hidden)]
+pub use tag::message_name;
 pub use targets::Pressable;
 
 // The earlier names, kept for compatibility.
