@@ -13,7 +13,7 @@ fn shape(outcome: Outcome) -> Html {
         Outcome::Kept => Icon::Disk,
         Outcome::Confirmed | Outcome::Holds => Icon::Tick,
         Outcome::Lost | Outcome::Fails => Icon::Close,
-        Outcome::Unavailable => Icon::Slow,
+        Outcome::Unavailable => Icon::Freeze,
     }
     .html()
 }

@@ -21,6 +21,7 @@ use super::view::{MapRun, Outcome};
 pub(super) fn explain(plan: &Plan, trial: &Trial, wording: &Wording<'_>) -> MapRun {
     let mut run = FaultyRun::new(plan, trial);
     let fault_at = run.fork.steps();
+    let fault_line = print::program(run.fork.runner.program()).lines().count();
     let hit = run.inject(&trial.fault);
     let mut sentences = vec![fault_sentence(
         trial.fault.kind,
@@ -55,6 +56,7 @@ pub(super) fn explain(plan: &Plan, trial: &Trial, wording: &Wording<'_>) -> MapR
         detail: Text::joined(sentences.iter().map(|it| it.worded(wording)), " ", ""),
         script: print::program(&Program::of(actions)),
         fault_at,
+        fault_line,
     }
 }
 

@@ -10,6 +10,7 @@
 
 mod event;
 mod explain;
+pub mod figure;
 mod fork;
 mod grid;
 mod plan;

@@ -135,6 +135,8 @@ pub struct MapRun {
     pub script: String,
     /// The number of steps of that script before the first injected fault.
     pub fault_at: u64,
+    /// The number of its lines before that fault.
+    pub fault_line: usize,
 }
 
 /// The result of a search for a failure.
