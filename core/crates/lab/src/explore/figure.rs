@@ -248,7 +248,10 @@ impl<'a> Drawing<'a> {
     fn add_absence(&mut self, place: Area) {
         self.canvas.rect(place, 4.0, "vacancy");
         let words = absence();
-        let (all, center) = (lines(words.get(self.lang), SMALL, place.width - GAP), place.center());
+        let (all, center) = (
+            lines(words.get(self.lang), SMALL, place.width - GAP),
+            place.center(),
+        );
         for (nth, line) in all.iter().enumerate() {
             let y = center.y + 18.0 * (nth as f32 + 0.5 - all.len() as f32 / 2.0);
             self.canvas

@@ -10,6 +10,7 @@
 
 mod event;
 mod explain;
+pub mod figure;
 mod fork;
 mod grid;
 mod plan;
@@ -23,7 +24,7 @@ mod trial;
 mod view;
 
 use zablab_script::scenario::{Images, Program};
-use zablab_store::phrase::Wording;
+pub use zablab_store::phrase::Wording;
 
 use self::grid::Grid;
 pub use self::request::{FaultKind, MapError, MapRequest, Subject};

@@ -150,7 +150,13 @@ fn borders(map: &MapView, lang: Lang) -> String {
 /// Shows how to ask for a run, with the most interesting one as the example.
 fn hint(map: &MapView, lang: Lang) -> Option<String> {
     let places = super::Place::all(map).into_iter();
-    let place = places.min_by_key(|it| (it.cell.broken.is_empty(), it.cell.border.is_none()))?;
+    let place = places.min_by_key(|it| {
+        (
+            it.cell.outcome != Outcome::Lost,
+            it.cell.broken.is_empty(),
+            it.cell.border.is_none(),
+        )
+    })?;
     let cell = format!("{}:{}", place.row.key, place.column.events.last()?.key);
     let hint = text!(
         "For the script of a run, add an option such as --cell {cell}",
