@@ -99,3 +99,18 @@ fn homework_practice_and_frames_print_nothing_beyond_an_open_question() {
         assert_prints(&page, &shown, &["S3 returns"]).await;
     });
 }
+
+#[test]
+fn a_handout_shows_the_map_of_a_chapter() {
+    in_browser(async |site, browser| {
+        let page = browser
+            .open(&site.page(), "s=every-moment", "", &still_view())
+            .await;
+        assert_prints(
+            &page,
+            &["Who loses power", "LOST: none", "LOST: 1 run"],
+            &[],
+        )
+        .await;
+    });
+}

@@ -4,6 +4,7 @@ mod beside;
 mod free_play;
 mod lesson;
 mod lesson_check;
+mod map_lessons;
 mod menus;
 mod moves;
 mod names;
