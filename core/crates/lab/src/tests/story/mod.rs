@@ -5,6 +5,7 @@ mod free_play;
 mod lesson;
 mod lesson_check;
 mod map;
+mod map_lessons;
 mod menus;
 mod moves;
 mod names;
