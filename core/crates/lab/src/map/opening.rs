@@ -23,20 +23,36 @@ pub(super) fn chapters_block(player: &Player) -> Option<&MapBlock> {
         .map_at(&place.chapters_reached().last()?.name)
 }
 
-/// The current or last write. Before the first one, it is the write that the lesson is about, or else whether a leader emerges.
+/// The current or last write, unless that only prepares the one that the lesson is about. Without a write, the map asks whether
+/// a leader emerges.
 pub(super) fn usual_request(player: &Player) -> MapRequest {
     let last = player.run.world().and_then(|it| writes(it).max());
-    let coming = || {
-        player.reader.guide().filter(|it| it.has_write())?;
-        writes(player.run.branch().whole().timeline.world()).min()
-    };
-    match last.or_else(coming) {
+    match coming_write(player).or(last) {
         Some((_, write)) => MapRequest {
             subject: Subject::Write(write),
             ..MapRequest::default()
         },
         None => about_fact(player, Subject::Fact("leader".to_owned())),
     }
+}
+
+/// The write that the lesson tracks, if it is still to be sent.
+fn coming_write(player: &Player) -> Option<(u64, WriteId)> {
+    let (branch, follow) = (
+        player.run.branch().whole(),
+        &player.reader.guide()?.writes.first()?.follow,
+    );
+    let world = branch.timeline.world();
+    let client = world.client_named(&follow.client)?;
+    let (entry, write) = (0..)
+        .zip(client.history.iter())
+        .find(|(_, it)| it.request.is_write() && follow.is_of(&it.request))?;
+    let id = WriteId::request(client.id, entry);
+    branch
+        .writes(player.run.world()?)
+        .invocation(id)
+        .is_none()
+        .then_some((write.invoked.0, id))
 }
 
 /// Each write of a client, after the time at which it was asked for.

@@ -82,14 +82,20 @@ fn assert_watchable(lab: &mut Lab) {
 
 #[test]
 fn a_map_opens_on_the_pressed_server_or_on_the_readers_fault() {
-    assert_eq!(selected(&opened()), "s2,proposal-s2");
+    assert_eq!(selected(&opened()), "s2,fsync-s1");
+    let mut first = Lab::open_story(Some("leader-dies"));
+    act(&mut first, MapAction::Open(None));
+    assert_eq!(
+        (&*selected(&first), &shown(&first).request),
+        ("s3,send-a", &shown(&opened()).request)
+    );
     let mut lab = at_copies();
     act_on_stage(&mut lab, Operation::Do(crash(1, CrashKind::Process)));
     let own = lab.saved();
     act(&mut lab, MapAction::Open(None));
     assert_eq!(
         (&*selected(&lab), shown(&lab).request.fault),
-        ("s1,proposal-s2", FaultKind::Kill)
+        ("s1,fsync-s1", FaultKind::Kill)
     );
     assert_watchable(&mut lab);
     act(&mut lab, MapAction::Close);
