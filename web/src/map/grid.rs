@@ -12,12 +12,14 @@ use zablab_view::Lang;
 use super::marks::{corners_in_words, marks};
 use super::words::{self, Word};
 
+use crate::browser::place::Ui;
 use crate::browser::projector::own_box;
 use crate::context::use_page_context;
 use crate::motion::SizeObserver;
 
 /// The widths in pixels from which the headings are chosen. They follow the style sheet.
 const ROW_NAME: usize = 150;
+const SHORT_ROW_NAME: usize = 88;
 const SERVER: usize = 30;
 const LETTER: usize = 8;
 const PILL_EDGES: usize = 12;
@@ -78,15 +80,22 @@ pub(super) fn MapGrid(props: &Props) -> Html {
             act.emit(action);
         }
     });
+    // A clicker may send the arrow keys, which must go on driving the lecture.
+    let onmousedown = (map.is_chapters && context.ui == Ui::Present)
+        .then(|| Callback::from(|event: MouseEvent| event.prevent_default()));
     let (is_short, servers) = (*width < SHORT_BELOW, view.rows[0].servers.len());
-    let heads = ROW_NAME + if is_short { 0 } else { SERVER * servers };
+    let (heads, edges) = if is_short {
+        (SHORT_ROW_NAME, 2)
+    } else {
+        (ROW_NAME + SERVER * servers, PILL_EDGES)
+    };
     let longest = view
         .columns
         .iter()
         .map(|it| it.name.en.chars().count())
         .max()
         .unwrap_or(0);
-    let is_dense = heads + view.columns.len() * (LETTER * longest + PILL_EDGES) > *width;
+    let is_dense = heads + view.columns.len() * (LETTER * longest + edges) > *width;
     let class = classes!(
         "map-grid",
         is_short.then_some("map-short"),
@@ -95,7 +104,7 @@ pub(super) fn MapGrid(props: &Props) -> Html {
     );
     html! {
         <div {class} ref={node} role="grid" tabindex="0" aria-label={view.title.get(lang).to_owned()}
-            aria-activedescendant={element_id(selected)} {onclick} {onkeydown} data-kind="map" data-id="grid">
+            aria-activedescendant={element_id(selected)} {onclick} {onkeydown} {onmousedown} data-kind="map" data-id="grid">
             <div class="map-heads" role="row">
                 <div class="map-corner" role="columnheader"><b>{ figure::columns_heading().get(lang) }</b><b>{ view.rows_heading.get(lang) }</b></div>
                 <div class="map-cells">{ for view.columns.iter().enumerate().map(|(at, it)| heading(lang, it, at == selected.1)) }</div>

@@ -51,10 +51,14 @@ pub(super) fn listed(lang: Lang, label: Word, names: Vec<Text>) -> String {
     }
 }
 
-pub(super) fn corners_in_words(lang: Lang, cell: &MapCell) -> String {
+pub(super) fn other_outcomes(lang: Lang, cell: &MapCell) -> String {
     let names = |all: &[Outcome]| all.iter().map(|it| it.name()).collect();
     listed(lang, Word::Original, names(cell.original.as_slice()))
         + &listed(lang, Word::Also, names(&cell.also))
+}
+
+pub(super) fn corners_in_words(lang: Lang, cell: &MapCell) -> String {
+    other_outcomes(lang, cell)
         + &listed(
             lang,
             Word::Broken,

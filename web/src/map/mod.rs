@@ -182,7 +182,7 @@ fn sentence(lang: Lang, map: &ShownMap) -> Html {
         (Some(summary), _) if map.run.is_some() => summary.get(lang).to_owned(),
         (None, Some(cell)) => {
             let border = cell.border.as_ref().map_or("", |it| it.get(lang));
-            format!("{border} {}", marks::corners_in_words(lang, cell))
+            format!("{border} {}", marks::other_outcomes(lang, cell))
         }
         _ => String::new(),
     };

@@ -2,19 +2,21 @@
 //!
 //! - `playing`: the cost of a frame during playback, and the cost of a paused page.
 //! - `acts`: the response time of user actions, such as seeking and editing.
+//! - `map`: the time until a failure map is complete.
 //! - `engine`: the speed of the same simulation in wasm and as native code.
 //! - `visit`: the loading time on a first visit.
 //! - `weight` and `parts`: the download size, and the size of the wasm by module.
 //! - `peers`: a comparison with other projects' pages.
 //! - `counters`: reads Chromium's performance counters for the other modules.
 //!
-//! Times are the CPU time of the page's main thread, so other processes do not affect them. Only loading is measured in
+//! Times are the CPU time of the page's main thread, so other processes do not affect them. Only loading and the map are measured in
 //! wall-clock time. This is not a test: a slow machine misses budgets, and the output just reports that.
 
 mod acts;
 mod counters;
 mod engine;
 mod figure;
+mod map;
 mod parts;
 mod peers;
 mod playing;
@@ -185,6 +187,7 @@ async fn measure(wish: Wish) {
     tell(playing::paused(&bench).await);
     tell(engine::against_native(&bench).await);
     tell(acts::figures(&bench).await);
+    tell(map::figures(&bench).await);
     let missed = figures.iter().filter(|figure| figure.is_missed()).count();
     if json {
         let all: Vec<Value> = figures.iter().map(Figure::json).collect();

@@ -1,7 +1,7 @@
 /* Pairs of texts of which one is printed over the other, and texts of a story that leave the window. */
 (() => {
   // Marks pass each other, a list scrolls under its head, and a notice lies on anything.
-  const LIES_ON_TOP = '.gl, thead, .hint, .toast, .sr, defs';
+  const LIES_ON_TOP = '.gl, thead, .map-heads, .map-row > [role=rowheader], .hint, .toast, .sr, defs';
   const both = (a, b) => ({
     left: Math.max(a.left, b.left), right: Math.min(a.right, b.right),
     top: Math.max(a.top, b.top), bottom: Math.min(a.bottom, b.bottom),

@@ -39,7 +39,9 @@
   for (const head of all('.mine')) if (!isWhole(head)) found.push('the reply is out of sight');
 
   const stages = all('svg.stage', document.querySelector('.pictures'));
-  if (stages.length === 0) found.push('no stage');
+  const [map] = all('.map-body');
+  if (map && (!isWhole(map) || map.clientHeight < 120)) found.push('the map is cut');
+  if (stages.length === 0 && !map) found.push('no stage');
   for (const stage of stages) {
     if (!isWhole(stage, stage.parentElement)) found.push('the stage is cut');
     const size = label => (({ a, b }) => Math.hypot(a, b))(label.getScreenCTM()) * parseFloat(getComputedStyle(label).fontSize);

@@ -6,6 +6,7 @@ mod gallery;
 mod hands;
 mod lessons;
 mod loading;
+mod map;
 mod practice;
 mod recovery;
 mod sandbox;

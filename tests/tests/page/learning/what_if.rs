@@ -5,11 +5,11 @@ use zablab_tests::browser::{Page, View, in_browser};
 use super::story::{wait_for_chapter, without_motion};
 use crate::{assert_sound, digest, of, reload};
 
-async fn wait_for(page: &Page, kind: &str, id: &str) {
+pub(super) async fn wait_for(page: &Page, kind: &str, id: &str) {
     page.wait_until(&format!("{} !== null", of(kind, id))).await;
 }
 
-async fn cut_power_of_s2(page: &Page) -> String {
+pub(super) async fn cut_power_of_s2(page: &Page) -> String {
     page.open_menu("S2").await;
     page.press("verb", "crash-power").await;
     wait_for(page, "result", "own").await;
