@@ -242,8 +242,9 @@ impl Maps {
             return false;
         };
         player.status.mark_changed();
+        // Once a cell has been tried, all rows and columns are known.
         let is_known = |_: &mut AwaitedRun| {
-            !map.is_searching() && (map.shown().view.is_some() || !map.is_busy())
+            !map.is_searching() && (map.shown().progress.0 > 0 || !map.is_busy())
         };
         let Some(AwaitedRun { watch, script }) = self.awaited.take_if(is_known) else {
             map.advance(steps);

@@ -261,7 +261,7 @@ impl OpenMap {
         let run = match &self.found {
             Some(found) => found.failure.clone(),
             None => view.as_ref().zip(selected).and_then(|(view, cell)| {
-                let (row, event) = cell_keys(view, cell)?;
+                let (row, event) = self.selection.run_in(view, cell)?;
                 explorer.run(&row, &event, wording)
             }),
         };

@@ -40,6 +40,17 @@ impl Selection {
         ))
     }
 
+    /// The keys of the run to show for the selected cell. The chosen event counts, because its column may not have split yet.
+    pub(super) fn run_in(&self, view: &MapView, cell: (usize, usize)) -> Option<(String, String)> {
+        let (row, last) = cell_keys(view, cell)?;
+        let chosen = self
+            .keys
+            .as_ref()
+            .map(|it| &it.1)
+            .filter(|key| view.columns[cell.1].events.iter().any(|it| it.key == **key));
+        Some((row, chosen.cloned().unwrap_or(last)))
+    }
+
     fn row(&self, rows: &[MapRow]) -> usize {
         let alone = |row: &MapRow| {
             let mut failing = row.servers.iter().filter(|it| it.fails);

@@ -6,6 +6,8 @@ use zablab_view::inspect::Operation;
 use super::*;
 use crate::explore::{FaultKind, Outcome, Subject};
 use crate::map::{MapAction, MapActivity, ShownMap, cell_keys};
+use crate::sweep;
+use crate::sweep::Extent;
 
 const WATCH: MapAction = MapAction::Watch { watch: false };
 
@@ -68,8 +70,7 @@ fn assert_watchable(lab: &mut Lab) {
     assert_eq!(consequence(lab), run.verdict.en, "{}", run.script);
     assert!(lab.own_run().is_some_and(|it| it.has_ended));
     let mut alone = at_end(&run.script);
-    let roles =
-        |lab: &Lab| Vec::from_iter(lab.frame().servers.iter().map(|it| (it.power, it.role)));
+    let roles = |lab: &Lab| Vec::from_iter(lab.frame().servers.iter().map(|it| it.role));
     if matches!(
         run.outcome,
         Outcome::Dropped | Outcome::Kept | Outcome::Confirmed
@@ -126,8 +127,8 @@ fn any_cell_plays_as_its_script_and_leaves_nothing_behind() {
     lab.dispatch(Action::BackToLesson);
     assert_eq!((lab.map(), lab.saved()), (None, None));
     assert_eq!(
-        (lab.story_view(), lab.shot()),
-        (before.story_view(), before.shot())
+        (lab.story_view(), lab.frame()),
+        (before.story_view(), before.frame())
     );
 }
 
@@ -165,6 +166,22 @@ fn the_switch_keeps_the_selection_and_an_address_brings_both_back() {
     assert!(lab.map_fragment().is_none() && lab.shared().script.contains("force-sync=no"));
     act(&mut lab, MapAction::Back);
     assert_eq!(shown(&lab), map);
+}
+
+#[test]
+fn a_link_plays_its_own_event_before_the_columns_have_split() {
+    let (mut lab, mut other) = (opened(), at_copies());
+    select(&mut lab, "s1-s3", "proposal-s1");
+    act(&mut lab, WATCH);
+    let fragment = lab.map_fragment().expect("an address");
+    act(
+        &mut other,
+        MapAction::Follow {
+            fragment,
+            watch: false,
+        },
+    );
+    assert_eq!(other.script(), lab.script());
 }
 
 #[test]
@@ -242,10 +259,13 @@ fn a_sandbox_maps_its_election_until_it_has_a_write() {
     assert_eq!(lab.saved(), own);
 }
 
-#[test]
-fn every_course_lesson_has_a_map_at_its_first_and_last_chapter() {
+sweep!(every_course_lesson_has_a_map_at_its_first_and_last_chapter);
+fn every_course_lesson_has_a_map_at_its_first_and_last_chapter(extent: Extent) {
     let mut wrong = Vec::new();
-    for id in Lab::lessons() {
+    for id in Lab::lessons()
+        .into_iter()
+        .filter(|it| extent.has_lesson(it))
+    {
         let mut lab = Lab::open_story(Some(&id));
         let chapters = lab.moments_from(true);
         for chapter in [&chapters[0], &chapters[chapters.len() - 1]] {
