@@ -69,7 +69,7 @@ impl MapScreen<'_> {
         let lang = self.context.lang;
         match &self.map.view {
             Some(view) => {
-                html! {<>{ view.subject.get(lang) }{ " · " }<span>{ view.title.get(lang) }</span></>}
+                html! {<>{ view.subject.get(lang) }{ "\u{a0}· " }<span>{ view.title.get(lang) }</span></>}
             }
             None => story::Word::TryEveryMoment.get(lang).into(),
         }

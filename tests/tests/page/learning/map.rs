@@ -144,6 +144,7 @@ fn the_options_search_save_and_change_the_map() {
         assert!(page.text("[data-kind=result]").await.contains("lost"));
         page.press("story", "map").await;
 
+        page.press("map", "compare").await;
         page.press("popover", "map").await;
         page.press("field", "map-fact").await;
         page.keys(&format!("leade{ENTER}")).await;
