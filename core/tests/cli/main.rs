@@ -10,6 +10,7 @@
 mod arguments;
 mod backup;
 mod datadirs;
+mod explore;
 mod figure;
 mod layouts;
 mod lesson;

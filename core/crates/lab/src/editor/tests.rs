@@ -503,3 +503,17 @@ fn lines_and_offsets_are_counted_as_a_browser_does() {
     );
     assert_eq!(read("# ../?").file_names()[0], "lesson.md");
 }
+
+#[test]
+fn a_map_is_checked_again_when_its_block_changes() {
+    let with =
+        |path: &str| EXAMPLE.replacen("### ", &format!("```map\nwrite: {path}\n```\n\n### "), 1);
+    let mut draft = read(&with("/y"));
+    draft.check();
+    let lines: Vec<u32> = draft.problems().iter().map(|it| it.line).collect();
+    assert_eq!(lines, [line(&with("/y"), "```map")]);
+    draft.read(files(&with("/x")));
+    assert!(draft.needs_check());
+    draft.check();
+    assert_eq!(draft.problems(), []);
+}

@@ -16,7 +16,7 @@ use super::view::{MapCell, MapColumn, MapRow, MapView, Outcome};
 const FILE_WIDTH_MAX: f32 = 1_800.0;
 const PRINT_WIDTH_MAX: f32 = 1_000.0;
 /// A map with few columns still needs this width for its title and legend.
-const WIDTH_MIN: f32 = 820.0;
+const WIDTH_MIN: f32 = 960.0;
 /// Longer names, which come from a script, are shortened.
 const LABEL_WIDTH_MAX: f32 = 280.0;
 const ROW_HEIGHT: f32 = 44.0;
@@ -156,6 +156,8 @@ impl<'a> Drawing<'a> {
         let count = map.columns.len().max(1);
         let fitting = ((width_max - left + MARGIN) / column_width) as usize;
         let columns_per_table = count.div_ceil(count.div_ceil(fitting.max(1)));
+        let filling = (WIDTH_MIN - MARGIN - left) / columns_per_table as f32;
+        let column_width = column_width.max(filling.min(2.0 * column_width));
         Self {
             map,
             lang,

@@ -126,7 +126,7 @@ impl Rewriter<'_> {
                 let unquoted = fact.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
                 format!("{key}: {}", self.command(unquoted.unwrap_or(fact)))
             }
-            ("write", "client" | "path" | "data") | ("map", _) => line.to_owned(),
+            ("write", "client" | "path" | "data") | ("map", "write" | "compare") => line.to_owned(),
             _ => self.prose(line),
         }
     }

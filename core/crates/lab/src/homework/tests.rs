@@ -68,6 +68,18 @@ fn renumber(text: &str, variant: &str) -> String {
 }
 
 #[test]
+fn a_map_follows_the_new_numbers() {
+    let block = |n| {
+        format!("## S{n} leads\n```map\nfact: leader {n}\nto: s{n}-leads\nrepair-after: 1s\n```\n")
+    };
+    let after = renumber(
+        &format!("# T\n```zab\nuntil quiet\n```\n{}", block(1)),
+        "213-9",
+    );
+    assert!(after.ends_with(&block(2)), "{after}");
+}
+
+#[test]
 fn servers_get_their_new_numbers_and_nothing_else_does() {
     let before = "# S1 and S2\n```lesson\nname /S1: at S1\n```\n```zab\nensemble servers=3 # S1\nclient a\nrepeat 2 snapshot 1\nstep 2\n\
         a create /S1 \"S1 1 on=1\"\npartition 1,a 2,3 # S2 alone\nexpect property S1 true\nlose 1 2 ack 1.2 nth=2\n```\n\

@@ -418,3 +418,55 @@ fn a_lesson_stays_the_teachers_at_a_question_however_its_beat_is_spelled() {
         assert!(script.ends_with(&format!("\n{beat}\n")), "{script}");
     }
 }
+
+/// A lesson whose `map` block begins on line 13, between the writes to `/y` and `/z`.
+fn with_map(keys: &str) -> String {
+    let script = "```zab\na create /x\na create /y\nuntil quiet\n```";
+    format!("{TOP}## C\n{script}\n```map\n{keys}\n```\n## Later\n```zab\na create /z\n```\n")
+}
+
+#[test]
+fn an_empty_map_is_of_the_last_write_up_to_its_chapter_and_leaves_the_script_alone() {
+    let lesson = try_read(&with_map(""), Some("# 题\n## 一\n## 二\n")).expect("it has no error");
+    assert_problems(&lesson.check_with(0, u64::MAX).problems, &[]);
+    assert_eq!(
+        lesson.script(),
+        read(&with_map("").replace("```map", "```text")).script()
+    );
+    assert_eq!(lesson.map_at("later"), None);
+    let mut explorer = lesson.map_at("c").expect("it has a map").explorer();
+    explorer.advance(2_000);
+    let map = lesson.with_wording(|it| explorer.view(it));
+    assert!(
+        map.expect("its columns are known")
+            .subject
+            .en
+            .ends_with("/y")
+    );
+}
+
+#[test]
+fn a_map_that_cannot_be_made_fails_the_check_with_its_line() {
+    for (keys, line, words) in [
+        ("write: x", 14, "path of a znode"),
+        ("write: /x\nfact: leader", 15, "one write or one fact"),
+        ("to: later", 14, "start, c."),
+        ("fault: fire", 14, "power, kill"),
+        ("repair-after: 5", 14, "such as 5s"),
+        ("compare: force-sink=no", 14, "force-sync"),
+        ("write: /z", 13, "/z"),
+        ("fact: leeder", 13, "leeder"),
+        ("from: #c\nto: start", 13, "Swap"),
+    ] {
+        let checked = read(&with_map(keys)).check_with(0, u64::MAX);
+        assert_problems(&checked.problems, &[(line, words)]);
+        assert!(!checked.holds, "{keys}");
+    }
+    for (text, line, words) in [
+        (with_map("faults: kill"), 14, "Did you mean “fault”"),
+        (with_map("```\n```map"), 15, "one map"),
+        (format!("{TOP}```map\n```\n"), 7, "one map"),
+    ] {
+        assert_problems(read(&text).warnings(), &[(line, words)]);
+    }
+}

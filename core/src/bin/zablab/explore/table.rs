@@ -142,7 +142,8 @@ fn borders(map: &MapView, lang: Lang) -> String {
         }
     }
     let paragraph = |(border, rows): (&Text, Vec<&str>)| {
-        wrapped(&rows.join(", "), "") + &wrapped(border.get(lang), "  ")
+        let who = text!("{who}: {rows}", "{who}：{rows}"; who = map.rows_heading, rows = Text::list(rows));
+        wrapped(who.get(lang), "") + &wrapped(border.get(lang), "  ")
     };
     all.into_iter().map(paragraph).collect()
 }

@@ -67,7 +67,7 @@ fn without_fsync_only_the_last_row_changes_and_loses_the_write() {
             .next_back()
             .expect("it has cells");
         assert_eq!(after_ok.outcome, Confirmed);
-        assert_eq!(after_ok.broken, [Property::LeaderCompleteness]);
+        assert_eq!(after_ok.broken, [Property::S9]);
     }
     assert_eq!(
         bands(&map, &map.rows[6]),
