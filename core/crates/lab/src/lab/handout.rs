@@ -20,6 +20,8 @@ use crate::story::StoryView;
 
 /// The steps that one map may take. A browser waits for the handout, so a chapter with a larger map shows its stage.
 const MAP_STEPS_MAX: u64 = 1_000_000;
+/// An explorer returns after each of its phases, so it cannot be given all steps at once.
+const MAP_SLICE: u64 = 10_000;
 
 /// One chapter of a printed handout.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -116,7 +118,9 @@ impl Handout {
 
 fn map_of(lesson: &Lesson, chapter: &str) -> Option<(Text, MapView)> {
     let mut explorer = lesson.map_at(chapter)?.explorer();
-    explorer.advance(MAP_STEPS_MAX);
+    for _ in 0..MAP_STEPS_MAX / MAP_SLICE {
+        explorer.advance(MAP_SLICE);
+    }
     let map = lesson.with_wording(|it| explorer.view(it))?;
     (!explorer.is_busy()).then(|| (figure::title(&map, explorer.compared()), map))
 }
