@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use zablab_script::scenario::{Images, Progress};
 use zablab_sim::check::Property;
 use zablab_sim::protocol::Config;
-use zablab_sim::world::{Cause, RequestOutcome};
+use zablab_sim::world::{Cause, Invocation, RequestOutcome};
 use zablab_store::base::Duration;
 use zablab_view::writes::WriteId;
 
@@ -141,8 +141,11 @@ impl Planner {
     fn note_step(&mut self) {
         let (fork, plan) = (&self.fork, &mut self.plan);
         let asked = plan.write().map(|it| fork.writes().invocation(it));
-        let has_begun =
-            fork.runner.line_of_last_step() >= plan.stretch.first_line && asked != Some(None);
+        // A request that waits for its client's first session has not begun.
+        let is_sent =
+            |it: &Invocation| it.server.is_some() || it.outcome != RequestOutcome::Pending;
+        let has_begun = fork.runner.line_of_last_step() >= plan.stretch.first_line
+            && asked.is_none_or(|it| it.is_some_and(is_sent));
         let last = fork.runner.timeline().last();
         let Some(step) = last.filter(|it| has_begun && event::counts(it)) else {
             return;

@@ -30,8 +30,8 @@ pub(super) struct Search {
     best: Option<(Rank, usize)>,
 }
 
-/// A lost write comes before a broken guarantee, then fewer failing servers before more, then fewer steps.
-type Rank = (bool, usize, u64);
+/// A lost write comes before a broken guarantee, then one fault before two, then fewer failing servers, then fewer steps.
+type Rank = (bool, bool, usize, u64);
 
 impl Search {
     pub(super) fn new(plan: Arc<Plan>, budget: usize) -> Self {
@@ -65,7 +65,8 @@ impl Search {
     /// The number of runs after which the search ends, as far as it is known.
     pub(super) fn planned(&self) -> usize {
         self.budget.min(match self.best {
-            Some((_, run)) if run < self.singles() => self.singles(),
+            // Two faults cannot do better than one that loses the write.
+            Some(((false, false, ..), _)) => self.singles(),
             _ if self.runs < self.singles() => self.budget,
             _ => self.singles().saturating_add(self.pairs()),
         })
@@ -125,6 +126,7 @@ impl Search {
             let found = (
                 (
                     !is_lost,
+                    run >= self.singles(),
                     trial.fault.row.servers().len() + second,
                     ending.steps,
                 ),

@@ -173,15 +173,16 @@ impl Survey {
 
 impl Stretch {
     fn new(mut program: Program, first_line: usize, subject: Judged, follows_write: bool) -> Self {
-        // Releases do not sync their first snapshot. Without this, a map would show the troubles of an ensemble that is one
-        // second old. A stretch that begins before the servers do has nothing to settle.
+        // Releases do not sync their first snapshot, and `force-sync=no` syncs no record. Without this, a map would show the
+        // troubles of an ensemble that is one second old. A stretch that begins before the servers do has nothing to settle.
         let is_wait = |it: &Action| {
             matches!(
                 it,
                 Action::Run(_) | Action::Step(_) | Action::At { .. } | Action::Until { .. }
             )
         };
-        let settles = program.config().profile != Profile::Zablab
+        let config = program.config();
+        let settles = (config.profile != Profile::Zablab || !config.force_sync)
             && program.actions().take(first_line).any(is_wait);
         if settles {
             let command = Command::WriteBack {

@@ -150,7 +150,7 @@ impl<'a> Table<'a> {
             Place::At(_) => text!("at {ids}", "到达 {ids}"; ids),
             Place::On(_) => text!("on {ids}", "{ids}"; ids),
             Place::Sent(_) => text!("is sent", "发出"),
-            Place::Client(name) if is_reader(name, self.wording) => text!("at you", "你"),
+            Place::Client(name) if is_reader(name, self.wording) => text!("at you", "你的客户端"),
             Place::Client(name) => {
                 let person = self.wording.people.iter().find(|it| it.0 == *name);
                 let who = person.map_or_else(
@@ -254,7 +254,7 @@ impl<'a> Table<'a> {
 
 fn subject(plan: &Plan) -> Text {
     match &plan.stretch.subject {
-        Judged::Fact(claim) => Text::same(print::claim(claim)),
+        Judged::Fact(claim) => text!("“{fact}”", "“{fact}”"; fact = print::claim(claim)),
         Judged::Write(id) => match plan
             .start()
             .writes()

@@ -3,6 +3,7 @@
 mod backup;
 mod console;
 mod edits;
+mod explorer;
 mod faults;
 pub(crate) mod gallery;
 mod live;
