@@ -1,5 +1,6 @@
 //! Tests of disks, imported data directories, backups and restores.
 
+mod corruption;
 mod durability;
 mod imports;
 mod restores;
