@@ -6,7 +6,6 @@ and S5 confirm a write in epoch 2, and lose it when S2 wins the next election.
 
 The only faults are pauses and killed processes. The recorded output is `../demos/missed-commit-3.8.0.txt`.
 """
-import shlex
 import tempfile
 import time
 
@@ -17,10 +16,6 @@ DELIVERY_S = 2
 
 
 class Demo(Play):
-    def do(self, *lines):
-        for line in lines:
-            self.perform(shlex.split(line))
-
     def each(self, verb, numbers):
         self.do(*(verb % number for number in numbers))
 
@@ -105,13 +100,8 @@ class Demo(Play):
 
 
 def main():
-    with tempfile.TemporaryDirectory() as scratch:
-        demo = Demo(scratch)
-        try:
-            demo.run()
-        finally:
-            for machine in demo.machines.values():
-                machine.stop()
+    with tempfile.TemporaryDirectory() as scratch, Demo(scratch) as demo:
+        demo.run()
 
 
 if __name__ == '__main__':

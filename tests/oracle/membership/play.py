@@ -36,6 +36,24 @@ class Play:
         self.scratch, self.settings, self.flags = scratch, [], []
         self.machines, self.clients, self.beats = {}, {}, []
 
+    def __enter__(self):
+        return self
+
+    def __exit__(self, failure, *_):
+        for name, it in self.machines.items():
+            if failure:
+                print('S%s is %s. Its log ends:\n%s' % (name, it.state(), it.log()[-2000:]), file=sys.stderr)
+        for it in self.machines.values():
+            it.stop()
+
+    def do(self, *lines):
+        for number, line in enumerate(lines, 1):
+            try:
+                if words := shlex.split(line, comments=True):
+                    self.perform(words)
+            except Exception as error:
+                raise RuntimeError('Stopped at line %d: %s' % (number, line)) from error
+
     def machine(self, number):
         """Even a member that never starts gets ports of its own, since the others call it."""
         if number not in self.machines:
@@ -67,7 +85,7 @@ class Play:
             case ['client', name, servers]:
                 self.clients[name] = Client([self.machines[it].port for it in options([servers])['servers'].split(',')])
             case ['until', *fact]:
-                self.wait_for(fact)
+                self.wait_until(lambda: self.holds(fact))
             case ['run', _]:
                 self.advance()
             case ['beat', name]:
@@ -146,10 +164,10 @@ class Play:
         for client in self.clients.values():
             client.advance()
 
-    def wait_for(self, fact):
+    def wait_until(self, is_true):
         end = time.monotonic() + PATIENCE_S
         self.advance()
-        while not self.holds(fact):
+        while not is_true():
             if time.monotonic() > end:
                 raise TimeoutError('it did not become true')
             time.sleep(0.05)
@@ -163,20 +181,8 @@ class Play:
 
 
 def main():
-    with open(sys.argv[1]) as script, tempfile.TemporaryDirectory() as scratch:
-        play = Play(scratch)
-        try:
-            for number, line in enumerate(script, 1):
-                if words := shlex.split(line, comments=True):
-                    play.perform(words)
-        except Exception:
-            for name, it in play.machines.items():
-                print('S%s is %s. Its log ends:\n%s' % (name, it.state(), it.log()[-2000:]), file=sys.stderr)
-            print('Stopped at line %d: %s' % (number, line), file=sys.stderr)
-            raise
-        finally:
-            for it in play.machines.values():
-                it.stop()
+    with open(sys.argv[1]) as script, tempfile.TemporaryDirectory() as scratch, Play(scratch) as play:
+        play.do(*script)
     print(json.dumps(play.beats, indent=1))
 
 

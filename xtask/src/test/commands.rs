@@ -70,8 +70,11 @@ pub(super) fn native_tests(sh: &Shell, request: &Request) -> Result<()> {
 }
 
 /// Starts real servers from data directories that the simulator wrote, and compares real ensembles with simulated ones.
-pub(super) fn real_servers(sh: &Shell) -> Result<()> {
-    run_libtest(cargo(sh, "test --test=cli").args(["--", "--ignored", REAL_SERVERS]))
+pub(super) fn real_servers(sh: &Shell, request: &Request) -> Result<()> {
+    // All of these tests are ignored, so only its name tells a whole sweep from a sample.
+    let skip = (!request.all).then_some("--skip=::whole");
+    let test = cargo(sh, "test --test=cli").args(["--", "--ignored", REAL_SERVERS]);
+    run_libtest(test.args(skip))
 }
 
 pub(super) fn wasm_tests(sh: &Shell, tools: &Toolbox, request: &Request) -> Result<()> {

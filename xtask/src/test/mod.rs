@@ -72,10 +72,9 @@ impl TestRun {
                 steps.step("native tests", |sh| commands::native_tests(sh, request));
             }
             if has_oracle {
-                steps.step(
-                    "tests against real ZooKeeper servers",
-                    commands::real_servers,
-                );
+                steps.step("tests against real ZooKeeper servers", |sh| {
+                    commands::real_servers(sh, request)
+                });
             }
             wasm.join().expect("a step does not panic")
         });

@@ -45,7 +45,7 @@ const USAGE: &str = "
 pub(super) struct Request {
     parts: Vec<Part>,
     /// Whether the whole sweeps run too, and not only their samples.
-    all: bool,
+    pub(super) all: bool,
     /// If set, only tests whose name contains this text run.
     pub(super) filter: Option<String>,
     /// Whether filtered page tests run on the release page instead of the faster development build.

@@ -6,7 +6,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::process::Command;
 use std::sync::Arc;
 
 use serde_json::{Map, Value, json};
@@ -22,7 +21,7 @@ use zablab_core::world::{
     Step, World,
 };
 
-use super::{STARTS_MORE, none};
+use super::{STARTS_MORE, none, run_oracle};
 use crate::datadirs::test_data;
 
 #[test]
@@ -146,11 +145,8 @@ fn differences(theirs: &Beats, ours: &Beats) -> Vec<Difference> {
 }
 
 fn real(script: &Path) -> Beats {
-    let player = test_data().join("oracle/membership/play.py");
-    let done = Command::new("python3").arg(player).arg(script).output();
-    let done = done.expect("python3 is here");
-    serde_json::from_slice(&done.stdout)
-        .unwrap_or_else(|e| panic!("play.py: {e}: {}", String::from_utf8_lossy(&done.stderr)))
+    let beats = run_oracle("membership/play.py", [script]).unwrap_or_else(|why| panic!("{why}"));
+    serde_json::from_value(beats).expect("it prints a list of beats")
 }
 
 fn simulated(script: &Path) -> Beats {

@@ -11,8 +11,10 @@ mod configs;
 mod differential;
 mod live;
 mod membership;
+mod mid_write;
 mod restores;
 
+use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -294,16 +296,20 @@ fn export_from(path: &Path, script: &str, options: &[&str]) -> Vec<(String, Path
 
 /// Starts real servers on the directories and returns their results.
 fn verify(disks: &[PathBuf], options: &[&str]) -> Result<Value, String> {
-    let script = test_data().join("oracle/verify.py");
+    let disks = disks.iter().map(OsStr::new);
+    run_oracle("verify.py", disks.chain(options.iter().map(OsStr::new)))
+}
+
+/// Runs a program of `tests/oracle`, and returns the JSON that it prints.
+fn run_oracle(program: &str, args: impl IntoIterator<Item: AsRef<OsStr>>) -> Result<Value, String> {
     let done = Command::new("python3")
-        .arg(script)
-        .args(disks)
-        .args(options)
+        .arg(test_data().join("oracle").join(program))
+        .args(args)
         .output();
     let done = done.map_err(|e| format!("python3: {e}"))?;
     serde_json::from_slice(&done.stdout).map_err(|e| {
         let words = String::from_utf8_lossy(&done.stderr);
-        format!("verify.py: {e}: {words}")
+        format!("{program}: {e}: {words}")
     })
 }
 
