@@ -14,7 +14,7 @@ use super::view::{MapCell, MapColumn, MapRow, MapView, Outcome};
 
 /// The widths beyond which the columns continue in a further table below.
 const FILE_WIDTH_MAX: f32 = 1_800.0;
-const PRINT_WIDTH_MAX: f32 = 1_000.0;
+const PRINT_WIDTH_MAX: f32 = 1_050.0;
 /// A map with few columns still needs this width for its title and legend.
 const WIDTH_MIN: f32 = 960.0;
 /// Longer names, which come from a script, are shortened.
