@@ -82,10 +82,10 @@ fn finish(explorer: &mut Explorer) {
     let bar = progress_bar("runs", 0);
     // After a search, the explorer would go on with the map, which is not printed then.
     while explorer.is_busy() && explorer.found(&Wording::default()).is_none() {
-        explorer.advance_with(BATCH, &|jobs| jobs.par_iter().map(|it| it.run()).collect());
         let (done, planned) = explorer.progress();
         bar.set_length(planned as u64);
         bar.set_position(done as u64);
+        explorer.advance_with(BATCH, &|jobs| jobs.par_iter().map(|it| it.run()).collect());
     }
 }
 
