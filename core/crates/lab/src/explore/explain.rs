@@ -15,7 +15,7 @@ use super::plan::Plan;
 use super::request::FaultKind;
 use super::rows::Row;
 use super::stretch::Judged;
-use super::trial::{FaultyRun, Trial, is_refused};
+use super::trial::{FaultyRun, Trial, is_refused, is_skipped};
 use super::view::{MapRun, Outcome};
 
 pub(super) fn explain(plan: &Plan, trial: &Trial, wording: &Wording<'_>) -> MapRun {
@@ -147,6 +147,11 @@ fn reason(fork: &Fork, outcome: Outcome, then: &WriteState, fault_at: u64) -> Op
     let is_gone = matches!(outcome, Outcome::Dropped | Outcome::Lost);
     Some(if is_refused(&now) {
         phrase!("The request is refused anyway.", "这个请求本来就会被拒绝。")
+    } else if is_skipped(&now, fork) {
+        phrase!(
+            "It is in the logs, but the leader has not applied it.",
+            "日志里有这次写入，Leader 却没有应用它。"
+        )
     } else if is_gone && holders.is_empty() && then.zxid.is_some() {
         phrase!(
             "No server had it on disk, so no copy is left.",

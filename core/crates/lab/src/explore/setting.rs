@@ -60,15 +60,12 @@ pub(super) fn under_rules(program: &Program, rules: &str) -> Result<Program, Map
     let config = with_rules(&program.config(), rules).map_err(|error| {
         MapError::Request(text!("“{rules}” is no setting of an ensemble: {why}", "“{rules}”不是有效的集群设置：{why}"; rules, why = error.problem.text()))
     })?;
-    let mut changed = Program::of([Action::Ensemble(Arc::new(config))]);
-    for mut line in program.lines.iter().cloned() {
-        match &mut line.action {
-            Action::Ensemble(_) => continue,
-            // A recorded run counts the events of an instant, but the other run has its events at other times.
-            Action::At { after, .. } if *after != Some(0) => *after = None,
-            _ => {}
+    let mut changed = program.with_config(Arc::new(config));
+    for line in &mut changed.lines {
+        // A recorded run counts the events of an instant, but the other run has its events at other times.
+        if let Action::At { after, .. } = &mut line.action {
+            *after = after.filter(|it| *it == 0);
         }
-        changed.lines.push(line);
     }
     Ok(changed)
 }

@@ -188,7 +188,7 @@ impl<'a> FaultyRun<'a> {
         let mut broken = fork.broken();
         broken.retain(|it| !self.plan.broken_anyway.contains(it));
         let outcome = match &self.plan.stretch.subject {
-            Judged::Write(id) => outcome_of(&fork.state(*id), Service::of(fork.world())),
+            Judged::Write(id) => outcome_of(&fork.state(*id), fork),
             Judged::Fact(claim) if fork.runner.holds(claim) => Outcome::Holds,
             Judged::Fact(_) => Outcome::Fails,
         };
@@ -260,11 +260,29 @@ fn is_error(body: &TxnBody) -> bool {
     }
 }
 
-fn outcome_of(write: &WriteState, service: Service) -> Outcome {
+/// Whether the write is in the logs, but a defect has kept it out of the leader's tree, so that clients cannot read it.
+pub(super) fn is_skipped(write: &WriteState, fork: &Fork) -> bool {
+    let (Service::Led(leader), Some(zxid)) = (Service::of(fork.world()), write.zxid) else {
+        return false;
+    };
+    // The model of writes cannot tell a skipped create from a later delete, but the parent's pzxid can.
+    let lacks_znode = || {
+        let tree = &fork.world().host(leader).process.as_ref()?.db().tree;
+        let path = write.record.as_ref()?.txn.body.path()?;
+        let parent = tree.node(&path[..path.rfind('/')?.max(1)])?;
+        Some(tree.node(path).is_none() && parent.stat.pzxid < zxid)
+    };
+    matches!(write.fate, Fate::Kept | Fate::AtRisk)
+        && fork.broken().contains(&Property::S5)
+        && (write.on(leader).contradicted || lacks_znode() == Some(true))
+}
+
+fn outcome_of(write: &WriteState, fork: &Fork) -> Outcome {
     match (write.fate, write.told) {
         (Fate::Lost(_) | Fate::Dropped(_), Told::Ok(_)) => Outcome::Lost,
-        _ if !service.takes_writes() => Outcome::Unavailable,
-        _ if is_refused(write) => Outcome::Dropped,
+        _ if !Service::of(fork.world()).takes_writes() => Outcome::Unavailable,
+        (_, Told::Ok(_)) if is_skipped(write, fork) => Outcome::Lost,
+        _ if is_refused(write) || is_skipped(write, fork) => Outcome::Dropped,
         (Fate::Kept | Fate::AtRisk, Told::Ok(_)) => Outcome::Confirmed,
         (Fate::Kept | Fate::AtRisk, _) => Outcome::Kept,
         (Fate::Open | Fate::OnItsWay, _) | (Fate::NotSent, Told::Waiting) => Outcome::Unavailable,

@@ -1,5 +1,10 @@
 //! One open map: its explorer, the reader's choices, and what the page shows of both.
 
+#![expect(
+    clippy::disallowed_types,
+    reason = "each map owns its cache, and a `OnceCell` would take `Sync` from `Lab`"
+)]
+
 use std::sync::{Arc, OnceLock};
 
 use zablab_script::scenario::{Images, Program};
