@@ -264,6 +264,7 @@ impl Assembly {
             goes_by_moves,
             next: Text::default(),
         };
+        let layout = section.settings.layout(&mut self.problems);
         for at in 0..section.questions.len().max(1) {
             if at > 0 {
                 id = self.free_id(self.previous.as_deref().unwrap_or_default());
@@ -283,6 +284,7 @@ impl Assembly {
                 self.script.lines.push(line);
             }
             self.lesson.chapters.insert(id.clone(), chapter.clone());
+            (self.lesson.chapter_layouts).extend(layout.map(|it| (id.clone(), it)));
             if at == 0 {
                 self.add_map(section, &id);
             }

@@ -47,6 +47,7 @@ pub use prose::{Element, Node, Prose};
 use task::Task;
 use zablab_store::base::Text;
 use zablab_view::Lang;
+use zablab_view::stage::StageLayout;
 
 /// The size limit of a lesson file. It is about thirty times the size of the longest bundled lesson.
 pub const LESSON_BYTES_MAX: usize = 256 * 1024;
@@ -73,6 +74,11 @@ pub struct Lesson {
     pub(crate) start: Option<String>,
     /// The picture leaves out data trees and counts, for beginners who have not learned about them yet.
     pub(crate) is_bare: bool,
+    pub(crate) layout: StageLayout,
+    /// The layouts that chapters choose for themselves, by the ids of the chapters.
+    pub(crate) chapter_layouts: Vec<(String, StageLayout)>,
+    /// The znode whose children are the queue of a lock.
+    pub(crate) lock: Option<Arc<str>>,
     /// The chapters by their names in the script.
     pub(crate) chapters: BTreeMap<String, LessonChapter>,
     /// The lesson's English texts in lower case. The picture shows epochs, snapshots and files only if the texts mention them.

@@ -3,6 +3,7 @@
 use super::problem::Problems;
 use zablab_script::scenario::error::nearest;
 use zablab_store::base::Text;
+use zablab_view::stage::StageLayout;
 
 /// Where a block of settings is in the lesson, which decides the keys that it may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,13 +44,15 @@ impl SettingScope {
                 "listed",
                 "start",
                 "bare",
+                "layout",
+                "lock",
                 "value",
                 "read",
                 "corrected",
                 "release",
                 "practice",
             ],
-            Self::Chapter => &["button", "pace", "show"],
+            Self::Chapter => &["button", "pace", "show", "layout"],
             Self::Question => &[
                 "hint",
                 "checked-at",
@@ -171,6 +174,16 @@ impl Settings {
     pub(super) fn list(&self, key: &str) -> Vec<String> {
         let value = self.value(key).replace([',', '，', '、'], " ");
         value.split_whitespace().map(str::to_owned).collect()
+    }
+
+    pub(super) fn layout(&self, problems: &mut Problems) -> Option<StageLayout> {
+        let setting = self.get("layout")?;
+        let layout = StageLayout::named(&setting.value);
+        if layout.is_none() {
+            let what = text!("Write clients or servers.", "请写 clients 或 servers。");
+            problems.warn(setting.line, what);
+        }
+        layout
     }
 
     pub(super) fn is_on(&self, key: &str, problems: &mut Problems) -> bool {

@@ -39,6 +39,20 @@ impl Assembly {
         self.guide.read =
             Some(self.text(pair, |it| it.settings.value("read"))).filter(|it| !it.is_empty());
         self.guide.values = self.named(pair, "value");
+        self.lesson.layout = settings.layout(&mut self.problems).unwrap_or_default();
+        match settings.get("lock") {
+            Some(lock) if lock.value.starts_with('/') && !lock.value.ends_with('/') => {
+                self.lesson.lock = Some(lock.value.as_str().into());
+            }
+            Some(lock) => {
+                let what = text!(
+                    "Write the path of a znode, such as /lock.",
+                    "请写一个 znode 的路径，例如 /lock。"
+                );
+                self.problems.warn(lock.line, what);
+            }
+            None => {}
+        }
         self.add_beside(pair, program);
         self.add_names(pair, program);
         for (at, write) in pair.0.writes.iter().enumerate() {

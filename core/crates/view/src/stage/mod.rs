@@ -53,7 +53,7 @@ pub use facts::state::{RecordLook, Server, ServerWrite, ShownRole, State};
 pub use layout::geometry::Area;
 pub use sequence::Stage;
 pub use shot::Shot;
-pub use story::{NamedWrite, Overlay, Story, Which};
+pub use story::{NamedWrite, Overlay, StageLayout, Story, Which};
 pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;
 #[doc(hidden)]

@@ -10,6 +10,32 @@ use zablab_sim::history::Timeline;
 use zablab_store::base::ServerId;
 use zablab_store::model::{Record, Zxid};
 
+/// The two ways in which the stage draws a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum StageLayout {
+    /// Every server with its memory and disk, and the messages between them.
+    #[default]
+    Servers,
+    /// The client's view: the committed tree and the clients, with the ensemble folded into a strip.
+    Clients,
+}
+
+impl StageLayout {
+    /// The name in lessons, addresses and `data-` attributes.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Servers => "servers",
+            Self::Clients => "clients",
+        }
+    }
+
+    pub fn named(word: &str) -> Option<Self> {
+        let mut all = [Self::Servers, Self::Clients].into_iter();
+        all.find(|it| it.word().eq_ignore_ascii_case(word))
+    }
+}
+
 /// A lesson's settings for the stage that apply to the whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
