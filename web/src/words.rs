@@ -422,6 +422,12 @@ pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
             "“ui={word}”无法识别，可用 story、present、full、embed 和 min。";
             word
         ),
+        Complaint::Layout(word) => say!(
+            lang,
+            "“layout={word}” is unknown. It can be clients or servers.",
+            "“layout={word}”无法识别，可用 clients 和 servers。";
+            word
+        ),
         Complaint::Picture(word) => say!(
             lang,
             "“picture={word}” is unknown. It can be stage or table.",

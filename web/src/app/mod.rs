@@ -20,6 +20,7 @@ mod editing;
 mod framed;
 mod homework;
 mod keyboard;
+mod layout_address;
 mod looks;
 mod map_state;
 mod messages;
@@ -43,6 +44,7 @@ use self::editing::Editing;
 use self::framed::HostFrame;
 use self::homework::HomeworkState;
 use self::keyboard::Keyboard;
+use self::layout_address::LayoutAddress;
 use self::looks::Looks;
 use self::map_state::MapState;
 use self::messages::Callbacks;
@@ -80,6 +82,7 @@ pub struct App {
     session: PageSession,
     story: StoryState,
     map: MapState,
+    layout: LayoutAddress,
     looks: Looks,
     keyboard: Keyboard,
     visits: Visits,
@@ -130,6 +133,7 @@ impl Component for App {
             session: PageSession::new(lab, place, complaints, on_step, on_sight),
             story: StoryState::remembered(),
             map: MapState::default(),
+            layout: LayoutAddress::read(),
             looks: Looks::default(),
             keyboard: Keyboard::default(),
             visits: Visits::at_start(),
@@ -167,6 +171,7 @@ impl Component for App {
         if let Some(draft) = Editing::draft_before_reload() {
             app.open_editor(draft);
         }
+        app.layout.follow(&mut app.session.lab.borrow_mut());
         app.follow_map();
         if app.session.lab.borrow().is_mapping() {
             app.begin_work();
@@ -178,6 +183,7 @@ impl Component for App {
         self.session.time.hurry(!matches!(msg, Msg::Stepped));
         let has_changed = self.dispatch(ctx.link(), msg);
         if has_changed {
+            self.layout.follow(&mut self.session.lab.borrow_mut());
             self.follow_map();
         }
         has_changed

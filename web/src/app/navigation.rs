@@ -11,6 +11,7 @@ use zablab_lab::homework::Homework;
 use zablab_lab::lesson::Lesson;
 
 use super::framed::HostFrame;
+use super::layout_address::LayoutAddress;
 use super::practising::Practising;
 use super::visits::{Current, HistoryMove, Left, Visits};
 use super::{App, Msg};
@@ -204,6 +205,7 @@ impl App {
     }
 
     fn return_to(&mut self, left: Left) {
+        self.layout = LayoutAddress::read();
         self.map.read_address();
         self.editing.close();
         self.leave_lesson();

@@ -7,6 +7,7 @@
 //! - `keys=off` disables the keyboard shortcuts, and `density=projector` enlarges the page.
 //! - `picture`: whether the full view shows the servers as the `stage` or as a `table`.
 //! - `beside=on`: shows a run with a ZooKeeper defect next to the corrected run.
+//! - `layout`: whether the stage shows the `servers` or the view of the `clients`.
 //! - `lesson`: the URL of a teacher's lesson.
 //! - `practice`: a practice question, or a kind of question.
 //!
@@ -21,6 +22,7 @@
 
 use web_sys::{Storage, UrlSearchParams};
 use zablab_lab::Anchor;
+use zablab_view::stage::StageLayout;
 use zablab_view::{Lang, Text};
 
 use crate::browser::history;
@@ -156,6 +158,8 @@ pub(crate) enum Complaint {
     Ui(String),
     /// `?picture=` is neither `stage` nor `table`.
     Picture(String),
+    /// `?layout=` is neither `clients` nor `servers`.
+    Layout(String),
     /// There is no such practice question; the text explains why.
     Practice(Text),
     /// The run encoded in the URL cannot be decoded.
@@ -197,6 +201,7 @@ impl UrlSettings {
         let lang = asked("lang", Lang::from_tag, Complaint::Lang, &mut wrong);
         let theme = asked("theme", Theme::from_word, Complaint::Theme, &mut wrong);
         let ui = asked("ui", Ui::from_word, Complaint::Ui, &mut wrong);
+        asked("layout", StageLayout::named, Complaint::Layout, &mut wrong);
         let at = read_at();
         let hash = hash();
         let is_lesson = carries_lesson() || lesson_files().is_some() || named_practice().is_some();
@@ -273,16 +278,8 @@ impl UrlSettings {
     pub(crate) fn choose_picture(&mut self, picture: ServerDisplay) {
         self.picture = picture;
         remember("picture", picture.word());
-        let window = gloo_utils::window();
-        let search = window.location().search().unwrap_or_default();
-        if let Some(query) = params(&search).filter(|it| it.has("picture")) {
-            query.set("picture", picture.word());
-            let address = format!(
-                "?{}{}",
-                query.to_string(),
-                window.location().hash().unwrap_or_default()
-            );
-            history::replace_address(&address);
+        if value("picture").is_some() {
+            set_value("picture", Some(picture.word()));
         }
     }
 
@@ -344,6 +341,23 @@ pub(crate) fn lesson_files() -> Option<(String, Option<String>)> {
 /// A value from the query string.
 fn value(key: &str) -> Option<String> {
     params(&search())?.get(key)
+}
+
+/// Sets or removes one key of the query string, and keeps the rest of the URL.
+pub(crate) fn set_value(key: &str, word: Option<&str>) {
+    let Some(query) = params(&search()).filter(|it| it.get(key).as_deref() != word) else {
+        return;
+    };
+    match word {
+        Some(word) => query.set(key, word),
+        None => query.delete(key),
+    }
+    let hash = gloo_utils::window().location().hash().unwrap_or_default();
+    history::replace_address(&format!("?{}{hash}", query.to_string()));
+}
+
+pub(crate) fn named_layout() -> Option<StageLayout> {
+    StageLayout::named(&value("layout")?)
 }
 
 /// A value from the URL fragment.

@@ -8,6 +8,7 @@ use zablab_lab::task::Task;
 use zablab_lab::{Handout, HandoutPart, Lab, StoryView};
 use zablab_view::figure::FigureMoment;
 use zablab_view::stage::Shot;
+use zablab_view::stage::StageLayout;
 use zablab_view::{Lang, Text};
 
 use crate::context::PageContext;
@@ -138,7 +139,9 @@ fn picture(lang: Lang, moment: &FigureMoment) -> Html {
         let picture = shot.animation(STAGE.0, STAGE.1, lang).at(u32::MAX);
         // The stage escapes every text that it draws.
         let svg = Html::from_html_unchecked(picture.to_svg(shot.line.get(lang)).into());
-        html! { <figure>if let Some(name) = name { <figcaption>{ name.get(lang) }</figcaption> }{ svg }</figure> }
+        // A large tree makes the picture higher, and would be unreadable at the usual height.
+        let class = (shot.layout() == StageLayout::Clients).then_some("handout-tree");
+        html! { <figure {class}>if let Some(name) = name { <figcaption>{ name.get(lang) }</figcaption> }{ svg }</figure> }
     };
     match &moment.beside {
         Some(([here, there], other)) => {

@@ -117,6 +117,10 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
             hash = format!("{hash}{between}{}", carried.unwrap_or_default());
         }
     }
+    if let Some(layout) = lab.chosen_layout() {
+        let before = shown.map(|it| it + "&").unwrap_or_default();
+        shown = Some(format!("{before}layout={}", layout.word()));
+    }
     place::link(shown, wanted.lang, wanted.embed, &hash)
 }
 

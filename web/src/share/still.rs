@@ -10,8 +10,7 @@ use web_sys::Element;
 
 /// A selector for the elements to remove from the copy: controls that need the page's code, and announcements for screen
 /// readers.
-const GONE: &str =
-    "dialog, .tools, .more, .keys, .hands, .sr, [data-way], [data-kind=story], [role=status]";
+const GONE: &str = "dialog, .tools, .more, .keys, .hands, .layout-button, .tree-scroll, .sr, [data-way], [data-kind=story], [role=status]";
 
 /// The current story view as static HTML. It is empty in the full view.
 #[wasm_bindgen]

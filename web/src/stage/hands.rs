@@ -17,6 +17,7 @@ use zablab_view::{Lang, Target};
 
 use super::buttons::StageButtons;
 use super::menu::{MenuChoice, StageMenu, map_entry};
+use super::scroller::{self, Scrolling};
 use super::whole;
 use crate::browser::focus::focus;
 use crate::browser::listen::listen;
@@ -77,6 +78,7 @@ pub(super) struct Props {
     pub(super) layout: Rc<ClickAreas>,
     /// What the lesson's tools do to each server. Power has a button that acts at once; the others are in the menu.
     pub(super) tools: Vec<ToolButton>,
+    pub(super) scrolling: Option<Scrolling>,
 }
 
 /// A menu that is open.
@@ -282,11 +284,14 @@ pub(super) fn Hands(props: &Props) -> Html {
     let mut tools = props.tools.clone();
     let is_open = |server| opened.is_some_and(|it| it.target == Target::Server(server));
     tools.retain(|it| it.tool != Tool::Power && is_open(it.server));
+    let targets = html! {
+        <svg role="toolbar" aria-label={Word::Things.get(context.lang)} {onkeydown} onmousedown={keep_focus.clone()}>
+            { for things.iter().enumerate().map(button) }
+        </svg>
+    };
     html! {
         <div class="hands" ref={root.clone()}>
-            <svg role="toolbar" aria-label={Word::Things.get(context.lang)} {onkeydown} onmousedown={keep_focus.clone()}>
-                { for things.iter().enumerate().map(button) }
-            </svg>
+            { scroller::around(props.scrolling.clone(), targets) }
             <svg role="none" onmousedown={keep_focus}>{ props.layout.buttons.html(&props.tools, opened.is_some(), context.lang, &perform) }</svg>
             if let Some((it, menu)) = opened.zip((*menu).clone()) {
                 <StageMenu key={it.id.clone()} {menu} {tools} shows_costs={props.lab.ask(|lab| lab.task().is_some())} thing={it.clone()}

@@ -7,7 +7,9 @@
 mod buttons;
 mod drawing;
 mod hands;
+mod layout_button;
 mod menu;
+mod scroller;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,7 +19,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::ToolButton;
 use zablab_view::Lang;
-use zablab_view::stage::{Area, Shot};
+use zablab_view::stage::{Area, Shot, TreeScroll};
 
 use crate::lab_handle::LabHandle;
 use crate::motion::SizeObserver;
@@ -25,6 +27,8 @@ use crate::widgets::progress::in_next_frame;
 use drawing::Drawing;
 pub(crate) use drawing::Stages;
 use hands::{ClickAreas, Hands};
+use layout_button::LayoutButton;
+use scroller::Scrolling;
 
 const XHTML: &str = "http://www.w3.org/1999/xhtml";
 
@@ -57,6 +61,8 @@ pub(crate) enum LayoutChange {
     Resized,
     /// The clickable areas have moved, or the box needs another minimum height.
     Outdated,
+    /// The reader has scrolled the tree to this row.
+    Scrolled(usize),
 }
 
 /// The inputs of the last layout, so that the picture is not laid out again while they stay the same.
@@ -66,6 +72,7 @@ struct LaidOut {
     size: (u32, u32),
     lang: Lang,
     has_hands: bool,
+    first_row: Option<usize>,
 }
 
 /// One run as a picture, with its buttons and its table for screen readers.
@@ -78,6 +85,10 @@ pub(crate) struct StageComponent {
     laid_out: Option<LaidOut>,
     pressables: Option<Rc<ClickAreas>>,
     watcher: Option<SizeObserver>,
+    scroll: Option<TreeScroll>,
+    /// The row to which the reader has scrolled during this move.
+    first_row: Option<usize>,
+    layout_button: Option<Area>,
 }
 
 impl Component for StageComponent {
@@ -93,6 +104,9 @@ impl Component for StageComponent {
             laid_out: None,
             pressables: None,
             watcher: None,
+            scroll: None,
+            first_row: None,
+            layout_button: None,
         }
     }
 
@@ -106,15 +120,41 @@ impl Component for StageComponent {
             }
             LayoutChange::Resized => self.lay_out(ctx.props()),
             LayoutChange::Outdated => true,
+            LayoutChange::Scrolled(row) if self.scroll.is_none_or(|it| it.first_row == row) => {
+                false
+            }
+            LayoutChange::Scrolled(row) => {
+                self.first_row = Some(row);
+                self.lay_out(ctx.props())
+            }
         }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        // The next move brings its own znode into view. Live playback has too many pictures for that.
+        let (props, is_live) = (ctx.props(), |it: &LabHandle<u64>| {
+            it.ask(|lab| lab.is_live())
+        });
+        if props.shot.scene().steps != old.shot.scene().steps
+            && !props.hands.as_ref().is_some_and(is_live)
+        {
+            self.first_row = None;
+        }
+        true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
+        let scrolling = self.scroll.map(|at| Scrolling {
+            at,
+            on_row: ctx.link().callback(LayoutChange::Scrolled),
+        });
         html! {
-            <div class="stage-box" ref={self.frame.clone()}>
+            <div class="stage-box" ref={self.frame.clone()} data-layout={props.shot.layout().word()}>
                 <svg class="stage" ref={self.svg.clone()} role="img" aria-label={props.label.clone()} data-kind="stage"></svg>
-                if let Some((lab, layout)) = props.hands.clone().zip(self.pressables.clone()) { <Hands {lab} {layout} tools={props.tools.clone()} /> }
+                if let Some((lab, layout)) = props.hands.clone().zip(self.pressables.clone()) { <Hands {lab} {layout} tools={props.tools.clone()} {scrolling} /> }
+                else if scrolling.is_some() { { scroller::around(scrolling, html! { <svg aria-hidden="true"></svg> }) } }
+                if let Some(area) = self.layout_button { <LayoutButton shown={props.shot.layout()} {area} /> }
                 <svg class="spacer" ref={self.spacer.clone()} width="0" height="0" aria-hidden="true"></svg>
                 <div class="sr">{ table(&props.shot, props.lang) }</div>
             </div>
@@ -163,6 +203,7 @@ impl StageComponent {
             size,
             lang: props.lang,
             has_hands,
+            first_row: self.first_row,
         };
         let is_done = self.laid_out.as_ref() == Some(&wanted);
         // A box that is hidden has no size.
@@ -170,14 +211,29 @@ impl StageComponent {
             return false;
         }
         self.laid_out = Some(wanted);
-        let animation = props.shot.animation(size.0, size.1, props.lang);
+        let animation = props.shot.scrolled(size, props.lang, self.first_row);
+        let (zoom, before) = (
+            size.0 as f32 / animation.area().width,
+            (self.scroll, self.layout_button),
+        );
+        self.scroll = animation.scroll();
+        self.layout_button = props
+            .shot
+            .can_switch_layout()
+            .then(|| animation.layout_button())
+            .map(|it| Area {
+                x: it.x * zoom,
+                y: it.y * zoom,
+                width: it.width * zoom,
+                height: it.height * zoom,
+            });
         let layout = |lab: &LabHandle<u64>| {
             lab.ask(|lab| ClickAreas::of(&props.shot, &animation, size.0, lab))
         };
         self.pressables = props.hands.as_ref().map(layout).map(Rc::new);
         let mut drawing = drawing.borrow_mut();
         drawing.begin(animation, props.stages.moment_ms());
-        has_hands
+        has_hands || before != (self.scroll, self.layout_button)
     }
 }
 

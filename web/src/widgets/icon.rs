@@ -45,6 +45,7 @@ pub(crate) enum Icon {
     Disk,
     Slow,
     Trash,
+    Tree,
     Grid,
     Dash,
 }
@@ -101,6 +102,7 @@ impl Icon {
             Self::Disk => {
                 "M3 4.500C3 2 13 2 13 4.500S3 7 3 4.500V11.500C3 14 13 14 13 11.500V4.500"
             }
+            Self::Tree => "M6 2h4V5H6ZM2 11H6v3H2ZM10 11h4v3H10ZM8 5V8M4 11V8h8v3",
             Self::Slow => "M4 2.500H12L4 13.500H12Z",
             Self::Trash => {
                 "M3 4.500H13M6.500 4.500V2.500H9.500V4.500M4.500 4.500 5 13.500H11L11.500 4.500"

@@ -166,6 +166,8 @@ pub enum Action {
     Compare(Option<(usize, usize)>),
     /// Shows or hides a second run, with the bug fixed, next to a run that demonstrates a bug; see [`crate::Lab::compares`].
     Beside(bool),
+    /// Shows the present moment with the servers unfolded, or in the client's view.
+    Layout(zablab_view::stage::StageLayout),
     /// Scrolls the table of the servers' logs by this many columns, towards older transactions if negative. With `None`, the
     /// table follows the newest transaction again.
     Columns(Option<i32>),
@@ -237,6 +239,7 @@ impl Action {
                 | Self::Connect(_)
                 | Self::Console(_)
                 | Self::Interrupt(_)
+                | Self::Layout(_)
                 | Self::Dismiss
                 | Self::SetSpeed(_)
         )

@@ -97,6 +97,7 @@ impl Lab {
             Action::FreePlay => acting::begin_free_play(player),
             Action::ReplayAttempt(attempt) => task::replay_attempt(player, &attempt),
             Action::BackToLesson => places::back_to_lesson(player),
+            Action::Layout(layout) => player.switch_layout(layout),
             Action::Beside(wanted) => {
                 player.beside.want_corrected(wanted);
                 player.show(player.run.at());

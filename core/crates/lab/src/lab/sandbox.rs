@@ -2,6 +2,7 @@
 
 use zablab_sim::protocol::Profile;
 use zablab_view::live::WriteStrip;
+use zablab_view::stage::StageLayout;
 
 use super::Lab;
 use crate::action::{Action, Speed};
@@ -13,6 +14,17 @@ use crate::write_form::WriteForm;
 impl Lab {
     pub fn is_sandbox(&self) -> bool {
         self.player.reader.is_sandbox(&self.player.run)
+    }
+
+    /// The layout in which the stage shows the present moment.
+    pub fn layout(&self) -> StageLayout {
+        self.player.layout()
+    }
+
+    /// The layout that the reader has chosen instead of the lesson's.
+    #[doc(hidden)]
+    pub const fn chosen_layout(&self) -> Option<StageLayout> {
+        self.player.reader.chosen_layout
     }
 
     /// Whether a client keeps writing, so that playback has no end.

@@ -18,6 +18,7 @@ impl Player {
     /// Puts the run's position on the stage, following the picture that is there. Returns the duration of the motion.
     pub(crate) fn stage_live(&mut self, is_animated: bool) -> u32 {
         let before = self.staging().and_then(Staging::shot);
+        let presentation = self.presentation();
         let mut input = StageInput {
             run: &self.run,
             reader: &self.reader,
@@ -28,6 +29,7 @@ impl Player {
             self.screen.logs_mut(),
             before.as_deref(),
             is_animated,
+            presentation,
         );
         self.staging()
             .and_then(Staging::shot)

@@ -5,6 +5,7 @@
 //! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs, consoles or panels.
 
 mod edits;
+mod layout;
 mod live;
 mod stage;
 
@@ -15,6 +16,7 @@ use zablab_store::base::Instant;
 use crate::beside::SideBySide;
 use crate::breakpoints::Breakpoints;
 use crate::gallery::Library;
+use crate::group::Group;
 use crate::lesson::Lesson;
 use crate::notice::{CurrentNotice, NoticeKind};
 use crate::playback::PlaybackClock;
@@ -149,6 +151,12 @@ impl Player {
         let lesson = self.run.lesson().map(Arc::as_ref);
         if before.map(Arc::as_ref) != lesson {
             self.reader.forget_answers();
+            // Another number of servers opens another sandbox, but for the reader it is the same one.
+            let is_sandbox =
+                |it: Option<&Lesson>| it.is_none_or(|it| it.group == Some(Group::Sandbox));
+            if !(is_sandbox(before.map(Arc::as_ref)) && is_sandbox(lesson)) {
+                self.reader.chosen_layout = None;
+            }
             let corrected = lesson.and_then(|it| library.lesson(it.corrected.as_ref()?));
             self.beside.offer_corrected(corrected);
         }

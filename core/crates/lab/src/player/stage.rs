@@ -136,7 +136,7 @@ impl Player {
         }
         if !self
             .staging()
-            .is_some_and(|it| it.is_current(&self.run, &self.beside))
+            .is_some_and(|it| it.is_current(&self.run, &self.reader, &self.beside))
         {
             let position = Some(self.position()).filter(|it| it.steps == self.run.at());
             self.stage_at(position.unwrap_or(MovePosition::after(self.run.at())));
@@ -145,9 +145,9 @@ impl Player {
             is_safe_again: self.is_safe_again(),
             ..self.overlay()
         };
-        let is_interactive = self.is_interactive();
+        let (is_interactive, presentation) = (self.is_interactive(), self.presentation());
         if let Some(staging) = &mut self.staging {
-            staging.refresh_shots(overlay, is_interactive);
+            staging.refresh_shots(overlay, is_interactive, &presentation);
         }
     }
 

@@ -5,6 +5,7 @@
 //! view has to hide anything, because the steps that would reveal the answer are not in the branch.
 
 mod focus;
+mod layout;
 mod place;
 mod task;
 
@@ -14,6 +15,7 @@ use std::sync::Arc;
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
 use zablab_view::moves::MovePosition;
+use zablab_view::stage::StageLayout;
 
 use crate::consequence::RunResult;
 use crate::group::Group;
@@ -68,6 +70,8 @@ pub(crate) struct ReaderState {
     progress: ReaderProgress,
     task: Option<TaskSession>,
     left_at: Option<LeftAt>,
+    /// The layout of the stage that the reader has chosen instead of the lesson's.
+    pub(crate) chosen_layout: Option<StageLayout>,
     /// A summary of what the reader's own commands caused, such as a lost write, as of the last pause.
     consequence: Option<RunResult>,
 }

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use zablab_store::base::{StepId, Text};
 use zablab_view::LogIndex;
 use zablab_view::moves::MovePosition;
-use zablab_view::stage::{Overlay, Shot, Stage};
+use zablab_view::stage::{Overlay, Presentation, Shot, Stage};
 
 pub(crate) use self::seen::Seen;
 use self::turns::Turns;
@@ -83,14 +83,24 @@ impl Staging {
         logs: &mut LogIndex,
         before: Option<&Shot>,
         is_animated: bool,
+        presentation: Presentation,
     ) -> Option<Self> {
         let branch = input.run.branch();
         let story = input.stage_story(&branch.timeline);
 
         let indexes = (&branch.index.notes, &branch.index.live, logs);
-        let stage = Stage::live(&branch.timeline, indexes, story, before, is_animated)?;
+        let layouts = input.reader.layouts(input.run, &branch.timeline);
+        let stage = Stage::live(
+            &branch.timeline,
+            indexes,
+            (story, &layouts),
+            before,
+            is_animated,
+        )?;
         Some(Self {
-            shot: Some(Arc::new(stage.shot(1, Overlay::default()))),
+            shot: Some(Arc::new(
+                stage.shot(1, Overlay::default()).presented(presentation),
+            )),
             turns: Arc::new(Turns::live(input, stage)),
             at: 1,
             is_stale: false,
@@ -107,8 +117,8 @@ impl Staging {
     }
 
     /// Whether the stage still shows the run's current position.
-    pub(crate) fn is_current(&self, run: &Run, beside: &SideBySide) -> bool {
-        !self.is_stale && self.turns.is_of(run, beside) && self.position().steps == run.at()
+    pub(crate) fn is_current(&self, run: &Run, reader: &ReaderState, beside: &SideBySide) -> bool {
+        !self.is_stale && self.turns.is_of(run, reader, beside) && self.position().steps == run.at()
     }
 
     pub(crate) fn position(&self) -> MovePosition {
@@ -133,6 +143,12 @@ impl Staging {
         self.turns.is_stop(self.at)
     }
 
+    /// Keeps the present position from counting as a stop, if a move only ends here because the layout was switched.
+    pub(crate) fn pass_through_here(&mut self) {
+        let steps = self.position().steps;
+        Arc::make_mut(&mut self.turns).passed = Some(steps);
+    }
+
     /// The step at which the move with this index ends.
     pub(crate) fn end_of(&self, index: usize) -> u64 {
         self.turns.all[index].position.steps
@@ -152,8 +168,20 @@ impl Staging {
 
     /// Rebuilds the shots (the data for drawing the current move). An unchanged shot keeps its `Arc`, so that the page can skip
     /// laying it out again.
-    pub(crate) fn refresh_shots(&mut self, overlay: Overlay, is_interactive: bool) {
+    pub(crate) fn refresh_shots(
+        &mut self,
+        overlay: Overlay,
+        is_interactive: bool,
+        presentation: &Presentation,
+    ) {
         let (shot, other) = self.turns.shots(self.at, overlay);
+        let shot = shot.presented(presentation.clone());
+        let other = other.map(|it| {
+            it.presented(Presentation {
+                layout: presentation.layout,
+                ..Presentation::default()
+            })
+        });
         for (kept, new) in [(&mut self.shot, Some(shot)), (&mut self.other_shot, other)] {
             let new = new.map(|it| it.interactive(is_interactive));
             if kept.as_deref() != new.as_ref() {

@@ -9,11 +9,12 @@ use std::sync::Arc;
 
 use zablab_store::base::{Instant, Order, StepId, Text};
 use zablab_view::moves::{Move, MovePosition};
-use zablab_view::stage::{Overlay, Shot, Stage};
+use zablab_view::stage::{Layouts, Overlay, Presentation, Shot, Stage};
 
 use super::{Seen, StageInput};
 use crate::beside::SideBySide;
 use crate::lesson::Lesson;
+use crate::reader::ReaderState;
 use crate::run::Run;
 use zablab_store::phrase::Phrase;
 
@@ -30,6 +31,8 @@ pub(super) struct Turns {
     other: Option<Stage>,
     /// The steps at which an animation must end: the chapters, and any other step at which the reader has paused.
     stops: Vec<u64>,
+    /// One of the `stops` at which the reader is still on the way to the next.
+    pub(super) passed: Option<u64>,
     /// All turns. The first one is the start, before any move.
     pub(super) all: Vec<PlaybackTurn>,
     /// Whether the run has earlier steps than those that these turns cover.
@@ -42,6 +45,8 @@ struct TurnsKey {
     lesson: Option<Arc<Lesson>>,
     branch: usize,
     digest: u64,
+    /// `None` if only the servers are shown.
+    layouts: Option<Layouts>,
     /// The number of steps of the main run before any unanswered question, which limits how far the side-by-side run is
     /// simulated. `None` if there is no side-by-side run.
     beside: Option<u64>,
@@ -59,11 +64,13 @@ pub(super) struct PlaybackTurn {
 }
 
 impl TurnsKey {
-    fn of(run: &Run, beside: &SideBySide) -> Self {
+    fn of(run: &Run, reader: &ReaderState, beside: &SideBySide) -> Self {
         let branch = run.branch();
         Self {
             lesson: run.lesson().cloned(),
             branch: run.shown(),
+            layouts: Some(reader.layouts(run, &branch.whole().timeline))
+                .filter(Layouts::has_clients),
             digest: branch.whole().timeline.world().digest(),
             beside: beside.is_shown().then(|| branch.timeline.len()),
         }
@@ -79,7 +86,7 @@ impl Turns {
         position: MovePosition,
     ) -> (Arc<Self>, usize) {
         let (source, span) = (
-            TurnsKey::of(input.run, input.beside),
+            TurnsKey::of(input.run, input.reader, input.beside),
             stretch(input.run, position.steps),
         );
         let mut stops = Vec::new();
@@ -133,18 +140,19 @@ impl Turns {
         stops.order();
         stops.dedup();
         let story = input.stage_story(&whole.timeline);
-        let stage = Stage::of(
+        let stage = Stage::in_layouts(
             &whole.timeline,
             &whole.index.notes,
             span.clone(),
             &stops,
-            story,
+            (story, &input.reader.layouts(input.run, &whole.timeline)),
         );
         let mut turns = Self {
-            source: TurnsKey::of(input.run, input.beside),
+            source: TurnsKey::of(input.run, input.reader, input.beside),
             continues_earlier: span.start != 0 && span.start != first_chapter,
             all: Vec::new(),
             other: None,
+            passed: None,
             stage,
             stops,
         };
@@ -156,10 +164,11 @@ impl Turns {
     pub(super) fn live(input: &mut StageInput, stage: Stage) -> Self {
         let span = stage.span();
         let mut turns = Self {
-            source: TurnsKey::of(input.run, input.beside),
+            source: TurnsKey::of(input.run, input.reader, input.beside),
             continues_earlier: true,
             all: Vec::new(),
             other: None,
+            passed: None,
             stops: vec![span.start, span.end],
             stage,
         };
@@ -167,8 +176,8 @@ impl Turns {
         turns
     }
 
-    pub(super) fn is_of(&self, run: &Run, beside: &SideBySide) -> bool {
-        self.source == TurnsKey::of(run, beside)
+    pub(super) fn is_of(&self, run: &Run, reader: &ReaderState, beside: &SideBySide) -> bool {
+        self.source == TurnsKey::of(run, reader, beside)
     }
 
     pub(super) fn find(&self, position: MovePosition) -> Option<usize> {
@@ -190,17 +199,31 @@ impl Turns {
 
     pub(super) fn is_stop(&self, at: usize) -> bool {
         let position = self.all[at].position;
-        position.part == 0 && self.stops.contains(&position.steps)
+        position.part == 0
+            && self.stops.contains(&position.steps)
+            && self.passed != Some(position.steps)
     }
 
     /// Returns what to draw in turn `at`, for the main run and for the run beside it. A run that does not advance in this turn
     /// gets a still picture.
     pub(super) fn shots(&self, at: usize, overlay: Overlay) -> (Shot, Option<Shot>) {
         let (before, now) = (self.all[at.saturating_sub(1)].moves, self.all[at].moves);
-        let shot = |stage: &Stage, before: usize, now: usize, overlay: Overlay| match before == now
-        {
-            true => stage.still(now, overlay),
-            false => stage.shot(now, overlay),
+        let steps = self.stage.scene(now.0).steps;
+        let layout = self
+            .source
+            .layouts
+            .as_ref()
+            .map(|it| it.at(steps))
+            .unwrap_or_default();
+        let shot = |stage: &Stage, before: usize, now: usize, overlay: Overlay| {
+            let shot = match before == now {
+                true => stage.still(now, overlay),
+                false => stage.shot(now, overlay),
+            };
+            shot.presented(Presentation {
+                layout,
+                ..Presentation::default()
+            })
         };
         let other = Overlay {
             bracket: None,
@@ -229,12 +252,12 @@ impl Turns {
                 places[0]..places[places.len() - 1],
                 input.stage_story(&branch.timeline),
             );
-            self.other = Some(Stage::of(
+            self.other = Some(Stage::in_layouts(
                 &branch.timeline,
                 &branch.index.notes,
                 span,
                 &places,
-                story,
+                (story, &input.reader.layouts(input.run, &branch.timeline)),
             ));
         }
         if let Some(other) = &mut self.other {

@@ -7,8 +7,9 @@ use zablab_store::base::{Duration, Text};
 use zablab_store::phrase::{Phrase, Wording};
 use zablab_view::frame::Frame;
 use zablab_view::outcome::{OpenWrites, Service, WriteOutcome, lasting};
+use zablab_view::stage::StageLayout;
 use zablab_view::writes::{Fate, Gone, WriteId, Writes};
-use zablab_view::{LogIndex, guarantee};
+use zablab_view::{LogIndex, guarantee, moves};
 
 use super::backup_outcome::backup_outcome;
 use crate::consequence::{Consequence, RunResult};
@@ -35,6 +36,14 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     let now = branch.writes(world);
     if let Some(own) = lost_an_answered_write(player, &now, &mut logs) {
         return Some(own.into());
+    }
+    let mut news = news_for_clients(player);
+    let is_of_client = run
+        .last_command()
+        .is_some_and(|(_, it)| it.client().is_some() || matches!(it, Command::Client { .. }));
+    if is_of_client && !news.is_empty() {
+        news.extend(broken_guarantee(player));
+        return Some(worded(player, &news).into());
     }
     if let Some(mut own) =
         backup_outcome(run).or_else(|| read_outcome(player, player.screen.frame()))
@@ -92,6 +101,7 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     if service.takes_writes() {
         sentences.extend(outage(player, since));
     }
+    sentences.extend(news.pop().filter(|_| main.is_none()));
     sentences.extend(broken_guarantee(player));
     let has_no_detail = sentences.len() == 1;
     if main.is_none() {
@@ -105,6 +115,17 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     }
     let lesson = in_lesson(player, main.map(|it| it.id), &now);
     Some(RunResult { own, lesson })
+}
+
+/// In the client's view, the replies and notifications since the reader's last command.
+fn news_for_clients(player: &Player) -> Vec<Phrase> {
+    let is_shown = player.staging().is_some() && player.layout() == StageLayout::Clients;
+    match player.run.last_command().filter(|_| is_shown) {
+        Some((since, _)) => {
+            moves::news_for_clients(&player.run.branch().timeline, since..player.run.at())
+        }
+        None => Vec::new(),
+    }
 }
 
 /// Makes the first sentence the verdict, and uses the lesson's names for its clients.

@@ -29,6 +29,7 @@ pub(crate) use from_step::{answered, subject, transaction};
 pub use from_step::{captions, request};
 pub use members::member_list;
 pub(crate) use members::{added, edited, lists_differ};
+pub(crate) use recipe::state as recipe_state;
 pub(crate) use subject::{NAMED_MAX, SubjectNames};
 pub(crate) use vault::{policy, stopped, time};
 

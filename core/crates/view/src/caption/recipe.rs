@@ -204,7 +204,7 @@ fn count(n: u32) -> Phrase {
 }
 
 /// The name of a recipe's state, in one word.
-pub(super) fn state(state: RecipeState) -> Text {
+pub(crate) fn state(state: RecipeState) -> Text {
     match state {
         RecipeState::Starting => text!("starting", "开始"),
         RecipeState::Waiting => text!("waiting", "等待"),

@@ -11,6 +11,7 @@
 //!
 //! In ZooKeeper: `ClientCnxn` on one side, `SessionTrackerImpl` on the other.
 
+pub(crate) mod committed;
 pub mod followed;
 
 use serde::Serialize;

@@ -5,6 +5,7 @@
 
 use super::layout::{MARGIN, PlacedGroup, STAGE, Type, markup};
 use super::{Figure, FigureMoment, Svg};
+use crate::stage::Presentation;
 use crate::stage::layout::geometry::{Area, Coarse, area, point, within};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::marks::{role_words, transfer_words};
@@ -41,8 +42,9 @@ struct Chart<'a> {
 pub(super) fn of(figure: &Figure, moments: &[FigureMoment]) -> Option<Svg> {
     let shots = moments.iter().map(|it| &*it.shot);
     let shots: Vec<&Shot> = shots.filter(|it| !it.is_still()).collect();
-    let stage = shots
-        .last()?
+    // The lifelines end at the servers, so they are unfolded.
+    let stage = Shot::clone(shots.last()?)
+        .presented(Presentation::default())
         .animation(STAGE.0 as u32, STAGE.1 as u32, figure.lang);
     let mut chart = Chart::new(&stage, &shots, figure);
     let lines: Vec<&str> = shots.iter().map(|it| it.line.get(figure.lang)).collect();

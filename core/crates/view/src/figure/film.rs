@@ -23,7 +23,8 @@ pub struct Film {
 impl Film {
     pub(super) fn of(figure: &Figure, moments: &[FigureMoment]) -> Option<Self> {
         let lines: Vec<&str> = moments.iter().map(|it| it.line.get(figure.lang)).collect();
-        let layout = FigureLayout::of(figure, moments.first()?.beside.is_some(), &lines);
+        moments.first()?;
+        let layout = FigureLayout::of(figure, moments, &lines);
         let (mut moves, mut start) = (Vec::new(), 0);
         for (moment, line) in moments.iter().zip(&lines) {
             let placed = layout.place(figure, moment, line);

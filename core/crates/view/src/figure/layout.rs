@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::{Figure, FigureMoment, wrap};
+use crate::stage::StageLayout;
 use crate::stage::layout::geometry::{Area, Fine, area, point};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::svg::{Canvas, Escaped, TextAnchor};
@@ -80,11 +81,27 @@ impl Figure {
 
 impl FigureLayout {
     /// Computes a layout with room for the longest of `texts`.
-    pub(super) fn of(figure: &Figure, is_pair: bool, texts: &[&str]) -> Self {
+    pub(super) fn of(figure: &Figure, moments: &[FigureMoment], texts: &[&str]) -> Self {
+        let is_pair = moments.iter().any(|it| it.beside.is_some());
         let ((width, height), count, name) = match is_pair {
             false => (STAGE, 1, 0.0),
             true => (HALF, 2, NAME + 12.0),
         };
+        // A file cannot scroll, so it is as high as the largest tree needs.
+        let shots = moments.iter().flat_map(|it| {
+            [&it.shot]
+                .into_iter()
+                .chain(it.beside.iter().map(|(_, shot)| shot))
+        });
+        let trees = shots
+            .filter(|it| it.layout() == StageLayout::Clients)
+            .map(|it| {
+                it.animation(width as u32, height as u32, figure.lang)
+                    .area()
+            });
+        let height = trees
+            .map(|it| (it.height * width / it.width).ceil())
+            .fold(height, f32::max);
         let whole = MARGIN + (width + MARGIN) * count as f32;
         let top = figure.head(&mut Canvas::default(), whole) + name;
         let stage = |nth: usize| area(MARGIN + (width + MARGIN) * nth as f32, top, width, height);

@@ -14,7 +14,8 @@ mod layout;
 mod standalone;
 mod style;
 mod value;
-mod wrap;
+
+use crate::stage::layout::wrap;
 
 use std::sync::Arc;
 
@@ -88,7 +89,7 @@ impl Figure {
     /// Draws a still picture of `moment`, as it looks when its animation has ended.
     pub fn still(&self, moment: &FigureMoment) -> Svg {
         let text = moment.text.get(self.lang);
-        let layout = FigureLayout::of(self, moment.beside.is_some(), &[text]);
+        let layout = FigureLayout::of(self, std::slice::from_ref(moment), &[text]);
         let groups = layout.place(self, moment, text).at(u32::MAX);
         self.file(layout.size, text, &layout::markup(&groups))
     }

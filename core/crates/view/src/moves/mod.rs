@@ -20,6 +20,7 @@
 //! log in the next. A [`MovePosition`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
 //! next step.
 
+pub(crate) mod client_side;
 mod facts;
 mod folding;
 mod grouping;
@@ -32,6 +33,8 @@ mod together;
 
 use std::ops::Range;
 
+#[doc(hidden)]
+pub use client_side::news_for_clients;
 pub use folding::Focus;
 pub(crate) use grouping::acts;
 pub use recovery::RecoveryPart;

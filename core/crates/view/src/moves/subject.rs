@@ -326,17 +326,7 @@ impl Subjects {
     ) -> StepDisplay {
         let alone = |caption: Option<&Caption>| caption.cloned().map(MoveSubject::Alone);
         if interrupts(step) {
-            let death = said
-                .iter()
-                .find(|it| matches!(it, Caption::Died { .. } | Caption::Halted(..)));
-            // A restore also stops every server, but the restore is the more informative caption.
-            let restore = said
-                .iter()
-                .find(|it| matches!(it, Caption::Vault(VaultEvent::Declared(_))));
-            let site = said.iter().find(
-                |it| matches!(it, Caption::Command(it) if matches!(**it, Command::Site { .. })),
-            );
-            let subject = alone(restore.or(site).or(death).or_else(|| caption::main(said)));
+            let subject = alone(interruption(said));
             return subject.map_or(StepDisplay::LeadsUp, StepDisplay::Interrupts);
         }
         let is_voter =
@@ -706,8 +696,23 @@ pub(super) fn opening(step: &Step, world: &World) -> Option<MoveSubject> {
     }
 }
 
+/// The caption that best describes a step that [`interrupts`].
+pub(super) fn interruption(said: &[Caption]) -> Option<&Caption> {
+    let death = said
+        .iter()
+        .find(|it| matches!(it, Caption::Died { .. } | Caption::Halted(..)));
+    // A restore also stops every server, but the restore is the more informative caption.
+    let restore = said
+        .iter()
+        .find(|it| matches!(it, Caption::Vault(VaultEvent::Declared(_))));
+    let site = said
+        .iter()
+        .find(|it| matches!(it, Caption::Command(it) if matches!(**it, Command::Site { .. })));
+    restore.or(site).or(death).or_else(|| caption::main(said))
+}
+
 /// Whether the step is a fault, an operator's action or the death of a server.
-fn interrupts(step: &Step) -> bool {
+pub(super) fn interrupts(step: &Step) -> bool {
     let dies = |it: &Outcome| matches!(it, Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)));
     match &step.cause {
         _ if step.outcomes.iter().any(dies) => true,

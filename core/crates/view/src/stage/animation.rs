@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::change::{MarkChange, drawn, paired};
+use super::client_view::TreeScroll;
 use super::draw::Shape;
 use super::facts::scene::Scene;
 use super::facts::sends::DeliveryState;
@@ -31,6 +32,9 @@ pub struct Animation {
     pan: Vec<MarkChange>,
     pub(crate) changes: Vec<MarkChange>,
     pub(crate) wires: Vec<Wire>,
+    pub(crate) scroll: Option<TreeScroll>,
+    /// In the client's view, the part of the ensemble's strip that unfolds it.
+    pub(crate) unfold: Option<Area>,
 }
 
 impl Animation {
@@ -57,6 +61,8 @@ impl Animation {
             changes: Vec::new(),
             wires,
             plan: plan.clone(),
+            scroll: None,
+            unfold: None,
             columns,
         };
         if shot.is_still() {
@@ -77,6 +83,25 @@ impl Animation {
             changes,
             ..animation
         }
+    }
+
+    /// An animation without server columns and wires, whose changes are already scheduled.
+    pub(crate) fn of_changes(plan: StagePlan, changes: Vec<MarkChange>) -> Self {
+        Self {
+            plan,
+            columns: StageColumns::default(),
+            pan: Vec::new(),
+            changes,
+            wires: Vec::new(),
+            scroll: None,
+            unfold: None,
+        }
+    }
+
+    /// `None` if the whole tree is in the picture.
+    #[doc(hidden)]
+    pub const fn scroll(&self) -> Option<TreeScroll> {
+        self.scroll
     }
 
     /// The time at which all motion has ended.

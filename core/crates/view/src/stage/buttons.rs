@@ -104,6 +104,31 @@ impl Animation {
         Some(places.into_iter().find(is_free).unwrap_or(places[2]))
     }
 
+    /// The button that leads to the other layout. Above the servers it has room for a label, or else it is a square.
+    #[doc(hidden)]
+    pub fn layout_button(&self) -> Area {
+        if let Some(unfold) = self.unfold {
+            return unfold;
+        }
+        let (plan, size) = (&self.plan, 28.0 / self.plan.zoom);
+        let mut taken: Vec<Area> = self.labels().iter().map(|it| it.area).collect();
+        taken.extend(self.pressables().iter().map(|it| it.area.inset(-4.0, -4.0)));
+        taken.extend(self.repair_button());
+        let corner = |width: f32, (left, down): (u8, u8)| {
+            area(
+                plan.width - width - size * f32::from(left),
+                size / 2.0 * f32::from(down),
+                width,
+                size,
+            )
+        };
+        let squares = (0..10).flat_map(|left| (0..8).map(move |down| corner(size, (left, down))));
+        let mut places = [corner(size * 4.6, (0, 0))].into_iter().chain(squares);
+        places
+            .find(|place| !taken.iter().any(|it| it.overlaps(*place)))
+            .unwrap_or(corner(size, (0, 0)))
+    }
+
     fn place_site_buttons(&self, free: &mut ButtonPlaces) -> Vec<SiteButton> {
         let (plan, mut all) = (&self.plan, Vec::new());
         for mark in self.final_marks() {

@@ -23,12 +23,15 @@
 //!   Animation, time ──► Picture      SVG groups with stable keys, for a web page or an SVG file
 //! ```
 //!
+//! `client_view` is a second layout of the same shots, with one tree and the clients instead of the servers.
+//!
 //! Text is measured with a table of widths, so the same run gives the same picture everywhere. A label uses the longest of its
 //! forms that fits, and is omitted if none does. The classes of the SVG are styled in `static/stage.css`.
 
 mod animation;
 mod buttons;
 mod change;
+mod client_view;
 pub(crate) mod draw;
 mod facts;
 pub(crate) mod layout;
@@ -46,6 +49,8 @@ mod words;
 
 pub use animation::Animation;
 pub use buttons::SiteButton;
+#[doc(hidden)]
+pub use client_view::TreeScroll;
 pub use draw::definitions;
 pub use facts::scene::Scene;
 pub use facts::sends::{DeliveryState, Send};
@@ -53,6 +58,8 @@ pub use facts::state::{RecordLook, Server, ServerWrite, ShownRole, State};
 pub use layout::geometry::Area;
 pub use sequence::Stage;
 pub use shot::Shot;
+#[doc(hidden)]
+pub use story::{Layouts, Presentation};
 pub use story::{NamedWrite, Overlay, StageLayout, Story, Which};
 pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;

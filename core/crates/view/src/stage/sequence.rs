@@ -6,12 +6,13 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use super::facts::client_side::ClientScene;
 use super::facts::replay::StageReplay;
 use super::facts::scene::Scene;
 use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
-use super::story::{Overlay, Story};
+use super::story::{Layouts, Overlay, Presentation, StageLayout, Story};
 use crate::live::{LiveEvent, LiveLog};
 use crate::moves::{self, Move, MoveKind, MovePosition};
 use crate::writes::{Notes, Writes};
@@ -40,7 +41,29 @@ impl Stage {
         stops: &[u64],
         story: Story,
     ) -> Self {
-        let (mut moves, phrases) = moves::with_phrases(timeline, span.clone(), stops, &story.focus);
+        Self::in_layouts(timeline, notes, span, stops, (story, &Layouts::default()))
+    }
+
+    /// Like [`Self::of`], for a run that is shown wholly or partly in the client's view.
+    #[doc(hidden)]
+    pub fn in_layouts(
+        timeline: &Timeline,
+        notes: &Notes,
+        span: Range<u64>,
+        stops: &[u64],
+        (story, layouts): (Story, &Layouts),
+    ) -> Self {
+        let (mut moves, mut phrases) = (Vec::new(), Vec::new());
+        for (part, layout) in layouts.parts(&span) {
+            let (more, said) = match layout {
+                StageLayout::Servers => moves::with_phrases(timeline, part, stops, &story.focus),
+                StageLayout::Clients => {
+                    moves::client_side::moves(timeline, part, stops, layouts.is_detailed)
+                }
+            };
+            moves.extend(more);
+            phrases.extend(said);
+        }
         let mut replay = StageReplay::new(timeline, notes, &story);
         let found = replay.run(&span, stops, &moves);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
@@ -51,6 +74,13 @@ impl Stage {
             &writes,
         );
         lingering::add(&mut scenes, &story, timeline.world().config());
+        if layouts.has_clients() {
+            let positions: Vec<u64> = scenes.iter().map(|it| it.steps).collect();
+            let sides = ClientScene::all(timeline, &positions, layouts.lock.as_deref());
+            for (scene, side) in scenes.iter_mut().zip(sides) {
+                Arc::make_mut(scene).client_side = Some(side);
+            }
+        }
         let outline = Outline::of(&scenes, story, timeline, &span);
         for (it, phrase) in moves.iter_mut().zip(&phrases) {
             it.line = phrase.worded(&outline.wording());
@@ -70,7 +100,7 @@ impl Stage {
     pub fn live(
         timeline: &Timeline,
         (notes, log, logs): (&Notes, &LiveLog, &mut LogIndex),
-        story: Story,
+        (story, layouts): (Story, &Layouts),
         before: Option<&Shot>,
         is_animated: bool,
     ) -> Option<Self> {
@@ -108,6 +138,12 @@ impl Stage {
             &story,
             &writes,
         );
+        if layouts.has_clients() {
+            let earlier = before.and_then(|it| it.after.client_side.as_ref());
+            let side = ClientScene::live(timeline, world, earlier, layouts.lock.as_deref());
+            Arc::make_mut(&mut scenes[0]).client_side = earlier.cloned();
+            Arc::make_mut(&mut scenes[1]).client_side = Some(side);
+        }
         let mut outline = Outline::of(&scenes, story, timeline, &span);
         outline.keep_steady(before.map(|it| &*it.outline));
         if !is_animated {
@@ -164,6 +200,7 @@ impl Stage {
             outline: Arc::clone(&self.outline),
             overlay,
             is_interactive: false,
+            presentation: Presentation::default(),
         }
     }
 

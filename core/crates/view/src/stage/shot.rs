@@ -4,11 +4,12 @@
 use std::sync::Arc;
 
 use super::animation::Animation;
+use super::client_view::{self, ClientPicture, Overflow};
 use super::facts::scene::Scene;
 use super::layout::needs::Needs;
 use super::layout::outline::Outline;
 use super::layout::plan::StagePlan;
-use super::story::Overlay;
+use super::story::{Overlay, Presentation, StageLayout};
 use super::table::{self, Table};
 use super::timing::Timing;
 use crate::{Lang, Text};
@@ -23,6 +24,7 @@ pub struct Shot {
     pub(crate) outline: Arc<Outline>,
     pub(crate) overlay: Overlay,
     pub(crate) is_interactive: bool,
+    pub(crate) presentation: Presentation,
 }
 
 impl PartialEq for Shot {
@@ -30,6 +32,7 @@ impl PartialEq for Shot {
         Arc::ptr_eq(&self.before, &other.before)
             && Arc::ptr_eq(&self.after, &other.after)
             && self.overlay == other.overlay
+            && self.presentation == other.presentation
             && self.is_interactive == other.is_interactive
     }
 }
@@ -37,15 +40,58 @@ impl PartialEq for Shot {
 impl Eq for Shot {}
 
 impl Shot {
-    /// Lays out the move in a box of this size in pixels.
+    /// Lays out the move in a box of this size in pixels. The client's view becomes higher than the box if its tree needs that.
     pub fn animation(&self, width: u32, height: u32, lang: Lang) -> Animation {
-        Animation::of(self, (width.max(1) as f32, height.max(1) as f32), lang)
+        self.laid_out((width, height), lang, Overflow::Grows)
+    }
+
+    /// Like [`Self::animation`], but a tree that is too large scrolls. It begins with `first_row`, or else shows its last change.
+    #[doc(hidden)]
+    pub fn scrolled(&self, size: (u32, u32), lang: Lang, first_row: Option<usize>) -> Animation {
+        self.laid_out(size, lang, Overflow::Scrolls(first_row))
+    }
+
+    fn laid_out(&self, (width, height): (u32, u32), lang: Lang, overflow: Overflow) -> Animation {
+        let size = (width.max(1) as f32, height.max(1) as f32);
+        match self.client_picture(lang) {
+            Some(picture) => picture.animation(size, overflow),
+            None => Animation::of(self, size, lang),
+        }
+    }
+
+    fn client_picture(&self, lang: Lang) -> Option<ClientPicture<'_>> {
+        (self.layout() == StageLayout::Clients).then(|| ClientPicture::of(self, lang))?
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn presented(self, presentation: Presentation) -> Self {
+        Self {
+            presentation,
+            ..self
+        }
+    }
+
+    /// The layout in which the move is drawn.
+    pub fn layout(&self) -> StageLayout {
+        match self.after.client_side {
+            Some(_) => self.presentation.layout,
+            None => StageLayout::Servers,
+        }
+    }
+
+    #[doc(hidden)]
+    pub const fn can_switch_layout(&self) -> bool {
+        self.presentation.can_switch
     }
 
     /// The least height of a box of this width in which no label is smaller than 11 pixels. It is the same for all moves that
     /// lead to one chapter.
     #[doc(hidden)]
     pub fn min_height(&self, width: u32, lang: Lang) -> u32 {
+        if let Some(picture) = self.client_picture(lang) {
+            return picture.min_height(width.max(1) as f32) as u32 + 1;
+        }
         StagePlan::min_height(&self.outline, self.needs(), width.max(1) as f32, lang) as u32 + 1
     }
 
@@ -77,13 +123,17 @@ impl Shot {
     pub fn motion_ms(&self) -> u32 {
         match self.is_still() {
             true => 0,
+            false if self.layout() == StageLayout::Clients => {
+                client_view::motion_ms(&self.after) as u32
+            }
             false => Timing::longest(&self.before, &self.after, &self.outline) as u32,
         }
     }
 
     /// What the picture shows, for a screen reader.
     pub fn table(&self, lang: Lang) -> Table {
-        table::of(self, lang)
+        self.client_picture(lang)
+            .map_or_else(|| table::of(self, lang), |it| it.table())
     }
 
     /// The state to draw once the animation has ended.

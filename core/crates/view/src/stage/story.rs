@@ -7,7 +7,7 @@ use crate::Text;
 use crate::clients::followed::Follow;
 use crate::moves::Focus;
 use zablab_sim::history::Timeline;
-use zablab_store::base::ServerId;
+use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Record, Zxid};
 
 /// The two ways in which the stage draws a run.
@@ -34,6 +34,59 @@ impl StageLayout {
         let mut all = [Self::Servers, Self::Clients].into_iter();
         all.find(|it| it.word().eq_ignore_ascii_case(word))
     }
+}
+
+/// Which steps of a run are grouped into the moves of which layout.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Layouts {
+    /// Ascending step counts, each with the layout of the steps that lead there.
+    pub chapters: Vec<(u64, StageLayout)>,
+    /// The layout after the last of them.
+    pub rest: StageLayout,
+    /// The znode whose children are the queue of a lock.
+    pub lock: Option<Arc<str>>,
+    /// Whether a request, its commit and its reply are separate moves in the client's view.
+    pub is_detailed: bool,
+}
+
+impl Layouts {
+    /// The layout of the move that ends after this number of steps.
+    pub fn at(&self, steps: u64) -> StageLayout {
+        let next = self.chapters.iter().find(|(end, _)| steps <= *end);
+        next.map_or(self.rest, |(_, it)| *it)
+    }
+
+    pub fn has_clients(&self) -> bool {
+        self.rest == StageLayout::Clients
+            || self
+                .chapters
+                .iter()
+                .any(|(_, it)| *it == StageLayout::Clients)
+    }
+
+    /// Splits `span` where the layout changes.
+    pub(crate) fn parts(&self, span: &Range<u64>) -> Vec<(Range<u64>, StageLayout)> {
+        let (mut parts, mut start) = (Vec::new(), span.start);
+        for (end, _) in &self.chapters {
+            if (start + 1..span.end).contains(end) && self.at(*end) != self.at(end + 1) {
+                parts.push((start..*end, self.at(*end)));
+                start = *end;
+            }
+        }
+        parts.push((start..span.end, self.at(span.end)));
+        parts
+    }
+}
+
+/// How the page shows a shot.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Presentation {
+    pub layout: StageLayout,
+    /// Whether the page offers a button that leads to the other layout.
+    pub can_switch: bool,
+    /// The clients whose consoles are open below the picture.
+    pub consoles: Vec<ClientId>,
 }
 
 /// A lesson's settings for the stage that apply to the whole run.

@@ -51,9 +51,9 @@ impl Animation {
         };
         let (target, id, name, place, name_bottom) = match (*kind, mark.owner) {
             ("server", Some(End::Server(server))) => {
-                let column = self.columns.server(server)?;
+                let column = self.columns.server(server);
                 let height = self.plan.disk_bottom + self.plan.metrics.rim - own.y;
-                let whole = area(column.x, own.y, column.width, height);
+                let whole = column.map_or(own, |it| area(it.x, own.y, it.width, height));
 
                 let name = say!(lang, "server {id}", "服务器 {id}"; id);
                 (

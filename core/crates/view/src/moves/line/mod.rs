@@ -463,7 +463,7 @@ impl LineContext<'_> {
     }
 }
 
-fn time(passed: Duration) -> Phrase {
+pub(super) fn time(passed: Duration) -> Phrase {
     match passed.as_ms() {
         ms @ ..2_000 => phrase!("{ms} ms", "{ms} 毫秒"; ms),
         ms => phrase!("{s} seconds", "{s} 秒"; s = (ms + 500) / 1_000),

@@ -1,10 +1,12 @@
 //! Turns each shape of the stage into SVG that fills a given bounding box. It does not read the simulation's state.
 
+mod client_view;
 pub(crate) mod icon;
 mod machine;
 mod record;
 mod storage;
 
+pub(crate) use client_view::{Trail, ZnodeCard};
 pub(crate) use icon::StageIcon;
 pub(crate) use machine::ServerToken;
 pub(crate) use record::RecordBox;
@@ -67,6 +69,8 @@ pub(crate) enum Shape {
     /// The line at which a log is truncated.
     Cut,
     Node(ZnodeShape),
+    ZnodeCard(ZnodeCard),
+    Trail(Trail),
     /// A placeholder for a voter or a log record. A filled slot has a text and a colour class.
     Slot(Option<(String, &'static str)>),
     /// An empty slot in a quorum count, labelled with the name of a voter that is still missing.
@@ -275,6 +279,8 @@ impl Shape {
                 );
             }
             Self::Node(node) => node.draw(c, place, m),
+            Self::ZnodeCard(card) => card.draw(c, place),
+            Self::Trail(trail) => trail.draw(c, place, level, m),
             Self::Slot(None) => c.rect(place, 3.0, "vacancy"),
             Self::Slot(Some((text, hue))) => {
                 c.rect(place, 3.0, &format!("fill-hue {hue}"));

@@ -113,6 +113,7 @@ pub(crate) fn scenes(
             },
             named,
             named_zxids: Vec::new(),
+            client_side: None,
             paths,
             sends,
             state,

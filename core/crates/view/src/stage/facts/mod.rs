@@ -2,10 +2,12 @@
 
 pub(crate) mod aftermath;
 pub(crate) mod cause;
+pub(crate) mod client_side;
 pub(crate) mod compose;
 pub(crate) mod files;
 pub(crate) mod lingering;
 pub(crate) mod listing;
+pub(crate) mod lock;
 pub(crate) mod members;
 pub(crate) mod people;
 pub(crate) mod reader;

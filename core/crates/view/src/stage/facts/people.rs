@@ -258,7 +258,7 @@ fn request_name(asked: &Invocation, story: &Story) -> Vec<Phrase> {
     vec![with(path), with(&name), word.clone()]
 }
 
-fn status(asked: &Invocation, story: &Story) -> (Vec<Phrase>, StatusTone) {
+pub(crate) fn status(asked: &Invocation, story: &Story) -> (Vec<Phrase>, StatusTone) {
     let ok = phrase!("✓ OK", "✓ 成功");
     match (clients::outcome(&asked.outcome), &asked.outcome) {
         (OutcomeView::Pending, _) => (vec![phrase!("waiting", "等待响应")], StatusTone::Neutral),

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::client_side::ClientScene;
 use super::listing::ListedFile;
 use super::members::Lists;
 use super::people::Person;
@@ -54,6 +55,8 @@ pub struct Scene {
     pub(crate) transfers: Vec<VaultTransfer>,
     /// A restore that is in progress. A finished restore stays here until playback has stopped at a scene that has a leader.
     pub(crate) restore: Option<Restore>,
+    /// `None` if no part of the run is shown in the client's view.
+    pub(crate) client_side: Option<ClientScene>,
 }
 
 /// What a server does in a move, and what its memory shows after it.

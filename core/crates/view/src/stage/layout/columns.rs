@@ -24,7 +24,7 @@ const OPENED: f32 = 0.58;
 const SQUEEZED: f32 = 19.0;
 
 /// The horizontal positions of servers and clients.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct StageColumns {
     /// The server columns, from left to right.
     pub(crate) servers: Vec<ServerColumn>,

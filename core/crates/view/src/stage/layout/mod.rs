@@ -9,3 +9,4 @@ pub(crate) mod outline;
 pub(crate) mod plan;
 pub(crate) mod rows;
 pub(crate) mod width;
+pub(crate) mod wrap;

@@ -28,7 +28,7 @@ use super::outline::Outline;
 use zablab_store::base::Lang;
 
 /// The sizes of one design.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Metrics {
     pub(crate) is_roomy: bool,
     pub(crate) token: f32,
@@ -104,12 +104,12 @@ const ZOOM_WITH_FILES: f32 = ROOMY.small / TIGHT.small;
 /// How far the memory box may shrink below its minimum height, to make room for member lists, sites or a gap in a log.
 const MEMORY_FOR_LISTS: f32 = 12.0;
 /// A picture narrower than this is scaled down as a whole.
-const WIDTH_MIN: f32 = 320.0;
+pub(crate) const WIDTH_MIN: f32 = 320.0;
 /// The width that each server must keep if clients stand beside the servers of a narrow picture, and of any other.
 const BESIDE_CLIENTS: (f32, f32) = (76.0, 44.0);
 
 /// The positions of everything that does not move during a run.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct StagePlan {
     pub(crate) metrics: Metrics,
     pub(crate) lang: Lang,
@@ -207,6 +207,27 @@ impl StagePlan {
                 () if dropped < OPTIONAL => dropped += 1,
                 () => zoom = shrunk(zoom, lacking),
             }
+        }
+    }
+
+    /// The plan of the client's view, which has no columns, lanes or logs.
+    pub(crate) fn without_servers((width, height): (f32, f32), zoom: f32, lang: Lang) -> Self {
+        let (font, small) = match lang {
+            _ if width >= 900.0 && height >= 200.0 => (15.0, 14.0),
+            Lang::Zh => (13.0, 13.0),
+            Lang::En => (12.0, 12.0),
+        };
+        Self {
+            metrics: Metrics {
+                font,
+                small,
+                ..TIGHT
+            },
+            lang,
+            width,
+            height,
+            zoom,
+            ..Self::default()
         }
     }
 

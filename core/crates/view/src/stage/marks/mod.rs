@@ -26,8 +26,8 @@ pub(crate) use backup::backup_words;
 pub(crate) use client::client_status;
 pub(crate) use footer::transfer_words;
 pub(crate) use pile::Pile;
-pub(crate) use server::role_words;
-pub(crate) use store::store_words;
+pub(crate) use server::{role_words, server_state, server_token};
+pub(crate) use store::{store_names, store_state, store_words};
 pub(crate) use vault::restore_words;
 
 use std::rc::Rc;
@@ -73,6 +73,26 @@ pub(crate) struct Mark {
     pub(crate) is_optional: bool,
 }
 
+impl Mark {
+    pub(crate) fn new(key: &str, (layer, area): (Layer, Area), shape: Shape) -> Self {
+        Self {
+            key: key.into(),
+            layer,
+            area,
+            level: 1.0,
+            shape,
+            owner: None,
+            sender: None,
+            entrance: Entrance::Fades,
+            delay: 0.0,
+            source: None,
+            data: None,
+            zxids: None,
+            is_optional: false,
+        }
+    }
+}
+
 /// The order of painting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Layer {
@@ -85,6 +105,7 @@ pub(crate) enum Layer {
     Record,
     Words,
     Token,
+    Top,
 }
 
 /// How a new mark appears.
@@ -177,19 +198,8 @@ impl MarkCollector<'_> {
             None => name.to_owned(),
         };
         self.marks.push_mut(Mark {
-            key: key.into(),
-            layer,
-            area,
-            level: 1.0,
-            shape,
             owner,
-            sender: None,
-            entrance: Entrance::Fades,
-            delay: 0.0,
-            source: None,
-            data: None,
-            zxids: None,
-            is_optional: false,
+            ..Mark::new(&key, (layer, area), shape)
         })
     }
 
@@ -212,7 +222,12 @@ impl MarkCollector<'_> {
 }
 
 /// Chooses the first of `texts` that fits into the width `room`, and returns it as a centred label.
-fn fitting<T: AsRef<str>>(font: Font, room: f32, texts: &[T], class: &'static str) -> Words {
+pub(crate) fn fitting<T: AsRef<str>>(
+    font: Font,
+    room: f32,
+    texts: &[T],
+    class: &'static str,
+) -> Words {
     Words {
         text: font.fitting(room, texts),
         font,

@@ -32,7 +32,7 @@ pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'stati
 }
 
 /// The value of a server's `data-state` attribute. The full view uses the same values.
-const fn state_word(server: &Server) -> &'static str {
+pub(crate) const fn server_state(server: &Server) -> &'static str {
     match server.role {
         _ if server.is_frozen => "paused",
         ShownRole::Leader | ShownRole::Elected | ShownRole::Peer => "leading",
@@ -95,17 +95,11 @@ impl MarkCollector<'_> {
             (ring.entrance, ring.level) = (Entrance::RunsDown, if waits { 0.3 } else { 0.06 });
         }
         let token = ServerToken {
-            id: server.id,
-            role: server.role,
-            is_observer: server.is_observer,
-            is_outsider: state.is_outsider(server),
-            is_read_only: server.is_read_only,
-            is_frozen: server.is_frozen,
-            is_overtaken: state.is_overtaken(server),
             has_ring: has_ring && server.role == ShownRole::Looking && !waits,
+            ..server_token(state, server)
         };
         self.add(owner, "token", (Layer::Token, around), Shape::Token(token))
-            .data = Some(("server", server.id.to_string(), state_word(server)));
+            .data = Some(("server", server.id.to_string(), server_state(server)));
         self.role(column, server, activity);
 
         let is_calm = self.outline.story.is_bare && self.scene.is_first;
@@ -243,5 +237,18 @@ impl MarkCollector<'_> {
             point(column.middle(), y),
             words,
         );
+    }
+}
+
+pub(crate) fn server_token(state: &State, server: &Server) -> ServerToken {
+    ServerToken {
+        id: server.id,
+        role: server.role,
+        is_observer: server.is_observer,
+        is_outsider: state.is_outsider(server),
+        is_read_only: server.is_read_only,
+        is_frozen: server.is_frozen,
+        is_overtaken: state.is_overtaken(server),
+        has_ring: false,
     }
 }

@@ -16,7 +16,7 @@ pub(crate) struct StoreLine {
     pub(crate) who: [String; 2],
     pub(crate) result: [String; 2],
     /// Whether the write's fencing token is lower than one that the store had seen before.
-    is_stale: bool,
+    pub(crate) is_stale: bool,
 }
 
 /// The lines for the writes to a store, oldest first. Consecutive writes with the same client and
@@ -76,14 +76,7 @@ impl MarkCollector<'_> {
         let fit = (((side.height - lid - between) / pitch) as usize).min(3);
         let height = lid + between + pitch * fit as f32;
         let place = area(side.x, side.bottom() - height, side.width, height);
-        let names = match store.fencing() {
-            true => [
-                lang.pick("store with fencing", "带 fencing 的存储"),
-                lang.pick("fenced store", "fencing 存储"),
-            ],
-            false => [lang.pick("store, no fencing", "无 fencing 的存储"), ""],
-        };
-        let names = [names[0], names[1], lang.pick("store", "存储")];
+        let names = store_names(&store, lang);
         let shape = Shape::Cabinet(fitting(
             bold(m.small),
             place.width - 4.0,
@@ -91,7 +84,7 @@ impl MarkCollector<'_> {
             "hue-slate",
         ));
         self.add(None, "store", (Layer::Machine, place), shape).data =
-            Some(("store", "store".to_owned(), state_word(&store)));
+            Some(("store", "store".to_owned(), store_state(&store)));
 
         let lines = store_words(&store, self.scene, self.outline.zxids(), lang);
         let (inset, first) = (m.either(11.0, 4.5), lines.len().saturating_sub(fit));
@@ -128,10 +121,22 @@ impl MarkCollector<'_> {
 }
 
 /// The value of the store's `data-state` attribute. The full view uses the same values.
-fn state_word(store: &ExternalStore) -> &'static str {
+pub(crate) fn store_state(store: &ExternalStore) -> &'static str {
     match store.last() {
         _ if !store.is_in_order() => "out-of-order",
         Some(write) if !write.accepted => "refused",
         _ => "in-order",
     }
+}
+
+/// The title of the store, the longest form first.
+pub(crate) fn store_names(store: &ExternalStore, lang: Lang) -> [&'static str; 3] {
+    let names = match store.fencing() {
+        true => [
+            lang.pick("store with fencing", "带 fencing 的存储"),
+            lang.pick("fenced store", "fencing 存储"),
+        ],
+        false => [lang.pick("store, no fencing", "无 fencing 的存储"), ""],
+    };
+    [names[0], names[1], lang.pick("store", "存储")]
 }

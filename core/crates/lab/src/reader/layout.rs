@@ -1,0 +1,39 @@
+//! Decides which steps are shown in which layout. The reader's choice comes first, then the chapter's, then the lesson's.
+
+use zablab_sim::history::{Beat, Timeline};
+use zablab_view::stage::{Layouts, StageLayout};
+
+use super::ReaderState;
+use crate::run::Run;
+
+impl ReaderState {
+    pub(crate) fn layout_of(&self, run: &Run, chapter: Option<&Beat>) -> StageLayout {
+        let authored = run.lesson().map(|lesson| {
+            let own = lesson
+                .chapter_layouts
+                .iter()
+                .find(|(id, _)| chapter.is_some_and(|it| it.name == *id));
+            own.map_or(lesson.layout, |(_, it)| *it)
+        });
+        self.chosen_layout.or(authored).unwrap_or_default()
+    }
+
+    /// `timeline` is that of the shown branch, or of the run beside it.
+    pub(crate) fn layouts(&self, run: &Run, timeline: &Timeline) -> Layouts {
+        let mut layouts = Layouts::default();
+        let chapters = timeline.recording().beats.iter();
+        layouts.chapters = chapters
+            .map(|it| (it.at_step, self.layout_of(run, Some(it))))
+            .collect();
+        // A run of the reader's own keeps the layout of the chapter in which it began.
+        let mut authored = run.branches()[0].whole().timeline.recording().beats.iter();
+        let left = run
+            .branch()
+            .departure()
+            .and_then(|at| authored.find(|it| it.at_step >= at));
+        layouts.rest = self.layout_of(run, left);
+        layouts.lock = run.lesson().and_then(|it| it.lock.clone());
+        layouts.is_detailed = self.is_in_task(run);
+        layouts
+    }
+}
