@@ -58,7 +58,7 @@ use self::unit_state::UnitState;
 use self::visits::Visits;
 use crate::browser::listen::listeners;
 use crate::browser::place::{self, Ui, UrlSettings};
-use crate::browser::saved_run;
+use crate::browser::{saved_run, scheduler};
 use crate::context::PageContext;
 use crate::figure::{Figures, Scoring};
 use crate::gallery::note_done;
@@ -184,6 +184,8 @@ impl Component for App {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
+        // `rendered` draws the stage and sets the root's attributes, which must not lag behind the text.
+        scheduler::flush_after_render();
         let lab = self.session.lab.borrow();
         self.session.time.begin_drawing(&lab);
         let (frame, context) = (lab.frame(), self.context(&lab));

@@ -8,4 +8,5 @@ pub(crate) mod listen;
 pub(crate) mod place;
 pub(crate) mod projector;
 pub(crate) mod saved_run;
+pub(crate) mod scheduler;
 pub(crate) mod styles;

@@ -1,8 +1,6 @@
 //! Decides what the page prints, and puts the handout into the document while the browser prints.
 
 use std::cell::Cell;
-use std::pin::pin;
-use std::task::{Context, Waker};
 
 use gloo_events::EventListener;
 use yew::prelude::*;
@@ -11,7 +9,7 @@ use zablab_lab::course::UnitRecord;
 use zablab_view::Lang;
 
 use super::{FigureHandle, handout};
-use crate::browser::host;
+use crate::browser::{host, scheduler};
 use crate::context::{PageContext, use_page_context};
 
 thread_local! {
@@ -71,7 +69,8 @@ pub(super) fn use_handout(lab: FigureHandle, scoring: Scoring) -> Html {
         let (window, (context, lab, scoring)) = (gloo_utils::window(), printed.clone());
         let before = move |_: &Event| {
             show.set(lab.ask(|it| pages(&context, it, &scoring)));
-            render_now();
+            // The browser lays out the pages right after this event, before Yew would render.
+            scheduler::flush();
         };
         let after = move |_: &Event| {
             FROM_SHARE.set(None);
@@ -84,10 +83,4 @@ pub(super) fn use_handout(lab: FigureHandle, scoring: Scoring) -> Html {
         move || drop(listeners)
     });
     html! { if let Some(pages) = Option::<Html>::clone(&shown) { <div id="handout" class="handout">{ pages }</div> } }
-}
-
-/// The browser lays out the pages right after `beforeprint`, before Yew would render. The first poll of `flush` carries out
-/// all pending renders.
-fn render_now() {
-    let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }

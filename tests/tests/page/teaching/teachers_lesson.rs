@@ -61,7 +61,8 @@ pub(crate) async fn complete(page: &Page) -> String {
             const answer = find('[data-kind=answer]:not(:checked)[data-id=a]');
             if (!find('[data-kind=answer]') && find('[data-kind=end]')) return read;
             (answer ?? find('[data-kind=next]')).click();
-            await new Promise(requestAnimationFrame);
+            // After a slow render, Yew handles the next click only from a timer.
+            await new Promise(done => requestAnimationFrame(() => setTimeout(done)));
         }
         return 'no end: ' + read;
     })()";
@@ -256,5 +257,31 @@ fn html_in_a_lesson_stays_text_in_the_page_and_in_every_export() {
         }
         is_text(&page).await;
         page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_slow_render_delays_neither_the_roots_attributes_nor_the_saved_position() {
+    in_browser(async |site, browser| {
+        let lesson =
+            "# Slow\n```zab\nuntil quiet\n```\n## One\nA.\n## Two\n```zab\nrun 1s\n```\nB.\n";
+        let page = browser
+            .open(&site.page(), "", &carried(lesson), &still_view())
+            .await;
+        // With this clock every render seems to exceed Yew's time slice. No timer can fire between the click and the result.
+        let press = "(async () => {
+            await new Promise(done => requestAnimationFrame(() => setTimeout(done)));
+            let now = Date.now();
+            Date.now = () => now += 20;
+            document.querySelector('[data-kind=next]').click();
+            while (!document.querySelector('[data-kind=end]')) await new Promise(done =>
+                new MutationObserver(done).observe(document.body, { subtree: true, childList: true, attributes: true }));
+            for (let microtasks = 0; microtasks < 20; microtasks += 1) await null;
+            const { chapter, step } = document.documentElement.dataset;
+            sessionStorage.clear();
+            dispatchEvent(new Event('pagehide'));
+            return `${chapter} ${Object.values(sessionStorage).some(it => it.includes(`shown 0 ${step}`))}`;
+        })()";
+        assert_eq!(page.value(press).await, "2/2 true");
     });
 }
