@@ -70,10 +70,11 @@ fn files(lessons: &Lessons) -> Vec<(&str, String)> {
 
 /// The part of a lesson before its first chapter, with its code blocks cut down to the lines that the lesson list needs.
 fn head(text: &str) -> String {
-    const NEEDED: [&str; 7] = [
+    const NEEDED: [&str; 8] = [
         "group:",
         "order:",
         "listed:",
+        "deepens:",
         "term:",
         "minutes:",
         "words:",

@@ -94,7 +94,7 @@ pub(super) fn Courses(props: &Props) -> Html {
             </section>
         }
     };
-    let courses = Group::ALL.into_iter().filter(|it| it.is_course());
+    let courses = Group::all().filter(|it| it.is_course());
     html! { <div class="list-columns list-courses">{ for courses.map(course) }</div> }
 }
 

@@ -36,7 +36,7 @@ pub(super) fn Shelves(props: &Props) -> Html {
 
 fn themes() -> impl Iterator<Item = Group> {
     let has_own_place = |it: &Group| matches!(it, Group::Myths | Group::Museum | Group::Sandbox);
-    (Group::ALL.into_iter()).filter(move |it| !it.is_course() && !has_own_place(it))
+    Group::all().filter(move |it| !it.is_course() && !has_own_place(it))
 }
 
 #[derive(PartialEq, Properties)]

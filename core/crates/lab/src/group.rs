@@ -35,10 +35,13 @@ pub enum Group {
     Recipes,
     /// Empty ensembles for free play.
     Sandbox,
+    /// The course on znodes, sessions, watches and recipes, as a client program sees them.
+    Using,
 }
 
 impl Group {
-    /// All groups, in display order.
+    /// All groups but [`Self::Using`].
+    #[deprecated = "use `Group::all()`, which also has the newer groups"]
     pub const ALL: [Self; 15] = [
         Self::Start,
         Self::Zab,
@@ -57,11 +60,23 @@ impl Group {
         Self::Sandbox,
     ];
 
+    /// All groups, in display order.
+    pub fn all() -> impl Iterator<Item = Self> + Clone {
+        #[expect(deprecated, reason = "the released array cannot grow")]
+        let [start, rest @ ..] = Self::ALL;
+        [start, Self::Using].into_iter().chain(rest)
+    }
+
+    /// The place in [`Self::all`]. It differs from the order of the variants, whose released numbers must not change.
+    pub(crate) fn position(self) -> usize {
+        Self::all().take_while(|it| *it != self).count()
+    }
+
     /// Whether the group's lessons are meant to be taken in order.
     pub const fn is_course(self) -> bool {
         matches!(
             self,
-            Self::Start | Self::Zab | Self::Persistence | Self::Operations
+            Self::Start | Self::Using | Self::Zab | Self::Persistence | Self::Operations
         )
     }
 
@@ -69,6 +84,7 @@ impl Group {
     pub const fn id(self) -> &'static str {
         match self {
             Self::Start => "start",
+            Self::Using => "using",
             Self::Zab => "zab",
             Self::Persistence => "persistence",
             Self::Operations => "operations",
@@ -89,6 +105,7 @@ impl Group {
     pub fn title(self) -> Text {
         match self {
             Self::Start => text!("Start here", "从这里开始"),
+            Self::Using => text!("Using ZooKeeper", "使用 ZooKeeper"),
             Self::Zab => text!("How ZAB works", "ZAB 的工作原理"),
             Self::Persistence => text!("Persistence, backup and recovery", "持久化、备份与恢复"),
             Self::Operations => text!("Running an ensemble", "集群运维"),
@@ -107,6 +124,6 @@ impl Group {
     }
 
     pub(crate) fn named(word: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|group| group.id() == word)
+        Self::all().find(|group| group.id() == word)
     }
 }

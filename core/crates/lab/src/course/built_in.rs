@@ -49,6 +49,7 @@ pub fn as_unit(cards: &[Card], group: Group) -> Option<LessonFiles> {
     }
     let [en, zh] = match group {
         Group::Start => introduction!("start"),
+        Group::Using => introduction!("using"),
         Group::Zab => introduction!("zab"),
         Group::Persistence => introduction!("persistence"),
         Group::Operations => introduction!("operations"),
@@ -158,7 +159,7 @@ mod tests {
     #[test]
     fn each_course_is_a_unit_of_its_lessons() {
         let cards = Lab::gallery();
-        for group in Group::ALL {
+        for group in Group::all() {
             let unit = as_unit(&cards, group);
             assert_eq!(unit.is_some(), group.is_course());
             let Some(unit) = unit else { continue };

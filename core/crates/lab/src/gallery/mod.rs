@@ -95,7 +95,7 @@ impl Card {
 
 pub(crate) fn in_order(cards: impl Iterator<Item = Card>) -> Vec<Card> {
     let mut cards: Vec<Card> = cards.collect();
-    cards.order_by_key(|card| (card.group, card.order));
+    cards.order_by_key(|card| (card.group.position(), card.order));
     cards
 }
 

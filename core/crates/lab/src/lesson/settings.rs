@@ -41,6 +41,7 @@ impl SettingScope {
                 "group",
                 "order",
                 "listed",
+                "deepens",
                 "start",
                 "bare",
                 "value",

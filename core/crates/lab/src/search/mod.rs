@@ -64,7 +64,7 @@ impl Index {
             .map(|(id, texts)| (Card::read(id, texts), texts))
             .filter(|(card, _)| card.is_listed())
             .collect();
-        cards.order_by_key(|(card, _)| (card.group, card.order()));
+        cards.order_by_key(|(card, _)| (card.group.position(), card.order()));
         let entries = cards
             .iter()
             .map(|(card, texts)| LessonWords::new(card, texts));
