@@ -15,7 +15,7 @@ pub enum ReaderInput<'a> {
 
 /// Each lesson's id, and the presses that solve its task. `>` plays one move, and `>>` plays until the ensemble is idle.
 /// `OBJECT:ITEM` presses an item in an object's menu, and `OBJECT:SUBMENU/ITEM` presses one in a submenu.
-pub const WAYS_TO_WIN: [(&str, &str); 16] = [
+pub const WAYS_TO_WIN: [(&str, &str); 18] = [
     ("leader-dies", "client-a:offer-1 S3:crash-power >>"),
     (
         "ok-and-lost",
@@ -45,6 +45,14 @@ pub const WAYS_TO_WIN: [(&str, &str); 16] = [
     (
         "election",
         ">> S1:isolate-pair/isolate-S3 client-a:offer-1 > > S3:crash-process S1:heal >>",
+    ),
+    (
+        "voters-and-observers",
+        "client-a:offer-2 >> S1:crash-process S4:crash-process S5:crash-process client-a:offer-1 >>",
+    ),
+    (
+        "election-rounds",
+        "S1:crash-process S2:crash-process S3:crash-process S1:restart S2:restart >>",
     ),
     (
         "catching-up",

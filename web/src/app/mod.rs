@@ -178,6 +178,7 @@ impl Component for App {
         self.session.time.hurry(!matches!(msg, Msg::Stepped));
         let has_changed = self.dispatch(ctx.link(), msg);
         if has_changed {
+            self.show_wanted_tool();
             self.follow_map();
         }
         has_changed

@@ -9,6 +9,7 @@ use yew::html::Scope;
 use zablab_lab::Action;
 use zablab_lab::homework::Homework;
 use zablab_lab::lesson::Lesson;
+use zablab_lab::search::Tool;
 
 use super::framed::HostFrame;
 use super::practising::Practising;
@@ -26,7 +27,12 @@ use crate::upload;
 
 impl App {
     pub(super) fn visit(&mut self, link: &Scope<Self>, destination: Destination) {
+        self.visits.wanted_tool = None;
         match destination {
+            Destination::Tool(tool) => {
+                self.visits.wanted_tool = Some(tool);
+                self.act(Action::Open(tool.opening().0.to_owned()));
+            }
             Destination::List => self.open_list(),
             Destination::BehindList => self.visits.close_list(),
             Destination::Lesson(id) => self.act(Action::Open(id)),
@@ -74,6 +80,22 @@ impl App {
     /// A frame, a draft and a homework reload at a place of their own.
     fn keeps_map_in_address(&self) -> bool {
         self.session.place.ui != Ui::Embed && !self.editing.is_open() && !self.homework.is_open()
+    }
+
+    /// Shows the tool that was chosen in the search results, once its lesson has been fetched and played.
+    pub(super) fn show_wanted_tool(&mut self) {
+        let Some((id, action)) = self.visits.wanted_tool.map(Tool::opening) else {
+            return;
+        };
+        let lab = self.session.lab.borrow();
+        let is_ready = lab.working().is_none() && lab.scenario().as_deref() == Some(id);
+        drop(lab);
+        if is_ready {
+            self.visits.wanted_tool = None;
+            self.show_view(Ui::Story);
+            self.act(action);
+            self.write_address();
+        }
     }
 
     /// Opens the map that the URL names, and writes the reader's choices on a map into the URL.

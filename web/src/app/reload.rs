@@ -89,6 +89,7 @@ impl RunOwner<'_> {
             lang: self.lab.lesson().and_then(|it| it.lang()),
             address,
             unit: self.unit,
+            bundled_id: self.lab.scenario(),
             opens_lessons: !is_editing && host::window().is_none() && self.homework.is_none(),
             is_slide,
             is_locked,

@@ -9,6 +9,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use zablab_lab::search::Tool;
 use zablab_lab::{Group, Lab};
 
 use super::screen::RenderState;
@@ -41,6 +42,8 @@ pub(super) struct Visits {
     list_calls: u32,
     /// Whether the page is reloading, because Back or Forward led to an earlier lesson whose state is no longer in memory.
     is_reloading: bool,
+    /// The tool that was chosen in the search results, while its lesson is being opened.
+    pub(super) wanted_tool: Option<Tool>,
 }
 
 /// The saved state of a lesson that the reader has left, which Back restores.

@@ -8,7 +8,7 @@ use zablab_view::Lang;
 use super::emblems::emblem;
 use super::gallery_words::{Word, done_of, lessons_and_minutes};
 use super::row::{minutes, plain_names, row};
-use super::{Destination, THREE_COLUMNS, practice};
+use super::{Destination, THREE_COLUMNS, practice, shelves};
 use crate::browser::place;
 use crate::context::{set_to, use_page_context};
 use crate::lesson_source::bundled;
@@ -43,7 +43,11 @@ pub(super) fn Courses(props: &Props) -> Html {
     let context = use_page_context();
     let (lang, cards) = (context.lang, bundled::library().cards());
     let shown = props.shown.as_deref();
-    let next = recommended(&cards, shown, is_done);
+    let deepened = cards
+        .iter()
+        .find(|it| Some(&*it.id) == shown)
+        .and_then(Card::deepens);
+    let next = recommended(&cards, deepened.or(shown), is_done);
     let toggled = use_state(Vec::<Group>::new);
     let folds = context.width < THREE_COLUMNS;
     let course = |group: Group| {
@@ -69,7 +73,7 @@ pub(super) fn Courses(props: &Props) -> Html {
                 if is_next { <span class="btn primary">{ go.get(lang) }</span> } else if !is_done { { minutes(lang, card) } }
             </>};
             let class = classes!(is_done.then_some("done"), is_next.then_some("next"));
-            html! { <li>{ row(&context, card, shown, class, inside) }</li> }
+            html! { <li>{ row(&context, card, shown, class, inside) }{ shelves::below(lang, &cards, card, shown) }</li> }
         };
         let title = group.title().get(lang).to_owned();
         html! {
@@ -95,11 +99,12 @@ pub(super) fn Courses(props: &Props) -> Html {
         }
     };
     let courses = Group::all().filter(|it| it.is_course());
-    html! { <div class="list-columns list-courses">{ for courses.map(course) }</div> }
+    courses.map(course).collect()
 }
 
 const fn about(course: Group) -> Word {
     match course {
+        Group::Using => Word::AboutUsing,
         Group::Zab => Word::AboutZab,
         Group::Persistence => Word::AboutPersistence,
         Group::Operations => Word::AboutOperations,

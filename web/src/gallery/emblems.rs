@@ -8,6 +8,10 @@ use super::gallery_words::Word;
 
 pub(super) fn emblem(lang: Lang, course: Group) -> Html {
     let inside = match course {
+        Group::Using => html! {<>
+            <path class="emblem-wire" d="M54 28h14M82 13H68v30h14" />
+            { znode(2, 28, "/lock") }{ znode(82, 13, "n-0") }{ znode(82, 43, "n-1") }
+        </>},
         Group::Zab => html! {<>
             <path class="emblem-wire" d="M17 21v-1q0-9 9-9H142q9 0 9 6" />
             <rect class="emblem-message" x="60" y="1" width="48" height="20" rx="10" />
@@ -48,6 +52,13 @@ fn leader(x: u32, name: &'static str) -> Html {
     html! {<>
         { server(x, name, "emblem-leader") }
         <path class="emblem-crown" d={format!("M{x} 13l4 5 4-3v6h-16v-6l4 3Z")} />
+    </>}
+}
+
+fn znode(x: u32, y: u32, name: &'static str) -> Html {
+    html! {<>
+        <rect class="emblem-server" x={x.to_string()} y={(y - 10).to_string()} width="52" height="20" rx="10" />
+        <text x={(x + 26).to_string()} y={y.to_string()}>{ name }</text>
     </>}
 }
 

@@ -12,6 +12,7 @@ crate::words::words! {
     AboutPractice: "practice: new questions without end", "练习：题目无限生成";
     Write: "Write a lesson", "编写课程";
     AboutStart: "What ZooKeeper promises. No knowledge needed.", "ZooKeeper 保证了什么。不需要任何基础。";
+    AboutUsing: "Znodes, watches and locks, typed in zkCli.", "在 zkCli 里亲手操作 znode、监听和锁。";
     AboutZab: "The protocol, message by message.", "一条消息一条消息地看协议。";
     AboutPersistence: "Where data lives, and how you get it back.", "数据存在哪里，丢了怎样找回来。";
     AboutOperations: "Add, replace and place servers without losing data.", "扩容、换机器、选机房，怎样才不丢数据。";
@@ -21,8 +22,8 @@ crate::words::words! {
     Done: "done", "已完成";
     Start: "Start", "开始";
     Continue: "Continue", "继续";
-    Themes: "By theme", "按主题";
-    Fewer: "fewer", "收起";
+    AboutMyths: "Common beliefs, put to the test.", "流行的说法，跑一遍就知道对错。";
+    AboutDefects: "What breaks when one rule is missing.", "少了一条规则，会出什么事。";
     OwnLine: "An empty cluster of 3, 5 or 7 servers. Write, break, repair.", "3、5 或 7 台服务器的空集群。写入、破坏、修复都可以。";
     Sandbox: "Open the sandbox", "打开沙盒";
     Settings: "Servers and rules", "服务器与规则";
@@ -52,7 +53,9 @@ crate::words::phrases! {
     /// The button for one kind of question.
     practise(question: &str): "Practice: {question}", "练习：{question}";
     long(minutes: u32): "{minutes} min", "{minutes} 分钟";
-    all(number: usize): "all {number}", "全部 {number} 课";
+    go_further(number: usize): "Go further ({number})", "深入一步（{number}）";
+    /// Says under which course lesson a search result is listed.
+    further_from(place: &str): "{place}: go further", "{place}：深入一步";
     /// The message for a search without results.
     nothing(typed: &str): "Nothing found for “{typed}”. Here is the whole list.", "没有找到“{typed}”。下面是完整列表。";
 }

@@ -1,5 +1,5 @@
-//! The lesson list, a dialog that covers the page. It shows the courses, then the lessons on myths about ZooKeeper, on
-//! single themes and on ZooKeeper's defects, then the sandbox (a run without a lesson) and the reader's own lessons.
+//! The lesson list, a dialog that covers the page. It shows the courses with the lessons that deepen them, then the myths and
+//! the defects, then the sandbox (a run without a lesson) and the reader's own lessons.
 //!
 //! Typing searches, Enter opens the first result, the arrow keys move through the list, and Escape closes it.
 
@@ -17,6 +17,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::Group;
 use zablab_lab::practice::{PracticeKind, is_sought};
+use zablab_lab::search::Tool;
 use zablab_view::Text;
 
 use crate::browser::focus::{find_all, focus};
@@ -34,7 +35,6 @@ use courses::Courses;
 pub(crate) use courses::note_done;
 use gallery_words::Word;
 use sandbox::Sandbox;
-use shelves::Shelves;
 
 /// From this window width in pixels, the lesson list has three columns. `static/styles/features/list.css` has the same number.
 const THREE_COLUMNS: u32 = 1000;
@@ -54,6 +54,7 @@ pub enum Destination {
     Practice(Option<PracticeKind>),
     /// The simulation that this scenario script describes.
     Script(String),
+    Tool(Tool),
 }
 
 /// The button that opens the lesson list from the story view, which shows a lesson one text at a time.
@@ -101,7 +102,10 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     let query = use_state(String::new);
     let found = results::use_search(&query);
     let seeks_practice = is_sought(&query);
+    let tools = Tool::sought(&query);
+    let seeks_more = seeks_practice || !tools.is_empty();
     let first = match seeks_practice {
+        _ if let Some(tool) = tools.first() => Some(Destination::Tool(*tool)),
         true => Some(Destination::Practice(None)),
         false => (found.as_ref()).and_then(|it| results::first(it).map(Destination::Lesson)),
     };
@@ -113,14 +117,16 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     html! {
         <Sheet {node} id="gallery" title={Word::Gallery.get(lang)} {head} {calm} {on_close}>
             <div class="list-body" onkeydown={walk}>
-                <p class="list-status" role="status">{ found.as_ref().filter(|_| !seeks_practice).map(|it| results::status(lang, it, &query)) }</p>
+                <p class="list-status" role="status">{ found.as_ref().filter(|_| !seeks_more).map(|it| results::status(lang, it, &query)) }</p>
+                if !tools.is_empty() { { results::tools(&context, &tools) } }
                 if seeks_practice { { practice::results(&context) } }
                 if let Some(found) = found.filter(|_| has_results) {
                     { results::list(&context, &cards, &found, shown.as_deref()) }
-                } else if !seeks_practice {
-                    <Courses shown={shown.clone()} is_open={props.is_open} />
-                    <Shelves {shown} />
-                    <Sandbox />
+                } else if !seeks_more {
+                    <div class="list-columns">
+                        <Courses shown={shown.clone()} is_open={props.is_open} />
+                        <div>{ shelves::shelves(lang, &cards, shown.as_deref()) }<Sandbox /></div>
+                    </div>
                 }
             </div>
         </Sheet>
@@ -198,7 +204,7 @@ fn walk(event: KeyboardEvent) {
     if matches!(here.tag_name().as_str(), "SELECT" | "PRE") {
         return;
     }
-    let rows = find_all(&gloo_utils::body(), ".list-row");
+    let rows = find_all(&gloo_utils::body(), ".list-row, .list-further");
     let at = rows.iter().position(|row| **row == here);
     let next = at.map_or(Some(0), |at| at.checked_add_signed(by));
     if let Some(next) = next.and_then(|at| rows.get(at).cloned()) {

@@ -6,10 +6,11 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::Card;
-use zablab_lab::search::{Index, SearchResults};
+use zablab_lab::search::{Index, SearchResults, Tool};
 use zablab_view::Lang;
 
-use super::gallery_words::{best_of, in_course, lessons, none_has, nothing};
+use super::Destination;
+use super::gallery_words::{best_of, further_from, in_course, lessons, none_has, nothing};
 use super::row::{minutes, names, row};
 use crate::context::PageContext;
 use crate::lesson_source::bundled;
@@ -84,10 +85,9 @@ pub(super) fn list(
 ) -> Html {
     let lang = context.lang;
     let line = |card: &Card| {
-        let group = card.group.title();
-        let place = match card.group.is_course() {
-            true => in_course(lang, group.get(lang), card.order()),
-            false => group.get(lang).to_owned(),
+        let place = match card.deepens().and_then(bundled::card) {
+            Some(deepened) => further_from(lang, &place(lang, &deepened)),
+            None => place(lang, card),
         };
         let inside = html! {<>
             <span class="list-names">{ names(lang, card, |text| marked(found, text)) }<small>{ place }</small></span>
@@ -104,6 +104,25 @@ pub(super) fn list(
             <ol>{ for best.map(line) }</ol>
         </div>
     }
+}
+
+fn place(lang: Lang, card: &Card) -> String {
+    let group = card.group.title();
+    match card.group.is_course() {
+        true => in_course(lang, group.get(lang), card.order()),
+        false => group.get(lang).to_owned(),
+    }
+}
+
+pub(super) fn tools(context: &PageContext, tools: &[Tool]) -> Html {
+    let line = |tool: &Tool| {
+        html! {
+            <li><button type="button" class="list-row" onclick={context.visit(Destination::Tool(*tool))} data-kind="gallery" data-id={tool.id()}>
+                <span class="list-names"><b>{ tool.title().get(context.lang) }</b><small>{ tool.about().get(context.lang) }</small></span>
+            </button></li>
+        }
+    };
+    html! { <div class="list-results"><ol>{ for tools.iter().map(line) }</ol></div> }
 }
 
 fn marked(found: &SearchResults, text: &str) -> Html {

@@ -46,7 +46,7 @@ pub(super) fn Sandbox() -> Html {
         }
     };
     html! {
-        <div class="list-columns gown">
+        <div class="gown">
             <section>
             <h3>{ Group::Sandbox.title().get(lang) }</h3>
             <p>{ Word::OwnLine.get(lang) }</p>

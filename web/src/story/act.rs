@@ -1,14 +1,17 @@
 //! The controls of a lesson: the answers to a question, the main button, and the secondary links beside it.
 
 use yew::prelude::*;
-use zablab_lab::{Group, Question, StoryView};
+use zablab_lab::course::further;
+use zablab_lab::{Card, Group, Question, StoryView};
 use zablab_view::{Lang, Text};
 
+use super::prose::Link;
 use super::story_words::{self as say, Word};
 use super::{InUnit, LessonContext, asks, is_first_screen, is_on_the_way, many, what_if};
 use crate::app::StoryRequest;
 use crate::context::{PageContext, set_to, toggle, use_page_context};
 use crate::lab_handle::LabHandle;
+use crate::lesson_source::bundled;
 use crate::sandbox::WriteLink;
 use crate::widgets::icon::Icon;
 
@@ -55,8 +58,26 @@ impl Controls<'_> {
         html! { <div class="act">{ self.main_button() }<div class="links">{ self.links() }</div></div> }
     }
 
+    /// What follows the text of the last chapter.
+    pub(super) fn ending(&self) -> Html {
+        html! {<>{ self.challenge() }{ self.further() }</>}
+    }
+
+    /// Links to the lessons that deepen this one. A unit, a homework or a frame has none, because its author chose the lessons.
+    fn further(&self) -> Option<Html> {
+        let (lesson, lang) = (self.lesson, self.lang);
+        let is_offered = self.story.is_end && lesson.opens_lessons && lesson.unit.is_none();
+        let id = lesson.bundled_id.as_deref().filter(|_| is_offered)?;
+        let cards = bundled::library().cards();
+        let cards = further(&cards, id);
+        let link = |card: &&Card| html! { <Link href={format!("?s={}", card.id)}>{ card.title.get(lang).to_owned() }</Link> };
+        (!cards.is_empty()).then(|| html! {
+            <p class="further" lang={lang.tag()}><span>{ Word::GoFurther.get(lang) }</span>{ for cards.iter().map(link) }</p>
+        })
+    }
+
     /// Renders the task or suggestion that invites the reader to experiment at the end of a lesson.
-    pub(super) fn challenge(&self) -> Html {
+    fn challenge(&self) -> Html {
         let story = self.story;
         html! {
             if let Some(title) = &story.task {

@@ -57,6 +57,8 @@ pub(crate) struct LessonContext {
     /// The URL that the lesson's file was fetched from. Relative links in the lesson are resolved against it.
     pub(crate) address: Option<String>,
     pub(crate) unit: Option<InUnit>,
+    /// The id of the lesson, if it is a bundled one.
+    pub(crate) bundled_id: Option<String>,
     /// Whether a link to a bundled lesson opens in this page instead of a new tab.
     pub(crate) opens_lessons: bool,
     /// Whether the lesson is homework, in which case the student cannot switch to another view.
@@ -173,7 +175,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             <div class="read" data-kind={end(story)}>{ read::read(lang, &lesson, story, Html::default()) }</div>
             { controls.answers() }
             { controls.act() }
-            { controls.challenge() }
+            { controls.ending() }
         </section>
     }
 }
@@ -232,7 +234,7 @@ pub(crate) fn Story(props: &Props) -> Html {
                 if let Some(timeline) = props.timeline.clone() { <section class="timeline">{ timeline }</section> }
             </div>
             <section class="tell" data-kind={end(story)}>
-                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, controls.challenge()) }</div>
+                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, story, controls.ending()) }</div>
                 { controls.answers() }
                 if let Some((_, act)) = &props.sandbox { { act.clone() } } else { { controls.act() } }
             </section>

@@ -125,15 +125,15 @@ fn head_cell(cell: &Node) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct LinkProps {
-    href: AttrValue,
-    children: Html,
+pub(super) struct LinkProps {
+    pub(super) href: AttrValue,
+    pub(super) children: Html,
 }
 
 /// A link in a lesson. A relative URL is resolved against the lesson's file, except that `?s=…` and `#at=…` refer to
 /// ZabLab itself.
 #[component]
-fn Link(props: &LinkProps) -> Html {
+pub(super) fn Link(props: &LinkProps) -> Html {
     let context = use_page_context();
     let inside = props.children.clone();
     if let Some(card) = props.href.strip_prefix("?s=").and_then(bundled::card) {

@@ -181,9 +181,9 @@ fn another_scenario_is_picked_and_stays_over_a_reload() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "ui=full", "").await;
         page.press("tool", "gallery").await;
-        page.press("gallery", "sync").await;
-        page.press("scenario", "late-followers").await;
-        page.wait_until("location.search === '?s=late-followers'")
+        page.press("gallery", "further-catching-up").await;
+        page.press("scenario", "tree-too-big").await;
+        page.wait_until("location.search === '?s=tree-too-big'")
             .await;
         assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
         let opened = (step(&page).await, digest(&page).await);

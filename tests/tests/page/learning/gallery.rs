@@ -1,9 +1,9 @@
 //! Tests of the lesson list, the author's captions, the help dialog, the hints on a first visit, and printing.
 
 use serde_json::json;
-use zablab_core::lab::Lab;
 use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::lab::search::Index;
+use zablab_core::lab::{Group, Lab};
 use zablab_tests::browser::{View, in_browser};
 
 use super::story::{answer, chapter, without_motion};
@@ -87,7 +87,7 @@ fn the_gallery_fits_every_window_in_both_languages_and_themes() {
                 let wide = "[...document.querySelectorAll('.gallery .shin, .list-body, .shead, .gown, .course, .shelf')]\
                     .filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className).join()";
                 assert_eq!(page.value(wide).await, "", "{width}x{height} {lang}");
-                let unfolded = if width == 1440 { 4 } else { 1 };
+                let unfolded = if width == 1440 { 5 } else { 1 };
                 assert_eq!(page.count(".course ol").await, unfolded);
                 assert_sound(&page, &site).await;
             }
@@ -131,7 +131,7 @@ fn results_replace_the_list_mark_the_matches_and_name_unknown_words() {
             let names_it = "document.querySelector('.list-status').textContent.includes('“xyzzy”')";
             page.keys("xyzzy").await;
             page.wait_until(names_it).await;
-            assert_eq!(page.count(".course").await, 4);
+            assert_eq!(page.count(".course").await, 5);
             page.value("document.activeElement.select()").await;
             page.keys(&in_chapter).await;
             page.wait_until(&is_first_result("replace-a-machine")).await;
@@ -171,6 +171,7 @@ fn back_and_forward_go_between_lessons_and_the_list() {
         answer(&page).await;
         let left = (chapter(&page).await, page.text(".mine").await);
         page.press("tool", "gallery").await;
+        page.press("gallery", "myths").await;
         page.press("scenario", "gossip").await;
         let gossip = shows("gossip", false).await;
         travel(-1).await;
@@ -207,6 +208,7 @@ fn a_late_close_event_does_not_close_the_list_that_back_has_opened() {
             }, { capture: true, once: true })",
         )
         .await;
+        page.press("gallery", "myths").await;
         page.press("scenario", "gossip").await;
         page.wait_until("!!window.deliver && location.search.includes('gossip')")
             .await;
@@ -253,12 +255,12 @@ fn a_lesson_is_done_when_its_last_chapter_was_reached() {
 }
 
 #[test]
-fn a_theme_unfolds_to_its_listed_lessons() {
+fn go_further_unfolds_to_its_listed_lessons() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=happy-path&ui=full", "").await;
         page.press("tool", "gallery").await;
         page.wait_until(&is_open("gallery")).await;
-        page.press("gallery", "backup").await;
+        page.press("gallery", "further-manual-recovery").await;
         page.wait_until(&format!("{} !== null", of("scenario", "safe-restore")))
             .await;
         assert_eq!(page.count("[data-id=point-in-time]").await, 0);
@@ -271,6 +273,70 @@ fn a_theme_unfolds_to_its_listed_lessons() {
         page.wait_until("location.search.includes('s=lose-a-write')")
             .await;
         assert_eq!(page.count("[data-kind=server]").await, 3);
+    });
+}
+
+#[test]
+fn the_unfolded_list_has_each_listed_lesson_once() {
+    let cards = Lab::gallery().into_iter();
+    // The sandboxes are chosen in a form.
+    let listed = cards.filter(|it| it.is_listed() && it.group != Group::Sandbox);
+    let mut ids: Vec<String> = listed.map(|it| it.id).collect();
+    ids.sort();
+    in_browser(async |site, browser| {
+        let page = open_at(&browser, &site, "s=leader-dies", "").await;
+        page.press("tool", "gallery").await;
+        page.wait_until(&is_open("gallery")).await;
+        assert_eq!(page.count(".list-unfolded").await, 0);
+        let folded = "document.querySelectorAll('.list-body [aria-expanded=false]')";
+        page.value(&format!("{folded}.forEach(it => it.click())"))
+            .await;
+        page.wait_until(&format!("{folded}.length === 0")).await;
+        let rows = "[...document.querySelectorAll('.list-row[data-kind=scenario]')].map(it => it.dataset.id).sort()";
+        assert_eq!(page.value(rows).await, json!(ids));
+        assert_sound(&page, &site).await;
+    });
+}
+
+#[test]
+fn only_the_end_of_a_lesson_links_to_those_that_deepen_it() {
+    in_browser(async |site, browser| {
+        let page = open_at(&browser, &site, "s=leader-dies", "").await;
+        assert_eq!(page.count(".further").await, 0);
+        let page = open_at(&browser, &site, "s=leader-dies", "at=beat:returned").await;
+        page.click(".further a").await;
+        page.wait_until("location.search.includes('s=leader-after-commit')")
+            .await;
+    });
+}
+
+#[test]
+fn the_search_opens_tools_without_a_reload() {
+    in_browser(async |site, browser| {
+        for (typed, is_shown) in [
+            ("sandbox", "!!document.querySelector('main.sandbox')"),
+            ("practice", "location.search.includes('practice=')"),
+            (
+                "failure map",
+                "!!document.querySelector('[role=grid]') && location.hash.includes('map')",
+            ),
+            (
+                "zkCli",
+                "!!document.querySelector('[data-kind=console-line]')",
+            ),
+        ] {
+            let page = open_at(&browser, &site, "s=election", "").await;
+            page.value("window.isSamePage = true").await;
+            page.press("tool", "gallery").await;
+            page.wait_until(&is_open("gallery")).await;
+            page.keys(typed).await;
+            page.keys(ENTER).await;
+            page.wait_until(&format!(
+                "window.isSamePage && {is_shown} && !document.querySelector('.gallery[open]')"
+            ))
+            .await;
+            page.assert_console_clean().await;
+        }
     });
 }
 

@@ -101,7 +101,7 @@ fn the_first_course_is_completed_in_both_languages() {
             assert_eq!(lost, [false, true, true, false, false, true], "{lang}");
             // After the last lesson, the button leads to the next course.
             page.press("next", "lesson").await;
-            page.wait_until("location.search.includes('s=one-write')")
+            page.wait_until("location.search.includes('s=znodes')")
                 .await;
         }
     });
@@ -111,7 +111,7 @@ sweep!(the_later_courses_are_completed_in_both_languages);
 fn the_later_courses_are_completed_in_both_languages(extent: Extent) {
     let is_of_course = |it: &Card| it.group.is_course() && it.group != Group::Start;
     let cards: Vec<Card> = Lab::gallery().into_iter().filter(is_of_course).collect();
-    assert_eq!(cards.len(), 25);
+    assert_eq!(cards.len(), 35);
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
         for (lang, theme, (width, height)) in [
@@ -160,6 +160,28 @@ fn the_later_courses_are_completed_in_both_languages(extent: Extent) {
             }
         }
         assert!(wrong.is_empty(), "{wrong:#?}");
+    });
+}
+
+#[test]
+fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds() {
+    in_browser(async |site, browser| {
+        for (lang, rounds) in [
+            ("en", ["round 3", "round 1"]),
+            ("zh-CN", ["第 3 轮", "第 1 轮"]),
+        ] {
+            let mut view = View::sized(390, 664).lang(lang);
+            view.reduced_motion = true;
+            for query in ["s=voters-and-observers", "s=election-rounds"] {
+                let page = browser.switch(&site.page(), query, "", &view).await;
+                assert_eq!(play(&page).await, (3, Vec::new()), "{query} {lang}");
+            }
+            let page = browser
+                .switch(&site.page(), "s=election-rounds", "at=beat:ignored", &view)
+                .await;
+            let drawn = page.text(".views svg").await;
+            assert!(rounds.iter().all(|it| drawn.contains(it)), "{drawn}");
+        }
     });
 }
 

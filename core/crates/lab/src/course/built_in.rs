@@ -14,6 +14,15 @@ pub fn lessons_of(cards: &[Card], group: Group) -> impl Iterator<Item = &Card> +
         .filter(move |it| it.group == group && it.is_listed())
 }
 
+/// The groups that the gallery lists apart from the courses.
+pub const SHELVES: &[Group] = &[Group::Myths, Group::Museum];
+
+/// The listed lessons that deepen the course lesson with this id, in order.
+pub fn further<'a>(cards: &'a [Card], id: &str) -> Vec<&'a Card> {
+    let deepens = |it: &&Card| it.is_listed() && it.deepens() == Some(id);
+    cards.iter().filter(deepens).collect()
+}
+
 /// Returns the lesson to recommend next, or `None` if all are done. That is the lesson that is shown, unless it is done.
 /// Otherwise it is the first unfinished lesson of the same course, else of the last course in which the reader has finished
 /// a lesson, else of any course.
@@ -95,8 +104,9 @@ mod tests {
     fn a_lesson_leads_to_the_next_of_its_group_and_the_last_to_a_course_or_the_list() {
         for (id, next, course) in [
             ("leader-dies", Some("ok-and-lost"), None),
-            ("backup", Some("one-write"), Some(Group::Zab)),
-            ("election", Some("new-epoch"), None),
+            ("backup", Some("znodes"), Some(Group::Using)),
+            ("queues-and-leaders", Some("one-write"), Some(Group::Zab)),
+            ("election", Some("election-rounds"), None),
             (
                 "replace-a-machine",
                 Some("grow-to-five"),
@@ -105,7 +115,9 @@ mod tests {
             ("read-only", None, None),
             ("all-must-agree", Some("memory-is-enough"), None),
             ("restore-one", None, None),
-            ("recipe-queue", Some("recipe-config"), None),
+            ("recipe-queue", Some("recipe-barrier"), None),
+            ("not-on-disk", Some("lying-disk"), None),
+            ("leader-disk-last", None, None),
         ] {
             let told = at_end(id);
             assert_eq!(told.then.as_ref().map(|it| &*it.id), next, "{id}");
@@ -125,6 +137,32 @@ mod tests {
         assert!(lessons_of(&cards, Group::Backup).all(|it| it.id != "point-in-time"));
         let then = at_end("point-in-time").then;
         assert_eq!(then.map(|it| it.id).as_deref(), Some("safe-restore"));
+    }
+
+    #[test]
+    fn every_listed_lesson_has_exactly_one_place() {
+        let cards = Lab::gallery();
+        let courses = Group::all().filter(|it| it.is_course());
+        let of_courses = courses.flat_map(|it| lessons_of(&cards, it));
+        let below = of_courses.clone().flat_map(|it| further(&cards, &it.id));
+        let apart = SHELVES.iter().chain(&[Group::Sandbox]);
+        let apart = apart.flat_map(|it| lessons_of(&cards, *it));
+        let placed: Vec<&Card> = of_courses.chain(below).chain(apart).collect();
+        for card in &cards {
+            let places = placed.iter().filter(|it| it.id == card.id).count();
+            assert_eq!(places, usize::from(card.is_listed()), "{}", card.id);
+        }
+    }
+
+    #[test]
+    fn a_corrected_twin_is_reached_from_its_lesson_and_not_from_the_list() {
+        let twins = Lab::gallery().into_iter();
+        for twin in twins.filter(|it| it.badge == crate::Badge::Corrected) {
+            assert!(!twin.is_listed(), "{}", twin.id);
+            let lab = Lab::open(Some(&twin.id.replace("-corrected", "-shipped")));
+            let lesson = lab.lesson().expect("it is bundled");
+            assert_eq!(lesson.corrected, Some(twin.id));
+        }
     }
 
     #[test]

@@ -31,6 +31,7 @@ pub struct Card {
     has_write: bool,
     is_listed: bool,
     order: u32,
+    deepens: Option<String>,
     /// Extra keywords for the search. They are kept out of the title and summary, where they would give the lesson's answer away.
     pub(crate) words: String,
 }
@@ -71,6 +72,7 @@ impl Card {
                 "no" | "false"
             ),
             order: number("order").unwrap_or(0),
+            deepens: Some(head.setting("deepens")).filter(|it| !it.is_empty()),
             words: format!("{} {}", head.setting("words"), translation.setting("words")),
         }
     }
@@ -85,6 +87,11 @@ impl Card {
     /// URL.
     pub const fn is_listed(&self) -> bool {
         self.is_listed
+    }
+
+    /// The id of the course lesson under which this one is listed, as "Go further".
+    pub fn deepens(&self) -> Option<&str> {
+        self.deepens.as_deref()
     }
 
     /// The card's position in its group.
@@ -118,10 +125,13 @@ pub fn sandbox(voters: u8, observers: u8, profile: &str) -> String {
 }
 
 /// Returns the listed lesson that follows this one in its group. After the last lesson of a course, that is the first lesson
-/// of the next course.
+/// of the next course. A lesson that deepens another leads only to the next one that deepens the same.
 pub(crate) fn lesson_after<'a>(cards: &'a [Card], id: &str) -> Option<&'a Card> {
     let mut rest = cards.iter().skip_while(|it| it.id != id);
-    let group = rest.next()?.group;
+    let Card { group, deepens, .. } = rest.next()?;
+    if deepens.is_some() {
+        return rest.find(|it| it.is_listed() && it.deepens == *deepens);
+    }
     let next = rest.find(|it| it.is_listed())?;
-    (next.group == group || group.is_course() && next.group.is_course()).then_some(next)
+    (next.group == *group || group.is_course() && next.group.is_course()).then_some(next)
 }

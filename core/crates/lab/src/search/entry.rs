@@ -35,7 +35,7 @@ impl LessonWords {
         Self {
             id: card.id.clone(),
             preference: match card.group {
-                Group::Zab | Group::Persistence | Group::Operations => 6,
+                Group::Using | Group::Zab | Group::Persistence | Group::Operations => 6,
                 Group::Start => 5,
                 Group::Museum | Group::Sandbox => 3,
                 _ => 4,

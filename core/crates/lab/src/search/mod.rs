@@ -13,6 +13,7 @@ mod query;
 mod synonyms;
 #[cfg(test)]
 mod tests;
+mod tools;
 mod words;
 
 use std::cmp::Reverse;
@@ -24,6 +25,7 @@ use crate::glossary;
 use entry::LessonWords;
 pub use one_card::Search;
 use query::{Form, PartSet, Query};
+pub use tools::Tool;
 use zablab_store::base::Order;
 
 /// The search index: the words of every lesson that the lesson list shows.

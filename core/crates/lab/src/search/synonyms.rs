@@ -35,6 +35,7 @@ shrink,缩容;downsize,decommission,减机器,减节点
 reconfig,动态重配置;reconfigure,重新配置,重配
 site,机房;dc,idc,az
 readonly,只读;ro
+sandbox,沙盒;playground,沙箱
 defect,缺陷;bug,漏洞
 difference,区别;differ,compare,versus,vs,不同,比较,异同";
 

@@ -27,7 +27,7 @@ pipeline = pipeline
 2f+1|why odd number|奇数|why does zookeeper need a majority = majority
 raft = raft-and-paxos
 leader crashed proposal = uncommitted tail-truncated
-watch|监听|配置中心 = recipe-config
+watch|监听|配置中心 = watches
 why are reads not linearizable = old-value stale-read
 全量备份|增量备份|增量 = full-and-incremental
 冷备份|热备份|冷备|zkBackup|高可用 = cold-and-hot-backup
@@ -44,7 +44,7 @@ reconfig|reconfigure|动态配置|remove a server = reconfig
 机房|双机房|同城双活|IDC|data center|availability zone = three-sites
 三台挂两台|quorum lost = majority-gone
 只读|read-only|readonly|isro = read-only
-分布式锁 = recipe-lock
+分布式锁 = lock-by-hand
 分布式队列 = recipe-queue
 Gossip协议 = gossip
 Fast Paxos = fast-paxos
@@ -53,7 +53,7 @@ MVCC = undo-a-delete
 myid = election
 trunc snapshot = dirty-snapshot-shipped
 陈旧读|stale = stale-read
-locks|锁 = recipe-lock lock-with-fencing
+locks|锁 = lock-by-hand fencing
 leader fails|  What happens when the LEADER dies? |ｌｅａｄｅｒ\u{3000}ｃｒａｓｈ|Leader 挂了怎么办？|主节点宕机 = leader-dies";
 
 #[test]
@@ -71,6 +71,44 @@ fn what_learners_and_operators_type_has_its_lesson_among_the_first_three() {
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+/// Like [`WANTED`], but each line names the tool or lesson that Enter opens.
+const FIRST: &str = "\
+round|election round|logicalclock|electionEpoch|轮次|选举轮次|逻辑时钟 = election-rounds
+zkCli|zkCli.sh|open the console|conso|command line|命令行|控制台|zkCli命令 = console
+create timed out|my create timed out|创建超时|create 超时 = create-timed-out
+throughput|write performance|scale reads|吞吐量|吞吐|性能 = voters-and-observers
+sandbox|playground|沙盒|沙箱 = sandbox-3
+failure map|故障图 = map
+election|选举 = election";
+
+#[test]
+fn the_name_of_a_subject_or_tool_finds_it_first_even_before_the_chapters_are_fetched() {
+    let mut wrong = Vec::new();
+    for index in [bundled(), Index::from_cards(&Lab::gallery())] {
+        for (queries, wanted) in FIRST.lines().filter_map(|it| it.split_once(" = ")) {
+            for query in queries.split('|') {
+                let tools = Tool::sought(query).into_iter().map(|it| it.id().to_owned());
+                let first = tools.chain(ids(&index, query)).next();
+                if first.as_deref() != Some(wanted) {
+                    wrong.push(format!("{query}: {first:?}, not {wanted}"));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+    for query in [
+        "",
+        "client",
+        "consensus",
+        "term",
+        "fault",
+        "failure",
+        "故障",
+    ] {
+        assert_eq!(Tool::sought(query), [], "{query}");
+    }
 }
 
 fn small_index() -> Index {

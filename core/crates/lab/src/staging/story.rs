@@ -54,6 +54,16 @@ impl StageInput<'_> {
             let chapters = timeline.recording().beats.iter();
             let pointed = chapters.map(|it| (it.at_step, self.things_shown_at(it)));
             story.pointed = pointed.filter(|(_, words)| !words.is_empty()).collect();
+        } else {
+            // Highlights belong to the author's run, but the reader's own runs need the rounds too.
+            let mut words = source
+                .chapters
+                .values()
+                .flat_map(|it| it.spotlight.split_whitespace());
+            let rounds = words.find(|it| *it == Story::ROUNDS);
+            story
+                .pointed
+                .extend(rounds.map(|it| (0, vec![it.to_owned()])));
         }
         if texts.contains(" file") || !story.pointed.is_empty() {
             story.lists_files_of = self.server_with_files(texts.contains(" file"));

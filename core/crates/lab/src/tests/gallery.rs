@@ -146,8 +146,9 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
             }
             // Each name in `spotlight` must resolve to something to highlight. Message names are not counted, because they are
             // resolved only when the picture is drawn. A znode path resolves to the last write to it.
-            let is_message =
-                |it: &str| Packet::WORDS.contains(&&*it.to_lowercase()) || it == "CONNECT";
+            let is_message = |it: &str| {
+                Packet::WORDS.contains(&&*it.to_lowercase()) || matches!(it, "CONNECT" | "rounds")
+            };
             let words = authored[&name].spotlight.split_whitespace();
             let words = words.filter(|it| !is_message(it)).count();
             let found = story
@@ -183,7 +184,10 @@ fn every_scenario_has_a_place_in_the_gallery() {
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
     let groups: Vec<Group> = cards.iter().map(|card| card.group).collect();
-    assert!(groups.is_sorted(), "themes lie apart");
+    assert!(
+        groups.is_sorted_by_key(|it| it.position()),
+        "themes lie apart"
+    );
     for group in Group::all() {
         assert!(groups.contains(&group), "{} is empty", group.id());
     }

@@ -265,6 +265,8 @@ pub enum Fact {
     /// The ensemble is idle: every live server serves and has caught up, and only background messages such as pings are in
     /// flight.
     Quiet,
+    /// A server has this role, and its current or last election has this round number.
+    RoleInRound(ServerId, Role, u64),
 }
 
 /// The servers on which a fact must hold.

@@ -229,6 +229,7 @@ impl MoveSubject {
             Self::Alone(caption) => match decided(caption)? {
                 Decision::TooFewVotes { .. }
                 | Decision::JoinedRound { .. }
+                | Decision::IgnoredOldRound { .. }
                 | Decision::NamedOldLeader { .. } => FoldableActivity::Election,
                 Decision::Elected { .. }
                 | Decision::JoinedEstablished { .. }
@@ -558,10 +559,10 @@ fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<MoveSubject> {
         subject = match decision {
             Decision::QuorumOfVotes { vote } => Some(MoveSubject::QuorumOfVotes(vote.leader)),
             Decision::KeptVote { .. } if is_voter => Some(MoveSubject::KeptVote),
+            Decision::IgnoredOldRound { .. } if !is_voter => subject,
             // `of_members` handles real changes of membership, so an `ActivatedMembers` here only gives the same member list
             // a new version.
             Decision::ActivatedMembers { .. }
-            | Decision::IgnoredOldRound { .. }
             | Decision::KeptVote { .. }
             | Decision::AdoptedVote { .. }
             | Decision::BetterVoteCame { .. } => subject,

@@ -82,6 +82,14 @@ impl Default for Story {
 const MENTIONED_MAX: usize = 64;
 
 impl Story {
+    /// The word in a chapter's `show` setting that labels servers and votes with their election rounds, in the whole lesson.
+    pub const ROUNDS: &str = "rounds";
+
+    pub(crate) fn shows_rounds(&self) -> bool {
+        let mut words = self.pointed.iter().flat_map(|(_, words)| words);
+        words.any(|it| it == Self::ROUNDS)
+    }
+
     /// The znodes mentioned by the next chapter, which is the first one positioned at or after `steps`.
     pub(crate) fn mentioned_at(&self, steps: u64) -> &[Arc<str>] {
         let chapter = self.mentions.iter().find(|(at, _)| steps <= *at);

@@ -30,6 +30,14 @@ impl MessageLabel {
             outline.label(&send.about, plan.lang),
         );
         let text = match () {
+            () if let Some(round) = send.round.filter(|_| outline.story.shows_rounds()) => {
+                let round = super::words::round(round, plan.lang);
+                let vote = if about.is_empty() { name } else { &about };
+                match is_short {
+                    true => round,
+                    false => say!(plan.lang, "{round}: {vote}", "{round}：{vote}"; round, vote),
+                }
+            }
             () if is_short
                 || about.is_empty()
                 || outline.story.is_bare && send.word == "newleader" =>

@@ -91,6 +91,10 @@ pub(crate) fn message(payload: &Payload) -> (Text, Phrase) {
     (wire(), about)
 }
 
+pub(crate) fn round(round: u64, lang: Lang) -> String {
+    say!(lang, "round {round}", "第 {round} 轮"; round)
+}
+
 pub(crate) const fn role(role: ShownRole, lang: Lang) -> [&'static str; 2] {
     let long = match role {
         ShownRole::Leader => lang.pick("leader", "Leader"),

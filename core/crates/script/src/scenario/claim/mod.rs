@@ -45,6 +45,9 @@ impl ClaimContext<'_> {
             Fact::Leader(None) => self.leader().is_some(),
             Fact::Leader(Some(wanted)) => self.leader() == *wanted,
             Fact::Role(server, role) => self.status(*server).map(|s| s.role) == *role,
+            Fact::RoleInRound(server, role, round) => {
+                self.role_in_round(*server) == Some((*role, *round))
+            }
             Fact::Data { path, data, on } => self.all(on, |peer| {
                 let node = peer.db().tree.node(path);
                 node.is_some_and(|n| n.data.as_deref() == data.as_deref())
@@ -195,6 +198,10 @@ impl ClaimContext<'_> {
             Fact::Leader(_) => match self.leader() {
                 Some(leader) => format!("{leader} leads"),
                 None => "nobody leads".to_owned(),
+            },
+            Fact::RoleInRound(server, ..) => match self.role_in_round(*server) {
+                Some((role, round)) => format!("{server} is {} in round {round}", role.word()),
+                None => self.state_of(*server),
             },
             Fact::Role(server, _)
             | Fact::Crash(server)

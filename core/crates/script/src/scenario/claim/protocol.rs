@@ -67,6 +67,11 @@ impl ClaimContext<'_> {
         said.join(", ")
     }
 
+    pub(super) fn role_in_round(&self, server: ServerId) -> Option<(Role, u64)> {
+        let peer = self.host(server).process.as_ref()?;
+        Some((peer.role(), peer.round()))
+    }
+
     fn vote_of(&self, voter: ServerId) -> Option<ServerId> {
         let peer = self.host(voter).process.as_ref()?;
         let vote = match peer.election() {

@@ -197,10 +197,15 @@ fn role(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
         ("observing", Some(Role::Observing)),
         ("down", None),
     ];
-    Ok(Fact::Role(
-        server,
-        value::choice(&args.word(what)?, what, &words)?,
-    ))
+    let role = value::choice(&args.word(what)?, what, &words)?;
+    // A server that is down has no round, so the option is left over and reported.
+    if let Some(role) = role
+        && let Some(round) = args.option("round")
+    {
+        let round = value::number(&round, sentence!("a round", "轮次"), 1, u32::MAX.into())?;
+        return Ok(Fact::RoleInRound(server, role, round));
+    }
+    Ok(Fact::Role(server, role))
 }
 
 /// `votes 1,2 for=2 seen-by=1`.

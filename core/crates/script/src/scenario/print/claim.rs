@@ -16,6 +16,7 @@ fn fact(fact: &Fact) -> String {
         Fact::Leader(Some(None)) => "leader none".to_owned(),
         Fact::Leader(Some(Some(s))) => format!("leader {}", s.0),
         Fact::Role(s, role) => format!("role {} {}", s.0, role.map_or("down", |r| r.word())),
+        Fact::RoleInRound(s, role, round) => format!("role {} {} round={round}", s.0, role.word()),
         Fact::Data { path, data, on: o } => {
             let data = data.as_ref().map_or("null".to_owned(), |d| bytes(d));
             format!("data {} {data}{}", word(path), on(o))

@@ -104,6 +104,7 @@ impl StateBuilder<'_> {
             snapshot: log.snapshot,
             tree: peer.map(|it| it.db().tree.clone()),
             ballot: peer.filter(|_| role == ShownRole::Looking).and_then(ballot),
+            round: peer.map(Peer::round).filter(|it| *it > 0),
             quorums: peer.filter(|_| role != ShownRole::Peer).and_then(quorums),
             disk_fault: match () {
                 () if host.is_spare => None,

@@ -58,6 +58,8 @@ pub struct Send {
     pub(crate) about: Phrase,
     /// The zxid range of the log records that are sent after a DIFF, TRUNC or SNAP message.
     pub(crate) cargo: Option<Phrase>,
+    /// The election round, if the message is a vote.
+    pub(crate) round: Option<u64>,
     pub(crate) is_bad_news: bool,
 }
 
@@ -326,6 +328,10 @@ fn joined(all: &[(Arc<Message>, DeliveryState, usize)], under_way: &[Arc<Message
                 && (it.word == word || carries(it))
         });
         let (name, about) = words::message(&message.payload);
+        let round = match message.payload {
+            Payload::Peer(Packet::Notification { round, .. }) => Some(round),
+            _ => None,
+        };
         match (
             mate,
             zxid.filter(|it| (is_history || word == "ack") && !it.is_epoch_start()),
@@ -335,7 +341,7 @@ fn joined(all: &[(Arc<Message>, DeliveryState, usize)], under_way: &[Arc<Message
                     Some(range.map_or((zxid, zxid), |(low, high)| (low.min(zxid), high.max(zxid))));
             }
             (Some((send, _)), None) if word == "notification" => {
-                (send.name, send.about) = (name, about)
+                (send.name, send.about, send.round) = (name, about, round)
             }
             (Some((send, _)), None) if send.name != name => {
                 send.name = Text::same(word.to_ascii_uppercase())
@@ -345,6 +351,7 @@ fn joined(all: &[(Arc<Message>, DeliveryState, usize)], under_way: &[Arc<Message
                 Send {
                     id: message.id,
                     word,
+                    round,
                     from: message.from,
                     to: message.to,
                     course: *course,

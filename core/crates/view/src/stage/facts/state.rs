@@ -73,6 +73,8 @@ pub struct Server {
     /// The server's data tree, or `None` while its process is down.
     pub tree: Option<DataTree>,
     pub(crate) ballot: Option<VoteState>,
+    /// The round of the current or last election, or `None` if the process has not begun one.
+    pub(crate) round: Option<u64>,
     pub(crate) quorums: Option<Quorums>,
     pub(crate) disk_fault: Option<DiskCondition>,
     /// How far the server's wall clock is ahead of the true time.
