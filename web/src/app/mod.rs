@@ -184,6 +184,7 @@ impl Component for App {
         let has_changed = self.dispatch(ctx.link(), msg);
         if has_changed {
             self.layout.follow(&mut self.session.lab.borrow_mut());
+            self.show_wanted_tool();
             self.follow_map();
         }
         has_changed

@@ -13,6 +13,7 @@ mod query;
 mod synonyms;
 #[cfg(test)]
 mod tests;
+mod tools;
 mod words;
 
 use std::cmp::Reverse;
@@ -24,6 +25,7 @@ use crate::glossary;
 use entry::LessonWords;
 pub use one_card::Search;
 use query::{Form, PartSet, Query};
+pub use tools::Tool;
 use zablab_store::base::Order;
 
 /// The search index: the words of every lesson that the lesson list shows.
@@ -64,7 +66,7 @@ impl Index {
             .map(|(id, texts)| (Card::read(id, texts), texts))
             .filter(|(card, _)| card.is_listed())
             .collect();
-        cards.order_by_key(|(card, _)| (card.group, card.order()));
+        cards.order_by_key(|(card, _)| (card.group.position(), card.order()));
         let entries = cards
             .iter()
             .map(|(card, texts)| LessonWords::new(card, texts));
