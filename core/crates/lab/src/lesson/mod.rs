@@ -84,6 +84,8 @@ pub struct Lesson {
     /// How the lesson would go differently on a ZooKeeper release.
     pub(crate) release: Option<Text>,
     pub(crate) task: Option<Arc<Task>>,
+    /// Whether the consoles stand below the stage. `None` leaves that to the address and the reader.
+    pub(crate) consoles: Option<bool>,
     /// The failure maps by the ids of their chapters. A block with a mistake is `None`.
     maps: Vec<(String, Option<MapBlock>)>,
     source: LessonSource,

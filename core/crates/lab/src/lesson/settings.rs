@@ -33,6 +33,7 @@ impl SettingScope {
                 "minutes",
                 "term",
                 "words",
+                "consoles",
                 "you",
                 "name",
                 "beside",
