@@ -43,6 +43,7 @@ impl SettingScope {
                 "group",
                 "order",
                 "listed",
+                "deepens",
                 "start",
                 "bare",
                 "layout",
