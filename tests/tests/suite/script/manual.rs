@@ -13,7 +13,7 @@ use zablab_core::check::Property;
 use zablab_core::protocol::Switch;
 use zablab_core::protocol::zab::Packet;
 use zablab_core::scenario::ast::Action;
-use zablab_core::scenario::parser::{CLIENT_VERBS, FACTS, UNRESERVED_VERBS, VERBS};
+use zablab_core::scenario::parser::{CLIENT_FACTS, CLIENT_VERBS, FACTS, UNRESERVED_VERBS, VERBS};
 use zablab_core::scenario::{Check, Images, Options, Program, Progress, Runner, parse};
 use zablab_core::storage::{Image, ReadFiles};
 use zablab_core::world::command::FAULTS;
@@ -42,11 +42,12 @@ fn every_verb_and_every_fact_has_a_row_and_an_example() {
     let page = page();
     let rows: BTreeSet<&str> = page.lines().filter_map(subject).collect();
     let [verbs, requests, facts] = used(&scripts(&page));
-    let lists: [(&[&'static str], BTreeSet<&str>); 4] = [
+    let lists: [(&[&'static str], BTreeSet<&str>); 5] = [
         (&VERBS, verbs.clone()),
         (&UNRESERVED_VERBS, verbs),
         (&CLIENT_VERBS, requests),
-        (&FACTS, facts),
+        (&FACTS, facts.clone()),
+        (CLIENT_FACTS, facts),
     ];
     for (words, used) in lists {
         let (in_no_row, in_no_script) = (missing(words, &rows), missing(words, &used));

@@ -265,6 +265,47 @@ pub enum Fact {
     /// The ensemble is idle: every live server serves and has caught up, and only background messages such as pings are in
     /// flight.
     Quiet,
+    /// A znode with these properties exists.
+    Znode(Box<ZnodeFact>),
+    /// A client has a watch of any kind on this path.
+    Watching { client: String, path: String },
+    /// A client has made such a request at some time.
+    Request(Box<RequestFact>),
+}
+
+/// What [`Fact::Znode`] asks of a znode. A part that is `None` is not checked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ZnodeFact {
+    /// A final `*` stands for any ending.
+    pub path: String,
+    pub data: Option<Vec<u8>>,
+    pub version: Option<i32>,
+    pub children: Option<u64>,
+    /// The client to whose session the ephemeral znode belongs.
+    pub owner: Option<String>,
+    pub on: On,
+}
+
+/// What [`Fact::Request`] asks of a request. A part that is `None` or `false` is not checked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RequestFact {
+    pub client: String,
+    pub verb: &'static str,
+    /// A final `*` stands for any ending.
+    pub path: String,
+    pub outcome: ReplyOutcome,
+    pub ephemeral: bool,
+    pub sequential: bool,
+    /// The data that was written or read.
+    pub data: Option<Vec<u8>>,
+    /// The version on which the write was conditional.
+    pub version: Option<i32>,
+    /// The client that created the listed child with the lowest sequence number.
+    pub first: Option<String>,
+    /// The verb of a request that the client made earlier.
+    pub after: Option<&'static str>,
 }
 
 /// The servers on which a fact must hold.

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use super::ClaimContext;
+use super::znodes::matches;
 use crate::scenario::ast::ReplyOutcome;
 use crate::scenario::print;
 use zablab_sim::world::client::{Invocation, ReceivedEvent, RequestOutcome};
@@ -38,7 +39,8 @@ impl ClaimContext<'_> {
 
     pub(super) fn heard(&self, client: &str, kind: EventKind, path: &str) -> u64 {
         let heard = self.world.client_named(client).map(|c| {
-            let same = |n: &&Arc<ReceivedEvent>| n.event.kind == kind && &*n.event.path == path;
+            let same =
+                |n: &&Arc<ReceivedEvent>| n.event.kind == kind && matches(path, &n.event.path);
             c.events.iter().filter(same).count() as u64
         });
         heard.unwrap_or(0)
@@ -97,7 +99,7 @@ pub(super) fn ended(asked: &Invocation, wanted: Option<ReplyOutcome>) -> bool {
     }
 }
 
-fn reply_body(asked: &Invocation) -> Option<&ReplyBody> {
+pub(super) fn reply_body(asked: &Invocation) -> Option<&ReplyBody> {
     match &asked.outcome {
         RequestOutcome::Told { reply, .. } => Some(&reply.body),
         _ => None,

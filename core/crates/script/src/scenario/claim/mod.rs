@@ -8,6 +8,7 @@ mod members;
 mod protocol;
 mod snapshot;
 mod vault;
+mod znodes;
 
 use super::ast::{Claim, Fact, On, TxnTarget};
 use super::book::{Book, writes_to};
@@ -186,6 +187,11 @@ impl ClaimContext<'_> {
             Fact::Crash(server) => !self.host(*server).is_up(),
             Fact::Synced(server) => self.is_synced(self.host(*server)),
             Fact::Quiet => self.unquiet().is_none(),
+            Fact::Znode(it) => self.all(&it.on, |peer| self.has_znode(peer, it)),
+            Fact::Watching { client, path } => {
+                self.watched(client).any(|it| znodes::matches(path, it))
+            }
+            Fact::Request(it) => self.has_requested(it),
         }
     }
 
@@ -292,6 +298,9 @@ impl ClaimContext<'_> {
                 let (accepted, current) = (epoch(EpochFile::Accepted), epoch(EpochFile::Current));
                 format!("accepted={accepted} current={current}")
             }
+            Fact::Znode(it) => self.each(&it.on, |peer| self.znodes_text(peer, &it.path)),
+            Fact::Watching { client, .. } => self.watches_text(client),
+            Fact::Request(it) => self.requests_text(it),
             Fact::Quiet => self.unquiet().unwrap_or_else(|| "it is quiet".to_owned()),
         }
     }

@@ -6,14 +6,14 @@ use super::super::ast::{
 use super::super::error::{Phrase, ScriptError};
 use super::args::{Args, Piece};
 use super::expected;
-use super::{Scope, WITHIN, fault, members, recipe, value};
+use super::{Scope, WITHIN, fault, members, recipe, value, znodes};
 use zablab_sim::check::Property;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::world::client::ClientState;
 use zablab_store::model::{ErrorCode, EventKind};
 
-/// Every word a claim can begin with.
+/// The words that a claim can begin with, apart from [`CLIENT_FACTS`].
 pub const FACTS: [&str; 36] = [
     "leader",
     "role",
@@ -52,6 +52,9 @@ pub const FACTS: [&str; 36] = [
     "pending",
     "read-only",
 ];
+
+/// More words that a claim can begin with. They are apart from [`FACTS`], whose length is part of its public type.
+pub const CLIENT_FACTS: &[&str] = &["znode", "watching", "request"];
 
 /// The ids of the six safety invariants that the page displays, as a script writes them.
 pub const INVARIANTS: [&str; 6] = ["I1", "I2", "I3", "I4", "I5", "I6"];
@@ -167,7 +170,16 @@ fn fact(word: &Piece, args: &mut Args, scope: &Scope) -> Result<Fact, ScriptErro
         "members" => members::active(args, scope)?,
         "pending" => members::pending(args, scope)?,
         "read-only" => Fact::ReadOnly(scope.server(&args.word(expected::SERVER)?)?),
-        _ => return Err(word.expected_word(sentence!("a fact", "一个事实"), FACTS)),
+        "znode" => znodes::znode(args, scope)?,
+        "watching" => Fact::Watching {
+            client: scope.client(&args.word(expected::CLIENT)?)?,
+            path: path(args)?,
+        },
+        "request" => znodes::request(args, scope)?,
+        _ => {
+            let known = FACTS.iter().chain(CLIENT_FACTS).copied();
+            return Err(word.expected_word(sentence!("a fact", "一个事实"), known));
+        }
     })
 }
 
@@ -341,7 +353,7 @@ fn session(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     Ok(Fact::Session { client, state, on })
 }
 
-fn outcome(piece: &Piece) -> Result<ReplyOutcome, ScriptError> {
+pub fn outcome(piece: &Piece) -> Result<ReplyOutcome, ScriptError> {
     match piece.text.as_str() {
         "unknown" => return Ok(ReplyOutcome::Unknown),
         "pending" => return Ok(ReplyOutcome::Pending),
@@ -426,7 +438,7 @@ fn target(piece: &Piece) -> Result<TxnTarget, ScriptError> {
     }
 }
 
-fn path(args: &mut Args) -> Result<String, ScriptError> {
+pub fn path(args: &mut Args) -> Result<String, ScriptError> {
     value::path(args.next(expected::PATH)?)
 }
 

@@ -19,6 +19,7 @@ mod suggest;
 pub mod value;
 mod vault;
 mod zkcli;
+mod znodes;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -34,7 +35,7 @@ use zablab_sim::world::config::Config;
 use zablab_store::base::{Duration, Gather, Instant, ServerId, Text};
 
 pub use self::client::VERBS as CLIENT_VERBS;
-pub use self::fact::FACTS;
+pub use self::fact::{CLIENT_FACTS, FACTS};
 pub use self::value::{parse_zxid, print_date};
 
 /// Largest script, in bytes.

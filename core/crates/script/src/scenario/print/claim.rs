@@ -95,12 +95,7 @@ fn fact(fact: &Fact) -> String {
             czxid,
         } => {
             let mut line = OptionLine(format!("reply {client}"));
-            match outcome {
-                None => {}
-                Some(ReplyOutcome::Told(code)) => line.0.push_str(&format!(" {code}")),
-                Some(ReplyOutcome::Unknown) => line.0.push_str(" unknown"),
-                Some(ReplyOutcome::Pending) => line.0.push_str(" pending"),
-            }
+            line.0.extend(outcome.map(result));
             line.add_some("path", path.as_deref().map(word));
             line.add_some("data", data.as_deref().map(bytes));
             line.add_some("czxid", *czxid);
@@ -160,6 +155,34 @@ fn fact(fact: &Fact) -> String {
         Fact::Crash(s) => format!("crash {}", s.0),
         Fact::Synced(s) => format!("synced {}", s.0),
         Fact::Quiet => "quiet".to_owned(),
+        Fact::Znode(it) => {
+            let mut line = OptionLine(format!("znode {}", word(&it.path)));
+            line.add_some("data", it.data.as_deref().map(bytes));
+            line.add_some("version", it.version);
+            line.add_some("children", it.children);
+            line.add_some("owner", it.owner.as_ref());
+            line.0 + &on(&it.on)
+        }
+        Fact::Watching { client, path } => format!("watching {client} {}", word(path)),
+        Fact::Request(it) => {
+            let start = format!("request {} {} {}", it.client, it.verb, word(&it.path));
+            let mut line = OptionLine(start + &result(it.outcome));
+            line.0.extend(it.ephemeral.then_some(" ephemeral"));
+            line.0.extend(it.sequential.then_some(" sequential"));
+            line.add_some("data", it.data.as_deref().map(bytes));
+            line.add_some("version", it.version);
+            line.add_some("first", it.first.as_ref());
+            line.add_some("after", it.after);
+            line.0
+        }
+    }
+}
+
+fn result(outcome: ReplyOutcome) -> String {
+    match outcome {
+        ReplyOutcome::Told(code) => format!(" {code}"),
+        ReplyOutcome::Unknown => " unknown".to_owned(),
+        ReplyOutcome::Pending => " pending".to_owned(),
     }
 }
 
