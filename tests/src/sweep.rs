@@ -8,7 +8,7 @@
 use crate::scenarios::{SCENARIOS, Scenario};
 
 /// The lessons of every sample. They cover each course, and each kind of picture.
-pub const SAMPLE_LESSONS: [&str; 10] = [
+pub const SAMPLE_LESSONS: [&str; 11] = [
     // The first lesson, with the plainest picture.
     "leader-dies",
     // Ballots, and five servers.
@@ -22,6 +22,8 @@ pub const SAMPLE_LESSONS: [&str; 10] = [
     "early-ack",
     // Several clients with sessions and watches.
     "recipe-lock",
+    // Consoles, code samples and a typed task.
+    "lock-by-hand",
     // A list of files.
     "purge",
     // An observer.

@@ -1,8 +1,9 @@
-//! Finds or installs what the tests against real ZooKeeper servers need: Java, ZooKeeper's jars and Python.
+//! Finds or installs what the tests against real ZooKeeper servers need: Java, ZooKeeper's jars, Python and kazoo.
 //!
 //! It uses Debian's ZooKeeper 3.8.0, which starts no service. On other systems, `ZK_CLASSPATH` can name any release.
 
 use std::path::Path;
+use std::process::Command;
 
 use anyhow::{Result, bail};
 use xshell::Shell;
@@ -10,12 +11,13 @@ use xshell::Shell;
 use crate::packages::{Missing, apt_get, root_on_debian};
 use crate::places;
 
-/// ZooKeeper's jars, a logger for them, a Java runtime, and Python for the scripts that drive the servers.
-const PACKAGES: [&str; 4] = [
+/// ZooKeeper's jars, a logger for them, and Python for the scripts that drive the servers. The lessons' samples need a JDK and kazoo.
+const PACKAGES: [&str; 5] = [
     "libzookeeper-java",
     "libslf4j-java",
-    "default-jre-headless",
+    "default-jdk-headless",
     "python3",
+    "python3-kazoo",
 ];
 /// Where Debian puts the jars.
 const JARS: [&str; 2] = [
@@ -37,7 +39,7 @@ pub(crate) fn ready(sh: &Shell) -> Result<()> {
     let how = if places::on_path("apt-get").is_some() {
         format!("sudo apt-get install {}", PACKAGES.join(" "))
     } else {
-        "a JRE, Python 3, and ZK_CLASSPATH=<the jars of a ZooKeeper release>".to_owned()
+        "a JDK, Python 3 with kazoo, and ZK_CLASSPATH=<the jars of a ZooKeeper release>".to_owned()
     };
     bail!(Missing(format!(
         "a real ZooKeeper to compare with. Install it with\n  {how}"
@@ -47,6 +49,14 @@ pub(crate) fn ready(sh: &Shell) -> Result<()> {
 fn is_here() -> bool {
     let given = std::env::var_os("ZK_CLASSPATH").is_some();
     let jars = given || JARS.iter().all(|jar| Path::new(jar).is_file());
-    let programs = ["java", "python3"];
-    jars && programs.iter().all(|name| places::on_path(name).is_some())
+    let programs = ["java", "javac", "python3"];
+    jars && programs.iter().all(|name| places::on_path(name).is_some()) && has_kazoo()
+}
+
+/// Debian installs kazoo for its own Python, which need not be the first on `PATH`.
+fn has_kazoo() -> bool {
+    ["python3", "/usr/bin/python3"].iter().any(|python| {
+        let import = Command::new(python).args(["-c", "import kazoo"]).output();
+        import.is_ok_and(|it| it.status.success())
+    })
 }

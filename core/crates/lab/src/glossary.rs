@@ -139,6 +139,14 @@ terms! {
         "临时节点：客户端的会话结束时，这个 znode 会被删除。";
     "sequential", "顺序 znode|顺序" => "Sequential: ZooKeeper adds a rising number to the name.", "顺序：ZooKeeper 自动在名称后加上递增的序号。";
     "watch|watches", "监听|Watch" => "Watch: a client asks to be notified once when a znode changes.", "Watch（监听）：客户端要求在 znode 变化时通知它一次。";
+    "zkCli", "zkCli" => "zkCli: ZooKeeper's command-line client, bin/zkCli.sh. Each one that you start has its own session.",
+        "zkCli：ZooKeeper 自带的命令行客户端 bin/zkCli.sh，每启动一个就有一个会话。";
+    "kazoo", "kazoo" => "kazoo: a ZooKeeper client library for Python.", "kazoo：ZooKeeper 的 Python 客户端库。";
+    "Curator", "Curator" => "Apache Curator: a Java library with ready-made locks, elections and retries for ZooKeeper.",
+        "Apache Curator：Java 库，提供现成的 ZooKeeper 锁、选主和重试。";
+    "compare-and-set", "CAS" => "Compare-and-set: a write that succeeds only if the znode still has the version that you read.",
+        "CAS（比较并设置）：只有 znode 的版本号仍是你读到的那个，写入才会成功。";
+    "idempotent", "幂等" => "Idempotent: doing it twice has the same effect as doing it once.", "幂等：执行两次和执行一次的效果相同。";
     "recipe", "典型用法" => "Recipe: a known way to build a lock, a queue or an election with znodes.",
         "典型用法（recipe）：用 znode 实现锁、队列、选主等的常用做法。";
     "herd", "惊群" => "Herd: many clients wake up although only one can go on.", "惊群：许多客户端同时被唤醒，但只有一个能继续。";

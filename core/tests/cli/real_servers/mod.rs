@@ -13,6 +13,7 @@ mod live;
 mod membership;
 mod mid_write;
 mod restores;
+mod samples;
 
 use std::ffi::OsStr;
 use std::fs;

@@ -2,3 +2,4 @@
 
 mod practice;
 mod tasks;
+mod wrong_ways;

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use zablab_core::check::Property;
 use zablab_core::lab::Group;
+use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::protocol::Profile;
 use zablab_core::scenario::{Action, Options, Progress, Runner, parse, print};
@@ -71,4 +72,22 @@ fn a_course_lesson_has_a_note_exactly_if_a_release_ends_differently() {
         }
     }
     assert!(courses >= 29, "only {courses} lessons");
+}
+
+#[test]
+fn the_answers_and_tasks_of_using_zookeeper_hold_in_a_release() {
+    let read = |id| std::fs::read_to_string(scripts::lesson(id)).expect("it is bundled");
+    let mut sources: Vec<String> = SCENARIOS.iter().map(|it| read(it.id)).collect();
+    sources.retain(|it| it.contains("\ngroup: using\n"));
+    assert!(sources.len() >= 8, "only {} lessons", sources.len());
+    for source in sources {
+        let lesson = source.replace("zab\nensemble ", "zab\nensemble profile=3.9.4 ");
+        assert_ne!(lesson, source);
+        let lesson = Lesson::read(LessonFiles {
+            lesson,
+            translation: None,
+        })
+        .expect("it can be read");
+        assert_eq!(lesson.check().problems, [], "{:?}", source.lines().next());
+    }
 }

@@ -180,6 +180,11 @@ until sent 3 1 proposal 1.2
 expect not arrived a 1 request
 until votes 1,2 for=2 seen-by=1
 expect refused a by=1
+expect znode /p/* data="x" version=1 children=0 owner=a on=1
+expect not watching a /p
+expect request a create /p/* OK ephemeral sequential data="x" after=sync
+expect request a set /p BADVERSION version=0
+expect request a ls /p OK first=a
 until snapshot 1 has /p "x"
 expect snapshot 1 has "/with blank"
 until backup b1 progress=50%

@@ -150,3 +150,23 @@ fn an_epoch_written_by_hand_survives_a_power_loss_and_can_cost_a_write() {
     let (_, progress) = played("disk 1 epoch=7");
     assert!(matches!(progress, Progress::Failed(_)), "S1 runs");
 }
+
+#[test]
+fn a_failed_fact_about_a_znode_or_request_says_what_is_there() {
+    let (runner, _) = played(
+        "until quiet\nclient a\na create /p \"x\" ephemeral\na get /p watch\nuntil quiet\n\
+         expect znode /p version=1 on=1\nexpect znode /q* on=1\nexpect watching a /q\n\
+         expect request a create /p OK after=get\nexpect request a ls /p OK\n",
+    );
+    let saw = runner.checks().iter().filter_map(|it| it.saw.as_deref());
+    assert_eq!(
+        saw.collect::<Vec<_>>(),
+        [
+            "S1: /p data=\"x\" version=0 children=0 owner=a",
+            "S1: /q* is absent",
+            "a watches /p",
+            "create /p \"x\" ephemeral: OK path=/p",
+            "a has sent no such request",
+        ]
+    );
+}

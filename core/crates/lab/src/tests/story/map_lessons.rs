@@ -109,6 +109,15 @@ fn a_backup_fails_exactly_if_its_source_does_before_the_last_step() {
 }
 
 #[test]
+fn a_create_without_an_ok_may_exist_and_the_safe_retry_always_leaves_one() {
+    assert_safe(&map("create-timed-out", "map"));
+    let map = map("create-timed-out", "safe-map");
+    for row in &map.rows {
+        assert_eq!(bands(&map, row), [(Holds, "recipe-a")], "{}", row.key);
+    }
+}
+
+#[test]
 fn a_handout_has_the_maps_unless_they_answer_an_open_question() {
     let lab = Lab::open_story(Some("every-moment"));
     assert_eq!(Handout::of(&lab, true).maps, []);
