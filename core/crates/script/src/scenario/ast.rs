@@ -265,6 +265,8 @@ pub enum Fact {
     /// The ensemble is idle: every live server serves and has caught up, and only background messages such as pings are in
     /// flight.
     Quiet,
+    /// A server has this role, and its current or last election has this round number.
+    RoleInRound(ServerId, Role, u64),
     /// A znode with these properties exists.
     Znode(Box<ZnodeFact>),
     /// A client has a watch of any kind on this path.
