@@ -9,6 +9,7 @@
 //! | `app` | the root component: the lab, the clock, the keys, and which view is shown |
 //! | `story`, `task`, `practice`, `homework` | the views for a student, and the teacher's table of grades |
 //! | `stage`, `motion`, `figure` | the picture of a run: shown in the page, animated, and saved as a file |
+//! | `console` | the clients' prompts, below the stage and in the full view |
 //! | `map` | the failure map |
 //! | `server_table`, `space_time`, `panels`, `inspect`, `transport` | the parts of the full view |
 //! | `gallery`, `lesson_source`, `editor` | the list of lessons, where a lesson comes from, and where one is written |
@@ -24,6 +25,7 @@ mod callback;
 
 mod app;
 mod browser;
+mod console;
 mod context;
 mod editor;
 mod figure;

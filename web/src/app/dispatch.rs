@@ -112,7 +112,11 @@ impl App {
             _ => {}
         }
         let opens = matches!(action, Action::Open(_) | Action::Load(_));
+        let changes_address = matches!(action, Action::ShowConsoles(_));
         self.session.dispatch(action);
+        if changes_address {
+            self.write_address();
+        }
         self.begin_work();
         if opens && self.session.room.layout != Layout::Widescreen {
             let fine = self.session.lab.borrow().notice().is_none();

@@ -120,6 +120,12 @@ impl Component for App {
         if let Some(saved) = saved.as_ref().filter(|_| disks.is_none()) {
             lab.dispatch(Action::Restore(saved.clone()));
         }
+        if place::wants_consoles() {
+            lab.dispatch(match lab.is_sandbox() {
+                true => Action::ShowConsoles(true),
+                false => Action::ShowConsolesEverywhere,
+            });
+        }
         if place::wants_beside() {
             lab.dispatch(Action::Beside(true));
         }

@@ -67,6 +67,7 @@ impl App {
         place::write_address(
             &origin.shown(practice),
             self.session.place.ui,
+            lab.wants_consoles() == Some(true),
             &map.unwrap_or_default(),
         );
     }

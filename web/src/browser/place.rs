@@ -7,6 +7,7 @@
 //! - `keys=off` disables the keyboard shortcuts, and `density=projector` enlarges the page.
 //! - `picture`: whether the full view shows the servers as the `stage` or as a `table`.
 //! - `beside=on`: shows a run with a ZooKeeper defect next to the corrected run.
+//! - `consoles=on`: shows the consoles below the stage.
 //! - `lesson`: the URL of a teacher's lesson.
 //! - `practice`: a practice question, or a kind of question.
 //!
@@ -390,6 +391,10 @@ pub(crate) fn wants_beside() -> bool {
     value("beside").as_deref() == Some("on")
 }
 
+pub(crate) fn wants_consoles() -> bool {
+    value("consoles").as_deref() == Some("on")
+}
+
 /// Whether the URL names a scenario, lesson or moment, which means that the reader followed a link to it.
 pub(crate) fn names_a_moment() -> bool {
     read_at().is_some() || value("s").is_some() || carries_lesson() || lesson_files().is_some()
@@ -425,7 +430,7 @@ pub(crate) enum UrlContent {
 
 /// Writes the current content (`shown`) and view (`ui`) into the URL, so that a reload restores them. A sandboxed frame may
 /// forbid this. `map` is the start of the fragment while a failure map is open, and otherwise empty.
-pub(crate) fn write_address(shown: &UrlContent, ui: Ui, map: &str) {
+pub(crate) fn write_address(shown: &UrlContent, ui: Ui, has_consoles: bool, map: &str) {
     let (id, usual_ui, fragment) = match shown {
         UrlContent::Scenario(id) => (Some(id.as_str()), Some(Ui::Story), ""),
         UrlContent::ServedLesson | UrlContent::Practice(_) => (None, Some(Ui::Story), ""),
@@ -442,6 +447,10 @@ pub(crate) fn write_address(shown: &UrlContent, ui: Ui, map: &str) {
     };
     if query.get("s").as_deref() != id {
         query.delete("beside");
+    }
+    match has_consoles {
+        true => query.set("consoles", "on"),
+        false => query.delete("consoles"),
     }
     match id {
         Some(id) => query.set("s", id),

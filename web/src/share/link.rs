@@ -117,6 +117,9 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
             hash = format!("{hash}{between}{}", carried.unwrap_or_default());
         }
     }
+    if lab.wants_consoles() == Some(true) {
+        shown = Some(shown.map(|it| it + "&").unwrap_or_default() + "consoles=on");
+    }
     place::link(shown, wanted.lang, wanted.embed, &hash)
 }
 

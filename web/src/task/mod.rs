@@ -28,6 +28,7 @@ use words::Word;
 pub(crate) struct Props {
     pub(crate) task: TaskView,
     pub(crate) story: StoryView,
+    pub(crate) is_typed: bool,
     pub(crate) playing: bool,
     /// Whether another lesson follows this one, in its unit or in the lesson list.
     pub(crate) has_next_lesson: bool,
@@ -96,14 +97,17 @@ fn text(context: &PageContext, props: &Props) -> Html {
     if let Some(problem) = &task.problem {
         return html! {<><p>{ problem.get(lang) }</p>{ below(Word::DoesNotCount.get(lang)) }</>};
     }
+    // The consoles show what happens, and the reader needs the task's paths and values until the last line.
+    let shows_prose = task.is_at_start || props.is_typed && !task.shows_solution;
     let note = match task {
         _ if task.shows_solution => Word::SolutionPlays.get(lang),
+        _ if props.is_typed => Word::HowToType.get(lang),
         _ if task.is_at_start => Word::HowTo.get(lang),
         _ if task.is_quiet => Word::Quiet.get(lang),
         _ => "",
     };
     html! {<>
-        if task.is_at_start { <div lang={context.lesson.lang_tag()}>{ formatted(task.prose.get(lang)) }</div> }
+        if shows_prose { <div lang={context.lesson.lang_tag()}>{ formatted(task.prose.get(lang)) }</div> }
         else if let Some(it) = &props.story.consequence { { what_if::result(lang, it, None) } }
         else { <p>{ line }</p> }
         if !note.is_empty() { { below(note) } }

@@ -121,6 +121,17 @@ pub enum Action {
     Console(ClientId),
     /// Enters a line in the console of a client. The run plays until the reply arrives.
     Enter(ClientId, String),
+    /// Enters typed or pasted lines in the console of the client with this name. They wait for earlier lines of all consoles.
+    Type {
+        client: String,
+        text: String,
+        /// Plays the steps instead of jumping over them.
+        watch: bool,
+    },
+    /// Shows or hides the consoles below the stage of every sandbox.
+    ShowConsoles(bool),
+    /// Shows the consoles in lessons too, unless a lesson says `consoles: no`.
+    ShowConsolesEverywhere,
     /// Stops waiting for the reply in a client's console. The request itself is not cancelled.
     Interrupt(ClientId),
     /// Starts loading a built-in scenario, which will replace the current run.
@@ -225,20 +236,6 @@ impl Action {
         matches!(
             self,
             Self::Dismiss | Self::SetSpeed(_) | Self::SetUnit(_) | Self::Break(..)
-        )
-    }
-
-    /// Whether playback should still pause at a console's reply after this action. Entering a command in a client's console
-    /// starts playback until the reply arrives, and most other actions cancel that automatic pause.
-    pub(crate) const fn keeps_console_waiting(&self) -> bool {
-        matches!(
-            self,
-            Self::Enter(..)
-                | Self::Connect(_)
-                | Self::Console(_)
-                | Self::Interrupt(_)
-                | Self::Dismiss
-                | Self::SetSpeed(_)
         )
     }
 }

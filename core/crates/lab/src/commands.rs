@@ -95,12 +95,17 @@ fn new_client(world: &World, server: ServerId, timeout: Duration) -> Command {
 
 /// Returns the first unused client name out of a to z, then w1, w2 and so on.
 pub(crate) fn free_name(world: &World) -> String {
+    free_names(world)
+        .next()
+        .expect("there are more names than clients")
+}
+
+pub(crate) fn free_names(world: &World) -> impl Iterator<Item = String> {
     let letters = ('a'..='z').map(String::from);
     let numbers = (1..).map(|n| format!("w{n}"));
     letters
         .chain(numbers)
-        .find(|name| world.client_named(name).is_none())
-        .expect("there are more names than clients")
+        .filter(|name| world.client_named(name).is_none())
 }
 
 /// Checks whether commands could be performed, without changing the world. Returns their script lines, or the reason for the

@@ -46,6 +46,7 @@ pub mod anchor;
 mod backup;
 mod beside;
 pub mod breakpoints;
+mod client_log;
 mod commands;
 pub mod consequence;
 mod console;
@@ -99,6 +100,7 @@ mod what_if;
 mod work;
 #[doc(hidden)]
 pub mod write_form;
+mod zkcli;
 
 pub use action::{Action, Direction, Speed};
 pub use anchor::{Anchor, AnchorOffer};
@@ -107,8 +109,9 @@ pub use backup::drill::{self, DrillView};
 pub use backup::risk;
 pub use beside::{Beside, Parting};
 pub use breakpoints::{Breakpoint, Condition};
+pub use client_log::{ConsoleLine, LineKind};
 pub use consequence::{Consequence, OwnRun};
-pub use console::{Completed, ConsoleLine, ConsoleView, LineKind};
+pub use console::{ClientConsole, Completed, ConsoleView};
 pub use disks::export::{DiskFile, Download};
 pub use disks::import::{ImportId, ImportView, Unread};
 #[cfg(feature = "embedded")]

@@ -14,13 +14,14 @@ use super::{RenderState, lens};
 use crate::app::StoryRequest;
 use crate::app::looks::Looks;
 use crate::browser::place::{ServerDisplay, Ui};
+use crate::console::ConsolePanel;
 use crate::context::{Layout, PageContext};
 use crate::help::hints::Hints;
 use crate::inspect::{ContextMenu, InspectPanel};
 use crate::lab_handle::LabHandle;
 use crate::panels::{
-    Actions, BreachCard, ConsolePanel, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs,
-    TreePanel, VaultPanel, WritesPanel, caption, sentences,
+    Actions, BreachCard, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs, TreePanel,
+    VaultPanel, WritesPanel, caption, sentences,
 };
 use crate::server_table::ServerTable;
 use crate::share::link;

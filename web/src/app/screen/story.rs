@@ -8,6 +8,7 @@ use crate::app::editing::Editing;
 use crate::app::homework::HomeworkState;
 use crate::app::story_state::{StoryState, has_next_lesson};
 use crate::browser::place::Ui;
+use crate::console::{self, ConsoleRow};
 use crate::map::MapScreen;
 use crate::sandbox::{self, SandboxControls};
 use crate::story::{self, Present, Stops, Story};
@@ -86,7 +87,10 @@ pub(in crate::app) fn story_view(
     let strip = lab
         .write_strip()
         .map(|it| sandbox::strip(&it, lang, stage_width));
-    let pictures = html! {<>{ pictures }{ for strip }</>};
+    let has_consoles = lab.shows_consoles() && lab.map().is_none();
+    let consoles =
+        has_consoles.then(|| html! { <ConsoleRow lab={session.handle(Lab::console_version)} /> });
+    let pictures = html! {<>{ pictures }{ for strip }{ for consoles }</>};
     // In a unit or in homework, the main button has to lead on to the next part.
     let is_sandbox = lab.is_sandbox()
         && unit.is_none()
@@ -96,11 +100,20 @@ pub(in crate::app) fn story_view(
     let writer = (story.own && !lab.limits_actions()).then(|| session.handle(Lab::version));
     let sandbox = is_sandbox.then(|| {
         let controls = html! { <SandboxControls lab={session.handle(Lab::version)} story={story.clone()} on_story={&on_story} /> };
-        (sandbox::sizes(context, lab), controls)
+        (html! {<>{ console::switch(context, lab) }{ sandbox::sizes(context, lab) }</>}, controls)
     });
     let layout = is_text_beside.then_some("text-beside");
-    let class = classes!("app", "storied", size.class(), story::state(&story), layout);
+    let class = classes!(
+        "app",
+        "storied",
+        size.class(),
+        story::state(&story),
+        layout,
+        has_consoles.then_some("with-consoles")
+    );
     if context.ui == Ui::Present && task.is_none() {
+        // A lecture's grid has one cell for the picture.
+        let pictures = html! { if has_consoles { <div class="pictures">{ pictures }</div> } else { { pictures } } };
         return html! {
             <div class={classes!(class, "presents")} ref={session.root.clone()}>
                 <Present {story} {pictures} {playing} chosen={chosen.0} {on_story} is_blank={state.is_blank()}
@@ -122,7 +135,7 @@ pub(in crate::app) fn story_view(
         <div class={classes!(class, embedded.then_some("reader"))} ref={session.root.clone()}>
             if let Some(bar) = homework.bar(screen) { { bar } } else if !embedded && !editing.is_open() { { screen.story_top(size, &story) } }
             if let Some(task) = task {
-                <TaskScreen {task} has_next_lesson={has_next_lesson(lab, unit) && (unit.is_some() || !embedded)} {story} {playing} {on_story} {pictures} {whole} />
+                <TaskScreen {task} is_typed={has_consoles} has_next_lesson={has_next_lesson(lab, unit) && (unit.is_some() || !embedded)} {story} {playing} {on_story} {pictures} {whole} />
             } else {
                 <Story {story} {chosen} {playing} {on_story} {pictures} {timeline} {footer} {whole} {sandbox} {writer} />
             }

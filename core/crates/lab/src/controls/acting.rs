@@ -70,15 +70,7 @@ pub(crate) fn act_with(player: &mut Player, commands: Vec<Command>, watch: bool)
 /// Shows the effects of an edit that was made at position `from`. The run continues until no server or write changes its
 /// state any more.
 pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
-    // The story view hides that runs can fork, so the notice about a new branch is dropped.
-    if player.reader.is_story()
-        && player
-            .status
-            .notice()
-            .is_some_and(|it| it.kind == NoticeKind::Branched)
-    {
-        player.status.set_notice(None);
-    }
+    hide_fork(player);
     if player.is_live() {
         return live::play_from_here(player);
     }
@@ -98,6 +90,14 @@ pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
         player.show(at);
     }
     show_way(player, from, read.unwrap_or(end), watch);
+}
+
+/// The story view hides that runs can fork, so the notice about a new branch is dropped there.
+pub(crate) fn hide_fork(player: &mut Player) {
+    let notice = player.status.notice();
+    if player.reader.is_story() && notice.is_some_and(|it| it.kind == NoticeKind::Branched) {
+        player.status.set_notice(None);
+    }
 }
 
 /// If the reader has just sent a read, the position at which its client learns the result. The reader wants to compare that with what
@@ -190,7 +190,7 @@ pub(crate) fn play_to(player: &mut Player, end: u64, watch: bool) {
     }
 }
 
-fn show_way(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
+pub(crate) fn show_way(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
     if watch && player.staging().is_some() {
         moves::play(player, from, end);
     } else {
@@ -199,7 +199,7 @@ fn show_way(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
 }
 
 /// Simulates ahead until the run is quiet (no server or write changes its state any more), and returns that step.
-pub(super) fn grow_until_quiet(player: &mut Player) -> u64 {
+pub(crate) fn grow_until_quiet(player: &mut Player) -> u64 {
     let (branch, at) = (player.run.branch(), player.run.at());
     let end = branch.quiet_after(at).unwrap_or(at);
     let last = branch.timeline.recording().commands.last();

@@ -102,7 +102,7 @@ fn begin_move(player: &mut Player, at: usize, watch: bool, way_end: Option<usize
 }
 
 /// Goes on to the next move of the range that is played, or stops at its end.
-pub(super) fn end_move(player: &mut Player) {
+pub(crate) fn end_move(player: &mut Player) {
     let last = player.clock.last_move();
     player.clock.stop();
     match last.zip(player.staging().map(Staging::index)) {

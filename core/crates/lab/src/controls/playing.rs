@@ -13,7 +13,7 @@ const QUIET_US: u64 = 20_000_000;
 const TO_CHAPTER_US: u64 = 3_600_000;
 
 /// Plays or jumps to step `end`, and pauses there.
-pub(super) fn go_on_to(player: &mut Player, end: u64, watch: bool) {
+pub(crate) fn go_on_to(player: &mut Player, end: u64, watch: bool) {
     if !watch {
         player.pause_at(end);
     } else if player.staging().is_some() {

@@ -16,11 +16,12 @@ use crate::unit::Direction;
 /// The state of the lesson's task at the current step, or `None` if the user is not working on it.
 pub(crate) fn view(player: &Player) -> Option<TaskView> {
     let timeline = &player.run.branch().timeline;
-    let mut view =
-        player
-            .reader
-            .session(&player.run)?
-            .view(timeline, player.run.at(), player.reader.guide()?);
+    let mut view = player.reader.session(&player.run)?.view(
+        timeline,
+        &player.run.branch().index.clients,
+        player.run.at(),
+        player.reader.guide()?,
+    );
     view.is_at_start &= player.position().part == 0;
     view.is_request_waiting &= player.position().part == 0 && !player.clock.is_playing();
     view.is_quiet &= !player.clock.is_playing();
@@ -170,7 +171,7 @@ pub(crate) fn act(player: &mut Player, commands: Vec<Command>, watch: bool) {
 
 /// Skips to the end of the current engine step. Some steps, such as a restart, are animated in several parts, and no command can
 /// be inserted between those parts.
-fn finish_step(player: &mut Player) {
+pub(crate) fn finish_step(player: &mut Player) {
     while player.position().part > 0 {
         let before = player.position();
         moves::step(player, Direction::Forward, false);
@@ -187,7 +188,8 @@ fn go_back(player: &mut Player, index: Option<usize>) {
     let Some(session) = player.reader.session(&player.run) else {
         return;
     };
-    let actions = session.actions(&player.run.branch().timeline, player.run.at());
+    let branch = player.run.branch();
+    let actions = session.actions(&branch.timeline, &branch.index.clients, player.run.at());
     let action = index.map_or(actions.last(), |it| actions.get(it));
     cut_attempt(
         player,

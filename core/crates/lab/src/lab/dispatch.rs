@@ -25,7 +25,7 @@ use crate::jobs::{JobContext, LabJobs};
 use crate::lesson::Lesson;
 use crate::map::Maps;
 use crate::notice::NoticeKind;
-use crate::player::Player;
+use crate::player::{ConsolesWanted, Player};
 use crate::reader::Given;
 use crate::share_link::{LinkDestination, Unreadable, read_lesson_link};
 use crate::unit::Direction;
@@ -43,16 +43,14 @@ impl Lab {
         if !action.keeps_search() {
             self.jobs.cancel_growth();
         }
-        if !action.keeps_console_waiting() {
-            self.consoles.release_playback();
-        }
+        self.consoles.note_action(&mut self.player, &action);
         if let Some(action) = self.maps.intercept(&mut self.player, action)
             && let Some(action) = task::dispatch(&mut self.player, action)
         {
             self.route(action);
-            self.player.breakpoints.update(self.player.run.branch());
-            self.print_replies();
         }
+        self.consoles.go_on(&mut self.player);
+        self.player.breakpoints.update(self.player.run.branch());
         self.settle();
     }
 
@@ -142,14 +140,18 @@ impl Lab {
                 player.show(player.run.at());
             }
 
-            Action::Connect(server) => {
-                self.consoles
-                    .control(player)
-                    .connect(server, Vec::new(), None)
-            }
-            Action::Console(client) => self.consoles.choose(client),
-            Action::Enter(client, line) => self.consoles.control(player).enter(client, line),
-            Action::Interrupt(client) => self.consoles.control(player).interrupt(client),
+            Action::Connect(server) => self.consoles.connect(player, server),
+            Action::Console(client) => player.choose_console(client),
+            Action::Enter(client, line) => self.consoles.enter(player, client, &line, true),
+            Action::Type {
+                client,
+                text,
+                watch,
+            } => self.consoles.enter_named(player, &client, &text, watch),
+            Action::Interrupt(client) => self.consoles.interrupt(player, client),
+            Action::ShowConsoles(true) => player.consoles.wanted = ConsolesWanted::InSandboxes,
+            Action::ShowConsoles(false) => player.consoles.wanted = ConsolesWanted::Nowhere,
+            Action::ShowConsolesEverywhere => player.consoles.wanted = ConsolesWanted::Everywhere,
 
             Action::Open(id) => {
                 if let Some(lesson) = self.library.lesson(&id) {
@@ -203,9 +205,10 @@ impl Lab {
         if !self.is_playing() {
             return false;
         }
-        let has_moved = playing::advance(&mut self.player, wall_us);
+        let has_moved =
+            playing::advance(&mut self.player, wall_us) || self.consoles.hurry(&mut self.player);
         if has_moved {
-            self.print_replies();
+            self.consoles.go_on(&mut self.player);
         }
         if !self.is_playing() || has_moved && self.player.staging().is_some() {
             self.settle();
@@ -245,10 +248,11 @@ impl Lab {
         let is_new_run = self.with_jobs(|jobs, it| jobs.advance(it, steps));
         if is_new_run {
             self.consoles = Consoles::default();
+            self.player.consoles.forget_clients();
             self.maps = Maps::default();
             self.compared = ComparedBranches::default();
         }
-        self.print_replies();
+        self.consoles.go_on(&mut self.player);
         if !self.jobs.is_busy() {
             self.player.breakpoints.update(self.player.run.branch());
             self.settle();
@@ -502,9 +506,5 @@ impl Lab {
         if history::travel(&mut self.player, direction, &self.library) {
             self.jobs.cancel();
         }
-    }
-
-    fn print_replies(&mut self) {
-        self.consoles.control(&mut self.player).print_replies();
     }
 }

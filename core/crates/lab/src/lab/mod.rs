@@ -4,6 +4,7 @@
 //! This file has the constructors. `dispatch` routes actions and time to the features, and `queries` forwards what a front end
 //! reads.
 
+mod consoles;
 mod dispatch;
 mod figure;
 mod handout;

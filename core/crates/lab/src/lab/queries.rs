@@ -29,7 +29,6 @@ use crate::backup::risk;
 use crate::backup::risk::Risk;
 use crate::beside::Beside;
 use crate::breakpoints::Breakpoint;
-use crate::console::{Completed, ConsoleView};
 use crate::controls::task;
 use crate::disks::export::{DiskFile, Download};
 use crate::disks::import::{ImportView, Imports};
@@ -460,21 +459,6 @@ impl Lab {
     /// The steps that concern one write in a branch, from the client's request onward.
     pub fn life(&self, branch: usize, zx: Zx) -> Option<Life> {
         space_time::life(&self.player.run, branch, zx)
-    }
-
-    /// The console of the selected client, or of the first client if none is selected.
-    pub fn console(&self) -> ConsoleView {
-        self.consoles.view(&self.player.run)
-    }
-
-    /// A counter that changes whenever the content of a console changes.
-    pub fn console_version(&self) -> u64 {
-        self.consoles.version()
-    }
-
-    /// Completes a line of the console, with the paths in the tree of the client's server.
-    pub fn complete(&self, before: &str) -> Completed {
-        self.consoles.complete(&self.player.run, before)
     }
 
     // Disks and backups.

@@ -65,6 +65,11 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
         previous: None,
         problems,
     };
+    // The task depends on this setting, so it is read before the sections.
+    let settings = &outline.top.settings;
+    assembly.lesson.consoles = settings
+        .get("consoles")
+        .map(|_| settings.is_on("consoles", &mut assembly.problems));
     assembly.add_sections((&outline, translation.as_ref()));
     let top = (&outline.top, translation.as_ref().map(|it| &it.top));
     let mut whole = assembly.script.clone();

@@ -93,6 +93,7 @@ impl Assembly {
             hints: self.guide.hints.clone(),
             explanation: self.task_text(pair, "explanation", 0),
             solution: pair.0.solution.text(),
+            is_typed: self.lesson.consoles == Some(true),
             ..Task::default()
         };
         // Give up if the lesson's script cannot be parsed. Its errors are reported elsewhere, and would otherwise be
@@ -109,7 +110,9 @@ impl Assembly {
             }
         }
         task.offers = read_offers(keys, &task, &mut self.problems);
-        add_requests(&mut task, &own_actions);
+        if !task.is_typed {
+            add_requests(&mut task, &own_actions);
+        }
         let solution = pair.0.solution.lines.first();
         self.task_lines = TaskLines {
             goal: keys.all("goal").next()?.line,
@@ -315,7 +318,8 @@ pub(super) fn check(lesson: &Lesson, problems: &mut Problems) -> bool {
 }
 
 /// Returns the requests that the solution needs but that a student could not send, because they are in no menu. Only requests to
-/// a znode named in the goals count. For the remaining znodes, the menu's default request is good enough.
+/// a znode named in the goals count. For the remaining znodes, the menu's default request is good enough. With consoles, every
+/// request counts that cannot be typed.
 fn requests_without_offer(task: &Task) -> Vec<String> {
     let claims = task.goals.iter().flat_map(|it| &it.claims);
     let goals: Vec<String> = claims.map(print::claim).collect();
@@ -326,7 +330,8 @@ fn requests_without_offer(task: &Task) -> Vec<String> {
     };
     let needed = |action: Action| match action {
         Action::Perform(command) if !task.offers.contains(&command) => match &*command {
-            Command::Invoke { request, .. } if is_in_goal(request.path()?) => {
+            _ if task.line_for(&command).is_some() => None,
+            Command::Invoke { request, .. } if task.is_typed || is_in_goal(request.path()?) => {
                 Some(print::command(&command))
             }
             _ => None,

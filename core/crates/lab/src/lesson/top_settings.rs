@@ -38,9 +38,6 @@ impl Assembly {
             Some(self.text(pair, |it| it.settings.value("release"))).filter(|it| !it.is_empty());
         self.guide.read =
             Some(self.text(pair, |it| it.settings.value("read"))).filter(|it| !it.is_empty());
-        self.lesson.consoles = settings
-            .get("consoles")
-            .map(|_| settings.is_on("consoles", &mut self.problems));
         self.guide.values = self.named(pair, "value");
         self.add_beside(pair, program);
         self.add_names(pair, program);

@@ -2,8 +2,9 @@
 //! parts of the simulator such as the console or the inspector.
 //!
 //! A feature that only reads takes `&Run`. A feature that seeks in the run or edits it takes `&mut Player`, which keeps the
-//! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs, consoles or panels.
+//! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs or panels.
 
+mod consoles;
 mod edits;
 mod live;
 mod stage;
@@ -12,6 +13,8 @@ use std::sync::Arc;
 
 use zablab_store::base::Instant;
 
+use self::consoles::ConsoleChoice;
+pub(crate) use self::consoles::ConsolesWanted;
 use crate::beside::SideBySide;
 use crate::breakpoints::Breakpoints;
 use crate::gallery::Library;
@@ -34,6 +37,7 @@ pub(crate) struct Player {
     pub(crate) reader: ReaderState,
     pub(crate) screen: Screen,
     pub(crate) beside: SideBySide,
+    pub(crate) consoles: ConsoleChoice,
     pub(crate) clock: PlaybackClock,
     pub(crate) breakpoints: Breakpoints,
     pub(crate) status: CurrentNotice,
@@ -50,6 +54,7 @@ impl Player {
             reader: ReaderState::default(),
             screen: Screen::default(),
             beside: SideBySide::default(),
+            consoles: ConsoleChoice::default(),
             clock: PlaybackClock::default(),
             breakpoints: Breakpoints::default(),
             status: CurrentNotice::default(),

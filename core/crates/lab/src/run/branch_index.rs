@@ -25,6 +25,7 @@ use super::milestones::Milestones;
 use super::outages::Outages;
 use super::recoveries::Recoveries;
 use super::trace::Traces;
+use crate::client_log::ClientLog;
 
 /// The maximum number of changes of role that are listed for a server.
 const TURNS: usize = 4;
@@ -54,6 +55,7 @@ pub(crate) struct BranchIndex {
     /// Facts about earlier steps, such as commits and replies, from which the state of each write is derived.
     pub(crate) notes: Notes,
     pub(crate) live: LiveLog,
+    pub(crate) clients: ClientLog,
 }
 
 /// A snapshot or a backup.
@@ -74,6 +76,7 @@ impl BranchIndex {
         let weight = classify::weight(step);
         self.traces.push(step, weight, timeline.world());
         self.notes.note(step, timeline.world(), timeline.monitor());
+        self.clients.note(step, timeline.world());
         self.live.note(step, timeline.world());
         self.note_invariants(timeline.monitor(), shown);
         // Most steps of a long run are heartbeats.
@@ -160,6 +163,7 @@ impl BranchIndex {
             deaths: self.deaths.up_to(steps).to_vec(),
             copies: self.copies.up_to(steps).to_vec(),
             notes: self.notes.before(steps),
+            clients: self.clients.before(steps),
             live: self.live.before(steps),
             invariants: self.invariants.map(|since| since.filter(|at| *at <= steps)),
         }

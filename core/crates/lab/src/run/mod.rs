@@ -22,8 +22,8 @@ mod undo;
 
 use std::sync::Arc;
 
-use zablab_sim::world::{Command, World};
-use zablab_store::base::Text;
+use zablab_sim::world::{Client, Command, World};
+use zablab_store::base::{ClientId, Text};
 
 use self::undo::UndoHistory;
 use crate::lesson::{Lesson, LessonFiles};
@@ -250,6 +250,10 @@ impl Run {
     /// The world at the position that is shown; none before the first seek.
     pub(crate) fn world(&self) -> Option<&World> {
         Some(&self.branch().timeline.here()?.world)
+    }
+
+    pub(crate) fn client(&self, id: ClientId) -> Option<&Client> {
+        self.world()?.clients().get(usize::from(id.0))
     }
 
     /// The newest command before the position, with the number of steps before it.

@@ -11,6 +11,7 @@ use zablab_view::writes::{Fate, Gone, WriteId, Writes};
 use zablab_view::{LogIndex, guarantee};
 
 use super::backup_outcome::backup_outcome;
+use super::request_outcome::request_outcome;
 use crate::consequence::{Consequence, RunResult};
 use crate::player::Player;
 
@@ -36,8 +37,9 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     if let Some(own) = lost_an_answered_write(player, &now, &mut logs) {
         return Some(own.into());
     }
-    if let Some(mut own) =
-        backup_outcome(run).or_else(|| read_outcome(player, player.screen.frame()))
+    if let Some(mut own) = backup_outcome(run)
+        .or_else(|| request_outcome(player))
+        .or_else(|| read_outcome(player, player.screen.frame()))
     {
         let broken = broken_guarantee(player).map(|it| it.text());
         own.text = Text::joined([own.text].into_iter().chain(broken), " ", "");

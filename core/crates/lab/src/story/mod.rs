@@ -7,6 +7,7 @@ mod backup_outcome;
 mod buttons;
 mod consequence;
 mod corrections_note;
+mod request_outcome;
 
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;

@@ -80,10 +80,12 @@ impl MenuFilter<'_> {
                     || has_offer(|it| it.client().is_none())
             }
             Target::Client(_) => {
-                any(&["create", "ls", "partition", "cut", "pause", "drop", "close"])
+                any(&["create", "ls"]) && !task.is_typed
+                    || any(&["partition", "cut", "pause", "drop", "close"])
                     || has_offer(|it| it.client().is_some())
             }
             Target::Link(..) => any(&["cut", "slow", "lose"]),
+            Target::Znode(..) if task.is_typed => false,
             // If the lesson's author has listed specific client requests for the exercise, a znode gets no generic set and delete
             // entries, because those would write different values.
             Target::Znode(..) => any(&["set", "delete"]) && !has_offer(|it| it.client().is_some()),
@@ -96,8 +98,8 @@ impl MenuFilter<'_> {
     /// Filters the sandbox's menu for a target, whose entries have not been checked yet.
     pub(crate) fn apply(&self, target: &Target, menu: &mut MenuPage) {
         let mut rows = self.authored(target);
-        // The author's requests for a client replace the generic ones.
-        if !rows.is_empty() {
+        // The author's requests for a client replace the generic ones, and so does a console.
+        if !rows.is_empty() || self.task.is_typed {
             menu.items.retain(|it| !matches!(it.id(), "write" | "read"));
         }
         if let Target::Client(id) = target {

@@ -7,6 +7,7 @@ use zablab_sim::world::Command;
 use zablab_store::base::Text;
 
 use super::{Attempt, Judge, Task, is_fault};
+use crate::client_log::ClientLog;
 use crate::lesson::Prose;
 use crate::lesson::guide::Guide;
 use crate::lesson::task::judge::GoalHistory;
@@ -123,34 +124,57 @@ impl TaskSession {
     }
 
     /// Returns the student's commands, each with the number of steps before it. Creating a client in order to send a request
-    /// counts as part of that request.
-    pub(crate) fn actions<'a>(&self, timeline: &'a Timeline, at: u64) -> Vec<(u64, &'a Command)> {
+    /// counts as part of that request, and all requests of a typed line count as one.
+    pub(crate) fn actions<'a>(
+        &self,
+        timeline: &'a Timeline,
+        log: &ClientLog,
+        at: u64,
+    ) -> Vec<(u64, &'a Recorded)> {
         let (mut actions, mut new_client) = (Vec::new(), None);
         for done in self.commands(timeline, at) {
             let begins = new_client.take().unwrap_or(done.at_step);
             match *done.command {
                 Command::Client { .. } => new_client = Some(begins),
-                _ => actions.push((begins, &*done.command)),
+                _ if matches!(log.typed_after(done.at_step), Some((_, false))) => {}
+                _ => actions.push((begins, done)),
             }
         }
         actions
     }
 
-    pub(crate) fn view(&self, timeline: &Timeline, at: u64, guide: &Guide) -> TaskView {
+    pub(crate) fn view(
+        &self,
+        timeline: &Timeline,
+        log: &ClientLog,
+        at: u64,
+        guide: &Guide,
+    ) -> TaskView {
         let task = self.judge.task();
         let goal = |(index, goal): (usize, &Goal)| GoalView {
             label: goal.label.clone(),
             holds: self.goals.holds(index, at),
         };
-        let action = |(_, command): (u64, &Command)| ActionView {
-            label: words::past_action(command, guide),
-            is_fault: is_fault(command),
+        let action = |(_, done): (u64, &Recorded)| {
+            let typed = log.typed_after(done.at_step).map(|(it, _)| it.text.clone());
+            let line = typed.or_else(|| task.line_for(&done.command));
+            ActionView {
+                label: match done.command.client().zip(line) {
+                    Some((client, line)) => Text::same(format!("{client}: {line}")),
+                    None => words::past_action(&done.command, guide),
+                },
+                is_fault: is_fault(&done.command),
+            }
         };
         TaskView {
             title: task.title.clone(),
             prose: task.prose.clone(),
             goals: task.goals.iter().enumerate().map(goal).collect(),
-            actions: self.actions(timeline, at).into_iter().map(action).collect(),
+            actions: self
+                .actions(timeline, log, at)
+                .into_iter()
+                .map(action)
+                .collect(),
             faults: self.faults(timeline, at),
             faults_max: task.faults_max,
             is_at_start: at <= self.judge.start(),

@@ -147,7 +147,7 @@ fn a_closed_session_is_told_and_connect_opens_another() {
 }
 
 #[test]
-fn going_back_stops_a_command_without_an_answer() {
+fn going_back_stops_a_command_and_the_console_follows_the_position() {
     let mut lab = at_end(SCRIPT);
     let at = lab.frame().step;
     enter(&mut lab, "create /y");
@@ -155,18 +155,9 @@ fn going_back_stops_a_command_without_an_answer() {
     lab.dispatch(Action::Pause);
     lab.dispatch(Action::Seek(at - 1));
     assert!(!lab.console().busy);
-    let said = texts(&lab);
-    let [.., stopped, place] = &said[..] else {
-        panic!("{said:?}");
-    };
-    assert!(stopped.starts_with("Stopped"), "{stopped}");
-    assert_eq!(
-        *place,
-        format!("The run is shown at step {} of main.", at - 1)
-    );
+    assert_eq!(texts(&lab), ["[zk: a] create /x 1"]);
     lab.dispatch(Action::Seek(u64::MAX));
-    play(&mut lab, 60);
-    assert!(!texts(&lab).contains(&"Created /y".to_owned()));
+    assert_eq!(last(&lab).text.en, "Created /y");
 }
 
 #[test]
@@ -191,6 +182,8 @@ fn lines_that_are_entered_ahead_wait_for_their_turn() {
     assert_eq!(
         said,
         [
+            "[zk: a] create /x 1",
+            "Created /x",
             "[zk: s1(CONNECTED) 0] create /y",
             "Created /y",
             "[zk: s1(CONNECTED) 1] create /y/1",

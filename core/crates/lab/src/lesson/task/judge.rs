@@ -263,7 +263,7 @@ impl Judge {
 impl Task {
     /// Returns why this command is refused, if it is. `faults` is the number of faults that the student has injected so far.
     pub(crate) fn refusal(&self, command: &Command, faults: u32) -> Option<Text> {
-        if !self.allowed.permits(command) {
+        if !self.allowed.permits(command) && !self.permits_typed(command) {
             return Some(not_allowed(&print::command(command)));
         }
         let most = self

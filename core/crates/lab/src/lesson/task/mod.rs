@@ -9,6 +9,7 @@
 pub(crate) mod attempt;
 pub(crate) mod judge;
 pub(crate) mod rules;
+mod typed;
 pub(crate) mod words;
 
 use zablab_script::scenario::ast::Claim;
@@ -41,6 +42,8 @@ pub struct Task {
     /// The author's solution as script lines. It is empty if there is none, or if it was removed for homework.
     pub(crate) solution: String,
     pub(crate) varies: bool,
+    /// Whether the student has consoles.
+    pub(crate) is_typed: bool,
 }
 
 /// One item in the student's checklist of goals.
