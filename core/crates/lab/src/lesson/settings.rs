@@ -42,6 +42,7 @@ impl SettingScope {
                 "group",
                 "order",
                 "listed",
+                "deepens",
                 "start",
                 "bare",
                 "value",
