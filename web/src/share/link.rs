@@ -121,6 +121,9 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
         let before = shown.map(|it| it + "&").unwrap_or_default();
         shown = Some(format!("{before}layout={}", layout.word()));
     }
+    if lab.wants_consoles() == Some(true) {
+        shown = Some(shown.map(|it| it + "&").unwrap_or_default() + "consoles=on");
+    }
     place::link(shown, wanted.lang, wanted.embed, &hash)
 }
 

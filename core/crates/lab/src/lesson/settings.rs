@@ -34,6 +34,7 @@ impl SettingScope {
                 "minutes",
                 "term",
                 "words",
+                "consoles",
                 "you",
                 "name",
                 "beside",

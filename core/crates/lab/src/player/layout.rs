@@ -25,6 +25,10 @@ impl Player {
         }
     }
 
+    pub(crate) fn shows_clients_view(&self) -> bool {
+        self.staging().is_some() && self.layout() == StageLayout::Clients
+    }
+
     pub(super) fn presentation(&self) -> Presentation {
         let is_authored = self
             .run
@@ -35,7 +39,11 @@ impl Player {
             can_switch: is_authored
                 || self.reader.chosen_layout.is_some()
                 || self.reader.is_sandbox(&self.run),
-            consoles: Vec::new(),
+            consoles: if self.shows_consoles() {
+                self.open_consoles()
+            } else {
+                Vec::new()
+            },
         }
     }
 

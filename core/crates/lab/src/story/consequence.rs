@@ -7,11 +7,12 @@ use zablab_store::base::{Duration, Text};
 use zablab_store::phrase::{Phrase, Wording};
 use zablab_view::frame::Frame;
 use zablab_view::outcome::{OpenWrites, Service, WriteOutcome, lasting};
-use zablab_view::stage::StageLayout;
+
 use zablab_view::writes::{Fate, Gone, WriteId, Writes};
 use zablab_view::{LogIndex, guarantee, moves};
 
 use super::backup_outcome::backup_outcome;
+use super::request_outcome::request_outcome;
 use crate::consequence::{Consequence, RunResult};
 use crate::player::Player;
 
@@ -37,20 +38,22 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     if let Some(own) = lost_an_answered_write(player, &now, &mut logs) {
         return Some(own.into());
     }
-    let mut news = news_for_clients(player);
-    let is_of_client = run
-        .last_command()
-        .is_some_and(|(_, it)| it.client().is_some() || matches!(it, Command::Client { .. }));
-    if is_of_client && !news.is_empty() {
-        news.extend(broken_guarantee(player));
-        return Some(worded(player, &news).into());
-    }
-    if let Some(mut own) =
-        backup_outcome(run).or_else(|| read_outcome(player, player.screen.frame()))
+    if let Some(mut own) = backup_outcome(run)
+        .or_else(|| request_outcome(player))
+        .or_else(|| read_outcome(player, player.screen.frame()))
     {
         let broken = broken_guarantee(player).map(|it| it.text());
         own.text = Text::joined([own.text].into_iter().chain(broken), " ", "");
         return Some(own.into());
+    }
+
+    // Freezing a client or stopping its recipe does nothing to the ensemble, so the answer is about the clients alone.
+    let mut news = news_for_clients(player);
+    let is_of_client =
+        |it: &Command| it.client().is_some() && !matches!(it, Command::Invoke { .. });
+    if !news.is_empty() && run.last_command().is_some_and(|(_, it)| is_of_client(it)) {
+        news.extend(broken_guarantee(player));
+        return Some(worded(player, &news).into());
     }
 
     let earlier = branch.timeline.world_at(since);
@@ -119,8 +122,11 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
 
 /// In the client's view, the replies and notifications since the reader's last command.
 fn news_for_clients(player: &Player) -> Vec<Phrase> {
-    let is_shown = player.staging().is_some() && player.layout() == StageLayout::Clients;
-    match player.run.last_command().filter(|_| is_shown) {
+    match player
+        .run
+        .last_command()
+        .filter(|_| player.shows_clients_view())
+    {
         Some((since, _)) => {
             moves::news_for_clients(&player.run.branch().timeline, since..player.run.at())
         }
