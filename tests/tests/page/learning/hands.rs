@@ -15,7 +15,7 @@ const DOWN: &str = "\u{e015}";
 
 const MENU: &str = "document.querySelector('[data-kind=menu][data-id=stage]')";
 
-async fn wait_for(page: &Page, kind: &str, id: &str) {
+pub(super) async fn wait_for(page: &Page, kind: &str, id: &str) {
     page.wait_until(&format!("{} !== null", of(kind, id))).await;
 }
 

@@ -6,6 +6,7 @@ mod moves;
 mod paper;
 mod stage;
 mod stage_backups;
+mod stage_clients;
 mod stage_members;
 mod stage_pictures;
 mod stage_summaries;

@@ -1,11 +1,11 @@
 //! Checks that the stage draws what a lesson is about: snapshots, recoveries, backups, sessions and the cause of a loss.
 
 use zablab_core::base::Lang;
-use zablab_core::lab::Lab;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
+use zablab_core::lab::{Action, Lab};
 use zablab_core::view::Target;
 use zablab_core::view::figure::{Figure, Style};
-use zablab_core::view::stage::{Shot, SvgGroup};
+use zablab_core::view::stage::{Shot, StageLayout, SvgGroup};
 
 /// The last frame of the animation of one move, with its caption.
 pub(super) struct Seen {
@@ -77,7 +77,13 @@ pub(super) fn moves_of(mut lab: Lab) -> Vec<Seen> {
 }
 
 fn scenario(id: &str) -> Vec<Seen> {
-    moves_of(Lab::open_story(Some(id)))
+    moves_of(unfolded(id))
+}
+
+fn unfolded(id: &str) -> Lab {
+    let mut lab = Lab::open_story(Some(id));
+    lab.dispatch(Action::Layout(StageLayout::Servers));
+    lab
 }
 
 #[track_caller]
@@ -250,7 +256,7 @@ fn a_wipe_is_blamed_only_until_the_disk_gets_a_backup() {
 
 /// The picture at a chapter, with all questions before it answered.
 fn chapter(id: &str, name: &str) -> Seen {
-    let mut lab = Lab::open_story(Some(id));
+    let mut lab = unfolded(id);
     while lab.story().is_none_or(|it| it.name.en != name) || !lab.story_view().here {
         assert!(super::stage::forward(&mut lab), "{id} has no {name:?}");
     }

@@ -104,6 +104,21 @@ impl<'a> Content<'a> {
             .map_or_else(|| format!("{:#x}", session.0), |it| self.name(it))
     }
 
+    pub(super) fn watch(&self, client: &SessionFacts, path: &str) -> String {
+        let (all, name) = (client.whole.watches.list(), self.name(client));
+        let has = |paths: &[String]| paths.iter().any(|it| it == path);
+        match () {
+            () if has(&all.recursive) => self.lang.pick("recursive watch", "递归监听").to_owned(),
+            () if has(&all.persistent) => self.lang.pick("persistent watch", "持久监听").to_owned(),
+            () if has(&all.children) && !has(&all.data) => {
+                self.lang.pick("child watch", "监听子节点").to_owned()
+            }
+            // A lesson may call its client "you", which takes another verb.
+            () if name != client.view.name => self.lang.pick("watch", "监听").to_owned(),
+            () => say!(self.lang, "{name} watches", "{name} 在监听"; name),
+        }
+    }
+
     /// The committed znodes, those that were deleted last, and those that a watch waits for.
     pub(super) fn znodes(&self) -> Vec<Znode<'a>> {
         let side = self.side;
@@ -197,10 +212,10 @@ impl<'a> Content<'a> {
             NodeOwner::Ttl(ms) => Some([format!("TTL {ms} ms"), "TTL".to_owned()]),
         };
         let details = |form: usize| {
-            // Ephemeral znodes stand in long rows and are rarely set, so their version 0 is the first thing to leave out.
+            // Ephemeral znodes stand in long rows and are rarely set, so their version 0 is left out.
             let version = version
                 .as_deref()
-                .filter(|_| form == 0 || kind.is_none() || node.stat.version != 0);
+                .filter(|_| kind.is_none() || node.stat.version != 0);
             version
                 .into_iter()
                 .chain(kind.as_ref().map(|it| &*it[form]))

@@ -11,12 +11,22 @@ use crate::stage::marks::{Entrance, Layer};
 use zablab_sim::world::End;
 use zablab_store::base::ClientId;
 
+const SUCCESS: &str = "hue-durable";
+
 /// The way between one znode and one client, which everything that passes between them shares.
 struct Link<'a> {
     row: &'a PlacedZnode,
     seat: &'a Seat<'a>,
     is_watched: bool,
     messages: Vec<Message>,
+    /// The index of the message whose arrow remains after the move.
+    remaining: Option<usize>,
+}
+
+impl Link<'_> {
+    const fn stays(&self) -> bool {
+        self.is_watched || self.remaining.is_some()
+    }
 }
 
 struct Message {
@@ -29,8 +39,19 @@ struct Message {
 impl<'a> Sheet<'a> {
     pub(super) fn lines(&mut self) {
         let links = self.links();
-        for (link, points) in links.iter().zip(self.routes(&links)) {
-            self.link(link, &points);
+        let routes = self.routes(&links);
+        for (link, points) in links.iter().zip(&routes) {
+            self.link(link, points);
+        }
+        for (link, points) in links.iter().zip(&routes).filter(|(it, _)| it.stays()) {
+            let others = links
+                .iter()
+                .zip(&routes)
+                .filter(|(it, _)| it.stays() && it.row.index != link.row.index);
+            let pieces = others
+                .flat_map(|(_, it)| it.windows(2))
+                .map(|it| spanned(it[0], it[1]));
+            self.name_link(link, points, &pieces.collect::<Vec<_>>());
         }
     }
 
@@ -76,6 +97,7 @@ impl<'a> Sheet<'a> {
                     seat,
                     is_watched: false,
                     messages: Vec::new(),
+                    remaining: None,
                 }),
             };
             link.is_watched |= message.is_none();
@@ -106,7 +128,7 @@ impl<'a> Sheet<'a> {
                 );
             }
             if let Some((name, is_error)) = &it.reply {
-                let hue = if *is_error { "hue-loss" } else { "hue-durable" };
+                let hue = if *is_error { "hue-loss" } else { SUCCESS };
                 add(
                     it.client,
                     &it.path,
@@ -119,18 +141,75 @@ impl<'a> Sheet<'a> {
                 add(client.view.id, path, None);
             }
         }
+        let is_alone = links.len() == 1;
+        for link in &mut links {
+            let notification = link
+                .messages
+                .iter()
+                .position(|it| it.kind == "notification");
+            // Where the reader stops, a successful reply would only distract from watches and notifications.
+            let matters = |it: &usize| {
+                is_alone || !self.content.scene.is_stop || link.messages[*it].hue != SUCCESS
+            };
+            link.remaining = match link.is_watched {
+                true => notification.filter(|_| {
+                    link.messages.len() == 1 && self.has_just_notified(link.seat.client.view.id)
+                }),
+                false => notification.or(link.messages.len().checked_sub(1).filter(matters)),
+            };
+        }
         links
+    }
+
+    /// The way from a znode to where it can go straight to the lanes.
+    fn exit(&self, link: &Link, links: &[Link]) -> Vec<Point> {
+        let (row, middle) = (link.row, link.row.area.center().x);
+        let [mut start, mut end] = row.exit[..] else {
+            return row.exit.clone();
+        };
+        if !self.tree.is_fan {
+            let above = self.tree.rows.iter().filter(|it| {
+                it.index < row.index && links.iter().any(|link| link.row.index == it.index)
+            });
+            end.x -= 6.0 * (above.count() % 5) as f32;
+            return vec![start, end];
+        }
+        if link.seat.bubble.center().x < middle {
+            (start.x, end.x) = (2.0 * middle - start.x, 2.0 * middle - end.x);
+        }
+        let mut corners = self.regions.store.into_iter().chain([self.regions.strip]);
+        match corners.find(|it| it.overlaps(spanned(start, end))) {
+            Some(corner) => {
+                let (x, y) = (
+                    if start.x < middle {
+                        corner.right() + 6.0
+                    } else {
+                        corner.x - 6.0
+                    },
+                    corner.bottom() + 2.0,
+                );
+                vec![start, point(x, start.y), point(x, y), point(end.x, y)]
+            }
+            None => vec![start, end],
+        }
     }
 
     /// The points of each link from its znode to its client. Links of different znodes share a lane only where they cannot meet.
     fn routes(&self, links: &[Link]) -> Vec<Vec<Point>> {
         let (is_wide, band) = (self.regions.is_wide, self.regions.lanes);
+        let last = |link: &Link| self.exit(link, links).pop().unwrap_or_default();
+        let order = |link: &Link| (if is_wide { last(link).x } else { 0.0 }, link.row.index);
         let mut taken: Vec<(usize, f32, f32)> = Vec::new();
         for link in links {
-            let own = || links.iter().filter(|it| it.seat.bubble == link.seat.bubble);
-            let share = (own().filter(|it| it.row.index < link.row.index).count() as f32 + 0.5)
+            let own = || {
+                links.iter().filter(|it| {
+                    it.seat.bubble == link.seat.bubble
+                        && (it.stays() || it.row.index == link.row.index)
+                })
+            };
+            let share = (own().filter(|it| order(it) < order(link)).count() as f32 + 0.5)
                 / own().count() as f32;
-            let (bubble, exit) = (link.seat.bubble, link.row.exit[link.row.exit.len() - 1]);
+            let (bubble, exit) = (link.seat.bubble, last(link));
             let (from, to) = match is_wide {
                 true => (exit.x, mix(bubble.x, bubble.right(), share)),
                 false => (exit.y, mix(bubble.y, bubble.bottom(), share)),
@@ -138,6 +217,7 @@ impl<'a> Sheet<'a> {
             let is_free = |lane: &usize| {
                 taken.iter().zip(links).all(|(&(its, a, b), other)| {
                     its != *lane
+                        || !(link.stays() && other.stays())
                         || other.row.index == link.row.index
                         || a.max(b) + 6.0 < from.min(to)
                         || from.max(to) + 6.0 < a.min(b)
@@ -154,7 +234,7 @@ impl<'a> Sheet<'a> {
             );
             match is_wide {
                 true => [
-                    &link.row.exit[..],
+                    &self.exit(link, links)[..],
                     &[
                         point(from, y),
                         point(to, y),
@@ -183,21 +263,8 @@ impl<'a> Sheet<'a> {
             Layer::Ground,
             area(0.0, 0.0, self.plan.width, self.plan.height),
         );
-        // Only one thing remains on a link. A watch that has been set again replaces the notification of the previous one.
-        let is_new = |it: &&Message| {
-            it.kind == "notification"
-                && link.messages.len() == 1
-                && self.has_just_notified(client.view.id)
-        };
-        let notification = link.messages.iter().find(|it| it.kind == "notification");
-        let remaining = notification
-            .or(link.messages.last())
-            .filter(|it| !link.is_watched || is_new(it));
-        for it in &link.messages {
-            let (mut points, stays) = (
-                points.to_vec(),
-                remaining.is_some_and(|other| other.key == it.key),
-            );
+        for (nth, it) in link.messages.iter().enumerate() {
+            let (mut points, stays) = (points.to_vec(), link.remaining == Some(nth));
             let is_request = it.kind == "request";
             if is_request {
                 points.reverse();
@@ -219,12 +286,18 @@ impl<'a> Sheet<'a> {
                 Shape::Trail(Trail::line(points.to_vec(), "watch-line")),
             );
             (mark.owner, mark.data) = (owner, Some(("watch", id.clone(), "")));
-            let (key, start) = (format!("eye{path}"), points[0]);
+            let start = points[0];
+            let side = if start.x < link.row.area.x + 1.0 {
+                -6
+            } else {
+                6_i8
+            };
+            let key = format!("eye{side}{path}");
             if self.marks.iter().all(|it| *it.key != key) {
                 let center = if link.row.exit.len() == 1 {
                     point(start.x, start.y + 5.0)
                 } else {
-                    point(start.x + 5.0, start.y)
+                    point(start.x + f32::from(side), start.y)
                 };
                 self.add(
                     &key,
@@ -234,20 +307,25 @@ impl<'a> Sheet<'a> {
                 .owner = owner;
             }
         }
-        let (text, hue) = match remaining {
+    }
+
+    /// Labels a link where that hides none of the `others`.
+    fn name_link(&mut self, link: &Link, points: &[Point], others: &[Area]) {
+        let (client, path) = (link.seat.client, self.znodes[link.row.index].path);
+        let (text, hue) = match link.remaining.map(|it| &link.messages[it]) {
             Some(it) => (it.name.clone(), it.hue),
-            None => (
-                say!(self.content.lang, "watch of {it}", "{it} 在监听"; it = self.content.name(client)),
-                "hue-slate pill-bare",
-            ),
+            None => (self.content.watch(client, path), "hue-slate pill-bare"),
         };
-        if let Some(place) = self.label_place(points, &text, remaining.is_some()) {
+        let shape = Shape::Pill(text.clone(), hue);
+        let may_stand_aside =
+            link.remaining.is_some() && self.marks.iter().all(|it| it.shape != shape);
+        if let Some(place) = self.label_place(points, &text, may_stand_aside, others) {
             self.add(
-                &format!("label/{id}"),
+                &format!("label/{}{path}", client.view.name),
                 (Layer::Top, place),
-                Shape::Pill(text, hue),
+                shape,
             )
-            .owner = owner;
+            .owner = Some(End::Client(client.view.id));
         }
     }
 
@@ -257,7 +335,13 @@ impl<'a> Sheet<'a> {
     }
 
     /// A free place on the part of a route that runs in a lane. With `may_stand_aside`, also one next to it.
-    fn label_place(&self, points: &[Point], text: &str, may_stand_aside: bool) -> Option<Area> {
+    fn label_place(
+        &self,
+        points: &[Point],
+        text: &str,
+        may_stand_aside: bool,
+        lines: &[Area],
+    ) -> Option<Area> {
         let (&[.., from, to, _], true) = (points, self.regions.is_wide) else {
             return None;
         };
@@ -287,8 +371,20 @@ impl<'a> Sheet<'a> {
         };
         places.find(|place| {
             place.x >= 0.0
+                && !lines.iter().any(|it| it.overlaps(*place))
                 && place.right() <= self.plan.width
                 && !obstacles().any(|it| it.area.overlaps(*place))
         })
     }
+}
+
+/// The box around a straight piece of a line.
+fn spanned(a: Point, b: Point) -> Area {
+    area(
+        a.x.min(b.x),
+        a.y.min(b.y),
+        (a.x - b.x).abs(),
+        (a.y - b.y).abs(),
+    )
+    .inset(-1.0, -1.0)
 }

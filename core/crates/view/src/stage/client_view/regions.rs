@@ -8,6 +8,7 @@ use crate::stage::facts::client_side::SessionFacts;
 use crate::stage::layout::geometry::{Area, area, within};
 use crate::stage::layout::plan::StagePlan;
 use crate::stage::layout::width::bold;
+use crate::stage::marks::store_words;
 use zablab_store::base::Order;
 
 const WIDE_FROM: f32 = 520.0;
@@ -152,11 +153,11 @@ impl<'a> Regions<'a> {
         }
         let band = within((plan.height - 100.0) * 0.27, 24.0, 84.0);
         self.lanes = area(0.0, top - rise - band, plan.width, band);
-        if content.shot.outline.has_store {
-            let writes = within(((self.lanes.y - 60.0) / 40.0).floor(), 1.0, 3.0);
+        if let Some(most) = store_lines(content) {
+            let writes = within(((self.lanes.y - 60.0) / 40.0).floor(), 1.0, most);
             self.store = Some(area(
                 1.0,
-                1.0,
+                if plan.height >= 240.0 { 10.0 } else { 1.0 },
                 plan.metrics.small * if plan.width >= 900.0 { 20.0 } else { 14.0 },
                 self.line * (writes + 1.0) + 8.0,
             ));
@@ -172,11 +173,11 @@ impl<'a> Regions<'a> {
     fn in_column(&mut self, content: &Content<'a>, plan: &StagePlan) {
         let (top, mut bottom) = (STRIP + 4.0, plan.height);
         let least = content.shot.outline.clients.len().min(5) as f32 * SEAT_MIN.1;
-        if content.shot.outline.has_store {
+        if let Some(most) = store_lines(content) {
             let writes = within(
                 ((bottom - top - least.max(130.0) - 30.0) / 24.0).floor(),
                 1.0,
-                3.0,
+                most,
             );
             let height = self.line * (writes + 1.0) + 8.0;
             self.store = Some(area(1.0, bottom - height - 1.0, plan.width - 2.0, height));
@@ -207,6 +208,17 @@ impl<'a> Regions<'a> {
         let y = if self.strip.x < x - 12.0 { top } else { 2.0 };
         self.list = area(2.0, y, self.lanes.x - 2.0, bottom - y);
     }
+}
+
+/// How many writes the store would list, or `None` until the run uses it.
+fn store_lines(content: &Content<'_>) -> Option<f32> {
+    let writes = store_words(
+        content.scene.state.store.as_ref()?,
+        content.scene,
+        content.shot.outline.zxids(),
+        content.lang,
+    );
+    Some(writes.len().clamp(1, 3) as f32)
 }
 
 fn bubble_width(content: &Content<'_>, client: &SessionFacts, plan: &StagePlan) -> f32 {

@@ -29,6 +29,7 @@ pub struct TreeScroll {
 pub(super) struct PlacedTree {
     pub(super) rows: Vec<PlacedZnode>,
     pub(super) scroll: Option<TreeScroll>,
+    pub(super) is_fan: bool,
 }
 
 pub(super) struct PlacedZnode {
@@ -76,35 +77,46 @@ impl TreeLayout<'_> {
             room: f32::MAX,
         };
         let largest = if self.plan.width >= 900.0 { 19.0 } else { 16.0 };
-        let fonts = [
-            (largest, true),
-            (16.0, true),
-            (14.0, true),
-            (16.0, false),
-            (14.0, false),
-            (least, true),
-            (least, false),
+        let (flat, brief) = (
+            Style {
+                is_flat: true,
+                ..style(least, false, true, false)
+            },
+            style(least, false, true, false),
+        );
+        let leaves = self
+            .znodes
+            .windows(2)
+            .filter(|it| it[1].depth <= it[0].depth)
+            .count()
+            + 1;
+        let fans = [
+            style(largest, true, false, true),
+            style(16.0, true, false, true),
+            style(16.0, false, false, true),
+            style(14.0, true, false, true),
+            style(14.0, false, false, true),
+            style(16.0, true, false, false),
+            style(14.0, true, false, false),
+            style(14.0, false, false, false),
+            style(14.0, false, true, true),
+            style(least, true, false, false),
+            style(least, false, false, false),
+            brief,
+            Style {
+                room: (self.plan.width - 12.0) / leaves as f32 - 8.0,
+                ..brief
+            },
+            flat,
         ];
-        let fans =
-            fonts
-                .into_iter()
-                .filter(|_| self.regions.is_wide)
-                .flat_map(|(font, has_root)| {
-                    [
-                        style(font, true, false, has_root),
-                        style(font, false, font < 15.0 && !has_root, has_root),
-                        style(font.min(16.0), false, true, has_root),
-                    ]
-                });
-        let flat = Style {
-            is_flat: true,
-            ..style(least, false, true, false)
-        };
-        if let Some(rows) = fans
-            .chain(self.regions.is_wide.then_some(flat))
-            .find_map(|it| self.fan(it))
+        if self.regions.is_wide
+            && let Some(rows) = fans.into_iter().find_map(|it| self.fan(it))
         {
-            return PlacedTree { rows, scroll: None };
+            return PlacedTree {
+                rows,
+                is_fan: true,
+                scroll: None,
+            };
         }
         let lists = [
             style(14.0, false, false, true),
@@ -187,6 +199,12 @@ impl TreeLayout<'_> {
             return None;
         }
         let cards: Vec<ZnodeCard> = znodes.iter().map(|it| self.card(it, style)).collect();
+        if cards
+            .iter()
+            .any(|it| it.lines.iter().skip(1).any(|(name, _)| !name.is_empty()))
+        {
+            return None;
+        }
         let spans = |gap: f32| {
             let (mut own, mut children) = (vec![0.0_f32; cards.len()], vec![0.0_f32; cards.len()]);
             for at in (0..cards.len()).rev() {
@@ -297,6 +315,7 @@ impl TreeLayout<'_> {
             // A child in another column than its parent is only recognised by its path.
             if columns == 0.0 || style.has_paths {
                 return PlacedTree {
+                    is_fan: false,
                     rows: self.arranged(whole, 0.0),
                     scroll: None,
                 };
@@ -323,6 +342,7 @@ impl TreeLayout<'_> {
         let first_row = first_row.unwrap_or_else(focused).min(max);
         rows.drain(..first_row);
         PlacedTree {
+            is_fan: false,
             rows: self.arranged(rows, COUNTER),
             scroll: Some(TreeScroll { first_row, max }),
         }
@@ -364,7 +384,7 @@ impl TreeLayout<'_> {
 
     const fn gutter(&self) -> f32 {
         if self.regions.is_wide {
-            2.0 * EYE
+            3.0 * EYE
         } else {
             EYE - 4.0
         }
@@ -383,7 +403,7 @@ impl TreeLayout<'_> {
                 break;
             }
             all.push(at);
-            at.y += row.area.height + if row.card.font > 13.0 { 8.0 } else { 5.0 };
+            at.y += row.area.height + if row.card.font > 13.0 { 8.0 } else { 3.0 };
         }
         all
     }
@@ -398,7 +418,8 @@ impl TreeLayout<'_> {
             let edge = list.x
                 + column[0].x
                 + rows.iter().map(|it| it.area.right()).fold(0.0, f32::max)
-                + self.gutter() * 0.8;
+                + self.gutter()
+                - 5.0;
             for (nth, offset) in column.iter().enumerate() {
                 let own = rows[nth].area;
                 let place = area(

@@ -214,6 +214,7 @@ impl StagePlan {
     pub(crate) fn without_servers((width, height): (f32, f32), zoom: f32, lang: Lang) -> Self {
         let (font, small) = match lang {
             _ if width >= 900.0 && height >= 200.0 => (15.0, 14.0),
+            _ if width >= 760.0 && height >= 200.0 => (14.0, 13.0),
             Lang::Zh => (13.0, 13.0),
             Lang::En => (12.0, 12.0),
         };
