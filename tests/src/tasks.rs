@@ -1,6 +1,8 @@
 //! Solutions to the tasks of the bundled lessons, written as sequences of button presses on the page. A native test and a browser
 //! test both replay them.
 
+use zablab_core::lab::{Card, Group, Library};
+
 /// One step of a solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReaderInput<'a> {
@@ -85,4 +87,26 @@ pub fn presses(way: &str) -> impl Iterator<Item = ReaderInput<'_>> {
         None if word == ">" => ReaderInput::Next,
         None => ReaderInput::Skip,
     })
+}
+
+/// Each lesson of the course "Using ZooKeeper", with its solution as pairs of a client and a line of zkCli.sh.
+///
+/// # Panics
+/// If a lesson has no task that can be won by typing.
+pub fn typed_ways() -> Vec<(String, Vec<(String, String)>)> {
+    let library = Library::default();
+    let way = |card: &Card| {
+        let lines = library
+            .lesson(&card.id)
+            .and_then(|it| it.task()?.typed_solution());
+        (card.id.clone(), lines.expect(&card.id))
+    };
+    let ways: Vec<_> = library
+        .cards()
+        .iter()
+        .filter(|it| it.group == Group::Using)
+        .map(way)
+        .collect();
+    assert_eq!(ways.len(), 8);
+    ways
 }

@@ -83,7 +83,7 @@ pub(super) fn Terminal(props: &Props) -> Html {
     let is_locked = context.lesson.is_locked;
     let waiting = |line: &String| {
         html! {
-            <p class="cw" data-kind="console-waiting">{ line.clone() }{ " " }<small>{ Word::Waiting.get(lang) }</small></p>
+            <p class="cqueued" data-kind="console-waiting">{ line.clone() }{ " " }<small>{ Word::Waiting.get(lang) }</small></p>
         }
     };
     html! {
@@ -141,7 +141,7 @@ fn printed(lang: Lang, line: &ConsoleLine, is_fresh: bool, instead: &Callback<St
         LineKind::Entered => "ce",
         LineKind::Printed => "cp",
         LineKind::Refused => "cr",
-        LineKind::Heard => "ch",
+        LineKind::Heard => "cevent",
         LineKind::Advice => "ca",
     };
     let text = line.text.get(lang);

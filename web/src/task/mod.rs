@@ -90,7 +90,7 @@ fn text(context: &PageContext, props: &Props) -> Html {
         let explanation = Some(task.explanation.get(lang)).filter(|it| !it.is_empty());
         return html! {
             <div class="success" data-kind="success">{ Icon::Tick.at(22) }
-                <div><h2>{ head }</h2><p lang={explanation.and(context.lesson.lang_tag())}>{ explanation.unwrap_or(line) }</p></div>
+                <div><h2>{ head }</h2><p lang={explanation.and(context.lesson.lang_tag())}>{ explanation.map_or_else(|| line.into(), with_code) }</p></div>
             </div>
         };
     }
@@ -114,6 +114,15 @@ fn text(context: &PageContext, props: &Props) -> Html {
     </>}
 }
 
+/// A setting is plain text, but a command in it may stand between backticks.
+fn with_code(text: &str) -> Html {
+    if text.matches('`').count() % 2 == 1 {
+        return text.into();
+    }
+    let part = |(at, part): (usize, &str)| html! { if at % 2 == 1 { <code>{ part }</code> } else { { part } } };
+    text.split('`').enumerate().map(part).collect()
+}
+
 /// One hint at a time. The solution is offered after the last one.
 fn hint(context: &PageContext, task: &TaskView, index: &UseStateHandle<usize>) -> Html {
     let (lang, count) = (context.lang, task.hints.len());
@@ -131,7 +140,7 @@ fn hint(context: &PageContext, task: &TaskView, index: &UseStateHandle<usize>) -
     };
     html! {
         <div class="task-hint" role="status" data-kind="hint">
-            if let Some(hint) = task.hints.get(at) { <p lang={context.lesson.lang_tag()}>{ hint.get(lang) }</p> }
+            if let Some(hint) = task.hints.get(at) { <p lang={context.lesson.lang_tag()}>{ with_code(hint.get(lang)) }</p> }
             <div class="links">
                 if count > 1 { { link("next-hint", another, set_to(index, at + 1)) } }
                 if task.has_solution && at + 1 >= count { { link("solution", Word::ShowSolution, context.ask(solution)) } }

@@ -1,6 +1,7 @@
 //! Tests of what a student uses: the animated lessons, the list of lessons, tasks and practice questions.
 
 mod beside;
+pub(crate) mod consoles;
 pub(crate) mod first;
 mod gallery;
 mod hands;

@@ -4,10 +4,11 @@ use std::fs;
 use std::path::Path;
 
 use tempfile::TempDir;
-use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
 use super::share::{KEEP, kept};
 use super::teachers_lesson::{complete, drop_files};
+use crate::learning::consoles::{enter, wait_until_solved};
 use crate::learning::story::without_motion;
 use crate::{assert_sound, of, reload};
 
@@ -22,30 +23,49 @@ async fn saved_text(page: &Page, kind: &str, id: &str) -> String {
     String::from_utf8(kept(page).await).expect("it is text")
 }
 
+/// Shares a lesson as homework, opens that link and enters a name.
+async fn begin_as_student(browser: &Browser, site: &Site, lesson: &Path, title: &str) -> Page {
+    let view = without_motion(View::default());
+    let page = browser.open(&site.page(), "", "", &view).await;
+    drop_files(&page, &[lesson]).await;
+    page.wait_until(&format!(
+        "document.querySelector('.story-title').textContent.startsWith('{title}')"
+    ))
+    .await;
+    page.press("tool", "share").await;
+    page.press("share", "homework").await;
+    shows(&page, "share", "contents").await;
+    let link = page
+        .value(&format!("{}.value", of("share-text", "link")))
+        .await;
+    page.go("about:blank").await;
+    page.go(link.as_str().expect("it is a text")).await;
+    page.wait_ready().await;
+
+    page.keys("Ｓ １０４２\u{e007}").await;
+    shows(&page, "homework", "hand-in").await;
+    page
+}
+
+async fn grade(page: &Page, site: &Site, hand_ins: &Path, lesson: &Path) {
+    page.go(&site.page()).await;
+    page.wait_ready().await;
+    drop_files(page, &[hand_ins]).await;
+    page.wait_until(&format!(
+        "{}?.textContent.includes('Add the Markdown file')",
+        of("grades", "status")
+    ))
+    .await;
+    drop_files(page, &[lesson]).await;
+    shows(page, "replay", "back").await;
+}
+
 #[test]
 fn a_student_works_on_a_locked_variant_and_the_teacher_replays_his_file() {
     in_browser(async |site, browser| {
         let lesson = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/examples/homework.md");
         let lesson = lesson.canonicalize().expect("it is committed");
-        let view = without_motion(View::default());
-        let page = browser.open(&site.page(), "", "", &view).await;
-        drop_files(&page, &[&lesson]).await;
-        page.wait_until(
-            "document.querySelector('.story-title').textContent.startsWith('Who leads')",
-        )
-        .await;
-        page.press("tool", "share").await;
-        page.press("share", "homework").await;
-        shows(&page, "share", "contents").await;
-        let link = page
-            .value(&format!("{}.value", of("share-text", "link")))
-            .await;
-        page.go("about:blank").await;
-        page.go(link.as_str().expect("it is a text")).await;
-        page.wait_ready().await;
-
-        page.keys("Ｓ １０４２\u{e007}").await;
-        shows(&page, "homework", "hand-in").await;
+        let page = begin_as_student(&browser, &site, &lesson, "Who leads").await;
         let ways_out =
             "[data-id=full], [data-id=edit], [data-id=share], [data-id=gallery], [data-id=present]";
         assert_eq!(page.count(ways_out).await, 0);
@@ -78,16 +98,7 @@ fn a_student_works_on_a_locked_variant_and_the_teacher_replays_his_file() {
         let folder = TempDir::new().expect("a folder for the hand-ins");
         fs::write(folder.path().join("a.txt"), hand_in).expect("a file is written");
         fs::write(folder.path().join("=b.txt"), "").expect("a file is written");
-        page.go(&site.page()).await;
-        page.wait_ready().await;
-        drop_files(&page, &[folder.path()]).await;
-        page.wait_until(&format!(
-            "{}?.textContent.includes('Add the Markdown file')",
-            of("grades", "status")
-        ))
-        .await;
-        drop_files(&page, &[&lesson]).await;
-        shows(&page, "replay", "back").await;
+        grade(&page, &site, folder.path(), &lesson).await;
         let rows = page
             .text("[data-kind=sheet][data-id=grades] .grades-rows tbody")
             .await;
@@ -104,5 +115,33 @@ fn a_student_works_on_a_locked_variant_and_the_teacher_replays_his_file() {
             "{csv}"
         );
         assert_sound(&page, &site).await;
+    });
+}
+
+#[test]
+fn a_task_that_was_solved_by_typing_is_handed_in_and_graded() {
+    in_browser(async |site, browser| {
+        let lesson = Path::new(env!("CARGO_MANIFEST_DIR")).join("console/typed-task.md");
+        let page = begin_as_student(&browser, &site, &lesson, "Clear the old jobs").await;
+        let is_locked = format!("{}.disabled", of("console-line", "a"));
+        assert_eq!(page.value(&is_locked).await, true, "the question counts");
+        complete(&page).await;
+        page.press("next", "story").await;
+        shows(&page, "task", "state").await;
+        enter(&page, "a", "set /old 1").await;
+        let output = page.text("[data-kind=console-log][data-id=a]").await;
+        assert!(output.contains("This task does not allow set."), "{output}");
+        enter(&page, "a", "deleteall /old").await;
+        reload(&page).await;
+        enter(&page, "b", "create /new 1").await;
+        wait_until_solved(&page).await;
+        let hand_in = saved_text(&page, "homework", "hand-in").await;
+        assert!(hand_in.contains("b create /new \"1\""), "{hand_in}");
+
+        let folder = TempDir::new().expect("a folder for the hand-in");
+        fs::write(folder.path().join("a.txt"), hand_in).expect("a file is written");
+        grade(&page, &site, folder.path(), &lesson).await;
+        let csv = saved_text(&page, "grades", "csv").await;
+        assert!(csv.contains(",solved,0,"), "{csv}");
     });
 }

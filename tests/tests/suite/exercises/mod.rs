@@ -2,4 +2,5 @@
 
 mod practice;
 mod tasks;
+mod typing;
 mod wrong_ways;

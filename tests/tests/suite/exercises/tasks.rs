@@ -6,7 +6,7 @@ use zablab_core::lab::task::{Judge, Outcome, TaskAction};
 use zablab_core::lab::{Action, Direction, Lab, Library};
 use zablab_core::view::inspect::{Menu, MenuRow, Operation, Press};
 use zablab_core::view::{Lang, Target};
-use zablab_tests::tasks::{ReaderInput, WAYS_TO_WIN, presses};
+use zablab_tests::tasks::{ReaderInput, WAYS_TO_WIN, presses, typed_ways};
 use zablab_tests::{Extent, sweep};
 
 fn in_task(id: &str) -> Lab {
@@ -64,6 +64,8 @@ fn every_bundled_task_is_won_with_the_buttons_with_and_without_motion() {
         .filter(|id| library.lesson(id).is_some_and(|it| it.task().is_some()))
         .collect();
     all.retain(|id| WAYS_TO_WIN.iter().all(|(known, _)| known != id));
+    let typed = typed_ways();
+    all.retain(|id| typed.iter().all(|(known, _)| known != id));
     assert_eq!(all, [""; 0], "these tasks need a way to win");
     let mut failures = Vec::new();
     for ((id, way), watch) in WAYS_TO_WIN
@@ -99,7 +101,12 @@ fn every_bundled_task_is_won_with_the_buttons_with_and_without_motion() {
 
 #[test]
 fn every_solution_can_be_stepped_through_and_is_nobodys_attempt() {
-    for (id, _) in WAYS_TO_WIN {
+    let typed = typed_ways();
+    for id in typed
+        .iter()
+        .map(|it| &*it.0)
+        .chain(WAYS_TO_WIN.map(|it| it.0))
+    {
         let mut lab = in_task(id);
         lab.dispatch(Action::Task(TaskAction::ShowSolution { watch: false }));
         let mut moves = 0;
