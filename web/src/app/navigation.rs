@@ -12,6 +12,7 @@ use zablab_lab::lesson::Lesson;
 use zablab_lab::search::Tool;
 
 use super::framed::HostFrame;
+use super::layout_address::LayoutAddress;
 use super::practising::Practising;
 use super::visits::{Current, HistoryMove, Left, Visits};
 use super::{App, Msg};
@@ -227,6 +228,7 @@ impl App {
     }
 
     fn return_to(&mut self, left: Left) {
+        self.layout = LayoutAddress::read();
         self.map.read_address();
         self.editing.close();
         self.leave_lesson();
