@@ -2,6 +2,7 @@
 
 mod beside;
 mod clients_view;
+pub(crate) mod consoles;
 pub(crate) mod first;
 mod gallery;
 mod hands;
