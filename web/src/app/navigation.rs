@@ -9,7 +9,7 @@ use yew::html::Scope;
 use zablab_lab::Action;
 use zablab_lab::homework::Homework;
 use zablab_lab::lesson::Lesson;
-use zablab_lab::search::Tool;
+use zablab_lab::search::PageTool;
 
 use super::framed::HostFrame;
 use super::practising::Practising;
@@ -84,7 +84,7 @@ impl App {
 
     /// Shows the tool that was chosen in the search results, once its lesson has been fetched and played.
     pub(super) fn show_wanted_tool(&mut self) {
-        let Some((id, action)) = self.visits.wanted_tool.map(Tool::opening) else {
+        let Some((id, action)) = self.visits.wanted_tool.map(PageTool::opening) else {
             return;
         };
         let lab = self.session.lab.borrow();

@@ -9,7 +9,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
-use zablab_lab::search::Tool;
+use zablab_lab::search::PageTool;
 use zablab_lab::{Group, Lab};
 
 use super::screen::RenderState;
@@ -43,7 +43,7 @@ pub(super) struct Visits {
     /// Whether the page is reloading, because Back or Forward led to an earlier lesson whose state is no longer in memory.
     is_reloading: bool,
     /// The tool that was chosen in the search results, while its lesson is being opened.
-    pub(super) wanted_tool: Option<Tool>,
+    pub(super) wanted_tool: Option<PageTool>,
 }
 
 /// The saved state of a lesson that the reader has left, which Back restores.

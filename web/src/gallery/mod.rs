@@ -17,7 +17,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::Group;
 use zablab_lab::practice::{PracticeKind, is_sought};
-use zablab_lab::search::Tool;
+use zablab_lab::search::PageTool;
 use zablab_view::Text;
 
 use crate::browser::focus::{find_all, focus};
@@ -54,7 +54,7 @@ pub enum Destination {
     Practice(Option<PracticeKind>),
     /// The simulation that this scenario script describes.
     Script(String),
-    Tool(Tool),
+    Tool(PageTool),
 }
 
 /// The button that opens the lesson list from the story view, which shows a lesson one text at a time.
@@ -102,7 +102,7 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     let query = use_state(String::new);
     let found = results::use_search(&query);
     let seeks_practice = is_sought(&query);
-    let tools = Tool::sought(&query);
+    let tools = PageTool::sought(&query);
     let seeks_more = seeks_practice || !tools.is_empty();
     let first = match seeks_practice {
         _ if let Some(tool) = tools.first() => Some(Destination::Tool(*tool)),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::Card;
-use zablab_lab::search::{Index, SearchResults, Tool};
+use zablab_lab::search::{Index, PageTool, SearchResults};
 use zablab_view::Lang;
 
 use super::Destination;
@@ -114,8 +114,8 @@ fn place(lang: Lang, card: &Card) -> String {
     }
 }
 
-pub(super) fn tools(context: &PageContext, tools: &[Tool]) -> Html {
-    let line = |tool: &Tool| {
+pub(super) fn tools(context: &PageContext, tools: &[PageTool]) -> Html {
+    let line = |tool: &PageTool| {
         html! {
             <li><button type="button" class="list-row" onclick={context.visit(Destination::Tool(*tool))} data-kind="gallery" data-id={tool.id()}>
                 <span class="list-names"><b>{ tool.title().get(context.lang) }</b><small>{ tool.about().get(context.lang) }</small></span>

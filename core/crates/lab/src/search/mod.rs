@@ -25,7 +25,7 @@ use crate::glossary;
 use entry::LessonWords;
 pub use one_card::Search;
 use query::{Form, PartSet, Query};
-pub use tools::Tool;
+pub use tools::PageTool;
 use zablab_store::base::Order;
 
 /// The search index: the words of every lesson that the lesson list shows.

@@ -89,7 +89,9 @@ fn the_name_of_a_subject_or_tool_finds_it_first_even_before_the_chapters_are_fet
     for index in [bundled(), Index::from_cards(&Lab::gallery())] {
         for (queries, wanted) in FIRST.lines().filter_map(|it| it.split_once(" = ")) {
             for query in queries.split('|') {
-                let tools = Tool::sought(query).into_iter().map(|it| it.id().to_owned());
+                let tools = PageTool::sought(query)
+                    .into_iter()
+                    .map(|it| it.id().to_owned());
                 let first = tools.chain(ids(&index, query)).next();
                 if first.as_deref() != Some(wanted) {
                     wrong.push(format!("{query}: {first:?}, not {wanted}"));
@@ -107,7 +109,7 @@ fn the_name_of_a_subject_or_tool_finds_it_first_even_before_the_chapters_are_fet
         "failure",
         "故障",
     ] {
-        assert_eq!(Tool::sought(query), [], "{query}");
+        assert_eq!(PageTool::sought(query), [], "{query}");
     }
 }
 

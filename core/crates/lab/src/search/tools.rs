@@ -12,12 +12,12 @@ const PREFIX_MIN: usize = 5;
 /// [`crate::practice::is_sought`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Tool {
+pub enum PageTool {
     Console,
     FailureMap,
 }
 
-impl Tool {
+impl PageTool {
     /// The tools that a query names, in either language.
     pub fn sought(query: &str) -> Vec<Self> {
         let typed = plain(query);

@@ -31,7 +31,7 @@ impl MessageLabel {
         );
         let text = match () {
             () if let Some(round) = send.round.filter(|_| outline.story.shows_rounds()) => {
-                let round = super::words::round(round, plan.lang);
+                let round = words::round(round, plan.lang);
                 let vote = if about.is_empty() { name } else { &about };
                 match is_short {
                     true => round,
