@@ -12,6 +12,7 @@ use zablab_lab::lesson::Lesson;
 use zablab_lab::search::PageTool;
 
 use super::framed::HostFrame;
+use super::layout_address::LayoutAddress;
 use super::practising::Practising;
 use super::visits::{Current, HistoryMove, Left, Visits};
 use super::{App, Msg};
@@ -73,6 +74,7 @@ impl App {
         place::write_address(
             &origin.shown(practice),
             self.session.place.ui,
+            lab.wants_consoles() == Some(true),
             &map.unwrap_or_default(),
         );
     }
@@ -226,6 +228,7 @@ impl App {
     }
 
     fn return_to(&mut self, left: Left) {
+        self.layout = LayoutAddress::read();
         self.map.read_address();
         self.editing.close();
         self.leave_lesson();

@@ -10,6 +10,7 @@ pub(crate) enum Icon {
     Thaw,
     Heal,
     Write,
+    Prompt,
     Play,
     Stop,
     Forward,
@@ -45,6 +46,7 @@ pub(crate) enum Icon {
     Disk,
     Slow,
     Trash,
+    Tree,
     Grid,
     Dash,
 }
@@ -57,6 +59,7 @@ impl Icon {
             Self::Freeze => "M6 4V12M10 4V12",
             Self::Thaw => "M6 4 11.500 8 6 12Z",
             Self::Heal => "M2 8H14M5 5.500 2 8 5 10.500M11 5.500 14 8 11 10.500",
+            Self::Prompt => "M2.500 4 6.500 8 2.500 12M8.500 12H14",
             Self::Write => "M3 13l.7-3L10.500 3.200 12.800 5.500 6 12.300ZM9 4.700 11.300 7",
             Self::Play => "M5 3 13 8 5 13Z",
             Self::Stop => "M5 3.500V12.500M11 3.500V12.500",
@@ -101,6 +104,7 @@ impl Icon {
             Self::Disk => {
                 "M3 4.500C3 2 13 2 13 4.500S3 7 3 4.500V11.500C3 14 13 14 13 11.500V4.500"
             }
+            Self::Tree => "M6 2h4V5H6ZM2 11H6v3H2ZM10 11h4v3H10ZM8 5V8M4 11V8h8v3",
             Self::Slow => "M4 2.500H12L4 13.500H12Z",
             Self::Trash => {
                 "M3 4.500H13M6.500 4.500V2.500H9.500V4.500M4.500 4.500 5 13.500H11L11.500 4.500"

@@ -65,6 +65,11 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
         previous: None,
         problems,
     };
+    // The task depends on this setting, so it is read before the sections.
+    let settings = &outline.top.settings;
+    assembly.lesson.consoles = settings
+        .get("consoles")
+        .map(|_| settings.is_on("consoles", &mut assembly.problems));
     assembly.add_sections((&outline, translation.as_ref()));
     let top = (&outline.top, translation.as_ref().map(|it| &it.top));
     let mut whole = assembly.script.clone();
@@ -264,6 +269,7 @@ impl Assembly {
             goes_by_moves,
             next: Text::default(),
         };
+        let layout = section.settings.layout(&mut self.problems);
         for at in 0..section.questions.len().max(1) {
             if at > 0 {
                 id = self.free_id(self.previous.as_deref().unwrap_or_default());
@@ -283,6 +289,7 @@ impl Assembly {
                 self.script.lines.push(line);
             }
             self.lesson.chapters.insert(id.clone(), chapter.clone());
+            (self.lesson.chapter_layouts).extend(layout.map(|it| (id.clone(), it)));
             if at == 0 {
                 self.add_map(section, &id);
             }

@@ -2,9 +2,11 @@
 //! parts of the simulator such as the console or the inspector.
 //!
 //! A feature that only reads takes `&Run`. A feature that seeks in the run or edits it takes `&mut Player`, which keeps the
-//! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs, consoles or panels.
+//! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs or panels.
 
+mod consoles;
 mod edits;
+mod layout;
 mod live;
 mod stage;
 
@@ -12,9 +14,12 @@ use std::sync::Arc;
 
 use zablab_store::base::Instant;
 
+use self::consoles::ConsoleChoice;
+pub(crate) use self::consoles::ConsolesWanted;
 use crate::beside::SideBySide;
 use crate::breakpoints::Breakpoints;
 use crate::gallery::Library;
+use crate::group::Group;
 use crate::lesson::Lesson;
 use crate::notice::{CurrentNotice, NoticeKind};
 use crate::playback::PlaybackClock;
@@ -34,6 +39,7 @@ pub(crate) struct Player {
     pub(crate) reader: ReaderState,
     pub(crate) screen: Screen,
     pub(crate) beside: SideBySide,
+    pub(crate) consoles: ConsoleChoice,
     pub(crate) clock: PlaybackClock,
     pub(crate) breakpoints: Breakpoints,
     pub(crate) status: CurrentNotice,
@@ -50,6 +56,7 @@ impl Player {
             reader: ReaderState::default(),
             screen: Screen::default(),
             beside: SideBySide::default(),
+            consoles: ConsoleChoice::default(),
             clock: PlaybackClock::default(),
             breakpoints: Breakpoints::default(),
             status: CurrentNotice::default(),
@@ -149,6 +156,12 @@ impl Player {
         let lesson = self.run.lesson().map(Arc::as_ref);
         if before.map(Arc::as_ref) != lesson {
             self.reader.forget_answers();
+            // Another number of servers opens another sandbox, but for the reader it is the same one.
+            let is_sandbox =
+                |it: Option<&Lesson>| it.is_none_or(|it| it.group == Some(Group::Sandbox));
+            if !(is_sandbox(before.map(Arc::as_ref)) && is_sandbox(lesson)) {
+                self.reader.chosen_layout = None;
+            }
             let corrected = lesson.and_then(|it| library.lesson(it.corrected.as_ref()?));
             self.beside.offer_corrected(corrected);
         }

@@ -7,10 +7,12 @@ use zablab_store::base::{Duration, Text};
 use zablab_store::phrase::{Phrase, Wording};
 use zablab_view::frame::Frame;
 use zablab_view::outcome::{OpenWrites, Service, WriteOutcome, lasting};
+
 use zablab_view::writes::{Fate, Gone, WriteId, Writes};
-use zablab_view::{LogIndex, guarantee};
+use zablab_view::{LogIndex, guarantee, moves};
 
 use super::backup_outcome::backup_outcome;
+use super::request_outcome::request_outcome;
 use crate::consequence::{Consequence, RunResult};
 use crate::player::Player;
 
@@ -36,12 +38,22 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     if let Some(own) = lost_an_answered_write(player, &now, &mut logs) {
         return Some(own.into());
     }
-    if let Some(mut own) =
-        backup_outcome(run).or_else(|| read_outcome(player, player.screen.frame()))
+    if let Some(mut own) = backup_outcome(run)
+        .or_else(|| request_outcome(player))
+        .or_else(|| read_outcome(player, player.screen.frame()))
     {
         let broken = broken_guarantee(player).map(|it| it.text());
         own.text = Text::joined([own.text].into_iter().chain(broken), " ", "");
         return Some(own.into());
+    }
+
+    // Freezing a client or stopping its recipe does nothing to the ensemble, so the answer is about the clients alone.
+    let mut news = news_for_clients(player);
+    let is_of_client =
+        |it: &Command| it.client().is_some() && !matches!(it, Command::Invoke { .. });
+    if !news.is_empty() && run.last_command().is_some_and(|(_, it)| is_of_client(it)) {
+        news.extend(broken_guarantee(player));
+        return Some(worded(player, &news).into());
     }
 
     let earlier = branch.timeline.world_at(since);
@@ -92,6 +104,7 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     if service.takes_writes() {
         sentences.extend(outage(player, since));
     }
+    sentences.extend(news.pop().filter(|_| main.is_none()));
     sentences.extend(broken_guarantee(player));
     let has_no_detail = sentences.len() == 1;
     if main.is_none() {
@@ -105,6 +118,20 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     }
     let lesson = in_lesson(player, main.map(|it| it.id), &now);
     Some(RunResult { own, lesson })
+}
+
+/// In the client's view, the replies and notifications since the reader's last command.
+fn news_for_clients(player: &Player) -> Vec<Phrase> {
+    match player
+        .run
+        .last_command()
+        .filter(|_| player.shows_clients_view())
+    {
+        Some((since, _)) => {
+            moves::news_for_clients(&player.run.branch().timeline, since..player.run.at())
+        }
+        None => Vec::new(),
+    }
 }
 
 /// Makes the first sentence the verdict, and uses the lesson's names for its clients.
