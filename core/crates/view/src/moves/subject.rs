@@ -170,13 +170,14 @@ impl MoveSubject {
         !matches!(self, Self::Alone(_))
     }
 
-    /// Whether `next` only reports further progress of the same transfer.
+    /// Whether `next` only reports further progress of the same transfer, or that the same vote is ignored again.
     pub(super) fn goes_on_with(&self, next: &Self) -> bool {
         use VaultEvent::{Copying, Staged};
         let (Self::Alone(own), Self::Alone(next)) = (self, next) else {
             return false;
         };
         match (own, next) {
+            (Caption::Decided(_, Decision::IgnoredOldRound { .. }), _) => own == next,
             (Caption::Passes { .. }, Caption::Passes { .. }) => true,
             (
                 Caption::Vault(Copying { backup, file, .. }),
