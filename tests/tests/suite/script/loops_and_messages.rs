@@ -165,7 +165,7 @@ fn a_failed_fact_about_a_znode_or_request_says_what_is_there() {
             "S1: /p data=\"x\" version=0 children=0 owner=a",
             "S1: /q* is absent",
             "a watches /p",
-            "create /p \"x\" ephemeral: OK path=/p",
+            "create /p \"x\" ephemeral: OK path=/p czxid=1.2",
             "a has sent no such request",
         ]
     );

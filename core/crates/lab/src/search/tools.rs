@@ -12,12 +12,12 @@ const PREFIX_MIN: usize = 5;
 /// [`crate::practice::is_sought`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Tool {
+pub enum PageTool {
     Console,
     FailureMap,
 }
 
-impl Tool {
+impl PageTool {
     /// The tools that a query names, in either language.
     pub fn sought(query: &str) -> Vec<Self> {
         let typed = plain(query);
@@ -73,7 +73,7 @@ impl Tool {
     /// The bundled lesson to open, and the action that then shows the tool.
     pub fn opening(self) -> (&'static str, Action) {
         match self {
-            Self::Console => ("sandbox-3", Action::Pause),
+            Self::Console => ("sandbox-3", Action::ShowConsoles(true)),
             Self::FailureMap => ("leader-dies", Action::Map(MapAction::Open(None))),
         }
     }
