@@ -1,11 +1,8 @@
 //! Tests of what a student uses: the animated lessons, the list of lessons, tasks and practice questions.
 
 mod beside;
-<<<<<<< HEAD
 mod clients_view;
-=======
 pub(crate) mod consoles;
->>>>>>> u-console
 pub(crate) mod first;
 mod gallery;
 mod hands;
