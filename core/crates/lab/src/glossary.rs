@@ -146,6 +146,8 @@ terms! {
         "Apache Curator：Java 库，提供现成的 ZooKeeper 锁、选主和重试。";
     "compare-and-set", "CAS" => "Compare-and-set: a write that succeeds only if the znode still has the version that you read.",
         "CAS（比较并设置）：只有 znode 的版本号仍是你读到的那个，写入才会成功。";
+    "service discovery", "服务发现" => "Service discovery: callers look up the addresses of the running instances in a registry.",
+        "服务发现：调用方到注册中心查询正在运行的实例的地址。";
     "idempotent", "幂等" => "Idempotent: doing it twice has the same effect as doing it once.", "幂等：执行两次和执行一次的效果相同。";
     "recipe", "典型用法" => "Recipe: a known way to build a lock, a queue or an election with znodes.",
         "典型用法（recipe）：用 znode 实现锁、队列、选主等的常用做法。";

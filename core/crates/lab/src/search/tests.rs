@@ -44,7 +44,11 @@ reconfig|reconfigure|动态配置|remove a server = reconfig
 机房|双机房|同城双活|IDC|data center|availability zone = three-sites
 三台挂两台|quorum lost = majority-gone
 只读|read-only|readonly|isro = read-only
-分布式锁 = lock-by-hand
+分布式锁|herd effect|羊群效应 = lock-by-hand
+zkCli|命令行|data model|kazoo = znodes
+创建节点超时|ConnectionLoss|retry = create-timed-out
+service discovery|注册中心 = ephemerals
+compare and set|乐观锁 = versions
 分布式队列 = recipe-queue
 Gossip协议 = gossip
 Fast Paxos = fast-paxos
@@ -89,7 +93,9 @@ fn the_name_of_a_subject_or_tool_finds_it_first_even_before_the_chapters_are_fet
     for index in [bundled(), Index::from_cards(&Lab::gallery())] {
         for (queries, wanted) in FIRST.lines().filter_map(|it| it.split_once(" = ")) {
             for query in queries.split('|') {
-                let tools = Tool::sought(query).into_iter().map(|it| it.id().to_owned());
+                let tools = PageTool::sought(query)
+                    .into_iter()
+                    .map(|it| it.id().to_owned());
                 let first = tools.chain(ids(&index, query)).next();
                 if first.as_deref() != Some(wanted) {
                     wrong.push(format!("{query}: {first:?}, not {wanted}"));
@@ -107,7 +113,7 @@ fn the_name_of_a_subject_or_tool_finds_it_first_even_before_the_chapters_are_fet
         "failure",
         "故障",
     ] {
-        assert_eq!(Tool::sought(query), [], "{query}");
+        assert_eq!(PageTool::sought(query), [], "{query}");
     }
 }
 
