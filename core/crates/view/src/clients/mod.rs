@@ -11,7 +11,6 @@
 //!
 //! In ZooKeeper: `ClientCnxn` on one side, `SessionTrackerImpl` on the other.
 
-pub(crate) mod committed;
 pub mod followed;
 
 use serde::Serialize;

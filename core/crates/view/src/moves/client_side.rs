@@ -4,11 +4,11 @@
 
 use std::ops::Range;
 
+use super::committed::Committed;
 use super::folding::WAY_MAX;
 use super::subject::{decided, expired, interruption, interrupts};
 use super::{Move, MoveKind, MovePosition, line};
 use crate::caption::{self, Caption, SubjectNames};
-use crate::clients::committed::Committed;
 use crate::text::znode::owner_of;
 use zablab_sim::history::{Timeline, classify};
 use zablab_sim::protocol::{ClientPacket, Decision};

@@ -21,6 +21,7 @@
 //! next step.
 
 pub(crate) mod client_side;
+pub(crate) mod committed;
 mod facts;
 mod folding;
 mod grouping;

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use crate::moves::decisions;
+use super::decisions;
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::zab::{Packet, Peer, Phase};
