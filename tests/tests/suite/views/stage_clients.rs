@@ -1,6 +1,6 @@
 //! Tests of the client's view: its tree is the committed one, it can be read at any size, and a switch keeps the moment.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use zablab_core::base::{Lang, ServerId};
@@ -281,9 +281,14 @@ fn a_large_tree_scrolls_through_every_whole_name_and_a_figure_has_them_all() {
             .scroll()
             .expect("it is too large");
         assert!(scroll.first_row > 0, "the last change is in view");
-        let labels =
-            (0..=scroll.max).flat_map(|row| shot.scrolled(size, Lang::En, Some(row)).labels());
-        let text: String = labels.map(|it| it.text).collect();
+        // The longest name is higher than the low box, so its rows are put together by their keys.
+        let groups = (0..=scroll.max)
+            .flat_map(|row| shot.scrolled(size, Lang::En, Some(row)).at(u32::MAX).groups);
+        let rows: BTreeMap<_, _> = groups.map(|it| (it.key, it.content)).collect();
+        let text: String = rows
+            .values()
+            .flat_map(|it| it.split(['<', '>']).step_by(2))
+            .collect();
         assert!(names.iter().all(|it| text.contains(it)), "{size:?}");
     }
     let figure = Figure::new(lab.title(), Lang::En, Style::of(""))

@@ -80,7 +80,7 @@ fn scenario(id: &str) -> Vec<Seen> {
     moves_of(unfolded(id))
 }
 
-fn unfolded(id: &str) -> Lab {
+pub(super) fn unfolded(id: &str) -> Lab {
     let mut lab = Lab::open_story(Some(id));
     lab.dispatch(Action::Layout(StageLayout::Servers));
     lab

@@ -11,14 +11,16 @@ use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::parse;
 use zablab_core::storage::scan::{self, LastLog};
 use zablab_core::storage::{Disk, ReadFiles, snapshot};
-use zablab_core::view::stage::{Animation, Overlay, Picture, Shot, Stage, Story, SvgGroup};
+use zablab_core::view::stage::{
+    Animation, Overlay, Picture, Shot, Stage, StageLayout, Story, SvgGroup,
+};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::Host;
 use zablab_tests::sweep::spread;
 use zablab_tests::{Extent, scripts, sweep};
 
 use super::stage::{can_be_read, forward, seeds, with_engine};
-use super::stage_pictures::attribute;
+use super::stage_pictures::{attribute, unfolded};
 
 /// The width of the stage in a frame on a phone.
 const PHONE: u32 = 346;
@@ -105,8 +107,20 @@ struct Moment {
     is_asking: bool,
 }
 
+/// A lesson that uses the client's view is played twice, the second time with the servers unfolded.
 fn moments(id: &str) -> Vec<Moment> {
-    let (mut lab, mut moments) = (Lab::open_story(Some(id)), Vec::new());
+    let mut moments = moments_of(Lab::open_story(Some(id)));
+    if moments
+        .iter()
+        .any(|it| it.shot.layout() == StageLayout::Clients)
+    {
+        moments.extend(moments_of(unfolded(id)));
+    }
+    moments
+}
+
+fn moments_of(mut lab: Lab) -> Vec<Moment> {
+    let mut moments = Vec::new();
     loop {
         moments.push(Moment {
             shot: lab.shot().expect("it has a stage"),
@@ -182,15 +196,23 @@ fn check_lesson(id: &str) -> Result<(), String> {
             .partition_point(|it| it.at_step < steps);
         // Within a chapter, the height changes only when free play begins or an answer reveals more of a second run.
         if *heights
-            .entry((chapter, is_interactive, beside.is_some() && is_asking))
+            .entry((
+                chapter,
+                shot.layout().word(),
+                is_interactive,
+                beside.is_some() && is_asking,
+            ))
             .or_insert(least)
             != least
             || least > 240
         {
             return Err(format!("{:?} asks for {least} pixels", shot.line.en));
         }
-        if !is_chapter {
+        if !is_chapter || shot.layout() == StageLayout::Clients {
             continue;
+        }
+        if walk.at() > steps {
+            walk = timeline.walk(0);
         }
         while walk.at() < steps && walk.next(timeline).is_some() {}
         for picture in [picture, readable(&shot, ((PHONE, least), Lang::En))?] {

@@ -79,7 +79,7 @@ impl<'a> ClientPicture<'a> {
     pub(crate) fn min_height(&self, width: f32) -> f32 {
         let zoom = (width / WIDTH_MIN).min(1.0);
         let plan = StagePlan::without_servers((width / zoom, 0.0), zoom, self.0.lang);
-        Regions::of(&self.0, &plan).lacking * zoom
+        Regions::lacking(&self.0, &plan) * zoom
     }
 
     pub(crate) fn animation(

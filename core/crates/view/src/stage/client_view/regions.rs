@@ -36,8 +36,8 @@ pub(super) struct Regions<'a> {
     pub(super) lanes: Area,
     /// A rectangle for the indented tree. A tree that fans out may use all the free room above the lanes.
     pub(super) list: Area,
-    /// How much higher the picture would have to be.
-    pub(super) lacking: f32,
+    lacking: f32,
+    store_lines: Option<f32>,
 }
 
 #[derive(Clone, Copy)]
@@ -50,6 +50,15 @@ pub(super) struct Seat<'a> {
 
 impl<'a> Regions<'a> {
     pub(super) fn of(content: &Content<'a>, plan: &StagePlan) -> Self {
+        Self::with_store(content, plan, store_lines(content))
+    }
+
+    /// How much higher the picture would have to be. A store counts before its first write, so that the page does not jump then.
+    pub(super) fn lacking(content: &Content<'a>, plan: &StagePlan) -> f32 {
+        Self::with_store(content, plan, content.shot.outline.has_store.then_some(1.0)).lacking
+    }
+
+    fn with_store(content: &Content<'a>, plan: &StagePlan, store_lines: Option<f32>) -> Self {
         let servers = content.shot.outline.order.len() as f32;
         let pitch = ((plan.width - CHEVRON - 8.0) / servers).min(31.0);
         let has_words =
@@ -73,6 +82,7 @@ impl<'a> Regions<'a> {
             lanes: Area::default(),
             list: Area::default(),
             lacking: 0.0,
+            store_lines,
         };
         match regions.is_wide {
             true => regions.in_row(content, plan),
@@ -153,7 +163,7 @@ impl<'a> Regions<'a> {
         }
         let band = within((plan.height - 100.0) * 0.27, 24.0, 84.0);
         self.lanes = area(0.0, top - rise - band, plan.width, band);
-        if let Some(most) = store_lines(content) {
+        if let Some(most) = self.store_lines {
             let writes = within(((self.lanes.y - 60.0) / 40.0).floor(), 1.0, most);
             self.store = Some(area(
                 1.0,
@@ -173,7 +183,7 @@ impl<'a> Regions<'a> {
     fn in_column(&mut self, content: &Content<'a>, plan: &StagePlan) {
         let (top, mut bottom) = (STRIP + 4.0, plan.height);
         let least = content.shot.outline.clients.len().min(5) as f32 * SEAT_MIN.1;
-        if let Some(most) = store_lines(content) {
+        if let Some(most) = self.store_lines {
             let writes = within(
                 ((bottom - top - least.max(130.0) - 30.0) / 24.0).floor(),
                 1.0,
