@@ -6,6 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::{Action, ClientConsole, Lab};
+use zablab_view::stage::{CONSOLE_COLUMNS, StageLayout};
 
 use super::terminal::Terminal;
 use super::words::{self, Word};
@@ -42,12 +43,14 @@ pub(crate) fn ConsoleRow(props: &Props) -> Html {
         .into_iter()
         .map(Rc::new)
         .collect();
-    let has_tabs = *width < 640 || all.len() > 4;
+    let (least_width, most_columns) = CONSOLE_COLUMNS;
+    let has_tabs = (*width as f32) < least_width || all.len() > most_columns;
+    let has_heads = !has_tabs && props.lab.ask(Lab::layout) == StageLayout::Clients;
     let card = |it: &Rc<ClientConsole>| {
         let is_open = if has_tabs { it.is_current } else { it.is_open };
         html! {
             // A closed console stays in the document, so that it keeps a half-typed line.
-            <div key={it.name.clone()} class={classes!("console-card", (!is_open).then_some("shut"))}>
+            <div key={it.name.clone()} class={classes!("console-card", (!is_open).then_some("shut"), (has_heads && it.has_client).then_some("joined"))}>
                 <Terminal lab={props.lab.clone()} console={Rc::clone(it)} />
                 if !is_open && !has_tabs { { opener(&context, it) } }
             </div>
@@ -107,9 +110,20 @@ fn news(context: &PageContext, console: &ClientConsole) -> Html {
 /// The button that shows or hides the consoles of a sandbox.
 pub(crate) fn switch(context: &PageContext, lab: &Lab) -> Html {
     let label = Word::Consoles.get(context.lang);
+    let show = |is_shown: bool| {
+        callback!([context.act], move |_: MouseEvent| {
+            act.emit(Action::ShowConsoles(is_shown));
+            // Only the client's view has room for the whole names that the reader types.
+            act.emit(Action::Layout(if is_shown {
+                StageLayout::Clients
+            } else {
+                StageLayout::Servers
+            }));
+        })
+    };
     html! {
         if let Some(is_on) = lab.wants_consoles() {
-            <button type="button" class="btn console-switch" aria-pressed={is_on.to_string()} onclick={context.ask(Action::ShowConsoles(!is_on))}
+            <button type="button" class="btn console-switch" aria-pressed={is_on.to_string()} onclick={show(!is_on)}
                 title={label} aria-label={label} data-kind="story" data-id="consoles">{ Icon::Prompt.html() }<span>{ label }</span></button>
         }
     }

@@ -50,7 +50,7 @@ mod words;
 pub use animation::Animation;
 pub use buttons::SiteButton;
 #[doc(hidden)]
-pub use client_view::TreeScroll;
+pub use client_view::{CONSOLE_COLUMNS, TreeScroll};
 pub use draw::definitions;
 pub use facts::scene::Scene;
 pub use facts::sends::{DeliveryState, Send};

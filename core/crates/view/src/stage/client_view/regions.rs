@@ -8,6 +8,7 @@ use crate::stage::facts::client_side::SessionFacts;
 use crate::stage::layout::geometry::{Area, area, within};
 use crate::stage::layout::plan::StagePlan;
 use crate::stage::layout::width::bold;
+use crate::stage::marks::store_words;
 use zablab_store::base::Order;
 
 const WIDE_FROM: f32 = 520.0;
@@ -18,7 +19,7 @@ const TREE_MIN: f32 = 58.0;
 /// The least width of a client in a row, and its least height in a column.
 const SEAT_MIN: (f32, f32) = (104.0, 31.0);
 /// The page puts consoles in columns from this width in pixels, for at most this many clients.
-const CONSOLE_COLUMNS: (f32, usize) = (640.0, 4);
+pub const CONSOLE_COLUMNS: (f32, usize) = (640.0, 4);
 
 pub(super) struct Regions<'a> {
     pub(super) is_wide: bool,
@@ -102,9 +103,14 @@ impl<'a> Regions<'a> {
         } else {
             6.0
         };
+        // A console whose client does not exist yet still takes its column.
+        let vacant = consoles
+            .iter()
+            .filter(|it| self.joins_consoles && usize::from(it.0) >= clients.len())
+            .count() as f32;
         let (weights, gaps) = (
-            clients.iter().map(weight).sum::<f32>().max(1.0),
-            gap * (clients.len() as f32 - 1.0),
+            (clients.iter().map(weight).sum::<f32>() + 5.0 * vacant).max(1.0),
+            gap * (clients.len() as f32 + vacant - 1.0),
         );
         let unit =
             ((plan.width - gaps) / weights).min(if self.joins_consoles { f32::MAX } else { 190.0 });
@@ -152,11 +158,11 @@ impl<'a> Regions<'a> {
         }
         let band = within((plan.height - 100.0) * 0.27, 24.0, 84.0);
         self.lanes = area(0.0, top - rise - band, plan.width, band);
-        if content.shot.outline.has_store {
-            let writes = within(((self.lanes.y - 60.0) / 40.0).floor(), 1.0, 3.0);
+        if let Some(most) = store_lines(content) {
+            let writes = within(((self.lanes.y - 60.0) / 40.0).floor(), 1.0, most);
             self.store = Some(area(
                 1.0,
-                1.0,
+                if plan.height >= 240.0 { 10.0 } else { 1.0 },
                 plan.metrics.small * if plan.width >= 900.0 { 20.0 } else { 14.0 },
                 self.line * (writes + 1.0) + 8.0,
             ));
@@ -172,11 +178,11 @@ impl<'a> Regions<'a> {
     fn in_column(&mut self, content: &Content<'a>, plan: &StagePlan) {
         let (top, mut bottom) = (STRIP + 4.0, plan.height);
         let least = content.shot.outline.clients.len().min(5) as f32 * SEAT_MIN.1;
-        if content.shot.outline.has_store {
+        if let Some(most) = store_lines(content) {
             let writes = within(
                 ((bottom - top - least.max(130.0) - 30.0) / 24.0).floor(),
                 1.0,
-                3.0,
+                most,
             );
             let height = self.line * (writes + 1.0) + 8.0;
             self.store = Some(area(1.0, bottom - height - 1.0, plan.width - 2.0, height));
@@ -207,6 +213,17 @@ impl<'a> Regions<'a> {
         let y = if self.strip.x < x - 12.0 { top } else { 2.0 };
         self.list = area(2.0, y, self.lanes.x - 2.0, bottom - y);
     }
+}
+
+/// How many writes the store would list, or `None` until the run uses it.
+fn store_lines(content: &Content<'_>) -> Option<f32> {
+    let writes = store_words(
+        content.scene.state.store.as_ref()?,
+        content.scene,
+        content.shot.outline.zxids(),
+        content.lang,
+    );
+    Some(writes.len().clamp(1, 3) as f32)
 }
 
 fn bubble_width(content: &Content<'_>, client: &SessionFacts, plan: &StagePlan) -> f32 {
