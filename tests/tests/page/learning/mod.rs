@@ -1,11 +1,8 @@
 //! Tests of what a student uses: the animated lessons, the list of lessons, tasks and practice questions.
 
 mod beside;
-<<<<<<< HEAD
-pub(crate) mod consoles;
-=======
 mod clients_view;
->>>>>>> u-view
+pub(crate) mod consoles;
 pub(crate) mod first;
 mod gallery;
 mod hands;
