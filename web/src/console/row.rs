@@ -90,7 +90,7 @@ fn opener(context: &PageContext, console: &ClientConsole) -> Html {
     });
     html! {
         <button type="button" class="link" {onclick} data-kind="console-open" data-id={console.name.clone()}>
-            { words::open(context.lang, &console.name) }{ news(context, console) }
+            { words::console_of(context.lang, &console.name) }{ news(context, console) }
         </button>
     }
 }

@@ -21,6 +21,6 @@ crate::words::words! {
 crate::words::phrases! {
     output_of(client: &str): "Output of console {client}", "控制台 {client} 的输出";
     line_of(client: &str): "Command line of client {client}", "客户端 {client} 的命令行";
-    open(client: &str): "Open console {client}", "打开控制台 {client}";
+    console_of(client: &str): "Console {client}", "控制台 {client}";
     new_client(server: ServerId): "New client of {server}", "新建连接 {server} 的客户端";
 }

@@ -101,7 +101,8 @@ fn text(context: &PageContext, props: &Props) -> Html {
     let shows_prose = task.is_at_start || props.is_typed && !task.shows_solution;
     let note = match task {
         _ if task.shows_solution => Word::SolutionPlays.get(lang),
-        _ if props.is_typed => Word::HowToType.get(lang),
+        _ if props.is_typed && task.is_at_start => Word::HowToType.get(lang),
+        _ if props.is_typed => "",
         _ if task.is_at_start => Word::HowTo.get(lang),
         _ if task.is_quiet => Word::Quiet.get(lang),
         _ => "",

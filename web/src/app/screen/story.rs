@@ -109,7 +109,8 @@ pub(in crate::app) fn story_view(
         size.class(),
         story::state(&story),
         layout,
-        has_consoles.then_some("with-consoles")
+        has_consoles.then_some("with-consoles"),
+        is_long.then_some("long-text")
     );
     if context.ui == Ui::Present && task.is_none() {
         // A lecture's grid has one cell for the picture.
