@@ -90,7 +90,7 @@ pub(in crate::app) fn story_view(
     let has_consoles = lab.shows_consoles() && lab.map().is_none();
     let consoles =
         has_consoles.then(|| html! { <ConsoleRow lab={session.handle(Lab::console_version)} /> });
-    let pictures = html! {<>{ pictures }{ for strip }{ for consoles }</>};
+    let pictures = html! {<>{ pictures }{ for consoles }{ for strip }</>};
     // In a unit or in homework, the main button has to lead on to the next part.
     let is_sandbox = lab.is_sandbox()
         && unit.is_none()

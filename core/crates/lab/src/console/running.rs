@@ -29,6 +29,8 @@ pub(super) struct RunningLine {
     request: Option<usize>,
     /// The edition of the run for which the end was found, and the position of that end.
     end: Option<(u64, u64)>,
+    /// False if no reply will come by itself, as for a frozen client. Later lines need not wait for it then.
+    expects_reply: bool,
 }
 
 /// What a line does first.
@@ -86,6 +88,7 @@ impl RunningLine {
             begin: player.run.at() - 1,
             request: last_request(player).filter(|_| opening.successor.is_none()),
             end: None,
+            expects_reply: true,
         };
         let Some(mut task) = line.task.clone() else {
             return Ok(it);
@@ -151,7 +154,7 @@ impl RunningLine {
     }
 
     /// Extends the run to the reply. The stage goes on after a write until the ensemble is idle, to show the notifications too.
-    fn simulate(&self, player: &mut Player) -> u64 {
+    fn simulate(&mut self, player: &mut Player) -> u64 {
         let (sent, reply) = (player.run.at(), self.find_reply(player));
         let is_read = matches!(player.run.last_command(), Some((_, Command::Invoke { request, .. })) if !request.is_write());
         let foreseen = player
@@ -159,6 +162,7 @@ impl RunningLine {
             .branch()
             .foreseen
             .unwrap_or(player.run.branch().timeline.len());
+        self.expects_reply = reply.is_some();
         let end = reply.map_or(sent, |(at, _)| at);
         player.grow_to(end);
         player.pause_at(end);
@@ -199,7 +203,7 @@ impl RunningLine {
             && self
                 .known_end(player)
                 .is_none_or(|it| it <= player.run.at())
-            && (is_answered || player.reader.is_task_solved(&player.run))
+            && (is_answered || !self.expects_reply || player.reader.is_task_solved(&player.run))
     }
 }
 
