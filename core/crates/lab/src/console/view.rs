@@ -32,6 +32,8 @@ pub struct ConsoleView {
 pub struct ClientConsole {
     pub id: ClientId,
     pub name: String,
+    /// False until the first request has created the client.
+    pub has_client: bool,
     pub view: ConsoleView,
     /// The lines that have been entered but have not begun.
     pub waiting: Vec<String>,
@@ -97,6 +99,7 @@ impl Consoles {
                 .chain(queued)
                 .cloned()
                 .collect(),
+            has_client: player.run.client(id).is_some(),
             fresh_from: transcript.fresh_from,
             is_open: player.open_consoles().contains(&id),
             is_current: player.current_console() == id,

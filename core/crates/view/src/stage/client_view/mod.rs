@@ -19,6 +19,8 @@ mod tree;
 
 pub use tree::TreeScroll;
 
+pub use regions::CONSOLE_COLUMNS;
+
 use super::animation::Animation;
 use super::change::{drawn, paired};
 use super::facts::scene::Scene;

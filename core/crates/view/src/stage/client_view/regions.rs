@@ -19,7 +19,7 @@ const TREE_MIN: f32 = 58.0;
 /// The least width of a client in a row, and its least height in a column.
 const SEAT_MIN: (f32, f32) = (104.0, 31.0);
 /// The page puts consoles in columns from this width in pixels, for at most this many clients.
-const CONSOLE_COLUMNS: (f32, usize) = (640.0, 4);
+pub const CONSOLE_COLUMNS: (f32, usize) = (640.0, 4);
 
 pub(super) struct Regions<'a> {
     pub(super) is_wide: bool,
@@ -113,9 +113,14 @@ impl<'a> Regions<'a> {
         } else {
             6.0
         };
+        // A console whose client does not exist yet still takes its column.
+        let vacant = consoles
+            .iter()
+            .filter(|it| self.joins_consoles && usize::from(it.0) >= clients.len())
+            .count() as f32;
         let (weights, gaps) = (
-            clients.iter().map(weight).sum::<f32>().max(1.0),
-            gap * (clients.len() as f32 - 1.0),
+            (clients.iter().map(weight).sum::<f32>() + 5.0 * vacant).max(1.0),
+            gap * (clients.len() as f32 + vacant - 1.0),
         );
         let unit =
             ((plan.width - gaps) / weights).min(if self.joins_consoles { f32::MAX } else { 190.0 });
