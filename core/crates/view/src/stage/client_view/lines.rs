@@ -151,12 +151,23 @@ impl<'a> Sheet<'a> {
             let matters = |it: &usize| {
                 is_alone || !self.content.scene.is_stop || link.messages[*it].hue != SUCCESS
             };
-            link.remaining = match link.is_watched {
-                true => notification.filter(|_| {
-                    link.messages.len() == 1 && self.has_just_notified(link.seat.client.view.id)
-                }),
-                false => notification.or(link.messages.len().checked_sub(1).filter(matters)),
-            };
+            // A notification uses up a one-time watch, so one that is there now is newer than the notification.
+            let (all, path) = (
+                link.seat.client.whole.watches.list(),
+                self.znodes[link.row.index].path,
+            );
+            let is_renewed = link.is_watched
+                && all
+                    .persistent
+                    .iter()
+                    .chain(&all.recursive)
+                    .all(|it| it != path);
+            let last = link
+                .messages
+                .len()
+                .checked_sub(1)
+                .filter(|it| !link.is_watched && matters(it));
+            link.remaining = notification.filter(|_| !is_renewed).or(last);
         }
         links
     }
@@ -327,11 +338,6 @@ impl<'a> Sheet<'a> {
             )
             .owner = Some(End::Client(client.view.id));
         }
-    }
-
-    fn has_just_notified(&self, client: ClientId) -> bool {
-        let mut all = self.content.side.notifications.iter();
-        all.any(|(step, it, _)| *it == client && step.0 >= self.content.shot.before.steps)
     }
 
     /// A free place on the part of a route that runs in a lane. With `may_stand_aside`, also one next to it.
