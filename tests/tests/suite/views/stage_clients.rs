@@ -112,11 +112,11 @@ fn assert_lag_is_marked(seen: &Seen, world: &World, committed: &Database, place:
             .client_named(name)
             .and_then(|it| it.server)
             .expect("it is connected");
-        let is_stale = world
-            .host(server)
-            .process
-            .as_ref()
-            .is_some_and(|it| it.db().tree.difference(&committed.tree).is_some());
+        // A server that has stopped serving replays its uncommitted records, so its tree can differ by being ahead.
+        let is_stale = world.host(server).process.as_ref().is_some_and(|it| {
+            it.db().last_zxid <= committed.last_zxid
+                && it.db().tree.difference(&committed.tree).is_some()
+        });
         let is_told_soon = world.in_flight().any(|it| {
             it.to == End::Server(server) && matches!(it.payload.word(), "commit" | "inform")
         });
