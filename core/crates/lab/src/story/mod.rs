@@ -278,7 +278,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         back_to: last.then(|| play_begins(player, beats)).flatten(),
         compares: player.beside.shows_corrected(&player.run),
         next_course: (then.as_ref().map(|it| it.group))
-            .filter(|it| Some(*it) != player.reader.group()),
+            .filter(|it| it.is_course() && Some(*it) != player.reader.group()),
         leads_to_list: ended.is_some() && then.is_none(),
         then,
         corrections_note: corrections_note(player).filter(|_| last && !is_sandbox),
