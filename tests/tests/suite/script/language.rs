@@ -182,6 +182,7 @@ until votes 1,2 for=2 seen-by=1
 expect refused a by=1
 expect znode /p/* data="x" version=1 children=0 owner=a on=1
 expect not watching a /p
+expect not notified a NodeDeleted /p*
 expect request a create /p/* OK ephemeral sequential data="x" after=sync
 expect request a set /p BADVERSION version=0
 expect request a ls /p OK first=a

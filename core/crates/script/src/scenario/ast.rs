@@ -271,6 +271,12 @@ pub enum Fact {
     Znode(Box<ZnodeFact>),
     /// A client has a watch of any kind on this path.
     Watching { client: String, path: String },
+    /// Like [`Fact::Event`], but a final `*` in the path stands for any ending. There it is an ordinary character of a name.
+    Notified {
+        client: String,
+        kind: EventKind,
+        path: String,
+    },
     /// A client has made such a request at some time.
     Request(Box<RequestFact>),
 }

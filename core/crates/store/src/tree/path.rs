@@ -105,6 +105,13 @@ pub fn join(parent: &str, name: &str) -> String {
     }
 }
 
+/// The ten digits at the end of a sequential znode's name or path.
+pub fn sequence_number(name: &str) -> Option<u64> {
+    let digits = name.get(name.len().checked_sub(10)?..)?;
+    let are_digits = digits.bytes().all(|it| it.is_ascii_digit());
+    digits.parse().ok().filter(|_| are_digits)
+}
+
 /// Converts the empty path, which is the root's name in snapshots, to `/`.
 pub fn normal(path: &str) -> &str {
     if path.is_empty() { ROOT } else { path }

@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use super::ClaimContext;
-use super::znodes::matches;
 use crate::scenario::ast::ReplyOutcome;
 use crate::scenario::print;
 use zablab_sim::world::client::{Invocation, ReceivedEvent, RequestOutcome};
@@ -37,10 +36,14 @@ impl ClaimContext<'_> {
         found.is_some_and(|it| self.book.was_refused(it.id, by))
     }
 
-    pub(super) fn heard(&self, client: &str, kind: EventKind, path: &str) -> u64 {
+    pub(super) fn heard(
+        &self,
+        client: &str,
+        kind: EventKind,
+        is_meant: impl Fn(&str) -> bool,
+    ) -> u64 {
         let heard = self.world.client_named(client).map(|c| {
-            let same =
-                |n: &&Arc<ReceivedEvent>| n.event.kind == kind && matches(path, &n.event.path);
+            let same = |n: &&Arc<ReceivedEvent>| n.event.kind == kind && is_meant(&n.event.path);
             c.events.iter().filter(same).count() as u64
         });
         heard.unwrap_or(0)

@@ -139,7 +139,7 @@ impl ClaimContext<'_> {
                 path,
                 times,
             } => {
-                let heard = self.heard(client, *kind, path);
+                let heard = self.heard(client, *kind, |it| it == path);
                 times.map_or(heard > 0, |times| heard == times)
             }
             Fact::Session { client, state, on } => {
@@ -193,6 +193,9 @@ impl ClaimContext<'_> {
             Fact::Znode(it) => self.all(&it.on, |peer| self.has_znode(peer, it)),
             Fact::Watching { client, path } => {
                 self.watched(client).any(|it| znodes::matches(path, it))
+            }
+            Fact::Notified { client, kind, path } => {
+                self.heard(client, *kind, |it| znodes::matches(path, it)) > 0
             }
             Fact::Request(it) => self.has_requested(it),
         }
@@ -280,7 +283,7 @@ impl ClaimContext<'_> {
                 true => "every write had a token at least as high as those before it".to_owned(),
                 false => "the store took an old token after a newer one".to_owned(),
             },
-            Fact::Event { client, .. } => self.events_text(client),
+            Fact::Event { client, .. } | Fact::Notified { client, .. } => self.events_text(client),
             Fact::Session { client, .. } => match self.world.client_named(client) {
                 Some(found) => match found.server {
                     Some(server) => format!("{client} is {} at {server}", found.state.word()),

@@ -125,10 +125,9 @@ fn first_child(asked: &Invocation) -> Option<String> {
     let ReplyBody::Children { names, .. } = reply_body(asked)? else {
         return None;
     };
-    let number = |name: &str| name.get(name.len().checked_sub(10)?..)?.parse::<u64>().ok();
     let (_, first) = names
         .iter()
-        .filter_map(|it| Some((number(it)?, it)))
+        .filter_map(|it| Some((path::sequence_number(it)?, it)))
         .min()?;
     Some(path::join(asked.request.path()?, first))
 }

@@ -54,7 +54,7 @@ pub const FACTS: [&str; 36] = [
 ];
 
 /// More words that a claim can begin with. They are apart from [`FACTS`], whose length is part of its public type.
-pub const CLIENT_FACTS: &[&str] = &["znode", "watching", "request"];
+pub const CLIENT_FACTS: &[&str] = &["znode", "watching", "notified", "request"];
 
 /// The ids of the six safety invariants that the page displays, as a script writes them.
 pub const INVARIANTS: [&str; 6] = ["I1", "I2", "I3", "I4", "I5", "I6"];
@@ -173,6 +173,11 @@ fn fact(word: &Piece, args: &mut Args, scope: &Scope) -> Result<Fact, ScriptErro
         "znode" => znodes::znode(args, scope)?,
         "watching" => Fact::Watching {
             client: scope.client(&args.word(expected::CLIENT)?)?,
+            path: path(args)?,
+        },
+        "notified" => Fact::Notified {
+            client: scope.client(&args.word(expected::CLIENT)?)?,
+            kind: event_kind(args)?,
             path: path(args)?,
         },
         "request" => znodes::request(args, scope)?,
@@ -330,10 +335,7 @@ fn reply(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
 /// `event a NodeDeleted /p times=1`.
 fn event(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     let client = scope.client(&args.word(expected::CLIENT)?)?;
-    let what = sentence!("an event, like NodeDeleted", "事件，如 NodeDeleted");
-    let piece = args.word(what)?;
-    let names = EventKind::ALL.map(EventKind::name);
-    let kind = EventKind::from_name(&piece.text).ok_or_else(|| piece.expected_word(what, names))?;
+    let kind = event_kind(args)?;
     let times = args
         .option("times")
         .map(|p| value::number(&p, sentence!("how often", "次数"), 0, 1_000_000));
@@ -343,6 +345,13 @@ fn event(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
         path: path(args)?,
         times: times.transpose()?,
     })
+}
+
+fn event_kind(args: &mut Args) -> Result<EventKind, ScriptError> {
+    let what = sentence!("an event, like NodeDeleted", "事件，如 NodeDeleted");
+    let piece = args.word(what)?;
+    let names = EventKind::ALL.map(EventKind::name);
+    EventKind::from_name(&piece.text).ok_or_else(|| piece.expected_word(what, names))
 }
 
 /// `session a connected on=3`.

@@ -165,6 +165,9 @@ fn fact(fact: &Fact) -> String {
             line.0 + &on(&it.on)
         }
         Fact::Watching { client, path } => format!("watching {client} {}", word(path)),
+        Fact::Notified { client, kind, path } => {
+            format!("notified {client} {} {}", kind.name(), word(path))
+        }
         Fact::Request(it) => {
             let start = format!("request {} {} {}", it.client, it.verb, word(&it.path));
             let mut line = OptionLine(start + &result(it.outcome));

@@ -119,20 +119,13 @@ pub(super) const fn czxid(reply: &Reply) -> Option<Zxid> {
     }
 }
 
-/// The sequence number at the end of a sequential znode's name.
-pub(super) fn number(name: &str) -> Option<u64> {
-    let start = name.len().checked_sub(DIGITS)?;
-    let digits = name.get(start..)?;
-    let all = digits.bytes().all(|b| b.is_ascii_digit());
-    all.then(|| digits.parse().ok()).flatten()
-}
-
 /// The number of digits in the sequence number at the end of a sequential znode's name.
 pub(super) const DIGITS: usize = 10;
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use zablab_store::tree::path::sequence_number;
 
     #[test]
     fn a_question_is_closed_once_and_by_its_own_answer() {
@@ -147,10 +140,10 @@ mod tests {
 
     #[test]
     fn the_number_is_what_the_leader_added() {
-        assert_eq!(number("a-1-0000000042"), Some(42));
-        assert_eq!(number("0000000042"), Some(42));
-        assert_eq!(number("ready"), None);
-        assert_eq!(number("a-1-00000x0042"), None);
-        assert_eq!(number("第一号锁节点"), None);
+        assert_eq!(sequence_number("a-1-0000000042"), Some(42));
+        assert_eq!(sequence_number("0000000042"), Some(42));
+        assert_eq!(sequence_number("ready"), None);
+        assert_eq!(sequence_number("a-1-00000x0042"), None);
+        assert_eq!(sequence_number("第一号锁节点"), None);
     }
 }

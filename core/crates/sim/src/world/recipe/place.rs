@@ -12,11 +12,12 @@
 //! A client whose connection breaks does not know whether its session is still alive. It stops acting as the lock holder or
 //! leader until a server confirms that its znode still exists.
 
-use super::asking::{Asking, below, czxid, delete, exists, get_and_watch, list, names, number};
+use super::asking::{Asking, below, czxid, delete, exists, get_and_watch, list, names};
 use super::making::{CreationRequest, Making};
 use super::{ProgramEffect, ProgramEvent};
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{ErrorCode, Reply, Zxid};
+use zablab_store::tree::path::sequence_number;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum PlaceRequest {
@@ -206,11 +207,13 @@ impl QueuePosition {
     fn look(&mut self, names: &[String]) {
         let mine = self.making.own().map(|own| own.name.as_str());
         let there = mine.filter(|own| names.iter().any(|name| name == own));
-        let Some(mine) = there.and_then(number) else {
+        let Some(mine) = there.and_then(sequence_number) else {
             return self.thrown_out();
         };
         self.in_line = true;
-        let numbered = names.iter().filter_map(|name| Some((number(name)?, name)));
+        let numbered = names
+            .iter()
+            .filter_map(|name| Some((sequence_number(name)?, name)));
         let before = numbered.filter(|(n, _)| *n < mine).max();
         self.order = match before {
             Some((_, name)) => SiblingRank::Behind(name.clone()),

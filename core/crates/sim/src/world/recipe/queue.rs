@@ -15,13 +15,14 @@
 
 use std::collections::VecDeque;
 
-use super::asking::{Asking, below, content, create_dir, delete, list, names, number};
+use super::asking::{Asking, below, content, create_dir, delete, list, names};
 use super::making::{CreationRequest, Making, ancestors};
 use super::{ProgramEffect, ProgramEvent, RecipeState, Standing};
 use zablab_store::base::Order;
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::txn::Data;
 use zablab_store::model::{ErrorCode, Reply, Request};
+use zablab_store::tree::path::sequence_number;
 
 /// A client that puts items into a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -277,7 +278,9 @@ impl Consumer {
 
     fn listed(&mut self, names: &[String], watched: bool) {
         self.begun = true;
-        let numbered = names.iter().filter_map(|name| Some((number(name)?, name)));
+        let numbered = names
+            .iter()
+            .filter_map(|name| Some((sequence_number(name)?, name)));
         let mut items: Vec<(u64, &String)> = numbered.collect();
         items.order();
         self.seen = items.into_iter().map(|(_, name)| name.clone()).collect();

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::Lang;
 use crate::clients::{self, ClientState, ClockView};
 use crate::stage::facts::client_side::{ClientScene, SessionFacts};
-use crate::stage::facts::lock::{LockStanding, number};
+use crate::stage::facts::lock::LockStanding;
 use crate::stage::facts::people::StatusTone;
 use crate::stage::facts::scene::Scene;
 use crate::stage::marks::client_status;
@@ -14,6 +14,7 @@ use zablab_sim::world::{Recipe, RecipeState};
 use zablab_store::base::{Order, SessionId};
 use zablab_store::phrase::{Phrase, ToPhrase};
 use zablab_store::tree::NodeOwner;
+use zablab_store::tree::path::sequence_number;
 
 /// Values are cut off after this many characters, because one may have a megabyte.
 const VALUE_MAX: usize = 40;
@@ -152,7 +153,7 @@ impl<'a> Content<'a> {
         // Sequential znodes are sorted by number whatever their prefix, because that is their order in a queue.
         let key = |path: &'a str| {
             path.split('/')
-                .map(|it| (number(it), it))
+                .map(|it| (sequence_number(it), it))
                 .collect::<Vec<_>>()
         };
         let mut paths: Vec<_> = paths

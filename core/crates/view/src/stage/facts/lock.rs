@@ -4,6 +4,7 @@ use zablab_sim::history::Timeline;
 use zablab_store::base::{Order, SessionId};
 use zablab_store::model::{TxnBody, Zxid};
 use zablab_store::tree::DataTree;
+use zablab_store::tree::path::sequence_number;
 
 use super::znodes::split;
 
@@ -50,13 +51,15 @@ impl LockQueue {
             TxnBody::Multi(parts) => parts
                 .iter()
                 .for_each(|it| self.apply(lock, it, zxid, (session, cxid))),
-            TxnBody::Create { path, .. } if split(path).0 == lock && number(path).is_some() => {
+            TxnBody::Create { path, .. }
+                if split(path).0 == lock && sequence_number(path).is_some() =>
+            {
                 self.0.push(Contender {
                     path: path.clone(),
                     session,
                     end: None,
                 });
-                self.0.order_by_key(|it| number(&it.path));
+                self.0.order_by_key(|it| sequence_number(&it.path));
             }
             TxnBody::Delete { .. } | TxnBody::CloseSession { .. } => {
                 // The leader closes an expired session with cxid 0.
@@ -112,9 +115,4 @@ impl LockQueue {
             .filter_map(|it| it.end);
         Some(ends.rfind(|(end, _)| *end <= zxid)?.1)
     }
-}
-
-/// The ten digits at the end of a sequential znode's path.
-pub(crate) fn number(path: &str) -> Option<u64> {
-    path.get(path.len().checked_sub(10)?..)?.parse().ok()
 }
