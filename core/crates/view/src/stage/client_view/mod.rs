@@ -241,6 +241,10 @@ fn marks(
     sheet.znodes();
     regions.store.into_iter().for_each(|it| sheet.store(it));
     regions.seats.iter().for_each(|it| sheet.client(it));
+    regions
+        .others
+        .into_iter()
+        .for_each(|it| sheet.other_clients(it));
     if !content.shot.overlay.is_quiet {
         sheet.lines();
     }

@@ -126,6 +126,16 @@ impl Sheet<'_> {
         }
     }
 
+    pub(super) fn other_clients(&mut self, place: Area) {
+        let count = self.content.side.clients.len() - self.regions.seats.len();
+        let texts = [
+            say!(self.content.lang, "{count} more clients", "另有 {count} 个客户端"; count),
+            format!("+{count}"),
+        ];
+        let words = fitting(regular(12.0), place.width, &texts, "text-quiet");
+        self.label("others", (place.center(), TextAnchor::Middle), words);
+    }
+
     /// Draws the strip, and returns the part of it that is free for the button.
     pub(super) fn ensemble(&mut self) -> Area {
         let (&Regions { strip, pitch, .. }, Content { shot, scene, .. }) =

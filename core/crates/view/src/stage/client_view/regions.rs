@@ -28,6 +28,8 @@ pub(super) struct Regions<'a> {
     pub(super) pitch: f32,
     pub(super) store: Option<Area>,
     pub(super) seats: Vec<Seat<'a>>,
+    /// The place of the note that counts the clients without a seat.
+    pub(super) others: Option<Area>,
     /// The height of a line of text on a client's card and in the store.
     pub(super) line: f32,
     /// Whether the cards are the heads of consoles, and so are open at the bottom.
@@ -77,6 +79,7 @@ impl<'a> Regions<'a> {
             pitch,
             store: None,
             seats: Vec::new(),
+            others: None,
             line: plan.metrics.font + 3.0,
             joins_consoles: false,
             lanes: Area::default(),
@@ -87,6 +90,9 @@ impl<'a> Regions<'a> {
         match regions.is_wide {
             true => regions.in_row(content, plan),
             false => regions.in_column(content, plan),
+        }
+        if regions.seats.len() < content.side.clients.len() {
+            regions.others = regions.seats.pop().map(|it| it.card);
         }
         regions.lacking = regions.lacking.max(TREE_MIN - regions.list.height);
         regions
@@ -259,7 +265,11 @@ fn chosen<'a>(content: &Content<'a>, most: usize) -> Vec<&'a SessionFacts> {
             scene.people.iter().position(|it| it.id == client.view.id),
         )
     });
+    // If not all fit, the last place goes to a note, so the least important client must stand there.
+    let overflows = clients.len() > most;
     clients.truncate(most);
+    let last = clients.pop_if(|_| overflows);
     clients.order_by_key(|it| it.view.id);
+    clients.extend(last);
     clients
 }
