@@ -104,14 +104,9 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     let seeks_practice = is_sought(&query);
     let tools = PageTool::sought(&query);
     let seeks_more = seeks_practice || !tools.is_empty();
-    let first = match seeks_practice {
-        _ if let Some(tool) = tools.first() => Some(Destination::Tool(*tool)),
-        true => Some(Destination::Practice(None)),
-        false => (found.as_ref()).and_then(|it| results::first(it).map(Destination::Lesson)),
-    };
     // No autofocus on a phone, where the on-screen keyboard would cover half of the list.
     let calm = context.layout == Layout::Phone;
-    let head = html! {<>{ bar(&context, props) }{ field(&context, !calm, &query, first) }</>};
+    let head = html! {<>{ bar(&context, props) }{ field(&context, !calm, &query) }</>};
     let (cards, shown) = (bundled::library().cards(), props.shown.clone());
     let has_results = found.as_ref().is_some_and(|it| !it.hits.is_empty());
     html! {
@@ -159,26 +154,23 @@ fn bar(context: &PageContext, props: &Props) -> Html {
     </>}
 }
 
-/// The search field. `first` is the destination of the best result.
-fn field(
-    context: &PageContext,
-    autofocus: bool,
-    query: &UseStateHandle<String>,
-    first: Option<Destination>,
-) -> Html {
+/// The search field. Enter opens the best result.
+fn field(context: &PageContext, autofocus: bool, query: &UseStateHandle<String>) -> Html {
     let oninput = callback!([query], move |event: InputEvent| {
         query.set(event.target_unchecked_into::<HtmlInputElement>().value());
     });
     let onkeydown = callback!([context.go], move |event: KeyboardEvent| {
-        match (event.key().as_str(), &first) {
+        // The field can be ahead of the last render, if the reader types quickly.
+        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
+        match event.key().as_str() {
             // While a Chinese word is being composed, these keys belong to the input method.
             _ if is_composing(&event) => {}
-            ("Enter", Some(first)) => {
+            "Enter" if let Some(first) = results::first(&typed) => {
                 // Otherwise this Enter would also press the button that gets the focus when the lesson list closes.
                 event.prevent_default();
-                go.emit(first.clone());
+                go.emit(first);
             }
-            ("ArrowDown", _) => walk(event),
+            "ArrowDown" => walk(event),
             _ => {}
         }
     });

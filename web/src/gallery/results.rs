@@ -6,6 +6,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::Card;
+use zablab_lab::practice::is_sought;
 use zablab_lab::search::{Index, PageTool, SearchResults};
 use zablab_view::Lang;
 
@@ -54,9 +55,13 @@ fn find(query: &str) -> SearchResults {
     })
 }
 
-/// The id of the best result.
-pub(super) fn first(found: &SearchResults) -> Option<String> {
-    found.hits.first().map(|it| it.id.clone())
+/// Where the best result leads.
+pub(super) fn first(query: &str) -> Option<Destination> {
+    let tool = PageTool::sought(query).into_iter().next();
+    let lesson = || find(query.trim()).hits.into_iter().next();
+    (tool.map(Destination::Tool))
+        .or_else(|| is_sought(query).then_some(Destination::Practice(None)))
+        .or_else(|| lesson().map(|it| Destination::Lesson(it.id)))
 }
 
 /// How many lessons were found, and which words were not.
