@@ -19,6 +19,8 @@ mod tree;
 
 pub use tree::TreeScroll;
 
+pub use regions::CONSOLE_COLUMNS;
+
 use super::animation::Animation;
 use super::change::{drawn, paired};
 use super::facts::scene::Scene;
@@ -79,7 +81,7 @@ impl<'a> ClientPicture<'a> {
     pub(crate) fn min_height(&self, width: f32) -> f32 {
         let zoom = (width / WIDTH_MIN).min(1.0);
         let plan = StagePlan::without_servers((width / zoom, 0.0), zoom, self.0.lang);
-        Regions::of(&self.0, &plan).lacking * zoom
+        Regions::lacking(&self.0, &plan) * zoom
     }
 
     pub(crate) fn animation(
