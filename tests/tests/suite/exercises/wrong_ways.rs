@@ -25,6 +25,7 @@ create-timed-out|b sync /jobs|
 create-timed-out|b sync /jobs;b ls /jobs|b ls /jobs;b sync /jobs
 create-timed-out|b sync /jobs|b create /jobs/p1- "pack" sequential;b sync /jobs
 create-timed-out|b ls /jobs|b ls /jobs;b create /jobs/p2- "ship" sequential
+create-timed-out|b sync /jobs;b ls /jobs;b create /jobs/p1- "pack" sequential|b ls /jobs;b sync /jobs;b create /jobs/p1- "pack" sequential;b ls /jobs
 fencing|b set /report "draft" version=0|
 fencing|"late" version=0|"late" version=7
 fencing|b ls /lock|b ls /lock;a set /report "late" version=0

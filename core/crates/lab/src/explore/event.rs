@@ -183,6 +183,11 @@ fn of_command(command: &Command, who: &Phrase) -> Naming {
         let clause = phrase!("{who} sends its {name}", "{who} 发出 {name}"; who, name);
         return ("send".to_owned(), Text::same(name), PLAIN, clause);
     }
+    if let Command::Recipe { client, .. } = command {
+        let clause =
+            phrase!("{who} starts its program", "{who}启动程序"; who = Phrase::client(client));
+        return ("recipe".to_owned(), text!("start", "启动"), PLAIN, clause);
+    }
     let line = print::command(command);
     let verb = line.split(' ').find(|it| Some(*it) != command.client());
     let verb = verb.unwrap_or_default();

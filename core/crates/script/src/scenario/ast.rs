@@ -312,8 +312,8 @@ pub struct RequestFact {
     pub version: Option<i32>,
     /// The client that created the listed child with the lowest sequence number.
     pub first: Option<String>,
-    /// The verb of a request that the client made earlier.
-    pub after: Option<&'static str>,
+    /// The verbs of requests that the client made earlier, in this order.
+    pub after: Vec<&'static str>,
 }
 
 /// The servers on which a fact must hold.

@@ -58,7 +58,8 @@ impl ClaimContext<'_> {
     pub(super) fn has_requested(&self, fact: &RequestFact) -> bool {
         let mut history = self.history(&fact.client);
         fact.after
-            .is_none_or(|after| history.any(|it| verb(&it.request) == after))
+            .iter()
+            .all(|after| history.any(|it| verb(&it.request) == *after))
             && history.any(|it| is_about(fact, it) && self.has_details(fact, it))
     }
 

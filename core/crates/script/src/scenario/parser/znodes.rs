@@ -39,7 +39,12 @@ pub fn request(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
         data: data(args)?,
         version: version(args)?,
         first: client(args, scope, "first")?,
-        after: args.option("after").map(verb).transpose()?,
+        after: args
+            .option("after")
+            .into_iter()
+            .flat_map(|it| it.split(','))
+            .map(verb)
+            .collect::<Result<_, _>>()?,
     };
     while let Some(flag) = args.next_word_if(|it| matches!(it, "ephemeral" | "sequential")) {
         fact.ephemeral |= flag.text == "ephemeral";

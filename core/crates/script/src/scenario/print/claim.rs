@@ -176,7 +176,10 @@ fn fact(fact: &Fact) -> String {
             line.add_some("data", it.data.as_deref().map(bytes));
             line.add_some("version", it.version);
             line.add_some("first", it.first.as_ref());
-            line.add_some("after", it.after);
+            line.add_some(
+                "after",
+                Some(it.after.join(",")).filter(|it| !it.is_empty()),
+            );
             line.0
         }
     }
