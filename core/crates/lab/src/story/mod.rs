@@ -133,6 +133,10 @@ impl StoryView {
     pub fn plain(&self) -> Text {
         let parts: Vec<&Text> = match (&self.consequence, &self.answer, &self.question) {
             (Some(it), ..) => vec![&it.head, &it.text],
+            // After the right answer, the reply to a wrong one would seem to explain the right one.
+            (None, Some((_, given)), Some(asked)) if asked.head_is_answer && !given.right => {
+                vec![&given.why, &asked.head]
+            }
             (None, Some((_, given)), Some(asked)) => vec![&asked.head, &given.why],
             (None, None, Some(asked)) => vec![&self.text, &asked.stem],
             (None, ..) => vec![&self.text],
