@@ -65,7 +65,11 @@ impl Keys {
 }
 
 /// Completes the text before the cursor. If that text is blank, the Tab key is left to the browser, which moves the focus.
-fn complete(input: &HtmlInputElement, client: ClientId, lab: &LabHandle<u64>) -> Pressed {
+pub(super) fn complete(
+    input: &HtmlInputElement,
+    client: ClientId,
+    lab: &LabHandle<u64>,
+) -> Pressed {
     let (before, after) = around_cursor(input);
     if before.trim().is_empty() {
         return Pressed::Nothing;

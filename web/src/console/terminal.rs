@@ -7,7 +7,7 @@ use yew::prelude::*;
 use zablab_lab::{Action, ClientConsole, ConsoleLine, LineKind};
 use zablab_view::Lang;
 
-use super::field::{Keys, Pressed, put, take_line, take_pasted};
+use super::field::{Keys, Pressed, complete, put, take_line, take_pasted};
 use super::words::{self, Word};
 use crate::context::use_page_context;
 use crate::lab_handle::LabHandle;
@@ -66,6 +66,16 @@ pub(super) fn Terminal(props: &Props) -> Html {
             enter.emit(take_line(&input));
         }
     });
+    let tab = callback!(
+        [field, offered, props.lab, props.console],
+        move |_: MouseEvent| {
+            if let Some(input) = field.cast()
+                && let Pressed::Offered(names) = complete(&input, console.id, &lab)
+            {
+                offered.set(names);
+            }
+        }
+    );
     let instead = callback!([field], move |line: String| {
         if let Some(input) = field.cast::<HtmlInputElement>() {
             put(&input, &line);
@@ -106,6 +116,9 @@ pub(super) fn Terminal(props: &Props) -> Html {
                         autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="go"
                         aria-label={words::line_of(lang, &console.name)} aria-describedby="console-hint" data-kind={kind("console-line")} data-id={id("line")} />
                 </label>
+                // A phone has no Tab key. The field keeps the focus, so that the keyboard stays open.
+                <button type="button" class="ctab" tabindex="-1" onclick={tab} onmousedown={|event: MouseEvent| event.prevent_default()}
+                    title={Word::Complete.get(lang)} data-kind={kind("console-complete")} data-id={id("complete")}>{ "Tab" }</button>
                 if view.busy || !console.waiting.is_empty() {
                     <button type="button" onclick={context.ask(Action::Interrupt(console.id))} title={Word::GiveUp.get(lang)} aria-label={Word::GiveUp.get(lang)}
                         data-kind={kind("console-stop")} data-id={id("stop")}>{ Icon::Close.html() }</button>

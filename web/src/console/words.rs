@@ -11,6 +11,7 @@ crate::words::words! {
     News: "new lines", "有新内容";
     AnswerFirst: "Answer first", "请先回答问题";
     Enter: "Enter", "执行";
+    Complete: "Complete the word", "补全";
     Waiting: "waiting", "排队中";
     GiveUp: "Stop waiting", "不再等待";
     Empty: "Type as in zkCli.sh: ls /, create /a hello, or help.", "像在 zkCli.sh 中那样输入：ls /、create /a hello 或 help。";

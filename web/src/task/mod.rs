@@ -102,7 +102,7 @@ fn text(context: &PageContext, props: &Props) -> Html {
     let note = match task {
         _ if task.shows_solution => Word::SolutionPlays.get(lang),
         _ if props.is_typed && task.is_at_start => Word::HowToType.get(lang),
-        _ if props.is_typed => "",
+        _ if props.is_typed => Word::EveryLineCounts.get(lang),
         _ if task.is_at_start => Word::HowTo.get(lang),
         _ if task.is_quiet => Word::Quiet.get(lang),
         _ => "",

@@ -12,6 +12,7 @@ crate::words::words! {
     NoFaults: "no faults allowed", "不许制造故障";
     HowTo: "Press a server, client or link to act. Time passes only when you take the next step.", "点服务器、客户端或链路来操作。只有点“下一步”，时间才会走。";
     HowToType: "Type the commands in the consoles.", "请在控制台中输入命令。";
+    EveryLineCounts: "Earlier lines count, so undo a wrong one.", "之前的命令也算数，输错了请撤销。";
     Quiet: "Nothing more happens by itself. Do something in the picture, or undo.", "再等下去也不会有变化。可以在图中继续操作，或者撤销。";
     RequestWaits: "The request has not reached a server yet.", "请求还没有到达服务器。";
     SolutionPlays: "This is a solution. You can take over at any moment.", "正在演示参考解法，你随时可以接手。";

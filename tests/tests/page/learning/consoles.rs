@@ -177,3 +177,20 @@ async fn assert_in_sight(page: &Page) {
         )).await;
     }
 }
+
+#[test]
+fn a_phone_completes_a_path_with_a_button() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(390, 664));
+        let page = browser
+            .open(&site.page(), "s=sandbox-3&consoles=on", "", &view)
+            .await;
+        enter(&page, "a", "create -s /n- x").await;
+        wait_for_output(&page, "a", "Created").await;
+        page.keys("get /n").await;
+        page.press("console-complete", "a").await;
+        assert_sound(&page, &site).await;
+        page.keys(ENTER).await;
+        wait_for_output(&page, "a", "get /n-0000000000").await;
+    });
+}

@@ -349,3 +349,25 @@ fn a_line_ends_without_a_quorum_and_beside_a_steady_writer() {
     assert!((0..20).all(|_| busy.advance(500_000)));
     assert!(output(&busy, 0).contains("Node does not exist: /x"));
 }
+
+#[test]
+fn an_attempt_goes_on_after_a_look_at_the_lesson_unless_it_is_solved() {
+    for (id, lines) in typed_ways() {
+        let mut lab = Lab::open_story(Some(&id));
+        lab.dispatch(Action::FreePlay);
+        for (done, (client, line)) in lines.iter().enumerate() {
+            lab.dispatch(Action::BackToLesson);
+            assert_eq!(lab.task(), None);
+            lab.dispatch(Action::FreePlay);
+            assert_eq!(lab.task().map(|it| it.actions.len()), Some(done), "{id}");
+            enter(&mut lab, client, line, false);
+        }
+        assert!(is_solved(&lab), "{id}");
+        lab.dispatch(Action::BackToLesson);
+        lab.dispatch(Action::FreePlay);
+        assert!(
+            lab.task().is_some_and(|it| it.is_at_start && !it.is_solved),
+            "{id}"
+        );
+    }
+}

@@ -71,6 +71,31 @@ pub(crate) fn dispatch(player: &mut Player, action: Action) -> Option<Action> {
     None
 }
 
+/// Opens the task, or free play. An unsolved attempt at a typed task goes on, so that the reader can look a command up in the
+/// lesson without typing everything again.
+pub(crate) fn begin_or_resume(player: &mut Player) {
+    let is_typed = player
+        .run
+        .lesson()
+        .and_then(|it| it.task())
+        .is_some_and(|it| it.is_typed());
+    let Some(index) = player
+        .reader
+        .newest_attempt(&player.run)
+        .filter(|_| is_typed)
+    else {
+        return acting::begin_free_play(player);
+    };
+    player.run.switch_to(index);
+    player.pause_at(player.run.branch().timeline.len());
+    update(player);
+    if let Some(start) = player.reader.task_start(&player.run)
+        && player.reader.is_task_solved(&player.run)
+    {
+        cut_attempt(player, start);
+    }
+}
+
 /// Replaces the user's current attempt at the exercise with `attempt`, and shows its end.
 pub(crate) fn replay_attempt(player: &mut Player, attempt: &Attempt) {
     if !player.reader.is_in_task(&player.run) {

@@ -92,7 +92,7 @@ impl Lab {
             Action::Move { direction, watch } => moves::step(player, direction, watch),
             Action::Again { watch } => next::again(player, watch),
             Action::Give(given) => questions::give(player, given),
-            Action::FreePlay => acting::begin_free_play(player),
+            Action::FreePlay => task::begin_or_resume(player),
             Action::ReplayAttempt(attempt) => task::replay_attempt(player, &attempt),
             Action::BackToLesson => places::back_to_lesson(player),
             Action::Layout(layout) => player.switch_layout(layout),

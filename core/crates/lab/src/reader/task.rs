@@ -7,14 +7,25 @@ use zablab_sim::world::Command;
 
 use super::ReaderState;
 use crate::lesson::Lesson;
-use crate::run::Run;
+use crate::run::{BranchState, Run};
 use crate::task::{Judge, TaskSession};
 
 impl ReaderState {
     /// If the reader is attempting the lesson's exercise, returns the step at which the exercise starts.
     pub(crate) fn task_start(&self, run: &Run) -> Option<u64> {
+        self.start_of_attempt(run, run.branch())
+    }
+
+    /// The index of the newest branch that is an attempt.
+    pub(crate) fn newest_attempt(&self, run: &Run) -> Option<usize> {
+        run.branches()
+            .iter()
+            .rposition(|it| self.start_of_attempt(run, it).is_some())
+    }
+
+    fn start_of_attempt(&self, run: &Run, branch: &BranchState) -> Option<u64> {
         let task = run.lesson()?.task().filter(|_| self.is_story)?;
-        let (main, branch) = (&run.branches()[0], run.branch());
+        let main = &run.branches()[0];
         let is_own = branch.source.is_none() && branch.parent.as_ref() == Some(&main.name);
         let start = main.whole().beat(&task.from);
         start.filter(|it| is_own && branch.from == *it && branch.departure().is_none())
