@@ -164,6 +164,15 @@ impl ClientLog {
         }
     }
 
+    /// The client of the newest input, or one that has been notified since.
+    pub(crate) fn last_active(&self, steps: u64) -> Option<ClientId> {
+        let (client, index) = self.last_input(steps)?;
+        let notified = self.up_to(steps)[index..]
+            .iter()
+            .find(|(_, (_, it))| matches!(it, ClientEvent::Notified(_)));
+        Some(notified.map_or(client, |(_, (it, _))| *it))
+    }
+
     /// The client that has made the newest request or entered the newest line, and the index of that event.
     pub(crate) fn last_input(&self, steps: u64) -> Option<(ClientId, usize)> {
         let events = self.up_to(steps);

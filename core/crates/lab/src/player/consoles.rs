@@ -85,7 +85,7 @@ impl Player {
     }
 
     pub(crate) fn current_console(&self) -> ClientId {
-        let active = || Some(self.run.branch().index.clients.last_input(self.run.at())?.0);
+        let active = || self.run.branch().index.clients.last_active(self.run.at());
         let exists = |it: &ClientId| usize::from(it.0) < self.console_names().len();
         self.consoles
             .chosen

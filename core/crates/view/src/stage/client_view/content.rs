@@ -408,9 +408,8 @@ impl<'a> Content<'a> {
         let clock = view.session.as_ref().map(|it| it.clock);
         let with_time_left = |what: Phrase, short: Phrase| match clock {
             Some(ClockView::Runs { expires_us }) => {
-                let s = expires_us
-                    .saturating_sub(self.side.now.0)
-                    .div_ceil(1_000_000);
+                // A session expires at the next tick, so rounding up would show more than its timeout.
+                let s = (expires_us.saturating_sub(self.side.now.0) / 1_000_000).max(1);
                 vec![
                     phrase!("{what}, {s} s left", "{what}，还剩 {s} 秒"; what, s),
                     phrase!("{short}, {s} s", "{short}，剩 {s} 秒"; short, s),

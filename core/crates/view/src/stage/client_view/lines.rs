@@ -332,7 +332,12 @@ impl<'a> Sheet<'a> {
             link.remaining.is_some() && self.marks.iter().all(|it| it.shape != shape);
         if let Some(place) = self.label_place(points, &text, may_stand_aside, others) {
             self.add(
-                &format!("label/{}{path}", client.view.name),
+                // Each message has a label of its own, which appears only when the message has arrived.
+                &format!(
+                    "label/{}/{}{path}",
+                    link.remaining.map_or("watch", |it| &link.messages[it].key),
+                    client.view.name
+                ),
                 (Layer::Top, place),
                 shape,
             )

@@ -13,7 +13,7 @@ use crate::stage::words;
 use zablab_sim::history::Timeline;
 use zablab_sim::world::{Cause, Client, Outcome, Recipe, RequestOutcome, Step, World};
 use zablab_store::base::{ClientId, Instant, ServerId, SessionId, StepId};
-use zablab_store::model::{Record, ReplyBody, Request, WatchEvent};
+use zablab_store::model::{ErrorCode, Record, Reply, ReplyBody, Request, WatchEvent};
 use zablab_store::tree::DataTree;
 
 #[derive(Clone, Debug)]
@@ -169,6 +169,9 @@ impl ClientScene {
                         {
                             Some(&**path)
                         }
+                        RequestOutcome::Told { reply, .. } => {
+                            path_of(deciding_part(&asked.request, reply))
+                        }
                         _ => path_of(&asked.request),
                     };
                     let is_sent_now = self
@@ -236,6 +239,16 @@ impl SessionFacts {
             .into_iter()
             .filter(|_| !self.has_ended())
     }
+}
+
+/// The operation at which a `multi` has failed, or else the whole request.
+fn deciding_part<'a>(request: &'a Request, reply: &Reply) -> &'a Request {
+    let (Request::Multi(parts), ReplyBody::Multi(results)) = (request, &reply.body) else {
+        return request;
+    };
+    let mut all = parts.iter().zip(results);
+    all.find(|(_, (code, _))| *code != ErrorCode::Ok)
+        .map_or(request, |(part, _)| part)
 }
 
 fn path_of(request: &Request) -> Option<&str> {
