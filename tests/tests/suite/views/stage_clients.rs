@@ -207,6 +207,9 @@ fn a_lock_built_by_hand_is_held_awaited_released_and_lost() {
     assert!(waiting.says("client2/standing", "waits for b"));
     assert_eq!(waiting.states("watch"), ["b/lock/z-0000000000"]);
 
+    let refused = after("a multi {\ndelete /lock/z-0000000000\ndelete /missing\n}");
+    assert_eq!(refused.states("standing"), waiting.states("standing"));
+
     let passed = after("a delete /lock/z-0000000000");
     assert!(
         passed.says("client0/standing", "released the lock")
@@ -294,6 +297,17 @@ fn a_large_tree_scrolls_through_every_whole_name_and_a_figure_has_them_all() {
     let figure = Figure::new(lab.title(), Lang::En, Style::of(""))
         .still(lab.recent_moves().moves.last().expect("it has moves"));
     assert!(figure.size.1 > 1_000 && names[..120].iter().all(|it| figure.text.contains(it)));
+}
+
+#[test]
+fn clients_that_do_not_fit_are_counted() {
+    let lab = at_end(lesson(&chapter(
+        "client d; client e; client f; client g; g get /lock",
+    )));
+    let shot = lab.shot().expect("it has a stage");
+    let seen = Seen::of(&shot, (366, shot.min_height(366, Lang::En)));
+    assert_eq!(seen.states("session").len(), 4);
+    assert!(seen.says("others", "3 more clients"));
 }
 
 #[test]

@@ -9,7 +9,6 @@ use zablab_sim::check::Property;
 use zablab_sim::world::command::{CrashKind, Endpoint};
 use zablab_sim::world::{Command, End};
 use zablab_store::base::{Duration, ServerId};
-use zablab_store::model::TxnBody;
 use zablab_store::storage::Unsynced;
 use zablab_view::machines;
 use zablab_view::outcome::Service;
@@ -250,14 +249,7 @@ pub(super) fn is_refused(write: &WriteState) -> bool {
         || write
             .record
             .as_ref()
-            .is_some_and(|it| is_error(&it.txn.body))
-}
-
-fn is_error(body: &TxnBody) -> bool {
-    match body {
-        TxnBody::Multi(parts) => parts.iter().any(is_error),
-        _ => matches!(body, TxnBody::Error { .. }),
-    }
+            .is_some_and(|it| it.txn.body.is_error())
 }
 
 /// Whether the write is in the logs, but a defect has kept it out of the leader's tree, so that clients cannot read it.

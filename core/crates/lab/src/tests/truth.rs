@@ -36,8 +36,9 @@ fn touched(body: &TxnBody) -> Vec<(String, bool)> {
         TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. } | TxnBody::CloseSession { .. }
     );
     match body {
+        _ if body.is_error() => Vec::new(),
         TxnBody::Multi(parts) => parts.iter().flat_map(touched).collect(),
-        TxnBody::Check { .. } | TxnBody::Error { .. } => Vec::new(),
+        TxnBody::Check { .. } => Vec::new(),
         // A reconfig is ignored. `/zookeeper/config` mirrors the member list in the server's files, and a server may have learned
         // that list from an election vote instead of a transaction.
         TxnBody::Reconfig { .. } => Vec::new(),

@@ -196,6 +196,15 @@ impl TxnBody {
         }
     }
 
+    /// Whether the request was refused, so that applying it changes no znode. A failed multi still lists the operations before the
+    /// one that failed.
+    pub fn is_error(&self) -> bool {
+        match self {
+            Self::Multi(parts) => parts.iter().any(Self::is_error),
+            _ => matches!(self, Self::Error { .. }),
+        }
+    }
+
     /// True if it opens or closes a session.
     pub const fn is_of_session(&self) -> bool {
         matches!(self, Self::CreateSession { .. } | Self::CloseSession { .. })

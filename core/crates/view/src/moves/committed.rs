@@ -81,7 +81,7 @@ impl Committed {
         {
             *self = Self::of(peer);
         }
-        applied.retain(|it| !it.txn.body.paths().is_empty());
+        applied.retain(|it| !it.txn.body.is_error() && !it.txn.body.paths().is_empty());
         applied
     }
 

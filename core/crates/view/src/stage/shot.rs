@@ -42,7 +42,10 @@ impl Eq for Shot {}
 impl Shot {
     /// Lays out the move in a box of this size in pixels. The client's view becomes higher than the box if its tree needs that.
     pub fn animation(&self, width: u32, height: u32, lang: Lang) -> Animation {
-        self.laid_out((width, height), lang, Overflow::Grows)
+        // Only the page has consoles that continue the clients' cards.
+        let mut alone = self.clone();
+        alone.presentation.consoles.clear();
+        alone.laid_out((width, height), lang, Overflow::Grows)
     }
 
     /// Like [`Self::animation`], but a tree that is too large scrolls. It begins with `first_row`, or else shows its last change.

@@ -34,7 +34,7 @@ impl LockQueue {
         let (mut queue, monitor) = (Self::default(), timeline.monitor());
         for (record, _) in monitor
             .seen()
-            .filter(|(it, _)| monitor.is_committed(it.zxid()))
+            .filter(|(it, _)| monitor.is_committed(it.zxid()) && !it.txn.body.is_error())
         {
             queue.apply(
                 lock,
