@@ -42,6 +42,10 @@ fn word(step: &Step) -> u8 {
 
 /// Whether a client learns the outcome of a request in this step, or a server starts serving.
 fn is_news(step: &Step) -> bool {
+    // A server that refuses to start never serves, so whoever started it would otherwise see it starting for ever.
+    if matches!(step.cause, Cause::Boot) && step.after.is_none() {
+        return true;
+    }
     let serves = |status: &Option<Status>| {
         let phase = status.as_ref().map(|status| status.phase);
         phase == Some(Phase::Broadcast)
@@ -100,7 +104,8 @@ impl Traces {
         Some(found as u64 + 1)
     }
 
-    /// Returns the next step after `at` in which a client learns the outcome of a request, or a server starts serving.
+    /// Returns the next step after `at` in which a client learns the outcome of a request, or a server starts serving or refuses
+    /// to start.
     pub(crate) fn next_news(&self, at: u64) -> Option<u64> {
         let rest = self.steps.get(at as usize..)?;
         let found = rest.iter().position(|trace| trace.news)?;
