@@ -55,6 +55,8 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
     // A `<form>` is not used, because a sandboxed frame may forbid submitting one.
     let onkeydown = callback!([send], move |event: KeyboardEvent| {
         if event.key() == "Enter" && !event.is_composing() && !event.repeat() {
+            // The form may close and pass the focus to a button, which the same key would then press.
+            event.prevent_default();
             send.emit(false);
         }
     });
