@@ -3,6 +3,8 @@
 //! Only the tree may move, and it shares one `<svg>` with the clients. So an empty box over the picture scrolls in its place, and
 //! the picture is laid out again for the row that this box has reached.
 
+use std::rc::Rc;
+
 use web_sys::Element;
 use yew::prelude::*;
 use zablab_view::Lang;
@@ -41,32 +43,40 @@ fn row_of(element: &Element) -> usize {
     (element.scroll_top().max(0) as usize + ROW / 2) / ROW
 }
 
+fn scroll_to(node: &NodeRef, row: usize) {
+    if let Some(element) = node.cast::<Element>() {
+        element.set_scroll_top((row * ROW) as i32);
+    }
+}
+
 #[component]
 fn Scroller(props: &Props) -> Html {
     let (lang, node, at) = (use_page_context().lang, use_node_ref(), props.scrolling.at);
-    use_effect_with((node.clone(), at), |(node, at)| {
-        if let Some(element) = node
-            .cast::<Element>()
-            .filter(|it| row_of(it) != at.first_row)
-        {
-            element.set_scroll_top((at.first_row * ROW) as i32);
+    let reported = use_mut_ref(|| None);
+    let own = Rc::clone(&reported);
+    use_effect_with((node.clone(), at), move |(node, at)| {
+        // The box may have scrolled on since it reported this row. Setting it back would stop a wheel or a swipe halfway.
+        if *own.borrow() != Some(at.first_row) {
+            scroll_to(node, at.first_row);
         }
     });
-    let on_row = &props.scrolling.on_row;
-    let onscroll = on_row.reform(|event: Event| row_of(&event.target_unchecked_into()));
-    let onkeydown = on_row.filter_reform(move |event: KeyboardEvent| {
+    let onscroll = props.scrolling.on_row.reform(move |event: Event| {
+        *reported
+            .borrow_mut()
+            .insert(row_of(&event.target_unchecked_into()))
+    });
+    let onkeydown = callback!([node], move |event: KeyboardEvent| {
         let row = match &*event.key() {
-            _ if event.default_prevented() => return None,
+            _ if event.default_prevented() => return,
             "ArrowDown" => at.first_row + 1,
             "ArrowUp" => at.first_row.saturating_sub(1),
             "Home" => 0,
             "End" => at.max,
-            _ => return None,
+            _ => return,
         };
         event.prevent_default();
-        Some(row)
+        scroll_to(&node, row);
     });
-    let onkeydown = Callback::from(move |event| onkeydown.emit(event).unwrap_or_default());
     html! {
         <div class="tree-scroll" ref={node} tabindex="0" role="group" aria-label={Word::Tree.get(lang)} {onscroll} {onkeydown} data-kind="tree-scroll">
             { props.children.clone() }
