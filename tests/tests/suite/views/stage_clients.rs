@@ -314,7 +314,7 @@ fn clients_that_do_not_fit_are_counted() {
 fn a_low_phone_keeps_five_clients_and_the_store_and_all_have_menus() {
     let lab = at_end(Lab::open_story(Some("recipe-lock")));
     let shot = lab.shot().expect("it has a stage");
-    let size = (366, shot.min_height(366, Lang::En));
+    let size = (366, 240);
     let seen = Seen::of(&shot, size);
     assert_eq!(
         seen.states("standing"),

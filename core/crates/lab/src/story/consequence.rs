@@ -7,7 +7,6 @@ use zablab_store::base::{Duration, Text};
 use zablab_store::phrase::{Phrase, Wording};
 use zablab_view::frame::Frame;
 use zablab_view::outcome::{OpenWrites, Service, WriteOutcome, lasting};
-
 use zablab_view::writes::{Fate, Gone, WriteId, Writes};
 use zablab_view::{LogIndex, guarantee, moves};
 

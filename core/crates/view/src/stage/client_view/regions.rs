@@ -193,7 +193,9 @@ impl<'a> Regions<'a> {
 
     fn in_column(&mut self, content: &Content<'a>, plan: &StagePlan) {
         let (top, mut bottom) = (STRIP + 4.0, plan.height);
-        let least = content.shot.outline.clients.len().min(5) as f32 * SEAT_MIN.1;
+        // In the lowest frames, five clients and a store would push the answers to a question out of sight.
+        let most = 5 - usize::from(self.store_lines.is_some());
+        let least = content.shot.outline.clients.len().min(most) as f32 * SEAT_MIN.1;
         if let Some(most) = self.store_lines {
             let writes = within(
                 ((bottom - top - least.max(130.0) - 30.0) / 24.0).floor(),
