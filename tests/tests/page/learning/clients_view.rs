@@ -97,8 +97,15 @@ fn a_wheel_and_the_keys_scroll_a_large_tree_while_the_clients_stay() {
         assert_sound(&page, &site).await;
         let top = format!("{}.getBoundingClientRect().top", of("target", "client-a"));
         let y = page.value(&top).await;
-        let wheel = json!({ "type": "mouseWheel", "x": 50, "y": y, "deltaX": 0, "deltaY": 5_000 });
-        page.devtools("Input.dispatchMouseEvent", &wheel).await;
+        let wheel = json!({ "type": "mouseWheel", "x": 50, "y": y, "deltaX": 0, "deltaY": 120 });
+        // The browser aims a wheel at the last frame that it has drawn, so each tick waits for a new one.
+        for _ in 0..30 {
+            page.value(
+                "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))",
+            )
+            .await;
+            page.devtools("Input.dispatchMouseEvent", &wheel).await;
+        }
         wait_for(&page, "target", "S1/worker-49").await;
         assert_eq!(page.value(&top).await, y);
         page.value("document.querySelector('[data-kind=tree-scroll]').focus()")
