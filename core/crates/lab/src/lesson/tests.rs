@@ -85,7 +85,7 @@ fn the_example_is_played_from_its_set_up_to_its_takeaway() {
     assert_eq!(shown.durable_on.len(), 2);
 
     lab.dispatch(Action::Give(Given::Answer(0)));
-    let said = "The answer: No. It is, but on two disks of five. A majority is three.";
+    let said = "It is, but on two disks of five. A majority is three. The answer: No.";
     assert_eq!(lab.story_view().plain().en, said);
     next(&mut lab);
     lab.dispatch(Action::Give(Given::Answer(1)));
