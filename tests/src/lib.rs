@@ -9,6 +9,9 @@ pub mod compiled;
 pub mod fuzz;
 
 #[cfg(not(target_arch = "wasm32"))]
+pub mod live;
+
+#[cfg(not(target_arch = "wasm32"))]
 pub mod outages;
 
 #[cfg(not(target_arch = "wasm32"))]
