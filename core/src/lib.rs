@@ -82,6 +82,8 @@ pub mod replay;
 
 #[doc(inline)]
 pub use zablab_lab as lab;
+#[doc(hidden)]
+pub use zablab_script::live;
 #[doc(inline)]
 pub use zablab_script::{console, scenario};
 #[doc(inline)]

@@ -21,6 +21,8 @@ pub struct Book {
     pub(super) sent: Messages,
     pub(super) arrived: Messages,
     refusals: Vec<(ClientId, ServerId)>,
+    /// Whether everything that grows with the number of transactions is left out.
+    is_brief: bool,
 }
 
 /// An index of the messages of a run, with one entry for each kind of message: a combination of sender, receiver and packet
@@ -42,7 +44,7 @@ struct SeenMessages {
 }
 
 impl Messages {
-    fn note(&mut self, message: &Message) {
+    fn note(&mut self, message: &Message, is_brief: bool) {
         let kind = (message.from, message.to, message.payload.word());
         let at = self.find(kind).unwrap_or_else(|at| {
             self.kinds.insert(at, (kind, SeenMessages::default()));
@@ -50,7 +52,7 @@ impl Messages {
         });
         let seen = &mut self.kinds[at].1;
         seen.after_commands = self.commands;
-        if let Some(zxid) = message.payload.zxid()
+        if let Some(zxid) = message.payload.zxid().filter(|_| !is_brief)
             && let Err(at) = seen.zxids.binary_search(&zxid)
         {
             seen.zxids.insert(at, zxid);
@@ -86,19 +88,19 @@ impl Book {
                 self.sent.commands += 1;
                 self.arrived.commands += 1;
             }
-            Cause::Delivered(message) => self.arrived.note(message),
+            Cause::Delivered(message) => self.arrived.note(message, self.is_brief),
             _ => {}
         }
         for outcome in &step.outcomes {
             match outcome {
-                Outcome::Sent(message) => self.sent.note(message),
+                Outcome::Sent(message) => self.sent.note(message, self.is_brief),
                 Outcome::TurnedAway {
                     client,
                     server,
                     why: Obstacle::NotServing | Obstacle::ReadOnly | Obstacle::Behind,
                     ..
                 } if !self.was_refused(*client, *server) => self.refusals.push((*client, *server)),
-                Outcome::Effect(Effect::Propose(record)) => {
+                Outcome::Effect(Effect::Propose(record)) if !self.is_brief => {
                     let (header, zxid) = (record.txn.header, record.zxid());
                     self.asked.insert(header.request(), zxid);
                     self.note_body(&record.txn.body, zxid);
@@ -111,6 +113,12 @@ impl Book {
                 _ => {}
             }
         }
+    }
+
+    pub(super) fn forget_transactions(&mut self) {
+        self.is_brief = true;
+        self.writes.clear();
+        self.asked.clear();
     }
 
     fn note_body(&mut self, body: &TxnBody, zxid: Zxid) {

@@ -69,6 +69,10 @@ impl ScriptError {
     pub const fn new(at: Position, problem: Problem) -> Self {
         Self { at, problem }
     }
+
+    pub(crate) const fn on_line(line: u32, problem: Problem) -> Self {
+        Self::new(Position { line, column: 1 }, problem)
+    }
 }
 
 impl Problem {

@@ -17,7 +17,7 @@ use super::values;
     after_help = "A first comment `# show: KIND, ...` in the script also chooses the kinds of lines."
 )]
 pub struct RunOptions {
-    /// A script, a lesson, or a folder of scripts
+    /// A script, a lesson, a run file, or a folder of scripts
     #[arg(value_name = "FILE|DIR")]
     pub path: PathBuf,
     /// Use this release in place of the script's own
@@ -39,6 +39,10 @@ pub struct RunOptions {
 }
 
 impl RunOptions {
+    pub const fn has_transcript(&self) -> bool {
+        !self.json && !self.moves
+    }
+
     /// The kinds of trace lines that the options ask for, or `None` if they ask for none, so that the script's own setting
     /// applies.
     pub fn show(&self) -> Option<Show> {

@@ -8,6 +8,7 @@ use std::io::{ErrorKind, Read, Write};
 use std::path::Path;
 
 use serde::Serialize;
+use zablab_core::live::{RUN_BYTES_MAX, is_run_file};
 use zablab_core::scenario::parser::{SCRIPT_BYTES_MAX, parse_bytes};
 use zablab_core::scenario::{Program, ScriptError, Show, decode_any};
 use zablab_core::view::text::Filter;
@@ -47,30 +48,42 @@ pub struct LoadedScript {
     pub show: Show,
 }
 
-/// Reads a script. If the file is too large, it reads only enough for the parser to reject it.
+/// Reads a script or a run file. If the file is too large, it reads only enough for the parser to reject it.
 pub fn script_bytes(path: &Path) -> Result<Vec<u8>, CliError> {
-    let name = path.display();
-    let file = File::open(path).map_err(|e| CliError::Input(format!("{name}: {e}")))?;
+    let unreadable = |e| CliError::Input(format!("{}: {e}", path.display()));
+    let file = File::open(path).map_err(unreadable)?;
     let mut bytes = Vec::new();
     // One byte more than allowed is enough to know that it is too long.
     let mut limited = file.take(SCRIPT_BYTES_MAX as u64 + 1);
-    limited
-        .read_to_end(&mut bytes)
-        .map_err(|e| CliError::Input(format!("{name}: {e}")))?;
+    limited.read_to_end(&mut bytes).map_err(unreadable)?;
+    if is_run_file(&bytes) {
+        // UTF-16 and CRLF make a file larger than its text. The odd limit keeps the total even, so UTF-16 still decodes.
+        limited.set_limit(3 * RUN_BYTES_MAX + 1);
+        limited.read_to_end(&mut bytes).map_err(unreadable)?;
+    }
     Ok(bytes)
 }
 
 /// Reads and parses a script file, or the script inside a Markdown lesson. Errors look like `file:line:column: message`.
 pub fn read_script(path: &Path) -> Result<LoadedScript, CliError> {
-    let (program, text) = if is_markdown(path) {
-        let lesson = LessonPaths::of(path).read()?;
-        (lesson.program(), lesson.script().to_owned())
-    } else {
-        let bytes = script_bytes(path)?;
-        (parse_bytes(&bytes), decode_any(&bytes).to_string())
-    };
+    if !is_markdown(path) {
+        return parse_script(path, &script_bytes(path)?);
+    }
+    let lesson = LessonPaths::of(path).read()?;
+    loaded(path, lesson.program(), lesson.script())
+}
+
+pub fn parse_script(path: &Path, bytes: &[u8]) -> Result<LoadedScript, CliError> {
+    loaded(path, parse_bytes(bytes), &decode_any(bytes))
+}
+
+fn loaded(
+    path: &Path,
+    program: Result<Program, ScriptError>,
+    text: &str,
+) -> Result<LoadedScript, CliError> {
     let program = program.map_err(|e| bad_script(path, &e))?;
-    let show = Show::of_script(&text, &program).map_err(|e| bad_script(path, &e))?;
+    let show = Show::of_script(text, &program).map_err(|e| bad_script(path, &e))?;
     let show = show.unwrap_or_else(|| Show::new(Filter::notable()));
     Ok(LoadedScript { program, show })
 }

@@ -1,15 +1,17 @@
 //! `zablab run`: runs a script, or every script in a directory, and prints what happens and whether the expectations held.
 
 mod report;
+mod saved_run;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde::Serialize;
 use zablab_core::history::Keep;
+use zablab_core::live::is_run_file;
 use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::transcript::tell as tell_all;
-use zablab_core::scenario::{Progress, Runner};
+use zablab_core::scenario::{Progress, Runner, decode_any};
 use zablab_core::view::moves;
 
 use self::report::RunReport;
@@ -90,7 +92,10 @@ fn collect(dir: &Path, found: &mut Vec<PathBuf>) -> std::io::Result<()> {
         let path = entry?.path();
         if path.is_dir() {
             collect(&path, found)?;
-        } else if path.extension().is_some_and(|e| e == "zab") {
+        } else if path
+            .extension()
+            .is_some_and(|e| e == "zab" || e == "zabrun")
+        {
             found.push(path);
         }
     }
@@ -100,16 +105,27 @@ fn collect(dir: &Path, found: &mut Vec<PathBuf>) -> std::io::Result<()> {
 fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, RunReport), CliError> {
     let paths = is_markdown(path).then(|| LessonPaths::of(path));
     let path = paths.as_ref().map_or(path, LessonPaths::lesson);
-    let script = output::read_script(path)?;
+    // The file is read only once, because it may be a pipe.
+    let script = match paths
+        .is_none()
+        .then(|| output::script_bytes(path))
+        .transpose()?
+    {
+        Some(bytes) if is_run_file(&bytes) => {
+            return saved_run::run(path, decode_any(&bytes), options);
+        }
+        Some(bytes) => output::parse_script(path, &bytes)?,
+        None => output::read_script(path)?,
+    };
     let run_options = Options {
         keep: Keep::NoHistory,
         profile: options.profile,
         ..Options::default()
     };
     let show = options.show().unwrap_or(script.show);
-    let tell = |text: &str| match options.json || options.moves {
-        true => Ok(()),
-        false => output::print(text),
+    let tell = |text: &str| match options.has_transcript() {
+        true => output::print(text),
+        false => Ok(()),
     };
     let images = boot::images_of(path, &script.program)?;
     let runner = Runner::new(Arc::new(script.program), run_options).with_images(images);
@@ -117,15 +133,21 @@ fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, RunReport), CliE
     if let Progress::Failed(error) = progress {
         return Err(output::bad_script(path, &error));
     }
-    let mut report = RunReport::of(&runner);
+    let report = report_of(&runner, options)?;
+    blame(path, &runner);
+    Ok((runner.passed(), report))
+}
+
+/// The report of a finished run. If the moves are wanted, it has them with `--json`, and they are printed otherwise.
+fn report_of(runner: &Runner, options: &RunOptions) -> Result<RunReport, CliError> {
+    let mut report = RunReport::of(runner);
     if options.moves {
         match options.json {
             true => report.add_moves(&moves::of(runner.timeline())),
             false => output::print(&moves::transcript(runner.timeline()))?,
         }
     }
-    blame(path, &runner);
-    Ok((runner.passed(), report))
+    Ok(report)
 }
 
 /// Prints the failed expectations and the unexpectedly broken invariants to standard error.

@@ -26,6 +26,15 @@ pub struct RunReport {
     servers: Vec<ServerReport>,
     #[serde(skip_serializing_if = "Option::is_none")]
     moves: Option<Vec<MoveLine>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recording: Option<RecordingReport>,
+}
+
+/// How a run file ends, and whether its replay gave the recorded digests.
+#[derive(Debug, Serialize)]
+pub struct RecordingReport {
+    pub end: &'static str,
+    pub verified: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -88,6 +97,7 @@ impl RunReport {
             expectations: expectations(runner),
             servers: world.hosts().iter().map(server).collect(),
             moves: None,
+            recording: None,
         }
     }
 

@@ -14,6 +14,7 @@
 
 mod interrupt;
 mod last_version;
+mod streaming;
 mod trial;
 
 use std::collections::BTreeMap;
@@ -238,6 +239,15 @@ impl Runner {
         Arc::make_mut(&mut self.program)
             .lines
             .push(Line { at, action });
+        self.play_lines(steps, witness)
+    }
+
+    /// Runs the remaining lines until the run has `steps` steps, without ending the run.
+    pub(crate) fn play_lines(
+        &mut self,
+        steps: u64,
+        witness: &mut impl Witness,
+    ) -> Result<(), ScriptError> {
         while self.next < self.program.lines.len() && self.timeline.len() < steps {
             match self.wait {
                 Some(wait) => self.go_on(wait, witness)?,

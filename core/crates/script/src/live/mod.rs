@@ -1,0 +1,18 @@
+//! A run with real clients, and the *run file* that records it.
+//!
+//! [`Live`] has no socket and no clock. The command line tells it what time it is and what arrived, and carries out its
+//! [`Output`]s. Whatever changes the world is a command, and is appended to the run file. [`RunReplay`] repeats the run from that
+//! text alone, for `zablab run` and for the page. `docs/run-files.md` describes the format.
+
+mod driver;
+mod format;
+mod line_buffer;
+mod recorder;
+mod replay;
+mod set_up;
+
+pub use self::driver::{Answer, Live, Output};
+pub use self::format::{Ending, Limits, RUN_BYTES_MAX, RUN_STEPS_MAX, has_last_line};
+pub use self::replay::{ReplayProgress, RunReplay};
+pub use self::set_up::default_set_up;
+pub use crate::scenario::parser::incremental::is_run_file;

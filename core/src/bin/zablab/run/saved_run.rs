@@ -1,0 +1,96 @@
+//! Replays a run file of `zablab live`, and says whether that gave the recorded run.
+
+use std::path::Path;
+
+use zablab_core::history::Keep;
+use zablab_core::live::{Ending, ReplayProgress, RunReplay};
+use zablab_core::scenario::{Problem, ScriptError, Show, Transcript};
+use zablab_core::view::text::Filter;
+
+use super::report::{RecordingReport, RunReport};
+use crate::args::RunOptions;
+use crate::boot;
+use crate::output::{self, CliError};
+
+/// The number of steps between two pieces of the transcript.
+const SLICE: u64 = 10_000;
+
+/// Returns true if the replay is the recorded run and breaks no guarantee. Under another release, only the guarantees count.
+pub fn run(path: &Path, text: String, options: &RunOptions) -> Result<(bool, RunReport), CliError> {
+    let mut replay = RunReplay::new(Keep::NoHistory).with_profile(options.profile);
+    replay.feed(&text);
+    drop(text);
+    replay.end_of_input();
+    let (replay, ending) = play(replay, path, options)?;
+    let (name, notice) = (path.display(), ending.notice().unwrap_or_default().en);
+    let runner = replay.runner().expect("a run that has ended has begun");
+    let mut report = super::report_of(runner, options)?;
+    match ending {
+        Ending::Cut => {
+            return Err(CliError::Input(format!(
+                "{name}:{}:1: {notice}",
+                replay.line() + 1
+            )));
+        }
+        Ending::Limit => eprintln!("{name}: {notice}"),
+        Ending::Complete => {}
+    }
+    let verified = replay.difference().is_none();
+    let may_differ = replay.is_under_other_release() && !replay.is_edited();
+    match replay.difference() {
+        Some(_) if may_differ => eprintln!(
+            "{name}: this release gives another run than the recorded one; the clients could not react to it, and commands that had become impossible were skipped"
+        ),
+        Some(difference) => eprintln!("{name}:{difference}"),
+        None if options.has_transcript() => {
+            output::print(&format!(
+                "The digest is {:#018x}, as recorded.\n",
+                runner.world().digest()
+            ))?;
+        }
+        None => {}
+    }
+    for property in runner.unforeseen() {
+        eprintln!("{name}: guarantee {} is broken", property.title());
+    }
+    report.recording = Some(RecordingReport {
+        end: ending.word(),
+        verified,
+    });
+    Ok(((verified || may_differ) && runner.passed(), report))
+}
+
+fn play(
+    mut replay: RunReplay,
+    path: &Path,
+    options: &RunOptions,
+) -> Result<(RunReplay, Ending), CliError> {
+    let mut transcript = Transcript::new(options.show().unwrap_or(Show::new(Filter::notable())));
+    loop {
+        let progress = match options.has_transcript() {
+            true => replay.advance(SLICE, &mut transcript),
+            false => replay.advance(SLICE, &mut ()),
+        };
+        if let (ReplayProgress::Ended(_), Some(timeline)) = (&progress, replay.timeline())
+            && options.has_transcript()
+        {
+            transcript.ending(timeline);
+        }
+        output::print(&transcript.take())?;
+        match (progress, replay.runner()) {
+            (ReplayProgress::More | ReplayProgress::NeedsInput, _) => {}
+            (ReplayProgress::Ended(ending), _) => return Ok((replay, ending)),
+            (
+                ReplayProgress::Failed(ScriptError {
+                    problem: Problem::NoImage(_),
+                    ..
+                }),
+                Some(runner),
+            ) => {
+                let images = boot::images_of(path, runner.program())?;
+                replay = replay.with_images(images);
+            }
+            (ReplayProgress::Failed(error), _) => return Err(output::bad_script(path, &error)),
+        }
+    }
+}
