@@ -17,6 +17,7 @@ use super::trace::{Exchange, Trace, TraceError, TracedWatchEvent};
 use crate::base::{ConnId, SessionId};
 use crate::model::session::password;
 use crate::model::{Reply, Request, Zxid};
+use crate::protocol::framing;
 use crate::protocol::wire::{self, op};
 use crate::protocol::{ClientPacket, Profile, ServerPacket};
 use crate::storage::jute::Reader;
@@ -167,7 +168,7 @@ impl TracePlayer {
         let mut object = Map::new();
         object.insert("zxid".to_owned(), reply.zxid.0.into());
         object.insert("err".to_owned(), reply.error.code().into());
-        let encoded = answer::encode(op, bytes, request, reply, self.lone.rules());
+        let encoded = framing::reply_body(op, bytes, request, reply, self.lone.rules());
         let err = reply.error.code();
         if err == 0 && exchange.op == "whoAmI" && exchange.reply.contains_key("clientInfo") {
             let ids = answer::identities(&encoded).unwrap_or(Value::Null);

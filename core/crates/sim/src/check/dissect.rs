@@ -25,6 +25,7 @@ use crate::protocol::zab::state::{Phase, Role, Status};
 use crate::protocol::{Decision, Effect};
 use crate::world::command::{Command, CrashKind};
 use crate::world::message::{End, Message, Payload};
+use crate::world::outside::OutsideAction;
 use crate::world::step::{Actor, Cause, Outcome, Step};
 use zablab_store::base::ServerId;
 use zablab_store::model::{Epoch, Record, Zxid};
@@ -83,6 +84,14 @@ impl Monitor {
     /// Handles a user command. If it damages or replaces a server's files, that disk is read again at the end of the step.
     /// The exception is a restore through ZooKeeper's AdminServer, which writes to the disk only later and is checked then.
     fn commanded(&mut self, command: &Command, step: &Step, deferred: &mut DeferredChecks) {
+        if let Command::Outside {
+            action: OutsideAction::Connect { request, .. },
+            ..
+        } = command
+            && let Some(session) = request.resumed()
+        {
+            self.clients.resumed(session, request.last_zxid);
+        }
         self.has_loaded |= matches!(command, Command::Load { .. });
         let Some(server) = self.findings.assumptions.note(step) else {
             return;

@@ -75,6 +75,11 @@ impl Monitor {
         }
     }
 
+    /// Keeps only what the checks have found. No further step can be checked.
+    pub(crate) fn forget_history(&mut self, config: &Config) {
+        self.findings = std::mem::replace(self, Self::new(config)).findings;
+    }
+
     /// Checks one step. `world` is the state after it.
     pub fn observe(&mut self, step: &Step, world: &World) {
         self.watch(step, world);

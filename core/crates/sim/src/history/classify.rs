@@ -290,6 +290,9 @@ fn cause(step: &Step) -> Classification {
     use Topic::{Client, Disk, Election, Fault};
     use Weight::{Background, Event};
     match &step.cause {
+        Cause::Command(command) if matches!(&**command, Command::Outside { action, .. } if action.is_ping()) => {
+            class(Client, Background)
+        }
         Cause::Command(command) if is_asked_of_client(command) => class(Client, Event),
         Cause::Command(_) => class(Fault, Weight::Milestone),
         Cause::Delivered(message) | Cause::Dropped(message) => of_message(message),
@@ -318,7 +321,10 @@ fn cause(step: &Step) -> Classification {
 
 /// Whether the command creates a client or makes it send a request. All other commands are classified as faults.
 const fn is_asked_of_client(command: &Command) -> bool {
-    matches!(command, Command::Client { .. } | Command::Invoke { .. })
+    matches!(
+        command,
+        Command::Client { .. } | Command::Invoke { .. } | Command::Outside { .. }
+    )
 }
 
 /// The classes of a step's cause and of all its outcomes.

@@ -187,12 +187,24 @@ impl Timeline {
     pub fn perform(&mut self, command: Command) -> Result<&Step, Refusal> {
         let command = Arc::new(command);
         let step = self.head.world.perform(&command)?;
-        self.recording.commands.push(Recorded {
-            at_step: step.id.0,
-            at: step.at,
-            command,
-        });
+        if self.head.world.keeps_history() {
+            self.recording.commands.push(Recorded {
+                at_step: step.id.0,
+                at: step.at,
+                command,
+            });
+        }
         Ok(self.add_step(step))
+    }
+
+    /// Drops the past, and neither records nor checks from now on, so that the run can go on in bounded memory. The verdicts
+    /// stay as they are. Earlier steps cannot be viewed afterwards.
+    #[doc(hidden)]
+    pub fn forget_history(&mut self) {
+        let empty = Self::new(Arc::clone(&self.recording.config), Keep::NoHistory);
+        self.head = std::mem::replace(self, empty).head;
+        self.head.world.forget_history();
+        self.head.monitor.forget_history(&self.recording.config);
     }
 
     /// Adds a named marker (a beat) to the recording at the current step.
@@ -325,6 +337,9 @@ impl Timeline {
 
     fn add_step(&mut self, step: Step) -> &Step {
         let TimelineHead { world, monitor } = &mut self.head;
+        if !world.keeps_history() {
+            return self.last.insert(step);
+        }
         monitor.observe(&step, world);
         if self.finds_causes && monitor.has_untested_breach() {
             let (recording, end) = (&self.recording, world.now());

@@ -61,6 +61,8 @@ pub enum Input {
     StreamSnapshot,
     /// An operator restores the tree from a snapshot stream through the admin server.
     Restore(Arc<Database>),
+    /// A session expires now, as if its timeout had passed.
+    Expire(SessionId),
 }
 
 /// Client to server. ZooKeeper: `ConnectRequest`, `RequestHeader` and a request record.

@@ -12,6 +12,8 @@
 
 pub mod config;
 pub mod decision;
+#[doc(hidden)]
+pub mod framing;
 pub mod machine;
 pub mod membership;
 pub mod rules;

@@ -24,6 +24,7 @@ use rpds::VectorSync;
 use serde::Serialize;
 
 use super::agenda::{Event, EventKey};
+use super::outside::Reconnects;
 use super::programs::Running;
 use super::watching::ClientWatches;
 use zablab_store::base::{
@@ -48,7 +49,7 @@ pub const AUTH_XID: i32 = -4;
 pub const SET_WATCHES_XID: i32 = -8;
 /// The xid of a ping, as in ZooKeeper.
 pub const PING_XID: i32 = -2;
-/// The maximum number of clients in a run.
+/// The maximum number of simulated clients in a run.
 pub const CLIENTS_MAX: usize = 64;
 
 /// The state of a client's connection and session.
@@ -181,6 +182,8 @@ pub struct Client {
     pub was_read_only: bool,
     /// True while the client's process is frozen.
     pub paused: bool,
+    /// Set if a real program drives the client, see [`super::outside`].
+    pub(crate) outside: Option<Arc<Reconnects>>,
     /// The events that arrived while it was frozen.
     pub(super) held: Queue<Event>,
     pub(super) running: Option<Box<Running>>,
@@ -243,6 +246,7 @@ impl Client {
             is_read_only: false,
             was_read_only: false,
             paused: false,
+            outside: None,
             held: Queue::new(),
             running: None,
             runs: 0,
@@ -269,8 +273,9 @@ impl Client {
         matches!(self.state, ClientState::Connecting | ClientState::Connected)
     }
 
+    /// Whether a script or a reader can make it send a request.
     pub fn takes_requests(&self) -> bool {
-        self.is_active() && !self.closing
+        self.is_active() && !self.closing && !self.is_outside()
     }
 
     /// The number of unanswered requests, sent or not.
@@ -341,6 +346,31 @@ impl Client {
             if !self.auth.contains(&proof) {
                 self.auth.push(proof);
             }
+        }
+    }
+
+    /// Drops the watch events, and the requests before the oldest unanswered one. It waits until those are half of the history,
+    /// so that the cost for each request is constant.
+    pub(super) fn forget_answered(&mut self) {
+        if !self.events.is_empty() {
+            self.events = VectorSync::new_sync();
+        }
+        let oldest = self
+            .in_flight
+            .first()
+            .map(|(_, entry)| entry)
+            .or(self.unsent.front());
+        let count = oldest.map_or(self.history.len().saturating_sub(1) as u32, |it| *it);
+        if count == 0 || 2 * (count as usize) < self.history.len() {
+            return;
+        }
+        self.history = self.history.iter().skip(count as usize).cloned().collect();
+        for (cxid, entry) in std::mem::take(&mut self.in_flight).iter() {
+            self.in_flight.insert(*cxid, entry - count);
+        }
+        self.unsent = self.unsent.iter().map(|entry| entry - count).collect();
+        if let Some(running) = &mut self.running {
+            running.shift_entries(count);
         }
     }
 

@@ -9,6 +9,8 @@ mod fault;
 use std::sync::Arc;
 
 use self::declaration::Declaration;
+use super::aim::AimedFault;
+use super::outside::OutsideAction;
 use super::recipe::Recipe;
 use super::vault::{BackupKind, VaultFault, VaultOrder};
 use crate::match_command;
@@ -161,6 +163,17 @@ pub enum Command {
     Disarm,
     /// Draws all later random choices from this seed, so that one past can be continued in several ways.
     Reseed(u64),
+    /// The ensemble expires a client's session now.
+    Expire { client: String },
+    /// Arms a fault for the next request of some kind, or for its reply.
+    #[doc(hidden)]
+    Aim(Arc<AimedFault>),
+    /// A real program does something on its socket.
+    #[doc(hidden)]
+    Outside {
+        client: String,
+        action: OutsideAction,
+    },
 }
 
 /// When a kernel writes back what nobody has synced.
@@ -238,10 +251,11 @@ impl Command {
             Self::Client { name: client, .. }
             | Self::Invoke { client, .. }
             | Self::Close { client }
+            | Self::Outside { client, .. }
             | Self::AcceptReadOnly { client }
             | Self::Recipe { client, .. }
             | Self::Stop { client } => Other(Operation, Client(client.as_str())),
-            Self::Drop { client } | Self::PauseClient { client } =>
+            Self::Drop { client } | Self::PauseClient { client } | Self::Expire { client } =>
                 Other(Fault, Client(client.as_str())),
             Self::ResumeClient { client } => Other(Repair, Client(client.as_str())),
 
@@ -252,6 +266,7 @@ impl Command {
             Self::Partition(_) => Other(Fault, AllLinks),
             Self::Heal(None) => Other(Repair, AllLinks),
             Self::Lose(packet) | Self::Late { packet, .. } => Other(Fault, Packet(packet)),
+            Self::Aim(_) => Other(Fault, Affected::Other),
 
             Self::Site { change, .. } => match change {
                 SiteChange::PowerOff => Other(Fault, Affected::Other),

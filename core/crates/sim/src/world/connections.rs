@@ -13,6 +13,7 @@ use super::message::{End, Payload};
 use super::recipe::ProgramEvent;
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
+use super::traps::TrapEffect;
 use super::watching::ClientWatches;
 use super::world::World;
 use crate::protocol::zab::Peer;
@@ -33,8 +34,16 @@ impl World {
     pub(super) fn add_client(&mut self, name: &str, servers: Vec<ServerId>, timeout: Duration) {
         let id = ClientId(self.clients.len() as u16);
         let client = Client::new(id, name.to_owned(), servers, timeout, self.now);
-        self.clients.push(client);
+        self.place_client(client);
         self.wake_client(id, Duration::ZERO);
+    }
+
+    pub(super) fn place_client(&mut self, client: Client) {
+        self.client_ids.insert_mut(client.name.clone(), client.id);
+        match self.clients.get_mut(usize::from(client.id.0)) {
+            Some(place) => *place = client,
+            None => self.clients.push(client),
+        }
     }
 
     /// Starts over after an expiry, as an application does with a new `ZooKeeper` object. The request numbers go on, because
@@ -50,7 +59,7 @@ impl World {
     }
 
     /// Sets the client's timer, replacing the previous one.
-    fn wake_client(&mut self, id: ClientId, after: Duration) {
+    pub(super) fn wake_client(&mut self, id: ClientId, after: Duration) {
         if let Some(slot) = self.client_mut(id).wake.take() {
             self.agenda.cancel(slot);
         }
@@ -69,7 +78,7 @@ impl World {
         let now = self.now;
         let client = self.client_mut(id);
         let expired = client.state == ClientState::Expired;
-        if !client.takes_requests() && !expired {
+        if (client.closing || !client.is_active()) && !expired {
             return Err(Refusal::ClientClosed(client.name.clone()));
         }
         let entry = client.history.len() as u32;
@@ -114,12 +123,20 @@ impl World {
         let Some(line) = self.client(id).line else {
             return;
         };
-        if self.client(id).paused {
+        if self.client(id).is_outside() {
+            self.reset_outside(id, outcomes);
+        } else if self.client(id).paused {
             // A frozen process cannot close its socket, but the connection breaks anyway.
             if !line.dead {
                 self.break_line(id, line, outcomes);
             }
         } else {
+            self.close_socket(id, outcomes);
+        }
+    }
+
+    pub(super) fn close_socket(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
+        if let Some(line) = self.client(id).line {
             self.hang_up(id, line, outcomes);
             self.lose_line(id, outcomes);
         }
@@ -142,6 +159,7 @@ impl World {
         client.next_server = writable.unwrap_or(client.next_server);
         match (client.state, client.line) {
             (ClientState::Closed | ClientState::Expired, _) => {}
+            _ if client.is_outside() => self.check_absent(id),
             (ClientState::Connecting, line) if lost => {
                 if let Some(line) = line {
                     self.hang_up(id, line, &mut outcomes);
@@ -205,6 +223,9 @@ impl World {
         if !self.has_line(id, conn) {
             return;
         }
+        if !self.keeps_history {
+            self.client_mut(id).forget_answered();
+        }
         let now = self.now;
         let client = self.client_mut(id);
         client.last_heard = now;
@@ -245,6 +266,9 @@ impl World {
         client.timeout_ms = timeout_ms;
         client.state = ClientState::Connected;
         client.failed_attempts = 0;
+        if client.is_outside() {
+            return;
+        }
         let here = client
             .servers
             .iter()
@@ -342,21 +366,9 @@ impl World {
 
     /// Connects to the next server in the list and sends the connect request.
     fn dial(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
-        let now = self.now;
-        let conn = self.network.next_conn();
-        let server = self.client(id).next_server();
-        let is_down = !self.host(server).is_up();
         let client = self.client_mut(id);
+        let server = client.next_server();
         client.next_server = (client.next_server + 1) % client.servers.len();
-        client.server = Some(server);
-        client.last_heard = now;
-        client.line = Some(Connection {
-            conn,
-            server,
-            dead: false,
-            last_arrival: [Instant::ZERO; 2],
-            obstacle: is_down.then_some(Obstacle::Down),
-        });
         let packet = ClientPacket::Connect {
             last_zxid: client.last_zxid,
             session: client.session,
@@ -366,6 +378,29 @@ impl World {
         };
         let patience = client.connect_timeout();
         self.wake_client(id, patience);
+        self.open_line(id, server, packet, outcomes);
+    }
+
+    pub(super) fn open_line(
+        &mut self,
+        id: ClientId,
+        server: ServerId,
+        packet: ClientPacket,
+        outcomes: &mut Vec<Outcome>,
+    ) {
+        let now = self.now;
+        let conn = self.network.next_conn();
+        let is_down = !self.host(server).is_up();
+        let client = self.client_mut(id);
+        client.server = Some(server);
+        client.last_heard = now;
+        client.line = Some(Connection {
+            conn,
+            server,
+            dead: false,
+            last_arrival: [Instant::ZERO; 2],
+            obstacle: is_down.then_some(Obstacle::Down),
+        });
         let (a, b) = (End::Client(id), End::Server(server));
         let refused = is_down && !self.is_cut(a, b);
         if !self.host(server).has_power() {
@@ -412,7 +447,12 @@ impl World {
         self.send_to_server(id, packet, outcomes);
     }
 
-    fn send_to_server(&mut self, id: ClientId, packet: ClientPacket, outcomes: &mut Vec<Outcome>) {
+    pub(super) fn send_to_server(
+        &mut self,
+        id: ClientId,
+        packet: ClientPacket,
+        outcomes: &mut Vec<Outcome>,
+    ) {
         let Some(line) = self.client(id).line else {
             return;
         };
@@ -443,11 +483,14 @@ impl World {
         payload: Payload,
         outcomes: &mut Vec<Outcome>,
     ) {
-        let fate = self.traps.packet(from, to, &payload);
+        let cut = self.is_cut_from(from, to) || payload.is_call() && self.is_cut(from, to);
+        let mut fate = self.traps.packet(from, to, &payload);
+        if fate == TrapEffect::Pass && !cut && !line.dead {
+            fate = self.aimed_at_packet(id, &payload).unwrap_or(fate);
+        }
         let latency = self.latency(from, to) + fate.delay();
         let due = self.line_arrival(id, to, latency);
         let message = self.message(from, to, line.conn, payload, due);
-        let cut = self.is_cut_from(from, to) || message.payload.is_call() && self.is_cut(from, to);
         if cut || line.dead || fate.is_loss() {
             outcomes.push(Outcome::Lost(Arc::clone(&message)));
             if cut && !line.dead {
@@ -509,7 +552,12 @@ impl World {
     }
 
     /// Breaks a connection after a lost packet. Both ends are notified.
-    fn break_line(&mut self, id: ClientId, line: Connection, outcomes: &mut Vec<Outcome>) {
+    pub(super) fn break_line(
+        &mut self,
+        id: ClientId,
+        line: Connection,
+        outcomes: &mut Vec<Outcome>,
+    ) {
         let conn = line.conn;
         self.lose(|m| m.conn == conn, outcomes);
         let (client, server) = (End::Client(id), End::Server(line.server));
@@ -565,6 +613,9 @@ impl World {
         }
         let was_connected = client.state == ClientState::Connected;
         client.state = ClientState::Connecting;
+        if client.is_outside() {
+            return self.await_return(id);
+        }
         let (least, most) = client.pause();
         let pause = self.dice.of(Drawer::Client(id)).duration(least, most);
         self.wake_client(id, pause);
@@ -578,7 +629,7 @@ impl World {
     /// server list are added to `outcomes`.
     fn count_failed_attempt(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
         let client = self.client_mut(id);
-        let connecting = client.state == ClientState::Connecting && !client.closing;
+        let connecting = client.state == ClientState::Connecting && client.takes_requests();
         let Some(line) = client.line.filter(|_| connecting) else {
             return;
         };
@@ -622,10 +673,10 @@ impl World {
         }
     }
 
-    fn forget_line(&mut self, id: ClientId) {
+    pub(super) fn forget_line(&mut self, id: ClientId) {
         let client = self.client_mut(id);
         client.line = None;
-        if std::mem::take(&mut client.is_read_only) {
+        if std::mem::take(&mut client.is_read_only) && !client.is_outside() {
             client.session = SessionId(0);
         }
         client.server = None;

@@ -56,6 +56,10 @@ impl World {
                 self.spring(trap, outcomes);
                 return false;
             }
+            if let Some(kind) = self.aimed_crash(&effect) {
+                self.die(id, kind, None, None, outcomes);
+                return false;
+            }
             let point = self.traps.after_effect(id, cause, &effect);
             if !self.carry_out(id, effect, outcomes) {
                 return false;

@@ -19,6 +19,8 @@
 //! - Links never reorder and never corrupt.
 
 pub mod agenda;
+#[doc(hidden)]
+pub mod aim;
 pub mod client;
 pub mod command;
 mod connections;
@@ -28,6 +30,8 @@ pub mod host;
 mod links;
 mod members;
 pub mod message;
+#[doc(hidden)]
+pub mod outside;
 mod pausing;
 mod perform;
 pub mod programs;

@@ -16,7 +16,7 @@ use super::traps::{CrashTrap, Traps};
 use super::world::World;
 use crate::protocol::zab::Peer;
 use crate::protocol::{Input, Timer};
-use zablab_store::base::{ConnId, Duration, ServerId};
+use zablab_store::base::{ConnId, Duration, ServerId, SessionId};
 use zablab_store::storage::Unsynced;
 use zablab_store::storage::{Disk, damage, epochs};
 
@@ -24,6 +24,7 @@ impl World {
     /// Executes a command as one step. A refused command changes nothing.
     pub fn perform(&mut self, command: &Arc<Command>) -> Result<Step, Refusal> {
         self.pass_silent(self.now());
+        self.needs_simulated(command)?;
         let mut outcomes = Vec::new();
         let cause = Cause::Command(Arc::clone(command));
         match &**command {
@@ -35,6 +36,10 @@ impl World {
                 self.needs_up(*server)?;
                 let input = Input::Purge { retain: *retain };
                 return Ok(self.server_step(*server, cause, input));
+            }
+            Command::Expire { client } => {
+                let (server, session) = self.session_tracker(client)?;
+                return Ok(self.server_step(server, cause, Input::Expire(session)));
             }
             Command::Backup { .. }
             | Command::Copy { .. }
@@ -83,6 +88,10 @@ impl World {
                 let id = self.client_id(client)?;
                 self.resume_client(id)?;
             }
+            Command::Outside { client, action } => {
+                self.act_outside(client, action, &mut outcomes)?
+            }
+            Command::Aim(fault) => self.traps.aimed.push((**fault).clone()),
             Command::Disarm => self.traps = Traps::default(),
             Command::Reseed(seed) => self.dice = AllDice::new(*seed),
             Command::Fencing(on) => self.store.set_fencing(*on),
@@ -153,6 +162,7 @@ impl World {
             }
             Command::Partition(groups) => self.partition(groups, &mut outcomes)?,
             Command::Heal(None) => {
+                self.network.beyond_partition.clear();
                 let cuts: Vec<(End, End)> = self.cuts().collect();
                 for (a, b) in cuts {
                     self.heal(a, b, &mut outcomes);
@@ -217,6 +227,25 @@ impl World {
         (a != b).then_some((a, b)).ok_or(Refusal::SameEnd)
     }
 
+    /// A client's session, and the server that can expire it. Of two leaders, only the newer one can still commit.
+    fn session_tracker(&self, name: &str) -> Result<(ServerId, SessionId), Refusal> {
+        let session = self.client(self.client_id(name)?).session;
+        let awake = self
+            .hosts
+            .iter()
+            .filter(|it| !it.paused && self.config.protocol.has_leader());
+        let mut peers = awake.filter_map(|it| Some((it.id, it.process.as_ref()?)));
+        let leaders = peers
+            .clone()
+            .filter(|(id, it)| it.serves() && it.status().leader == Some(*id));
+        let local = peers.find(|(_, it)| it.service().is_local(session));
+        match local.or(leaders.max_by_key(|(_, it)| it.status().current)) {
+            Some((server, peer)) if peer.tracks(session) => Ok((server, session)),
+            Some(_) => Err(Refusal::NoSession(name.to_owned())),
+            None => Err(Refusal::NoLeaderToExpire),
+        }
+    }
+
     fn new_client(
         &mut self,
         name: &str,
@@ -245,7 +274,7 @@ impl World {
         if self.client_named(name).is_some() {
             return Err(Refusal::ClientExists(name.to_owned()));
         }
-        if self.clients.len() >= CLIENTS_MAX {
+        if self.clients.iter().filter(|it| !it.is_outside()).count() >= CLIENTS_MAX {
             return Err(Refusal::TooManyClients(CLIENTS_MAX));
         }
         self.add_client(name, servers, timeout);

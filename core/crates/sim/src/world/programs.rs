@@ -45,6 +45,12 @@ impl Running {
         self.program.behind()
     }
 
+    /// Follows a history whose first `count` requests were removed.
+    pub(super) fn shift_entries(&mut self, count: u32) {
+        self.asked.retain(|(entry, _)| *entry >= count);
+        self.asked.iter_mut().for_each(|(entry, _)| *entry -= count);
+    }
+
     /// Marks the request at index `entry` of the client's history as answered, and returns the tag (id) that the recipe gave
     /// it. Returns `None` if the recipe is not waiting for that request.
     fn tag_of(&mut self, entry: u32) -> Option<Tag> {

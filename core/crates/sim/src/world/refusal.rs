@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::protocol::config::{OBSERVERS_MAX, VOTERS_MAX};
-use zablab_store::base::{ServerId, Text};
+use zablab_store::base::{ServerId, SessionId, Text};
 
 use zablab_store::phrase::{Notation, Phrase, ToPhrase};
 use zablab_store::storage::backup::{CannotResume, NotThere};
@@ -48,7 +48,10 @@ pub enum Refusal {
     /// The command would pause a server that is already paused, or resume one that is not paused.
     PauseState(ServerId),
     /// There is no such file on that disk.
-    NoFile { server: ServerId, file: String },
+    NoFile {
+        server: ServerId,
+        file: String,
+    },
     /// The offset is beyond the end of the file.
     BeyondEnd {
         file: String,
@@ -81,7 +84,10 @@ pub enum Refusal {
     /// The servers to be restored do not form a quorum.
     NoQuorumOfRestored,
     /// The backup cannot be restored to the requested point.
-    NotRestorable { name: String, why: NotThere },
+    NotRestorable {
+        name: String,
+        why: NotThere,
+    },
     /// The link to the vault, where backups are kept, is cut.
     VaultCut,
     /// The server to be backed up has no power.
@@ -93,11 +99,23 @@ pub enum Refusal {
     /// No backup or log shipping of that name is in progress.
     NotUnderWay(String),
     /// The backup cannot be resumed.
-    CannotResume { name: String, why: CannotResume },
+    CannotResume {
+        name: String,
+        why: CannotResume,
+    },
     /// There is no backup policy to remove.
     NoPolicy,
     /// The backup has no such file.
     NoFileInBackup(String),
+    /// The command would act in place of a real program.
+    OutsideClient(String),
+    /// An outside client sends a request before a server has confirmed its session.
+    NotConnected(String),
+    /// A connect would give this client a second session, or its session a second client.
+    OtherSession(String, SessionId),
+    /// The client has no session yet, or it has ended.
+    NoSession(String),
+    NoLeaderToExpire,
 }
 
 impl Refusal {
@@ -174,6 +192,24 @@ impl ToPhrase for Refusal {
             Self::TooManyClients(most) => {
                 phrase!("limit reached: at most {most} clients", "达到上限：最多 {most} 个客户端"; most)
             }
+            Self::OutsideClient(c) => phrase!(
+                "client \"{c}\" is a real program, which a script cannot control; use `{c} drop`, `expire {c}` or `cut`, or add a simulated client with `client`",
+                "客户端 {c} 是真实程序，脚本无法操控。可以用 {c} drop、expire {c} 或 cut，也可以用 client 添加模拟客户端"; c
+            ),
+            Self::NotConnected(c) => {
+                phrase!("client \"{c}\" is not connected", "客户端 {c} 尚未连接"; c)
+            }
+            Self::OtherSession(c, session) => phrase!(
+                "session {session} belongs to client \"{c}\", and each session needs a name of its own",
+                "会话 {session} 属于客户端 {c}，会话与名称必须一一对应"; c, session
+            ),
+            Self::NoSession(c) => {
+                phrase!("client \"{c}\" has no open session", "客户端 {c} 当前没有会话"; c)
+            }
+            Self::NoLeaderToExpire => phrase!(
+                "only a running leader can expire a session; wait for one with `until leader`",
+                "只有运行中的 Leader 才能让会话过期，请先用 until leader 等待"
+            ),
             Self::SameEnd => phrase!("both ends are the same", "两端相同"),
             Self::NoBackup(b) => phrase!("there is no backup \"{b}\"", "没有备份 {b}"; b),
             Self::BackupExists(b) => {

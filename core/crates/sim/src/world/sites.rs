@@ -80,6 +80,7 @@ impl World {
         let clients = self
             .clients
             .iter()
+            .filter(|it| !it.has_left())
             .map(|it| (End::Client(it.id), it.first_server()));
         let (mut inside, mut outside) = (Vec::new(), Vec::new());
         for (end, home) in servers.chain(clients) {

@@ -4,6 +4,7 @@
 //! A trap fires once and is then removed. Crash points are detected from a server's inputs and effects, so the server's state
 //! machine knows nothing about them.
 
+use super::aim::AimedFault;
 use super::command::{CrashKind, CrashPoint, PacketMatch};
 use super::message::{End, Payload};
 use super::refusal::Refusal;
@@ -73,6 +74,7 @@ impl TrapEffect {
 pub struct Traps {
     crashes: Vec<CrashTrap>,
     packets: Vec<PacketTrap>,
+    pub(super) aimed: Vec<AimedFault>,
 }
 
 impl Traps {
@@ -87,6 +89,10 @@ impl Traps {
     /// Removes the crash traps of a server that has stopped or restarted.
     pub fn clear_crashes(&mut self, server: ServerId) {
         self.crashes.retain(|t| t.server != server);
+    }
+
+    pub(super) fn forget(&mut self, end: End) {
+        self.packets.retain(|it| it.from != end && it.to != end);
     }
 
     fn take(

@@ -81,6 +81,19 @@ impl ClientWatches {
         }
     }
 
+    /// Adds the watches that an outside client brings to a new connection.
+    pub(super) fn renew(&mut self, list: &WatchList) {
+        for (paths, listed) in [
+            (&mut self.data, &list.data),
+            (&mut self.exist, &list.exist),
+            (&mut self.children, &list.children),
+            (&mut self.persistent, &list.persistent),
+            (&mut self.recursive, &list.recursive),
+        ] {
+            listed.iter().for_each(|path| add(paths, path));
+        }
+    }
+
     fn remove(&mut self, path: &str, kind: WatchKind) {
         let any = kind == WatchKind::Any;
         if any || kind == WatchKind::Data {

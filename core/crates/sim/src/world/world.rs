@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use rpds::RedBlackTreeMapSync;
+
 use super::agenda::{Agenda, Event, Signal, SyncDone};
 use super::client::Client;
 use super::command::Endpoint;
@@ -34,6 +36,9 @@ pub struct World {
     pub(super) members: Arc<Members>,
     pub(super) network: Network,
     pub(super) clients: Vec<Client>,
+    pub(super) client_ids: RedBlackTreeMapSync<String, ClientId>,
+    /// Whether clients remember their answered requests, and keep their place after they have left.
+    pub(super) keeps_history: bool,
     pub(super) store: ExternalStore,
     pub(super) vault: Vault,
     pub(super) restoring: Option<Arc<JointRestore>>,
@@ -56,6 +61,8 @@ impl World {
             members: first.active,
             network: Network::default(),
             clients: Vec::new(),
+            client_ids: RedBlackTreeMapSync::new_sync(),
+            keeps_history: true,
             store: ExternalStore::default(),
             vault: Vault::default(),
             restoring: None,
@@ -125,7 +132,16 @@ impl World {
     }
 
     pub fn client_named(&self, name: &str) -> Option<&Client> {
-        self.clients.iter().find(|c| c.name == name)
+        self.client_ids.get(name).map(|id| self.client(*id))
+    }
+
+    pub(crate) fn forget_history(&mut self) {
+        self.keeps_history = false;
+        self.clients.iter_mut().for_each(Client::forget_answered);
+    }
+
+    pub(crate) const fn keeps_history(&self) -> bool {
+        self.keeps_history
     }
 
     /// The external store that lock holders write to, see [`super::store`].

@@ -1,13 +1,14 @@
 //! The captions, in English and Chinese, for the commands that a user gives to the simulation, such as crashing a server.
 
 use super::event::moment;
-use super::{alone, from_step, members, recipe, vault, z};
+use super::{alone, from_step, members, outside, recipe, vault, z};
 use zablab_sim::match_command;
 use zablab_sim::world::command::FaultCommand;
 use zablab_sim::world::command::WriteBack;
 use zablab_sim::world::{BackupKind, Command, CrashKind, Endpoint};
 use zablab_store::base::Duration;
 use zablab_store::phrase::{Phrase, ToPhrase};
+use zablab_store::tree::TreeRules;
 
 pub(super) fn end(endpoint: &Endpoint) -> Phrase {
     match endpoint {
@@ -90,6 +91,12 @@ pub(super) fn sentence(command: &Command) -> Phrase {
                 }
             }
         }
+        Command::Outside { client, action } =>
+            outside::caption(client, action, None, TreeRules::zablab()).phrase(),
+        Command::Aim(fault) => outside::aimed(fault),
+        Command::Expire { client } => phrase!(
+            "The session of {client} is made to expire.", "{client}的会话被强制过期。"; client = Phrase::client(client)
+        ),
         Command::Disarm => phrase!("The armed faults are cancelled.", "取消预设的故障。"),
         Command::Reseed(seed) => {
             phrase!("Random delays now come from seed {seed}.", "此后的随机延迟改用种子 {seed}。"; seed)

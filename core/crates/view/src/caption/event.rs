@@ -313,6 +313,15 @@ pub(super) fn sentence(caption: &Caption) -> Phrase {
             "{client} learns that its session has expired.", "{client}得知自己的会话已过期。";
             client = Phrase::client(client)
         ),
+        Caption::Absent {
+            client,
+            has_expired: true,
+        } => phrase!(
+            "{client} has not come back, and its session is over.", "{client}没有重连，会话已结束。"; client = Phrase::client(client)
+        ),
+        Caption::Absent { client, .. } => {
+            phrase!("{client} has not come back yet.", "{client}仍未重连。"; client = Phrase::client(client))
+        }
         Caption::Stranded(client) => phrase!(
             "{client} reaches no server and will try the next one.", "{client}连不上服务器，稍后换下一台。";
             client = Phrase::client(client)

@@ -182,6 +182,11 @@ impl<'a> Teller<'a> {
                 request: request(asked),
                 server: self.called().or_else(|| self.called_in_vain()),
             }),
+            Command::Outside { client, action } => {
+                let server = self.called().or_else(|| self.called_in_vain());
+                let rules = self.world.config().tree_rules();
+                self.say(super::outside::caption(client, action, server, rules));
+            }
             _ => self.say(Caption::Command(Arc::clone(command))),
         }
     }
@@ -217,6 +222,13 @@ impl<'a> Teller<'a> {
             return;
         };
         let client = self.name(id);
+        if let Some(absent) = self.client(id).filter(|it| it.is_outside()) {
+            let has_expired = absent.has_left();
+            return self.say(Caption::Absent {
+                client,
+                has_expired,
+            });
+        }
         let dials = self.step.outcomes.iter().any(|outcome| match outcome {
             Outcome::Sent(m) => {
                 matches!(m.payload, Payload::ToServer(ClientPacket::Connect { .. }))

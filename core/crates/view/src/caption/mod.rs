@@ -15,6 +15,7 @@ pub(crate) mod decision;
 mod event;
 mod from_step;
 mod members;
+mod outside;
 mod recipe;
 pub mod source;
 mod subject;
@@ -246,6 +247,11 @@ pub enum Caption {
     Disconnected(String),
     /// A client looks for a server and reaches none.
     Stranded(String),
+    /// An outside client has stayed away for longer than its session timeout.
+    Absent {
+        client: String,
+        has_expired: bool,
+    },
     /// A client sends a ping.
     Pinged(Endpoint),
     /// A heartbeat arrived.
@@ -366,6 +372,7 @@ impl Caption {
             | Self::Dialled { .. }
             | Self::Answered { .. }
             | Self::Disconnected(_)
+| Self::Absent { .. }
             | Self::Stranded(_) => Weight::Detail,
             Self::Decided(_, decision) | Self::DecidedByHalf(_, decision) => classify::decision(decision).weight,
             Self::Recipe { standing, .. } => classify::recipe(standing.state),

@@ -24,7 +24,7 @@ use zablab_sim::protocol::zab::broadcast::Leading;
 use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::Phase;
 use zablab_sim::world::{self, End, Outcome, RecipeState, RequestOutcome, Running, Step, World};
-use zablab_store::base::{ClientId, ServerId, SessionId, Text};
+use zablab_store::base::{ClientId, Order, ServerId, SessionId, Text};
 use zablab_store::model::{ErrorCode, ReplyBody, Zx};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
@@ -217,7 +217,19 @@ pub(crate) fn views(
             last_loss(writes, client, logs),
         )
     };
-    world.clients().iter().map(view).collect()
+    listed(world).map(view).collect()
+}
+
+/// The clients that views list. Programs open and close sessions by the hundred, so only the last few that left are among them.
+pub(crate) fn listed(world: &World) -> impl Iterator<Item = &world::Client> {
+    const LEFT_MAX: usize = 2;
+    let left = world.clients().iter().filter(|it| it.has_left());
+    let mut left: Vec<_> = left.map(|it| (it.last_contact(), it.id)).collect();
+    left.order();
+    let oldest = left.into_iter().nth_back(LEFT_MAX - 1);
+    let is_listed =
+        move |it: &&world::Client| !it.has_left() || Some((it.last_contact(), it.id)) >= oldest;
+    world.clients().iter().filter(is_listed)
 }
 
 /// The view of one client, without checking whether its last write was lost.

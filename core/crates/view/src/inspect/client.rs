@@ -12,8 +12,8 @@ use zablab_store::base::{ClientId, Text};
 const REQUESTS: usize = 6;
 
 pub(super) fn inspect(id: ClientId, look: &InspectContext<'_>) -> Option<Inspection> {
-    let view = look.frame.clients.iter().find(|c| c.id == id)?;
     let client = look.world.clients().get(usize::from(id.0))?;
+    let view = &crate::clients::as_it_believes(look.world, client);
     let about = state(view.state, view.paused);
     let name = &view.name;
     let title = text!("client {name}", "客户端 {name}"; name);

@@ -8,10 +8,12 @@ use std::sync::Arc;
 use crate::caption;
 pub use crate::caption::decision::is_of_role;
 use crate::inspect::target::Target;
+use zablab_sim::history::classify::is_background;
 use zablab_sim::history::classify::{Weight, is_background_message};
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::command::Affected;
+use zablab_sim::world::outside::OutsideAction;
 use zablab_sim::world::{
     Actor, Cause, Command, End, Endpoint, Message, Outcome, Payload, Step, World,
 };
@@ -26,7 +28,8 @@ pub fn concerns(step: &Step, target: &Target, world: &World) -> bool {
         Target::Client(id) => {
             let name = world.clients().get(usize::from(id.0)).map(|c| &*c.name);
             let theirs = step.actor == Actor::Client(*id) || commanded(step, name);
-            theirs && (matters(step, world) || matches!(step.cause, Cause::Command(_)))
+            let is_command = matches!(step.cause, Cause::Command(_)) && !is_background(step);
+            theirs && (matters(step, world) || is_command)
         }
         Target::Entry(server, zx) => {
             step.actor == Actor::Server(*server) && of_zxid(step, (*zx).into())
@@ -42,7 +45,8 @@ pub fn concerns(step: &Step, target: &Target, world: &World) -> bool {
         }),
         Target::Vault => step.outcomes.iter().any(|o| matches!(o, Outcome::Vault(_))),
         Target::Znode(_, path) => matches!(&step.cause, Cause::Command(command)
-            if matches!(&**command, Command::Invoke { request, .. } if request.path() == Some(path))),
+            if matches!(&**command, Command::Invoke { request, .. } | Command::Outside { action: OutsideAction::Request(request), .. }
+                if request.path() == Some(path))),
         // For a message, an invariant or a step, the relevant step numbers are already known, so no search is needed.
         Target::Message(_) | Target::Lamp(_) | Target::Step(_) => false,
     }

@@ -12,8 +12,11 @@ use crate::full_view::frame::Zx;
 use crate::inspect::target::Target;
 use crate::members::machines;
 use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg};
 use zablab_sim::world::command::{Argument, FAULTS, Fault, MenuEntry, MenuSection, Syntax};
-use zablab_sim::world::{Cause, Command, CrashKind, CrashPoint, End, Endpoint, Host, PacketMatch};
+use zablab_sim::world::{
+    Cause, Client, Command, CrashKind, CrashPoint, End, Endpoint, Host, PacketMatch,
+};
 use zablab_store::base::{ClientId, Duration, ServerId, Text};
 use zablab_store::model::Request;
 use zablab_store::storage::ReadFiles;
@@ -310,10 +313,7 @@ fn words(from: ServerId, look: &InspectContext<'_>) -> &'static [&'static str] {
     }
 }
 
-fn client(id: ClientId, look: &InspectContext<'_>) -> Vec<Offers> {
-    let Some(client) = look.world.clients().get(usize::from(id.0)) else {
-        return Vec::new();
-    };
+fn simulated_client(client: &Client, look: &InspectContext<'_>) -> Vec<Offer> {
     let name = client.name.clone();
     let ask = |request| Command::Invoke {
         client: name.clone(),
@@ -329,7 +329,7 @@ fn client(id: ClientId, look: &InspectContext<'_>) -> Vec<Offers> {
         text!("Break its connection, so that it tries {next}", "断开连接，它会改连 {next}"; next);
     let of = || name.clone();
     let c = Offer::command;
-    let mut all = vec![
+    vec![
         c(
             "write",
             text!("Write: create {path}", "写：create {path}"; path),
@@ -364,7 +364,59 @@ fn client(id: ClientId, look: &InspectContext<'_>) -> Vec<Offers> {
             Command::Close { client: of() },
         )
         .destructive(),
-    ];
+    ]
+}
+
+/// A real program sends its own requests, so only faults are offered.
+fn outside_client(client: &Client) -> Vec<Offer> {
+    let name = || client.name.clone();
+    let lose_reply = Command::Aim(Arc::new(AimedFault {
+        effect: AimedEffect::Lose(Leg::Reply),
+        operation: None,
+        path: None,
+        client: Some(name()),
+        nth: 1,
+    }));
+    vec![
+        Offer::command(
+            "lose-reply",
+            text!("Lose its next reply", "丢弃它的下一个响应"),
+            lose_reply,
+        )
+        .with_effect(text!("The request is still carried out", "请求照常执行")),
+        Offer::command(
+            "drop",
+            text!("Break its connection", "断开连接"),
+            Command::Drop { client: name() },
+        ),
+        Offer::command(
+            "expire",
+            text!("Expire its session", "让会话过期"),
+            Command::Expire { client: name() },
+        )
+        .with_effect(text!(
+            "Its ephemeral znodes are deleted",
+            "它的临时节点会被删除"
+        ))
+        .destructive(),
+    ]
+}
+
+fn client(id: ClientId, look: &InspectContext<'_>) -> Vec<Offers> {
+    let Some(client) = look
+        .world
+        .clients()
+        .get(usize::from(id.0))
+        .filter(|it| !it.has_left())
+    else {
+        return Vec::new();
+    };
+    let of = || client.name.clone();
+    let c = Offer::command;
+    let mut all = match client.is_outside() {
+        true => outside_client(client),
+        false => simulated_client(client, look),
+    };
     if let Some(server) = client.server {
         let (a, b) = (Endpoint::Client(of()), Endpoint::Server(server));
         let cut = look.world.is_cut(End::Client(id), End::Server(server));

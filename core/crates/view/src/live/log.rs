@@ -82,7 +82,8 @@ impl LiveLog {
 
     fn event_of(&self, step: &Step) -> Option<LiveEvent> {
         if let Cause::Command(command) = &step.cause {
-            return Some(LiveEvent::Command(Arc::clone(command)));
+            let is_readers = !matches!(**command, Command::Outside { .. });
+            return is_readers.then(|| LiveEvent::Command(Arc::clone(command)));
         }
         let Actor::Server(server) = step.actor else {
             return None;

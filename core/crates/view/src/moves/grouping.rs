@@ -500,7 +500,9 @@ pub(crate) fn acts(step: &Step, world: &World) -> Actor {
         return step.actor;
     };
     match &**command {
-        Command::Client { name, .. } | Command::Invoke { client: name, .. } => world
+        Command::Client { name, .. }
+        | Command::Invoke { client: name, .. }
+        | Command::Outside { client: name, .. } => world
             .client_named(name)
             .map_or(step.actor, |client| Actor::Client(client.id)),
         _ => step.actor,

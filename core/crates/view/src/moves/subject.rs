@@ -707,10 +707,10 @@ pub(super) fn interruption(said: &[Caption]) -> Option<&Caption> {
     let restore = said
         .iter()
         .find(|it| matches!(it, Caption::Vault(VaultEvent::Declared(_))));
-    let site = said
+    let order = said
         .iter()
-        .find(|it| matches!(it, Caption::Command(it) if matches!(**it, Command::Site { .. })));
-    restore.or(site).or(death).or_else(|| caption::main(said))
+        .find(|it| matches!(it, Caption::Command(it) if matches!(**it, Command::Site { .. } | Command::Expire { .. })));
+    restore.or(order).or(death).or_else(|| caption::main(said))
 }
 
 /// Whether the step is a fault, an operator's action or the death of a server.
@@ -724,6 +724,8 @@ pub(super) fn interrupts(step: &Step) -> bool {
             **command,
             Command::Client { .. }
                 | Command::Invoke { .. }
+                | Command::Outside { .. }
+                | Command::Aim(_)
                 | Command::CrashAt { .. }
                 | Command::Disarm
                 | Command::Reseed(_)
@@ -804,6 +806,7 @@ const fn is_news(caption: &Caption) -> bool {
         | Caption::Dialled { .. }
         | Caption::Disconnected(_)
         | Caption::Stranded(_)
+        | Caption::Absent { .. }
         | Caption::Pinged(_)
         | Caption::Woke(_) => false,
         _ => true,

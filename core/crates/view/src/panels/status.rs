@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use crate::describe::wire;
 use crate::members::machines;
+use zablab_sim::protocol::Profile;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::connections::ServerConnection;
 use zablab_sim::protocol::zab::peer::RoleState;
@@ -25,15 +26,54 @@ const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requ
 /// The lines that `server` answers to a four-letter word. If the server is down, the result is the
 /// error that `nc` would print.
 pub fn answer(world: &World, server: ServerId, word: &str) -> Vec<String> {
+    lines(world, server, word, world.config().profile.name())
+}
+
+/// Whether a connection begins with a four-letter word. As the length of a frame, four letters would be far too large.
+#[doc(hidden)]
+pub fn is_word(start: &[u8]) -> bool {
+    start
+        .first_chunk::<4>()
+        .is_some_and(|it| it.iter().all(u8::is_ascii_lowercase))
+}
+
+/// The bytes that a running server sends to a real program before it closes the connection.
+#[doc(hidden)]
+pub fn on_the_wire(world: &World, server: ServerId, word: &[u8]) -> Vec<u8> {
+    let word = String::from_utf8_lossy(&word[..word.len().min(4)]);
+    // Programs choose their features by the release number, so the corrected profile names the release that it is based on.
+    let release = match world.config().profile {
+        Profile::Zablab => Profile::V3_9_4,
+        release => release,
+    };
+    let version = format!("{}-zablab", release.name());
+    let lines = lines(world, server, &word, &version);
+    let text: String = lines.iter().flat_map(|line| [line, "\n"]).collect();
+    match (&*word, lines == [NOT_SERVING]) {
+        ("isro", true) => "null".to_owned(),
+        ("ruok" | "isro", _) => lines.concat(),
+        ("cons" | "wchc" | "wchp", false) => text + "\n",
+        _ => text,
+    }
+    .into_bytes()
+}
+
+fn lines(world: &World, server: ServerId, word: &str, version: &str) -> Vec<String> {
     let Some(host) = machines::find(world, server) else {
         return vec![format!("there is no server {}", server.0)];
     };
     let Some(peer) = &host.process else {
         return vec!["Connection refused".to_owned()];
     };
-    let status = StatusContext { world, host, peer };
+    let status = StatusContext {
+        world,
+        host,
+        peer,
+        version,
+    };
     match word {
         "ruok" => return vec!["imok".to_owned()],
+        "envi" => return status.envi(),
         "conf" => return status.conf(),
         _ if !peer.serves() && !peer.is_read_only() => return vec![NOT_SERVING.to_owned()],
         _ => {}
@@ -59,6 +99,7 @@ struct StatusContext<'a> {
     world: &'a World,
     host: &'a Host,
     peer: &'a Peer,
+    version: &'a str,
 }
 
 impl StatusContext<'_> {
@@ -72,8 +113,12 @@ impl StatusContext<'_> {
         }
     }
 
-    fn version(&self) -> &'static str {
-        self.peer.config().profile.name()
+    fn envi(&self) -> Vec<String> {
+        vec![
+            "Environment:".to_owned(),
+            format!("zookeeper.version={}", self.version),
+            format!("host.name=zk{}", self.host.id.0),
+        ]
     }
 
     /// The number of znodes. As in ZooKeeper, the root counts twice, as `""` and `"/"`.
@@ -93,7 +138,7 @@ impl StatusContext<'_> {
     }
 
     fn srvr(&self, clients: bool) -> Vec<String> {
-        let mut lines = vec![format!("Zookeeper version: {}", self.version())];
+        let mut lines = vec![format!("Zookeeper version: {}", self.version)];
         if self.peer.is_read_only() {
             lines.push("READ-ONLY mode; serving only read-only clients".to_owned());
         }
@@ -155,7 +200,7 @@ impl StatusContext<'_> {
             ]);
         }
         let mut lines = vec![
-            format!("zk_version\t{}", self.version()),
+            format!("zk_version\t{}", self.version),
             format!("zk_server_state\t{}", self.mode()),
         ];
         let line = |(key, value): (&str, usize)| format!("zk_{key}\t{value}");

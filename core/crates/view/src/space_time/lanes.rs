@@ -30,7 +30,9 @@ pub fn lay_out(world: &World) -> Vec<Lane> {
     let servers: Vec<ServerId> = machines::in_service(world).map(|host| host.id).collect();
     let upper = servers.len().div_ceil(2);
     let (mut top, mut bottom) = (Vec::new(), Vec::new());
-    for client in world.clients() {
+    // Only the first few get a line of their own, so outside clients that have left come last.
+    let (left, present): (Vec<_>, Vec<_>) = world.clients().iter().partition(|it| it.has_left());
+    for client in present.into_iter().chain(left.into_iter().rev()) {
         let at = client
             .first_server()
             .and_then(|server| servers.iter().position(|id| *id == server));

@@ -189,6 +189,7 @@ pub fn of_caption(caption: &Caption) -> Option<Kind> {
         | Caption::Opened(..)
         | Caption::Passes { .. }
         | Caption::Stranded(_)
+        | Caption::Absent { .. }
         | Caption::Woke(_) => Kind::Detail,
         Caption::Command(_)
         | Caption::Lost(_)

@@ -143,6 +143,11 @@ impl Args {
         self.next_if_any().ok_or_else(|| self.missing(what))
     }
 
+    /// The positional argument after the next `skip`, without consuming any.
+    pub fn peek(&self, skip: usize) -> Option<&Piece> {
+        self.positional.get(skip)
+    }
+
     /// The next positional argument, if there is one.
     pub fn next_if_any(&mut self) -> Option<Piece> {
         self.positional.pop_front()

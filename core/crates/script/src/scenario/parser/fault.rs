@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use super::super::error::{Phrase, ScriptError};
 use super::args::{Args, Piece};
 use super::expected;
-use super::{Scope, value};
+use super::{Scope, fresh_name, value};
 use zablab_sim::protocol::zab::packet::Packet;
+use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg, OPERATIONS};
 use zablab_sim::world::command::{
     Command, CrashKind, CrashPoint, Endpoint, FAULTS, Fault, PacketMatch, Syntax, WriteBack,
 };
@@ -41,6 +42,12 @@ fn write_back(server: Option<ServerId>, args: &mut Args) -> Result<Option<Comman
 pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Command>, ScriptError> {
     let server = |args: &mut Args| scope.server(&args.word(expected::SERVER)?);
     Ok(Some(match verb {
+        "lose" | "late" | "crash" if is_aimed(args, scope) => {
+            Command::Aim(aimed(verb, args)?.into())
+        }
+        "expire" => Command::Expire {
+            client: scope.client(&args.word(expected::CLIENT)?)?,
+        },
         "crash" => crash(server(args)?, args)?,
         "cut" => {
             let (a, b) = ends(args, scope)?;
@@ -109,10 +116,57 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
     }))
 }
 
+/// Whether `next` follows the verb as a keyword. A stored script may have a client of that name, and then a link follows.
+fn is_aimed(args: &Args, scope: &Scope) -> bool {
+    let is_end = |at| args.peek(at).is_some_and(|it| scope.endpoint(it).is_ok());
+    args.peek(0)
+        .is_some_and(|it| it.text.eq_ignore_ascii_case("next"))
+        && !(is_end(0) && is_end(1))
+}
+
+/// `lose next reply op=create path=/lock/`, `late next request 2s` or `crash next reply power`.
+fn aimed(verb: &str, args: &mut Args) -> Result<AimedFault, ScriptError> {
+    args.take("next");
+    let legs = [Leg::Reply, Leg::Request].map(|it| (it.word(), it));
+    let (what, legs) = match verb {
+        "crash" => (sentence!("the word reply", "关键字 reply"), &legs[..1]),
+        _ => (sentence!("request or reply", "request 或 reply"), &legs[..]),
+    };
+    let leg = value::choice(&args.word(what)?, what, legs)?;
+    let effect = match verb {
+        "lose" => AimedEffect::Lose(leg),
+        "late" => AimedEffect::Late(leg, delay(args)?),
+        _ => AimedEffect::Crash(crash_kind(args)?),
+    };
+    let operation = |piece: Piece| {
+        let known = OPERATIONS.iter().copied();
+        let found = known
+            .clone()
+            .find(|it| it.eq_ignore_ascii_case(&piece.text));
+        let what =
+            text!("a kind of request ({all})", "请求类型（{all}）"; all = OPERATIONS.join(", "));
+        found.ok_or_else(|| piece.expected_word(what, known))
+    };
+    Ok(AimedFault {
+        effect,
+        operation: args.option("op").map(operation).transpose()?,
+        path: args.option("path").map(value::path).transpose()?,
+        client: args
+            .option("client")
+            .map(|it| fresh_name(&it, expected::NEW_CLIENT))
+            .transpose()?,
+        nth: nth(args)?,
+    })
+}
+
+fn crash_kind(args: &mut Args) -> Result<CrashKind, ScriptError> {
+    let kinds = [CrashKind::Power, CrashKind::Process].map(|k| (k.word(), k));
+    value::choice(&args.word(expected::DEATH)?, expected::DEATH, &kinds)
+}
+
 /// `crash 2 power keep=none`, or `crash 2 power at=after-fsync zxid=1.7`.
 fn crash(server: ServerId, args: &mut Args) -> Result<Command, ScriptError> {
-    let kinds = [CrashKind::Power, CrashKind::Process].map(|k| (k.word(), k));
-    let kind = value::choice(&args.word(expected::DEATH)?, expected::DEATH, &kinds)?;
+    let kind = crash_kind(args)?;
     let keep = (kind == CrashKind::Power)
         .then(|| args.option("keep"))
         .flatten();
@@ -227,6 +281,13 @@ pub fn message(args: &mut Args, scope: &Scope) -> Result<PacketMatch, ScriptErro
 /// Parses a message with an optional `nth=`, which selects among the matching packets.
 fn packet(args: &mut Args, scope: &Scope) -> Result<PacketMatch, ScriptError> {
     let message = message(args, scope)?;
+    Ok(PacketMatch {
+        nth: nth(args)?,
+        ..message
+    })
+}
+
+fn nth(args: &mut Args) -> Result<u32, ScriptError> {
     let nth = args.option("nth");
     let nth = nth.map(|p| {
         value::number(
@@ -236,15 +297,16 @@ fn packet(args: &mut Args, scope: &Scope) -> Result<PacketMatch, ScriptError> {
             NTH_MAX,
         )
     });
-    Ok(PacketMatch {
-        nth: nth.transpose()?.unwrap_or(1) as u32,
-        ..message
-    })
+    Ok(nth.transpose()?.unwrap_or(1) as u32)
+}
+
+fn delay(args: &mut Args) -> Result<Duration, ScriptError> {
+    value::duration(&args.word(sentence!("how late, like 200ms", "延迟多久，如 200ms"))?)
 }
 
 fn late(args: &mut Args, scope: &Scope) -> Result<Command, ScriptError> {
     let packet = packet(args, scope)?;
-    let by = value::duration(&args.word(sentence!("how late, like 200ms", "延迟多久，如 200ms"))?)?;
+    let by = delay(args)?;
     Ok(Command::Late { packet, by })
 }
 

@@ -11,8 +11,10 @@ mod client;
 mod expected;
 mod fact;
 mod fault;
+pub(crate) mod incremental;
 mod lines;
 mod members;
+mod outside;
 mod recipe;
 mod setup;
 mod suggest;
@@ -36,6 +38,7 @@ use zablab_store::base::{Duration, Gather, Instant, ServerId, Text};
 
 pub use self::client::VERBS as CLIENT_VERBS;
 pub use self::fact::{CLIENT_FACTS, FACTS};
+pub(crate) use self::outside::is_printable;
 pub use self::value::{parse_zxid, print_date};
 
 /// Largest script, in bytes.
@@ -90,16 +93,20 @@ pub const UNRESERVED_VERBS: [&str; 5] = ["start", "repeat", "add", "members", "s
 /// The unreserved verbs that `members.rs` parses.
 const MEMBER_VERBS: [&str; 3] = ["add", "members", "site"];
 
-/// The fault verbs in [`FAULTS`] that are not in `VERBS`, `disarm` and `reseed`. They are not reserved, so that adding one cannot
+/// The fault verbs in [`FAULTS`] that are not in `VERBS`, and a few others. They are not reserved, so that adding one cannot
 /// break a stored script that uses the word as a name.
 fn unreserved_fault_verbs<'a>() -> impl Iterator<Item = &'a str> + Clone {
-    let verbs = FAULTS.iter().map(Fault::verb).chain(["disarm", "reseed"]);
+    let verbs = FAULTS
+        .iter()
+        .map(Fault::verb)
+        .chain(["disarm", "reseed", "expire", "outside"]);
     verbs
         .filter(|it| !VERBS.contains(it))
         .map(|it| -> &'a str { it })
 }
 
 pub fn parse(text: &str) -> Result<Program, ScriptError> {
+    incremental::refuse_run_file(text.as_bytes())?;
     let start = Position { line: 1, column: 1 };
     if text.len() > SCRIPT_BYTES_MAX {
         let problem = Problem::Limit {
@@ -110,17 +117,9 @@ pub fn parse(text: &str) -> Result<Program, ScriptError> {
     }
     let text = typed::as_meant(text);
     let mut parser = Parser::new(&text);
-    if let Err(mut error) = parser.all_lines() {
-        let line = text.lines().nth(error.at.line as usize - 1);
-        let line =
-            line.filter(|_| !parser.is_in_multi && !matches!(error.problem, Problem::Limit { .. }));
-        if let Some(advice) =
-            line.and_then(|it| zkcli::explain(it, &error.problem, &parser.scope.clients))
-        {
-            error.problem = Problem::Misplaced(advice);
-        }
-        return Err(error);
-    }
+    parser
+        .all_lines()
+        .map_err(|it| parser.explained(it, &text))?;
     if text.trim().is_empty() {
         let problem = Problem::Misplaced(text!("the script is empty", "脚本是空的"));
         return Err(ScriptError::new(start, problem));
@@ -131,6 +130,7 @@ pub fn parse(text: &str) -> Result<Program, ScriptError> {
 /// Decodes and parses the bytes of a script. Invalid encoding is an error with a position.
 pub fn parse_bytes(bytes: &[u8]) -> Result<Program, ScriptError> {
     let Some(text) = typed::decode(bytes) else {
+        incremental::refuse_run_file(bytes)?;
         let before = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
         let last = before.rsplit('\n').next().unwrap_or_default();
         let at = Position {
@@ -147,6 +147,7 @@ pub fn parse_bytes(bytes: &[u8]) -> Result<Program, ScriptError> {
 }
 
 /// What the lines so far have declared.
+#[derive(Clone, Debug)]
 struct Scope {
     /// The highest machine id so far. An `add` line can raise it.
     last_machine: ServerId,
@@ -204,6 +205,19 @@ impl<'a> Parser<'a> {
             }
         }
         program
+    }
+
+    /// Replaces the error by advice, if its line of `text` is one of `zkCli.sh`.
+    fn explained(&self, mut error: ScriptError, text: &str) -> ScriptError {
+        let line = text.lines().nth(error.at.line as usize - 1);
+        let line =
+            line.filter(|_| !self.is_in_multi && !matches!(error.problem, Problem::Limit { .. }));
+        if let Some(advice) =
+            line.and_then(|it| zkcli::explain(it, &error.problem, &self.scope.clients))
+        {
+            error.problem = Problem::Misplaced(advice);
+        }
+        error
     }
 
     fn all_lines(&mut self) -> Result<(), ScriptError> {
@@ -362,6 +376,7 @@ fn version(first: &Piece, mut args: Args, is_first: bool) -> Result<(), ScriptEr
 fn verb(first: &Piece, args: &mut Args, scope: &mut Scope) -> Result<Action, ScriptError> {
     Ok(match first.text.as_str() {
         "client" => client::declaration(args, scope)?,
+        "outside" => Action::Perform(Arc::new(outside::command(args, scope)?)),
         "run" => Action::Run(value::duration(&args.word(expected::SPAN)?)?),
         "step" => Action::Step(step_count(args)?),
         "at" => at(&args.word(sentence!("an instant like 1.256s", "时刻，如 1.256s"))?)?,

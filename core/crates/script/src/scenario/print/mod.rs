@@ -21,10 +21,13 @@ use super::parser::{RULES_VERSION, print_date};
 use super::token::quote;
 use zablab_sim::match_command;
 use zablab_sim::protocol::Switches;
+use zablab_sim::protocol::framing::ConnectRequest;
+use zablab_sim::world::aim::{AimedEffect, AimedFault};
 use zablab_sim::world::command::{
     Argument, Command, Endpoint, FaultCommand, PacketMatch, WriteBack,
 };
 use zablab_sim::world::config::{Config, Range};
+use zablab_sim::world::outside::OutsideAction;
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Acl, Quorum, Zxid};
 
@@ -211,6 +214,9 @@ pub fn command(command: &Command) -> String {
                 ),
             }
         }
+        Command::Expire { client } => format!("expire {client}"),
+        Command::Aim(fault) => aimed(fault),
+        Command::Outside { client, action } => format!("outside {client} {}", outside(action)),
         Command::Disarm => "disarm".to_owned(),
         Command::Reseed(seed) => format!("reseed {seed}"),
         Command::Fencing(on) => format!("store fencing={}", yes_no(*on)),
@@ -271,6 +277,37 @@ pub fn command(command: &Command) -> String {
         Command::AdminRestore { name, to } => format!("admin-restore {name} to={}", to.0),
         Command::Vault(order) => vault::order(order),
     })
+}
+
+fn aimed(fault: &AimedFault) -> String {
+    let mut line = OptionLine(match fault.effect {
+        AimedEffect::Lose(leg) => format!("lose next {}", leg.word()),
+        AimedEffect::Late(leg, by) => format!("late next {} {by}", leg.word()),
+        AimedEffect::Crash(kind) => format!("crash next reply {}", kind.word()),
+    });
+    line.add_some("op", fault.operation);
+    line.add_some("path", fault.path.as_deref().map(word));
+    line.add_some("client", fault.client.as_ref());
+    line.add_if(fault.nth > 1, "nth", fault.nth);
+    line.0
+}
+
+fn outside(action: &OutsideAction) -> String {
+    match action {
+        OutsideAction::Connect { server, request } => {
+            let (session, seen) = (request.session, request.last_zxid.0);
+            let mut line = OptionLine(format!("connect server={}", server.0));
+            line.add("timeout", request.timeout_ms);
+            line.add_if(session.0 != 0, "session", session);
+            let is_usual = request.password == ConnectRequest::usual_password(session);
+            line.add_if(!is_usual, "password", hex(&request.password));
+            line.add_if(seen != 0, "seen", format_args!("{seen:#x}"));
+            line.0 + if request.read_only { " read-only" } else { "" }
+        }
+        OutsideAction::Request(asked) => request(asked),
+        OutsideAction::Encoded { op, body } => format!("send op={op} {}", hex(body)),
+        OutsideAction::HangUp => "hang-up".to_owned(),
+    }
 }
 
 /// A line to which `key=value` pairs are appended.
@@ -404,11 +441,14 @@ fn data<T: AsRef<[u8]>>(data: &Option<T>) -> String {
 pub fn bytes(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
         Ok(text) => quote(text),
-        Err(_) => {
-            let digits = bytes.iter().map(|b| format!("{b:02x}"));
-            format!("hex:{}", digits.collect::<String>())
-        }
+        Err(_) => hex(bytes),
     }
+}
+
+fn hex(bytes: &[u8]) -> String {
+    let nibbles = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xf]);
+    let digits = nibbles.map(|it| char::from(b"0123456789abcdef"[usize::from(it)]));
+    "hex:".chars().chain(digits).collect()
 }
 
 /// A path or name, quoted only if necessary.

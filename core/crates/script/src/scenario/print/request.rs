@@ -21,7 +21,7 @@ pub fn request(request: &Request) -> String {
             let mut line = OptionLine(format!("create {}{}{}", word(path), data(d), flags(*mode)));
             match mode {
                 CreateMode::Ttl(ms) | CreateMode::TtlSequential(ms) => {
-                    line.add("ttl", Duration::from_ms(ms.unsigned_abs()));
+                    line.add("ttl", Duration(ms.unsigned_abs().saturating_mul(1_000)));
                 }
                 _ => {}
             }

@@ -45,7 +45,7 @@ pub use contradiction::{Contradiction, ContradictionKind, OperationName};
 pub use order::{OrderedWrite, ProposalOrder};
 
 use crate::world::World;
-use crate::world::client::{Invocation, ReceivedEvent, RequestOutcome};
+use crate::world::client::{Client, Invocation, ReceivedEvent, RequestOutcome};
 use zablab_store::model::{Reply, Zxid};
 
 /// The requests and answers of one client.
@@ -107,9 +107,14 @@ impl Histories {
 
     /// Runs all checks and returns the contradictions.
     pub fn judge(&self) -> Vec<Contradiction> {
+        self.judge_clients(&[])
+    }
+
+    /// Like `judge`, but allows for what outside clients do with their watches. `owners` has the client of each history.
+    pub(super) fn judge_clients(&self, owners: &[Client]) -> Vec<Contradiction> {
         let mut faults = clients::judge(self);
         faults.extend(sequence::judge(self));
-        faults.extend(watches::judge(self));
+        faults.extend(watches::judge(self, owners));
         faults
     }
 

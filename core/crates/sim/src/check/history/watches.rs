@@ -6,12 +6,13 @@
 //! event arrive at the same instant, either order is accepted.
 //!
 //! Only one-shot watches are checked. A client that adds persistent watches or removes any watch is
-//! skipped.
+//! skipped. An outside client need not restore its watches, so an event is owed to it only within one connection.
 
 use std::collections::BTreeMap;
 
 use super::{Answered, ClientHistory, Contradiction, ContradictionKind, Histories};
-use crate::world::client::ReceivedEvent;
+use crate::world::client::{Client, ReceivedEvent};
+use crate::world::outside::Reconnects;
 use zablab_store::base::Instant;
 use zablab_store::model::{ErrorCode, EventKind, ReplyBody, Request, Zxid};
 
@@ -36,9 +37,9 @@ struct WatchableRead<'a> {
 }
 
 /// Returns all violations of the watch rules.
-pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
+pub(super) fn judge(histories: &Histories, owners: &[Client]) -> Vec<Contradiction> {
     let mut faults = Vec::new();
-    let has_one_shots_only = |s: &&ClientHistory| {
+    let has_one_shots_only = |s: &ClientHistory| {
         !s.asked.iter().any(|i| {
             matches!(
                 *i.request,
@@ -46,10 +47,18 @@ pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
             )
         })
     };
-    for story in histories.stories.iter().filter(has_one_shots_only) {
+    let none = Reconnects::default();
+    for (place, story) in histories.stories.iter().enumerate() {
+        let reconnects = owners
+            .get(place)
+            .and_then(|it| it.outside.as_deref())
+            .unwrap_or(&none);
+        if reconnects.renewed_persistent || !has_one_shots_only(story) {
+            continue;
+        }
         let looks: Vec<WatchableRead<'_>> = story.answered().filter_map(look).collect();
-        waited_for(story, &looks, &mut faults);
-        told_in_time(story, &looks, &mut faults);
+        waited_for(story, reconnects, &looks, &mut faults);
+        told_in_time(story, reconnects, &looks, &mut faults);
     }
     faults
 }
@@ -91,7 +100,12 @@ fn uses_up(notice: &ReceivedEvent, list: WatchedAspect) -> bool {
 /// Checks that every event has a watch that has not fired yet. A deletion normally consumes both the data watch and the child
 /// watch. But when a client restores its watches on a deleted node, each fires its own event (`DataTree.setWatches`). These
 /// events have no zxid and consume one watch each.
-fn waited_for(story: &ClientHistory, looks: &[WatchableRead<'_>], faults: &mut Vec<Contradiction>) {
+fn waited_for(
+    story: &ClientHistory,
+    reconnects: &Reconnects,
+    looks: &[WatchableRead<'_>],
+    faults: &mut Vec<Contradiction>,
+) {
     let mut used: BTreeMap<(&str, WatchedAspect), Instant> = BTreeMap::new();
     for notice in &story.heard {
         let path = &*notice.event.path;
@@ -110,6 +124,7 @@ fn waited_for(story: &ClientHistory, looks: &[WatchableRead<'_>], faults: &mut V
                 used.insert((path, one), notice.at);
             }
             Some(_) => used.extend(lists.iter().map(|list| ((path, *list), notice.at))),
+            None if reconnects.renewed_paths.contains(path) => {}
             None => faults.push(Contradiction {
                 kind: ContradictionKind::UnwatchedEvent,
                 first: None,
@@ -124,6 +139,7 @@ fn waited_for(story: &ClientHistory, looks: &[WatchableRead<'_>], faults: &mut V
 /// zxid must also lie between the zxids of those two reads.
 fn told_in_time(
     story: &ClientHistory,
+    reconnects: &Reconnects,
     looks: &[WatchableRead<'_>],
     faults: &mut Vec<Contradiction>,
 ) {
@@ -138,6 +154,9 @@ fn told_in_time(
             continue;
         };
         let between = old.answer.at..=new.answer.at;
+        if reconnects.times.iter().any(|it| between.contains(it)) {
+            continue;
+        }
         let heard = story.heard.iter().filter(|n| {
             *n.event.path == *old.path && uses_up(n, old.list) && between.contains(&n.at)
         });

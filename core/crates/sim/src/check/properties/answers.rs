@@ -50,7 +50,7 @@ impl Monitor {
             return;
         }
         let order = ProposalOrder::of(self.ghost.committed.iter().map(|record| &**record));
-        for fault in Histories::told_in(world, Some(order)).judge() {
+        for fault in Histories::told_in(world, Some(order)).judge_clients(world.clients()) {
             if let Some(property) = property(fault.kind) {
                 let steps = self.confirmations(&fault);
                 let what = BreachDetail::Contradiction(Arc::new(fault));

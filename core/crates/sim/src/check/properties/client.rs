@@ -50,6 +50,15 @@ impl ClientOrder {
         }
     }
 
+    /// An outside client may resume a session without its last replies, as when another process takes the session over. Servers
+    /// then owe it only the zxid that it presents.
+    pub(in crate::check) fn resumed(&mut self, session: SessionId, presented: Zxid) {
+        if let Some(seen) = self.sessions.get_mut(&session) {
+            seen.zxid = seen.zxid.min(presented);
+            seen.write.take_if(|(zxid, ..)| *zxid > presented);
+        }
+    }
+
     /// Checks a reply that reached a client.
     pub(in crate::check) fn told(
         &mut self,

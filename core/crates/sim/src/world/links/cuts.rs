@@ -21,7 +21,7 @@ use crate::world::message::{End, Message, Payload};
 use crate::world::refusal::Refusal;
 use crate::world::step::Outcome;
 use crate::world::world::World;
-use zablab_store::base::{ConnId, Duration, Instant, ServerId};
+use zablab_store::base::{ConnId, Duration, Gather, Instant, ServerId};
 
 impl World {
     /// Whether the link between two ends is cut in at least one direction.
@@ -55,9 +55,18 @@ impl World {
             }
         }
         let servers = self.hosts.iter().map(|h| End::Server(h.id));
-        let clients = self.clients.iter().map(|c| End::Client(c.id));
+        let clients = self
+            .clients
+            .iter()
+            .filter(|c| !c.has_left())
+            .map(|c| End::Client(c.id));
         let group_of = |end: End| of.iter().find(|(e, _)| *e == end).map_or(0, |(_, g)| *g);
         let all: Vec<(End, usize)> = servers.chain(clients).map(|e| (e, group_of(e))).collect();
+        let machines = self.hosts.iter().filter(|it| !it.is_spare).map(|it| it.id);
+        let is_far = |id: &ServerId| group_of(End::Server(*id)) != 0;
+        if !machines.clone().all(|id| is_far(&id)) {
+            self.network.beyond_partition = machines.filter(is_far).gather();
+        }
         for (i, (a, group_a)) in all.iter().enumerate() {
             for (b, group_b) in &all[i + 1..] {
                 let both_clients = matches!((a, b), (End::Client(_), End::Client(_)));

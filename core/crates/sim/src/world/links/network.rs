@@ -76,6 +76,8 @@ pub struct HeldEvent {
 pub struct Network {
     /// The directions that are cut, as (sender, receiver).
     cuts: BTreeSet<(End, End)>,
+    /// The servers outside the first group of a partition. Outside clients that come later belong to that group.
+    pub beyond_partition: BTreeSet<ServerId>,
     /// The events that were sent in a cut direction and wait for retransmission, oldest first.
     pub held: Queue<HeldEvent>,
     /// The pairs of servers that could not open an election channel, because one direction of their link was cut.
@@ -105,8 +107,23 @@ impl Network {
 
     /// Heals both directions. Returns false if neither was cut.
     pub fn heal(&mut self, a: End, b: End) -> bool {
+        if let (End::Server(one), End::Server(other)) = (a, b)
+            && self.is_cut(a, b)
+        {
+            let far = &mut self.beyond_partition;
+            if far.contains(&one) != far.contains(&other) {
+                far.retain(|it| *it != one && *it != other);
+            }
+        }
         let there = self.cuts.remove(&(a, b));
         self.cuts.remove(&(b, a)) || there
+    }
+
+    /// Removes the faults and the held events of all links of `end`.
+    pub fn forget(&mut self, end: End) {
+        self.cuts.retain(|(a, b)| *a != end && *b != end);
+        self.slow.retain(|(a, b), _| *a != end && *b != end);
+        self.held.retain(|it| it.from != end && it.to != end);
     }
 
     /// All links that are cut in some direction.

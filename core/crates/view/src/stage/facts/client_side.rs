@@ -11,7 +11,7 @@ use crate::moves::committed::{Committed, serving};
 use crate::outcome::Service;
 use crate::stage::words;
 use zablab_sim::history::Timeline;
-use zablab_sim::world::{Cause, Client, Outcome, Recipe, RequestOutcome, Step, World};
+use zablab_sim::world::{Actor, Cause, Client, Outcome, Recipe, RequestOutcome, Step, World};
 use zablab_store::base::{ClientId, Instant, ServerId, SessionId, StepId};
 use zablab_store::model::{ErrorCode, Record, Reply, ReplyBody, Request, WatchEvent};
 use zablab_store::tree::DataTree;
@@ -64,6 +64,7 @@ impl ClientScene {
         let after = |end: &u64| {
             let mut unchanged = Some(scene.committed.tree.clone());
             scene.exchanges.clear();
+            let mut last_actor = Actor::World;
             while walk.at() < *end
                 && let Some(step) = walk.next(timeline)
             {
@@ -77,8 +78,11 @@ impl ClientScene {
                 }
                 scene.written.extend(written.into_iter().cloned());
                 scene.note_messages(&step, walk.world());
+                if matches!(step.actor, Actor::Client(_)) {
+                    last_actor = step.actor;
+                }
             }
-            scene.read(walk.world(), &queues);
+            scene.read(walk.world(), &queues, last_actor);
             scene.clone()
         };
         positions.iter().map(after).collect()
@@ -101,7 +105,7 @@ impl ClientScene {
         };
         let known = Committed::of_leader(world).or_else(unchanged);
         let mut scene = Self::new(known.unwrap_or_else(|| Committed::at(timeline, world.steps())));
-        scene.read(world, &queues(timeline, lock));
+        scene.read(world, &queues(timeline, lock), Actor::World);
         scene
     }
 
@@ -125,7 +129,8 @@ impl ClientScene {
         self.clients.iter().find(|it| it.whole.session == session)
     }
 
-    fn read(&mut self, world: &World, queues: &[LockQueue]) {
+    /// An outside client that has left is shown only in the move that ends with its step.
+    fn read(&mut self, world: &World, queues: &[LockQueue], last_actor: Actor) {
         let Committed { tree, zxid } = &self.committed;
         let facts = |client: &Client| SessionFacts {
             view: clients::as_it_believes(world, client),
@@ -138,7 +143,8 @@ impl ClientScene {
                 .iter()
                 .find_map(|it| it.standing(client.session, tree, *zxid)),
         };
-        self.clients = world.clients().iter().map(facts).collect();
+        let is_shown = |it: &&Client| !it.has_left() || Actor::Client(it.id) == last_actor;
+        self.clients = world.clients().iter().filter(is_shown).map(facts).collect();
         self.holders = queues
             .iter()
             .filter_map(|it| it.head(tree, *zxid))

@@ -327,18 +327,18 @@ fn recent_paths(
     leaves
 }
 
-/// All clients: first those in `active`, then the rest in the order that they had in the scene `before`.
+/// All clients: first those in `active`, then the rest in the order that they had in the scene `before`. An outside client
+/// leaves the stage after its last move.
 fn by_activity(active: impl Iterator<Item = End>, before: &Scene, state: &State) -> Vec<ClientId> {
     let active = active.filter_map(|end| match end {
         End::Client(id) => Some(id),
         End::Server(_) => None,
     });
     let all = state.clients.iter().flatten().map(|it| it.view.id);
+    let stays = |id: &ClientId| !matches!(state.clients.get(usize::from(id.0)), Some(Some(it)) if it.whole.has_left());
+    let idle = before.people.iter().map(|it| it.id).chain(all);
     let mut ids = Vec::new();
-    for id in active
-        .chain(before.people.iter().map(|it| it.id))
-        .chain(all)
-    {
+    for id in active.chain(idle.filter(stays)) {
         if !ids.contains(&id) {
             ids.push(id);
         }

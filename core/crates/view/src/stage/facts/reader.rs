@@ -160,12 +160,14 @@ impl StateBuilder<'_> {
     /// The state of all servers and clients.
     pub(crate) fn state(&mut self) -> State {
         let world = self.world;
+        let mut clients = vec![None; world.clients().len()];
+        for client in clients::listed(world) {
+            clients[usize::from(client.id.0)] = Some(Arc::new(self.client(client)));
+        }
         let hosts = world.hosts().iter();
         State {
             servers: hosts.map(|it| Arc::new(self.server(it.id))).collect(),
-            clients: (world.clients().iter())
-                .map(|it| Some(Arc::new(self.client(it))))
-                .collect(),
+            clients,
             sides: cover::groups(world),
             cuts: world.cuts().collect(),
             one_way_cuts: (world.cuts().flat_map(|(a, b)| [(a, b), (b, a)]))

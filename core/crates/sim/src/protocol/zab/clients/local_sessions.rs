@@ -92,13 +92,17 @@ impl Peer {
             .filter(|(_, it)| it.expires <= cx.now);
         let over: Vec<SessionId> = over.map(|(id, _)| *id).collect();
         for session in over {
-            self.service.local.remove(&session);
-            report(cx, session, LocalSessionChange::Expired);
-            if let Some(client) = self.service.of_session(session) {
-                self.hang_up(cx, client);
-            }
+            self.expire_local(cx, session);
         }
         self.await_local_expiry(cx);
+    }
+
+    pub(super) fn expire_local(&mut self, cx: &mut Cx<'_>, session: SessionId) {
+        self.service.local.remove(&session);
+        report(cx, session, LocalSessionChange::Expired);
+        if let Some(client) = self.service.of_session(session) {
+            self.hang_up(cx, client);
+        }
     }
 
     /// A leader's timer already fires at every tick. Other servers need it only when a session may be over.

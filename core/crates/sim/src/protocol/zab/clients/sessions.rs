@@ -234,8 +234,22 @@ impl Peer {
             .collect();
         self.await_bucket(cx);
         for session in over {
-            cx.out.decide(Decision::ExpiredSession { session });
-            self.propose(cx, None, &Caller::server(session), &Request::CloseSession);
+            self.expire(cx, session);
         }
+    }
+
+    /// Whether the session is open, and this server decides when it expires.
+    pub(crate) fn tracks(&self, session: SessionId) -> bool {
+        self.service.is_local(session)
+            || matches!(&self.part, RoleState::Leading(leading)
+                if self.serves() && leading.sessions.get(&session).is_some_and(|it| !it.closing))
+    }
+
+    pub(in crate::protocol::zab) fn expire(&mut self, cx: &mut Cx<'_>, session: SessionId) {
+        if self.service.is_local(session) {
+            return self.expire_local(cx, session);
+        }
+        cx.out.decide(Decision::ExpiredSession { session });
+        self.propose(cx, None, &Caller::server(session), &Request::CloseSession);
     }
 }
