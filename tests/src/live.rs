@@ -86,8 +86,14 @@ impl Live {
 
     /// Types a line of script, and returns the answer.
     pub fn ask(&mut self, line: &str) -> Value {
+        self.ask_bytes(line.as_bytes())
+    }
+
+    pub fn ask_bytes(&mut self, line: &[u8]) -> Value {
         let input = self.child.stdin.as_mut().expect("the input is open");
-        writeln!(input, "{line}").expect("it reads its input");
+        input
+            .write_all(&[line, b"\n"].concat())
+            .expect("it reads its input");
         self.next_line()
     }
 
@@ -103,10 +109,22 @@ impl Live {
 
     /// Sends the signal of Ctrl-C, and waits for the process to end.
     pub fn interrupt(&mut self) -> ExitStatus {
+        self.signal("INT");
+        self.wait()
+    }
+
+    pub fn id(&self) -> u32 {
+        self.child.id()
+    }
+
+    pub fn signal(&self, name: &str) {
         // A small container has no program `kill`, but every shell has the command.
-        let kill = format!("kill -INT {}", self.child.id());
+        let kill = format!("kill -{name} {}", self.id());
         let sent = Command::new("sh").args(["-c", &kill]).status();
         assert!(sent.is_ok_and(|it| it.success()), "{kill} failed");
+    }
+
+    pub fn wait(&mut self) -> ExitStatus {
         self.child.wait().expect("it was started")
     }
 

@@ -1,6 +1,6 @@
 //! The native command line of ZabLab.
 //!
-//! It only reads files, calls the engine and prints the result. With `--json`, standard output holds nothing but JSON,
+//! It only reads files and sockets, calls the engine and prints the result. With `--json`, standard output holds nothing but JSON,
 //! and everything else goes to standard error. The exit code is 0 when the command reached its result, 1 when an
 //! expectation, check or comparison failed, and 2 when the input was bad.
 
@@ -22,6 +22,7 @@ mod export;
 mod figure;
 mod inspect;
 mod lesson;
+mod live;
 mod output;
 mod recover;
 mod replay;
@@ -59,6 +60,7 @@ fn main() -> ExitCode {
 fn carry_out(verb: CliVerb) -> Result<bool, CliError> {
     match verb {
         CliVerb::Run(options) => run::run(&options),
+        CliVerb::Live(options) => live::run(&options),
         CliVerb::Replay(options) => replay::run(&options),
         CliVerb::Boot(options) => boot::run(&options),
         CliVerb::Explore(options) => explore::run(&options),

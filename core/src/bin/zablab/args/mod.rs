@@ -6,6 +6,7 @@ mod disks;
 mod explore;
 mod figure;
 mod lesson;
+mod live;
 mod runs;
 mod values;
 
@@ -23,6 +24,7 @@ pub use self::disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, R
 pub use self::explore::ExploreOptions;
 pub use self::figure::{FigureKind, FigureOptions};
 pub use self::lesson::{GradeOptions, LessonOptions, LessonVerb};
+pub use self::live::LiveOptions;
 pub use self::runs::{BenchOptions, ReplayOptions, RunOptions, ShrinkOptions, SwarmOptions};
 
 const EPILOGUE: &str = "\
@@ -39,6 +41,8 @@ Exit codes:
 pub enum CliVerb {
     /// Run a script, or every script of a folder, and print what happens
     Run(RunOptions),
+    /// Serve real ZooKeeper clients from a simulated ensemble, and inject faults
+    Live(LiveOptions),
     /// Inject a fault after every event of a run, and print the map of outcomes
     Explore(ExploreOptions),
     /// Draw a moment, a sequence chart or an animation as SVG

@@ -1,0 +1,63 @@
+//! A line of script on its way from standard input or the page to the ensemble, and its answer.
+
+use tokio::sync::{mpsc, oneshot};
+use zablab_core::live::Answer;
+use zablab_core::scenario::parser::SCRIPT_BYTES_MAX;
+
+/// This leaves room for CRLF after the longest line that the parser takes.
+pub const LINE_BYTES_MAX: usize = SCRIPT_BYTES_MAX + 2;
+
+#[derive(Clone, Copy)]
+pub enum Source {
+    StandardInput,
+    Page,
+}
+
+pub struct Line {
+    pub source: Source,
+    pub text: String,
+    pub answer: oneshot::Sender<Answer>,
+}
+
+/// Hands a line to the ensemble and waits until it is done.
+pub async fn perform(bytes: &[u8], source: Source, ensemble: &mpsc::Sender<Line>) -> Answer {
+    if bytes.len() > LINE_BYTES_MAX {
+        return too_long();
+    }
+    let text = String::from_utf8_lossy(bytes);
+    let text = text.trim_start_matches('\u{feff}').trim_end();
+    if let Err(e) = str::from_utf8(bytes) {
+        let place = e.valid_up_to() + 1;
+        return failure(
+            text,
+            format!("byte {place} of the line is not UTF-8; send the line in that encoding"),
+        );
+    }
+    let (answer, answered) = oneshot::channel();
+    let line = Line {
+        source,
+        text: text.to_owned(),
+        answer,
+    };
+    // A line that cannot be sent is dropped, which ends the wait below.
+    let _ = ensemble.send(line).await;
+    let ended = |_| failure(text, "the run has ended".to_owned());
+    answered.await.unwrap_or_else(ended)
+}
+
+pub fn too_long() -> Answer {
+    let limit = LINE_BYTES_MAX >> 10;
+    failure(
+        "",
+        format!("the line is longer than {limit} KiB; write large values with a client"),
+    )
+}
+
+pub fn failure(line: &str, why: String) -> Answer {
+    Answer {
+        ok: false,
+        line: line.to_owned(),
+        error: Some(why),
+        error_zh: None,
+    }
+}

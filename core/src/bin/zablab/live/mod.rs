@@ -1,0 +1,191 @@
+//! `zablab live`: puts real sockets and the real clock in front of a simulated ensemble.
+
+mod clock;
+mod connection;
+mod event_loop;
+mod line;
+mod page;
+mod port;
+mod save;
+mod sockets;
+mod terminal;
+
+use std::collections::BTreeMap;
+use std::io;
+use std::path::Path;
+
+use serde::Serialize;
+use tokio::sync::mpsc;
+use zablab_core::live::{Limits, Live, default_set_up};
+use zablab_core::scenario::Images;
+
+use self::event_loop::EventLoop;
+use self::page::PageServer;
+use self::save::SaveFile;
+use self::sockets::Sockets;
+use self::terminal::Terminal;
+use crate::args::LiveOptions;
+use crate::boot;
+use crate::output::{self, CliError};
+
+const NO_PAGE: &str =
+    "none; use a release archive, `cargo xtask live` in a checkout, or --page DIR";
+
+/// The first line of `--json`.
+#[derive(Serialize)]
+struct Addresses {
+    connect: String,
+    page: Option<String>,
+    servers: BTreeMap<u8, String>,
+}
+
+/// Serves until Ctrl-C. Breaking the ensemble is the purpose, so a broken guarantee is no failure.
+pub fn run(options: &LiveOptions) -> Result<bool, CliError> {
+    let page_dir = page::find(options.page.as_deref())?;
+    let live = set_up(options.script.as_deref())?;
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build();
+    let runtime = runtime.map_err(cannot_start)?;
+    let served = runtime.block_on(serve(live, page_dir.as_deref(), options));
+    runtime.shutdown_background();
+    served.map(|()| true)
+}
+
+fn set_up(script: Option<&Path>) -> Result<Live, CliError> {
+    let Some(path) = script else {
+        let program = default_set_up(jiff::Timestamp::now().as_millisecond());
+        let live = Live::start(program, Images::new(), Limits::default());
+        return Ok(live.expect("the default set-up has no line that can fail"));
+    };
+    let program = output::read_script(path)?.program;
+    let images = boot::images_of(path, &program)?;
+    Live::start(program, images, Limits::default()).map_err(|e| output::bad_script(path, &e))
+}
+
+async fn serve(
+    mut live: Live,
+    page_dir: Option<&Path>,
+    options: &LiveOptions,
+) -> Result<(), CliError> {
+    let stop = stop_signal().map_err(cannot_start)?;
+    let terminal = Terminal::new(options.json);
+    let (to_ensemble, lines) = mpsc::channel(1);
+    let sockets = Sockets::bind(options.port, &live, terminal.clone())?;
+    let page = page_dir.map(|dir| PageServer::start(dir, options.page_port, to_ensemble.clone()));
+    let page = page.transpose()?;
+    let addresses = Addresses::of(&live, &sockets, page.as_deref());
+    live.announce(&addresses.connect);
+    let beginning = live.take_recorded();
+    if let Some(page) = &page {
+        page.append(&beginning);
+    }
+    // This is the last step that can fail, so a failed start leaves an existing file alone.
+    let create = |path| SaveFile::create(path, options.script.as_deref(), &beginning);
+    let save = options.save.as_deref().map(create).transpose()?;
+
+    if options.json {
+        // With fixed ports, clients need no standard output.
+        let _ = output::print_json(&addresses);
+    }
+    terminal.notify(greeting(&addresses, options));
+    terminal.read_lines(to_ensemble);
+    let mut event_loop = EventLoop {
+        live,
+        sockets,
+        terminal,
+        page,
+        save,
+    };
+    event_loop.run(lines, stop).await;
+
+    drop(event_loop.sockets);
+    let saved = event_loop.save.map_or(Ok(()), SaveFile::finish);
+    if let (Ok(()), Some(path)) = (&saved, &options.save) {
+        let path = path.display();
+        event_loop.terminal.notify(format!(
+            "\nSaved {path}. Replay it with `zablab run`, or drop it on the page."
+        ));
+    }
+    event_loop.terminal.flush().await;
+    if let Some(page) = event_loop.page {
+        page.finish().await;
+    }
+    saved
+}
+
+impl Addresses {
+    fn of(live: &Live, sockets: &Sockets, page: Option<&PageServer>) -> Self {
+        let in_use = sockets
+            .addresses()
+            .filter(|(id, _)| !live.world().host(*id).is_spare);
+        let connect: Vec<String> = in_use.map(|(_, it)| it.to_string()).collect();
+        Self {
+            connect: connect.join(","),
+            page: page.map(PageServer::url),
+            servers: sockets
+                .addresses()
+                .map(|(id, it)| (id.0, it.to_string()))
+                .collect(),
+        }
+    }
+}
+
+fn greeting(addresses: &Addresses, options: &LiveOptions) -> String {
+    let (connect, page) = (
+        &addresses.connect,
+        addresses.page.as_deref().unwrap_or(NO_PAGE),
+    );
+    let mut text = format!(
+        "A simulated ZooKeeper ensemble, for learning and testing. Its servers keep nothing on disk.\n\n  \
+         connect  {connect}\n  page     {page}\n"
+    );
+    for (id, address) in &addresses.servers {
+        if !connect.split(',').any(|it| it == address) {
+            text += &format!("  spare    {address} for S{id}\n");
+        }
+    }
+    if let Some(path) = &options.save {
+        let path = path.display();
+        text += &format!(
+            "  saving   {path}, which will contain the data and credentials that clients send\n"
+        );
+    }
+    if !options.json {
+        text += "\nType a line of script, such as `crash 1 power`, `restart 1` or `expire c1`. Ctrl-C ends the run.";
+    }
+    text
+}
+
+fn cannot_start(error: io::Error) -> CliError {
+    CliError::Input(format!("the ensemble cannot start: {error}"))
+}
+
+/// The handlers are installed at once, so a signal that follows the first line of output still ends the run file.
+#[cfg(unix)]
+fn stop_signal() -> io::Result<impl Future<Output = ()>> {
+    use tokio::signal::unix::{SignalKind, signal};
+
+    let mut interrupt = signal(SignalKind::interrupt())?;
+    let mut terminate = signal(SignalKind::terminate())?;
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+        }
+    })
+}
+
+#[cfg(windows)]
+fn stop_signal() -> io::Result<impl Future<Output = ()>> {
+    use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close};
+
+    let (mut interrupt, mut break_key, mut close) = (ctrl_c()?, ctrl_break()?, ctrl_close()?);
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = break_key.recv() => {}
+            _ = close.recv() => {}
+        }
+    })
+}
