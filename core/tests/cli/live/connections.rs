@@ -77,6 +77,7 @@ fn an_oversized_malformed_stalled_or_unread_connection_is_closed_alone() {
 }
 
 #[test]
+#[cfg_attr(target_os = "macos", ignore = "needs more than 256 open files")]
 fn connections_beyond_the_limit_are_closed_until_a_place_is_free() {
     let live = start_with(LONG_SESSIONS);
     let mut clients: Vec<_> = (0..500)

@@ -6,7 +6,6 @@ use serde_json::Value;
 use zablab_tests::live::Live;
 
 use super::client::{Socket, is_ok};
-use super::wait_until;
 use crate::datadirs::scratch;
 use crate::program::program;
 
@@ -51,8 +50,9 @@ impl Site {
         self.send_with("POST /live/line", &self.headers(), line)
     }
 
+    #[cfg(unix)]
     fn follow_until(&self, run: &mut String, wanted: &str) {
-        wait_until(wanted, || {
+        super::wait_until(wanted, || {
             let lines = body(self.get(&format!("/live/run/{}", run.len())));
             assert!(lines.ends_with('\n') && lines.len() < 2 << 20);
             *run += &lines;

@@ -180,8 +180,13 @@ fn a_person_is_told_what_it_is_for_and_what_the_clients_do() {
     prints("c1 is connected to S1");
     clients[1].send(&close(1));
     prints("c2 has closed its session");
-    process.type_lines("# \u{1b}[2J\nnonsense\nexpire c1\n");
-    for text in ["error: ", "ok: expire c1", "c1 has expired"] {
+    process.type_lines("# \u{1b}[2J\nnonsense\nquit\nexpire c1\n");
+    for text in [
+        "error: expected a verb",
+        "no line of script",
+        "ok: expire c1",
+        "c1 has expired",
+    ] {
         prints(text);
     }
     assert!(!read(&output).contains('\u{1b}'));

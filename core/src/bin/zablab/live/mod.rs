@@ -152,7 +152,7 @@ fn greeting(addresses: &Addresses, options: &LiveOptions) -> String {
         );
     }
     if !options.json {
-        text += "\nType a line of script, such as `crash 1 power`, `restart 1` or `expire c1`. Ctrl-C ends the run.";
+        text += &format!("\n{}", terminal::USAGE);
     }
     text
 }

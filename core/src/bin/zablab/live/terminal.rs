@@ -10,6 +10,7 @@ use tokio::sync::{mpsc, oneshot};
 use super::line::{self, LINE_BYTES_MAX, Line, Source};
 use crate::output;
 
+pub const USAGE: &str = "Type a line of script, such as `crash 1 power`, `restart 1` or `expire c1`. Ctrl-C ends the run.";
 const WAITING_TEXTS_MAX: usize = 1024;
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -67,6 +68,9 @@ impl Terminal {
                 } else if !bytes.trim_ascii().is_empty() {
                     let _ = jobs.blocking_send(Job::Print(match answer.error {
                         None => format!("ok: {}", answer.line),
+                        Some(_) if matches!(&*answer.line, "help" | "?" | "quit" | "exit") => {
+                            format!("error: that is no line of script. {USAGE}")
+                        }
                         Some(why) => format!("error: {why}"),
                     }));
                 }
