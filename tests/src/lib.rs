@@ -6,6 +6,9 @@ pub mod browser;
 pub mod compiled;
 
 #[cfg(not(target_arch = "wasm32"))]
+pub mod frames;
+
+#[cfg(not(target_arch = "wasm32"))]
 pub mod fuzz;
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -15,7 +18,13 @@ pub mod live;
 pub mod outages;
 
 #[cfg(not(target_arch = "wasm32"))]
+pub mod outside;
+
+#[cfg(not(target_arch = "wasm32"))]
 pub mod released;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub mod rig;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod scripts;

@@ -29,9 +29,9 @@ fn main() -> ExitCode {
 }
 
 fn trial(parser: Parser, extent: &str, inputs: u32) -> Trial {
-    // These two parsers read Markdown and run the script parser several times. They are far slower, so they get fewer inputs.
+    // Reading Markdown and simulating a run are far slower than the rest, so these parsers get fewer inputs.
     let inputs = match parser.name {
-        "lesson" | "unit" => inputs / 20,
+        "lesson" | "unit" | "connection" | "run-file" => inputs / 20,
         _ => inputs,
     };
     Trial::test(format!("fuzz::{}::{extent}", parser.name), move || {

@@ -33,9 +33,10 @@ use sha2::{Digest, Sha256};
 use zablab_core::history::Keep;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Action, Anchor, Card, Lab, NoticeKind, Search, Shared};
+use zablab_core::live::{Ending, ReplayProgress};
 use zablab_core::scenario::{Options, Program, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, rig, sweep};
 
 /// The lessons and folders of the sample. `draws` is among them because it notices any change of random numbers.
 const SAMPLE: [&str; 11] = [
@@ -344,4 +345,23 @@ fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link()
             serde_json::json!(["José 张三", true, 2, 4, 6, []])
         );
     }
+}
+
+#[test]
+fn a_run_file_of_format_1_leaves_the_znodes_that_its_client_wrote() {
+    let file = fs::read_to_string(released::folder().join("live/kazoo-1.zabrun"));
+    let (replay, end) = rig::replayed(&file.expect("it is committed"), u64::MAX);
+    assert_eq!(end, ReplayProgress::Ended(Ending::Complete));
+    assert!(!replay.is_edited());
+    let mut runner = replay.runner().expect("it has run").clone();
+    let claims = r#"expect data /orders "one"
+        expect data /orders/1 hex:ff00
+        expect data /orders/2 "two"
+        expect data /orders/3 "three"
+        expect absent /me
+        expect crash 3"#;
+    for claim in parse(claims).expect("they are well-formed").actions() {
+        assert_eq!(runner.play(claim.clone(), &mut ()), Ok(()));
+    }
+    assert!(runner.passed(), "{:?}", runner.checks());
 }

@@ -25,6 +25,9 @@ use zablab_core::storage::{
 };
 use zablab_core::tree::TreeRules;
 
+use crate::frames;
+use crate::rig::{Rig, replayed};
+
 pub use seeds::seeds;
 
 /// A parser of bytes.
@@ -40,7 +43,7 @@ pub struct Parser {
     builds_trees: bool,
 }
 
-pub const PARSERS: [Parser; 14] = [
+pub const PARSERS: [Parser; 16] = [
     Parser {
         name: "txn",
         run: |bytes| drop(decode_txn(bytes)),
@@ -125,6 +128,18 @@ pub const PARSERS: [Parser; 14] = [
         repair: |_| {},
         builds_trees: false,
     },
+    Parser {
+        name: "connection",
+        run: connection,
+        repair: |_| {},
+        builds_trees: true,
+    },
+    Parser {
+        name: "run-file",
+        run: |bytes| drop(replayed(&String::from_utf8_lossy(bytes), 1_000)),
+        repair: |_| {},
+        builds_trees: true,
+    },
 ];
 
 pub fn parser(name: &str) -> Option<Parser> {
@@ -140,6 +155,20 @@ pub fn memory_max(parser: &Parser, input: usize) -> usize {
 
 /// The fixed allowance for read buffers, the state of gzip, and an empty tree.
 const WINDOW: usize = 512 << 10;
+
+/// Sends the input to a live server as the stream of one connection. Another client must still be served, and the run must replay.
+fn connection(bytes: &[u8]) {
+    let mut rig = Rig::new("ensemble servers=1 pre-alloc=4K");
+    let (bystander, socket) = (rig.connect(1), rig.open(1, b""));
+    for piece in bytes.chunks(1 + bytes.len() % 97) {
+        rig.live.received(socket, piece);
+    }
+    rig.pass(200);
+    rig.live.received(bystander, &frames::get(1, "/"));
+    rig.pass(100);
+    assert_eq!(rig.sent[&bystander].len(), 2);
+    rig.saved();
+}
 
 fn hand_in(bytes: &[u8]) {
     if let Ok(read) = HandIn::read(bytes) {

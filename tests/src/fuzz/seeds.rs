@@ -8,6 +8,8 @@ use zablab_core::storage::archive::Archiving;
 use zablab_core::storage::{Disk, ReadFiles, snapshot};
 use zablab_core::tree::Database;
 
+use crate::{frames, rig};
+
 /// A run that leaves every kind of transaction and of node on its disks.
 const SCRIPT: &str = r#"zablab 1
 ensemble servers=1 seed=3 pre-alloc=4K snap-count=8
@@ -66,6 +68,8 @@ pub fn seeds(parser: &str) -> Vec<Vec<u8>> {
             format!("{UNIT}\0{UNIT}\x000a81943b:r!,0a81943b:w!").into(),
         ],
         "hand-in" => vec![HAND_IN.into()],
+        "connection" => connections(),
+        "run-file" => vec![rig::sample_file().into()],
         "stream" => vec![snapshot::stream(&db)],
         "epochs" => vec![
             b"11".to_vec(),
@@ -83,6 +87,24 @@ pub fn seeds(parser: &str) -> Vec<Vec<u8>> {
         ],
         _ => Vec::new(),
     }
+}
+
+/// Each request comes first in one stream, because a damaged frame often ends the connection.
+fn connections() -> Vec<Vec<u8>> {
+    let requests = frames::assorted("/a", b"one");
+    let stream = |first| {
+        [
+            frames::handshake(),
+            requests[first..].concat(),
+            requests[..first].concat(),
+            frames::close(13),
+        ]
+        .concat()
+    };
+    (0..requests.len())
+        .map(stream)
+        .chain([b"srvr".to_vec()])
+        .collect()
 }
 
 fn run() -> (Disk, Database) {

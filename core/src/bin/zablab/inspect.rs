@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use zablab_core::base::SessionId;
+use zablab_core::live::refuse_run_file;
 use zablab_core::model::Zxid;
 use zablab_core::scenario::parser::value::parse_zxid;
 use zablab_core::storage::scan::zxid_in_name;
@@ -65,6 +66,8 @@ pub fn run(options: &InspectOptions) -> Result<bool, CliError> {
     for named in &options.files {
         for path in files_of(named)? {
             let content = data_dir::content(&path, &mut 0)?;
+            let start = content.read(0..content.len().min(64));
+            refuse_run_file(&start).map_err(|e| output::bad_script(&path, &e))?;
             let file = inspect(&path, content, &filter);
             whole &= file.whole;
             if options.json {

@@ -6,6 +6,7 @@ use std::io::Read;
 use std::path::Path;
 
 use serde::Serialize;
+use zablab_core::live::refuse_run_file;
 use zablab_core::replay::{Mismatch, Trace, play};
 
 use crate::args::ReplayOptions;
@@ -24,6 +25,7 @@ struct Replayed {
 pub fn run(options: &ReplayOptions) -> Result<bool, CliError> {
     let name = options.path.display();
     let text = read(&options.path)?;
+    refuse_run_file(text.as_bytes()).map_err(|e| output::bad_script(&options.path, &e))?;
     let trace = Trace::parse(&text).map_err(|e| CliError::Input(format!("{name}:{e}")))?;
     let outcome = play(&trace, options.profile);
     let outcome = outcome.map_err(|e| CliError::Input(format!("{name}:{e}")))?;

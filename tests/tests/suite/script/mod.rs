@@ -1,6 +1,8 @@
 //! Tests of the script language, of its manual, and of the golden scripts, whose output is compared with a stored file.
 
 mod language;
+mod live_driver;
 mod loops_and_messages;
 mod manual;
 mod recorder;
+mod run_files;

@@ -15,4 +15,4 @@ pub use self::driver::{Answer, Live, Output};
 pub use self::format::{Ending, Limits, RUN_BYTES_MAX, RUN_STEPS_MAX, has_last_line};
 pub use self::replay::{ReplayProgress, RunReplay};
 pub use self::set_up::default_set_up;
-pub use crate::scenario::parser::incremental::is_run_file;
+pub use crate::scenario::parser::incremental::{is_run_file, refuse_run_file};

@@ -16,6 +16,7 @@ use super::runner::{Check, Progress, Runner, Witness};
 use super::show::Show;
 use zablab_sim::check::{Property, Verdicts};
 use zablab_sim::history::Timeline;
+use zablab_sim::world::Command;
 use zablab_sim::world::step::Step;
 use zablab_store::base::Instant;
 use zablab_view::breach;
@@ -186,6 +187,12 @@ impl Witness for Transcript {
         let shown = match &line.action {
             Action::Ensemble(_) | Action::Expect(_) | Action::Until { .. } => return,
             Action::Run(_) | Action::Step(_) | Action::At { .. } => return,
+            Action::Perform(command)
+                if matches!(&**command, Command::Outside { action, .. } if action.is_ping())
+                    && !self.filter.wants(Kind::Detail) =>
+            {
+                return;
+            }
             action => print::action(action),
         };
         let lines: Vec<String> = shown.lines().map(cut).collect();

@@ -102,7 +102,6 @@ fn depth_change(line: &str) -> isize {
 }
 
 /// Whether a file that begins with these bytes is a run file of any format, and so no script.
-#[doc(hidden)]
 pub fn is_run_file(start: &[u8]) -> bool {
     // Dropping the other bytes skips a byte order mark, and reads UTF-16 even if `start` ends within a character.
     let ascii = start.iter().take(1024).filter(|it| (1..128).contains(*it));
@@ -112,14 +111,14 @@ pub fn is_run_file(start: &[u8]) -> bool {
     first.is_some_and(|it| it.split_whitespace().take(2).eq(["zablab", "run"]))
 }
 
-/// Says what to do with a run file where a script is needed.
-pub(super) fn refuse_run_file(start: &[u8]) -> Result<(), ScriptError> {
+/// Says what to do with a run file where another kind of file is needed.
+pub fn refuse_run_file(start: &[u8]) -> Result<(), ScriptError> {
     if !is_run_file(start) {
         return Ok(());
     }
     let why = text!(
-        "this is a run file of zablab live, not a script; replay it with zablab run FILE, or drop it onto the page",
-        "这是 zablab live 的运行文件，不是脚本；请用 zablab run FILE 回放，或把它拖到页面上"
+        "this is a run file of zablab live; replay it with zablab run FILE, or drop it onto the page",
+        "这是 zablab live 的运行文件；请用 zablab run FILE 回放，或把它拖到页面上"
     );
     Err(ScriptError::on_line(1, Problem::Misplaced(why)))
 }

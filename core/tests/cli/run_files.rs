@@ -1,0 +1,94 @@
+//! Tests what the verbs do with a run file, also after an editor or an accident has changed it.
+
+use std::fs;
+use std::process::Command;
+
+use zablab_tests::rig::sample_file;
+
+use crate::program::program;
+
+/// Runs the program beside the file `x`, and asserts its exit code and a part of what it prints.
+#[track_caller]
+fn assert_says(file: impl AsRef<[u8]>, arguments: &str, code: i32, part: &str) {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    fs::write(dir.path().join("x"), file).expect("it can be written to");
+    let done = Command::new(program())
+        .current_dir(&dir)
+        .args(arguments.split(' '))
+        .output();
+    let done = done.expect("the program starts");
+    let said = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
+    assert!(
+        done.status.code() == Some(code) && said.contains(part),
+        "{arguments}: {}: {said}",
+        done.status
+    );
+}
+
+#[test]
+fn run_takes_its_usual_options_and_other_verbs_point_to_it() {
+    let file = sample_file();
+    assert_says(&file, "run x", 0, "as recorded");
+    assert_says(
+        &file,
+        "run x --json",
+        0,
+        r#""recording":{"end":"complete","verified":true}"#,
+    );
+    assert_says(&file, "run x --moves", 0, "> beat ready");
+    assert_says(&file, "run x --verbose", 0, "PROPOSAL");
+    assert_says(&file, "run x --show detail", 0, "> outside c1 ping");
+    assert_says(&file, "run x --as 3.8.0", 0, "I1 green");
+    for other in [
+        "replay x",
+        "inspect x",
+        "shrink x",
+        "explore x",
+        "figure x --out y.svg",
+        "export x --server 1 --out y",
+        "live x --port 0",
+    ] {
+        assert_says(&file, other, 2, "replay it with zablab run FILE");
+    }
+}
+
+#[test]
+fn what_editors_do_to_a_file_does_not_matter() {
+    let file = sample_file();
+    let windows = format!("\u{feff}{}", file.replace('\n', "\r\n"));
+    let wide: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let remarks = format!("# Group 7\n{}", file.replace('\n', "  \n\n# a remark\n"));
+    for same in [
+        windows.as_bytes(),
+        &wide,
+        remarks.as_bytes(),
+        file.trim_end().as_bytes(),
+    ] {
+        assert_says(same, "run x", 0, "as recorded");
+    }
+}
+
+#[test]
+fn a_changed_file_is_never_taken_for_the_recorded_run() {
+    let file = sample_file();
+    let crash = 1 + file.lines().take_while(|it| *it != "crash 2 power").count();
+    for (from, to, code, part) in [
+        ("\"one\"", "\"two\"", 1, "was changed"),
+        ("beat ready", "beat other", 1, "was changed"),
+        ("crash 2 power", "restart 2", 1, "was changed"),
+        ("steps=", "steps=1", 1, "the version of ZabLab that wrote"),
+        (
+            "crash 2 power",
+            "crash 9 power",
+            2,
+            &format!("x:{crash}:7:"),
+        ),
+        ("crash 2 power", "run 1s", 2, "only commands and at lines"),
+        ("zablab run 1", "zablab run 2", 2, "use a newer ZabLab"),
+        ("zablab end", "# zablab end", 2, "breaks off"),
+        ("zablab end", "zablab limit", 0, "only the beginning"),
+    ] {
+        assert_says(file.replace(from, to), "run x", code, part);
+    }
+    assert_says(file.repeat(2), "run x", 2, "remove what follows");
+}
