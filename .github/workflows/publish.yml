@@ -42,6 +42,8 @@ jobs:
           if-no-files-found: error
 
   binary:
+    # Each archive holds the page, for `zablab live`.
+    needs: dist
     if: github.ref_type == 'tag'
     strategy:
       fail-fast: false
@@ -58,6 +60,10 @@ jobs:
           persist-credentials: false
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask tag "$GITHUB_REF_NAME"
+      - uses: actions/download-artifact@v7
+        with:
+          name: dist
+          path: dist
       - run: cargo xtask binary
       - uses: actions/upload-artifact@v6
         with:

@@ -12,6 +12,7 @@
 //! packages Debian packages
 //! browser  Chromium, chromedriver, fonts, axe-core: installs them, or prints how to
 //! oracle   a real ZooKeeper: installs it, or prints how to
+//! clients  kazoo, pytest and Curator: installs them, or prints how to
 //! page     the release page in dist/
 //! lessons  the bundled lessons, as the files that the page fetches
 //! hook     what trunk runs after each build
@@ -21,6 +22,7 @@
 //! outside  tests `cargo install` and `npm install` outside of the repository
 //! semver   compares the public Rust interface with the last release
 //! serve    trunk serve
+//! live     `zablab live` with its page, and its figures
 //! test     the steps of a test run, their order and their times
 //! shot     pictures of the page, and its figures
 //! animation  the picture at the top of the README
@@ -30,11 +32,13 @@
 
 mod animation;
 mod browser;
+mod clients;
 mod files;
 mod fuzz;
 mod hook;
 mod judge;
 mod lessons;
+mod live;
 mod manual;
 mod oracle;
 mod outside;
@@ -59,6 +63,7 @@ const USAGE: &str = "\
 cargo xtask <task>
 
   serve [--no-open] [--port N] [--release]   show the page; installs what is missing
+  live [SCRIPT] [options]                    `zablab live` with its page: an ensemble for real clients (live --help)
   test [part...]                             every kind of check; parts: formatting lints native oracle wasm page browsers
   test all [part...]                         the same with the whole sweeps, and more parts: rustdoc install semver
   test quick                                 formatting, lints and native tests
@@ -66,7 +71,7 @@ cargo xtask <task>
   build                                      leave the release page in dist/
   dist                                       the same, with the page as one HTML file, a zip and an npm package
   pack [FOLDER]                              add the manual and those three to a page that is built already
-  binary [PROGRAM]                           the command line in an archive, in target/binaries/
+  binary [PROGRAM]                           the command line and the page of dist/ in an archive, in target/binaries/
   site [--tag TAG] [--push]                  add dist/ to the public site, in target/site/
   tag TAG                                    fail unless TAG names the version in Cargo.toml
   lessons FOLDER                             write the bundled lessons into a built page; trunk does that by itself
@@ -75,6 +80,7 @@ cargo xtask <task>
   fuzz [parser...] [--seconds N]             changed inputs for every parser, 60 s each
   judge ZOOKEEPER RUN...                     is a run a behaviour of ZooKeeper's own specification?
   bench-page [options]                       the page's figures beside their budgets (bench-page --help)
+  bench-live [PROGRAM]                       start-up, memory and idle time of `zablab live` beside three real servers
   screenshots [options]                      pictures of the moments that matter, in target/screenshots/
   stills                                     what stands on the page before its code is there
   animation                                  the animations at the top of the READMEs
@@ -99,6 +105,9 @@ fn run() -> Result<()> {
     };
     match task {
         "serve" => serve::run(sh, rest),
+        "live" => live::run(sh, rest),
+        "quick-page" => live::build_page(sh),
+        "bench-live" => live::bench(sh, rest),
         "test" => test::run(rest),
         "build" => page::run(sh, rest),
         "dist" => publish::dist::run(sh, rest),

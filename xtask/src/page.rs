@@ -30,7 +30,7 @@ pub(crate) fn build(sh: &Shell, tools: &Toolbox) -> Result<()> {
 /// Builds the development page, reusing the build output of `serve`, and arranges its files like those of the release page.
 /// Returns the folder of the page.
 pub(crate) fn build_quickly(sh: &Shell, tools: &Toolbox) -> Result<PathBuf> {
-    let folder = places::root().join("target/quick-page");
+    let folder = places::quick_page();
     build_into(&folder, tools.trunk(sh, &["build"])?)?;
     Ok(folder)
 }

@@ -19,6 +19,11 @@ pub(crate) fn dist() -> PathBuf {
     root().join("dist")
 }
 
+/// The folder of the development page, with its files arranged like those of the release page.
+pub(crate) fn quick_page() -> PathBuf {
+    root().join("target/quick-page")
+}
+
 /// The project's cache folder, which is shared between runs and between clones.
 pub(crate) fn cache() -> PathBuf {
     user_cache().join("zablab")

@@ -3,11 +3,11 @@
 use std::env;
 use std::process::Command;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 use xshell::Shell;
 
-use crate::places;
 use crate::tools::Toolbox;
+use crate::{places, shell};
 
 /// Installs missing tools, then hands over to `trunk serve`.
 ///
@@ -23,7 +23,7 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
         let port = port(args).unwrap_or("8080");
         println!("-- open http://127.0.0.1:{port}/ when the build below is done");
     }
-    hand_over(&mut trunk)
+    shell::hand_over(&mut trunk)
 }
 
 fn port(args: &[String]) -> Option<&str> {
@@ -44,19 +44,6 @@ fn has_a_screen() -> bool {
         || set("DISPLAY")
         || set("WAYLAND_DISPLAY")
         || set("WSL_DISTRO_NAME")
-}
-
-/// Replaces this process with trunk, so that signals reach it directly.
-#[cfg(unix)]
-fn hand_over(command: &mut Command) -> Result<()> {
-    use std::os::unix::process::CommandExt;
-    bail!("trunk does not start: {}", command.exec())
-}
-
-#[cfg(not(unix))]
-fn hand_over(command: &mut Command) -> Result<()> {
-    anyhow::ensure!(command.status()?.success(), "trunk failed");
-    Ok(())
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! The shell in which the tasks run their commands.
 
+use std::process::Command;
+
 use anyhow::Result;
 use xshell::{Cmd, Shell};
 
@@ -23,4 +25,23 @@ pub(crate) fn in_root() -> Result<Shell> {
 pub(crate) fn cargo<'a>(sh: &'a Shell, args: &str) -> Cmd<'a> {
     let locked = places::ci().then_some("--locked");
     sh.cmd("cargo").args(args.split_whitespace()).args(locked)
+}
+
+/// Replaces this process with the command, so that signals reach it directly.
+#[cfg(unix)]
+pub(crate) fn hand_over(command: &mut Command) -> Result<()> {
+    use std::os::unix::process::CommandExt;
+    let why = command.exec();
+    anyhow::bail!("{} does not start: {why}", command.get_program().display())
+}
+
+#[cfg(not(unix))]
+pub(crate) fn hand_over(command: &mut Command) -> Result<()> {
+    let status = command.status()?;
+    anyhow::ensure!(
+        status.success(),
+        "{} failed",
+        command.get_program().display()
+    );
+    Ok(())
 }

@@ -1,16 +1,22 @@
 //! `cargo xtask binary`: builds the command line, plays a lesson with it, and packs it into `target/binaries/`.
+//!
+//! The archive also holds the page from `dist/`, in the folder `page/` beside the program, where `zablab live` looks for it.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail, ensure};
+use serde_json::Value;
 use xshell::{Shell, cmd};
 
-use super::{VERSION, archive};
-use crate::{files, places, shell};
+use super::{VERSION, archive, dist};
+use crate::{files, page, places, shell};
 
 /// `cargo xtask binary [PROGRAM]`. If PROGRAM names an existing binary, it is tested and packed without being built.
 pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
+    page::expect_in(&places::dist())?;
     let program = match args {
         [] => build(sh)?,
         [program] if Path::new(program).is_file() => PathBuf::from(program),
@@ -23,7 +29,7 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     );
     let folder = staging.join(&name);
     files::clear(&staging)?;
-    stage(&program, &folder)?;
+    stage(&program, &places::dist(), &folder)?;
     try_out(&folder)?;
     let out = target.join("binaries");
     files::clear(&out)?;
@@ -46,7 +52,7 @@ fn target_for(os: &str, arch: &str) -> Result<(String, &'static str)> {
     }
 }
 
-fn build(sh: &Shell) -> Result<PathBuf> {
+pub(crate) fn build(sh: &Shell) -> Result<PathBuf> {
     let (target, flags) = target_for(OS, ARCH)?;
     cmd!(sh, "rustup target add {target}").run()?;
     let out = places::root().join("target");
@@ -58,16 +64,17 @@ fn build(sh: &Shell) -> Result<PathBuf> {
     Ok(out.join(format!("{target}/release/zablab{EXE_SUFFIX}")))
 }
 
-fn stage(program: &Path, folder: &Path) -> Result<()> {
+fn stage(program: &Path, page: &Path, folder: &Path) -> Result<()> {
     files::copy(program, &folder.join(format!("zablab{EXE_SUFFIX}")))?;
     for (from, to) in [
         ("LICENSE", "LICENSE"),
         ("docs/cli.md", "cli.md"),
+        ("docs/live.md", "live.md"),
         ("static/examples/two-disks.md", "two-disks.md"),
     ] {
         files::copy(&places::root().join(from), &folder.join(to))?;
     }
-    Ok(())
+    dist::copy_page(page, &folder.join("page"))
 }
 
 /// Runs a smoke test of the built binary. The test suite runs only on Linux, so this is the only check of the binaries for
@@ -82,7 +89,29 @@ fn try_out(folder: &Path) -> Result<()> {
     }
     cmd!(sh, "{zablab} run two-disks.md").run()?;
     // This plays the bundled lessons, which are compiled into the program.
-    Ok(cmd!(sh, "{zablab} lesson check").run()?)
+    cmd!(sh, "{zablab} lesson check").run()?;
+    try_live(&zablab)
+}
+
+/// Checks that `zablab live` starts, and finds the page beside it.
+fn try_live(zablab: &Path) -> Result<()> {
+    let mut live = Command::new(zablab)
+        .args(["live", "--port", "0", "--json"])
+        .stdin(Stdio::null())
+        .stdout(Stdio::piped())
+        .spawn()?;
+    let line = live
+        .stdout
+        .take()
+        .and_then(|it| BufReader::new(it).lines().next());
+    live.kill()?;
+    live.wait()?;
+    let ready: Value = serde_json::from_str(&line.context("`zablab live` does not start")??)?;
+    ensure!(
+        ready["page"].is_string(),
+        "`zablab live` does not find its page: {ready}"
+    );
+    Ok(())
 }
 
 fn pack(staging: &Path, name: &str, out: &Path, as_zip: bool) -> Result<PathBuf> {
@@ -100,16 +129,30 @@ mod tests {
     use crate::files::folder_with;
 
     #[test]
-    fn both_kinds_of_archive_hold_the_program_its_manual_and_a_lesson() {
-        let home = folder_with(&[("built", "program")]);
+    fn both_kinds_of_archive_hold_the_program_its_manual_a_lesson_and_the_page() {
+        let home = folder_with(&[
+            ("built", "program"),
+            ("dist/index.html", ""),
+            ("dist/site.zip", ""),
+        ]);
         let home = home.path();
-        stage(&home.join("built"), &home.join("z")).expect("the files are there");
+        stage(&home.join("built"), &home.join("dist"), &home.join("z"))
+            .expect("the files are there");
         let program = format!("zablab{EXE_SUFFIX}");
-        let expected = ["LICENSE", "cli.md", "two-disks.md", &program].map(|it| format!("z/{it}"));
+        let expected = [
+            "LICENSE",
+            "cli.md",
+            "live.md",
+            "page/LICENSE",
+            "page/index.html",
+            "two-disks.md",
+            &program,
+        ]
+        .map(|it| format!("z/{it}"));
 
         let zip = archive::unzipped(&pack(home, "z", home, true).expect("it can be packed"));
         assert!(zip.iter().map(|(name, _)| name).eq(&expected));
-        assert_eq!(zip[3].1, "program");
+        assert_eq!(zip[6].1, "program");
 
         let tar = pack(home, "z", home, false).expect("it can be packed");
         let sh = Shell::new().expect("a shell");

@@ -3,7 +3,7 @@
 //! ```text
 //!   tag      refuses a tag that is not the version in Cargo.toml
 //!   dist     the page as a folder, one HTML file, a zip and an npm package
-//!   binary   the command line in an archive
+//!   binary   the command line and the page in an archive
 //!   site     the public site: the newest page, and each release under its version
 //! ```
 

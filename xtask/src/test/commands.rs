@@ -15,8 +15,9 @@ use crate::shell::cargo;
 use crate::tools::{self, Toolbox, WASM};
 use crate::{browser, page, places};
 
-/// The module of the tests that need Java. They are ignored like the long sweeps, but have a step of their own.
+/// The modules of the tests that need Java or kazoo. They are ignored like the long sweeps, but have steps of their own.
 const REAL_SERVERS: &str = "real_servers::";
+const REAL_CLIENTS: &str = "real_clients::";
 /// The tests that run as wasm: the page's unit tests, and the check that the simulator computes the same digests in wasm
 /// as in a native build. One command runs both, so the simulator is built only once.
 const WASM_TESTS: &str = "--package=zablab-web --package=zablab-tests --lib --test=wasm";
@@ -57,7 +58,8 @@ pub(super) fn rustdoc(sh: &Shell) -> Result<()> {
 }
 
 pub(super) fn native_tests(sh: &Shell, request: &Request) -> Result<()> {
-    let args = [&["--", "--skip", REAL_SERVERS], &request.test_args()[..]].concat();
+    let skips = ["--", "--skip", REAL_SERVERS, "--skip", REAL_CLIENTS];
+    let args = [&skips, &request.test_args()[..]].concat();
     if places::on_path("cargo-nextest").is_none() {
         return run_libtest(cargo(sh, "test --no-fail-fast").args(args));
     }
@@ -71,10 +73,19 @@ pub(super) fn native_tests(sh: &Shell, request: &Request) -> Result<()> {
 
 /// Starts real servers from data directories that the simulator wrote, and compares real ensembles with simulated ones.
 pub(super) fn real_servers(sh: &Shell, request: &Request) -> Result<()> {
+    run_libtest(ignored_cli_tests(sh, REAL_SERVERS, request))
+}
+
+/// Connects zkCli, Curator and kazoo to `zablab live`.
+pub(super) fn real_clients(sh: &Shell, kazoo: &Path, request: &Request) -> Result<()> {
+    run_libtest(ignored_cli_tests(sh, REAL_CLIENTS, request).env("PYTHONPATH", kazoo))
+}
+
+fn ignored_cli_tests<'a>(sh: &'a Shell, module: &str, request: &Request) -> Cmd<'a> {
     // All of these tests are ignored, so only its name tells a whole sweep from a sample.
     let skip = (!request.all).then_some("--skip=::whole");
-    let test = cargo(sh, "test --test=cli").args(["--", "--ignored", REAL_SERVERS]);
-    run_libtest(test.args(skip))
+    let test = cargo(sh, "test --test=cli").args(["--", "--ignored", module]);
+    test.args(skip)
 }
 
 pub(super) fn wasm_tests(sh: &Shell, tools: &Toolbox, request: &Request) -> Result<()> {
@@ -97,8 +108,11 @@ pub(super) fn page_tests(
     sh: &Shell,
     page: &Path,
     axe: Option<PathBuf>,
+    kazoo: Option<&Path>,
     request: &Request,
 ) -> Result<()> {
+    // Some page tests start `zablab`, which Cargo builds only for the tests of its own package.
+    run_logged(cargo(sh, "test --no-run --test=cli"))?;
     // Use one more thread than there are cores, because some test is usually idle while it waits for playback.
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let threads = env::var("RUST_TEST_THREADS").unwrap_or_else(|_| (cores + 1).to_string());
@@ -106,6 +120,8 @@ pub(super) fn page_tests(
         .args(request.test_args())
         .args(browser::OTHERS.map(|it| format!("--skip=browsers::{}", it.test)))
         .env("RUST_TEST_THREADS", threads)
+        .args(kazoo.is_none().then_some("--skip=kazoo"))
+        .envs(kazoo.map(|folder| ("PYTHONPATH", folder)))
         .envs(axe.map(|axe| ("ZABLAB_AXE", axe)))
         .envs(browser::font_config().map(|file| ("FONTCONFIG_FILE", file)));
     run_libtest(test)

@@ -3,7 +3,7 @@
 //! In this diagram, an arrow means "runs before", and parallel lines run at the same time:
 //!
 //! ```text
-//!   formatting, tools ─┬─► lints ─► native tests ─► real servers ─┬─► page tests ─► browsers ─► the parts of `all`
+//!   formatting, tools ─┬─► lints ─► native tests ─► real servers ─┬─► real clients ─► page tests ─► browsers ─► the parts of `all`
 //!                      └─► release page ─► wasm tests ────────────┘
 //! ```
 //! Linking the release page occupies one core for minutes, so it runs beside the native steps. After a step fails, the
@@ -22,7 +22,7 @@ pub(crate) use self::commands::stills;
 use self::request::{Part, Request};
 use self::steps::Steps;
 use crate::tools::Toolbox;
-use crate::{browser, oracle, outside, page, places, semver, single};
+use crate::{browser, clients, oracle, outside, page, places, semver, single};
 
 /// Runs what the arguments ask for.
 pub(crate) fn run(args: &[String]) -> Result<()> {
@@ -53,6 +53,11 @@ impl TestRun {
         let others = self.other_browsers();
         let has_oracle =
             wants(Part::Oracle) && steps.step("ZooKeeper and Java", oracle::ready).is_some();
+        let has_curator = has_oracle && steps.step("Curator", clients::curator).is_some();
+        let needs_kazoo = has_curator || wants(Part::Page);
+        let kazoo = needs_kazoo
+            .then(|| steps.step("kazoo and pytest", clients::kazoo))
+            .flatten();
 
         let page = thread::scope(|scope| {
             let wasm = scope.spawn(|| {
@@ -78,10 +83,16 @@ impl TestRun {
             }
             wasm.join().expect("a step does not panic")
         });
+        // Real clients have timeouts of their own, so they wait until no compiler competes with them.
+        if has_curator && let Some(kazoo) = &kazoo {
+            steps.step("tests with real clients", |sh| {
+                commands::real_clients(sh, kazoo, request)
+            });
+        }
         if let Some(page) = &page {
             if wants(Part::Page) {
                 steps.step("page tests", |sh| {
-                    commands::page_tests(sh, page, axe.flatten(), request)
+                    commands::page_tests(sh, page, axe.flatten(), kazoo.as_deref(), request)
                 });
             }
             if !others.is_empty() {
