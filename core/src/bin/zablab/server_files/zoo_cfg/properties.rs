@@ -116,7 +116,7 @@ impl Properties {
 
 /// Decodes Latin-1 text as UTF-8 again, which gives what the author saw in the editor.
 pub fn as_typed(text: &str) -> String {
-    let bytes: Option<Vec<u8>> = text.chars().map(|sign| sign.try_into().ok()).collect();
+    let bytes: Option<Vec<u8>> = text.chars().map(|sign| u8::try_from(sign).ok()).collect();
     let typed = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
     typed.unwrap_or_else(|| text.to_owned())
 }
