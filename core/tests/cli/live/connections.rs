@@ -12,6 +12,17 @@ use super::{start, start_with, wait_until};
 const LONG_SESSIONS: &str = "ensemble tick=10s";
 
 #[test]
+fn two_runs_of_a_script_give_other_session_ids_unless_it_sets_the_clock() {
+    let first_session = |script| {
+        let live = start_with(script);
+        Socket::open(live.server(1), &handshake()).frame()[8..16].to_vec()
+    };
+    assert_ne!(first_session("until leader"), first_session("until leader"));
+    let fixed = "ensemble clock=2020-01-01T00:00:00Z";
+    assert_eq!(first_session(fixed), first_session(fixed));
+}
+
+#[test]
 fn a_stream_may_arrive_in_any_pieces_and_end_early() {
     let live = start();
     let mut client = Socket::open(live.server(1), b"");

@@ -13,11 +13,14 @@ mod terminal;
 use std::collections::BTreeMap;
 use std::io;
 use std::path::Path;
+use std::sync::Arc;
 
 use serde::Serialize;
 use tokio::sync::mpsc;
 use zablab_core::live::{Limits, Live, default_set_up};
-use zablab_core::scenario::Images;
+use zablab_core::scenario::{Action, Images, Program};
+use zablab_core::world::vault::VaultOrder;
+use zablab_core::world::{Command, Config};
 
 use self::event_loop::EventLoop;
 use self::page::PageServer;
@@ -53,14 +56,30 @@ pub fn run(options: &LiveOptions) -> Result<bool, CliError> {
 }
 
 fn set_up(script: Option<&Path>) -> Result<Live, CliError> {
+    let now_ms = jiff::Timestamp::now().as_millisecond();
     let Some(path) = script else {
-        let program = default_set_up(jiff::Timestamp::now().as_millisecond());
+        let program = default_set_up(now_ms);
         let live = Live::start(program, Images::new(), Limits::default());
         return Ok(live.expect("the default set-up has no line that can fail"));
     };
-    let program = output::read_script(path)?.program;
+    let program = with_real_clock(output::read_script(path)?.program, now_ms);
     let images = boot::images_of(path, &program)?;
     Live::start(program, images, Limits::default()).map_err(|e| output::bad_script(path, &e))
+}
+
+/// Session ids come from the clock. With the fixed one of scripts, a client left over from an earlier run on the same port would
+/// take over a new client's session. A `restore` may name an instant of the script's clock, which then has to stay.
+fn with_real_clock(program: Program, clock_ms: i64) -> Program {
+    let is_restore = |command: &Command| matches!(command, Command::Vault(VaultOrder::Restore(_)));
+    let restores = program
+        .actions()
+        .any(|it| matches!(it, Action::Perform(command) if is_restore(command)));
+    let mut config = program.config();
+    if restores || config.clock_ms != Config::default().clock_ms {
+        return program;
+    }
+    Arc::make_mut(&mut config).clock_ms = clock_ms;
+    program.with_config(config)
 }
 
 async fn serve(
