@@ -18,6 +18,8 @@ use zablab_store::tree::path::CONFIG;
 
 /// A request is recorded in words unless they are this many bytes longer than its hexadecimal form.
 const WORDS_ALLOWANCE: usize = 256;
+/// A larger request is always recorded as bytes, because it would take long to print and parse it on trial.
+const WORDS_BODY_MAX: usize = 16 << 10;
 
 #[derive(Clone, Debug)]
 pub struct Translator {
@@ -82,7 +84,9 @@ impl Translator {
         let (xid, op, body) = framing::split_request(frame)?;
         let request = outside::decode(op, body, world.config().tree_rules());
         let (client, body) = (self.client(world), Arc::<[u8]>::from(body));
-        let action = match is_printable(&request, 2 * body.len() + WORDS_ALLOWANCE) {
+        let has_words = body.len() <= WORDS_BODY_MAX
+            && is_printable(&request, 2 * body.len() + WORDS_ALLOWANCE);
+        let action = match has_words {
             true => OutsideAction::Request(Arc::clone(&request)),
             false => OutsideAction::Encoded {
                 op,

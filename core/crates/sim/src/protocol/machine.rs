@@ -63,6 +63,8 @@ pub enum Input {
     Restore(Arc<Database>),
     /// A session expires now, as if its timeout had passed.
     Expire(SessionId),
+    /// The next write starts a new log file and a snapshot, as if `snapCount` had been reached.
+    RollLog,
 }
 
 /// Client to server. ZooKeeper: `ConnectRequest`, `RequestHeader` and a request record.

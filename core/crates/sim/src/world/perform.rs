@@ -30,7 +30,13 @@ impl World {
         match &**command {
             Command::Snapshot(id) => {
                 self.needs_up(*id)?;
-                return Ok(self.server_step(*id, cause, Input::TakeSnapshot));
+                // A run without history must free its old records, but a purge never deletes the open log file.
+                let input = if self.keeps_history {
+                    Input::TakeSnapshot
+                } else {
+                    Input::RollLog
+                };
+                return Ok(self.server_step(*id, cause, input));
             }
             Command::Purge { server, retain } => {
                 self.needs_up(*server)?;

@@ -49,7 +49,10 @@ pub(super) fn inspect(id: ClientId, look: &InspectContext<'_>) -> Option<Inspect
         let text = Text::same(caption::request(&asked.request));
         it.row(text, outcome(asked));
     }
-    reason(&mut it, view.state);
+    // The reasons describe the simulated client library.
+    if !client.is_outside() {
+        reason(&mut it, view.state);
+    }
     if let Some(server) = client.server {
         it.near(Text::same(server.to_string()), Target::Server(server));
     }

@@ -446,9 +446,15 @@ pub fn bytes(bytes: &[u8]) -> String {
 }
 
 fn hex(bytes: &[u8]) -> String {
-    let nibbles = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xf]);
-    let digits = nibbles.map(|it| char::from(b"0123456789abcdef"[usize::from(it)]));
-    "hex:".chars().chain(digits).collect()
+    const DIGITS: &[u8; 16] = b"0123456789abcdef";
+    let pair = |byte: &u8| {
+        [
+            DIGITS[usize::from(byte >> 4)],
+            DIGITS[usize::from(byte & 0xf)],
+        ]
+    };
+    let pairs: Vec<[u8; 2]> = bytes.iter().map(pair).collect();
+    format!("hex:{}", String::from_utf8_lossy(pairs.as_flattened()))
 }
 
 /// A path or name, quoted only if necessary.

@@ -262,6 +262,8 @@ impl Model {
     /// The expected reply to a read, or `None` if the model does not support the request.
     pub fn read(&self, session: SessionId, request: &Request) -> Option<Answer> {
         let body = match request {
+            // ZooKeeper takes the empty path for the root, though no client library sends it.
+            _ if request.path() == Some("") => return None,
             Request::GetData { path, .. } => self.nodes.get(path).map(|n| ReplyBody::Data {
                 data: n.data.clone(),
                 stat: n.stat(),
@@ -276,7 +278,9 @@ impl Model {
             Request::GetEphemerals { prefix } => {
                 let own = self.nodes.iter().filter(|(_, n)| n.owner == session.0);
                 let paths = own.map(|(path, _)| path.clone());
-                let paths = paths.filter(|path| path.starts_with(prefix.as_str()));
+                let paths = paths.filter(|path| {
+                    matches!(prefix.trim(), "" | "/") || path.starts_with(prefix.as_str())
+                });
                 Some(ReplyBody::Paths(paths.collect()))
             }
             Request::MultiRead(reads) => {

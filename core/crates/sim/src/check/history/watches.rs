@@ -8,12 +8,12 @@
 //! Only one-shot watches are checked. A client that adds persistent watches or removes any watch is
 //! skipped. An outside client need not restore its watches, so an event is owed to it only within one connection.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Answered, ClientHistory, Contradiction, ContradictionKind, Histories};
 use crate::world::client::{Client, ReceivedEvent};
 use crate::world::outside::Reconnects;
-use zablab_store::base::Instant;
+use zablab_store::base::{Gather, Instant};
 use zablab_store::model::{ErrorCode, EventKind, ReplyBody, Request, Zxid};
 
 /// A server's two watch tables: data (including existence) and children.
@@ -71,6 +71,8 @@ fn look(answer: Answered<'_>) -> Option<WatchableRead<'_>> {
         Request::GetChildren { path, watch } => (path, WatchedAspect::Children, *watch),
         _ => return None,
     };
+    // The empty path reads the root, but a watch on it never fires.
+    let watch = watch && !path.is_empty();
     let missing = answer.reply.error == ErrorCode::NoNode;
     let is_exists = matches!(*answer.asked.request, Request::Exists { .. });
     let shown = match &answer.reply.body {
@@ -106,16 +108,16 @@ fn waited_for(
     looks: &[WatchableRead<'_>],
     faults: &mut Vec<Contradiction>,
 ) {
+    let watching = looks.iter().filter(|it| it.watches);
+    let set: BTreeSet<_> = watching.map(|it| (it.path, it.list, it.answer.at)).gather();
     let mut used: BTreeMap<(&str, WatchedAspect), Instant> = BTreeMap::new();
     for notice in &story.heard {
         let path = &*notice.event.path;
         let is_set = |list: &WatchedAspect| {
             let since = used.get(&(path, *list)).copied().unwrap_or(Instant::ZERO);
-            let mut set = looks.iter();
-            set.any(|look| {
-                let of_list = look.watches && look.path == path && look.list == *list;
-                of_list && (since..=notice.at).contains(&look.answer.at)
-            })
+            set.range((path, *list, since)..)
+                .next()
+                .is_some_and(|it| *it <= (path, *list, notice.at))
         };
         let lists = [WatchedAspect::Data, WatchedAspect::Children].into_iter();
         let lists: Vec<WatchedAspect> = lists.filter(|list| uses_up(notice, *list)).collect();
@@ -143,24 +145,31 @@ fn told_in_time(
     looks: &[WatchableRead<'_>],
     faults: &mut Vec<Contradiction>,
 ) {
-    for (place, old) in looks.iter().enumerate().filter(|(_, l)| l.watches) {
-        let other = |l: &&WatchableRead<'_>| {
-            l.path == old.path
-                && l.list == old.list
-                && l.answer.asked.session == old.answer.asked.session
-                && l.shown != old.shown
-        };
-        let Some(new) = looks[place + 1..].iter().find(other) else {
+    let connects: BTreeSet<Instant> = reconnects.times.iter().copied().gather();
+    let mut events: BTreeMap<(&str, Instant), Vec<&ReceivedEvent>> = BTreeMap::new();
+    for it in &story.heard {
+        events.entry((&it.event.path, it.at)).or_default().push(it);
+    }
+    for (old, changed) in looks.iter().zip(first_changes(looks)) {
+        let Some(new) = changed.filter(|_| old.watches).map(|it| &looks[it]) else {
             continue;
         };
-        let between = old.answer.at..=new.answer.at;
-        if reconnects.times.iter().any(|it| between.contains(it)) {
+        let (since, until) = (old.answer.at, new.answer.at);
+        if connects
+            .range(since..)
+            .next()
+            .is_some_and(|it| *it <= until)
+        {
             continue;
         }
-        let heard = story.heard.iter().filter(|n| {
-            *n.event.path == *old.path && uses_up(n, old.list) && between.contains(&n.at)
-        });
-        let heard: Vec<&ReceivedEvent> = heard.collect();
+        let between = events
+            .range((old.path, since)..)
+            .take_while(|(key, _)| **key <= (old.path, until));
+        let heard: Vec<&ReceivedEvent> = between
+            .flat_map(|(_, it)| it)
+            .copied()
+            .filter(|it| uses_up(it, old.list))
+            .collect();
         let (from, to) = (old.answer.reply.zxid, new.answer.reply.zxid);
         let fits = |n: &&ReceivedEvent| n.event.zxid.is_none_or(|z| from < z && z <= to);
         let kind = match (heard.is_empty(), heard.iter().any(fits)) {
@@ -174,4 +183,19 @@ fn told_in_time(
             new.answer.named(),
         ));
     }
+}
+
+/// For each read, the index of the next read of its kind and session that shows another version of the node.
+fn first_changes(looks: &[WatchableRead<'_>]) -> Vec<Option<usize>> {
+    let (mut changes, mut later) = (vec![None; looks.len()], BTreeMap::new());
+    for (place, look) in looks.iter().enumerate().rev() {
+        if let Some(next) = later.insert((look.path, look.list, look.answer.asked.session), place) {
+            changes[place] = if looks[next].shown == look.shown {
+                changes[next]
+            } else {
+                Some(next)
+            };
+        }
+    }
+    changes
 }

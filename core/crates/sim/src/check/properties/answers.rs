@@ -10,8 +10,8 @@ use crate::check::verdict::Property;
 use crate::world::World;
 use zablab_store::base::StepId;
 
-/// The end-of-run check is skipped if a run has more requests and watch events than this. Each watch is compared with all
-/// later reads of its client, so the cost can be quadratic.
+/// The end-of-run check is skipped if a run has more requests and watch events than this. Each multi copies the model of
+/// the tree, so the cost can be quadratic.
 pub const REQUESTS_MAX: usize = 20_000;
 
 /// Why the end-of-run check of watch order and linearizability (properties S18 and S19) was skipped.

@@ -298,6 +298,7 @@ impl Peer {
             Input::TakeSnapshot => self.begin_walk(cx),
             Input::Purge { retain } => self.purge(cx, retain),
             Input::Expire(session) => self.expire(cx, session),
+            Input::RollLog => self.pipeline.roll_soon(),
             Input::StreamSnapshot => self.leave_streamed_snapshot(cx),
             Input::Restore(tree) => self.restore(cx, &tree),
         }

@@ -54,6 +54,10 @@ impl Pipeline {
         }
     }
 
+    pub(super) fn roll_soon(&mut self) {
+        (self.since_roll, self.roll_at) = (1, 1);
+    }
+
     /// True if the server can start an election without waiting for this queue.
     pub(super) fn is_settled(&self) -> bool {
         self.is_idle() || self.abandoned
