@@ -7,6 +7,7 @@ mod defects;
 mod histories;
 mod main_job;
 mod membership;
+mod outside_clients;
 mod properties;
 mod recipes;
 mod releases;

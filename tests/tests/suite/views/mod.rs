@@ -3,6 +3,7 @@
 mod contrast;
 mod full_view;
 mod moves;
+mod outside_clients;
 mod paper;
 mod stage;
 mod stage_backups;

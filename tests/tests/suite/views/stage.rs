@@ -61,7 +61,7 @@ pub(super) fn seeds(extent: Extent) -> RangeInclusive<u64> {
 
 /// Checks the stage of one random run. For an even seed, all optional details are drawn. The language alternates from one move to
 /// the next.
-fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
+pub(super) fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
     let mut story = Story::default();
     if seed.is_multiple_of(2) {
         story.focus = Focus::EVERYTHING;

@@ -22,7 +22,7 @@ use super::stage_pictures::{Seen, at, moves_of, seen_in};
 
 const LARGE: (u32, u32) = (1220, 600);
 
-fn shots(timeline: &Timeline) -> Vec<Shot> {
+pub(super) fn shots(timeline: &Timeline) -> Vec<Shot> {
     let mut layouts = Layouts::default();
     layouts.rest = Clients;
     let stage = Stage::in_layouts(

@@ -76,7 +76,7 @@ fn the_model_agrees_with_the_checker_and_the_views_in_scripts(extent: Extent) {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-fn check(timeline: &Timeline) -> Result<(), String> {
+pub(super) fn check(timeline: &Timeline) -> Result<(), String> {
     let whole = Notes::of(timeline);
     let (mut notes, mut monitor) = (Notes::default(), Monitor::new(timeline.world().config()));
     let (mut walk, mut logs) = (timeline.walk(0), LogIndex::default());
@@ -322,8 +322,10 @@ fn with_views(
         let (why, is_lost) = (brief(&now[&id]), matches!(row.fate, Fate::Lost(_)));
         let is_given_up = row.fate == Fate::Lost(Gone::Declared) && row.told.is_some();
         let client = &writes.world().clients()[usize::from(row.client.0)];
-        if client.history.len() == row.entry as usize + 1 {
-            let line = frame.clients[usize::from(row.client.0)].request.as_ref();
+        let listed = frame.clients.iter().find(|it| it.id == row.client);
+        ensure!(listed.is_some() || client.has_left(), "no client: {why}");
+        if let Some(listed) = listed.filter(|_| client.history.len() == row.entry as usize + 1) {
+            let line = listed.request.as_ref();
             let is_marked = line.is_some_and(|it| it.lost);
             ensure!(
                 is_marked == (is_lost && row.told.is_some()),
