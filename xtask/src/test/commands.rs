@@ -78,7 +78,9 @@ pub(super) fn real_servers(sh: &Shell, request: &Request) -> Result<()> {
 
 /// Connects zkCli, Curator and kazoo to `zablab live`.
 pub(super) fn real_clients(sh: &Shell, kazoo: &Path, request: &Request) -> Result<()> {
-    run_libtest(ignored_cli_tests(sh, REAL_CLIENTS, request).env("PYTHONPATH", kazoo))
+    // These tests mostly wait for timeouts, so two cores are enough for four of them.
+    let test = ignored_cli_tests(sh, REAL_CLIENTS, request).arg("--test-threads=4");
+    run_libtest(test.env("PYTHONPATH", kazoo))
 }
 
 fn ignored_cli_tests<'a>(sh: &'a Shell, module: &str, request: &Request) -> Cmd<'a> {
