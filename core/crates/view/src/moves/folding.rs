@@ -96,11 +96,15 @@ impl Focus {
         Some(next)
     }
 
-    /// Whether the move `way[at]` is shown as it is, merged with its neighbours, or skipped.
-    fn treatment(&self, way: &[OpenMove], at: usize) -> Treatment {
+    /// Whether the move `way[at]` is shown as it is, merged with its neighbours, or skipped. `proposed` is the highest zxid that an
+    /// earlier move proposes, which spares each new write a search through all of them.
+    fn treatment(&self, way: &[OpenMove], at: usize, proposed: Option<Zxid>) -> Treatment {
         let (earlier, drafts) = way.split_at(at);
         // An ACK does not say whether its write only opens or closes a session, so look that up in the earlier proposal.
         let is_of_sessions = |writes: MoveWrites| {
+            if Some(writes.last) > proposed {
+                return writes.are_of_sessions;
+            }
             let mut proposals = earlier
                 .iter()
                 .rev()
@@ -196,8 +200,13 @@ fn joined(groups: Vec<(Treatment, usize)>, way: Vec<OpenMove>) -> Vec<OpenMove> 
 /// moves. Clients connect at any time, so a move that opens a session can merge with neighbours of any topic.
 fn grouped(way: &[OpenMove], focus: &Focus) -> Vec<(Treatment, usize)> {
     let mut groups: Vec<(Treatment, usize)> = Vec::new();
-    for at in 0..way.len() {
-        match (groups.last_mut(), focus.treatment(way, at)) {
+    let mut proposed = None;
+    for (at, draft) in way.iter().enumerate() {
+        let treatment = focus.treatment(way, at, proposed);
+        if matches!(draft.subject, MoveSubject::Proposal(_)) {
+            proposed = proposed.max(draft.facts.writes().map(|it| it.last));
+        }
+        match (groups.last_mut(), treatment) {
             (Some((Treatment::Folded(open), count)), Treatment::Folded(topic))
                 if *open == topic
                     || *open == FoldableActivity::Session
