@@ -33,7 +33,7 @@
     }
     place.querySelector('main').append(bar);
   } else {
-    const id = query.has('lesson') || query.has('practice') || behind.has('lesson') ? '' : asked ?? (bare ? first : behind.has('run') ? '' : 'happy-path');
+    const id = query.has('lesson') || query.has('practice') || behind.has('lesson') || behind.has('live') ? '' : asked ?? (bare ? first : behind.has('run') ? '' : 'happy-path');
     const isBundled = Object.hasOwn(titles, id);
     const title = element('h1', { className: 'story-title', textContent: isBundled ? titles[id][zh ? 1 : 0] : 'ZabLab' });
     const place = document.body.appendChild(element('main', { className: 'coming' }));

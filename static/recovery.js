@@ -29,7 +29,8 @@
       history.replaceState(null, '', href);
       location.reload();
     };
-    return element('a', { href, textContent, onclick });
+    // Readers copy this link into reports, so it leaves out the token of a live ensemble. A press still reloads with it.
+    return element('a', { href: href.replace(/#(.*&)?live=.*/, ''), textContent, onclick });
   };
 
   let isDead = false;

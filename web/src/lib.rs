@@ -10,6 +10,7 @@
 //! | `story`, `task`, `practice`, `homework` | the views for a student, and the teacher's table of grades |
 //! | `stage`, `motion`, `figure` | the picture of a run: shown in the page, animated, and saved as a file |
 //! | `console` | the clients' prompts, below the stage and in the full view |
+//! | `live` | the view of a running ensemble or a run file, and the channel to `zablab live` |
 //! | `map` | the failure map |
 //! | `server_table`, `space_time`, `panels`, `inspect`, `transport` | the parts of the full view |
 //! | `gallery`, `lesson_source`, `editor` | the list of lessons, where a lesson comes from, and where one is written |
@@ -36,6 +37,7 @@ mod inspect;
 mod invariants;
 mod lab_handle;
 mod lesson_source;
+mod live;
 mod map;
 mod menu;
 mod motion;

@@ -12,6 +12,7 @@ use zablab_view::Target;
 use super::editing::EditorEffect;
 use super::framed::HostFrame;
 use super::homework::HomeworkEffect;
+use super::live_state::LiveState;
 use super::practising::PracticeEffect;
 use super::story_state::StoryEffect;
 use super::teachers_lesson::TeachersLesson;
@@ -25,6 +26,7 @@ use crate::help::shortcuts::Shortcut;
 use crate::lesson_source::bundled;
 use crate::motion::is_still;
 use crate::panels::Panel;
+use crate::share::link::copy;
 use crate::upload::{self, Picked};
 use crate::{editor, homework, practice};
 
@@ -69,6 +71,7 @@ impl App {
             }
             Msg::Copied(copied) => session.notices.set_copied(copied),
             Msg::Understood => session.notices.clear(),
+            Msg::Help if session.lab.borrow().has_run_file() => return false,
             Msg::Help => self.keyboard.open_help(),
             Msg::Go => self.keyboard.open_go(),
             Msg::Key(event) => return self.on_key(link, &event),
@@ -93,12 +96,29 @@ impl App {
             }
             Msg::Take(picked) => self.on_files(link, picked),
             Msg::TakeLesson(picked) => link.send_future(TeachersLesson::read(picked)),
+            Msg::OpenRunFile(name, text) => self.open_run_file(name, text),
+            Msg::RunFile(input) => {
+                // Most news of a running ensemble are heartbeats, which need no render.
+                session.time.catch_up();
+                let before = session.lab.borrow().version();
+                session.lab.borrow_mut().tell_run_file(input);
+                session.begin_work();
+                return session.lab.borrow().version() != before;
+            }
+            Msg::CopyConnect => {
+                let connect = session.lab.borrow().run_file().and_then(|it| it.connect);
+                link.send_future(async move {
+                    Msg::ConnectCopied(copy(&connect.unwrap_or_default()).await.is_ok())
+                });
+            }
+            Msg::ConnectCopied(is_copied) => self.live.is_copied = is_copied,
             Msg::Brought => self.begin_work(),
         }
         true
     }
 
     pub(super) fn act(&mut self, action: Action) {
+        self.live.is_copied = false;
         match &action {
             Action::Open(id) if bundled::is_missing(id) => {
                 return self
@@ -212,6 +232,11 @@ impl App {
 
     fn on_story(&mut self, request: StoryRequest) -> bool {
         let (lab, ui) = (self.session.lab.borrow(), self.session.place.ui);
+        if lab.has_run_file() {
+            let action = LiveState::action_for(request, &lab);
+            drop(lab);
+            return action.map(|it| self.act(it)).is_some();
+        }
         if self
             .homework
             .intercepts(request, &lab, &self.callbacks.homework)

@@ -2,6 +2,7 @@
 
 use yew::html::Scope;
 use yew::prelude::*;
+use zablab_lab::run_file::RunFileInput;
 use zablab_lab::{Action, ServerId};
 use zablab_view::Target;
 
@@ -60,6 +61,13 @@ pub enum Msg {
     Lesson(LoadResult),
     /// The fetch of the bundled lesson with this id has ended; true if it succeeded.
     Fetched(String, bool),
+    /// A run file was read, with this name and text.
+    OpenRunFile(String, String),
+    RunFile(RunFileInput),
+    /// Copies the connect string of the running ensemble.
+    CopyConnect,
+    /// Whether the browser has copied it.
+    ConnectCopied(bool),
     /// The import of uploaded disks has made progress.
     Brought,
     /// A request from the host page.
@@ -89,6 +97,8 @@ pub(super) struct Callbacks {
     pub(super) files: Callback<MouseEvent>,
     pub(super) take: Callback<Picked>,
     pub(super) take_lesson: Callback<Picked>,
+    pub(super) run_file: Callback<RunFileInput>,
+    pub(super) copy_connect: Callback<MouseEvent>,
     pub(super) brought: Callback<()>,
     pub(super) fetched: Callback<(String, bool)>,
     pub(super) editor: Callback<editor::EditorRequest>,
@@ -113,6 +123,8 @@ impl Callbacks {
             files: link.callback(|_| Msg::Show(Panel::Files)),
             take: link.callback(Msg::Take),
             take_lesson: link.callback(Msg::TakeLesson),
+            run_file: link.callback(Msg::RunFile),
+            copy_connect: link.callback(|_| Msg::CopyConnect),
             brought: link.callback(|()| Msg::Brought),
             fetched: link.callback(|(id, has_come)| Msg::Fetched(id, has_come)),
             editor: link.callback(Msg::Editor),

@@ -21,6 +21,7 @@ mod framed;
 mod homework;
 mod keyboard;
 mod layout_address;
+mod live_state;
 mod looks;
 mod map_state;
 mod messages;
@@ -45,6 +46,7 @@ use self::framed::HostFrame;
 use self::homework::HomeworkState;
 use self::keyboard::Keyboard;
 use self::layout_address::LayoutAddress;
+use self::live_state::LiveState;
 use self::looks::Looks;
 use self::map_state::MapState;
 use self::messages::Callbacks;
@@ -82,6 +84,7 @@ pub struct App {
     session: PageSession,
     story: StoryState,
     map: MapState,
+    live: LiveState,
     layout: LayoutAddress,
     looks: Looks,
     keyboard: Keyboard,
@@ -139,6 +142,7 @@ impl Component for App {
             session: PageSession::new(lab, place, complaints, on_step, on_sight),
             story: StoryState::remembered(),
             map: MapState::default(),
+            live: LiveState::default(),
             layout: LayoutAddress::read(),
             looks: Looks::default(),
             keyboard: Keyboard::default(),
@@ -177,6 +181,7 @@ impl Component for App {
         if let Some(draft) = Editing::draft_before_reload() {
             app.open_editor(draft);
         }
+        app.follow_live_address();
         app.layout.follow(&mut app.session.lab.borrow_mut());
         app.follow_map();
         if app.session.lab.borrow().is_mapping() {
@@ -188,6 +193,7 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         self.session.time.hurry(!matches!(msg, Msg::Stepped));
         let has_changed = self.dispatch(ctx.link(), msg);
+        self.live.follow(&mut self.session.lab.borrow_mut());
         if has_changed {
             self.layout.follow(&mut self.session.lab.borrow_mut());
             self.show_wanted_tool();
@@ -343,6 +349,7 @@ impl App {
 
     fn main_view(&self, screen: &RenderState) -> Html {
         match screen.context.ui {
+            _ if let Some(view) = self.live.view(screen) => view,
             _ if let Some(view) = self.practising().and_then(|it| it.view(screen)) => view,
             Ui::Story | Ui::Present | Ui::Embed => {
                 let story = story_view(screen, &self.story, &self.editing, &self.homework);

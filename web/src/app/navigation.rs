@@ -67,6 +67,10 @@ impl App {
 
     pub(super) fn write_address(&self) {
         let lab = self.session.lab.borrow();
+        // The address of a running ensemble must keep its token for a reload.
+        if lab.has_run_file() {
+            return;
+        }
         let practice = self.practising().and_then(|it| it.shown(&lab));
         let origin = self.origin(&lab);
         let map = (self.keeps_map_in_address() && lab.map_fragment().is_some())
@@ -152,10 +156,40 @@ impl App {
     pub(super) fn leave_lesson(&mut self) {
         self.awaited.cancel();
         self.homework.close();
-        self.session
-            .lab
-            .borrow_mut()
-            .set_library(bundled::library());
+        let mut lab = self.session.lab.borrow_mut();
+        lab.close_run_file();
+        lab.set_library(bundled::library());
+    }
+
+    /// Follows the running ensemble that the URL names. Returns false if it names none.
+    pub(super) fn follow_live_address(&mut self) -> bool {
+        let Some(token) = place::live_token() else {
+            return false;
+        };
+        if !self.live.follows(&token) {
+            self.make_way_for_run_file();
+            self.layout = LayoutAddress::read();
+            let on_input = self.callbacks.run_file.clone();
+            self.live
+                .connect(&mut self.session.lab.borrow_mut(), token, on_input);
+        }
+        true
+    }
+
+    pub(super) fn open_run_file(&mut self, name: String, text: String) {
+        self.begin_visit();
+        self.make_way_for_run_file();
+        self.write_address();
+        self.live
+            .open_file(&mut self.session.lab.borrow_mut(), name, text);
+        self.begin_work();
+    }
+
+    fn make_way_for_run_file(&mut self) {
+        self.leave_lesson();
+        self.editing.close();
+        self.practice.close();
+        self.show_view(Ui::Story);
     }
 
     pub(super) fn begin_visit(&mut self) {
@@ -187,6 +221,7 @@ impl App {
     /// Handles Back, Forward or a new URL fragment.
     pub(super) fn follow_history(&mut self, link: &Scope<Self>) {
         match self.with_current_visit(Visits::follow_history) {
+            _ if self.follow_live_address() => {}
             HistoryMove::Fragment => self.follow_fragment(link),
             HistoryMove::Return(left) => self.return_to(left),
             HistoryMove::Done => {}
@@ -315,6 +350,7 @@ impl App {
 
     /// Opens a homework. The page asks for the student's name, unless the tab was reloaded and still knows it.
     fn open_homework(&mut self, homework: Rc<Homework>) {
+        self.session.lab.borrow_mut().close_run_file();
         let mut assigned = Assigned::new(homework);
         let position = saved_run::read().and_then(|it| assigned.resume(&it));
         self.act(Action::Pause);

@@ -162,7 +162,7 @@ pub(super) struct RecoveryLink {
 
 impl RecoveryLink {
     /// Returns a new recovery link after an edit, or if playback has paused at a new position. Returns `None` if the old link
-    /// is to be kept. The link is empty for homework and in the editor, because a plain reload restores those.
+    /// is to be kept. The link is empty for homework, a live ensemble and the editor, because a plain reload restores those.
     pub(super) fn update(
         &self,
         origin: &RunOwner,
@@ -171,7 +171,7 @@ impl RecoveryLink {
         is_editing: bool,
     ) -> Option<String> {
         let lab = origin.lab;
-        if is_editing || origin.homework.is_some() {
+        if is_editing || origin.homework.is_some() || lab.has_run_file() {
             self.built_from.set(None);
             return Some(String::new());
         }

@@ -28,9 +28,12 @@ impl TeachersLesson {
         }
     }
 
-    /// Reads picked files as a lesson, or as submitted homework if any of them is a student's submission.
+    /// Reads picked files as a lesson or a run file, or as submitted homework if any of them is a student's submission.
     pub(super) async fn read(picked: Picked) -> Msg {
         let files = picked.plain_files().await;
+        if let Some((name, text)) = crate::live::read_run_file(&files).await {
+            return Msg::OpenRunFile(name, text);
+        }
         match homework::has_hand_in(&files).await {
             true => Msg::Homework(HomeworkRequest::Grade(files)),
             false => Msg::Lesson(lesson_source::from_files(files).await),

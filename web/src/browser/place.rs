@@ -15,6 +15,7 @@
 //! Fragment keys:
 //! - `at`: a position in the run, such as `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14` or `3.2s`.
 //! - `map`, with `cell`, `compare` and others: a failure map of the run at that position.
+//! - `live`: the token of the `zablab live` that serves the page.
 //! - `run`: a whole encoded run, see [`zablab_lab::Shared`].
 //! - `lesson`: a whole encoded teacher's lesson, see [`crate::lesson_source`].
 //!
@@ -225,7 +226,7 @@ impl UrlSettings {
             ServerDisplay::Stage
         });
         let ui = ui.unwrap_or_else(|| match &scenario {
-            _ if is_lesson || named_map().is_some() => Ui::Story,
+            _ if is_lesson || named_map().is_some() || live_token().is_some() => Ui::Story,
             Some(id) if at.is_some() || hash.len() > 1 => Ui::for_moment_in(id),
             Some(_) => Ui::Story,
             None if bare && remembered("view").as_deref() != Some("full") => Ui::Story,
@@ -389,6 +390,11 @@ pub(crate) fn named_practice() -> Option<String> {
 /// The value of `#map=`.
 pub(crate) fn named_map() -> Option<String> {
     hash_value("map")
+}
+
+/// The value of `#live=`.
+pub(crate) fn live_token() -> Option<String> {
+    hash_value("live")
 }
 
 pub(crate) fn names_view() -> bool {

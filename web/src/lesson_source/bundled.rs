@@ -108,9 +108,17 @@ fn unpacked(letters: &str) -> Option<String> {
 
 /// Fetches with revalidation, because a lesson's file keeps its name when it is edited.
 pub(crate) fn fetch_fresh(address: &str, mode: &str) -> Result<JsFuture, JsValue> {
+    fetch_with(
+        address,
+        &[("mode", mode.into()), ("cache", "no-cache".into())],
+    )
+}
+
+pub(crate) fn fetch_with(address: &str, settings: &[(&str, JsValue)]) -> Result<JsFuture, JsValue> {
     let (window, options) = (gloo_utils::window(), Object::new());
-    Reflect::set(&options, &"mode".into(), &mode.into())?;
-    Reflect::set(&options, &"cache".into(), &"no-cache".into())?;
+    for (name, value) in settings {
+        Reflect::set(&options, &(*name).into(), value)?;
+    }
     let fetch: Function = Reflect::get(&window, &"fetch".into())?.unchecked_into();
     let answer: Promise = fetch
         .call2(&window, &address.into(), &options)?

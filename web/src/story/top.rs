@@ -20,6 +20,8 @@ pub(crate) struct Props {
     pub(crate) size: SizeClass,
     /// The lesson's title, for the Share dialog.
     pub(crate) title: Text,
+    /// A run file can be neither edited, shared nor presented.
+    pub(crate) is_run_file: bool,
     /// A counter of requests to open the help dialog. The dialog opens whenever it changes to a non-zero value.
     pub(crate) help: u32,
     pub(crate) lab: LabHandle<()>,
@@ -37,12 +39,12 @@ pub(crate) fn Top(props: &Props) -> Html {
             <span class="tag">{ Word::Tag.get(context.lang) }</span>
             <div class="tools">
                 { list_button(&context) }
-                if !matches!(props.size, SizeClass::Frame | SizeClass::Phone) { { edit_button(&context, true) } }
-                <Share title={props.title.clone()} lab={props.lab.clone()} />
+                if !props.is_run_file && !matches!(props.size, SizeClass::Frame | SizeClass::Phone) { { edit_button(&context, true) } }
+                if !props.is_run_file { <Share title={props.title.clone()} lab={props.lab.clone()} /> }
                 <button type="button" class="tool" onclick={props.on_lang.clone()} lang={context.lang.other().tag()}
                     data-kind="tool" data-id="lang">{ context.word(PageWord::OtherLanguage) }</button>
                 { icon_button("tool", Icon::Theme.html(), context.word(PageWord::Theme), "tool", "theme", props.on_theme.clone()) }
-                if props.size != SizeClass::Phone {
+                if props.size != SizeClass::Phone && !props.is_run_file {
                     { icon_button("tool", Icon::Screen.html(), Word::Present.get(context.lang), "tool", "present", props.on_present.clone()) }
                     <Help summons={props.help} />
                 }

@@ -39,7 +39,7 @@ const PIECE: u64 = 256 << 10;
 const TELL_MS: f64 = 100.0;
 
 /// Imports the picked files as servers' disks. `on_progress` is called at intervals and at the end. If the files turn out
-/// to be lessons or students' homework submissions, they go to `take_lesson` instead.
+/// to be lessons, a run file or students' homework submissions, they go to `take_lesson` instead.
 pub(crate) fn read(
     lab: &Rc<RefCell<Lab>>,
     picked: Picked,
@@ -51,7 +51,9 @@ pub(crate) fn read(
         let mut skips = Skips::default();
         let files = picked.files(&mut skips).await;
         if let Some(take) = take_lesson
-            && (picked::are_lessons(&files) || crate::homework::has_hand_in(&files).await)
+            && (picked::are_lessons(&files)
+                || crate::homework::has_hand_in(&files).await
+                || crate::live::run_file_in(&files).await.is_some())
         {
             return take.emit(Picked::Files(files));
         }

@@ -49,12 +49,14 @@ pub(crate) enum Icon {
     Tree,
     Grid,
     Dash,
+    Copy,
 }
 
 impl Icon {
     const fn path(self) -> &'static str {
         match self {
             Self::Power => "M8 2.5V8M5 4.3a5 5 0 1 0 6 0",
+            Self::Copy => "M5.5 5.5H13.5V13.5H5.5ZM10.5 5.5V2.5H2.5V10.5H5.5",
             Self::Restart => "M13 8A5 5 0 1 1 11 4M11.5 2V4.5H9",
             Self::Freeze => "M6 4V12M10 4V12",
             Self::Thaw => "M6 4 11.500 8 6 12Z",

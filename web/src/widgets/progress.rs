@@ -10,8 +10,8 @@ use crate::words::{self, Word};
 
 /// How many milliseconds of an animation frame a job may take. The rest is for rendering.
 const SLICE_MS: f64 = 6.0;
-/// Nothing is animated while a map fills, so it may take two frames at a time.
-const MAP_SLICE_MS: f64 = 28.0;
+/// Nothing is animated while a map fills or a long piece of a run file is replayed, so these may take two frames at a time.
+const LONG_SLICE_MS: f64 = 28.0;
 /// How many steps run between two checks of the clock.
 const STEPS: u64 = 64;
 
@@ -26,8 +26,8 @@ pub(crate) fn slice(lab: &mut Lab) -> bool {
     let start_ms = now_ms();
     while lab.work(STEPS) {
         if now_ms() - start_ms
-            >= if lab.is_mapping() {
-                MAP_SLICE_MS
+            >= if lab.is_mapping() || lab.is_replaying_run_file() {
+                LONG_SLICE_MS
             } else {
                 SLICE_MS
             }

@@ -27,7 +27,7 @@
 //!
 //! ```text
 //!   lab                                          owns the features, and dispatches to them
-//!   map                                          the failure map that the reader has open
+//!   map run_file                                 the failure map or the run file that the reader has open
 //!   jobs console inspect disks backup transport  features with their own state, or views of the run
 //!   controls share slides story what_if          what buttons do, links, and the story's texts
 //!   player                                       the shared core: show, jump, perform
@@ -75,6 +75,8 @@ mod player;
 pub mod practice;
 mod reader;
 mod run;
+#[doc(hidden)]
+pub mod run_file;
 mod screen;
 pub mod search;
 mod share;

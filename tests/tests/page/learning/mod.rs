@@ -7,6 +7,7 @@ pub(crate) mod first;
 mod gallery;
 mod hands;
 mod lessons;
+mod live;
 mod loading;
 mod map;
 mod practice;

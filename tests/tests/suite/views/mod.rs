@@ -4,6 +4,7 @@ mod contrast;
 mod full_view;
 mod moves;
 mod paper;
+mod run_file;
 mod stage;
 mod stage_backups;
 mod stage_clients;

@@ -55,7 +55,7 @@ impl RenderState<'_> {
     /// The top bar of the story view and the practice view.
     pub(super) fn story_top(&self, size: SizeClass, story: &StoryView) -> Html {
         html! {
-            <Top {size} help={self.help_requests} title={story.title.clone()} lab={self.session.handle(|_| ())}
+            <Top {size} is_run_file={self.lab.has_run_file()} help={self.help_requests} title={story.title.clone()} lab={self.session.handle(|_| ())}
                 on_lang={&self.callbacks.lang} on_theme={&self.callbacks.theme}
                 on_present={self.callbacks.story.reform(|_: MouseEvent| StoryRequest::View(Ui::Present))} />
         }
@@ -80,7 +80,7 @@ impl RenderState<'_> {
     }
 
     /// The handle to the simulator that makes the objects on the stage clickable, or `None` if they should not be.
-    fn hands(&self) -> Option<LabHandle<u64>> {
+    pub(super) fn hands(&self) -> Option<LabHandle<u64>> {
         (self.lab.has_hands() && !self.context.lesson.is_locked)
             .then(|| self.session.handle(Lab::version))
     }

@@ -106,7 +106,7 @@ impl Time {
         self.clock.catch_up();
         self.seen.set(seen);
         let lab = lab.borrow();
-        if seen && lab.is_playing() {
+        if seen && (lab.is_playing() || lab.is_replaying_run_file()) {
             self.clock.start();
         } else if lab.working().is_none() && !lab.is_mapping() {
             self.clock.rest();

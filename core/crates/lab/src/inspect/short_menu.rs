@@ -59,6 +59,9 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
                 rows.insert(0, requests.remove(0));
             }
             rows.extend(page("requests", MenuIcon::Other, title, requests));
+            if client.is_outside() {
+                rows = taken(all, "lose-reply expire drop");
+            }
             rows.extend(take(all, "heal-all").or_else(|| take(all, "cut-off")));
             rows.extend(all.extract_if(.., |it| matches!(it.id(), "pause" | "resume")));
             let mut more = items_of(all, "more");

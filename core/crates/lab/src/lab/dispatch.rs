@@ -40,6 +40,9 @@ impl Lab {
     pub fn dispatch(&mut self, action: Action) {
         self.player.status.mark_changed();
         self.player.status.set_notice(None);
+        let Some(action) = self.offer_to_run_file(action) else {
+            return;
+        };
         if !action.keeps_search() {
             self.jobs.cancel_growth();
         }
@@ -206,6 +209,10 @@ impl Lab {
         if !self.is_playing() {
             return false;
         }
+        if let Some(file) = &mut self.run_file {
+            file.advance(&mut self.player, wall_us);
+            return self.is_playing();
+        }
         let has_moved =
             playing::advance(&mut self.player, wall_us) || self.consoles.hurry(&mut self.player);
         if has_moved {
@@ -230,6 +237,9 @@ impl Lab {
         if !self.jobs.is_busy() {
             if self.work_on_import(steps) {
                 return true;
+            }
+            if let Some(file) = &mut self.run_file {
+                return file.work(&mut self.player, steps);
             }
             if self.maps.is_busy() {
                 if self.maps.advance(&mut self.player, steps) {
@@ -264,6 +274,7 @@ impl Lab {
     /// Turns the story view on or off. In that view, every lesson asks its questions. Questions before the current step count as
     /// skipped.
     pub fn ask_questions(&mut self, asks: bool) {
+        self.close_run_file();
         controls::set_story(&mut self.player, asks);
         self.maps.settle(&mut self.player, &self.imports);
     }
@@ -439,6 +450,7 @@ impl Lab {
     }
 
     fn with_jobs<T>(&mut self, act: impl FnOnce(&mut LabJobs, JobContext) -> T) -> T {
+        self.close_run_file();
         let context = JobContext {
             player: &mut self.player,
             library: &self.library,

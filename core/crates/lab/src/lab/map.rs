@@ -26,7 +26,8 @@ impl Lab {
     /// Whether the reader may open a map. Where answers count for a score, all questions must be closed first.
     pub fn offers_map(&self, is_scored: bool) -> bool {
         let reader = &self.player.reader;
-        map::is_offered(&self.player)
+        !self.has_run_file()
+            && map::is_offered(&self.player)
             && !(is_scored && reader.questions().any(|it| reader.given(it).is_none()))
     }
 
@@ -39,6 +40,7 @@ impl Lab {
     pub(super) fn linked_player(&self) -> &Player {
         self.maps
             .linked_player(&self.player)
+            .or_else(|| self.run_file.as_ref()?.behind())
             .unwrap_or(&self.player)
     }
 }

@@ -10,6 +10,7 @@ mod figure;
 mod handout;
 mod map;
 mod queries;
+mod run_file;
 mod sandbox;
 
 use std::sync::Arc;
@@ -34,6 +35,7 @@ use crate::lesson::Lesson;
 use crate::map::Maps;
 use crate::player::Player;
 use crate::run::ScriptRun;
+use crate::run_file::RunFile;
 
 pub use self::figure::{FIGURE_MOVES_MAX, RecentMoves};
 pub use self::handout::{Handout, HandoutPart};
@@ -52,6 +54,7 @@ pub struct Lab {
     imports: Imports,
     drills: Drills,
     maps: Maps,
+    run_file: Option<Box<RunFile>>,
 }
 
 impl Lab {
@@ -73,6 +76,7 @@ impl Lab {
             imports: Imports::default(),
             drills: Drills::default(),
             maps: Maps::default(),
+            run_file: None,
         })
     }
 

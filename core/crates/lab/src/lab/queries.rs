@@ -43,6 +43,7 @@ use crate::playback::flights::Flight;
 use crate::player::Player;
 use crate::reader::Given;
 use crate::run::{Bookmark, EventLine, Shown, message_words};
+use crate::run_file::faults;
 use crate::screen::{Breach, EventFilter, EventPage};
 use crate::share::{links, saved_run};
 use crate::share_link::Shared;
@@ -92,6 +93,7 @@ impl Lab {
         self.jobs
             .progress(&self.player.run)
             .or_else(|| self.imports.progress())
+            .or_else(|| self.run_file.as_ref()?.loading())
     }
 
     /// The run as a script, as of the last pause.
@@ -139,7 +141,7 @@ impl Lab {
 
     /// Whether playback is running.
     pub fn is_playing(&self) -> bool {
-        self.player.clock.is_playing()
+        self.player.clock.is_playing() || self.run_file.as_ref().is_some_and(|it| it.is_playing())
     }
 
     /// The state of the playback controls and the timeline.
@@ -227,7 +229,10 @@ impl Lab {
 
     /// The title of the lesson, or a default title if the run is the user's own script.
     pub fn title(&self) -> Text {
-        story::title(&self.player)
+        match &self.run_file {
+            Some(file) => file.title(),
+            None => story::title(&self.player),
+        }
     }
 
     /// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. For such a lesson, every view of
@@ -245,6 +250,9 @@ impl Lab {
     /// The texts and buttons of the story view.
     pub fn story_view(&self) -> StoryView {
         let mut view = story::story_view(&self.player, &self.library);
+        if let Some(file) = &self.run_file {
+            view.title = file.title();
+        }
         // The main button has to play a map's run to its end.
         if self.maps.is_watching(&self.player) {
             (view.sends, view.writes) = (false, false);
@@ -338,7 +346,7 @@ impl Lab {
 
     /// Whether the objects on the stage open their menus, as they do everywhere but in a solved task.
     pub fn has_hands(&self) -> bool {
-        self.player.opens_menus()
+        self.player.opens_menus() && self.run_file.as_ref().is_none_or(|it| it.takes_faults())
     }
 
     /// Whether a task or the tools of free play limit what the reader may do.
@@ -348,6 +356,9 @@ impl Lab {
 
     /// Whether an object on the stage has a menu. Every object has one, unless the lesson limits what the reader may do.
     pub fn has_menu(&self, target: &Target) -> bool {
+        if self.has_run_file() {
+            return faults::has_menu(target);
+        }
         menu_filter(&self.player).is_none_or(|it| it.has_menu(target))
     }
 
@@ -361,6 +372,9 @@ impl Lab {
         match filter {
             Some(filter) => filter.apply(target, &mut menu),
             None => crate::inspect::short_menu::arrange(&self.player, target, &mut menu),
+        }
+        if self.has_run_file() {
+            faults::keep_offered(&mut menu.items);
         }
         Some(menu)
     }

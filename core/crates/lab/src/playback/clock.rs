@@ -32,7 +32,7 @@ pub(crate) enum PlayRange {
     ToStep { end: u64, longest_us: u64 },
     /// From step to step, until there is a reason to pause.
     Onward,
-    /// From picture to picture, for as long as a client keeps writing.
+    /// From picture to picture, for as long as a client keeps writing or a run file has more to show.
     Live,
 }
 

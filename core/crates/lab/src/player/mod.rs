@@ -8,6 +8,7 @@ mod consoles;
 mod edits;
 mod layout;
 mod live;
+mod passage;
 mod stage;
 
 use std::sync::Arc;

@@ -120,7 +120,7 @@ impl Player {
         way
     }
 
-    fn stage_input(&mut self) -> StageInput<'_> {
+    pub(super) fn stage_input(&mut self) -> StageInput<'_> {
         StageInput {
             run: &self.run,
             reader: &self.reader,

@@ -11,6 +11,7 @@ mod seen;
 mod story;
 mod turns;
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use zablab_store::base::{StepId, Text};
@@ -68,6 +69,20 @@ impl Staging {
     /// The moves of `old` are reused if they are still valid.
     pub(crate) fn at(input: &mut StageInput, old: Option<Self>, position: MovePosition) -> Self {
         let (turns, at) = Turns::around(input, old.map(|it| it.turns), position);
+        Self::of(turns, at)
+    }
+
+    /// Creates the stage for these steps only, before their first move.
+    pub(crate) fn of_passage(
+        input: &mut StageInput,
+        steps: Range<u64>,
+        before: Option<Self>,
+    ) -> Self {
+        let before = before.map(|it| Arc::unwrap_or_clone(it.turns));
+        Self::of(Arc::new(Turns::of_passage(input, steps, before)), 0)
+    }
+
+    const fn of(turns: Arc<Turns>, at: usize) -> Self {
         Self {
             turns,
             at,
@@ -152,6 +167,19 @@ impl Staging {
     /// The step at which the move with this index ends.
     pub(crate) fn end_of(&self, index: usize) -> u64 {
         self.turns.all[index].position.steps
+    }
+
+    /// The index of the first move that ends at or after this step, or else of the last move.
+    pub(crate) fn move_reaching(&self, steps: u64) -> usize {
+        let all = &self.turns.all;
+        all.partition_point(|it| it.position.steps < steps)
+            .max(1)
+            .min(all.len() - 1)
+    }
+
+    /// Whether the present move only says that time passes.
+    pub(crate) fn is_quiet(&self) -> bool {
+        self.turns.is_quiet(self.at)
     }
 
     pub(crate) fn line(&self) -> Option<Text> {

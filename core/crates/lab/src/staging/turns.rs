@@ -160,6 +160,24 @@ impl Turns {
         turns
     }
 
+    /// The turns of `span`, in a picture that has room for everything that the turns `before` have drawn.
+    pub(super) fn of_passage(
+        input: &mut StageInput,
+        span: Range<u64>,
+        before: Option<Self>,
+    ) -> Self {
+        let mut turns = Self::new(input, span, Vec::new());
+        if let Some(mut before) = before {
+            turns.stage.align(&mut before.stage);
+        }
+        turns
+    }
+
+    pub(super) fn is_quiet(&self, at: usize) -> bool {
+        let shown = &self.stage.moves()[..self.all[at].moves.0];
+        shown.last().is_none_or(|it| it.told.is_empty())
+    }
+
     /// The single turn of a [`Stage::live`].
     pub(super) fn live(input: &mut StageInput, stage: Stage) -> Self {
         let span = stage.span();

@@ -1,0 +1,103 @@
+//! Connects the open run file with the page: its channel to a running ensemble, its keys and its view.
+
+use yew::prelude::*;
+use zablab_lab::run_file::RunFileInput;
+use zablab_lab::{Action, Direction, Lab};
+
+use super::StoryRequest;
+use super::screen::RenderState;
+use crate::live::{Channel, LiveScreen};
+use crate::motion::is_still;
+use crate::story;
+use crate::widgets::live_region::LiveRegion;
+use crate::widgets::toast::veil;
+
+#[derive(Default)]
+pub(super) struct LiveState {
+    channel: Option<Channel>,
+    /// Whether the reader has copied the connect string since their last action.
+    pub(super) is_copied: bool,
+}
+
+impl LiveState {
+    pub(super) fn follows(&self, token: &str) -> bool {
+        self.channel.as_ref().is_some_and(|it| it.token() == token)
+    }
+
+    pub(super) fn connect(
+        &mut self,
+        lab: &mut Lab,
+        token: String,
+        on_input: Callback<RunFileInput>,
+    ) {
+        lab.open_run_file(None);
+        self.channel = Some(Channel::open(token, on_input));
+    }
+
+    pub(super) fn open_file(&mut self, lab: &mut Lab, name: String, text: String) {
+        self.channel = None;
+        lab.open_run_file(Some(name));
+        lab.tell_run_file(RunFileInput::Text(text));
+        lab.tell_run_file(RunFileInput::End);
+    }
+
+    /// Sends the reader's faults, and hangs up once another run is open.
+    pub(super) fn follow(&mut self, lab: &mut Lab) {
+        self.channel.take_if(|_| !lab.has_run_file());
+        let lines = lab.take_live_lines();
+        if let Some(channel) = self.channel.as_ref().filter(|_| !lines.is_empty()) {
+            channel.send(lines);
+        }
+    }
+
+    /// What a key of the story view does in a run file.
+    pub(super) fn action_for(request: StoryRequest, lab: &Lab) -> Option<Action> {
+        let direction = match request {
+            StoryRequest::PlayOrPause if lab.is_playing() => return Some(Action::Pause),
+            StoryRequest::PlayOrPause => return Some(Action::Play),
+            StoryRequest::Move(direction) => direction,
+            StoryRequest::Next => Direction::Forward,
+            StoryRequest::Back | StoryRequest::Previous => Direction::Back,
+            _ => return None,
+        };
+        Some(Action::Move {
+            direction,
+            watch: !is_still(),
+        })
+    }
+
+    pub(super) fn view(&self, screen: &RenderState) -> Option<Html> {
+        let RenderState {
+            session,
+            lab,
+            context,
+            callbacks,
+            ..
+        } = *screen;
+        let view = lab.run_file()?;
+        let (story, size, lang) = (lab.story_view(), screen.size_class(), context.lang);
+        let stage = story::pictures(
+            lab,
+            &story,
+            None,
+            lang,
+            (session.time.stages(), screen.hands()),
+        );
+        let live = LiveScreen {
+            context,
+            view: &view,
+            on_input: &callbacks.run_file,
+            on_copy: &callbacks.copy_connect,
+            is_copied: self.is_copied,
+        };
+        Some(html! {
+            <div class={classes!("app", "storied", "plays", size.class())} ref={session.root.clone()}>
+                { screen.story_top(size, &story) }
+                { live.html(lab, stage) }
+                { screen.notice() }
+                if screen.is_dragging { { veil(lang) } }
+                <LiveRegion text={view.sentence.get(lang).to_owned()} {lang} playing={view.is_playing && view.has_next} turning=true />
+            </div>
+        })
+    }
+}
