@@ -185,6 +185,6 @@ fn share(page: &Visit) {
     fs::write(&file, probed).expect("it can be written");
     page.go(&address(&file));
     page.wait_ready();
-    page.assert_shown("[data-kind=ensemble]", (120, 30));
+    page.assert_shown("[data-kind=server]", (30, 30));
     page.assert_native_digest("lock-with-fencing");
 }
