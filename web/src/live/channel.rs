@@ -17,6 +17,8 @@ use crate::lesson_source::bundled::fetch_with;
 /// A browser aborts its requests when the network changes, also those on loopback, so one failure is not the end.
 const ATTEMPTS: u32 = 3;
 const RETRY_DELAY: Duration = Duration::from_millis(700);
+/// A shorter answer has reached the end of the file.
+const LONG_ANSWER: usize = 256 << 10;
 
 /// Dropping it ends the requests, and discards an answer that is still on its way.
 pub(crate) struct Channel {
@@ -53,18 +55,23 @@ impl Channel {
 
 async fn follow(token: String, on_input: Weak<Callback<RunFileInput>>) {
     let (mut offset, mut failures) = (0, 0);
+    let (mut unread, mut has_begun) = (String::new(), false);
     while on_input.strong_count() > 0 {
         match request(&token, &format!("live/run/{offset}"), None).await {
             Ok((200, text)) => {
+                // The page opens at the present moment, which the ensemble writes down only once its file has been read.
+                has_begun |= offset > 0 && text.len() < LONG_ANSWER;
                 (offset, failures) = (offset + text.len(), 0);
                 // A web site that answers every address with its home page would otherwise be asked for ever.
                 if text.starts_with('<') {
                     break;
                 }
-                let is_last = has_last_line(&text);
-                emit(&on_input, RunFileInput::Text(text));
-                if is_last {
+                unread += &text;
+                if has_last_line(&text) {
                     break;
+                }
+                if has_begun {
+                    emit(&on_input, RunFileInput::Text(std::mem::take(&mut unread)));
                 }
             }
             Ok((403, _)) => return emit(&on_input, RunFileInput::WrongToken),
@@ -75,6 +82,7 @@ async fn follow(token: String, on_input: Weak<Callback<RunFileInput>>) {
             _ => break,
         }
     }
+    emit(&on_input, RunFileInput::Text(unread));
     emit(&on_input, RunFileInput::End);
 }
 

@@ -8,6 +8,7 @@ use zablab_core::scenario::Images;
 use zablab_core::view::Target;
 use zablab_core::view::inspect::{MenuItem, Operation};
 use zablab_core::view::stage::StageLayout;
+use zablab_tests::frames;
 
 const SOCKET: u64 = 1;
 const POWER_LOSS: Command = Command::Crash {
@@ -48,36 +49,16 @@ impl Watched {
 
     fn connect(&mut self) {
         self.live.opened(SOCKET, ServerId(1));
-        self.send(&[
-            &[0; 12],
-            &40_000_i32.to_be_bytes(),
-            &[0; 8],
-            &sized(&[0; 16]),
-            &[0],
-        ]);
+        self.live.received(SOCKET, &frames::handshake());
         self.pass(30);
-    }
-
-    fn send(&mut self, parts: &[&[u8]]) {
-        self.live.received(SOCKET, &sized(&parts.concat()));
     }
 
     /// Creates `/n1`, then `/n2`, and so on.
     fn write(&mut self) {
         self.requests += 1;
-        let [xid, one, all] = [self.requests, 1, 31].map(i32::to_be_bytes);
-        let path = sized(format!("/n{}", self.requests).as_bytes());
-        self.send(&[
-            &xid,
-            &one,
-            &path,
-            &sized(b"secret"),
-            &one,
-            &all,
-            &sized(b"world"),
-            &sized(b"anyone"),
-            &[0; 4],
-        ]);
+        let path = format!("/n{}", self.requests);
+        self.live
+            .received(SOCKET, &frames::create(self.requests, &path, b"secret"));
     }
 
     /// Lets time pass for the ensemble and the page, while the client pings. Returns the new sentences on the stage.
@@ -86,7 +67,7 @@ impl Watched {
         for _ in 0..seconds * 10 {
             self.ticks += 1;
             if self.ticks.is_multiple_of(30) {
-                self.send(&[&(-2_i32).to_be_bytes(), &11_i32.to_be_bytes()]);
+                self.live.received(SOCKET, &frames::request(-2, 11, &[]));
             }
             self.live.want_news();
             self.live
@@ -124,10 +105,6 @@ impl Watched {
         });
         self.lab.take_live_lines()
     }
-}
-
-fn sized(bytes: &[u8]) -> Vec<u8> {
-    [&(bytes.len() as i32).to_be_bytes(), bytes].concat()
 }
 
 fn view(lab: &Lab) -> RunFileView {
@@ -221,6 +198,28 @@ fn the_stage_keeps_up_with_a_burst_and_with_a_slow_stream() {
         }
         assert!(has_skipped);
     }
+}
+
+#[test]
+fn a_replay_that_is_behind_says_so_and_is_not_slowed_by_renders() {
+    let mut watched = Watched::with_client();
+    (0..100).for_each(|_| watched.write());
+    watched.live.want_news();
+    watched
+        .live
+        .advance_to(watched.live.now() + Duration::from_s(2));
+    watched
+        .lab
+        .tell_run_file(RunFileInput::Text(watched.live.take_recorded()));
+    let version = watched.lab.version();
+    for _ in 0..10 {
+        assert!(watched.lab.work(64));
+        watched.lab.advance(100_000);
+    }
+    assert_eq!(watched.lab.version(), version);
+    assert!(watched.view().hint.en.contains("catching up"));
+    watched.pass(2);
+    assert!(watched.shows(100));
 }
 
 #[test]

@@ -49,6 +49,8 @@ pub(crate) struct RunFile {
     replay: RunReplay,
     progress: ReplayProgress,
     lines: usize,
+    /// Whether the replay has changed something that the front end has not been told to render.
+    has_news: bool,
     is_token_wrong: bool,
     /// The index until the run is shown. Then its branch has it.
     index: BranchIndex,
@@ -65,6 +67,7 @@ impl RunFile {
             replay: RunReplay::new(Keep::Everything).with_images(images),
             progress: ReplayProgress::NeedsInput,
             lines: 0,
+            has_news: false,
             is_token_wrong: false,
             index: BranchIndex::default(),
             behind: None,
@@ -172,7 +175,10 @@ impl RunFile {
     }
 
     pub(crate) fn advance(&mut self, player: &mut Player, wall_us: u64) {
-        self.pacing.advance(player, wall_us);
+        match self.is_busy() && self.pacing.is_following {
+            true => self.pacing.catch_up(player, wall_us),
+            false => self.pacing.advance(player, wall_us),
+        }
         self.pacing.go_on(player, self.is_running());
     }
 
@@ -228,7 +234,7 @@ impl RunFile {
     fn extend(&mut self, player: &mut Player, steps: u64) {
         let news = |it: &Self| {
             (
-                it.pacing.passages.length(),
+                it.pacing.passages.newest(),
                 it.is_running(),
                 it.replay.difference().is_some(),
             )
@@ -239,7 +245,9 @@ impl RunFile {
         self.swap_timelines(branch);
         self.pacing.passages.extend(&branch.timeline, &branch.index);
         self.pacing.go_on(player, self.is_running());
-        if news(self) != before {
+        // A render after every slice would take more time than the replay.
+        self.has_news |= news(self) != before;
+        if !self.is_busy() && mem::take(&mut self.has_news) {
             player.status.mark_changed();
         }
     }

@@ -19,6 +19,8 @@ const BURST_STEPS: u64 = 600;
 const BURST_PICTURE_US: u64 = 700_000;
 /// The stage hurries for this long, and then skips to the newest passage.
 const HURRY_US: u64 = 20_000_000;
+/// While the replay itself is behind, the stage shows a picture only this often, and leaves it the processor.
+const CATCH_UP_PICTURE_US: u64 = 4_000_000;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pacing {
@@ -32,6 +34,7 @@ pub(super) struct Pacing {
     /// Whether moves were left out before the passage on the stage.
     pub(super) has_skipped: bool,
     hurried_us: u64,
+    catching_up_us: u64,
     pub(super) sentence: Text,
 }
 
@@ -112,7 +115,20 @@ impl Pacing {
         }
     }
 
+    /// Lets time pass while a part of the file still waits to be replayed.
+    pub(super) fn catch_up(&mut self, player: &mut Player, wall_us: u64) {
+        self.catching_up_us += wall_us;
+        if self.catching_up_us > CATCH_UP_PICTURE_US && self.is_behind() {
+            self.go_to_end(player, true);
+            (self.catching_up_us, self.has_skipped) = (0, true);
+            player.status.mark_changed();
+        } else if self.catching_up_us > GATHER_US {
+            player.clock.finish_motion();
+        }
+    }
+
     pub(super) fn advance(&mut self, player: &mut Player, wall_us: u64) {
+        self.catching_up_us = 0;
         let hurries = self.is_following && self.is_behind();
         self.hurried_us = if hurries {
             self.hurried_us + wall_us

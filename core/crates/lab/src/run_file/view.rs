@@ -2,7 +2,6 @@
 
 use zablab_script::live::{Ending, ReplayProgress};
 use zablab_script::scenario::ScriptError;
-use zablab_sim::world::ClientState;
 use zablab_store::base::Text;
 
 use super::RunFile;
@@ -128,9 +127,7 @@ impl RunFile {
 
     fn add_hint(&self, view: &mut RunFileView, player: &Player) {
         let clients = player.run.branch().timeline.world().clients();
-        let has_client = clients.iter().any(|it| {
-            it.is_outside() && matches!(it.state, ClientState::Connecting | ClientState::Connected)
-        });
+        let has_client = clients.iter().any(|it| it.is_outside() && !it.has_left());
         view.hint = match (view.state, &self.progress) {
             (RunFileState::Past, _) => text!(
                 "The ensemble runs on. Go back to now to cause a fault.",
@@ -145,6 +142,10 @@ impl RunFile {
                 "zablab live 已结束。离开页面之前，仍可逐步回看这次运行。"
             ),
             (RunFileState::Ended | RunFileState::Saved, _) => Text::default(),
+            _ if self.is_busy() => text!(
+                "The page is catching up with the ensemble, so this picture is not the newest.",
+                "页面正在追赶集群的进度，当前画面还不是最新状态。"
+            ),
             _ if self.pacing.has_skipped => text!(
                 "The stage has skipped ahead to keep up. Step back to see what it left out.",
                 "为了跟上集群，画面跳过了一些步骤，后退即可查看。"
@@ -158,6 +159,12 @@ impl RunFile {
                 "点击服务器、链路或客户端制造故障，看看你的程序如何应对。"
             ),
             _ => {
+                if player.run.last_command().is_none() {
+                    view.sentence = text!(
+                        "The ensemble is waiting for your client.",
+                        "集群正在等待你的客户端。"
+                    );
+                }
                 let first = view.connect.as_ref().and_then(|it| it.split(',').next());
                 view.command = first.map(|it| format!("zkCli.sh -server {it}"));
                 text!(
