@@ -72,6 +72,7 @@ fn the_reader_pauses_a_live_ensemble_steps_through_its_past_and_returns_to_now()
         wait_for_news(&page).await;
         assert_eq!(step(&page).await, paused);
         page.press("live", "back").await;
+        page.keys(ARROW_LEFT).await;
         page.wait_until(&format!("document.documentElement.dataset.step < {paused}"))
             .await;
         assert_eq!(page.count("[data-kind=power], [data-kind=target]").await, 0);

@@ -275,6 +275,14 @@ fn a_fault_goes_to_the_ensemble_and_nothing_changes_the_run_locally() {
 }
 
 #[test]
+fn an_armed_fault_gets_a_sentence() {
+    let mut watched = Watched::with_client();
+    watched.live.submit(1, "lose next reply client=c1");
+    let said = watched.pass(2);
+    assert!(said.concat().contains("reply"), "{said:#?}");
+}
+
+#[test]
 fn menus_offer_faults_but_no_requests() {
     let mut lab = Watched::with_client().lab;
     for (target, first) in [

@@ -14,6 +14,7 @@ use std::mem;
 use zablab_script::live::{ReplayProgress, RunReplay};
 use zablab_script::scenario::Images;
 use zablab_sim::history::Keep;
+use zablab_sim::world::Client;
 use zablab_store::base::Text;
 
 use self::pacing::Pacing;
@@ -216,6 +217,9 @@ impl RunFile {
         self.pacing.passages.extend(timeline, &self.index);
         if self.is_busy() {
             return;
+        }
+        if self.is_running() && !timeline.world().clients().iter().any(Client::is_outside) {
+            self.pacing.passages.add_rest();
         }
         // A new player prints its run as a script, which is quick only while the run is empty.
         let mut own = Player::new(BranchState::main(

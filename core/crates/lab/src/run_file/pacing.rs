@@ -3,6 +3,7 @@
 //! A write takes milliseconds, and its moves take half a minute to read. So a stage that follows the ensemble has three paces: it
 //! leaves time to read while nothing else has happened, hurries while a little has, and skips ahead when it falls far behind.
 
+use zablab_sim::world::Command;
 use zablab_store::base::Text;
 use zablab_view::stage::StageLayout;
 
@@ -10,6 +11,7 @@ use super::passages::Passages;
 use crate::playback::{PictureTimer, PlayRange, Speed, reading_ms};
 use crate::player::Player;
 use crate::staging::Staging;
+use crate::story::said_by_engine;
 use crate::unit::Direction;
 
 /// The wait between the first news and its first move, in which the rest of a short exchange arrives.
@@ -194,17 +196,31 @@ impl Pacing {
 
     fn show_move(&mut self, player: &mut Player, number: usize, watch: bool) -> PictureTimer {
         let motion_ms = player.show_passage_move(number);
-        // A move in which nothing happens for this layout must not replace the last sentence that said something.
-        if self.is_following && player.staging().is_some_and(Staging::is_quiet) {
-            return PictureTimer::default();
-        }
-        self.sentence = player.move_line().unwrap_or_default();
+        self.sentence = match player.move_line() {
+            None => text!(
+                "The ensemble is waiting for your client.",
+                "集群正在等待你的客户端。"
+            ),
+            Some(line) if !player.staging().is_some_and(Staging::is_quiet) => line,
+            // A fault that is only armed makes no move, but the reader needs to know that it has arrived.
+            Some(_) if is_after_readers_command(player) => said_by_engine(player),
+            // A move in which nothing happens for this layout must not replace the last sentence that said something.
+            Some(_) if self.is_following => return PictureTimer::default(),
+            Some(line) => line,
+        };
         let reads = !(self.is_following && self.is_behind());
         PictureTimer::animated(
             if watch { motion_ms } else { 0 },
             if reads { reading_ms(&self.sentence) } else { 0 },
         )
     }
+}
+
+fn is_after_readers_command(player: &Player) -> bool {
+    let last = player.run.last_command();
+    last.is_some_and(|(step, it)| {
+        step + 1 == player.run.at() && !matches!(it, Command::Outside { .. })
+    })
 }
 
 /// The moves of a passage are counted from 1.

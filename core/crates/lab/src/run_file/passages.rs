@@ -55,12 +55,19 @@ impl Passages {
             self.open_since = None;
         }
         if self.all.is_empty() {
-            self.all.push(Passage {
-                steps: 0..0,
-                offset: 0,
-            });
+            self.add_rest();
         }
         self.all[number].steps.clone()
+    }
+
+    /// Adds a passage without steps, whose picture has no messages.
+    pub(super) fn add_rest(&mut self) {
+        let (end, offset) = (self.all.last().map_or(0, |it| it.steps.end), self.length());
+        self.all.push(Passage {
+            steps: end..end,
+            offset,
+        });
+        self.open_since = None;
     }
 
     pub(super) const fn newest(&self) -> usize {

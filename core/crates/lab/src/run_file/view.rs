@@ -159,12 +159,6 @@ impl RunFile {
                 "点击服务器、链路或客户端制造故障，看看你的程序如何应对。"
             ),
             _ => {
-                if player.run.last_command().is_none() {
-                    view.sentence = text!(
-                        "The ensemble is waiting for your client.",
-                        "集群正在等待你的客户端。"
-                    );
-                }
                 let first = view.connect.as_ref().and_then(|it| it.split(',').next());
                 view.command = first.map(|it| format!("zkCli.sh -server {it}"));
                 text!(

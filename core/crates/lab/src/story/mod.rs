@@ -349,7 +349,7 @@ pub(crate) fn own_run(player: &Player) -> Option<OwnRun> {
 }
 
 /// The generated description of the current step, shortened to at most two sentences.
-fn said_by_engine(player: &Player) -> Text {
+pub(crate) fn said_by_engine(player: &Player) -> Text {
     let said = player.screen.frame().caption.shortened(2);
     Text::joined(said.cloned(), " ", "")
 }
