@@ -323,11 +323,12 @@ impl Page {
             return None;
         };
         let load = format!(
-            "typeof axe !== 'undefined' || location.hostname === '127.0.0.1' && new Promise(done => document.head.append(
+            "typeof axe !== 'undefined' || location.hostname === '127.0.0.1' && !location.hash.startsWith('#live=')
+                && new Promise(done => document.head.append(
                 Object.assign(document.createElement('script'),
                     {{ src: '{AXE_PATH}', onload: () => done(true), onerror: () => done(false) }})))"
         );
-        // If the page cannot fetch axe-core, as in a page saved as one file, inject the source instead.
+        // If the page cannot fetch axe-core, as in a page saved as one file or served by `zablab live`, inject the source instead.
         if self.value(&load).await != true {
             let source = std::fs::read_to_string(&file).expect("ZABLAB_AXE can be read");
             let loaded = self.client.execute(&source, Vec::new()).await;
