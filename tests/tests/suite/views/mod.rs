@@ -5,6 +5,7 @@ mod full_view;
 mod moves;
 mod outside_clients;
 mod paper;
+mod run_file;
 mod stage;
 mod stage_backups;
 mod stage_clients;
