@@ -135,7 +135,7 @@ impl<'a> Directive<'a> {
     pub(super) fn parse(line: &'a str) -> Option<Self> {
         let words: Vec<&str> = line.split_whitespace().take(6).collect();
         match words.strip_prefix(&["zablab"])? {
-            ["run", number] => number.parse().ok().map(Self::Format),
+            ["live", number] => number.parse().ok().map(Self::Format),
             ["connect", addresses] => Some(Self::Connect(addresses)),
             ["check", rest @ ..] => Fingerprint::parse(rest).map(Self::Check),
             ["end", rest @ ..] => Fingerprint::parse(rest).map(Self::End),
@@ -148,7 +148,7 @@ impl<'a> Directive<'a> {
 impl fmt::Display for Directive<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Format(number) => write!(f, "zablab run {number}"),
+            Self::Format(number) => write!(f, "zablab live {number}"),
             Self::Connect(addresses) => write!(f, "zablab connect {addresses}"),
             Self::Check(it) => write!(f, "zablab check {it}"),
             Self::End(it) => write!(f, "zablab end {it}"),

@@ -244,8 +244,8 @@ impl RunReplay {
             }
             (false, _) => {
                 return Err(self.error(text!(
-                    "a run file begins with zablab run 1",
-                    "运行文件的第一行应为 zablab run 1"
+                    "a run file begins with zablab live 1",
+                    "运行文件的第一行应为 zablab live 1"
                 )));
             }
             (true, Some(Directive::Connect(addresses))) => {

@@ -108,7 +108,7 @@ pub fn is_run_file(start: &[u8]) -> bool {
     let text: String = ascii.map(|it| char::from(*it)).collect();
     let mut lines = text.split(['\n', '\r']).map(str::trim);
     let first = lines.find(|it| !it.is_empty() && !it.starts_with('#'));
-    first.is_some_and(|it| it.split_whitespace().take(2).eq(["zablab", "run"]))
+    first.is_some_and(|it| it.split_whitespace().take(2).eq(["zablab", "live"]))
 }
 
 /// Says what to do with a run file where another kind of file is needed.
