@@ -34,6 +34,10 @@ pub fn create(xid: i32, path: &str, data: &[u8]) -> Vec<u8> {
     request(xid, 1, &[new_node(path, data), ints(&[0])])
 }
 
+pub fn create_ephemeral(xid: i32, path: &str) -> Vec<u8> {
+    request(xid, 1, &[new_node(path, b""), ints(&[1])])
+}
+
 pub fn close(xid: i32) -> Vec<u8> {
     request(xid, -11, &[])
 }

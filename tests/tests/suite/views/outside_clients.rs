@@ -63,3 +63,28 @@ fn after_hundreds_of_sessions_both_layouts_show_only_the_open_one() {
         ["c301 connected"]
     );
 }
+
+#[test]
+fn only_the_owner_of_a_watched_znode_is_said_to_watch_its_own() {
+    let mut rig = Rig::new("until quiet");
+    let watch = frames::request(2, 3, &[frames::sized(b"/a"), vec![1]]);
+    for _ in 0..2 {
+        rig.open(
+            1,
+            &[
+                frames::handshake(),
+                frames::create_ephemeral(1, "/a"),
+                watch.clone(),
+            ]
+            .concat(),
+        );
+        rig.pass(200);
+    }
+    let last = shots(&timeline_of(&mut rig))
+        .pop()
+        .expect("the run has moves");
+    assert_eq!(
+        Seen::of(&last, BOXES[0]).states("standing"),
+        ["c1 watches-own"]
+    );
+}

@@ -274,6 +274,17 @@ impl<'a> Content<'a> {
             .recipe()
             .filter(|it| !matches!(it.recipe, Recipe::Write { .. }));
         let standing = match running.map(|it| (it, it.recipe, it.standing.state)) {
+            // A real program does not say that it is a lock, so this is the only sign that it may wait for itself.
+            None if client.whole.is_outside()
+                && client.watches_own_znode(&self.side.committed.tree) =>
+            {
+                let texts = [
+                    phrase!("watches its own znode", "监听着自己的节点"),
+                    phrase!("watches itself", "监听自己"),
+                    phrase!("watches", "监听"),
+                ];
+                return Some(self.status("watches-own", Neutral, &texts));
+            }
             None => client.lock?,
             Some((_, Recipe::Lock { .. }, RecipeState::Holding))
                 if client.lock != Some(LockStanding::Holds) =>

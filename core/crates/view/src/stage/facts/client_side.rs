@@ -14,7 +14,7 @@ use zablab_sim::history::Timeline;
 use zablab_sim::world::{Actor, Cause, Client, Outcome, Recipe, RequestOutcome, Step, World};
 use zablab_store::base::{ClientId, Instant, ServerId, SessionId, StepId};
 use zablab_store::model::{ErrorCode, Record, Reply, ReplyBody, Request, WatchEvent};
-use zablab_store::tree::DataTree;
+use zablab_store::tree::{DataTree, NodeOwner};
 
 #[derive(Clone, Debug)]
 pub(crate) struct ClientScene {
@@ -236,6 +236,14 @@ impl SessionFacts {
                 .session
                 .as_ref()
                 .is_some_and(|it| it.clock == clients::ClockView::Over)
+    }
+
+    /// Whether its last request has left a watch on an ephemeral znode of its own session.
+    pub(crate) fn watches_own_znode(&self, tree: &DataTree) -> bool {
+        let path = self.whole.last().and_then(|it| it.request.path());
+        let watched = path.filter(|path| self.watched().any(|it| **it == **path));
+        let owner = watched.and_then(|it| Some(tree.node(it)?.stat.owner()));
+        owner == Some(NodeOwner::Session(self.whole.session))
     }
 
     pub(crate) fn watched(&self) -> impl Iterator<Item = &Arc<str>> {
