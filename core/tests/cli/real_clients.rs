@@ -78,7 +78,7 @@ fn kazoo_survives_a_power_loss_and_sees_an_expiry() {
 #[test]
 #[ignore = "starts real clients: cargo xtask test oracle"]
 fn only_the_naive_lock_of_the_lab_deadlocks() {
-    pytest(&["../../static/examples/lock-lab"], 5);
+    pytest(&["../../static/examples/lock-lab"], 7);
 }
 
 #[test]

@@ -8,13 +8,22 @@ from conftest import Ensemble
 from locks import CorrectLock, NaiveLock
 
 
-@pytest.fixture
-def zk(ensemble: Ensemble) -> Iterator[KazooClient]:
+def connected(ensemble: Ensemble) -> Iterator[KazooClient]:
     client = KazooClient(ensemble.connect)
     client.start()
     yield client
     client.stop()
     client.close()
+
+
+@pytest.fixture
+def zk(ensemble: Ensemble) -> Iterator[KazooClient]:
+    yield from connected(ensemble)
+
+
+@pytest.fixture
+def rival(ensemble: Ensemble) -> Iterator[KazooClient]:
+    yield from connected(ensemble)
 
 
 @pytest.mark.parametrize("kind", [NaiveLock, CorrectLock])
@@ -45,3 +54,11 @@ def test_the_correct_lock_makes_one_znode(ensemble: Ensemble, zk: KazooClient, l
     assert states == ["SUSPENDED", "CONNECTED"]
     lock.release()
     assert zk.get_children("/lock") == []
+
+
+@pytest.mark.parametrize("lost", ["request", "reply"])
+def test_the_correct_lock_does_not_adopt_a_rivals_znode(ensemble: Ensemble, zk: KazooClient, rival: KazooClient, lost: str) -> None:
+    assert CorrectLock(rival, "/lock").acquire(timeout=1)
+    ensemble.run(f"lose next {lost} op=create path=/lock/")
+    assert not CorrectLock(zk, "/lock").acquire(timeout=0.1)
+    assert len(zk.get_children("/lock")) == 2
