@@ -180,10 +180,12 @@ fn a_person_is_told_what_it_is_for_and_what_the_clients_do() {
     prints("c1 is connected to S1");
     clients[1].send(&close(1));
     prints("c2 has closed its session");
-    process.type_lines("# \u{1b}[2J\nnonsense\nquit\nexpire c1\n");
+    process.type_lines("# \u{1b}[2J\nnonsense\nquit\nHelp\nuntil leader\nexpire c1\n");
     for text in [
         "error: expected a verb",
         "no line of script",
+        "lose next reply",
+        "timed out.\nok: until leader",
         "ok: expire c1",
         "c1 has expired",
     ] {

@@ -210,6 +210,9 @@ fn impossible_commands_are_refused_with_a_reason() {
         ("", "pause c1", "is a real program"),
         ("", "lose next reply op=setData", "create, set, delete"),
         ("", "crash next request power", "the word reply"),
+        ("", "lose next reply create /lock", "op=create"),
+        ("", "drop c1", "c1 drop"),
+        ("", "ls /", "write: a ls /"),
         ("expire c1", "expire c1", "has no open session"),
         ("crash 3 power", "expire c1", "until leader"),
     ] {
@@ -217,6 +220,14 @@ fn impossible_commands_are_refused_with_a_reason() {
         let error = rig.error_of(line).unwrap_or_default();
         assert!(error.contains(reason), "{line}: {error}");
     }
+}
+
+#[test]
+fn a_server_can_be_called_by_its_name_unless_a_client_has_it() {
+    use zablab_core::scenario::{parse, print};
+
+    let program = parse("client s2\ncrash S1 power\ncut s3 s2").expect("it is a script");
+    assert!(print::program(&program).ends_with("crash 1 power\ncut 3 s2\n"));
 }
 
 #[test]

@@ -10,7 +10,18 @@ use tokio::sync::{mpsc, oneshot};
 use super::line::{self, LINE_BYTES_MAX, Line, Source};
 use crate::output;
 
-pub const USAGE: &str = "Type a line of script, such as `crash 1 power`, `restart 1` or `expire c1`. Ctrl-C ends the run.";
+pub const USAGE: &str =
+    "Type a line of script, such as `crash 1 power`, or `help` for more. Ctrl-C ends the run.";
+const HELP: &str = "\
+crash 3 power                          S3 falls silent; with `process`, it closes its connections
+restart 3                              S3 starts again
+until synced 3 within=10s              wait until it serves
+cut 1 c1                               cut a link; `heal` repairs all
+c1 drop                                break a connection, and keep its session
+expire c1                              end a session
+lose next reply op=create path=/lock/  the create succeeds, but its client is not told
+The manual's page on scripts has all lines. Ctrl-C ends the run.";
+const WAITING: &str = "Waiting. Further lines begin when this one is done or has timed out.";
 const WAITING_TEXTS_MAX: usize = 1024;
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -61,6 +72,16 @@ impl Terminal {
         let (Self { json, jobs }, runtime) = (self.clone(), Handle::current());
         thread::spawn(move || {
             while let Some(bytes) = next_line().filter(|_| !ensemble.is_closed()) {
+                if !json {
+                    let typed = bytes.trim_ascii().to_ascii_lowercase();
+                    if matches!(&*typed, b"help" | b"?") {
+                        let _ = jobs.blocking_send(Job::Print(HELP.to_owned()));
+                        continue;
+                    }
+                    if typed.starts_with(b"until ") {
+                        let _ = jobs.blocking_send(Job::Print(WAITING.to_owned()));
+                    }
+                }
                 let answer =
                     runtime.block_on(line::perform(&bytes, Source::StandardInput, &ensemble));
                 if json {
@@ -68,7 +89,7 @@ impl Terminal {
                 } else if !bytes.trim_ascii().is_empty() {
                     let _ = jobs.blocking_send(Job::Print(match answer.error {
                         None => format!("ok: {}", answer.line),
-                        Some(_) if matches!(&*answer.line, "help" | "?" | "quit" | "exit") => {
+                        Some(_) if matches!(&*answer.line, "quit" | "exit") => {
                             format!("error: that is no line of script. {USAGE}")
                         }
                         Some(why) => format!("error: {why}"),

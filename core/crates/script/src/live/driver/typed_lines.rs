@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 use serde::{Deserialize, Serialize};
 
 use super::{Live, Output};
+use crate::console;
 use crate::live::set_up::failed;
 use crate::scenario::ast::{Claim, Fact, Line};
 use crate::scenario::parser::SCRIPT_BYTES_MAX;
@@ -143,6 +144,17 @@ impl Live {
         let parser = &mut self.typed.parser;
         parser.set_clients(present.clone());
         parser.try_typed(text).or_else(|error| {
+            // The advice for a line of zkCli names a client, and only a simulated one could follow it.
+            if console::parse(text).is_ok() {
+                let simulated = self
+                    .runner
+                    .world()
+                    .clients()
+                    .iter()
+                    .filter(|it| !it.is_outside());
+                parser.set_clients(simulated.map(|it| it.name.clone()));
+                return parser.try_typed(text).map_err(|it| it.problem);
+            }
             parser.set_clients(present.chain(self.sockets.coming_names().take(COMING_CLIENTS)));
             let only_claims =
                 |lines: &Vec<Line>| lines.iter().all(|it| claim_of(&it.action).is_some());

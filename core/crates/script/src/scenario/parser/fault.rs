@@ -138,6 +138,12 @@ fn aimed(verb: &str, args: &mut Args) -> Result<AimedFault, ScriptError> {
         "late" => AimedEffect::Late(leg, delay(args)?),
         _ => AimedEffect::Crash(crash_kind(args)?),
     };
+    if let Some(extra) = args.peek(0) {
+        return Err(extra.expected(sentence!(
+            "an option like op=create or path=/lock/",
+            "选项，如 op=create 或 path=/lock/"
+        )));
+    }
     let operation = |piece: Piece| {
         let known = OPERATIONS.iter().copied();
         let found = known

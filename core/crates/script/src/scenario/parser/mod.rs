@@ -401,6 +401,13 @@ fn verb(first: &Piece, args: &mut Args, scope: &mut Scope) -> Result<Action, Scr
 /// The error for a line whose first word is neither a verb nor a client.
 fn unknown(first: &Piece, args: &mut Args, scope: &Scope) -> ScriptError {
     let second = args.next_if_any().map(|p| p.text).unwrap_or_default();
+    if client::VERBS.contains(&first.text.as_str()) && scope.clients.contains(&second) {
+        let meant = format!("{second} {}", first.text);
+        return ScriptError::new(
+            first.at,
+            Problem::meant(expected::VERB, &first.text, &meant),
+        );
+    }
     if is_name(&first.text) && client::VERBS.contains(&second.as_str()) {
         let known = scope.clients.iter().map(String::as_str);
         return first.expected_word(
@@ -417,6 +424,12 @@ fn unknown(first: &Piece, args: &mut Args, scope: &Scope) -> ScriptError {
         .chain(unreserved_fault_verbs().filter(|it| !UNRESERVED_VERBS.contains(it)))
         .chain(scope.clients.iter().map(String::as_str));
     suggest::unknown(first, expected::VERB, suggest::OF_LINES, words)
+}
+
+/// The `1` of `S1`. People type that name because the page and all messages use it.
+fn id_in_name(name: &str) -> Option<&str> {
+    name.strip_prefix(['S', 's'])
+        .filter(|it| it.parse::<u8>().is_ok())
 }
 
 fn step_count(args: &mut Args) -> Result<u64, ScriptError> {
@@ -496,7 +509,11 @@ fn fresh_name(piece: &Piece, what: Phrase) -> Result<String, ScriptError> {
 
 impl Scope {
     fn server(&self, piece: &Piece) -> Result<ServerId, ScriptError> {
-        let n = value::number(piece, expected::SERVER, 1, u64::from(self.last_machine.0))?;
+        let number = Piece {
+            text: id_in_name(&piece.text).unwrap_or(&piece.text).to_owned(),
+            ..*piece
+        };
+        let n = value::number(&number, expected::SERVER, 1, u64::from(self.last_machine.0))?;
         Ok(ServerId(n as u8))
     }
 
@@ -519,11 +536,12 @@ impl Scope {
     }
 
     fn endpoint(&self, piece: &Piece) -> Result<Endpoint, ScriptError> {
-        if piece.text.starts_with(|c: char| c.is_ascii_digit()) {
-            return self.server(piece).map(Endpoint::Server);
-        }
         if self.clients.contains(&piece.text) {
             return Ok(Endpoint::Client(piece.text.clone()));
+        }
+        if piece.text.starts_with(|c: char| c.is_ascii_digit()) || id_in_name(&piece.text).is_some()
+        {
+            return self.server(piece).map(Endpoint::Server);
         }
         let known = self.clients.iter().map(String::as_str);
         Err(piece.expected_word(expected::END, known))
