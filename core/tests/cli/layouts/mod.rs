@@ -4,6 +4,7 @@
 
 mod files;
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,7 +12,7 @@ use std::process::Command;
 use serde_json::Value;
 use zablab_core::base::SessionId;
 use zablab_core::model::{Acl, Txn, TxnBody, TxnHeader, Zxid};
-use zablab_core::storage::snapshot;
+use zablab_core::storage::{Content, RecoverOptions, recover, snapshot};
 use zablab_core::tree::{Database, TreeRules};
 
 use crate::datadirs::scratch;
@@ -199,6 +200,28 @@ fn large_snapshot(nodes: i64) -> Vec<u8> {
         db.apply(&txn, TreeRules::v3_9_4());
     }
     snapshot::whole(&db)
+}
+
+/// A large snapshot is not loaded into memory, but read while the tree is built.
+#[test]
+fn a_large_snapshot_gives_the_tree_that_it_gives_in_memory() {
+    let dir = scratch("streamed").join("version-2");
+    fs::create_dir_all(&dir).expect("a folder");
+    let bytes = large_snapshot(20);
+    assert!(bytes.len() > 1 << 20);
+    let files = BTreeMap::from([("snapshot.14".into(), Content::from(&bytes[..]))]);
+    let in_memory = recover(&files, &RecoverOptions::V3_9_4).outcome;
+    let digest = in_memory.expect("it is sound").tree.digest();
+    fs::write(dir.join("snapshot.14"), bytes).expect("written");
+
+    let found = zablab("recover", &[dir], &["--no-tree"]).expect("a verdict");
+    assert_eq!(found["snapshot"], "snapshot.14", "{found}");
+    assert_eq!(found["digest"], digest.to_string(), "{found}");
+    assert_eq!(
+        found["warnings"].as_array().map(Vec::len),
+        Some(1),
+        "only the log is missing: {found}"
+    );
 }
 
 /// The program at first loads only the last bytes of each older snapshot. When the newest snapshot turns out to be damaged,

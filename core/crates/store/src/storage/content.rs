@@ -65,8 +65,10 @@ impl Content {
     /// The position after the last byte that is not zero: the length without a preallocated tail.
     pub fn data_end(&self) -> u64 {
         self.chunks.last().map_or(0, |(index, chunk)| {
-            let last = chunk.iter().rposition(|b| *b != 0).unwrap_or(0);
-            index * CHUNK as u64 + last as u64 + 1
+            let (words, _) = chunk.as_chunks::<8>();
+            let last = words.iter().rposition(|word| *word != [0; 8]).unwrap_or(0);
+            let zeros = u64::from_be_bytes(words[last]).trailing_zeros() / 8;
+            index * CHUNK as u64 + 8 * (last as u64 + 1) - u64::from(zeros)
         })
     }
 
@@ -216,6 +218,16 @@ mod tests {
         assert_eq!((c.len(), c.stored(), c.data_end()), (67_108_880, 1, 5_003));
         c.write(5_000, &[0, 0, 0]);
         assert_eq!(c.stored(), 0);
+    }
+
+    #[test]
+    fn the_data_ends_behind_its_last_byte_wherever_that_is() {
+        for at in 0..2 * CHUNK as u64 {
+            let mut c = Content::default();
+            c.write(at / 2, &[0x80]);
+            c.write(at, &[1, 0, 0]);
+            assert_eq!(c.data_end(), at + 1);
+        }
     }
 
     #[test]

@@ -30,7 +30,7 @@ type PathSet = RedBlackTreeSetSync<Arc<str>>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DataTree {
-    nodes: RedBlackTreeMapSync<Arc<str>, Arc<Znode>>,
+    nodes: RedBlackTreeMapSync<Arc<str>, Znode>,
     acls: AclTable,
     ephemerals: RedBlackTreeMapSync<SessionId, PathSet>,
     /// The containers and TTL nodes, which the leader checks periodically for deletion.
@@ -83,7 +83,7 @@ impl DataTree {
 
     /// The node at `path`. Both `/` and the empty path refer to the root.
     pub fn node(&self, path: &str) -> Option<&Znode> {
-        self.nodes.get(path::normal(path)).map(|node| &**node)
+        self.nodes.get(path::normal(path))
     }
 
     /// The number of znodes.
@@ -98,7 +98,7 @@ impl DataTree {
 
     /// All nodes in path order, including any that their parent does not list.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&Arc<str>, &Znode)> {
-        self.nodes.iter().map(|(path, node)| (path, &**node))
+        self.nodes.iter()
     }
 
     /// Names of the children of `path` in order; none for a missing node.
@@ -200,13 +200,13 @@ impl DataTree {
 
     /// The node at `path` and all below it.
     pub(super) fn subtree(&self, path: &str) -> impl Iterator<Item = &Znode> {
-        let below = self.below(path).map(|(_, node)| &**node);
+        let below = self.below(path).map(|(_, node)| node);
         self.node(path).into_iter().chain(below)
     }
 
     /// The descendants of `path`. The character `/` sorts directly before `0`, so they are exactly the keys between `path/` and
     /// `path0`.
-    fn below(&self, path: &str) -> impl Iterator<Item = (&Arc<str>, &Arc<Znode>)> {
+    fn below(&self, path: &str) -> impl Iterator<Item = (&Arc<str>, &Znode)> {
         let first: Arc<str> = format!("{path}/").into();
         let behind: Arc<str> = format!("{path}0").into();
         let range = (Bound::Excluded(first), Bound::Excluded(behind));
@@ -237,8 +237,7 @@ impl DataTree {
 
     /// The node at `path`, together with the tree's shared copy of the path.
     pub(super) fn entry(&self, path: &str) -> Option<(&Arc<str>, &Znode)> {
-        let found = self.nodes.get_key_value(path);
-        found.map(|(key, node)| (key, &**node))
+        self.nodes.get_key_value(path)
     }
 
     /// True if there are nodes below `/zookeeper/quota`.
@@ -257,7 +256,7 @@ impl DataTree {
         path: &str,
         edit: impl FnOnce(&mut Znode) -> T,
     ) -> Option<T> {
-        let node = Arc::make_mut(self.nodes.get_mut(path)?);
+        let node = self.nodes.get_mut(path)?;
         let before = node.digest;
         let result = edit(node);
         node.refresh_digest(path);
@@ -269,7 +268,7 @@ impl DataTree {
     /// Sets a node's data without updating its stat or the digest.
     pub(super) fn put_data_quietly(&mut self, path: &str, data: Data) {
         if let Some(node) = self.nodes.get_mut(path) {
-            Arc::make_mut(node).data = Some(data);
+            node.data = Some(data);
         }
     }
 
@@ -284,12 +283,12 @@ impl DataTree {
         self.count(0, node.digest);
         self.quotas += usize::from(quota::is_below(&key));
         self.enlist(&key, node.stat.owner());
-        self.nodes.insert_mut(key.clone(), Arc::new(node));
+        self.nodes.insert_mut(key.clone(), node);
         key
     }
 
     /// Removes only the node itself. Its parent still lists it as a child, and its own children stay in the tree.
-    pub(super) fn remove_node(&mut self, path: &str) -> Option<(Arc<str>, Arc<Znode>)> {
+    pub(super) fn remove_node(&mut self, path: &str) -> Option<(Arc<str>, Znode)> {
         let (key, node) = self.nodes.get_key_value(path)?;
         let (key, node) = (key.clone(), node.clone());
         self.nodes.remove_mut(path);
@@ -306,7 +305,7 @@ impl DataTree {
             && !name.is_empty()
             && let Some(parent) = self.nodes.get_mut(parent)
         {
-            Arc::make_mut(parent).children.insert_mut(name.into());
+            parent.children.insert_mut(name.into());
         }
     }
 
@@ -358,7 +357,6 @@ impl DataTree {
     /// identical list gets a new id.
     pub(super) fn give_acl(&mut self, path: &str, list: &[Acl]) {
         if let Some(node) = self.nodes.get_mut(path) {
-            let node = Arc::make_mut(node);
             self.acls.drop_use(node.acl);
             node.acl = self.acls.take(list);
         }
@@ -369,7 +367,7 @@ impl DataTree {
     /// ZooKeeper: `DataTree.createNode`.
     pub(super) fn renew_acl(&mut self, path: &str, list: &[Acl]) {
         if let Some(node) = self.nodes.get_mut(path) {
-            Arc::make_mut(node).acl = self.acls.take(list);
+            node.acl = self.acls.take(list);
         }
     }
 }

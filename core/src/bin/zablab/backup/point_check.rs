@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{TrialResult, Warning, trial_options};
-use zablab_core::storage::{Content, FileName, recover};
+use zablab_core::storage::{Content, FileName};
 
 use crate::exactness::{self, Exactness};
+use crate::server_files::layout;
 
 /// Returns a warning, if there is one, or the reason to refuse. `full_ends` is the last zxid of the chain's full backup.
 ///
@@ -19,7 +20,7 @@ pub fn check(
     until: Option<Zxid>,
 ) -> Result<Option<String>, String> {
     let doubt = |until| {
-        let recovery = recover(files, &trial_options(until));
+        let recovery = layout::recover(files, &trial_options(until));
         match exactness::judge(files, &recovery, &[]) {
             Exactness::Proven | Exactness::Consistent => None,
             Exactness::Doubtful(why) => Some(format!("The data is not exact: {why}.")),

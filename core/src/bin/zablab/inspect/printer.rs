@@ -66,7 +66,7 @@ impl Printer {
     }
 
     pub fn begin_file(&mut self, file: &str, kind: &str) -> Result<(), CliError> {
-        self.progress = ReadProgress::new(file);
+        self.progress.begin(file);
         if self.format != Format::Json {
             self.out.text(&format!("== {file}\n"))?;
             return self.out.flush();

@@ -1,12 +1,16 @@
-//! A progress bar for reading large files. It appears only on a terminal, and only once the work has taken a while.
+//! A progress bar for reading large files. It appears only on a terminal, and only once the command has run for a while.
 
 use std::io::{self, IsTerminal};
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressStyle};
 
 const TEMPLATE: &str = "[{bar:24}] {percent:>3}%  {wide_msg}";
 const DELAY: Duration = Duration::from_secs(2);
+
+/// When the first bar was made. The delay counts from then, because a command may read many files that each take little time.
+static START: LazyLock<Instant> = LazyLock::new(Instant::now);
 
 pub struct ReadProgress {
     what: String,
@@ -19,8 +23,16 @@ impl ReadProgress {
     pub fn new(what: &str) -> Self {
         Self {
             what: what.to_owned(),
-            due: io::stderr().is_terminal().then(|| Instant::now() + DELAY),
+            due: io::stderr().is_terminal().then(|| *START + DELAY),
             bar: None,
+        }
+    }
+
+    /// Starts over for another file, without changing when the bar is due.
+    pub fn begin(&mut self, what: &str) {
+        what.clone_into(&mut self.what);
+        if let Some(bar) = self.bar.take() {
+            bar.finish_and_clear();
         }
     }
 

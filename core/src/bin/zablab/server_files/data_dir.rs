@@ -9,7 +9,8 @@
 //! costs only as much as its records.
 //!
 //! A server starts from one snapshot and the logs after it. Of the other large files, [`LoadMode::Needed`] therefore
-//! reads only enough to tell whether a snapshot is finished. [`DataDir::fill`] reads the rest on demand.
+//! reads only enough to tell whether a snapshot is finished. [`DataDir::fill`] reads the rest on demand. A large snapshot to
+//! start from is not kept in memory either: recovery reads it from [`DataDir::open_snapshots`].
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -25,6 +26,7 @@ use zablab_core::storage::snapshot::zxid_of;
 use zablab_core::storage::{Content, FileName, MyId, Packing, ReadFiles};
 
 use crate::output::CliError;
+use crate::output::progress::ReadProgress;
 
 /// The maximum number of bytes that a directory may hold, not counting zeros, because they are kept in memory.
 pub const CONTENT_MAX: u64 = 4 << 30;
@@ -62,6 +64,8 @@ pub struct DataDir {
     listed: Vec<FileName>,
     /// Files that are not loaded yet, except perhaps for their end marker.
     hollow: BTreeMap<FileName, PathBuf>,
+    /// The hollow snapshots whose logs are loaded, so that recovery can start from them.
+    streamed: Vec<FileName>,
     /// The bytes in memory so far, which count towards `CONTENT_MAX`.
     taken: u64,
 }
@@ -159,19 +163,31 @@ impl DataDir {
         Ok(true)
     }
 
+    /// Opens the snapshots that recovery is to read as streams. One that cannot be opened or read looks corrupt to it, and
+    /// [`Self::fill`] then reports the error.
+    pub fn open_snapshots(&self) -> impl Iterator<Item = (FileName, File)> {
+        let open = |name: &FileName| Some((name.clone(), File::open(self.hollow.get(name)?).ok()?));
+        self.streamed.iter().filter_map(open)
+    }
+
     /// Ignores a file from now on.
     pub fn forget(&mut self, name: &FileName) {
         self.files.remove(name);
         self.listed.retain(|listed| listed != name);
     }
 
-    /// Loads the newest snapshot and the logs after it. Some ZooKeeper releases accept a snapshot that still has its temporary
-    /// name, so this loads both the newest snapshot including temporary ones and the newest excluding them.
+    /// Prepares a start from the newest snapshot, and loads the logs after it. Some ZooKeeper releases accept a snapshot that still
+    /// has its temporary name, so this covers both the newest snapshot including temporary ones and the newest excluding them.
     fn fill_needed(&mut self) -> Result<(), CliError> {
         let newest = [true, false].map(|tmp| whole_snapshots(&self.files, tmp).into_iter().next());
         let oldest = newest.iter().flatten().map(|(zxid, _)| *zxid).min();
-        for (_, name) in newest.iter().flatten() {
-            self.fill(name)?;
+        for (_, name) in newest.into_iter().flatten() {
+            // The tree of a snapshot is in memory even if the file is not, so the limit still applies. `fill` reports it.
+            if self.files[&name].len() > CONTENT_MAX {
+                self.fill(&name)?;
+            } else if !self.streamed.contains(&name) {
+                self.streamed.push(name);
+            }
         }
         self.fill_logs(oldest.unwrap_or(Zxid::ZERO))
     }
@@ -318,6 +334,8 @@ pub fn content(path: &Path, taken: &mut u64) -> Result<Content, CliError> {
     let mut file = File::open(path).map_err(|e| bad(path, &e))?;
     let mut content = Content::default();
     let mut piece = vec![0; PIECE];
+    let len = file.metadata().map_or(0, |about| about.len());
+    let mut bar = ReadProgress::new(&path.file_name().unwrap_or_default().to_string_lossy());
     let mut at = 0;
     loop {
         let read = file.read(&mut piece).map_err(|e| bad(path, &e))?;
@@ -327,6 +345,9 @@ pub fn content(path: &Path, taken: &mut u64) -> Result<Content, CliError> {
         let before = content.stored_bytes();
         content.write(at, &piece[..read]);
         at += read as u64;
+        if at < len {
+            bar.tell(at, len);
+        }
         let grown = content.stored_bytes() - before;
         *taken += grown;
         if *taken > CONTENT_MAX {

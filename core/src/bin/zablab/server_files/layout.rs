@@ -324,7 +324,11 @@ pub fn recovered(
 /// Recovers from partly read files, and loads more of them as needed.
 pub fn recovery(dir: &mut DataDir, rules: &RecoverOptions) -> Result<Recovery, CliError> {
     loop {
-        let recovery = recover(dir, rules);
+        let mut work = Recovering::new(dir, rules);
+        for (name, file) in dir.open_snapshots() {
+            work.stream_snapshot(name, Box::new(file));
+        }
+        let recovery = finish_with_progress(work);
         if !fill_refused(dir, &recovery)? {
             return Ok(recovery);
         }
@@ -333,9 +337,12 @@ pub fn recovery(dir: &mut DataDir, rules: &RecoverOptions) -> Result<Recovery, C
 
 /// Recovers from files in memory, with a progress bar if that takes long.
 pub fn recover(files: &impl ReadFiles, rules: &RecoverOptions) -> Recovery {
+    finish_with_progress(Recovering::new(files, rules))
+}
+
+fn finish_with_progress(mut work: Recovering) -> Recovery {
     const STEP_BYTES: u64 = 1 << 20;
     let mut bar = ReadProgress::new("recovering");
-    let mut work = Recovering::new(files, rules);
     while !work.advance(STEP_BYTES) {
         let progress = work.progress();
         bar.tell(progress.done, progress.done + progress.left);

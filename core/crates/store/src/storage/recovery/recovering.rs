@@ -21,7 +21,7 @@ use crate::storage::op::{FileName, FileOp};
 use crate::storage::purge;
 use crate::storage::report::{Finding, StartRefusal};
 use crate::storage::scan;
-use crate::storage::snapshot::{self, LoadedSnapshot, SnapshotReader};
+use crate::storage::snapshot::{self, LoadedSnapshot, Origin, SnapshotReader, SnapshotStream};
 use crate::tree::Database;
 
 /// How many snapshots are tried at most.
@@ -38,6 +38,7 @@ pub struct RecoveryProgress {
 /// A recovery that is under way. It holds the files as they were when it began.
 pub struct Recovering {
     files: ListedFiles,
+    streams: Vec<(FileName, SnapshotStream)>,
     options: RecoverOptions,
     /// Snapshots that are still to be tried, the newest last.
     candidates: Vec<(Zxid, FileName)>,
@@ -84,6 +85,7 @@ impl Recovering {
             .gather();
         let mut work = Self {
             files: ListedFiles { names, files },
+            streams: Vec::new(),
             options: *options,
             candidates: Vec::new(),
             leftover: None,
@@ -101,6 +103,13 @@ impl Recovering {
         };
         work.begin(disk.content(INITIALIZE).is_some());
         work
+    }
+
+    /// Has the snapshot `name` read from `stream`, so that it need not be in memory. Its content must still have the length and
+    /// the end marker of the file. A read error counts as the end of the file.
+    #[doc(hidden)]
+    pub fn stream_snapshot(&mut self, name: FileName, stream: SnapshotStream) {
+        self.streams.push((name, stream));
     }
 
     /// Reads about `bytes` more bytes. True when the recovery is done.
@@ -181,8 +190,12 @@ impl Recovering {
             self.recovery.report.push(Finding::SnapshotTooNew { file });
             return RecoveryPhase::Choosing;
         }
-        let content = self.files.files[&file].clone();
-        match SnapshotReader::open(file, content, self.options.read_rules()) {
+        let content = &self.files.files[&file];
+        let origin = match self.streams.iter().position(|(name, _)| *name == file) {
+            Some(at) => Origin::Stream(self.streams.swap_remove(at).1),
+            None => Origin::Memory(content.clone()),
+        };
+        match SnapshotReader::of(file, origin, content.len(), self.options.read_rules()) {
             Ok(mut reader) => {
                 if self.options.snapshot_must_be_repaired {
                     reader.allow_missing_digest();

@@ -134,7 +134,11 @@ impl Items {
         Self::of(packing, Origin::Stream(Box::new(file)), last_processed)
     }
 
-    fn of(packing: Packing, origin: Origin, last_processed: bool) -> Result<Self, Corrupt> {
+    pub(super) fn of(
+        packing: Packing,
+        origin: Origin,
+        last_processed: bool,
+    ) -> Result<Self, Corrupt> {
         Ok(Self {
             source: SnapshotInput::open(packing, origin)?,
             last_processed,

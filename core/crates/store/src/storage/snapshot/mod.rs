@@ -35,6 +35,7 @@ use crate::model::Zxid;
 use crate::tree::Database;
 
 pub use reader::{ReadRules, SnapshotReader, is_sound, reach, read, read_stream};
+pub(in crate::storage) use source::{Origin, SnapshotStream};
 pub use source::{Packing, VALUE_MAX};
 pub(in crate::storage) use unpack::unpack;
 

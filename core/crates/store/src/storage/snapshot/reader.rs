@@ -4,7 +4,7 @@
 //! [`super::items`] parses the file format.
 
 use super::items::{self, Digest, Item, Items};
-use super::source::Packing;
+use super::source::{Origin, Packing};
 use super::{DIGEST_VERSION, LoadedSnapshot, zxid_of};
 use crate::model::Zxid;
 use crate::storage::content::Content;
@@ -41,7 +41,16 @@ impl SnapshotReader {
     /// Opens a snapshot. Its zxid and compression format are taken from its name.
     pub fn open(name: FileName, content: Content, rules: ReadRules) -> Result<Self, Corrupt> {
         let len = content.len();
-        let items = Items::open(Packing::of_name(&name), content, rules.last_processed);
+        Self::of(name, Origin::Memory(content), len, rules)
+    }
+
+    pub(in crate::storage) fn of(
+        name: FileName,
+        origin: Origin,
+        len: u64,
+        rules: ReadRules,
+    ) -> Result<Self, Corrupt> {
+        let items = Items::of(Packing::of_name(&name), origin, rules.last_processed);
         let mut database = Database::empty();
         database.last_zxid = zxid_of(&name);
         Ok(Self {

@@ -93,11 +93,14 @@ enum Bytes {
 }
 
 /// Where the bytes of a file come from.
-pub(super) enum Origin {
+pub(in crate::storage) enum Origin {
     Memory(Content),
-    /// The bounds keep the auto traits of the public readers that hold this.
-    Stream(Box<dyn Read + Send + Sync + UnwindSafe + RefUnwindSafe>),
+    Stream(SnapshotStream),
 }
+
+/// An open snapshot file. The bounds keep the auto traits of the public readers that hold one.
+pub(in crate::storage) type SnapshotStream =
+    Box<dyn Read + Send + Sync + UnwindSafe + RefUnwindSafe>;
 
 /// A read position in a file.
 struct Cursor {
