@@ -4,6 +4,7 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
+use zablab_lab::Order;
 use zablab_lab::lesson::{LessonFiles, text_of};
 use zablab_view::{Lang, Text};
 
@@ -116,7 +117,7 @@ async fn read_lesson(
     mut picked: Vec<(String, File)>,
     images: &[(String, File)],
 ) -> Result<LessonFiles, Text> {
-    picked.sort_by_key(|(name, _)| name.len());
+    picked.order_by_key(|(name, _)| name.len());
     let names: Vec<&str> = picked.iter().map(|(name, _)| &**name).collect();
     if !lesson_source::is_one_lesson(&names) {
         return Err(text!(

@@ -20,10 +20,10 @@ use std::sync::Arc;
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
-use zablab_lab::Group;
 use zablab_lab::course::{CourseFiles, as_unit, is_unit, lessons_of};
 use zablab_lab::homework::Homework;
 use zablab_lab::lesson::{FILE_BYTES_MAX, Lesson, LessonFiles, is_markdown, text_of, too_large};
+use zablab_lab::{Group, Order};
 use zablab_view::Text;
 
 pub(crate) use self::images::{image_among, image_bytes, is_image};
@@ -180,7 +180,7 @@ pub(crate) async fn from_files(picked: Vec<(String, File)>) -> LoadResult {
         return unit;
     }
     let mut names: Vec<&str> = texts.keys().map(String::as_str).collect();
-    names.sort_by_key(|name| name.len());
+    names.order_by_key(|name| name.len());
     if !is_one_lesson(&names) {
         return Err(LoadProblems::one(text!(
             "Open one lesson at a time: NAME.md alone, or together with its translation NAME.zh.md. For several lessons, add a unit: a Markdown file with a list of links to them.",

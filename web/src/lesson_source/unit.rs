@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use web_sys::File;
 use yew::AttrValue;
+use zablab_lab::Gather;
 use zablab_lab::course::{self, Course, CourseFiles, LinkTarget, UnitRecord, is_unit, normalized};
 use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translation_names};
 use zablab_view::{Lang, Text};
@@ -191,7 +192,7 @@ pub(super) async fn among(files: &Brought, images: &[(String, File)]) -> Option<
     let texts = files
         .iter()
         .filter_map(|(path, text)| Some((path.as_str(), text.as_ref().ok()?)));
-    let units: BTreeMap<&str, &String> = texts.filter(|(_, text)| is_unit(text)).collect();
+    let units: BTreeMap<&str, &String> = texts.filter(|(_, text)| is_unit(text)).gather();
     let is_translation =
         |path: &str| original_name(path).is_some_and(|it| units.contains_key(&*it));
     let own: Vec<&str> = units

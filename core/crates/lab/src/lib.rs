@@ -146,6 +146,8 @@ pub use unit::Unit;
 pub use work::{Work, WorkKind};
 pub use zablab_sim::protocol::Profile;
 pub use zablab_sim::world::command::{Command, CrashKind, Endpoint};
+#[doc(hidden)]
+pub use zablab_store::base::Gather;
 pub use zablab_store::base::{ClientId, Duration, Order, ServerId};
 pub use zablab_store::storage::{FileEvent, MemberEvent, Unpacking};
 

@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::drill::{DrillView, Outcome, Plan, TreeChange, Variation};
 use zablab_lab::risk::Risk;
-use zablab_lab::{Action, Lab, ServerId};
+use zablab_lab::{Action, Gather, Lab, ServerId};
 use zablab_view::frame::{ServerRow, Zx};
 use zablab_view::vault::VerdictView;
 
@@ -83,7 +83,7 @@ pub(super) fn Wizard(props: &Props) -> Html {
     let everybody = props.rows.iter().map(|row| row.id);
     let at_first = use_mut_ref(|| RestoreChoice {
         way: RestoreMethod::Joint,
-        to: everybody.map(|id| (id, props.backup.to_string())).collect(),
+        to: everybody.map(|id| (id, props.backup.to_string())).gather(),
         all_stop: true,
         until: None,
     });
@@ -183,7 +183,7 @@ fn way(context: &PageContext, choice: &Chosen<RestoreChoice>, way: RestoreMethod
     let onchange = choice.changing(move |choice, _: Event| {
         choice.way = way;
         if way == RestoreMethod::Resync {
-            choice.to = choice.to.pop_first().into_iter().collect();
+            choice.to = choice.to.pop_first().into_iter().gather();
         }
     });
     html! {

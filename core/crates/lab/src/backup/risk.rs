@@ -10,8 +10,7 @@
 //! The risks are read from the state at the current step. The [drill](crate::drill) then tries the restore on copies of the run,
 //! to show what really happens.
 
-use std::collections::BTreeMap;
-
+use litemap::LiteMap;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 use zablab_view::Frame;
@@ -172,8 +171,8 @@ impl RiskContext<'_> {
 }
 
 /// Groups the voters that the plan touches by the last transaction on their disks, lowest zxid first.
-fn groups(puts: &[DiskEnd], ends: &[DiskEnd]) -> BTreeMap<Option<Zx>, Vec<ServerId>> {
-    let mut groups: BTreeMap<Option<Zx>, Vec<ServerId>> = BTreeMap::new();
+fn groups(puts: &[DiskEnd], ends: &[DiskEnd]) -> LiteMap<Option<Zx>, Vec<ServerId>> {
+    let mut groups: LiteMap<Option<Zx>, Vec<ServerId>> = LiteMap::new();
     let is_put = |end: &&DiskEnd| puts.iter().any(|put| put.server == end.server);
     for end in ends.iter().filter(is_put) {
         groups.entry(end.at).or_default().push(end.server);

@@ -13,9 +13,10 @@ mod running;
 mod transcript;
 mod view;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
+use litemap::LiteMap;
 use zablab_script::console::Shell;
 use zablab_store::base::{ClientId, ServerId, Text};
 
@@ -35,7 +36,7 @@ const WAITING_MAX: usize = 64;
 /// The state of the consoles that is not part of the run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Consoles {
-    shells: BTreeMap<ClientId, Shell>,
+    shells: LiteMap<ClientId, Shell>,
     running: Option<RunningLine>,
     waiting: VecDeque<(ClientId, String)>,
     /// Whether the lines are animated.
@@ -167,8 +168,9 @@ impl Consoles {
 
     /// After `connect`, the new client takes the history, the waiting lines and the place of the old one.
     fn hand_over(&mut self, player: &mut Player, old: ClientId, new: ClientId) {
-        self.shells
-            .extend(self.shells.get(&old).cloned().map(|it| (new, it)));
+        if let Some(shell) = self.shells.get(&old) {
+            self.shells.insert(new, shell.clone());
+        }
         for (id, _) in self.waiting.iter_mut().filter(|(it, _)| *it == old) {
             *id = new;
         }

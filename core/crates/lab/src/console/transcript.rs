@@ -5,8 +5,7 @@
 //!
 //! The counterpart in ZooKeeper is `ZooKeeperMain` with its watcher `MyWatcher`.
 
-use std::collections::BTreeMap;
-
+use litemap::LiteMap;
 use zablab_script::console::{ConsoleTask, Next, wording};
 use zablab_script::scenario::print;
 use zablab_sim::world::client::Invocation;
@@ -34,7 +33,7 @@ pub(super) struct Transcript {
     /// The typed command between two of its requests.
     typed: Option<ConsoleTask>,
     /// The commands that wait for a reply, by the index of their request. `None` is a request that zkCli.sh cannot send.
-    open: BTreeMap<usize, Option<ConsoleTask>>,
+    open: LiteMap<usize, Option<ConsoleTask>>,
 }
 
 impl Transcript {
@@ -61,8 +60,9 @@ impl Transcript {
                 (ClientEvent::Local(line), _) => it.echo(line),
                 (ClientEvent::Advised(text), _) => it.push(LineKind::Advice, Text::clone(text)),
                 (ClientEvent::Asked(entry), _) if log.typed_after(at - 1).is_some() => {
-                    it.open
-                        .extend(it.typed.take().map(|task| (*entry, Some(task))));
+                    if let Some(task) = it.typed.take() {
+                        it.open.insert(*entry, Some(task));
+                    }
                 }
                 (event, Some(client)) => _ = it.follow(event, client),
                 (_, None) => {}
@@ -136,7 +136,9 @@ impl Transcript {
             Text::same(brief_prompt(&self.name) + &line),
         );
         let task = zkcli::task_of(&line).and_then(|task| self.go_on(task, None));
-        self.open.extend(task.map(|task| (entry, Some(task))));
+        if task.is_some() {
+            self.open.insert(entry, task);
+        }
     }
 
     fn answer(&mut self, entry: usize, asked: &Invocation) -> Option<()> {

@@ -14,7 +14,7 @@ use super::{
 use crate::lesson::{FileImages, Lesson, LessonFiles};
 use crate::lesson_link::{packed, unpacked};
 use crate::share_link::value;
-use zablab_store::base::Text;
+use zablab_store::base::{Gather, Text};
 
 impl CourseFiles {
     /// Encodes the files as the last parameters of a URL fragment.
@@ -41,7 +41,7 @@ impl CourseFiles {
                 .iter()
                 .flat_map(|it| it.split('\0'))
                 .map(str::to_owned);
-            let lessons = std::iter::from_fn(|| pieces.next().zip(pieces.next())).collect();
+            let lessons = std::iter::from_fn(|| pieces.next().zip(pieces.next())).gather();
             check_size(&lessons).map(|()| Self { unit, lessons })
         }))
     }

@@ -10,7 +10,7 @@ use crate::lesson::{
 };
 use crate::percent::decoded_path;
 use crate::share_link::value;
-use zablab_store::base::{Order, Text};
+use zablab_store::base::{Gather, Order, Text};
 
 /// The maximum number of problems reported for one file. A file with more is probably not a list of lessons at all, and the first
 /// problems already show that.
@@ -92,7 +92,7 @@ impl Listing {
         let items = items(text);
         // A list without any lesson, such as further reading, is ignored.
         let own = items.iter().filter(|it| it.is_meant_as_lesson());
-        let lists: BTreeSet<usize> = own.map(|it| it.list).collect();
+        let lists: BTreeSet<usize> = own.map(|it| it.list).gather();
         for item in items {
             if lists.contains(&item.list) || lists.is_empty() && item.link.is_some() {
                 listing.add_item(item);

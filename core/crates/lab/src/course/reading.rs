@@ -11,7 +11,7 @@ use crate::gallery::Library;
 use crate::lesson::{
     Introduction, Lesson, LessonFiles, LessonProblem, original_name, translation_names,
 };
-use zablab_store::base::{Order, Text};
+use zablab_store::base::{Gather, Order, Text};
 use zablab_view::Lang;
 
 /// Where the files of a unit come from. Paths are relative to the unit's folder.
@@ -261,7 +261,7 @@ impl<S: UnitSource> Loader<'_, S> {
         let found = std::mem::take(&mut self.fetched).into_iter();
         let lessons: BTreeMap<_, _> = found
             .filter_map(|(path, it)| Some((path, it.ok()?)))
-            .collect();
+            .gather();
         if let Err(why) = super::link::check_size(&lessons) {
             self.listing.add(1, true, why);
         }

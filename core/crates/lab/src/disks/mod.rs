@@ -13,6 +13,7 @@ pub(crate) mod import;
 use std::collections::BTreeMap;
 use std::fmt;
 
+use litemap::LiteMap;
 use zablab_sim::protocol::switch::Switch;
 use zablab_sim::world::{Host, World};
 use zablab_store::base::{Gather, ServerId};
@@ -44,8 +45,8 @@ type FileContents = BTreeMap<FileName, Content>;
 /// Caches parsed files and recovery results, including unfinished ones, which the next call continues.
 #[derive(Default)]
 pub(crate) struct DiskCache {
-    anatomies: BTreeMap<(ServerId, FileName), Anatomy>,
-    judged: BTreeMap<(ServerId, bool), DiskRecovery>,
+    anatomies: LiteMap<(ServerId, FileName), Anatomy>,
+    judged: LiteMap<(ServerId, bool), DiskRecovery>,
 }
 
 impl Clone for DiskCache {
@@ -192,7 +193,7 @@ fn are_same(a: &FileContents, b: &FileContents) -> bool {
 /// afterwards `None`. The flag in `key` is true for the files as the server sees them, and false for what a power loss would
 /// leave.
 fn judge(
-    judged: &mut BTreeMap<(ServerId, bool), DiskRecovery>,
+    judged: &mut LiteMap<(ServerId, bool), DiskRecovery>,
     key: (ServerId, bool),
     files: FileContents,
     options: RecoverOptions,
@@ -224,7 +225,7 @@ fn judge(
 }
 
 fn lines(
-    judged: &BTreeMap<(ServerId, bool), DiskRecovery>,
+    judged: &LiteMap<(ServerId, bool), DiskRecovery>,
     host: &Host,
     world: &World,
     pending: bool,

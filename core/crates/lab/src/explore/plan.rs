@@ -1,7 +1,6 @@
 //! Plays a stretch once without faults, and keeps its events and the forks from which the runs start.
 
-use std::collections::BTreeMap;
-
+use litemap::LiteMap;
 use zablab_script::scenario::{Images, Progress};
 use zablab_sim::check::Property;
 use zablab_sim::protocol::Config;
@@ -62,7 +61,7 @@ pub(super) struct Planner {
     fork: Fork,
     plan: Plan,
     /// How often each key has been used.
-    keys: BTreeMap<String, u64>,
+    keys: LiteMap<String, u64>,
     /// The number of requests that all clients have made.
     requests: usize,
 }
@@ -79,7 +78,7 @@ impl Planner {
                 broken_anyway: Vec::new(),
                 forks: Vec::new(),
             },
-            keys: BTreeMap::new(),
+            keys: LiteMap::new(),
             requests: 0,
         }
     }

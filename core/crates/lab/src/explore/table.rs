@@ -1,8 +1,8 @@
 //! Arranges the results of a map's runs in columns, and says what was tried.
 
-use std::collections::BTreeMap;
 use std::mem::discriminant;
 
+use litemap::LiteMap;
 use zablab_script::scenario::print;
 use zablab_store::base::{Duration, Order, Text};
 use zablab_store::phrase::{Phrase, Wording};
@@ -75,8 +75,10 @@ impl<'a> Table<'a> {
     /// The events in their order. One that only the original run has keeps its place behind its predecessor there.
     fn slots(&self) -> Vec<Slot<'a>> {
         let events = &self.grid.plan.events;
-        let mut by_key: BTreeMap<String, u64> = BTreeMap::new();
-        by_key.extend(events.iter().map(|it| it.key.clone()).zip(0..));
+        let mut by_key: LiteMap<String, u64> = LiteMap::new();
+        for (event, index) in events.iter().zip(0..) {
+            by_key.insert(event.key.clone(), index);
+        }
         let mut counterparts = vec![None; events.len()];
         let mut absent: Vec<Vec<&Event>> = vec![Vec::new(); events.len()];
         let mut place = 0;

@@ -7,9 +7,9 @@
 //! `index.txt` holds every lesson up to its first chapter. `ID.txt` holds one lesson, plus the version with the bug fixed if the
 //! lesson shows a ZooKeeper bug. `all.txt` holds every lesson in full, for a page that is saved as one file.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use litemap::LiteMap;
 use zablab_script::scenario::error::nearest;
 
 #[cfg(feature = "embedded")]
@@ -27,7 +27,7 @@ const PREFIX_MIN: usize = 4;
 #[derive(Clone, Debug, Default)]
 pub struct Library {
     cards: Arc<[Card]>,
-    lessons: BTreeMap<String, Arc<Lesson>>,
+    lessons: LiteMap<String, Arc<Lesson>>,
 }
 
 impl Library {
@@ -37,7 +37,7 @@ impl Library {
         let cards = in_order(lessons_in(text).map(|(id, texts)| Card::read(id, texts)));
         (!cards.is_empty()).then(|| Self {
             cards: cards.into(),
-            lessons: BTreeMap::new(),
+            lessons: LiteMap::new(),
         })
     }
 

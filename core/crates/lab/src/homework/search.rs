@@ -4,9 +4,9 @@
 //! numbering is simulated. It is valid if the lesson's `expect` lines hold, each server has the same state at each chapter as its
 //! counterpart in the original, the solution solves the lesson's exercise, and doing nothing does not.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use litemap::LiteMap;
 use zablab_script::scenario::{Action, Options, Problem, Program, Runner, print};
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{Command, World};
@@ -31,7 +31,7 @@ const STEPS_MAX: u64 = 60_000;
 pub struct Variants {
     /// The valid variants, starting with the author's original numbering.
     pub(super) holding: Vec<Variant>,
-    left_out: BTreeMap<Vec<u8>, Text>,
+    left_out: LiteMap<Vec<u8>, Text>,
     /// Why only the author's numbering was tried, although the lesson asks for variants.
     obstacle: Option<Text>,
 }
@@ -47,7 +47,7 @@ impl Variants {
         };
         let mut variants = Self {
             holding: vec![own.clone()],
-            left_out: BTreeMap::new(),
+            left_out: LiteMap::new(),
             obstacle: None,
         };
         if lesson.task().is_some_and(|it| it.varies()) {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use zablab_store::base::Text;
+use zablab_store::base::{Gather, Text};
 
 use super::{HandIn, Homework, Student, questions};
 use crate::lesson::Lesson;
@@ -167,7 +167,7 @@ impl Assignment {
             .filter_map(|(it, given)| Some((it.at.clone(), (*given)?)))
             .collect();
         let last = given.last().map(|it| it.0.clone());
-        lab.set_answers(given.into_iter().collect());
+        lab.set_answers(given.into_iter().gather());
         let attempt = Attempt::parse(&self.hand_in.actions).ok();
         match attempt.filter(|_| part == 0 && chapter.is_none() && !self.hand_in.actions.is_empty())
         {

@@ -13,8 +13,10 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
+use litemap::LiteMap;
 use zablab_sim::history::{StepIndex, Timeline, Walk, causality};
 use zablab_sim::world::Actor;
+use zablab_store::base::Gather;
 use zablab_store::model::{Epoch, Zxid};
 use zablab_view::Frame;
 use zablab_view::frame::{EndView, Zx};
@@ -41,13 +43,13 @@ const BEYOND: u64 = 64;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SpaceTimes {
     edition: u64,
-    branches: BTreeMap<usize, Tiles>,
+    branches: LiteMap<usize, Tiles>,
 }
 
 /// The cached tiles of one branch of the run. A tile is a fixed-width section of the diagram's time axis.
 #[derive(Clone, Debug, Default)]
 struct Tiles {
-    made: BTreeMap<u64, CachedTile>,
+    made: LiteMap<u64, CachedTile>,
     pending: Option<PendingTile>,
 }
 
@@ -85,7 +87,7 @@ pub(crate) fn cone(run: &Run, branch: usize, step: u64) -> Option<ConeView> {
                 .map_or(quiet + u64::from(later), |c| c * 2 + 1);
             Some((who, at))
         });
-        ends.collect()
+        ends.gather()
     };
     Some(ConeView {
         of: step,
@@ -198,12 +200,15 @@ impl SpaceTimes {
     /// up to its end is unchanged.
     fn tiles(&mut self, number: usize, branch: &BranchState, edition: u64) -> &mut Tiles {
         if std::mem::replace(&mut self.edition, edition) != edition {
-            let old = std::mem::take(&mut self.branches).into_values();
+            let old = std::mem::take(&mut self.branches).into_iter();
             let same = |(tile, it): &(u64, CachedTile)| {
                 it.digest.is_some() && it.digest == digest_behind(*tile, branch)
             };
-            let kept = old.flat_map(|tiles| tiles.made).filter(same);
-            self.branches.entry(number).or_default().made.extend(kept);
+            let kept = old.flat_map(|(_, tiles)| tiles.made).filter(same);
+            let made = &mut self.branches.entry(number).or_default().made;
+            for (tile, cached) in kept {
+                made.insert(tile, cached);
+            }
         }
         self.branches.entry(number).or_default()
     }

@@ -15,7 +15,7 @@ use super::translation::{language, read_translation, tags};
 use super::{Lesson, LessonChapter, LessonFiles, LessonSource};
 use zablab_script::scenario::Program;
 use zablab_script::scenario::parser::is_name;
-use zablab_store::base::Text;
+use zablab_store::base::{Gather, Text};
 use zablab_view::Lang;
 
 /// The maximum number of answers that a question may have. More would not fit below the picture.
@@ -61,7 +61,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
         task_lines: TaskLines::default(),
         claims: Vec::new(),
         explained: Explained::default(),
-        reserved: ids.collect(),
+        reserved: ids.gather(),
         named_chapters: Vec::new(),
         previous: None,
         problems,

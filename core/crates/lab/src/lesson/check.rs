@@ -1,8 +1,9 @@
 //! Runs a lesson and checks its `expect` claims, first with its own seed, and then with other seeds to find claims that hold only
 //! by chance.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use super::problem::{LessonProblem, Problems};
 use super::script::{LessonScript, beat_of};
@@ -39,7 +40,7 @@ pub struct Checked {
 /// The failures of one run, by their line numbers in the Markdown file.
 #[derive(Default)]
 struct Failures {
-    claims: BTreeMap<u32, Text>,
+    claims: LiteMap<u32, Text>,
     /// The line at which the script could not go on.
     stop: Option<(u32, Text)>,
     /// The run reached the step limit before the end of the script.
@@ -111,7 +112,7 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
     if !holds {
         return false;
     }
-    let mut unlucky: BTreeMap<u32, (u64, u64, Text)> = BTreeMap::new();
+    let mut unlucky: LiteMap<u32, (u64, u64, Text)> = LiteMap::new();
     for seed in (1..=other_seeds).map(|n| program.config().seed.wrapping_add(n)) {
         let run = play(reseeded(&program, seed));
         if run.is_cut_short {
@@ -134,8 +135,8 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
 
 /// Inserts the `expect` assertions of each answer into the script, just before the `beat` line (the pause) of the chapter at
 /// which they are checked. Returns that script, and a map from each inserted line to its answer.
-fn with_claims(source: &LessonSource) -> (LessonScript, BTreeMap<u32, &AnswerClaims>) {
-    let (mut script, mut answers) = (LessonScript::default(), BTreeMap::new());
+fn with_claims(source: &LessonSource) -> (LessonScript, LiteMap<u32, &AnswerClaims>) {
+    let (mut script, mut answers) = (LessonScript::default(), LiteMap::new());
     for line in source.script.lines.iter().chain(&source.checks.lines) {
         if let Some(chapter) = beat_of(&line.1) {
             for answer in source.claims.iter().filter(|it| it.chapter == chapter) {
@@ -153,7 +154,7 @@ fn with_claims(source: &LessonSource) -> (LessonScript, BTreeMap<u32, &AnswerCla
 fn failures(
     program: Program,
     script: &LessonScript,
-    answers: &BTreeMap<u32, &AnswerClaims>,
+    answers: &LiteMap<u32, &AnswerClaims>,
     steps_left: &mut u64,
 ) -> Failures {
     let mut runner = Runner::new(Arc::new(program), Options::default()).without_causes();
@@ -166,7 +167,7 @@ fn failures(
         Progress::Finished => {}
     }
     *steps_left = steps_left.saturating_sub(runner.timeline().len());
-    let mut wrong_answers_hold = BTreeMap::new();
+    let mut wrong_answers_hold = LiteMap::new_vec();
     for check in runner.checks() {
         let line = script.line_in_file(check.at.line);
         let (claim, saw) = (&check.text, check.saw.as_deref().unwrap_or("-"));

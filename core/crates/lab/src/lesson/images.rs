@@ -10,10 +10,10 @@
 //! So links, saved files, drafts and homework keep the images without knowing about them, and other Markdown programs show nothing
 //! for these lines. The page shows an image only in an `<img>` element, where an SVG can neither run scripts nor load anything.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use data_encoding::BASE64;
+use litemap::LiteMap;
 use zablab_script::scenario::decode_any;
 use zablab_store::base::Text;
 
@@ -49,7 +49,7 @@ impl Image {
 
 /// The images that one file carries, as `data:` URLs by their labels.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct FileImages(BTreeMap<String, Arc<str>>);
+pub(crate) struct FileImages(LiteMap<String, Arc<str>>);
 
 impl FileImages {
     /// Takes the images out of a file. The remaining lines keep their numbers.

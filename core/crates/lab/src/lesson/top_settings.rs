@@ -13,7 +13,7 @@ use crate::other_rules::with_rules;
 use zablab_script::scenario::book::writes_to;
 use zablab_script::scenario::{Action, Program};
 use zablab_sim::world::Command;
-use zablab_store::base::Text;
+use zablab_store::base::{Gather, Text};
 use zablab_view::followed::Follow;
 
 impl Assembly {
@@ -84,7 +84,7 @@ impl Assembly {
         let names = self.both(pair, |it| {
             let all = it.settings.all(key);
             all.map(|it| (it.subject.clone(), it.value.clone()))
-                .collect::<BTreeMap<_, _>>()
+                .gather::<BTreeMap<_, _>>()
         });
         let named = pair.0.settings.all(key).map(|it| {
             let [en, zh] = [0, 1].map(|at| names[at].1.get(&it.subject).unwrap_or(&it.value));
@@ -98,7 +98,7 @@ impl Assembly {
             Command::Client { name, .. } => Some(name.as_str()),
             _ => None,
         });
-        let clients: BTreeSet<&str> = clients.collect();
+        let clients: BTreeSet<&str> = clients.gather();
         match pair.0.settings.get("you") {
             Some(you) if clients.contains(you.value.as_str()) => {
                 self.guide.people.push((you.value.clone(), Text::default()));

@@ -4,7 +4,9 @@
 //! Syncing a file makes its creation durable out of journal order, together with the earlier changes that the creation depends
 //! on. This reordering is safe, because the earlier entries that stay pending involve only other names.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+
+use litemap::LiteMap;
 
 use super::Unsynced;
 use super::inode::{FileId, Seq};
@@ -28,7 +30,7 @@ pub enum NameChange {
     },
 }
 
-type NameTable = BTreeMap<FileName, FileId>;
+type NameTable = LiteMap<FileName, FileId>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Directory {

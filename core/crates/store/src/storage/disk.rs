@@ -39,6 +39,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
+use litemap::LiteMap;
+
 use super::content::Content;
 use super::directory::{Directory, NameChange};
 use super::inode::{FileId, Inode, Seq, SurvivingBytes};
@@ -59,7 +61,7 @@ pub enum DiskError {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Disk {
-    files: BTreeMap<FileId, Inode>,
+    files: LiteMap<FileId, Inode>,
     directory: Directory,
     /// Files that an operator deleted while the running process may still have them open.
     removed: BTreeSet<FileName>,
@@ -223,7 +225,7 @@ impl Disk {
                 file.write_back(now, renamed);
             }
         }
-        let files = self.files.values_mut();
+        let files = self.files.iter_mut().map(|(_, file)| file);
         let due = files.filter_map(|file| file.write_back(now, Seq::default()));
         self.next_write_back = due.chain(self.directory.next_due()).min();
     }
@@ -350,7 +352,11 @@ impl Disk {
         }
         // The loop above misses files that had been deleted or replaced. The power loss affects them too, because they
         // reappear if that deletion or replacement was not durable.
-        for file in self.files.values_mut().filter(|file| file.has_unsynced()) {
+        for (_, file) in self
+            .files
+            .iter_mut()
+            .filter(|(_, file)| file.has_unsynced())
+        {
             file.crash(keep, dice);
         }
         self.removed.clear();
@@ -397,7 +403,7 @@ impl Disk {
 
     /// Deletes a file durably, as an operator would. Returns false if it does not exist.
     pub fn delete(&mut self, name: &str) -> bool {
-        let Some((name, _)) = self.directory.seen().get_key_value(name) else {
+        let Some((name, _)) = self.directory.seen().iter().find(|(it, _)| ***it == *name) else {
             return false;
         };
         let name = name.clone();

@@ -10,8 +10,9 @@
 //!
 //! In ZooKeeper: `Quotas`, `StatsTrack`, `DataTree.updateQuotaStat`, `ZooKeeperServer.checkQuota`.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
+
+use litemap::LiteMap;
 
 use super::data_tree::DataTree;
 use super::path;
@@ -178,13 +179,13 @@ fn recount(tree: &mut DataTree, limited: &str) {
 
 /// The key-value pairs of a quota node, such as `count=5,bytes=10`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct QuotaValues(BTreeMap<String, i64>);
+struct QuotaValues(LiteMap<String, i64>);
 
 impl QuotaValues {
     /// Returns `None` if the data is null or malformed.
     fn parse(data: Option<&[u8]>) -> Option<Self> {
         let text = String::from_utf8_lossy(data?);
-        let mut numbers = BTreeMap::new();
+        let mut numbers = LiteMap::new();
         for pair in text.split([',', ';']).filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=')?;
             // ZooKeeper writes an extra `=` after the `count` and `bytes` fields, so that older releases ignore the newer

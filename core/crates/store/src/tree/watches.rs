@@ -20,9 +20,10 @@
 //!
 //! In ZooKeeper: `WatchManager`, `WatcherModeManager`, the watch half of `DataTree`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use litemap::LiteMap;
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
 use super::data_tree::DataTree;
@@ -82,7 +83,7 @@ impl Modes {
     }
 }
 
-type Watchers = BTreeMap<ConnId, Modes>;
+type Watchers = LiteMap<ConnId, Modes>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct WatchTable {

@@ -3,7 +3,9 @@
 //! Each step has a `MoveSubject`, its kind of event, such as "an ACK reaches leader S3". The step joins the newest move with that
 //! subject, unless this would show the step before one of its causes. Otherwise it starts a new move.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
+
+use litemap::LiteMap;
 
 use super::facts::MoveFacts;
 use super::folding::{self, Focus, WAY_MAX};
@@ -36,16 +38,16 @@ pub(super) struct Grouping<'a> {
     /// The index of the earliest move that a new step may join. It advances at each fault and chapter, so that no move spans one.
     floor: usize,
     /// For each server or client, the index in `drafts` of the move that holds its last step.
-    last_move: BTreeMap<Actor, usize>,
+    last_move: LiteMap<Actor, usize>,
     /// Steps that need no sentence of their own, such as sending a message. Each waits here until a move shows one of its
     /// effects, and then joins that move.
-    waiting: BTreeMap<Actor, VecDeque<WaitingStep>>,
+    waiting: LiteMap<Actor, VecDeque<WaitingStep>>,
     /// For each step that has been assigned to a move, which move that is.
-    places: BTreeMap<StepId, PlaceInMove>,
+    places: LiteMap<StepId, PlaceInMove>,
     /// For each client, the last step in which a server closed its connection.
-    closed_by: BTreeMap<ClientId, CausingStep>,
+    closed_by: LiteMap<ClientId, CausingStep>,
     /// For each step in which a server starts, the stages of its recovery, such as loading a snapshot.
-    recoveries: BTreeMap<StepId, Vec<RecoveryMove>>,
+    recoveries: LiteMap<StepId, Vec<RecoveryMove>>,
 }
 
 /// A move whose steps are still being collected.
@@ -171,11 +173,11 @@ impl<'a> Grouping<'a> {
             now: Instant::ZERO,
             drafts: Vec::new(),
             floor: 0,
-            last_move: BTreeMap::new(),
-            waiting: BTreeMap::new(),
-            places: BTreeMap::new(),
-            closed_by: BTreeMap::new(),
-            recoveries: BTreeMap::new(),
+            last_move: LiteMap::new(),
+            waiting: LiteMap::new(),
+            places: LiteMap::new(),
+            closed_by: LiteMap::new(),
+            recoveries: LiteMap::new(),
         }
     }
 

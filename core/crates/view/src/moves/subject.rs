@@ -1,7 +1,7 @@
 //! Gives each simulation step a `MoveSubject`, its kind of event, such as "an ACK reaches leader S3". Steps with equal subjects can
 //! form one move, which means that playback shows them at once and describes them in one sentence.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use super::Focus;
 use super::facts::MoveFacts;
@@ -135,15 +135,15 @@ pub(super) enum StepDisplay {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Subjects {
     /// The latest vote of each server.
-    votes: BTreeMap<ServerId, Vote>,
+    votes: LiteMap<ServerId, Vote>,
     /// For each server that a DIFF, TRUNC or SNAP is on its way to, the caption that says why the leader chose that mode.
-    plans: BTreeMap<ServerId, Caption>,
+    plans: LiteMap<ServerId, Caption>,
     /// For each server, whether its latest snapshot is a background one, written while writes continue. Only those get a sentence
     /// when they complete; a snapshot taken during a start or a synchronisation does not.
-    walks: BTreeMap<ServerId, bool>,
+    walks: LiteMap<ServerId, bool>,
     /// For each server, the candidate and vote count of its last `TooFewVotes` decision in this election round. A repeat of
     /// the same decision gets no sentence.
-    too_few: BTreeMap<ServerId, (ServerId, usize)>,
+    too_few: LiteMap<ServerId, (ServerId, usize)>,
     /// The clients that each server has refused since it became read-only. They keep trying, and the repeated refusals get
     /// no sentence.
     refused: Vec<(ServerId, ClientId)>,
@@ -519,9 +519,11 @@ impl Subjects {
                     self.too_few.insert(server, (*leader, *votes));
                 }
                 // `JoinedRound` does not say which vote the server now holds, so take the vote that it sends in this step.
-                Decision::JoinedRound { .. } => self
-                    .votes
-                    .extend(vote_sent(step).map(|vote| (server, vote))),
+                Decision::JoinedRound { .. } => {
+                    if let Some(vote) = vote_sent(step) {
+                        self.votes.insert(server, vote);
+                    }
+                }
                 Decision::ServesReadOnly => self.refused.retain(|(it, _)| *it != server),
                 Decision::RefusedReadOnly { client, .. }
                     if !self.refused.contains(&(server, *client)) =>

@@ -16,9 +16,9 @@
 //!
 //! Recovery, and not this index, decides what a server does with such a log.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use litemap::LiteMap;
 use serde::Serialize;
 
 use super::ranges::ZxidRanges;
@@ -39,9 +39,9 @@ const MOST_READ: u64 = 1 << 18;
 /// The indexes of all logs.
 #[derive(Clone, Debug, Default)]
 pub struct LogIndex {
-    files: BTreeMap<(ServerId, FileName), FileIndex>,
+    files: LiteMap<(ServerId, FileName), FileIndex>,
     /// For each snapshot that was checked, its content and whether it is readable.
-    read: BTreeMap<(ServerId, FileName), (Content, bool)>,
+    read: LiteMap<(ServerId, FileName), (Content, bool)>,
 }
 
 /// The newest part of one server's log.

@@ -4,7 +4,7 @@
 //! The state can also be read from the world at any step, so a tile can be computed without the tiles before it. Background
 //! steps, such as pings, never change the state.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use super::{DiagramRole, Era};
 use crate::full_view::frame::{Phase, Role};
@@ -18,10 +18,10 @@ use zablab_store::model::Zxid;
 /// What the space-time diagram needs to know about the servers and the messages in flight, between two events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct DiagramState {
-    pub(super) servers: BTreeMap<ServerId, ServerLine>,
+    pub(super) servers: LiteMap<ServerId, ServerLine>,
     pub(super) era: Era,
     /// The messages in flight, by id.
-    pub(super) wire: BTreeMap<u64, Flying>,
+    pub(super) wire: LiteMap<u64, Flying>,
 }
 
 /// A server's role and disk activity, as its line in the diagram shows them.
@@ -46,9 +46,9 @@ pub(super) struct Flying {
 impl DiagramState {
     pub(super) fn of(world: &World, index: &StepIndex) -> Self {
         let mut state = Self {
-            servers: BTreeMap::new(),
+            servers: LiteMap::new(),
             era: era(world),
-            wire: BTreeMap::new(),
+            wire: LiteMap::new(),
         };
         for host in machines::in_service(world) {
             state.servers.insert(host.id, server(host, world));

@@ -4,7 +4,7 @@
 //! after each step, and the messages from the step itself. A tile can be read before it is full, so the last one grows with the
 //! run.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use super::state::{self, DiagramState, Flying, ServerLine};
 use super::{
@@ -25,7 +25,7 @@ pub struct Weaver {
     tile: Tile,
     state: DiagramState,
     /// For each server, where its current role and disk activity began in this tile.
-    since: BTreeMap<ServerId, Since>,
+    since: LiteMap<ServerId, Since>,
     era_since: u64,
 }
 
@@ -59,8 +59,12 @@ impl Weaver {
             written: tile.starts(),
             snapshot: tile.starts(),
         };
+        let mut since = LiteMap::new_vec();
+        for id in state.servers.keys() {
+            since.insert(*id, start);
+        }
         Self {
-            since: state.servers.keys().map(|id| (*id, start)).collect(),
+            since,
             era_since: tile.starts(),
             tile,
             state,

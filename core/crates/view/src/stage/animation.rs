@@ -3,7 +3,7 @@
 //! The marks before and after the move are paired by key. Each pair starts to change when the message that causes the change
 //! arrives, or when the fsync that causes it ends.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use super::change::{MarkChange, drawn, paired};
 use super::client_view::TreeScroll;
@@ -185,7 +185,7 @@ impl Animation {
     }
 
     fn schedule(&self, changes: &mut [MarkChange], scene: &Scene, timing: &Timing) {
-        let mut records: BTreeMap<End, f32> = BTreeMap::new();
+        let mut records: LiteMap<End, f32> = LiteMap::new();
         for change in changes.iter_mut().filter(|it| it.differs()) {
             let Some(mark) = change
                 .to

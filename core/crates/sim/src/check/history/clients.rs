@@ -1,10 +1,10 @@
 //! Checks the order of replies: in real time, within a session, and after a sync. These checks need no
 //! model of the tree.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use super::{Answered, ClientHistory, Contradiction, ContradictionKind, Histories};
-use zablab_store::base::{Instant, SessionId};
+use zablab_store::base::{Instant, Order, SessionId};
 use zablab_store::model::{ErrorCode, Request, Zxid};
 
 /// Returns all ordering violations.
@@ -26,7 +26,7 @@ struct HighestReplies<'a> {
 impl<'a> HighestReplies<'a> {
     fn of(answers: impl Iterator<Item = Answered<'a>>) -> Self {
         let mut all: Vec<Answered<'a>> = answers.collect();
-        all.sort_by_key(|a| a.at);
+        all.order_by_key(|a| a.at);
         let mut by_time: Vec<(Instant, Answered<'a>)> = Vec::new();
         for answer in all {
             let best = match by_time.last() {
@@ -70,7 +70,7 @@ struct LastReplies<'a> {
 }
 
 fn in_session(story: &ClientHistory, faults: &mut Vec<Contradiction>) {
-    let mut sessions: BTreeMap<SessionId, LastReplies<'_>> = BTreeMap::new();
+    let mut sessions: LiteMap<SessionId, LastReplies<'_>> = LiteMap::new();
     for now in story.answered().filter(|a| a.reply.zxid > Zxid::ZERO) {
         let told = sessions.entry(now.asked.session).or_default();
         let mut fault = |kind, before: &Answered<'_>| {

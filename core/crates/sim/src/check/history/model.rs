@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use zablab_store::base::SessionId;
+use zablab_store::base::{Gather, SessionId};
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::txn::Data;
 use zablab_store::model::{Epoch, ErrorCode, ReplyBody, Request, Stat, Zxid};
@@ -77,11 +77,11 @@ impl Model {
         let root = ModelNode {
             data: Some(Data::from([])),
             changes: -1,
-            children: BTreeSet::from(["zookeeper".to_owned()]),
+            children: ["zookeeper".to_owned()].into_iter().gather(),
             ..ModelNode::default()
         };
         Self {
-            nodes: BTreeMap::from([("/".to_owned(), root)]),
+            nodes: [("/".to_owned(), root)].into_iter().gather(),
         }
     }
 

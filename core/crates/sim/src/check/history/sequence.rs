@@ -12,7 +12,7 @@ use super::{
     OrderedWrite,
 };
 use crate::world::client::RequestOutcome;
-use zablab_store::base::SessionId;
+use zablab_store::base::{Gather, Order, SessionId};
 use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
 /// A transaction to apply to the model, classified by its origin.
@@ -43,7 +43,7 @@ pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
     let writes = writes(histories, &mut faults);
     let mut reads: Vec<Answered<'_>> = histories.answered().collect();
     reads.retain(|a| a.txn.is_none() && a.reply.zxid > Zxid::ZERO);
-    reads.sort_by_key(|a| a.reply.zxid);
+    reads.order_by_key(|a| a.reply.zxid);
     let mut sequence = Sequence {
         model: Model::new(),
         done: BTreeMap::new(),
@@ -281,7 +281,7 @@ impl Sequence<'_> {
                 .answered()
                 .filter(|a| matches!(*a.asked.request, Request::GetData { .. }))
                 .filter_map(|a| a.asked.request.path())
-                .collect();
+                .gather();
             for path in self.model.paths().filter(|path| !read.contains(path)) {
                 let touched = self.model.last_touch(path);
                 self.faults.push(Contradiction {

@@ -13,9 +13,10 @@
 //! server that the tree matches the history at that point, that no later records exist, and that the epoch is above every epoch
 //! used before.
 
-use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use crate::check::breach_detail::BreachDetail;
 use crate::check::compare;
@@ -49,7 +50,7 @@ struct RestoredTree {
 /// dropped all sessions.
 #[derive(Clone, Debug, Default)]
 pub(in crate::check) struct Restores {
-    of: BTreeMap<ServerId, RestoredTree>,
+    of: LiteMap<ServerId, RestoredTree>,
     /// For each restore of several servers that dropped all sessions: the zxid that it restored to, and the resulting database.
     sessionless: Vec<(Zxid, Arc<Database>)>,
 }

@@ -4,7 +4,9 @@
 //! always updates memory to match the disk (file first, then memory: ZOOKEEPER-2307). It continues
 //! the protocol only if the server still has the role in which the job started.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
+
+use litemap::LiteMap;
 
 use super::peer::{Cx, Peer};
 use crate::protocol::machine::{Effect, HaltReason};
@@ -58,7 +60,7 @@ pub struct DiskJob {
 /// The suspended jobs, keyed by the fsync that each is waiting for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiskJobs {
-    waiting: BTreeMap<FsyncId, DiskJob>,
+    waiting: LiteMap<FsyncId, DiskJob>,
     last_id: u64,
 }
 

@@ -27,7 +27,7 @@
 mod nodes;
 mod sessions;
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use self::sessions::SessionFuture;
 use super::auth::{self, AuthId};
@@ -67,7 +67,7 @@ pub struct PrepContext<'a> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Prep {
     pending: Pending,
-    sessions: BTreeMap<SessionId, SessionFuture>,
+    sessions: LiteMap<SessionId, SessionFuture>,
     local_sessions: bool,
 }
 

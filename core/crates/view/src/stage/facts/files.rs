@@ -3,7 +3,7 @@
 //! The stage draws the snapshot that recovery would load, and a later one that it would not. The others are only counted. Above
 //! 256 KB the content is left out.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use crate::servers::log_index;
 use crate::servers::past_decisions::fuzzy_end;
@@ -56,7 +56,7 @@ pub(crate) enum SnapshotState {
 
 /// Files that have been read, so that each is decoded only once.
 #[derive(Debug, Default)]
-pub(crate) struct FileCache(BTreeMap<(ServerId, FileName), (Content, Decoded)>);
+pub(crate) struct FileCache(LiteMap<(ServerId, FileName), (Content, Decoded)>);
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Decoded {

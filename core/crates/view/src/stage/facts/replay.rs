@@ -1,9 +1,10 @@
 //! Replays a run and collects one `MoveFindings` per move. It holds the state of each server and client that acted in the move,
 //! read after that actor's last step in the move.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use super::files::FileCache;
 use super::reader::{self, StateBuilder};
@@ -55,7 +56,7 @@ pub(crate) struct StageReplay<'a> {
     mentioned: Vec<Arc<Record>>,
     listed: Option<ServerId>,
     /// The most recently read state of each server.
-    last: BTreeMap<ServerId, Arc<Server>>,
+    last: LiteMap<ServerId, Arc<Server>>,
     pub(crate) traffic: Traffic,
 }
 
@@ -69,7 +70,7 @@ impl<'a> StageReplay<'a> {
             named: story.records(timeline),
             mentioned: story.mentioned_records(timeline),
             listed: story.lists_files_of,
-            last: BTreeMap::new(),
+            last: LiteMap::new(),
             traffic: Traffic::default(),
         }
     }
@@ -84,10 +85,13 @@ impl<'a> StageReplay<'a> {
         let timeline = self.timeline;
         let mut found: Vec<MoveFindings> =
             (0..=moves.len()).map(|_| MoveFindings::default()).collect();
-        let mut move_of: BTreeMap<StepId, usize> = BTreeMap::new();
-        let mut wholes: BTreeMap<u64, Vec<usize>> = BTreeMap::from([(span.start, vec![0])]);
+        let mut move_of: LiteMap<StepId, usize> = LiteMap::new();
+        let mut wholes: LiteMap<u64, Vec<usize>> = LiteMap::new();
+        wholes.insert(span.start, vec![0]);
         for (index, it) in (1..).zip(moves) {
-            move_of.extend(it.steps.iter().map(|step| (*step, index)));
+            for step in &it.steps {
+                move_of.insert(*step, index);
+            }
             let MovePosition { steps, part } = it.position;
             let is_stop = part == 0 && (steps == span.end || stops.contains(&steps));
             found[index].is_stop = is_stop;
@@ -161,12 +165,9 @@ impl<'a> StageReplay<'a> {
         told: Option<&Step>,
         logs: &mut LogIndex,
     ) -> Vec<MoveFindings> {
-        self.last.extend(
-            before
-                .iter()
-                .flat_map(|it| &it.servers)
-                .map(|it| (it.id, Arc::clone(it))),
-        );
+        for server in before.iter().flat_map(|it| &it.servers) {
+            self.last.insert(server.id, Arc::clone(server));
+        }
         let mut found = MoveFindings {
             is_stop: true,
             ..MoveFindings::default()

@@ -1,7 +1,9 @@
 //! Chooses the messages to draw for each move: those that arrive, are lost or are still in flight.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use super::state::State;
 use crate::Text;
@@ -85,11 +87,11 @@ pub enum DeliveryState {
 #[derive(Debug, Default)]
 pub(crate) struct Traffic {
     /// The messages that each step sent, without those that are never drawn, such as pings.
-    sent: BTreeMap<StepId, Vec<Arc<Message>>>,
+    sent: LiteMap<StepId, Vec<Arc<Message>>>,
     /// For each message id, the index of the move in which the message arrives.
-    arrivals: BTreeMap<u64, usize>,
+    arrivals: LiteMap<u64, usize>,
     /// For each message id, the index of the move in which the message is found to be lost.
-    losses: BTreeMap<u64, usize>,
+    losses: LiteMap<u64, usize>,
     /// The messages that were lost in flight when a link was cut, with the move of that cut.
     taken: Vec<(usize, Arc<Message>)>,
     /// Each step that sent a message, with the index of its move.
@@ -197,7 +199,7 @@ impl Traffic {
                 && !before.iter().any(|old| old.id == it.id)
         });
         for message in before.iter().chain(newly.take(UNDER_WAY_MAX)) {
-            let is_over = |moves: &BTreeMap<u64, usize>| {
+            let is_over = |moves: &LiteMap<u64, usize>| {
                 moves.get(&message.id).is_some_and(|at| *at <= input.index)
             };
             let is_old = before.iter().any(|it| it.id == message.id);

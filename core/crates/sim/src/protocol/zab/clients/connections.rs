@@ -9,8 +9,9 @@
 //!
 //! In ZooKeeper: `ZooKeeperServer.processConnectRequest`, `ServerCnxn`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use super::service::QueuedRequest;
 use super::sessions::Tracked;
@@ -39,10 +40,10 @@ pub struct ServerConnection {
 /// A server's client connections.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Service {
-    pub(in crate::protocol::zab) conns: BTreeMap<ClientId, ServerConnection>,
+    pub(in crate::protocol::zab) conns: LiteMap<ClientId, ServerConnection>,
     pub(in crate::protocol::zab) watches: Watches,
     /// The sessions that only this server knows.
-    pub(super) local: BTreeMap<SessionId, Tracked>,
+    pub(super) local: LiteMap<SessionId, Tracked>,
     /// The number of the next session.
     next_session: i64,
 }
