@@ -75,7 +75,8 @@ impl BranchIndex {
         self.steps = shown;
         let weight = classify::weight(step);
         self.traces.push(step, weight, timeline.world());
-        self.notes.note(step, timeline.world(), timeline.monitor());
+        self.notes
+            .note_weighed(step, weight, timeline.world(), timeline.monitor());
         self.clients.note(step, timeline.world());
         self.live.note(step, timeline.world());
         self.note_invariants(timeline.monitor(), shown);

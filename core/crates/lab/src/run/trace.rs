@@ -17,7 +17,7 @@ use crate::unit::{Unit, step_size};
 struct StepSummary {
     digest: u32,
     size: Unit,
-    /// The type of the delivered message: its index in [`words`] plus one, or 0 if there is none.
+    /// The type of the delivered message: its index in [`Traces::words`] plus one, or 0 if there is none.
     word: u8,
     /// Whether clients can notice this step; see [`is_news`].
     news: bool,
@@ -29,15 +29,6 @@ const CLIENT_WORDS: [&str; 4] = ["connect", "connected", "reply", "event"];
 /// The names of all message types.
 pub(crate) fn words() -> impl Iterator<Item = &'static str> {
     Packet::WORDS.into_iter().chain(CLIENT_WORDS)
-}
-
-fn word(step: &Step) -> u8 {
-    let Cause::Delivered(message) = &step.cause else {
-        return 0;
-    };
-    let word = message.payload.word();
-    let at = words().position(|known| known == word);
-    at.map_or(0, |at| at as u8 + 1)
 }
 
 /// Whether a client learns the outcome of a request in this step, or a server starts serving.
@@ -62,6 +53,8 @@ fn is_news(step: &Step) -> bool {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Traces {
     steps: Vec<StepSummary>,
+    /// The types of the messages so far, in the order of their first arrival.
+    words: Vec<&'static str>,
 }
 
 impl Traces {
@@ -73,12 +66,27 @@ impl Traces {
             // The world's digest covers only the effects of a command, so the command itself is hashed too.
             digest = digest.bytes(print::command(command).as_bytes());
         }
+        let word = self.word(step);
         self.steps.push(StepSummary {
             digest: (digest.value() >> 32) as u32,
             size: step_size(weight),
-            word: word(step),
+            word,
             news: is_news(step),
         });
+    }
+
+    fn word(&mut self, step: &Step) -> u8 {
+        let Cause::Delivered(message) = &step.cause else {
+            return 0;
+        };
+        // The packets of elections and synchronisations come first, and the frequent ones later.
+        let word = message.payload.word();
+        let known = self.words.iter().rposition(|it| *it == word);
+        let at = known.unwrap_or_else(|| {
+            self.words.push(word);
+            self.words.len() - 1
+        });
+        at as u8 + 1
     }
 
     /// Returns the summaries of the first `steps` steps.
@@ -87,6 +95,7 @@ impl Traces {
         let count = (steps as usize).min(self.steps.len());
         Self {
             steps: self.steps[..count].to_vec(),
+            words: self.words.clone(),
         }
     }
 
@@ -127,7 +136,7 @@ impl Traces {
 
     /// Returns the position just after each step of `range` in which a message of type `word` arrived.
     pub(crate) fn arrivals(&self, word: &str, range: std::ops::Range<u64>) -> Vec<u64> {
-        let Some(code) = words().position(|known| known == word) else {
+        let Some(code) = self.words.iter().position(|known| *known == word) else {
             return Vec::new();
         };
         let trace = |step: &u64| self.steps.get(*step as usize);

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use litemap::LiteMap;
 use zablab_sim::protocol::zab::sync_plan::SyncPlan;
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::client::Obstacle;
@@ -17,7 +18,7 @@ use zablab_store::model::{Request, TxnBody, Zxid};
 pub struct Book {
     writes: BTreeMap<String, BTreeSet<Zxid>>,
     asked: BTreeMap<(SessionId, i32), Zxid>,
-    syncs: BTreeMap<ServerId, SyncPlan>,
+    syncs: LiteMap<ServerId, SyncPlan>,
     pub(super) sent: Messages,
     pub(super) arrived: Messages,
     refusals: Vec<(ClientId, ServerId)>,
@@ -26,14 +27,13 @@ pub struct Book {
 }
 
 /// An index of the messages of a run, with one entry for each kind of message: a combination of sender, receiver and packet
-/// type. The entries are sorted by kind. Most messages are heartbeats, so the index stays small.
+/// type. Most messages are heartbeats, so the index stays small.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Messages {
-    kinds: Vec<(MessageKey, SeenMessages)>,
+    /// For each [`End::link_to`], the few packet types that it has carried.
+    links: LiteMap<u64, Vec<(&'static str, SeenMessages)>>,
     commands: u64,
 }
-
-type MessageKey = (End, End, &'static str);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct SeenMessages {
@@ -45,12 +45,20 @@ struct SeenMessages {
 
 impl Messages {
     fn note(&mut self, message: &Message, is_brief: bool) {
-        let kind = (message.from, message.to, message.payload.word());
-        let at = self.find(kind).unwrap_or_else(|at| {
-            self.kinds.insert(at, (kind, SeenMessages::default()));
-            at
-        });
-        let seen = &mut self.kinds[at].1;
+        let word = message.payload.word();
+        let kinds = self
+            .links
+            .entry(message.from.link_to(message.to))
+            .or_default();
+        // The packets of elections and synchronisations come first, and the frequent ones later.
+        let at = kinds
+            .iter()
+            .rposition(|(it, _)| *it == word)
+            .unwrap_or_else(|| {
+                kinds.push((word, SeenMessages::default()));
+                kinds.len() - 1
+            });
+        let seen = &mut kinds[at].1;
         seen.after_commands = self.commands;
         if let Some(zxid) = message.payload.zxid().filter(|_| !is_brief)
             && let Err(at) = seen.zxids.binary_search(&zxid)
@@ -59,15 +67,15 @@ impl Messages {
         }
     }
 
-    fn find(&self, kind: (End, End, &str)) -> Result<usize, usize> {
-        self.kinds.binary_search_by(|(it, _)| it.cmp(&kind))
+    fn find(&self, (from, to, word): (End, End, &str)) -> Option<&SeenMessages> {
+        let mut kinds = self.links.get(&from.link_to(to))?.iter();
+        kinds.find(|(it, _)| *it == word).map(|(_, seen)| seen)
     }
 
     /// Whether a message with this sender, receiver and packet type was seen. Without a zxid, only messages since the last command
     /// count, because every election sends the same packet types.
     pub(super) fn has(&self, kind: (End, End, &str), zxid: Option<Zxid>) -> bool {
-        let seen = self.find(kind).map(|at| &self.kinds[at].1);
-        seen.is_ok_and(|seen| match zxid {
+        self.find(kind).is_some_and(|seen| match zxid {
             Some(zxid) => seen.zxids.binary_search(&zxid).is_ok(),
             None => seen.after_commands == self.commands,
         })
@@ -75,8 +83,7 @@ impl Messages {
 
     /// The highest zxid in the messages of this kind. `None` if there was no such message, and `Some(None)` if none had a zxid.
     pub(super) fn last(&self, kind: (End, End, &str)) -> Option<Option<Zxid>> {
-        let at = self.find(kind).ok()?;
-        Some(self.kinds[at].1.zxids.last().copied())
+        Some(self.find(kind)?.zxids.last().copied())
     }
 }
 

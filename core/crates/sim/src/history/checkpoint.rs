@@ -15,7 +15,6 @@ use std::sync::Arc;
 use crate::check::Monitor;
 use crate::protocol::Effect;
 use crate::world::{Outcome, Step, World};
-use zablab_store::base::Ordered;
 
 /// The complete state of a run at one step.
 #[derive(Clone, Debug)]
@@ -24,9 +23,6 @@ pub(super) struct Checkpoint {
     pub steps: u64,
     pub world: World,
     pub monitor: Monitor,
-    /// For each message in flight, the step that sent it. A new branch of the run that starts here needs this to link each
-    /// arrival to its send.
-    pub senders: Ordered<u64, u32>,
     /// The estimated number of bytes that this checkpoint does not share with others.
     pub bytes: usize,
 }

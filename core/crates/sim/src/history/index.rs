@@ -13,7 +13,7 @@ use std::sync::Arc;
 use super::classify::is_background;
 use crate::world::command::{Command, Endpoint};
 use crate::world::{Actor, Cause, Outcome, Step};
-use zablab_store::base::{ClientId, Duration, Instant, Ordered, ServerId};
+use zablab_store::base::{ClientId, Duration, Instant, ServerId};
 
 /// Steps in a chunk.
 const CHUNK: usize = 1024;
@@ -79,7 +79,7 @@ const FOLDED: u8 = 8;
 const ACTOR_CLIENT: u16 = 1 << 14;
 const ACTOR_WORLD: u16 = 1 << 15;
 
-/// Summaries of all steps, and the sending step of each message in flight.
+/// Summaries of all steps.
 #[derive(Clone, Debug, Default)]
 pub struct StepIndex {
     full: Vec<Arc<[PackedStep]>>,
@@ -87,7 +87,6 @@ pub struct StepIndex {
     /// that chunk.
     cells: Vec<u64>,
     open: Vec<PackedStep>,
-    senders: Ordered<u64, u32>,
     /// The time of the last step that was not background activity.
     loud_at: Option<Instant>,
 }
@@ -123,21 +122,17 @@ impl StepIndex {
 
     pub(super) fn push(&mut self, step: &Step, fold: Duration) {
         let sender = match &step.cause {
-            Cause::Delivered(m) | Cause::Dropped(m) => self.senders.remove(&m.id),
+            Cause::Delivered(m) | Cause::Dropped(m) => Some(m.step.0 as u32),
             _ => None,
         };
         let mut flags = 0;
         for outcome in &step.outcomes {
             match outcome {
-                Outcome::Sent(m) => {
-                    self.senders.insert(m.id, m.step.0 as u32);
-                }
-                Outcome::Lost(m) => {
-                    self.senders.remove(&m.id);
-                }
                 Outcome::Died { .. } => flags |= DIED,
                 Outcome::Told { .. } | Outcome::Notified { .. } => flags |= MILESTONE,
                 Outcome::Effect(_)
+                | Outcome::Sent(_)
+                | Outcome::Lost(_)
                 | Outcome::Refused(_)
                 | Outcome::Unknown { .. }
                 | Outcome::TurnedAway { .. }
@@ -173,13 +168,8 @@ impl StepIndex {
         }
     }
 
-    /// For each message in flight, the step that sent it.
-    pub(super) fn senders(&self) -> &Ordered<u64, u32> {
-        &self.senders
-    }
-
-    /// A copy of the index that covers only the first `steps` steps. `senders` must describe the messages in flight at that point.
-    pub(super) fn before(&self, steps: u64, senders: Ordered<u64, u32>) -> Self {
+    /// A copy of the index that covers only the first `steps` steps.
+    pub(super) fn before(&self, steps: u64) -> Self {
         let steps = steps as usize;
         let full = self.full[..(steps / CHUNK).min(self.full.len())].to_vec();
         let rest = steps - full.len() * CHUNK;
@@ -188,7 +178,6 @@ impl StepIndex {
             open: source[..rest].to_vec(),
             cells: self.cells[..full.len()].to_vec(),
             full,
-            senders,
             loud_at: None,
         };
         let last = before.cells().checked_sub(1);
@@ -239,7 +228,7 @@ impl StepIndex {
     /// The approximate memory use of the index in bytes.
     pub fn bytes(&self) -> usize {
         let packed = self.full.len() * CHUNK + self.open.capacity();
-        packed * size_of::<PackedStep>() + self.cells.len() * 8 + self.senders.len() * 16
+        packed * size_of::<PackedStep>() + self.cells.len() * 8
     }
 
     fn packed(&self, step: u64) -> Option<&PackedStep> {

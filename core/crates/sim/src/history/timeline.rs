@@ -363,7 +363,6 @@ impl Timeline {
             steps: self.len(),
             world: self.head.world.clone(),
             monitor: self.head.monitor.clone(),
-            senders: self.index.senders().clone(),
             bytes,
         };
         self.checkpoints.push(checkpoint, BUDGET);
@@ -372,7 +371,7 @@ impl Timeline {
     /// The index up to a checkpoint. It is empty if no history is kept.
     fn index_before(&self, start: &Checkpoint) -> StepIndex {
         match self.keep {
-            Keep::Everything => self.index.before(start.steps, start.senders.clone()),
+            Keep::Everything => self.index.before(start.steps),
             Keep::NoHistory => StepIndex::default(),
         }
     }

@@ -247,7 +247,7 @@ pub enum HaltReason {
 }
 
 /// Collects the effects that a server emits.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outbox {
     effects: Vec<Effect>,
 }

@@ -3,7 +3,7 @@
 //! An extra message then changes only the random delays of later messages on the same link. A run therefore stays much
 //! the same when the protocol gains a message.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use super::message::End;
 use crate::protocol::Timer;
@@ -11,7 +11,7 @@ use zablab_store::base::rng::Subject;
 use zablab_store::base::{ClientId, Dice, ServerId};
 
 /// The owner of a stream of random numbers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Drawer {
     /// A link, in one direction.
     Link(End, End),
@@ -25,12 +25,8 @@ pub(super) enum Drawer {
 impl Drawer {
     /// The category of this owner's stream, and a number that is unique within that category.
     fn stream(self) -> (Subject, u64) {
-        let end = |end| match end {
-            End::Server(id) => u64::from(id.0),
-            End::Client(id) => 1 << 16 | u64::from(id.0),
-        };
         match self {
-            Self::Link(from, to) => (Subject::Network, end(from) << 32 | end(to)),
+            Self::Link(from, to) => (Subject::Network, from.link_to(to)),
             Self::Disk(id) => (Subject::Disk, u64::from(id.0)),
             Self::Timer(id, timer) => (Subject::Timers, u64::from(id.0) << 32 | timer as u64),
             Self::Client(id) => (Subject::Clients, u64::from(id.0)),
@@ -42,24 +38,23 @@ impl Drawer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct AllDice {
     seed: u64,
-    of: BTreeMap<Drawer, Dice>,
+    /// The streams by their category in the top byte and their number below it, because one integer is quick to compare.
+    of: LiteMap<u64, Dice>,
 }
 
 impl AllDice {
     pub(super) const fn new(seed: u64) -> Self {
         Self {
             seed,
-            of: BTreeMap::new(),
+            of: LiteMap::new(),
         }
     }
 
     /// The RNG of `drawer`, which is created on first use.
     pub(super) fn of(&mut self, drawer: Drawer) -> &mut Dice {
-        let seed = self.seed;
-        self.of.entry(drawer).or_insert_with(|| {
-            let (subject, number) = drawer.stream();
-            Dice::numbered(seed, subject, number)
-        })
+        let (subject, number) = drawer.stream();
+        let stream = self.of.entry((subject as u64) << 56 | number);
+        stream.or_insert_with(|| Dice::numbered(self.seed, subject, number))
     }
 }
 

@@ -18,7 +18,7 @@ use super::world::World;
 use crate::protocol::config::Range;
 use crate::protocol::zab::Packet;
 use crate::protocol::zab::peer::Cx;
-use crate::protocol::{Decision, Effect, Input, Outbox, Timer};
+use crate::protocol::{Decision, Effect, Input, Timer};
 use zablab_store::base::{ConnId, Duration, FsyncId, Instant, Queue, ServerId, StepId};
 use zablab_store::model::Record;
 use zablab_store::storage::{FileName, FileOp, SyncTarget};
@@ -35,12 +35,12 @@ impl World {
     ) -> bool {
         let now = self.now;
         let clock_ms = self.config.clock_ms;
+        let mut out = std::mem::take(&mut self.outbox);
         let host = self.host_mut(id);
         let Some(process) = &mut host.process else {
             return false;
         };
         let wall_ms = clock_ms + now.0 as i64 / 1_000 + host.clock_offset_ms;
-        let mut out = Outbox::default();
         let mut cx = Cx {
             now,
             wall_ms,
@@ -69,6 +69,7 @@ impl World {
                 return false;
             }
         }
+        self.outbox = out;
         true
     }
 
@@ -247,9 +248,13 @@ impl World {
         let payload = Payload::Peer(packet);
         let trap = self.traps.packet(a, b, &payload);
         let latency = self.latency(a, b) + trap.delay();
-        let due = self.network.arrive(from, to, channel, self.now + latency);
-        let due = due + self.transfer_time(&payload);
-        let due = self.network.arrive(from, to, channel, due);
+        let due = self.network.arrive(
+            from,
+            to,
+            channel,
+            self.now + latency,
+            self.transfer_time(&payload),
+        );
         let message = self.message(a, b, conn, payload, due);
         if cut || dead || trap.is_loss() {
             outcomes.push(Outcome::Lost(Arc::clone(&message)));

@@ -14,6 +14,19 @@ pub enum End {
     Client(ClientId),
 }
 
+impl End {
+    /// The direction from this end to another as a single number, which is quick to compare for every message. It also numbers
+    /// the link's random stream, so it must not change.
+    #[doc(hidden)]
+    pub fn link_to(self, to: Self) -> u64 {
+        let number = |end| match end {
+            Self::Server(id) => u64::from(id.0),
+            Self::Client(id) => 1 << 16 | u64::from(id.0),
+        };
+        number(self) << 32 | number(to)
+    }
+}
+
 /// What a message carries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Payload {

@@ -542,12 +542,16 @@ impl World {
             return;
         }
         let there = self.now + self.latency(a, b);
-        let there = self.network.arrive(from, to, Channel::Quorum, there);
+        let there = self
+            .network
+            .arrive(from, to, Channel::Quorum, there, Duration::ZERO);
         if up {
             self.agenda.plan(there, offer);
         } else {
             let back = there + self.latency(a, b);
-            let back = self.network.arrive(to, from, Channel::Quorum, back);
+            let back = self
+                .network
+                .arrive(to, from, Channel::Quorum, back, Duration::ZERO);
             let signal = Signal::Closed(to, id);
             self.agenda.plan(back, Event::Signal(from, signal));
         }

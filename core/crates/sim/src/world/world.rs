@@ -20,7 +20,7 @@ use super::vault::{JointRestore, Vault};
 use crate::protocol::config::Config;
 use crate::protocol::zab::peer::Peer;
 use crate::protocol::zab::state::{Phase, Status};
-use crate::protocol::{Input, Membership};
+use crate::protocol::{Input, Membership, Outbox};
 use zablab_store::base::{ClientId, Dice, Instant, Mix, ServerId, StepId};
 use zablab_store::model::{Members, Zxid};
 use zablab_store::storage::Disk;
@@ -45,6 +45,8 @@ pub struct World {
     pub(super) traps: Traps,
     pub(super) dice: AllDice,
     pub(super) messages: u64,
+    /// Empty between steps. It is kept so that the next step can use its memory.
+    pub(super) outbox: Outbox,
     digest: Mix,
 }
 
@@ -69,6 +71,7 @@ impl World {
             traps: Traps::default(),
             dice: AllDice::new(config.seed),
             messages: 0,
+            outbox: Outbox::default(),
             digest: Mix::new().add(config.seed),
             config,
         };

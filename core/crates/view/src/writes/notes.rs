@@ -91,7 +91,12 @@ impl Notes {
 
     /// Records a step. `world` and `monitor` are the state right after it.
     pub fn note(&mut self, step: &Step, world: &World, monitor: &Monitor) {
-        let weight = classify::weight(step);
+        self.note_weighed(step, classify::weight(step), world, monitor);
+    }
+
+    /// Like [`Self::note`], for a caller that already knows the step's weight.
+    #[doc(hidden)]
+    pub fn note_weighed(&mut self, step: &Step, weight: Weight, world: &World, monitor: &Monitor) {
         self.decisions
             .note(step, world, weight == Weight::Milestone);
         // Skip background steps such as heartbeats. They make up most of a long run.

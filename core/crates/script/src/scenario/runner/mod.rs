@@ -356,7 +356,7 @@ impl Runner {
         self.all_held() && self.unforeseen().is_empty()
     }
 
-    fn begin_line(&mut self, witness: &mut impl Witness) -> Result<(), ScriptError> {
+    fn begin_line(&mut self, witness: &mut dyn Witness) -> Result<(), ScriptError> {
         let program = Arc::clone(&self.program);
         let Some(line) = program.lines.get(self.next) else {
             self.close();
@@ -432,7 +432,7 @@ impl Runner {
         &mut self,
         command: Command,
         at: Position,
-        witness: &mut impl Witness,
+        witness: &mut dyn Witness,
     ) -> Result<(), ScriptError> {
         self.make_room(at)?;
         let step = self.timeline.perform(command);
@@ -465,7 +465,7 @@ impl Runner {
     }
 
     /// Runs one step of a waiting line, or finishes the line.
-    fn go_on(&mut self, wait: Wait, witness: &mut impl Witness) -> Result<(), ScriptError> {
+    fn go_on(&mut self, wait: Wait, witness: &mut dyn Witness) -> Result<(), ScriptError> {
         let program = Arc::clone(&self.program);
         let line = &program.lines[self.next];
         match wait {
@@ -507,7 +507,7 @@ impl Runner {
         instant: Instant,
         wanted: u64,
         at: Position,
-        witness: &mut impl Witness,
+        witness: &mut dyn Witness,
     ) -> Result<(), ScriptError> {
         if self.step_before(instant, false, at, witness)? {
             return Ok(());
@@ -536,7 +536,7 @@ impl Runner {
         instant: Instant,
         inclusive: bool,
         at: Position,
-        witness: &mut impl Witness,
+        witness: &mut dyn Witness,
     ) -> Result<bool, ScriptError> {
         let Some(limit) = instant.0.checked_sub(u64::from(!inclusive)) else {
             return Ok(false);
@@ -578,7 +578,7 @@ impl Runner {
         self.next += 1;
     }
 
-    fn tell(&mut self, witness: &mut impl Witness) {
+    fn tell(&mut self, witness: &mut dyn Witness) {
         self.find_causes_if_asked();
         if let Some(step) = self.timeline.last() {
             witness.step(step, &self.timeline);
@@ -599,7 +599,7 @@ impl Runner {
         claim: &Claim,
         ok: bool,
         within: Option<Duration>,
-        witness: &mut impl Witness,
+        witness: &mut dyn Witness,
     ) {
         let saw = (!ok).then(|| self.scene().saw(claim));
         let text = match within {

@@ -242,8 +242,7 @@ impl World {
         match (from, to) {
             (End::Server(from), End::Server(to)) => {
                 let at = self.now + latency;
-                let at = self.network.arrive(from, to, Channel::Quorum, at);
-                self.network.arrive(from, to, Channel::Quorum, at + takes)
+                self.network.arrive(from, to, Channel::Quorum, at, takes)
             }
             (End::Client(client), _) | (_, End::Client(client)) => {
                 self.line_arrival(client, to, latency)

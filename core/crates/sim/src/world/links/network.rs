@@ -4,7 +4,9 @@
 //! leader) pair. A message's arrival time is fixed when it is sent, as `max(now + latency, last arrival in that
 //! direction)`, so each channel is FIFO.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+
+use litemap::LiteMap;
 
 use crate::world::agenda::Event;
 use crate::world::message::End;
@@ -82,15 +84,21 @@ pub struct Network {
     pub held: Queue<HeldEvent>,
     /// The pairs of servers that could not open an election channel, because one direction of their link was cut.
     without_votes: BTreeSet<(ServerId, ServerId)>,
-    slow: BTreeMap<(End, End), Duration>,
-    arrivals: Vec<((u8, u8, bool), Instant)>,
+    slow: LiteMap<(End, End), Duration>,
+    /// The last arrival in each [`direction`].
+    arrivals: LiteMap<u32, Instant>,
     /// Quorum connections by (learner, leader).
-    pub conns: BTreeMap<(ServerId, ServerId), Conn>,
+    pub conns: LiteMap<(ServerId, ServerId), Conn>,
     last_conn: u64,
 }
 
 fn pair(a: End, b: End) -> (End, End) {
     if a < b { (a, b) } else { (b, a) }
+}
+
+/// One direction of a channel as a single number, which is quick to compare for every message.
+fn direction(from: ServerId, to: ServerId, channel: Channel) -> u32 {
+    u32::from_be_bytes([0, from.0, to.0, channel as u8])
 }
 
 impl Network {
@@ -176,30 +184,28 @@ impl Network {
         self.slow.get(&pair(a, b)).copied().unwrap_or_default()
     }
 
-    /// Records and returns an arrival time: `at`, or later if an earlier message on that channel arrives later.
+    /// Records and returns an arrival time. The transfer begins at `at`, or later if an earlier message on that channel arrives
+    /// later.
     pub fn arrive(
         &mut self,
         from: ServerId,
         to: ServerId,
         channel: Channel,
         at: Instant,
+        transfer: Duration,
     ) -> Instant {
-        let key = (from.0, to.0, channel == Channel::Quorum);
-        let found = self.arrivals.binary_search_by_key(&key, |(key, _)| *key);
-        let (Ok(place) | Err(place)) = found;
-        if found.is_err() {
-            self.arrivals.insert(place, (key, at));
-        }
-        let (_, last) = &mut self.arrivals[place];
-        *last = at.max(*last);
+        let last = self
+            .arrivals
+            .entry(direction(from, to, channel))
+            .or_insert(at);
+        *last = at.max(*last) + transfer;
         *last
     }
 
     /// Forgets the last arrival time in this direction, so that new messages do not wait for earlier ones that were lost or
     /// belong to an old connection.
     pub fn forget_arrivals(&mut self, from: ServerId, to: ServerId, channel: Channel) {
-        let way = (from.0, to.0, channel == Channel::Quorum);
-        self.arrivals.retain(|(key, _)| *key != way);
+        self.arrivals.remove(&direction(from, to, channel));
     }
 
     /// Resets both directions for a new connection, which starts with nothing in flight.
