@@ -13,11 +13,13 @@ import time
 import zlib
 from collections.abc import Iterator
 from pathlib import Path
+from statistics import median_low
 from typing import NamedTuple
 
 from server import Server, classpath, release
 
 SIZES = (100_000, 1_000_000)
+ROUNDS = 5
 CHILDREN = 1_000
 VALUE_BYTES = 100
 # The heap of `zkServer.sh`, with the compilers and the collector that the other tests turn off for a quick start.
@@ -30,7 +32,7 @@ class Cost(NamedTuple):
     peak_mib: float
 
     def __str__(self) -> str:
-        return f'{self.seconds:.1f} s, {self.peak_mib:,.0f} MiB'
+        return f'{self.seconds:.2f} s, {self.peak_mib:,.0f} MiB'
 
 
 def buffer(data: bytes) -> bytes:
@@ -96,7 +98,9 @@ def measure(znodes: int) -> list[Cost]:
         home = Path(folder) / 'data'
         write_snapshot(home, znodes)
         load_in_server(home)
-        return [load_in_server(home), *(run(command, home) for command in COMMANDS)]
+        # Each round runs everything once, so that a slow spell of the machine affects all of them alike.
+        rounds = [[load_in_server(home), *(run(command, home) for command in COMMANDS)] for _ in range(ROUNDS)]
+        return [median_low(costs) for costs in zip(*rounds)]
 
 
 def main() -> None:

@@ -42,12 +42,14 @@ cargo xtask bench-page --parts FILE
   --slow N     a processor N times slower
   --json       figures as JSON
   --peer FOLDER PAGE CSS
-               this page beside the file PAGE in FOLDER, which is usable once the selector CSS matches
+               an embedded lesson beside the file PAGE in FOLDER, which is usable once the selector CSS matches
   --parts FILE bytes by module of a wasm file with names; docs/figures.md says how to build one
 ";
 
 /// A long run of five servers without faults. The performance budgets assume a run of this length.
 const LONG: &str = "zablab 1\nensemble servers=5 seed=3\nrun 2600s\n";
+/// A typical lesson, as a teacher embeds it in course material.
+const EMBEDDED: &str = "?s=leader-dies&ui=embed";
 
 /// The command-line options.
 struct Wish {
@@ -68,10 +70,10 @@ struct Bench {
 }
 
 impl Bench {
-    /// The page's address without a query, as a first-time visitor opens it.
-    fn visited(&self) -> Visited {
+    /// The page with this query, which is empty for a visitor who opens the bare address.
+    fn visited(&self, query: &str) -> Visited {
         Visited {
-            address: self.base.clone(),
+            address: format!("{}{query}", self.base),
             usable: "[data-ready=true]".to_owned(),
         }
     }
@@ -182,7 +184,7 @@ async fn measure(wish: Wish) {
         println!("{}", Figure::heading());
     }
     tell(weight::figures());
-    tell(bench.visited().figures(&bench).await);
+    tell(bench.visited("").figures(&bench).await);
     tell(playing::frames(&bench).await);
     tell(playing::paused(&bench).await);
     tell(engine::against_native(&bench).await);

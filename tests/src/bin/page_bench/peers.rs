@@ -7,7 +7,7 @@ use zablab_tests::browser::{Browser, Site, View};
 
 use super::figure::Figure;
 use super::visit::Visited;
-use super::{Bench, counters, playing};
+use super::{Bench, EMBEDDED, counters, playing};
 
 /// Another project's page.
 pub(crate) struct Peer {
@@ -31,11 +31,11 @@ impl Peer {
     }
 }
 
-/// Measures each page, and prints the results side by side. For the cost of a frame, our page plays a run of five servers,
-/// and each other page runs its default animation.
+/// Measures each page, and prints the results side by side. The first visit to our page opens an embedded lesson. For the
+/// cost of a frame, our page plays a run of five servers, and each other page runs its default animation.
 pub(crate) async fn compare(bench: &Bench) {
     let frame = |[ms, _]: [f64; 2]| Figure::new("main thread for each frame", ms, "ms");
-    let mut columns = vec![("ZabLab", bench.visited().figures(bench).await)];
+    let mut columns = vec![("ZabLab", bench.visited(EMBEDDED).figures(bench).await)];
     for Peer { folder, page } in &bench.wish.peers {
         let mut figures = page.figures(bench).await;
         let browser = Browser::start().await;
