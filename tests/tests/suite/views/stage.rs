@@ -11,7 +11,10 @@ use zablab_core::protocol::zab::state::{self, Phase};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::storage::scan::{self, LastLog};
 use zablab_core::view::moves::{Focus, MoveKind, RecoveryPart};
-use zablab_core::view::stage::{Overlay, RecordLook, Server, Shot, ShownRole, Stage, Story};
+use zablab_core::view::stage::{
+    Animation, Overlay, Presentation, RecordLook, Server, Shot, ShownRole, Stage, StageLayout,
+    Story,
+};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{Actor, Host};
 use zablab_tests::{Extent, sweep};
@@ -147,14 +150,28 @@ pub(super) fn forward(lab: &mut Lab) -> bool {
     goes_on
 }
 
+/// Checks the move as a figure draws it. The page draws it differently if consoles are open, and then needs another least height.
+pub(super) fn can_be_read(shot: &Shot, size: (u32, u32), lang: Lang) -> Result<(), String> {
+    let alone = shot.clone().presented(Presentation {
+        layout: shot.layout(),
+        can_switch: shot.can_switch_layout(),
+        consoles: Vec::new(),
+    });
+    check_layout(&alone, &shot.animation(size.0, size.1, lang), size, lang)?;
+    if shot.layout() == StageLayout::Clients && alone != *shot {
+        check_layout(shot, &shot.scrolled(size, lang, None), size, lang)?;
+    }
+    Ok(())
+}
+
 /// Checks that no label covers another, leaves the picture or is too small, that the SVG groups have unique keys, and that
 /// the animation takes no longer than playback allows for it.
-pub(super) fn can_be_read(
+fn check_layout(
     shot: &Shot,
+    animation: &Animation,
     (width, height): (u32, u32),
     lang: Lang,
 ) -> Result<(), String> {
-    let animation = shot.animation(width, height, lang);
     let (whole, labels) = (animation.area(), animation.labels());
     let fail = |what: String| {
         Err(format!(
