@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::json;
 use zablab_tests::browser::Page;
 
-use super::counters::{Counters, in_a_second};
+use super::counters::{Counters, DRAWN, in_a_second};
 use super::engine::run_in;
 use super::figure::{Figure, medians};
 use super::{Bench, LONG};
@@ -14,6 +14,8 @@ use super::{Bench, LONG};
 const DISPLAY_HZ: f64 = 60.0;
 /// The number of runs whose median is reported.
 const RUNS: usize = 3;
+/// Far more presses of "forward" than nine servers need to start and send a vote.
+const STEPS_TO_VOTE_MAX: usize = 200;
 
 /// Counts frames and remembers the longest gap between two of them.
 const COUNT_FRAMES: &str = "(() => {
@@ -54,8 +56,7 @@ pub(crate) async fn frames(bench: &Bench) -> Vec<Figure> {
 
     page.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": 4 }))
         .await;
-    page.press("transport", "first").await;
-    page.press("transport", "play").await;
+    play_election(&page).await;
     page.value(COUNT_FRAMES).await;
     tokio::time::sleep(Duration::from_secs(bench.wish.seconds)).await;
     let seen = page.value("window.zablabFrames").await;
@@ -119,12 +120,24 @@ async fn stage(bench: &Bench, servers: u32) -> f64 {
     medians(&runs)[0]
 }
 
-/// Like [`for_each_frame`], but plays the run from its beginning `RUNS` times, and returns the medians.
+/// Starts playback at the first vote. Until then the servers only start and nothing moves, which would lower the average.
+async fn play_election(page: &Page) {
+    page.press("transport", "first").await;
+    for _ in 0..STEPS_TO_VOTE_MAX {
+        page.press("transport", "forward").await;
+        page.value(&format!("{DRAWN}.then(() => true)")).await;
+        if page.count("[data-kind=message]").await > 0 {
+            return page.press("transport", "play").await;
+        }
+    }
+    panic!("the page shows no message");
+}
+
+/// Like [`for_each_frame`], but plays the run's first election `RUNS` times, and returns the medians.
 pub(crate) async fn played(bench: &Bench, page: &Page) -> [f64; 2] {
     let mut runs = Vec::new();
     for _ in 0..RUNS {
-        page.press("transport", "first").await;
-        page.press("transport", "play").await;
+        play_election(page).await;
         runs.push(for_each_frame(bench, page).await);
         page.press("transport", "play").await;
     }
