@@ -142,6 +142,8 @@ fn in_the_table_nothing_travels() {
         let view = View::default();
         let page = browser.open(&site.page(), "ui=full", "", &view).await;
         page.press("transport", "play").await;
+        page.wait_until("document.querySelector('.wires [data-kind=message]') !== null")
+            .await;
         // Watch the message symbols for many frames. Those on one path must always be at the same position.
         let places = "new Promise(done => {
             const seen = {};
@@ -154,7 +156,7 @@ fn in_the_table_nothing_travels() {
                     (seen[mark.dataset.way] ??= new Set()).add(place);
                 }
                 frames += 1;
-                if (frames < 60) return requestAnimationFrame(look);
+                if (frames < 60 || Object.keys(seen).length === 0) return requestAnimationFrame(look);
                 done(Object.entries(seen).filter(([, places]) => places.size > 1)
                     .map(([way, places]) => `${way}: ${[...places].join(' ')}`));
             };
@@ -164,7 +166,6 @@ fn in_the_table_nothing_travels() {
         let moved = "[...document.querySelectorAll('.flight')]
             .filter(mark => getComputedStyle(mark).transform !== 'none').length";
         assert_eq!(page.value(moved).await, 0);
-        assert!(page.count(".wires [data-kind=message]").await > 0);
         let turning = "document.getAnimations().filter(a => a.playState === 'running').length";
         assert_eq!(page.value(turning).await, 0);
         assert_sound(&page, &site).await;
