@@ -8,7 +8,7 @@ use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
 /// The commit of each release, and the SHA-256 of its archive. Archives never change, so never edit an existing entry.
-pub const RELEASES: [(&str, &str); 3] = [
+pub const RELEASES: [(&str, &str); 4] = [
     (
         "59eb76c",
         "424a5d8c538942500314330297442c7384b01965cbaf8be870fec589f48263fb",
@@ -21,6 +21,19 @@ pub const RELEASES: [(&str, &str); 3] = [
         "c084987e",
         "94c82bd8bc6056f417800b225125d1ceb5a96917f42e8e80680cecb3f12d49b1",
     ),
+    (
+        "932e9f6c",
+        "7bd6721b9d0c194a6fa56d84521f47128571da96c8bb8f09ba387714b906e748",
+    ),
+];
+
+/// The entries of `maps.json` that every test run opens, natively and in the page.
+pub const MAP_SAMPLE: [&str; 5] = [
+    "lesson-3/watch",
+    "lesson-3/chapter",
+    "lesson-5/s1-s2",
+    "script-3/kill",
+    "script-5/s1-s5",
 ];
 
 /// The folder with the archives.

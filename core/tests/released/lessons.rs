@@ -4,11 +4,13 @@ use std::fs;
 use std::process::Command;
 use std::sync::Arc;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
+use zablab_core::base::Lang;
 use zablab_core::lab::course::{Course, CourseFiles, UnitRecord, without_waiting};
+use zablab_core::lab::exam::{Exam, ExamPlan, ExamQuestion};
 use zablab_core::lab::homework::{Assignment, Homework, Student};
-use zablab_core::lab::lesson::{Lesson, LessonFiles};
-use zablab_core::lab::practice::Case;
+use zablab_core::lab::lesson::{Lesson, LessonFiles, Node};
+use zablab_core::lab::practice::{Case, PracticeKind};
 use zablab_core::lab::scenarios::Scenario;
 use zablab_core::lab::task::{Attempt, Judge};
 use zablab_core::lab::{Lab, Question};
@@ -16,7 +18,7 @@ use zablab_core::scenario::{Action, parse};
 use zablab_tests::released::Release;
 use zablab_tests::{Extent, sweep};
 
-use crate::{bundled_id, go, is_played};
+use crate::{bundled_id, each_entry, go, is_played, list, same, text};
 
 /// The first release that had these kinds of files.
 const RELEASE: &str = "c084987e";
@@ -24,6 +26,7 @@ const RELEASE: &str = "c084987e";
 #[test]
 fn lesson_files_keep_their_questions_and_tasks() {
     each_entry(
+        RELEASE,
         "lessons.json",
         |_| true,
         |release, path, then| {
@@ -38,7 +41,7 @@ fn lesson_files_keep_their_questions_and_tasks() {
 #[test]
 fn bundled_lessons_keep_their_ids_questions_and_tasks() {
     let is_bundled = |path: &str| bundled_id(path).is_some();
-    each_entry("lessons.json", is_bundled, |_, path, then| {
+    each_entry(RELEASE, "lessons.json", is_bundled, |_, path, then| {
         let today = bundled_id(path).and_then(Scenario::find);
         asks_the_same(today.ok_or("there is no such lesson")?.lesson(), then)
     });
@@ -47,6 +50,7 @@ fn bundled_lessons_keep_their_ids_questions_and_tasks() {
 #[test]
 fn practice_links_give_the_same_run_and_right_answer() {
     each_entry(
+        RELEASE,
         "practice.json",
         |_| true,
         |_, link, then| {
@@ -61,9 +65,59 @@ fn practice_links_give_the_same_run_and_right_answer() {
     );
 }
 
+sweep!(exam_numbers_give_the_same_cases_and_key);
+fn exam_numbers_give_the_same_cases_and_key(extent: Extent) {
+    let is_wanted = |number: &str| extent == Extent::Whole || number == "4711";
+    each_entry("932e9f6c", "exams.json", is_wanted, |_, number, then| {
+        let kinds = list(&then["kinds"])
+            .iter()
+            .map(text)
+            .map(PracticeKind::from_name);
+        let mut exam = Exam::new(ExamPlan {
+            kinds: kinds.collect::<Option<_>>().ok_or("a kind is unknown")?,
+            questions: list(&then["key"][0]).len(),
+            variants: list(&then["key"]).len(),
+            level: then["level"].as_u64().map(|level| level as u8),
+            seed: number.parse().expect("it is a number"),
+        });
+        while exam.work() {}
+        let entry = |ExamQuestion { case, .. }: &ExamQuestion| {
+            format!("{case} {}", char::from(b'A' + case.right() as u8))
+        };
+        let key = exam
+            .variants()
+            .map(|sheet| Value::from_iter(sheet.iter().map(entry)));
+        same("the key", &key.collect(), &then["key"])
+    });
+}
+
+#[test]
+fn a_lesson_keeps_its_image_in_a_link_and_in_a_single_file() {
+    for release in Release::since("932e9f6c") {
+        let drawing = release.text("static/examples/quorums.svg");
+        let encoded = data_encoding::BASE64.encode(drawing.as_bytes());
+        let url = format!("data:image/svg+xml;base64,{encoded}");
+        let file = read(&release, "lessons/with-image.md").expect("it can be read");
+        for lesson in [carried(&fragment(&release, "image")), Arc::new(file)] {
+            let mut lab = Lab::open_lesson(lesson).expect("it runs");
+            assert_eq!(go(&mut lab, "beat:quorums-overlap"), Ok(()));
+            assert!(has_image(lab.story_view().prose.get(Lang::En), &url));
+        }
+    }
+}
+
+fn has_image(nodes: &[Node], url: &str) -> bool {
+    nodes.iter().any(|node| match node {
+        Node::Image(image) => image.data_url() == url,
+        Node::Element(_, children) => has_image(children, url),
+        _ => false,
+    })
+}
+
 sweep!(hand_ins_get_the_same_grades);
 fn hand_ins_get_the_same_grades(extent: Extent) {
     each_entry(
+        RELEASE,
         "grades.json",
         |it| is_played(extent, it) || it.starts_with("links/"),
         grade,
@@ -72,46 +126,49 @@ fn hand_ins_get_the_same_grades(extent: Extent) {
 
 #[test]
 fn links_carry_their_lessons() {
-    let release = Release::unpack(RELEASE);
-    for (name, path, chapter) in [
-        ("lesson", "static/examples/two-disks.md", "beat:two-disks"),
-        (
-            "translated",
-            "static/scenarios/leader-dies.md",
-            "beat:copies",
-        ),
-    ] {
-        let lesson = carried(&fragment(&release, name));
-        assert_eq!(Ok(&*lesson), read(&release, path).as_ref());
-        let mut lab = Lab::open_lesson(lesson).expect("it runs");
-        assert_eq!(go(&mut lab, chapter), Ok(()));
+    for release in Release::since(RELEASE) {
+        for (name, path, chapter) in [
+            ("lesson", "static/examples/two-disks.md", "beat:two-disks"),
+            (
+                "translated",
+                "static/scenarios/leader-dies.md",
+                "beat:copies",
+            ),
+        ] {
+            let lesson = carried(&fragment(&release, name));
+            assert_eq!(Ok(&*lesson), read(&release, path).as_ref());
+            let mut lab = Lab::open_lesson(lesson).expect("it runs");
+            assert_eq!(go(&mut lab, chapter), Ok(()));
+        }
     }
 }
 
 #[test]
 fn a_unit_opens_from_its_link_with_the_score_that_a_reader_had() {
-    let release = Release::unpack(RELEASE);
-    let fragment = fragment(&release, "unit");
-    let files = CourseFiles::from_fragment(&fragment).expect("it holds a unit");
-    let files = files.expect("it is whole");
-    let reading = without_waiting(Course::read(files.unit.clone(), &files, None));
-    let unit = reading.and_then(|it| it.course).expect("it can be read");
-    let titles: Vec<&str> = unit.parts.iter().map(|it| &*it.title.en).collect();
-    assert_eq!(titles, ["The leader dies", "Two disks of five"]);
-    assert_eq!(unit.part_in(&fragment), Some(1));
-    let score = UnitRecord::read(&unit, &release.text("unit-record.txt")).score();
-    assert_eq!((score.right, score.answered, score.finished), (2, 3, 1));
+    for release in Release::since(RELEASE) {
+        let fragment = fragment(&release, "unit");
+        let files = CourseFiles::from_fragment(&fragment).expect("it holds a unit");
+        let files = files.expect("it is whole");
+        let reading = without_waiting(Course::read(files.unit.clone(), &files, None));
+        let unit = reading.and_then(|it| it.course).expect("it can be read");
+        let titles: Vec<&str> = unit.parts.iter().map(|it| &*it.title.en).collect();
+        assert_eq!(titles, ["The leader dies", "Two disks of five"]);
+        assert_eq!(unit.part_in(&fragment), Some(1));
+        let score = UnitRecord::read(&unit, &release.text("unit-record.txt")).score();
+        assert_eq!((score.right, score.answered, score.finished), (2, 3, 1));
+    }
 }
 
 #[test]
 fn a_student_continues_the_homework_of_a_link() {
-    let release = Release::unpack(RELEASE);
-    let fragment = fragment(&release, "homework");
-    let homework = Homework::from_fragment(&fragment, &carried(&fragment));
-    let homework = homework.expect("it holds homework").expect("it is whole");
-    let student = Student::named("amara okafor").expect("it is a name");
-    let work = Assignment::begin(&homework, student, &release.text("homework/perfect.txt"));
-    assert!(work.expect("it begins").progress().is_complete());
+    for release in Release::since(RELEASE) {
+        let fragment = fragment(&release, "homework");
+        let homework = Homework::from_fragment(&fragment, &carried(&fragment));
+        let homework = homework.expect("it holds homework").expect("it is whole");
+        let student = Student::named("amara okafor").expect("it is a name");
+        let work = Assignment::begin(&homework, student, &release.text("homework/perfect.txt"));
+        assert!(work.expect("it begins").progress().is_complete());
+    }
 }
 
 /// Reads a lesson of an archive, with its translation if that is there.
@@ -122,19 +179,6 @@ pub fn read(release: &Release, path: &str) -> Result<Lesson, String> {
         translation: fs::read_to_string(translation).ok(),
     };
     Lesson::read(files).map_err(|problems| format!("{problems:?}"))
-}
-
-/// Checks the wanted entries of a JSON object in the archives.
-fn each_entry(
-    file: &str,
-    is_wanted: impl Fn(&str) -> bool,
-    check: fn(&Release, &str, &Value) -> Result<(), String>,
-) {
-    for release in Release::since(RELEASE) {
-        let all: Map<_, _> = serde_json::from_str(&release.text(file)).expect("it is JSON");
-        let keys: Vec<&String> = all.keys().filter(|it| is_wanted(it)).collect();
-        release.assert_each(&keys, |key| check(&release, key, &all[*key]));
-    }
 }
 
 fn asks_the_same(lesson: Lesson, then: &Value) -> Result<(), String> {
@@ -218,19 +262,4 @@ fn fragment(release: &Release, name: &str) -> String {
 fn carried(fragment: &str) -> Arc<Lesson> {
     let files = LessonFiles::from_fragment(fragment).expect("it holds a lesson");
     Arc::new(Lesson::read(files.expect("it is whole")).expect("it can be read"))
-}
-
-fn same(what: &str, now: &Value, then: &Value) -> Result<(), String> {
-    match now == then {
-        true => Ok(()),
-        false => Err(format!("{what} is {now}, and was {then}")),
-    }
-}
-
-fn text(value: &Value) -> &str {
-    value.as_str().expect("the archive has a text here")
-}
-
-fn list(value: &Value) -> &[Value] {
-    value.as_array().expect("the archive has a list here")
 }

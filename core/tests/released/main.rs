@@ -11,6 +11,8 @@
 
 mod deprecated;
 mod lessons;
+mod live;
+mod maps;
 mod names;
 #[allow(deprecated)]
 #[path = "../../../tests/released/program_59eb76c.rs"]
@@ -18,6 +20,9 @@ mod program_59eb76c;
 #[allow(deprecated)]
 #[path = "../../../tests/released/program_8cb0ab2d.rs"]
 mod program_8cb0ab2d;
+#[allow(deprecated)]
+#[path = "../../../tests/released/program_932e9f6c.rs"]
+mod program_932e9f6c;
 #[allow(deprecated)]
 #[path = "../../../tests/released/program_c084987e.rs"]
 mod program_c084987e;
@@ -29,6 +34,7 @@ use std::process::Command;
 use std::sync::Arc;
 
 use flate2::read::GzDecoder;
+use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
 use zablab_core::history::Keep;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
@@ -39,7 +45,7 @@ use zablab_tests::released::{self, RELEASES, Release};
 use zablab_tests::{Extent, rig, sweep};
 
 /// The lessons and folders of the sample. `draws` is among them because it notices any change of random numbers.
-const SAMPLE: [&str; 11] = [
+const SAMPLE: [&str; 12] = [
     "draws",
     "election",
     "examples",
@@ -47,6 +53,7 @@ const SAMPLE: [&str; 11] = [
     "happy-path",
     "leader-dies",
     "leader-power-loss",
+    "lock-by-hand",
     "membership",
     "observer-writes",
     "two-leaders",
@@ -62,6 +69,35 @@ fn bundled_id(path: &str) -> Option<&str> {
     path.strip_prefix("static/scenarios/")?
         .split(['/', '.'])
         .next()
+}
+
+/// Checks the wanted entries of a JSON object in the archives since the release `first`.
+fn each_entry(
+    first: &str,
+    file: &str,
+    is_wanted: impl Fn(&str) -> bool,
+    check: fn(&Release, &str, &Value) -> Result<(), String>,
+) {
+    for release in Release::since(first) {
+        let all: Map<_, _> = serde_json::from_str(&release.text(file)).expect("it is JSON");
+        let keys: Vec<&String> = all.keys().filter(|key| is_wanted(key)).collect();
+        release.assert_each(&keys, |key| check(&release, key, &all[*key]));
+    }
+}
+
+fn same(what: &str, now: &Value, then: &Value) -> Result<(), String> {
+    match now == then {
+        true => Ok(()),
+        false => Err(format!("{what} is {now}, and was {then}")),
+    }
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("the archive has a text here")
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().expect("the archive has a list here")
 }
 
 /// A line of `scripts.txt`: the path of a script or lesson, then the names of the positions in its run that must still exist.
@@ -149,6 +185,30 @@ fn links_open() {
 }
 
 #[test]
+fn links_to_a_readers_own_run_keep_its_actions_and_the_way_back() {
+    each_entry(
+        "932e9f6c",
+        "own-runs.json",
+        |_| true,
+        |_, _, then| {
+            let mut lab = open_story(text(&then["link"]))?;
+            lab.own_run()
+                .ok_or("it is not shown as the reader's own run")?;
+            let has_action = |lab: &Lab| lab.script().contains(text(&then["action"]));
+            if !has_action(&lab) {
+                return Err(format!("{} is missing", then["action"]));
+            }
+            lab.dispatch(Action::BackToLesson);
+            finish(&mut lab);
+            match lab.own_run().is_some() || has_action(&lab) {
+                true => Err("it does not lead back to the lesson".to_owned()),
+                false => Ok(()),
+            }
+        },
+    );
+}
+
+#[test]
 fn a_saved_run_comes_back_with_its_branches_bookmarks_and_breakpoints() {
     for release in Release::since("8cb0ab2d") {
         let saved = release.text("runs/saved.txt");
@@ -227,7 +287,7 @@ fn command_lines_end_with_the_same_exit_codes() {
                 return Err(format!("{}: {said}", output.status));
             }
             if code != "2" && arguments.contains("--json") {
-                let json = serde_json::from_slice::<serde_json::Value>(&output.stdout);
+                let json = serde_json::from_slice::<Value>(&output.stdout);
                 json.map_err(|error| format!("its output is not JSON: {error}"))?;
             }
             Ok(())
@@ -279,6 +339,25 @@ fn follow(address: &str) -> Result<(), String> {
         return Err("the run in the link is not the one that is shown".to_owned());
     }
     passes(parse(&shared.script).map_err(|error| error.to_string())?)
+}
+
+/// Opens the run and the moment of a link in the story view.
+fn open_story(link: &str) -> Result<Lab, String> {
+    let (query, fragment) = link.split_once('#').ok_or("it has no fragment")?;
+    let scenario = query
+        .split(['?', '&'])
+        .find_map(|pair| pair.strip_prefix("s="));
+    let mut lab = Lab::open_story(scenario);
+    if let Some(action) = Shared::action(fragment, scenario.map(str::to_owned)) {
+        lab.dispatch(action.map_err(|_| "the run in the link cannot be read")?);
+        finish(&mut lab);
+    } else if let Some(moment) = fragment
+        .split('&')
+        .find_map(|pair| pair.strip_prefix("at="))
+    {
+        go(&mut lab, &moment.replace("%23", "#"))?;
+    }
+    Ok(lab)
 }
 
 fn go(lab: &mut Lab, moment: &str) -> Result<(), String> {
@@ -337,7 +416,7 @@ fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link()
         let mut command = Command::new(env!("CARGO_BIN_EXE_zablab"));
         let arguments = ["lesson", "grade", lesson, "hand-in-1.txt", "--json"];
         let done = command.current_dir(&folder).args(arguments).output();
-        let rows = serde_json::from_slice::<serde_json::Value>(&done.expect("it starts").stdout);
+        let rows = serde_json::from_slice::<Value>(&done.expect("it starts").stdout);
         let row = &rows.expect("it prints JSON")[0];
         let keys = ["name", "solved", "faults", "points", "out_of", "notes"];
         assert_eq!(

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use zablab_tests::browser::{View, in_browser};
-use zablab_tests::released::Release;
+use zablab_tests::released::{MAP_SAMPLE, Release};
 
 use super::{assert_sound, branches, of, open_at, step, wait_for_state};
 use crate::learning::story::without_motion;
@@ -34,7 +34,12 @@ fn released_links_open_at_a_later_moment_without_complaint() {
 
 #[test]
 fn released_links_open_the_lesson_unit_or_homework_that_they_carry() {
-    let release = Release::unpack("c084987e");
+    for release in Release::since("c084987e") {
+        assert_carried_lessons_open(&release);
+    }
+}
+
+fn assert_carried_lessons_open(release: &Release) {
     in_browser(async |site, browser| {
         for (name, title) in [
             ("lesson", "Two disks of five"),
@@ -58,6 +63,46 @@ fn released_links_open_the_lesson_unit_or_homework_that_they_carry() {
                 .await;
             page.assert_console_clean().await;
         }
+    });
+}
+
+#[test]
+fn released_links_to_maps_select_their_cells() {
+    let maps = Release::unpack("932e9f6c").text("maps.json");
+    let maps: Value = serde_json::from_str(&maps).expect("it is JSON");
+    in_browser(async |site, browser| {
+        for name in MAP_SAMPLE {
+            let text = |key: &str| maps[name][key].as_str().expect("the map is archived");
+            let page = browser.blank(&without_motion(View::default())).await;
+            page.go(&(site.page() + text("link"))).await;
+            page.wait_ready().await;
+            if maps[name]["settings"]["watches"] == true {
+                page.wait_until(&format!("{} !== null", of("story", "map")))
+                    .await;
+                page.press("story", "map").await;
+            }
+            // Corrected outcomes may merge or split columns, so the native test checks the event.
+            let cell = format!(
+                "[data-kind=cell][aria-selected=true][data-id^='{},']",
+                text("row")
+            );
+            page.wait_until(&format!("document.querySelector({cell:?}) !== null"))
+                .await;
+            page.assert_console_clean().await;
+        }
+    });
+}
+
+#[test]
+fn a_released_link_shows_the_image_of_its_lesson() {
+    let link = Release::unpack("932e9f6c").text("links/image.txt");
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        page.go(&(site.page() + link.trim())).await;
+        page.wait_ready().await;
+        page.wait_until("document.querySelector('.lesson-image')?.naturalWidth === 440")
+            .await;
+        page.assert_console_clean().await;
     });
 }
 
