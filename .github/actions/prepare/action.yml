@@ -12,6 +12,9 @@ runs:
     # Firefox refuses to run as root in a home folder of another user.
     - run: chown root "$HOME"
       shell: bash
+    # The checkout belongs to the runner's user, and git refuses another user's repository.
+    - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      shell: bash
     - run: rustup toolchain install --no-self-update
       shell: bash
     - uses: actions/cache@v5
