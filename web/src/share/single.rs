@@ -120,10 +120,12 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, CopyError> {
     // Escape closing tags, which would end the inline element early.
     let style = style.replace("</style", "<\\/style");
     let code = code.replace("</script", "<\\/script");
+    let icon = js_sys::encode_uri_component(include_str!("../../../static/icon.svg"));
     Ok(format!(
         "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <meta name=\"zablab\" content=\"{}\">\n<title>{}</title>\n<link rel=\"icon\" href=\"data:,\">\n\
+         <meta name=\"zablab\" content=\"{}\">\n<title>{}</title>\n\
+         <link rel=\"icon\" href=\"data:image/svg+xml,{icon}\">\n\
          <style id=\"zablab-style\">{style}</style>\n\
          <script type=\"text/plain\" id=\"zablab-wasm\">{wasm}</script>\n\
          <script type=\"text/plain\" id=\"{SAVED_LESSONS}\">{lessons}</script>\n\

@@ -72,7 +72,7 @@ pub(crate) fn npm_package(dist: &Path, file: &Path) -> Result<()> {
     files::clear(&staging)?;
     copy_page(dist, &staging.join("package"))?;
     let about = format!(
-        "{{\n  \"name\": \"zablab\",\n  \"version\": \"{VERSION}\",\n  \"description\": \"A real ZooKeeper ensemble in a page\",\n  \
+        "{{\n  \"name\": \"zablab\",\n  \"version\": \"{VERSION}\",\n  \"description\": \"A simulated ZooKeeper ensemble in a page\",\n  \
          \"license\": \"Apache-2.0\",\n  \"main\": \"index.html\"\n}}\n"
     );
     files::write(&staging.join("package/package.json"), about)?;
