@@ -6,20 +6,19 @@ use xshell::{Shell, cmd};
 use crate::packages::{self, Missing};
 use crate::{places, tools};
 
-/// The commit of the last release, 0.3.0.
-const BASELINE: &str = "c084987e";
+/// The commit of the last release, 0.4.0.
+const BASELINE: &str = "932e9f6c";
 /// `zablab-core` only re-exports the other five, and the tool does not follow re-exports from other crates.
 const PACKAGES: [&str; 6] = ["store", "sim", "view", "script", "lab", "core"];
-const TOOL: &str = "cargo-semver-checks";
-/// Each version reads the rustdoc output of a few Rust versions only.
-const VERSION: &str = "0.51.0";
 
 pub(crate) fn check(sh: &Shell) -> Result<()> {
     packages::git(sh)?;
+    // If git refuses the whole checkout, its own message says why, and fetching would not help.
+    cmd!(sh, "git rev-parse --git-dir").read()?;
     let has_baseline = cmd!(sh, "git cat-file -e {BASELINE}").run().is_ok();
     let how = format!("the commit {BASELINE}. In a shallow clone, run\n  git fetch --unshallow");
     ensure!(has_baseline, Missing(how));
-    let tool = tools::find_or_install(sh, TOOL, VERSION, |it| it == VERSION, &[])?;
+    let tool = tools::provide(sh, &tools::SEMVER_CHECKS)?;
     // Without a release type, the tool would allow any break once the version goes from 0.1 to 0.2.
     cmd!(
         sh,

@@ -65,7 +65,7 @@ pub(crate) fn add(sh: &Shell, page: &Path) -> Result<()> {
             page.markdown(&root)?,
         )?;
     }
-    let mdbook = tools::mdbook::any(sh)?;
+    let mdbook = tools::provide(sh, &tools::MDBOOK)?;
     cmd!(sh, "{mdbook} build {book}").run()?;
 
     files::clear(&manual)?;
@@ -106,6 +106,7 @@ fn copy_assets(root: &Path, built: &Path, manual: &Path) -> Result<()> {
         &root.join("xtask/book/manual.js"),
         &manual.join("manual.js"),
     )?;
+    files::copy(&root.join("static/icon.svg"), &manual.join("icon.svg"))?;
     let [tokens, style] =
         ["static/tokens.css", "xtask/book/manual.css"].map(|it| files::read(&root.join(it)));
     files::write(&manual.join("manual.css"), tokens? + &style?)?;
@@ -127,7 +128,7 @@ pub(crate) fn beside_page(title: &str, markdown: &str) -> String {
     format!(
         "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <title>{title} · ZabLab</title>\n<link rel=\"icon\" href=\"data:,\">\n\
+         <title>{title} · ZabLab</title>\n<link rel=\"icon\" href=\"manual/icon.svg\">\n\
          <link rel=\"stylesheet\" href=\"manual/manual.css\">\n</head>\n<body>\n\
          <header><a class=\"home\" href=\"manual/index.html\">ZabLab manual</a>\
          <a class=\"open\" href=\"index.html\">Open ZabLab</a></header>\n\

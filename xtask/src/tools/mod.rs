@@ -1,12 +1,11 @@
 //! The build tools: Rust's wasm target, wasm-bindgen, trunk and mdBook.
-//!
-//! Building a tool takes minutes, so it is the last resort. A compatible one that the user already has comes first,
-//! then a prebuilt one through `cargo binstall` where that is installed.
 
 mod bindgen;
-mod binstall;
-pub(crate) mod mdbook;
-mod trunk;
+mod catalogue;
+mod download;
+mod install;
+#[cfg(all(test, unix))]
+mod tests;
 
 use std::env;
 use std::ffi::OsString;
@@ -15,9 +14,35 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use xshell::{Cmd, Shell, cmd};
 
+pub(crate) use self::catalogue::{MDBOOK, SEMVER_CHECKS};
+use self::catalogue::{TRUNK, Tool};
+use self::install::Installer;
 use crate::places;
 
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
+
+/// A position in a sequence of steps, which tells someone who waits how much is left.
+#[derive(Clone, Copy, Debug)]
+struct Step {
+    number: u8,
+    total: u8,
+}
+
+impl Step {
+    const ONLY: Self = Self {
+        number: 1,
+        total: 1,
+    };
+
+    /// Three steps provide the tools, and the fourth is the work that needs them.
+    const fn of_build(number: u8) -> Self {
+        Self { number, total: 4 }
+    }
+
+    fn say(self, what: &str) {
+        println!("[{}/{}] {what}", self.number, self.total);
+    }
+}
 
 /// Where the tools are.
 #[derive(Clone, Debug)]
@@ -32,38 +57,46 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     if let Some(extra) = args.first() {
         bail!("setup takes no argument, found `{extra}`");
     }
-    let tools = Toolbox::for_tests(sh)?;
-    println!("trunk:        {}", tools.trunk.display());
-    println!("wasm-bindgen: {}", tools.bindgen.display());
-    println!("mdBook:       {}", mdbook::any(sh)?.display());
+    Toolbox::for_tests(sh)?;
+    Installer::new(sh).provide(&MDBOOK, Step::of_build(4))?;
     Ok(())
+}
+
+/// Returns the path of a tool's program, after installing it if necessary.
+pub(crate) fn provide(sh: &Shell, tool: &Tool) -> Result<PathBuf> {
+    Installer::new(sh).provide(tool, Step::ONLY)
 }
 
 impl Toolbox {
     /// Provides only the tools that build the page.
     pub(crate) fn for_page(sh: &Shell) -> Result<Self> {
-        Self::with(sh, bindgen::any)
+        Self::with(sh, &bindgen::ALONE)
     }
 
     /// Provides the build tools and `wasm-bindgen-test-runner`, which runs the wasm tests.
     pub(crate) fn for_tests(sh: &Shell) -> Result<Self> {
-        Self::with(sh, |sh| bindgen::build(sh, &["--features", "test-runner"]))
+        Self::with(sh, &bindgen::WITH_TEST_RUNNER)
     }
 
-    fn with(sh: &Shell, bindgen: impl FnOnce(&Shell) -> Result<PathBuf>) -> Result<Self> {
+    fn with(sh: &Shell, bindgen: &Tool) -> Result<Self> {
+        Step::of_build(1).say("Rust's wasm target");
         wasm_target(sh)?;
-        Ok(Self {
-            bindgen: bindgen(sh)?,
-            trunk: trunk::any(sh)?,
-        })
+        let installer = Installer::new(sh);
+        let trunk = installer.provide(&TRUNK, Step::of_build(2))?;
+        let mut bindgen = installer.provide(bindgen, Step::of_build(3))?;
+        bindgen.pop();
+        Ok(Self { bindgen, trunk })
     }
 
-    /// `trunk <args>`, with our wasm-bindgen first on PATH.
+    /// Announces the last step, and returns `trunk <args>` with our wasm-bindgen first on PATH.
     pub(crate) fn trunk<'a>(&self, sh: &'a Shell, args: &[&str]) -> Result<Cmd<'a>> {
+        Step::of_build(4).say("the page: compiling, which takes minutes the first time");
         let locked = places::ci().then_some("--locked");
         // Other programs accept any value of `NO_COLOR`, but trunk needs `true`.
         let no_color = env::var_os("NO_COLOR").map(|_| ("NO_COLOR", "true"));
         let trunk = sh.cmd(&self.trunk).args(args).args(locked);
+        // A prebuilt trunk would ask crates.io for a newer version at every start.
+        let trunk = trunk.env("TRUNK_SKIP_VERSION_CHECK", "true");
         Ok(trunk.env("PATH", self.path()?).envs(no_color))
     }
 
@@ -85,64 +118,20 @@ pub(crate) fn wasm_target(sh: &Shell) -> Result<()> {
     added.with_context(|| format!("the page needs Rust's target {WASM}"))
 }
 
-/// Returns the path of the program of the crate `name`. Unless a compatible one is there, it installs `version`.
-pub(crate) fn find_or_install(
-    sh: &Shell,
-    name: &str,
-    version: &str,
-    is_compatible: fn(&str) -> bool,
-    features: &[&str],
-) -> Result<PathBuf> {
-    let home = places::tool(name, version);
-    let ours = program(&home.join("bin"), name);
-    let works = |tool: &Path| version_of(sh, tool).is_some_and(|it| is_compatible(&it));
-    let mut known = [ours.clone()].into_iter().chain(places::on_path(name));
-    if let Some(found) = known.find(|tool| works(tool)) {
-        return Ok(found);
-    }
-    binstall::try_install(sh, name, version, &home);
-    if !works(&ours) {
-        println!(
-            "-- {name} {version}: built once, in a few minutes. With `cargo binstall` it would be downloaded"
-        );
-        // Optimising would take longer than it saves, because these tools have little to compute.
-        let profile = ["debug=0", "opt-level=0", "package.'*'.opt-level=0"];
-        cargo_for_tools(sh)
-            .args([
-                "install",
-                name,
-                "--version",
-                version,
-                "--locked",
-                "--force",
-                "--profile=dev",
-                "--root",
-            ])
-            .arg(home)
-            .args(features)
-            .args(profile.map(|it| format!("--config=profile.dev.{it}")))
-            .run()?;
-    }
-    Ok(ours)
-}
-
 /// The path of a program in a folder.
 fn program(folder: &Path, name: &str) -> PathBuf {
     folder.join(format!("{name}{}", env::consts::EXE_SUFFIX))
 }
 
-/// The version that a program reports, such as `0.21.14`, or `None` if it is missing or does not run on this machine.
-fn version_of(sh: &Shell, program: &Path) -> Option<String> {
-    let text = cmd!(sh, "{program} --version")
-        .ignore_stderr()
-        .read()
-        .ok()?;
-    text.split_whitespace().nth(1).map(str::to_owned)
-}
-
-/// A cargo command for building a tool. It builds for this machine, whatever target the user has configured.
-fn cargo_for_tools(sh: &Shell) -> Cmd<'_> {
-    cmd!(sh, "cargo")
-        .env_remove("CARGO_BUILD_TARGET")
-        .env_remove("CARGO_TARGET_DIR")
+/// Runs a command without showing its output. If it fails, the error is its first complaint.
+fn run_silently(command: Cmd) -> Result<()> {
+    let output = command.quiet().ignore_status().output()?;
+    if output.status.success() {
+        return Ok(());
+    }
+    let complaints = String::from_utf8_lossy(&output.stderr);
+    match complaints.trim().lines().next() {
+        Some(line) => bail!("{line}"),
+        None => bail!("{}", output.status),
+    }
 }
