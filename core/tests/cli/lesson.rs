@@ -268,3 +268,56 @@ fn the_images_of_a_lesson_are_checked_also_in_a_unit() {
         assert!(code == Some(0) && !said.contains("warning"), "{said}");
     }
 }
+
+#[test]
+fn the_id_of_a_bundled_lesson_stands_for_its_file() {
+    let [empty, with_file] = [(); 2].map(|()| tempfile::tempdir().expect("a temporary folder"));
+    let file = with_file.path().join("every-moment.md");
+    fs::copy(zablab_tests::scripts::lesson("every-moment"), file).expect("it is bundled");
+    for verb in [
+        "run",
+        "run --json",
+        "explore",
+        "shrink",
+        "export --server 1 --out s1",
+    ] {
+        let (_, expected) = zablab(with_file.path(), &format!("{verb} every-moment.md"));
+        let by_id = zablab(empty.path(), &format!("{verb} every-moment"));
+        assert_eq!(by_id, (Some(0), expected.replace(".md", "")), "{verb}");
+    }
+    for verb in ["run", "explore", "shrink", "live --port 0", "lesson check"] {
+        let (code, said) = zablab(empty.path(), &format!("{verb} every-momnet"));
+        assert_eq!(code, Some(2));
+        assert!(said.contains("did you mean \"every-moment\"?"), "{said}");
+    }
+    assert_eq!(zablab(empty.path(), "run Every-Moment").0, Some(0));
+    fs::write(empty.path().join("every-moment"), "expect leader 1\n").expect("it can be written");
+    assert_eq!(zablab(empty.path(), "run every-moment").0, Some(1));
+}
+
+#[test]
+fn the_examples_of_the_help_work_in_an_empty_folder_and_every_lesson_is_listed() {
+    let dir = tempfile::tempdir().expect("a temporary folder");
+    let (_, help) = zablab(dir.path(), "--help");
+    let examples = help
+        .lines()
+        .filter_map(|line| line.strip_prefix("  zablab ")?.split("  ").next());
+    let codes: Vec<_> = examples
+        .map(|example| zablab(dir.path(), example).0)
+        .collect();
+    assert_eq!(codes, [Some(0); 3]);
+
+    let (_, list) = zablab(dir.path(), "lesson list --lang zh-CN");
+    let (_, json) = zablab(dir.path(), "lesson list --json");
+    for lesson in zablab_core::lab::scenarios::SCENARIOS {
+        let line = list
+            .lines()
+            .find(|line| line.starts_with(&format!("  {} ", lesson.id)));
+        assert!(
+            line.is_some_and(|line| line.ends_with(&lesson.title().zh)),
+            "{}",
+            lesson.id
+        );
+        assert!(json.contains(&format!("{{\"id\":\"{}\"", lesson.id)));
+    }
+}

@@ -8,11 +8,11 @@ use zablab_core::base::Text;
 use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::lab::{Action, Lab, NoticeKind};
 use zablab_core::scenario::decode_any;
-use zablab_core::scenario::error::nearest;
 use zablab_core::scenario::parser::parse_bytes;
 use zablab_core::view::figure::{Figure, Style};
 
 use crate::args::{FigureKind, FigureOptions};
+use crate::lesson::bundled;
 use crate::lesson::file::{LessonPaths, is_markdown};
 use crate::output::{self, CliError};
 
@@ -105,19 +105,10 @@ fn open_lesson(paths: &LessonPaths) -> Result<(Lab, Text, bool), CliError> {
 fn open(source: &Path) -> Result<(Lab, Text, bool), CliError> {
     let built_in =
         |scenario: &Scenario| (Lab::open_story(Some(scenario.id)), scenario.title(), true);
-    let name = source.to_string_lossy();
-    if !source.exists() {
-        let hint = match nearest(&name, SCENARIOS.iter().map(|it| it.id)) {
-            Some(id) => format!("did you mean {id:?}?"),
-            None => format!(
-                "name a FILE.zab, or a scenario like {:?}",
-                Scenario::first().id
-            ),
-        };
-        let missing = format!("{name}: there is no such file or scenario; {hint}");
-        return Scenario::find(&name)
-            .map(built_in)
-            .ok_or(CliError::Input(missing));
+    if !source.is_dir()
+        && let Some(scenario) = bundled::find(source)?
+    {
+        return Ok(built_in(scenario));
     }
     if is_markdown(source) {
         return open_lesson(&LessonPaths::of(source));

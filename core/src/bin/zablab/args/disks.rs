@@ -172,7 +172,7 @@ impl DiffOptions {
 
 #[derive(Debug, Args)]
 pub struct ExportOptions {
-    /// A script or a lesson
+    /// A script, a lesson, or the id of a bundled one
     #[arg(value_name = "FILE")]
     pub path: PathBuf,
     /// The server whose disk is written

@@ -17,7 +17,7 @@ use super::values;
     after_help = "The exit code is 1 if a run loses a confirmed write or breaks another guarantee."
 )]
 pub struct ExploreOptions {
-    /// A script, a lesson, or a folder with a run.zab
+    /// A script, a lesson, the id of a bundled one, or a folder with a run.zab
     #[arg(value_name = "FILE")]
     pub path: PathBuf,
     /// Inject faults from this beat or chapter on

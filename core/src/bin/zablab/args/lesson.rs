@@ -3,6 +3,9 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use zablab_core::base::Lang;
+
+use super::values;
 
 // These options are global because they may also stand before the verb, as in `lesson --json check`.
 #[derive(Debug, Args)]
@@ -12,7 +15,7 @@ pub struct LessonOptions {
     /// Also write the grades for a spreadsheet (grade only)
     #[arg(long, global = true, value_name = "FILE")]
     pub csv: Option<PathBuf>,
-    /// Print nothing but JSON on standard output (check and grade only)
+    /// Print nothing but JSON on standard output (list, check and grade only)
     #[arg(long, global = true)]
     pub json: bool,
 }
@@ -28,6 +31,12 @@ impl LessonOptions {
 
 #[derive(Debug, Subcommand)]
 pub enum LessonVerb {
+    /// Name the bundled lessons, whose ids can stand in place of a script
+    List {
+        /// The language of the titles: en or zh-CN
+        #[arg(long, default_value = "en", value_parser = values::lang)]
+        lang: Lang,
+    },
     /// Begin a lesson with a small one that works
     New {
         /// The file to write; any other name gives the earlier form, a lesson folder
@@ -36,7 +45,7 @@ pub enum LessonVerb {
     },
     /// Play lessons and see whether they say what happens
     Check {
-        /// Lessons, units or lesson folders (default: the bundled lessons)
+        /// Lessons, ids of bundled ones, units or lesson folders (default: the bundled lessons)
         #[arg(value_name = "FILE|DIR")]
         lessons: Vec<PathBuf>,
     },

@@ -13,7 +13,7 @@ This is for learning and testing: it listens on 127.0.0.1 only, and its servers 
 #[derive(Debug, Args)]
 #[command(after_help = EPILOGUE)]
 pub struct LiveOptions {
-    /// A script or a lesson to play first [default: three servers]
+    /// A script, a lesson, or the id of a bundled one, to play first [default: three servers]
     pub script: Option<PathBuf>,
     /// The port of server 1; server N has PORT + N - 1, and 0 takes free ports
     #[arg(long, default_value = "2181")]

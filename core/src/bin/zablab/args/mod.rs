@@ -28,6 +28,11 @@ pub use self::live::LiveOptions;
 pub use self::runs::{BenchOptions, ReplayOptions, RunOptions, ShrinkOptions, SwarmOptions};
 
 const EPILOGUE: &str = "\
+Examples:
+  zablab lesson list              name the bundled lessons
+  zablab run leader-dies --moves  play one of them
+  zablab explore every-moment     cut the power at every moment of a write
+
 `zablab VERB --help` lists the options of a verb.
 
 Exit codes:
@@ -35,7 +40,7 @@ Exit codes:
   1  an expectation, a check or a comparison failed
   2  the input is wrong";
 
-/// A ZooKeeper ensemble that can be run, crashed and read
+/// A simulated ZooKeeper ensemble that can be run, crashed and read
 #[derive(Debug, Parser)]
 #[command(name = "zablab", version, after_help = EPILOGUE, args_override_self = true)]
 pub enum CliVerb {
@@ -66,7 +71,7 @@ pub enum CliVerb {
     Backup(BackupVerb),
     /// Compare the engine with a recorded client trace of a real server
     Replay(ReplayOptions),
-    /// Begin, check or convert a lesson, or grade hand-ins
+    /// List, begin, check or convert lessons, or grade hand-ins
     Lesson(LessonOptions),
     /// Measure the engine and print the results beside their budgets
     Bench(BenchOptions),

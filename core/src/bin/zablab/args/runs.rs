@@ -17,7 +17,7 @@ use super::values;
     after_help = "A first comment `# show: KIND, ...` in the script also chooses the kinds of lines."
 )]
 pub struct RunOptions {
-    /// A script, a lesson, a run file, or a folder of scripts
+    /// A script, a lesson, the id of a bundled one, a run file, or a folder of scripts
     #[arg(value_name = "FILE|DIR")]
     pub path: PathBuf,
     /// Use this release in place of the script's own
@@ -60,7 +60,7 @@ impl RunOptions {
 
 #[derive(Debug, Args)]
 pub struct ShrinkOptions {
-    /// A script that fails
+    /// A script that fails, a lesson, or the id of a bundled one
     #[arg(value_name = "FILE.zab")]
     pub path: PathBuf,
     /// Print nothing but JSON on standard output

@@ -19,6 +19,7 @@ use self::json::{CellJson, MapJson, Place, SearchJson};
 use crate::args::ExploreOptions;
 use crate::boot;
 use crate::figure::STYLE;
+use crate::lesson::bundled;
 use crate::lesson::file::{LessonPaths, is_markdown};
 use crate::output::{self, CliError};
 
@@ -36,6 +37,8 @@ pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
                 "a map is made of one script; name its file",
             ));
         }
+    } else if let Some(bundled) = bundled::find(&path)? {
+        lesson = bundled.lesson();
     } else if is_markdown(&path) {
         let paths = LessonPaths::of(&path);
         (path, lesson) = (paths.lesson().to_owned(), paths.read()?);

@@ -13,7 +13,6 @@ use zablab_core::lab::homework::platform::{
 };
 use zablab_core::lab::homework::{Gradebook, HAND_IN_BYTES_MAX, Homework, Mark, Row, Variants};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
-use zablab_core::lab::scenarios::Scenario;
 
 use super::file::{LessonPaths, is_markdown, start_of};
 use crate::args::GradeOptions;
@@ -159,7 +158,7 @@ fn homework(named: &Path) -> Result<Homework, CliError> {
     if let Some((_, fragment)) = text.split_once('#').filter(|it| it.1.contains("homework=")) {
         return of_link(fragment).map_err(|why| CliError::Input(why.en));
     }
-    let lesson = match Scenario::find(&text).filter(|_| !named.is_file()) {
+    let lesson = match super::bundled::find(named)? {
         Some(own) => own.lesson(),
         None if is_markdown(named) => LessonPaths::of(named).read()?,
         None => {

@@ -1,6 +1,7 @@
-//! `zablab lesson`: checks lessons, begins a new one, grades students' homework files, and converts a lesson folder to
-//! Markdown.
+//! `zablab lesson`: lists and checks lessons, begins a new one, grades students' homework files,
+//! and converts a lesson folder to Markdown.
 
+pub mod bundled;
 pub mod file;
 mod homework;
 mod unit;
@@ -95,6 +96,7 @@ impl LessonCheckJson {
 pub fn run(options: &LessonOptions) -> Result<bool, CliError> {
     let (csv, json) = (options.csv.as_deref(), options.json);
     match &options.verb {
+        LessonVerb::List { lang } => bundled::list(*lang, json).map(|()| true),
         LessonVerb::New { path } if is_markdown(path) => begin_markdown(path).map(|()| true),
         LessonVerb::New { path } => begin(path).map(|()| true),
         LessonVerb::Convert { dir, file } => convert(dir, file.as_deref()).map(|()| true),
@@ -178,8 +180,9 @@ fn begin_markdown(path: &Path) -> Result<(), CliError> {
 
 /// Checks a lesson folder, named by its path or by one of its two files, or a bundled lesson, named by its id.
 fn one(lesson: &Path) -> Result<LessonCheckJson, CliError> {
-    let of_ours = SCENARIOS.iter().find(|own| lesson.as_os_str() == own.id);
-    if let Some(own) = of_ours.filter(|_| !lesson.exists()) {
+    if !lesson.is_dir()
+        && let Some(own) = bundled::find(lesson)?
+    {
         return Ok(LessonCheckJson::of_bundled(own));
     }
     let [script, texts] = read_folder(folder_of(lesson))?;

@@ -14,6 +14,7 @@ use zablab_core::scenario::parser::{SCRIPT_BYTES_MAX, parse_bytes};
 use zablab_core::scenario::{Program, ScriptError, Show, decode_any};
 use zablab_core::view::text::Filter;
 
+use crate::lesson::bundled;
 use crate::lesson::file::{LessonPaths, is_markdown};
 
 /// Why a command ends early.
@@ -93,12 +94,14 @@ pub fn script_bytes(path: &Path) -> Result<Vec<u8>, CliError> {
     Ok(bytes)
 }
 
-/// Reads and parses a script file, or the script inside a Markdown lesson. Errors look like `file:line:column: message`.
+/// Reads and parses a script file, or the script of a Markdown or bundled lesson. Errors look like
+/// `file:line:column: message`.
 pub fn read_script(path: &Path) -> Result<LoadedScript, CliError> {
-    if !is_markdown(path) {
-        return parse_script(path, &script_bytes(path)?);
-    }
-    let lesson = LessonPaths::of(path).read()?;
+    let lesson = match bundled::find(path)? {
+        Some(bundled) => bundled.lesson(),
+        None if is_markdown(path) => LessonPaths::of(path).read()?,
+        None => return parse_script(path, &script_bytes(path)?),
+    };
     loaded(path, lesson.program(), lesson.script())
 }
 

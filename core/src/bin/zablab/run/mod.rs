@@ -17,6 +17,7 @@ use zablab_core::view::moves;
 use self::report::RunReport;
 use crate::args::RunOptions;
 use crate::boot;
+use crate::lesson::bundled;
 use crate::lesson::file::{LessonPaths, is_markdown};
 use crate::output::{self, CliError};
 
@@ -105,17 +106,15 @@ fn collect(dir: &Path, found: &mut Vec<PathBuf>) -> std::io::Result<()> {
 fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, RunReport), CliError> {
     let paths = is_markdown(path).then(|| LessonPaths::of(path));
     let path = paths.as_ref().map_or(path, LessonPaths::lesson);
-    // The file is read only once, because it may be a pipe.
-    let script = match paths
-        .is_none()
-        .then(|| output::script_bytes(path))
-        .transpose()?
-    {
-        Some(bytes) if is_run_file(&bytes) => {
+    let script = if paths.is_some() || bundled::find(path)?.is_some() {
+        output::read_script(path)?
+    } else {
+        // The file is read only once, because it may be a pipe.
+        let bytes = output::script_bytes(path)?;
+        if is_run_file(&bytes) {
             return saved_run::run(path, decode_any(&bytes), options);
         }
-        Some(bytes) => output::parse_script(path, &bytes)?,
-        None => output::read_script(path)?,
+        output::parse_script(path, &bytes)?
     };
     let run_options = Options {
         keep: Keep::NoHistory,
