@@ -6,6 +6,9 @@ pub mod browser;
 pub mod compiled;
 
 #[cfg(not(target_arch = "wasm32"))]
+pub mod download_size;
+
+#[cfg(not(target_arch = "wasm32"))]
 pub mod frames;
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -4,6 +4,7 @@ mod browsers;
 mod full_view;
 mod layout;
 mod learning;
+mod release_only;
 mod released;
 mod teaching;
 

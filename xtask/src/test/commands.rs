@@ -73,20 +73,21 @@ pub(super) fn native_tests(sh: &Shell, request: &Request) -> Result<()> {
 
 /// Starts real servers from data directories that the simulator wrote, and compares real ensembles with simulated ones.
 pub(super) fn real_servers(sh: &Shell, request: &Request) -> Result<()> {
-    run_libtest(ignored_cli_tests(sh, REAL_SERVERS, request))
+    run_libtest(cli_tests_in(sh, REAL_SERVERS, request))
 }
 
 /// Connects zkCli, Curator and kazoo to `zablab live`.
 pub(super) fn real_clients(sh: &Shell, kazoo: &Path, request: &Request) -> Result<()> {
     // These tests mostly wait for timeouts, so two cores are enough for four of them.
-    let test = ignored_cli_tests(sh, REAL_CLIENTS, request).arg("--test-threads=4");
+    let test = cli_tests_in(sh, REAL_CLIENTS, request).arg("--test-threads=4");
     run_libtest(test.env("PYTHONPATH", kazoo))
 }
 
-fn ignored_cli_tests<'a>(sh: &'a Shell, module: &str, request: &Request) -> Cmd<'a> {
-    // All of these tests are ignored, so only its name tells a whole sweep from a sample.
+/// Runs every test of a module that the native step skips, whether it is marked as ignored or not.
+fn cli_tests_in<'a>(sh: &'a Shell, module: &str, request: &Request) -> Cmd<'a> {
+    // The samples are ignored too, so only its name tells a whole sweep from a sample.
     let skip = (!request.all).then_some("--skip=::whole");
-    let test = cargo(sh, "test --test=cli").args(["--", "--ignored", module]);
+    let test = cargo(sh, "test --test=cli").args(["--", "--include-ignored", module]);
     test.args(skip)
 }
 
@@ -122,6 +123,7 @@ pub(super) fn page_tests(
         .args(request.test_args())
         .args(browser::OTHERS.map(|it| format!("--skip=browsers::{}", it.test)))
         .env("RUST_TEST_THREADS", threads)
+        .args((!request.release).then_some("--skip=release_only::"))
         .args(kazoo.is_none().then_some("--skip=kazoo"))
         .envs(kazoo.map(|folder| ("PYTHONPATH", folder)))
         .envs(axe.map(|axe| ("ZABLAB_AXE", axe)))

@@ -1,10 +1,12 @@
-//! `cargo xtask test`: runs all of the project's checks.
+//! `cargo xtask test`: runs the project's checks.
+//!
+//! A person's run reuses the page that `serve` built. CI and `all` test what is shipped instead.
 //!
 //! In this diagram, an arrow means "runs before", and parallel lines run at the same time:
 //!
 //! ```text
 //!   formatting, tools ─┬─► lints ─► native tests ─► real servers ─┬─► real clients ─► page tests ─► browsers ─► the parts of `all`
-//!                      └─► release page ─► wasm tests ────────────┘
+//!                      └─► page ─► wasm tests ────────────────────┘
 //! ```
 //! Linking the release page occupies one core for minutes, so it runs beside the native steps. After a step fails, the
 //! later steps still run unless they need its output.
@@ -27,11 +29,15 @@ use crate::{browser, clients, oracle, outside, page, places, semver, single};
 /// Runs what the arguments ask for.
 pub(crate) fn run(args: &[String]) -> Result<()> {
     let run = TestRun {
-        request: Request::parse(args)?,
+        request: Request::parse(args, places::ci())?,
         steps: Steps::new(places::ci()),
     };
     run.all();
-    run.steps.summary()
+    let result = run.steps.summary();
+    for line in run.request.left_out() {
+        println!("{line}");
+    }
+    result
 }
 
 struct TestRun {
@@ -136,8 +142,8 @@ impl TestRun {
     /// Builds the page, and returns the folder that the browser tests should open.
     fn build_page(&self, tools: &Toolbox) -> Option<PathBuf> {
         let steps = &self.steps;
-        if self.request.wants_quick_page() {
-            return steps.step("quick page", |sh| page::build_quickly(sh, tools));
+        if !self.request.release {
+            return steps.step("development page", |sh| page::build_quickly(sh, tools));
         }
         let dist = places::dist();
         steps.step("release page", |sh| page::build(sh, tools))?;

@@ -33,66 +33,69 @@ const PARTS: [(&str, Part); 10] = [
 /// The parts that run only with `all` or by name, because each compiles the engine once more.
 const LONG_PARTS: [Part; 3] = [Part::Rustdoc, Part::Install, Part::Semver];
 
-const USAGE: &str = "
-  cargo xtask test [PART...]                parts: formatting lints native oracle wasm page browsers
-  cargo xtask test all [PART...]            the same with the whole sweeps, and more parts: rustdoc install semver
-  cargo xtask test quick                    formatting, lints and native tests
-  cargo xtask test native FILTER            the native tests with FILTER in their name
-  cargo xtask test page FILTER [--release]  the same for page tests, on a quickly built page or the release page
-  cargo xtask test browsers NAME            the suite in `firefox` or `webkit` alone, on a quickly built page";
+/// The parts that a person's run leaves to CI, unless they are named.
+const CI_PARTS: [Part; 2] = [Part::Wasm, Part::Browsers];
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+const USAGE: &str = "
+  cargo xtask test [PART...]           parts: formatting lints native oracle page
+  CI=true cargo xtask test [PART...]   on the release page, and more parts: wasm browsers
+  cargo xtask test all [PART...]       also the long tests, and more parts: rustdoc install semver
+  cargo xtask test quick               formatting, lints and native tests
+  cargo xtask test native|page FILTER  the tests with FILTER in their name
+  cargo xtask test browsers NAME       the suite in `firefox` or `webkit` alone
+
+--release takes the release page in place of the one that `serve` builds.";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Request {
     parts: Vec<Part>,
-    /// Whether the whole sweeps run too, and not only their samples.
+    /// Whether the whole sweeps and the long page tests run too.
     pub(super) all: bool,
     /// If set, only tests whose name contains this text run.
     pub(super) filter: Option<String>,
-    /// Whether filtered page tests run on the release page instead of the faster development build.
+    /// Whether the browsers get the release page instead of the one that `serve` builds.
     pub(super) release: bool,
 }
 
 impl Request {
-    pub(super) fn parse(args: &[String]) -> Result<Self> {
+    pub(super) fn parse(args: &[String], in_ci: bool) -> Result<Self> {
         let part = |word: &str| PARTS.iter().find(|(name, _)| *name == word).map(|it| it.1);
-        let filtered = |part, filter: &str, release| Self {
-            parts: vec![part],
-            filter: Some(filter.to_owned()),
-            release,
-            ..Self::default()
-        };
         let is_filter = |word: &str| part(word).is_none() && !word.starts_with('-');
-        let args: Vec<&str> = args.iter().map(String::as_str).collect();
-        let all = args.first() == Some(&"all");
-        let args = &args[usize::from(all)..];
-        let request = match *args {
-            [] => Self {
-                parts: (PARTS.iter().map(|(_, part)| *part))
+        let (flags, words): (Vec<&str>, Vec<&str>) = args
+            .iter()
+            .map(String::as_str)
+            .partition(|word| *word == "--release");
+        let all = words.first() == Some(&"all");
+        let words = &words[usize::from(all)..];
+        let as_shipped = all || in_ci;
+        let (parts, filter) = match *words {
+            [] => {
+                let parts = (PARTS.iter().map(|(_, part)| *part))
                     .filter(|part| all || !LONG_PARTS.contains(part))
-                    .collect(),
-                ..Self::default()
-            },
-            ["quick"] => Self {
-                parts: vec![Part::Formatting, Part::Lints, Part::Native],
-                ..Self::default()
-            },
-            ["native", filter] if is_filter(filter) => filtered(Part::Native, filter, false),
-            ["page", filter] if is_filter(filter) => filtered(Part::Page, filter, false),
-            ["browsers", name @ ("firefox" | "webkit")] => filtered(Part::Browsers, name, false),
-            ["page", filter, "--release"] | ["page", "--release", filter] => {
-                filtered(Part::Page, filter, true)
+                    .filter(|part| as_shipped || !CI_PARTS.contains(part));
+                (parts.collect(), None)
             }
+            ["quick"] => (vec![Part::Formatting, Part::Lints, Part::Native], None),
+            ["native", filter] if is_filter(filter) => (vec![Part::Native], Some(filter)),
+            ["page", filter] if is_filter(filter) => (vec![Part::Page], Some(filter)),
+            ["browsers", name @ ("firefox" | "webkit")] => (vec![Part::Browsers], Some(name)),
             _ => {
                 let known = |word| {
                     part(word).with_context(|| format!("`{word}` is not expected here\n{USAGE}"))
                 };
-                Self {
-                    parts: args.iter().copied().map(known).collect::<Result<_>>()?,
-                    ..Self::default()
-                }
+                (
+                    words.iter().copied().map(known).collect::<Result<_>>()?,
+                    None,
+                )
             }
         };
-        Ok(Self { all, ..request })
+        Ok(Self {
+            parts,
+            all,
+            filter: filter.map(str::to_owned),
+            // A filter is for trying a change, which should not wait for a release build.
+            release: !flags.is_empty() || as_shipped && filter.is_none(),
+        })
     }
 
     /// The arguments for a test program. The whole sweeps are the tests that it ignores by default.
@@ -110,9 +113,33 @@ impl Request {
         self.wants(Part::Page) || self.wants(Part::Browsers)
     }
 
-    /// Whether the page tests run on the development page instead of the release page.
-    pub(super) const fn wants_quick_page(&self) -> bool {
-        self.filter.is_some() && !self.release
+    /// The lines of the summary that say which checks this run leaves to a longer one.
+    pub(super) fn left_out(&self) -> Vec<String> {
+        let on_release_page = self.release && self.wants(Part::Page);
+        let of_ci = [
+            (
+                on_release_page,
+                "the installed release page with its manual and its size",
+            ),
+            (self.wants(Part::Browsers), "Firefox and WebKit"),
+            (self.wants(Part::Wasm), "the wasm tests"),
+        ];
+        let of_all = [
+            (self.all, "the whole sweeps and the long page tests"),
+            (self.wants(Part::Rustdoc), "rustdoc"),
+            (self.wants(Part::Install), "install"),
+            (self.wants(Part::Semver), "semver"),
+        ];
+        let line = |command: &str, checks: &[(bool, &str)]| {
+            let left = checks.iter().filter(|(has_run, _)| !has_run);
+            let left: Vec<&str> = left.map(|(_, name)| *name).collect();
+            (!left.is_empty()).then(|| format!("Left to `{command}`: {}.", left.join(", ")))
+        };
+        let lines = [
+            line("CI=true cargo xtask test", &of_ci),
+            line("cargo xtask test all", &of_all),
+        ];
+        lines.into_iter().flatten().collect()
     }
 }
 
@@ -121,11 +148,10 @@ mod tests {
     use super::*;
 
     fn parse(line: &str) -> Result<Request> {
+        let words = line.trim_start_matches("CI=true").split_whitespace();
         Request::parse(
-            &line
-                .split_whitespace()
-                .map(str::to_owned)
-                .collect::<Vec<_>>(),
+            &words.map(str::to_owned).collect::<Vec<_>>(),
+            line.starts_with("CI=true"),
         )
     }
 
@@ -133,34 +159,47 @@ mod tests {
     fn all_leaves_nothing_out() {
         let all = parse("all").expect("it is valid");
         assert!(PARTS.iter().all(|(_, part)| all.wants(*part)));
-        assert!(all.test_args() == ["--include-ignored"] && !all.wants_quick_page());
+        assert!(all.test_args() == ["--include-ignored"] && all.release);
+        assert!(all.left_out().is_empty());
         let one = parse("all native swarm").expect("it is valid");
         assert_eq!(one.test_args(), ["--include-ignored", "swarm"]);
     }
 
     #[test]
-    fn without_arguments_every_kind_of_check_runs_on_its_sample() {
-        let usual = parse("").expect("it is valid");
-        let kinds = parse("formatting lints native oracle wasm page browsers");
+    fn in_ci_every_kind_of_check_runs_on_its_sample() {
+        let usual = parse("CI=true").expect("it is valid");
+        let kinds = parse("formatting lints native oracle wasm page browsers --release");
         assert_eq!(usual, kinds.expect("it is valid"));
-        assert!(usual.test_args().is_empty() && !usual.wants_quick_page());
+        assert!(usual.test_args().is_empty() && usual.release);
+        assert_eq!(usual.left_out().len(), 1);
+    }
+
+    #[test]
+    fn a_persons_run_takes_the_served_page_and_says_what_it_leaves_to_ci() {
+        let usual = parse("").expect("it is valid");
+        let kinds = parse("formatting lints native oracle page");
+        assert_eq!(usual, kinds.expect("it is valid"));
+        assert!(!usual.release);
+        for check in ["CI=true", "release page", "Firefox", "wasm"] {
+            assert!(usual.left_out()[0].contains(check), "{check}");
+        }
     }
 
     #[test]
     fn a_word_after_page_is_a_filter_unless_it_names_a_part() {
         let filtered = parse("page motion").expect("it is valid");
         assert_eq!(filtered.filter.as_deref(), Some("motion"));
-        assert!(filtered.wants_quick_page() && !filtered.wants(Part::Native));
-        assert!(parse("page first --release").is_ok_and(|it| !it.wants_quick_page()));
+        assert!(!filtered.release && !filtered.wants(Part::Native));
+        assert!(parse("page first --release").is_ok_and(|it| it.release));
         let two = parse("page native").expect("it is valid");
         assert!(two.filter.is_none() && two.wants(Part::Native));
     }
 
     #[test]
-    fn the_other_browsers_get_the_release_page_unless_one_is_named() {
-        let both = parse("browsers").expect("it is valid");
-        assert!(both.wants_built_page() && !both.wants_quick_page() && !both.wants(Part::Page));
-        assert!(parse("browsers webkit").is_ok_and(|it| it.wants_quick_page()));
+    fn in_ci_the_other_browsers_get_the_release_page_unless_one_is_named() {
+        let both = parse("CI=true browsers").expect("it is valid");
+        assert!(both.wants_built_page() && both.release && !both.wants(Part::Page));
+        assert!(parse("CI=true browsers webkit").is_ok_and(|it| !it.release));
         assert!(parse("browsers opera").is_err());
     }
 

@@ -6,7 +6,7 @@ use serde_json::json;
 use tempfile::TempDir;
 use zablab_core::lab::Lab;
 use zablab_core::lab::scenarios::SCENARIOS;
-use zablab_tests::browser::{Page, Site, View, in_browser, skip};
+use zablab_tests::browser::{Page, Site, View, in_browser};
 use zablab_tests::stills::{FILE, SIZES, stills};
 
 use super::story::{PAUSED, chapter, wait_for_chapter, without_motion};
@@ -213,27 +213,5 @@ fn frames_share_one_download_and_survive_the_frame_that_began_it() {
             assert_eq!(gate.downloads(), downloads);
             page.assert_console_clean().await;
         }
-    });
-}
-
-#[test]
-fn the_single_file_of_the_release_opens_the_first_lesson_with_its_styles() {
-    in_browser(async |site, browser| {
-        let file = dist().join("zablab.html");
-        if !file.is_file() {
-            return skip("test of the release page", "add --release to the command");
-        }
-        let view = View::default();
-        let looks = "[document.querySelector('h1').textContent, getComputedStyle(document.querySelector('.app')).display]";
-        let served = browser
-            .open(&site.page(), "", "", &view)
-            .await
-            .value(looks)
-            .await;
-        let file = format!("file://{}", file.display());
-        let page = browser.open(&file, "", "", &view).await;
-        assert_eq!(page.value(looks).await, served);
-        assert_eq!(page.root("data-chapter").await.as_deref(), Some("1/6"));
-        page.assert_console_clean().await;
     });
 }
