@@ -65,9 +65,9 @@ cargo xtask <task>
 
   serve [--no-open] [--port N] [--release]   show the page; installs what is missing
   live [SCRIPT] [options]                    `zablab live` with its page: an ensemble for real clients (live --help)
-  test [part...]                             the usual checks: formatting lints native oracle page
-                                             CI=true takes the release page, and adds: wasm browsers
-  test all [part...]                         as in CI, with the long tests and: rustdoc install semver
+  test [part...]                             the usual checks; parts: formatting lints native oracle page
+                                             CI=true takes the release page, and more parts: wasm browsers
+  test all [part...]                         as in CI, with the long tests, and more parts: rustdoc install semver
   test quick                                 formatting, lints and native tests
   test native|page FILTER                    the tests with FILTER in their name; page tests on a quickly built page
   build                                      leave the release page in dist/
