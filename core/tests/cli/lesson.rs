@@ -241,6 +241,35 @@ fn the_zip_of_a_platform_is_graded_like_its_files_and_names_the_participants() {
 }
 
 #[test]
+fn every_upload_gets_a_row_in_a_zip_and_in_its_folder() {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let files = [
+        ". Okafor_1_assignsubmission_file/a.txt",
+        ". Okafor_1_assignsubmission_file/._a.txt",
+        ". Okafor_1_assignsubmission_file/.DS_Store",
+        "._2_assignsubmission_file_a.txt",
+        "._._2_assignsubmission_file_a.txt",
+        "C_3_assignsubmission_file/.txt",
+        "D_4_assignsubmission_file/a.md",
+        ".notes.txt",
+    ];
+    for file in files {
+        let path = dir.path().join("class").join(file);
+        fs::create_dir_all(path.parent().expect("it has a folder")).expect("it is made");
+        fs::write(path, HAND_IN).expect("it is written");
+    }
+    let packed = zip(&files.map(|file| (file, HAND_IN)));
+    fs::write(dir.path().join("class.zip"), packed).expect("it is written");
+    fs::write(dir.path().join("a.md"), HOMEWORK).expect("it is written");
+    for class in ["class", "class.zip"] {
+        let (_, said) = zablab(dir.path(), &format!("lesson grade a.md {class} --json"));
+        let rows: Vec<serde_json::Value> = serde_json::from_str(&said).expect("it is JSON");
+        let numbers: Vec<_> = rows.iter().map(|row| row["participant"].clone()).collect();
+        assert_eq!(numbers, ["1", "2", "3", "4"], "{said}");
+    }
+}
+
+#[test]
 fn the_images_of_a_lesson_are_checked_also_in_a_unit() {
     let dir = tempfile::tempdir().expect("there is a folder for temporary files");
     let (dir, week) = (dir.path(), dir.path().join("week"));

@@ -1,5 +1,7 @@
 //! The dialog that lists all drafts (lessons being written) and starts new ones.
 
+use std::collections::BTreeMap;
+
 use js_sys::Date;
 use wasm_bindgen::JsValue;
 use web_sys::{File, HtmlInputElement};
@@ -106,8 +108,8 @@ pub(super) async fn read(picked: Picked) -> Msg {
         return Msg::Open(read_lesson(texts, &images).await.map(|it| Stored::of(&it)));
     }
     let mut added = Vec::new();
-    for (_, file) in &images {
-        added.push((file.name(), image_bytes(file).await));
+    for (path, file) in &images {
+        added.push((path.clone(), image_bytes(file).await));
     }
     Msg::Images(added)
 }
@@ -125,17 +127,16 @@ async fn read_lesson(
             "请只选一课：单独的 NAME.md，或者连同它的译文 NAME.zh.md。"
         ));
     }
-    let mut texts = Vec::new();
-    for (_, file) in &picked {
-        texts.push(text_of(&lesson_source::bytes(file).await?)?);
+    let mut texts = BTreeMap::new();
+    for (name, file) in &picked {
+        texts.insert(name.clone(), text_of(&lesson_source::bytes(file).await?));
     }
-    let mut texts = texts.into_iter();
     let files = LessonFiles {
-        lesson: texts.next().unwrap_or_default(),
-        translation: texts.next(),
+        lesson: texts[names[0]].clone()?,
+        translation: names.get(1).map(|name| texts[*name].clone()).transpose()?,
     };
     Ok(files
-        .with_images(|it| image_among(images, names[0], it))
+        .with_images(|address| image_among(images, &texts, names[0], address))
         .await
         .0)
 }

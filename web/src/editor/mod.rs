@@ -25,7 +25,7 @@ use zablab_lab::Lab;
 use zablab_lab::editor::{
     Draft, EXAMPLE, Edit, PreviewMoment, SuggestedFacts, end_of_line, image_address, line_at_offset,
 };
-use zablab_lab::lesson::{Lesson, LessonFiles, LessonImages, LessonProblem};
+use zablab_lab::lesson::{Lesson, LessonFiles, LessonImages, LessonProblem, is_same_file_name};
 use zablab_view::{Lang, Text};
 
 pub(crate) use self::entry::{EditorOpener, WriteButtons, edit_button};
@@ -34,6 +34,7 @@ use self::words::Word;
 use crate::browser::download;
 use crate::browser::styles;
 use crate::lab_handle::LabHandle;
+use crate::lesson_source::addresses_for;
 use crate::upload::Picked;
 use crate::widgets::progress::now_ms;
 
@@ -128,7 +129,7 @@ pub(crate) enum Msg {
     ShowDrafts,
     Files(Picked),
     Open(Result<Stored, Text>),
-    /// The names and bytes of the image files that were dropped or picked.
+    /// The paths and bytes of the image files that were dropped or picked.
     Images(Vec<(String, Result<Vec<u8>, Text>)>),
 }
 
@@ -555,9 +556,26 @@ impl Editor {
     fn add_images(&mut self, ctx: &Context<Self>, files: Vec<(String, Result<Vec<u8>, Text>)>) {
         let (mut new, mut texts) = (Vec::new(), self.files.clone());
         self.image_refusal = None;
-        for (name, bytes) in files {
-            let named = self.images.addresses_of_file(&self.files, &name);
-            let address = named.is_empty().then(|| image_address(&name));
+        let dropped: Vec<String> = files.iter().map(|(path, _)| path.clone()).collect();
+        for (path, bytes) in files {
+            let namesakes = dropped
+                .iter()
+                .filter(|other| is_same_file_name(other, &path));
+            let name = match path.rsplit_once('/') {
+                Some((_, name)) if namesakes.count() == 1 => name,
+                _ => &path,
+            };
+            let shown = self.images.addresses_of_file(&self.files, name);
+            let is_meant =
+                |place: &str| confirms(&words::use_image_for(ctx.props().lang, name, place));
+            let Some(named) = addresses_for(&path, &dropped, shown, is_meant) else {
+                self.image_refusal = Some(text!(
+                    "{name} was not added. To add it as a new image, rename the file.",
+                    "未添加 {name}。如果它是一张新图片，请先给文件改名。"; name
+                ));
+                continue;
+            };
+            let address = named.is_empty().then(|| image_address(name));
             let mut addresses = named.iter().chain(&address);
             match bytes
                 .and_then(|bytes| addresses.try_for_each(|it| self.images.add(it, &bytes, &texts)))

@@ -53,6 +53,8 @@ crate::words::phrases! {
     ends_before(line: u32): "The preview ends before line {line}, and so does what you share.", "预览到第 {line} 行之前为止，分享的内容也是如此。";
     true_at(chapter: &str): "True at “{chapter}”, where this answer is checked", "在“{chapter}”成立的事实（这个选项在那里检查）";
     really_delete(title: &str): "Delete the draft “{title}”? You cannot undo this.", "要删除草稿“{title}”吗？删除后无法撤销。";
+    use_image_for(file: &str, place: &str): "Several images have the same file name. Use {file} for {place}? Cancel skips this one.",
+        "有多张图片同名。要把 {file} 用作 {place} 吗？点“取消”可跳过这一张。";
     place(line: u32): "Line {line}", "第 {line} 行";
     place_in_translation(line: u32): "Translation, line {line}", "译文第 {line} 行";
 }

@@ -149,6 +149,10 @@ fn receipt(lang: Lang, work: &Work, props: &BarProps, node: NodeRef) -> Html {
                   onclick: Callback<MouseEvent>| {
         html! { <button type="button" {class} {onclick} data-kind="homework" data-id={id}>{ word.get(lang) }</button> }
     };
+    let save_file = |class| {
+        let onclick = props.ask.reform(|_| HomeworkRequest::SaveFile);
+        button("save-file", class, Word::SaveFile, onclick)
+    };
     let sheet = node.clone();
     html! {
         <Sheet {node} id="receipt" title={title.get(lang)}>
@@ -162,14 +166,18 @@ fn receipt(lang: Lang, work: &Work, props: &BarProps, node: NodeRef) -> Html {
                 { count(Word::Practice, progress.practice) }
             </dl>
             if props.storage == Some(HostStorage::Failed) {
-                <p>{ button("save-file", "btn primary", Word::SaveFile, props.ask.reform(|_| HomeworkRequest::SaveFile)) }</p>
+                <p>{ save_file("btn primary") }</p>
             } else if asks {
                 <p class="receipt-buttons">
                     { button("keep-working", "btn primary", Word::KeepWorking, Callback::from(move |_| close(&sheet))) }
                     { button("hand-in-anyway", "btn", Word::HandInAnyway, props.ask.reform(|_| HomeworkRequest::HandInAnyway)) }
                 </p>
-            } else if !progress.is_complete() {
-                <p>{ unfinished.get(lang) }</p>
+            } else {
+                if !progress.is_complete() { <p>{ unfinished.get(lang) }</p> }
+                if props.storage.is_some() {
+                    <p>{ Word::KeepCopy.get(lang) }</p>
+                    <p>{ save_file("btn") }</p>
+                }
             }
         </Sheet>
     }

@@ -5,7 +5,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use zablab_lab::Lab;
 use zablab_lab::homework::platform::{
-    Submission, ZIP_BYTES_MAX, is_submission, is_zip, unzip, zip_too_large,
+    self, Submission, ZIP_BYTES_MAX, is_submission, is_zip, unzip, zip_too_large,
 };
 use zablab_lab::homework::{HAND_IN_BYTES_MAX, HandIn};
 use zablab_lab::lesson::is_markdown;
@@ -19,7 +19,7 @@ const LOOKED_AT_MAX: usize = 30;
 pub(crate) async fn has_hand_in(files: &[(String, File)]) -> bool {
     let others = files
         .iter()
-        .filter(|(path, _)| !is_markdown(path) && !is_hidden(path));
+        .filter(|(path, _)| !is_lesson(path) && !is_hidden(path));
     let others = others.filter(|(path, _)| is_zip(path, &[]) || !Lab::wants_file(path));
     for (path, file) in others.take(LOOKED_AT_MAX) {
         let Ok(start) = start_of(file, HAND_IN_BYTES_MAX).await else {
@@ -52,9 +52,15 @@ async fn is_zip_of_hand_ins(file: &File, start: &[u8]) -> bool {
     paths.iter().any(|it| is_submission(it)) || unzip("", start).is_ok_and(has_hand_in)
 }
 
-/// Whether this is a hidden file. macOS adds one beside each file in a folder.
+/// Whether this is a hidden file. The name of a folder that was dropped itself does not count.
 pub(super) fn is_hidden(path: &str) -> bool {
-    path.contains("/.") || (path.starts_with('.') && !path.contains('/'))
+    let (folder, inside) = path.split_once('/').unwrap_or(("", path));
+    platform::is_hidden(folder, inside)
+}
+
+/// The class must not be graded by a Markdown file that a student has uploaded.
+pub(super) fn is_lesson(path: &str) -> bool {
+    is_markdown(path) && !platform::is_from_platform(path)
 }
 
 /// Reads a hand-in, or the hand-ins in a zip. Only a zip can fail as a whole.

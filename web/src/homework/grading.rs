@@ -11,10 +11,10 @@ use yew::platform::time::sleep;
 use yew::prelude::*;
 use zablab_lab::homework::platform::{Submission, is_submission};
 use zablab_lab::homework::{Gradebook, HandIn, Homework, Row};
-use zablab_lab::lesson::{Lesson, is_markdown};
+use zablab_lab::lesson::Lesson;
 use zablab_view::{Lang, Text};
 
-use super::files::{is_hidden, submissions_in};
+use super::files::{is_hidden, is_lesson, submissions_in};
 use super::table::Table;
 use super::words::{self, Word};
 use super::{HomeworkRequest, adopt_style};
@@ -241,7 +241,7 @@ impl Grading {
 async fn read(files: Rc<HandInFiles>) -> GradingMsg {
     let shown = files.iter().filter(|(path, _)| !is_hidden(path)).cloned();
     let (mut lesson, mut others): (HandInFiles, HandInFiles) =
-        shown.partition(|(path, _)| is_markdown(path));
+        shown.partition(|(path, _)| is_lesson(path));
     if !lesson.is_empty() {
         lesson.extend(others.extract_if(.., |(path, _)| {
             lesson_source::is_image(path) && !is_submission(path)

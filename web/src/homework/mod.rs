@@ -31,7 +31,7 @@ pub enum HomeworkRequest {
     HandIn,
     /// Hands unfinished work in to the learning platform, after the warning.
     HandInAnyway,
-    /// Downloads the hand-in that the learning platform has not stored.
+    /// Downloads the hand-in of work that is done on a learning platform.
     SaveFile,
     /// Grades these files, with their paths.
     Grade(Vec<(String, File)>),

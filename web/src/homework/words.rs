@@ -31,6 +31,8 @@ crate::words::words! {
     NotHandedIn: "Not handed in", "未能提交";
     PlatformLacksIt: "The learning platform has not stored your latest work. Save it as a file and send that to your teacher.",
         "学习平台没有保存你最新的作答。请保存为文件，发给老师。";
+    KeepCopy: "Keep a copy. If points are missing later, your teacher can grade the file.",
+        "建议保存一份副本。如果平台上的成绩有误，老师可以用这个文件批改。";
     SaveFile: "Save as a file", "保存为文件";
     HandInEarly: "Hand in unfinished work?", "还没做完，确定提交吗？";
     EndsAttempt: "Handing in completes this attempt, so a later visit may not count. To continue another day, leave without handing in.",

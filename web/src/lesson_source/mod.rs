@@ -26,7 +26,7 @@ use zablab_lab::lesson::{FILE_BYTES_MAX, Lesson, LessonFiles, is_markdown, text_
 use zablab_lab::{Group, Order};
 use zablab_view::Text;
 
-pub(crate) use self::images::{image_among, image_bytes, is_image};
+pub(crate) use self::images::{addresses_for, image_among, image_bytes, is_image};
 pub use self::problems::LoadProblems;
 pub(crate) use self::problems::ProblemSheet;
 pub(crate) use self::served::{escaped_path, resolved};
@@ -189,7 +189,7 @@ pub(crate) async fn from_files(picked: Vec<(String, File)>) -> LoadResult {
     }
     let files = both_files(&names, names.iter().map(|it| texts[*it].clone()).collect())?;
     let (files, failures) = files
-        .with_images(|it| image_among(&images, names[0], it))
+        .with_images(|address| image_among(&images, &texts, names[0], address))
         .await;
     let lesson = read(files, &names)?;
     let mut checked = lesson.check_within(CHECKED_STEPS);

@@ -111,11 +111,11 @@ impl course::UnitSource for UnitLocation<'_> {
         async move {
             match (asked, self) {
                 (Some(bytes), _) => bytes.await,
-                (None, Self::Files(_, unit, images)) if path.is_empty() => {
-                    image_among(images, unit, address).await
+                (None, Self::Files(texts, unit, images)) if path.is_empty() => {
+                    image_among(images, texts, unit, address).await
                 }
-                (None, Self::Files(_, unit, images)) => {
-                    image_among(images, &format!("{unit}/../{path}"), address).await
+                (None, Self::Files(texts, unit, images)) => {
+                    image_among(images, texts, &format!("{unit}/../{path}"), address).await
                 }
                 (None, _) => None,
             }

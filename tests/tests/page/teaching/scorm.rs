@@ -13,16 +13,33 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use super::share::{KEEP, kept, saved};
 use crate::learning::story::without_motion;
 
-/// A mock learning platform. It stores the values that the lesson reports, and keeps them across a reload. It refuses the
-/// call or the key that `kept.refuses` names, and throws at the one that `kept.throws` names.
+/// A mock learning platform with Moodle's rules. `kept` is its server, and survives a reload. A
+/// commit sends only the values that have changed, and marks them as sent beforehand. While
+/// `kept.offline` is set, it loses them and reports success.
+///
+/// It refuses the call or the key that `kept.refuses` names, and throws at that of `kept.throws`.
 const PLATFORM: &str = "<!DOCTYPE html><title>x</title><link rel='icon' href='data:,'><script>
     const kept = JSON.parse(sessionStorage.kept || '{}'), said = [];
+    const values = { ...kept }, sent = { ...kept };
     const fails = name => { if (kept.throws === name) throw Error(name); return kept.refuses === name; };
-    const say = (name, of) => (...args) => { said.push(name); return fails(name) ? 'false' : of(...args); };
+    const commit = () => {
+        const changed = Object.entries(values).filter(([key, value]) => sent[key] !== value);
+        Object.assign(sent, values);
+        if (kept.offline) return 'true';
+        if (fails('commit') || changed.some(([, value]) => fails(`commit of ${value}`))) return 'false';
+        sessionStorage.kept = JSON.stringify(Object.assign(kept, Object.fromEntries(changed)));
+        return 'true';
+    };
     window.API = {
-        LMSInitialize: say('begin', () => 'true'), LMSCommit: say('commit', () => 'true'), LMSFinish: say('finish', () => 'true'),
-        LMSGetValue: key => key === 'cmi.interactions._count' ? String(Object.keys(kept).filter(it => /[0-9][.]id$/.test(it)).length) : kept[key] || '',
-        LMSSetValue: (key, value) => { if (fails(key)) return 'false'; kept[key] = value; sessionStorage.kept = JSON.stringify(kept); return 'true'; },
+        LMSInitialize: () => { said.push('begin'); return String(!fails('begin')); },
+        LMSCommit: commit,
+        LMSFinish: commit,
+        LMSGetValue: key => key === 'cmi.interactions._count' ? String(Object.keys(values).filter(name => /[0-9][.]id$/.test(name)).length) : values[key] || '',
+        LMSSetValue: (key, value) => {
+            if (fails(key)) return 'false';
+            values[key] = key.includes('.score.') ? String(Number(value)) : value;
+            return 'true';
+        },
     };
     </script><iframe name='sco' src='index.html' width='800' height='500'></iframe>";
 
@@ -94,7 +111,7 @@ impl Learner {
     /// Opens the package in a mock platform that has already stored the values in `kept` for this student.
     async fn open_with(&self, kept: serde_json::Value) {
         let text = json!(kept.to_string());
-        let store = format!("(API.LMSSetValue = () => 'true', sessionStorage.kept = {text})");
+        let store = format!("(kept.offline = true, sessionStorage.kept = {text})");
         self.page.value(&store).await;
         self.open().await;
     }
@@ -118,6 +135,14 @@ impl Learner {
         self.page.value(&tell).await;
     }
 
+    async fn reach_question(&self) {
+        for chapter in 2..=3 {
+            self.press("next", "story").await;
+            let is_there = format!("documentElement.dataset.chapter.startsWith('{chapter}/')");
+            self.lesson_shows(&is_there).await;
+        }
+    }
+
     async fn answer(&self, letter: &str) {
         self.press("answer", letter).await;
         self.press("next", "answer").await;
@@ -128,7 +153,8 @@ impl Learner {
     async fn kept(&self, key: &str) -> String {
         let heard = "new Promise(done => { frames.sco.addEventListener('message', event => event.data.zablab?.ready && done());
             frames.sco.setTimeout('tell({})'); })";
-        let value = format!("{heard}.then(() => kept['cmi.core.{key}'] ?? '')");
+        let saved = format!("{heard}.then(() => frames.sco.eval('saving'))");
+        let value = format!("{saved}.then(() => kept['cmi.core.{key}'] ?? '')");
         self.page
             .value(&value)
             .await
@@ -323,11 +349,7 @@ fn homework_takes_the_platforms_student_and_reports_its_points() {
         learner
             .lesson_shows(&format!("{student} === 's1042'"))
             .await;
-        for chapter in 2..=3 {
-            learner.press("next", "story").await;
-            let is_there = format!("documentElement.dataset.chapter.startsWith('{chapter}/')");
-            learner.lesson_shows(&is_there).await;
-        }
+        learner.reach_question().await;
         // The question and the lesson's task are worth one point each.
         learner.answer("b").await;
         learner.wait_kept("score.raw", "50").await;
@@ -409,5 +431,54 @@ fn a_hand_in_that_fails_leaves_the_attempt_open_and_is_sent_again() {
         learner.wait_kept("lesson_status", "completed").await;
         learner.receipt_says("has your result").await;
         learner.warns(None).await;
+    });
+}
+
+#[test]
+fn points_that_a_commit_has_lost_arrive_before_the_attempt_is_completed() {
+    in_browser(async |site, browser| {
+        let learner = Learner::with_homework(&browser, &site).await;
+        let page = &learner.page;
+        let settle = "frames.sco.eval('saving')";
+        let repair = "(delete kept.refuses, delete kept.offline, frames.sco.eval('save()'))";
+        let unreachable = "(kept.offline = true,
+            frames.sco.fetch = async () => { if (kept.offline) throw Error(); }, 0)";
+        for (fault, is_noticed) in [
+            ("kept.refuses = 'commit'", true),
+            (unreachable, true),
+            ("kept.offline = true", false),
+        ] {
+            learner.open_as_student(json!({})).await;
+            learner.wait_kept("score.raw", "0").await;
+            learner.reach_question().await;
+            page.value(settle).await;
+            page.value(fault).await;
+            learner.answer("b").await;
+            page.wait_until("sent['cmi.core.score.raw'] === '50'").await;
+            page.value(settle).await;
+            learner.warns(is_noticed.then_some("has not stored")).await;
+            learner.wait_kept("score.raw", "0").await;
+            page.value(repair).await;
+            if is_noticed {
+                learner.warns(None).await;
+                learner.wait_kept("score.raw", "50").await;
+                learner.reports("Q1 b correct").await;
+            }
+
+            page.value("kept.refuses = 'commit of completed'").await;
+            learner.press("homework", "hand-in").await;
+            learner.press("homework", "hand-in-anyway").await;
+            learner.receipt_says("Not handed in").await;
+            page.value(repair).await;
+            learner.receipt_says("has your result").await;
+            learner.receipt_says("Save as a file").await;
+            let kept = "[kept['cmi.core.lesson_status'], kept['cmi.core.score.raw'],
+                kept['cmi.suspend_data'].includes('answers: B')]";
+            assert_eq!(
+                page.value(kept).await,
+                json!(["completed", "50", true]),
+                "{fault}"
+            );
+        }
     });
 }

@@ -9,7 +9,8 @@ use zablab_store::base::{Order, Text};
 
 use super::hand_in::sign;
 use super::student::one_line;
-use super::{HandIn, Homework, platform, questions};
+use super::uploader::Uploader;
+use super::{HandIn, Homework, questions};
 use crate::lesson::Lesson;
 use crate::task::{Attempt, Judge};
 use crate::{Action, Given, Lab};
@@ -73,6 +74,8 @@ pub struct GradeRow {
     /// The student's actions in the task, or `None` if there are none that can be replayed.
     pub replay: Option<AttemptReplay>,
     student_key: Option<String>,
+    /// Whether other files show that the number in the path may belong to several students.
+    shares_number: bool,
 }
 
 /// A student's actions in the task, with the variant of the lesson in which they were performed.
@@ -108,9 +111,12 @@ impl GradeRow {
         right.count() + usize::from(self.faults().is_some())
     }
 
-    /// The student's number on Moodle or Canvas, if the path of the file has it.
+    /// The student's number on Moodle or Canvas, if the path of the file leaves no doubt about it.
     pub fn participant(&self) -> Option<&str> {
-        platform::participant(&self.file)
+        if self.shares_number {
+            return None;
+        }
+        Uploader::of(&self.file)?.number
     }
 
     /// The number of faults that the student used, if the task is solved.
@@ -280,12 +286,23 @@ impl Gradebook {
             if let Some(count) = key.map(|it| files[it]).filter(|it| *it > 1) {
                 row.notes.push(text!("One of {count} files with this name", "同名的文件共有 {count} 份"; count));
             }
-            let used = row.participant().and_then(|it| names.get(it)).zip(key);
-            if used.is_some_and(|(all, own)| all.iter().any(|it| *it != own)) {
-                row.notes.push(text!(
-                    "This participant also handed in under another name",
-                    "同一学生还用别的姓名交过作业"
-                ));
+            if let Some(uploader) = Uploader::of(&row.file)
+                && let Some(number) = uploader.number
+                && let Some(used) = names.get(number)
+                && used.iter().any(|name| *name != used[0])
+            {
+                row.shares_number = !used.iter().any(|name| uploader.is_called(name));
+                if row.shares_number {
+                    row.notes.push(text!(
+                        "Several names share the number {number}, which may be a group's",
+                        "编号 {number} 对应多个姓名，可能是小组的编号"; number
+                    ));
+                } else if key.is_some() {
+                    row.notes.push(text!(
+                        "This participant also handed in under another name",
+                        "同一学生还用别的姓名交过作业"
+                    ));
+                }
             }
             let same = actions(row).and_then(|it| authors.get(&it));
             let others = same.into_iter().flatten().filter(|it| Some(it.0) != key);

@@ -15,12 +15,14 @@
 //! ```
 //! Format 1 must stay readable forever. The parser tolerates what mail programs and editors do to a file: other encodings and
 //! line ends, surrounding text, quote markers at the margin, and changed spaces and case.
+//! It also reads a hand-in out of HTML.
 
 use std::fmt;
 
 use zablab_script::scenario::decode_any;
 use zablab_store::base::Text;
 
+use super::html;
 use super::student::{Student, half_width, one_line};
 use super::variant::Variant;
 use crate::Given;
@@ -48,7 +50,7 @@ pub struct HandIn {
 impl HandIn {
     /// Whether these bytes contain the header line of a hand-in. The rest of the file may be damaged.
     pub fn is_in(bytes: &[u8]) -> bool {
-        lines(&decode_any(bytes)).any(|it| format_in(&it).is_some())
+        lines(&text_of(bytes)).any(|it| format_in(&it).is_some())
     }
 
     /// # Errors
@@ -57,7 +59,7 @@ impl HandIn {
         if bytes.len() > HAND_IN_BYTES_MAX {
             return Err(too_large());
         }
-        let text = decode_any(bytes);
+        let text = text_of(bytes);
         let mut lines = lines(&text).peekable();
         if lines.peek().is_none() {
             return Err(text!("The file is empty", "文件是空的"));
@@ -133,6 +135,15 @@ pub(super) fn sign(given: Option<Given>) -> char {
         Some(Given::Skipped) => '?',
         None => '-',
     }
+}
+
+/// Tags after a plain header are left alone, because they may be data that the student has typed.
+fn text_of(bytes: &[u8]) -> String {
+    let text = decode_any(bytes);
+    let is_html = lines(&text)
+        .take_while(|line| format_in(line).is_none())
+        .any(|line| html::has_markup(&line));
+    if is_html { html::text_of(&text) } else { text }
 }
 
 /// Returns the non-empty lines, without the quote markers of mail programs.

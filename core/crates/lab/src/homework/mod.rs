@@ -7,6 +7,7 @@
 mod csv;
 mod grade;
 mod hand_in;
+mod html;
 #[doc(hidden)]
 pub mod platform;
 mod practice;
@@ -15,6 +16,7 @@ mod search;
 mod student;
 #[cfg(test)]
 mod tests;
+mod uploader;
 mod variant;
 mod work;
 

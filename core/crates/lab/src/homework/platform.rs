@@ -1,9 +1,4 @@
 //! What a learning platform delivers: a zip of submissions, whose paths name the participants.
-//!
-//! ```text
-//!   Moodle   Amara Okafor_4101_assignsubmission_file/hand-in-Amara.txt    or with `_` in place of the `/`
-//!   Canvas   okaforamara_LATE_4101_880213_hand-in-Amara.txt               `LATE_` is optional
-//! ```
 
 use std::io::Read;
 
@@ -12,6 +7,7 @@ use rawzip::{CompressionMethod, ZipArchive};
 use zablab_store::base::Text;
 
 use super::hand_in::{HAND_IN_BYTES_MAX, too_large};
+use super::uploader::{MOODLE_MARK, Uploader};
 
 /// The size limit of a zip of submissions. Students also upload photos and PDFs, which are not unpacked.
 pub const ZIP_BYTES_MAX: usize = 200 << 20;
@@ -38,7 +34,27 @@ pub fn is_zip(path: &str, head: &[u8]) -> bool {
 
 /// Whether a path in a zip looks like a student's submission.
 pub fn is_submission(path: &str) -> bool {
-    participant(path).is_some() || path.contains("hand-in")
+    is_from_platform(path) || path.contains("hand-in")
+}
+
+/// Whether Moodle or Canvas has made this path. Such a file gets a row, whatever its type.
+pub fn is_from_platform(path: &str) -> bool {
+    Uploader::of(path).is_some()
+}
+
+/// Whether `path` in `folder` is a hidden file, such as those that macOS adds. The name of a
+/// student, or of the text that a student has uploaded, may begin with a dot too.
+pub fn is_hidden(folder: &str, path: &str) -> bool {
+    let is_uploaded = is_from_platform(&format!("{folder}/{path}"));
+    path.split('/')
+        .any(|part| match part.split_once(MOODLE_MARK) {
+            Some((owner, _)) => owner
+                .strip_prefix("._")
+                .is_some_and(|rest| rest.parse::<u64>().is_err()),
+            None if part == "__MACOSX" || part.starts_with("._") => true,
+            None if is_uploaded && part.ends_with(".txt") => false,
+            None => part.starts_with('.') && !matches!(part, "." | ".."),
+        })
 }
 
 /// The error for a zip of more than [`ZIP_BYTES_MAX`] bytes.
@@ -108,10 +124,7 @@ impl Unpacked {
                 break;
             }
             let path = String::from_utf8_lossy(entry.file_path().as_bytes()).replace('\\', "/");
-            let is_hidden = |part: &str| {
-                part == "__MACOSX" || part.starts_with('.') && !matches!(part, "." | "..")
-            };
-            if path.ends_with('/') || path.split('/').any(is_hidden) {
+            if path.ends_with('/') || is_hidden(name, &path) {
                 continue;
             }
             let is_small = entry
@@ -188,33 +201,4 @@ fn too_much() -> Text {
         "This zip unpacks to far more than the hand-ins of a class. It may have {files} files and 1 GiB. Check that it is the right file.",
         "这个 zip 解压后远远超过一个班的作业量（最多 {files} 个文件、1 GiB），请确认没有选错文件。"; files = FILES_MAX
     )
-}
-
-/// The number by which Moodle or Canvas knows the student who has submitted the file at this path.
-pub(super) fn participant(path: &str) -> Option<&str> {
-    path.split(['/', '\\'])
-        .find_map(of_moodle)
-        .or_else(|| path.rsplit(['/', '\\']).find_map(of_canvas))
-}
-
-fn is_number(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit())
-}
-
-fn of_moodle(name: &str) -> Option<&str> {
-    let (before, _) = name.split_once("_assignsubmission_")?;
-    before.rsplit('_').next().filter(|it| is_number(it))
-}
-
-/// The student's number is followed by that of the upload. It has at least three digits, which tells it from a date.
-fn of_canvas(name: &str) -> Option<&str> {
-    let parts: Vec<&str> = name.split('_').skip(1).collect();
-    let is_upload = |it: &str| is_number(it) && it.len() > 2;
-    let found = parts
-        .windows(3)
-        .find(|it| is_number(it[0]) && is_upload(it[1]));
-    match parts[..] {
-        [.., student, "text.html" | "link.html"] if is_number(student) => Some(student),
-        _ => found.map(|it| it[0]),
-    }
 }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use serde::Serialize;
 use zablab_core::base::{Lang, Text};
 use zablab_core::lab::homework::platform::{
-    Submission, ZIP_BYTES_MAX, is_zip, unzip, zip_too_large,
+    Submission, ZIP_BYTES_MAX, is_from_platform, is_hidden, is_zip, unzip, zip_too_large,
 };
 use zablab_core::lab::homework::{Gradebook, HAND_IN_BYTES_MAX, Homework, Mark, Row, Variants};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
@@ -116,7 +116,10 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
         collect(path, 0, &mut files)?;
     }
     // Skip Markdown and CSV files, because the lesson and earlier grades are often in the same folder as the hand-ins.
-    files.retain(|it| !is_markdown(it) && it.extension().is_none_or(|it| it != "csv"));
+    files.retain(|file| {
+        is_from_platform(&file.to_string_lossy())
+            || !is_markdown(file) && file.extension().is_none_or(|ending| ending != "csv")
+    });
     if files.is_empty() {
         let place = options.hand_ins[0].display();
         return Err(CliError::Input(format!(
@@ -188,7 +191,10 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Cl
     } else if path.is_dir() && depth < DEPTH_MAX {
         for entry in fs::read_dir(path).map_err(failed)? {
             let entry = entry.map_err(failed)?;
-            if !entry.file_name().to_string_lossy().starts_with('.') {
+            if !is_hidden(
+                &path.to_string_lossy(),
+                &entry.file_name().to_string_lossy(),
+            ) {
                 collect(&entry.path(), depth + 1, files)?;
             }
         }

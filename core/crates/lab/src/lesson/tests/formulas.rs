@@ -128,3 +128,60 @@ fn no_formula_yields_html_a_link_or_a_style() {
     }
     assert!(converted > 1_000, "{converted}");
 }
+
+#[test]
+fn plain_text_keeps_the_value_of_a_formula() {
+    let cases = [
+        (r"2\frac{1}{2}", "2(1/2)"),
+        (r"2\,{\color{red}\frac12}", "2 (1/2)"),
+        (r"\frac{1}{2}n", "(1/2)n"),
+        (r"\frac12\frac34", "(1/2)(3/4)"),
+        (r"1/\frac{n}{2}", "1/(n/2)"),
+        (r"\frac{n}{2}!", "(n/2)!"),
+        (r"{\frac{n}{2}}^2", "(n/2)^2"),
+        (r"\left(\frac{n}{2}\right)^2", "(n/2)^2"),
+        (
+            r"q = \left\lfloor \frac{n}{2} \right\rfloor + \frac12",
+            "q = ⌊n/2⌋+1/2",
+        ),
+        (r"2^{3}4", "2^3 4"),
+        (r"{2^3}^4", "(2^3)^4"),
+        (r"\log_2 8", "log_2 8"),
+        (r"\sqrt{2}3", "(√2)3"),
+        (r"2\sqrt[3]{8}", "2(8^(1/3))"),
+        (r"\binom{5}{3}", "C(5, 3)"),
+        (r"\cancel{2}3", "2\u{336}3"),
+        (r"\begin{equation} q = n - f \end{equation}", "q = n−f"),
+    ];
+    let plain = |latex| Formula::new(latex, true).expect(latex).plain().to_owned();
+    assert_eq!(
+        cases.map(|(latex, _)| plain(latex)),
+        cases.map(|(_, text)| text)
+    );
+}
+
+#[test]
+fn rules_equation_numbers_and_text_styles_become_classes_of_the_style_sheet() {
+    let sheet = include_str!("../../../../../../static/styles/story/prose.css");
+    for (latex, classes) in [
+        (
+            r"\begin{array}{|l|r} a & b \\ \hline c & d \end{array}",
+            "left right rule-left rule-right rule-top",
+        ),
+        (
+            r"\begin{array}{:c:c} a & b \\ \hdashline c & d \end{array}",
+            "dashes-left dashes-right dashes-top",
+        ),
+        (r"\begin{equation} q \end{equation}", "wide margin"),
+        (r"\begin{cases} 1 & n \end{cases}", "condition"),
+        (r"\textbf{a} \textit{b} \texttt{c}", "bold italic code"),
+    ] {
+        let tree = format!("{:?}", Formula::new(latex, true).expect(latex).root());
+        for class in classes.split(' ').map(|name| format!("math-{name}")) {
+            assert!(
+                tree.contains(&class) && sheet.contains(&class),
+                "{class}: {tree}"
+            );
+        }
+    }
+}

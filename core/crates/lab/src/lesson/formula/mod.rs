@@ -1,11 +1,15 @@
-//! Converts a LaTeX formula to a tree of MathML elements, and to one line of plain text.
+//! Converts a LaTeX formula to a tree of MathML elements.
 //!
 //! The converter's output is parsed again and reduced to known elements and attributes. So the safety of the page does not depend
 //! on the converter's escaping, and no inline style breaks a content security policy.
 
+mod plain;
+
 use math_core::{LatexToMathML, MathDisplay};
 use xmlparser::{ElementEnd, Token, Tokenizer};
 use zablab_store::base::Text;
+
+use self::plain::linear;
 
 const SOURCE_BYTES_MAX: usize = 2_000;
 /// The converter calls itself for each group and each command, so these two limits bound its use of the stack.
@@ -59,6 +63,33 @@ const ATTRIBUTES: [&str; 20] = [
     "stretchy",
     "symmetric",
     "width",
+];
+/// The cells on both sides of an equation. The right one holds its number.
+const MARGIN_CLASS: &str = "math-margin";
+const STRUCK_CLASS: &str = "math-struck";
+/// The converter's inline styles that carry meaning, each with the class that replaces it.
+const STYLE_CLASSES: [(&str, &str); 12] = [
+    ("text-align: left", "math-left"),
+    ("text-align: right", "math-right"),
+    ("border-top: 0.05em solid", "math-rule-top"),
+    ("border-top: 0.05em dashed", "math-dashes-top"),
+    ("border-left: 0.05em solid", "math-rule-left"),
+    ("border-left: 0.05em dashed", "math-dashes-left"),
+    ("border-right: 0.05em solid", "math-rule-right"),
+    ("border-right: 0.05em dashed", "math-dashes-right"),
+    ("padding-left:1em", "math-condition"),
+    ("width: 100%", "math-wide"),
+    ("width: 50%", MARGIN_CLASS),
+    ("width: 7.5%", MARGIN_CLASS),
+];
+/// The same for the HTML elements that it puts into text.
+const TAG_CLASSES: [(&str, &str); 6] = [
+    ("b", "math-bold"),
+    ("i", "math-italic"),
+    ("em", "math-italic"),
+    ("code", "math-code"),
+    ("u", "math-underlined"),
+    ("s", STRUCK_CLASS),
 ];
 
 /// A formula of a lesson.
@@ -144,10 +175,12 @@ fn is_too_complex(latex: &str) -> bool {
         || latex.bytes().any(is_too_deep)
 }
 
-/// An element whose end has not been read yet. Without a known name, only its children are kept.
+/// An element whose end has not been read yet. Without a known name, only its children
+/// and classes are kept.
 #[derive(Default)]
 struct OpenElement {
     name: Option<&'static str>,
+    classes: Vec<&'static str>,
     attributes: Vec<(&'static str, String)>,
     children: Vec<MathNode>,
 }
@@ -159,15 +192,16 @@ fn tree(mathml: &str) -> Option<MathNode> {
         match token.ok()? {
             Token::ElementStart { local, .. } => stack.push(OpenElement {
                 name: known(&ELEMENTS, &local),
+                classes: classes_where(&TAG_CLASSES, |tag| local == tag),
                 ..OpenElement::default()
             }),
             Token::Attribute { local, value, .. } => {
-                let attribute = match known(&ATTRIBUTES, &local) {
-                    Some(name) => Some((name, unescaped(&value))),
-                    None if local == "style" => alignment(&value),
-                    None => None,
-                };
-                stack.last_mut()?.attributes.extend(attribute);
+                let element = stack.last_mut()?;
+                if let Some(name) = known(&ATTRIBUTES, &local) {
+                    element.attributes.push((name, unescaped(&value)));
+                } else if local == "style" {
+                    element.classes = classes_where(&STYLE_CLASSES, |style| value.contains(style));
+                }
             }
             Token::Text { text } => {
                 let text = MathNode::Text(unescaped(&text));
@@ -179,17 +213,23 @@ fn tree(mathml: &str) -> Option<MathNode> {
             } => {
                 let OpenElement {
                     name,
-                    attributes,
+                    classes,
+                    mut attributes,
                     children,
                 } = stack.pop()?;
-                let siblings = &mut stack.last_mut()?.children;
-                match name {
-                    Some(name) => siblings.push(MathNode::Element {
+                let parent = stack.last_mut()?;
+                if let Some(name) = name {
+                    if !classes.is_empty() {
+                        attributes.push(("class", classes.join(" ")));
+                    }
+                    parent.children.push(MathNode::Element {
                         name,
                         attributes,
                         children,
-                    }),
-                    None => siblings.extend(children),
+                    });
+                } else {
+                    parent.classes.extend(classes);
+                    parent.children.extend(children);
                 }
             }
             _ => {}
@@ -198,11 +238,12 @@ fn tree(mathml: &str) -> Option<MathNode> {
     stack.pop()?.children.pop()
 }
 
-/// Replaces the style of a table's cell by a class, so that `aligned` and `cases` line up.
-fn alignment(style: &str) -> Option<(&'static str, String)> {
-    let mut sides = ["left", "right"].into_iter();
-    let side = sides.find(|it| style.contains(&format!("text-align: {it}")))?;
-    Some(("class", format!("math-{side}")))
+fn classes_where(
+    table: &[(&str, &'static str)],
+    applies: impl Fn(&str) -> bool,
+) -> Vec<&'static str> {
+    let rows = table.iter().filter(|(source, _)| applies(source));
+    rows.map(|(_, class)| *class).collect()
 }
 
 fn unescaped(text: &str) -> String {
@@ -215,55 +256,4 @@ fn unescaped(text: &str) -> String {
     (entities.iter()).fold(text.to_owned(), |text, (entity, sign)| {
         text.replace(entity, sign)
     })
-}
-
-fn linear(node: &MathNode) -> String {
-    let (name, attributes, children) = match node {
-        MathNode::Text(text) => {
-            // These are the invisible operators, such as function application.
-            return text.replace(|it| matches!(it, '\u{2061}'..='\u{2064}'), "");
-        }
-        MathNode::Element {
-            name,
-            attributes,
-            children,
-        } => (*name, attributes, children),
-    };
-    let parts: Vec<String> = children.iter().map(linear).collect();
-    let has = |key: &str| attributes.iter().any(|it| it.0 == key);
-    match (name, &parts[..]) {
-        ("mo", [sign]) if sign.contains(|it| "=<>≤≥≠≈∈∉⊂⊆→⇒⟹⇔∧∨".contains(it)) =>
-        {
-            format!(" {sign} ")
-        }
-        ("mo", [sign]) if sign == "," => ", ".to_owned(),
-        ("mo", [word]) if word.starts_with(|it: char| it.is_ascii_alphabetic()) => {
-            format!(" {word} ")
-        }
-        ("mfrac", [above, below]) if has("linethickness") => format!("{above}, {below}"),
-        ("mfrac", [above, below]) => format!("{}/{}", grouped(above), grouped(below)),
-        ("mover", [base, accent]) if has("accent") => format!("{base}{accent}"),
-        ("msup", [base, primes]) if primes.starts_with(['′', '″']) => format!("{base}{primes}"),
-        ("msup" | "mover", [base, above]) => format!("{base}^{}", grouped(above)),
-        ("msub" | "munder", [base, below]) => format!("{base}_{}", grouped(below)),
-        ("msubsup" | "munderover", [base, below, above]) => {
-            format!("{base}_{}^{} ", grouped(below), grouped(above))
-        }
-        ("mroot", [base, degree]) => format!("{}^(1/{})", grouped(base), grouped(degree)),
-        ("msqrt", _) => format!("√{}", grouped(&parts.concat())),
-        ("mtable", _) => parts.join("; "),
-        ("mtr", _) => parts.join(" "),
-        ("mspace", _) if has("width") => " ".to_owned(),
-        ("mphantom", _) => String::new(),
-        _ => parts.concat(),
-    }
-}
-
-/// Puts brackets around anything but a number or a single character.
-fn grouped(text: &str) -> String {
-    let text = text.trim();
-    match text.chars().count() == 1 || text.bytes().all(|it| it.is_ascii_digit()) {
-        true => text.to_owned(),
-        false => format!("({text})"),
-    }
 }
