@@ -38,11 +38,11 @@ class Console:
         print(line, file=self._process.stdin, flush=True)
         return self
 
-    def expect(self, text: str) -> None:
-        """Reads up to the next line that contains the text."""
+    def expect(self, text: str) -> str:
+        """Reads up to the next line that contains the text, and returns it."""
         while line := self._lines.get(timeout=WAIT_SECONDS):
             if text in line:
-                return
+                return line
         raise AssertionError(f'the program ended without printing {text!r}')
 
     def kill(self) -> None:
@@ -76,6 +76,12 @@ class Clients(ExitStack):
         jars += os.pathsep + os.environ.get('CURATOR_CLASSPATH', os.pathsep.join(DEBIAN_CURATOR))
         source = str(Path(__file__).with_name('CuratorLock.java'))
         return self._console([*java, jars, source, self._ensemble.connect, str(SESSION_SECONDS * 1000)], 'state CONNECTED')
+
+    def program(self, command: list[str]) -> Console:
+        """Its last argument is the connect string. This method does not wait for a session."""
+        console = Console([*command, self._ensemble.connect])
+        self.callback(console.kill)
+        return console
 
     def _console(self, command: list[str], when_connected: str) -> Console:
         console = Console(command)

@@ -43,9 +43,12 @@ class Ensemble:
             answer = self._ask(line)
             assert answer['ok'], answer
 
+    def holds(self, fact: str) -> bool:
+        return bool(self._ask('expect ' + fact)['ok'])
+
     def server_with(self, fact: str) -> int:
         """The only server for which a fact such as `leader {}` is true."""
-        server, = [n for n in self.servers if self._ask('expect ' + fact.format(n))['ok']]
+        server, = [n for n in self.servers if self.holds(fact.format(n))]
         return server
 
     def server_of(self, client: str) -> int:

@@ -43,6 +43,20 @@ mod kazoos_own_tests_pass {
     }
 }
 
+mod the_lessons_code_is_safe_under_faults {
+    #[test]
+    #[ignore = "starts real clients: cargo xtask test oracle"]
+    fn sample() {
+        super::pytest(&["test_lessons.py", "-m", "quick"], 2);
+    }
+
+    #[test]
+    #[ignore = "starts real clients: cargo xtask test all oracle"]
+    fn whole() {
+        super::pytest(&["test_lessons.py"], 26);
+    }
+}
+
 mod fifty_clients_lose_nothing {
     #[test]
     #[ignore = "starts real clients: cargo xtask test oracle"]

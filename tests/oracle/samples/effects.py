@@ -1,7 +1,7 @@
 """What each lesson's samples must do, also with a rival client or a broken connection. A check gets a `Trial` of run.py."""
 from functools import partial
 
-from relay import CREATE, DELETE, EXISTS, LOSE_REPLY, LOSE_REQUEST, MULTI, SET
+from relay import CREATE, DELETE, EXISTS, LOSE_REPLY, LOSE_REQUEST, MULTI
 
 
 def znodes(t):
@@ -14,11 +14,11 @@ def znodes(t):
 
 def a_rival_sale_is_not_overwritten(t):
     t.zk.create('/stock', b'10')
-    t.start((SET, MULTI), lambda: t.zk.set('/stock', b'7'))
+    t.start((MULTI,), lambda: t.zk.set('/stock', b'7'))
     t.finish()
     assert t.zk.get('/stock')[0] == b'6'
     receipts = [name for name in t.zk.get_children('/') if name.startswith('receipt-')]
-    assert len(receipts) == (1 if t.language == 'java' else 0)
+    assert len(receipts) == 1
 
 
 def a_worker_is_listed_until_it_closes(t):
@@ -75,23 +75,23 @@ def the_job_exists_once(loss, t):
 
 
 def tokens_rise_from_holder_to_holder(t):
-    t.zk.create('/lock')
+    lock = t.zk.create('/lock' if t.language == 'java' else '/report-lock')
     for _ in range(2):
-        released = t.zk.exists('/lock').pzxid
+        released = t.zk.exists(lock).pzxid
         t.start()
         data, token = t.line().split()
         t.finish()
-        assert data == 'final' and released < int(token) < t.zk.exists('/lock').pzxid
+        assert data == 'final' and released < int(token) < t.zk.exists(lock).pzxid
 
 
 def a_successor_fills_the_queue(t):
-    with (rival := t.zk.Lock('/elect')):
+    with (rival := t.zk.Lock('/election')):
         t.start()
-        t.wait_for_only_watch('/elect/' + rival.node)
-        assert not t.zk.exists('/jobs')
+        t.wait_for_only_watch('/election/' + rival.node)
+        assert not t.zk.exists('/queue')
     assert 'pack' in t.line()
     t.finish()
-    assert t.values('/jobs') == [b'ship']
+    assert t.values('/queue/entries') == [b'ship']
 
 
 def a_consumer_that_loses_takes_the_next_job(t):

@@ -1,11 +1,13 @@
 """Makes a whole program of a lesson's sample.
 
 A program takes its connect string as its argument. Its `work()` prints "working" and waits for a line of input, and its `save`
-prints its arguments.
+prints its arguments. In the end it prints "ended:" with "ok" or the exception. Like an application
+with more to do, it then keeps its session until its input ends.
 """
 import os
 import subprocess
 import sys
+import textwrap
 
 from server import classpath, jvm
 
@@ -15,7 +17,14 @@ ADDRESS = '"127.0.0.1:2181"'
 PYTHON = '''import sys
 work = lambda: input("working\\n")
 save = print
+try:
 %s
+  print("ended: ok")
+except Exception as error:
+  print("ended:", repr(error))
+  raise
+finally:
+  sys.stdin.read()
 '''
 JAVA = '''import java.util.*;
 import java.util.concurrent.*;
@@ -28,8 +37,19 @@ import static org.apache.zookeeper.ZooDefs.Ids.*;
 class %s {
     static void work() throws Exception { System.out.println("working"); System.in.read(); }
     static void save(String data, long token) { System.out.println(data + " " + token); }
-    public static void main(String[] args) throws Exception {
+    static void sample(String[] args) throws Exception {
 %s
+    }
+    public static void main(String[] args) throws Exception {
+        try {
+            sample(args);
+            System.out.println("ended: ok");
+        } catch (Exception error) {
+            System.out.println("ended: " + error);
+            throw error;
+        } finally {
+            System.in.readAllBytes();
+        }
     }
 }
 '''
@@ -56,6 +76,7 @@ def build(samples, folder):
         with open(sources[-1], 'w') as f:
             f.write(JAVA % (name, body(samples, lesson, 'java')))
         commands[lesson, 'java'] = [*java, jars + os.pathsep + folder, name]
-        commands[lesson, 'python'] = [sys.executable, '-uc', PYTHON % body(samples, lesson, 'python')]
+        python = textwrap.indent(body(samples, lesson, 'python'), '  ')
+        commands[lesson, 'python'] = [sys.executable, '-uc', PYTHON % python]
     subprocess.run(['javac', '-nowarn', '-cp', classpath(), *sources], check=True)
     return commands

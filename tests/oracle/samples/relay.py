@@ -4,7 +4,7 @@ import socket
 import struct
 import threading
 
-CREATE, DELETE, EXISTS, SET, MULTI = 1, 2, 3, 5, 14
+CREATE, DELETE, EXISTS, MULTI = 1, 2, 3, 14
 LOSE_REQUEST, LOSE_REPLY = 'request', 'reply'
 
 
