@@ -31,6 +31,11 @@ pub(super) fn controls(
     };
     let restart = context.ask(Action::Task(TaskAction::Restart));
     let (label, id, onclick) = match task.is_solved {
+        false if let Some((action, _)) = props.dead_end => (
+            Word::BeforeLine.get(lang),
+            "go-back",
+            context.ask(Action::Task(TaskAction::GoBack(action))),
+        ),
         false => (
             StoryWord::NextStep.get(lang),
             "story",
@@ -52,12 +57,26 @@ pub(super) fn controls(
         ),
     };
     let is_idle = task.is_quiet && !task.is_solved;
+    let is_step = !task.is_solved && props.dead_end.is_none();
+    // A typed line runs by itself, so there is a next step only after a pause or a step back.
+    let runs_by_itself = props.is_typed && !task.shows_solution && (is_idle || props.playing);
+    let icon = if props.dead_end.is_some() {
+        Icon::Undo
+    } else {
+        Icon::Next
+    };
     html! {
         <div class="act">
-            <button type="button" class="btn primary onward" {onclick} aria-disabled={is_idle.then_some("true")} data-kind="next" data-id={id}>
-                <span>{ label }</span>{ Icon::Next.html() }
-                if props.playing && props.story.moves.hold_ms.is_some() { <span class="wait-line"><i></i></span> }
-            </button>
+            if !(is_step && runs_by_itself) {
+                <button type="button" class="btn primary onward" {onclick}
+                    aria-disabled={(is_step && is_idle).then_some("true")}
+                    data-kind="next" data-id={id}>
+                    <span>{ label }</span>{ icon.html() }
+                    if props.playing && props.story.moves.hold_ms.is_some() {
+                        <span class="wait-line"><i></i></span>
+                    }
+                </button>
+            }
             <div class="task-buttons">
                 if task.is_solved {
                     { button("again", Icon::Again, StoryWord::Again.get(lang), press(StoryRequest::Again), true) }

@@ -16,8 +16,10 @@ pub(super) fn footer(context: &PageContext, props: &Props) -> Html {
     let (lang, task) = (context.lang, &props.task);
     let action = |(at, action): (usize, &ActionView)| {
         let label = action.label.get(lang);
+        let is_to_blame = props.dead_end.is_some_and(|(action, _)| action == at);
         html! {
             <li><button type="button" onclick={context.ask(Action::Task(TaskAction::GoBack(at)))} title={words::back_before(lang, label)}
+                class={classes!(is_to_blame.then_some("to-blame"))}
                 data-kind="action" data-id={(at + 1).to_string()}>if action.is_fault { { fault_mark(true) } }{ label.to_owned() }</button></li>
         }
     };

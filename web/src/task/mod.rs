@@ -29,6 +29,8 @@ pub(crate) struct Props {
     pub(crate) task: TaskView,
     pub(crate) story: StoryView,
     pub(crate) is_typed: bool,
+    /// The indexes of the action that has put a goal out of reach, and of that goal.
+    pub(crate) dead_end: Option<(usize, usize)>,
     pub(crate) playing: bool,
     /// Whether another lesson follows this one, in its unit or in the lesson list.
     pub(crate) has_next_lesson: bool,
@@ -83,9 +85,10 @@ fn text(context: &PageContext, props: &Props) -> Html {
     };
     let below = |text: &str| html! { <small class="task-note">{ text.to_owned() }</small> };
     if task.is_solved {
-        let head = match task.shows_solution {
-            true => Word::OneSolution.get(lang).to_owned(),
-            false => words::solved_with(lang, task.faults),
+        let head = match task.faults_max {
+            _ if task.shows_solution => Word::OneSolution.get(lang).to_owned(),
+            Some(0) => Word::Solved.get(lang).to_owned(),
+            _ => words::solved_with(lang, task.faults),
         };
         let explanation = Some(task.explanation.get(lang)).filter(|it| !it.is_empty());
         return html! {
@@ -97,12 +100,17 @@ fn text(context: &PageContext, props: &Props) -> Html {
     if let Some(problem) = &task.problem {
         return html! {<><p>{ problem.get(lang) }</p>{ below(Word::DoesNotCount.get(lang)) }</>};
     }
+    if let Some((action, goal)) = props.dead_end {
+        let (line, goal) = (&task.actions[action].label, &task.goals[goal].label);
+        let why = words::dead_end(lang, line.get(lang), goal.get(lang));
+        return html! { <p role="alert" data-kind="task" data-id="dead-end">{ why }</p> };
+    }
     // The consoles show what happens, and the reader needs the task's paths and values until the last line.
     let shows_prose = task.is_at_start || props.is_typed && !task.shows_solution;
     let note = match task {
         _ if task.shows_solution => Word::SolutionPlays.get(lang),
         _ if props.is_typed && task.is_at_start => Word::HowToType.get(lang),
-        _ if props.is_typed => Word::EveryLineCounts.get(lang),
+        _ if props.is_typed => "",
         _ if task.is_at_start => Word::HowTo.get(lang),
         _ if task.is_quiet => Word::Quiet.get(lang),
         _ => "",

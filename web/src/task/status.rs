@@ -36,7 +36,7 @@ pub(super) fn status(context: &PageContext, task: &TaskView) -> Html {
         (false, false) => Word::NotYet,
     };
     let faults = match task.faults_max {
-        Some(0) => Word::NoFaults.get(lang).to_owned(),
+        Some(0) => String::new(),
         Some(most) => words::faults_of(lang, task.faults, most),
         None => words::faults(lang, task.faults),
     };
@@ -46,7 +46,9 @@ pub(super) fn status(context: &PageContext, task: &TaskView) -> Html {
             <ul aria-label={Word::Goals.get(lang)}>{ for task.goals.iter().map(goal) }</ul>
             <p role="status" data-kind="task" data-id="state">
                 <b>{ state.get(lang) }</b>{ " " }
-                <span>{ for (0..marks).map(|at| fault_mark(at < task.faults)) }{ faults }</span>
+                if !faults.is_empty() {
+                    <span>{ for (0..marks).map(|at| fault_mark(at < task.faults)) }{ faults }</span>
+                }
             </p>
         </div>
     }

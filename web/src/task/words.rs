@@ -9,10 +9,9 @@ crate::words::words! {
     NotYet: "Not yet", "未完成";
     Solved: "Solved", "已完成";
     Solution: "Solution", "参考解法";
-    NoFaults: "no faults allowed", "不许制造故障";
     HowTo: "Press a server, client or link to act. Time passes only when you take the next step.", "点服务器、客户端或链路来操作。只有点“下一步”，时间才会走。";
     HowToType: "Type the commands in the consoles.", "请在控制台中输入命令。";
-    EveryLineCounts: "Earlier lines count, so undo a wrong one.", "之前的命令也算数，输错了请撤销。";
+    BeforeLine: "Go back", "退回去";
     Quiet: "Nothing more happens by itself. Do something in the picture, or undo.", "再等下去也不会有变化。可以在图中继续操作，或者撤销。";
     RequestWaits: "The request has not reached a server yet.", "请求还没有到达服务器。";
     SolutionPlays: "This is a solution. You can take over at any moment.", "正在演示参考解法，你随时可以接手。";
@@ -32,6 +31,9 @@ crate::words::words! {
 crate::words::phrases! {
     /// The tooltip of an action in the footer.
     back_before(action: &str): "Go back to before “{action}”", "回到“{action}”之前";
+    dead_end(line: &str, goal: &str):
+        "Go back to before “{line}”. That line has put the goal “{goal}” out of reach.",
+        "请回到“{line}”之前。这一行使目标“{goal}”无法达成了。";
 }
 
 pub(super) fn faults(lang: Lang, count: u32) -> String {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
-use zablab_core::lab::task::{Judge, TaskAction};
+use zablab_core::lab::task::{Attempt, Judge, TaskAction};
 use zablab_core::lab::{Action, ClientId, Command, CrashKind, Direction, Given, Lab, ServerId};
 use zablab_core::view::inspect::Operation;
 use zablab_tests::tasks::typed_ways;
@@ -106,6 +106,7 @@ fn every_lesson_of_the_course_is_completed_and_its_task_is_won_by_typing() {
             assert!(!is_solved(&lab), "{id}");
             for (client, line) in &lines {
                 enter(&mut lab, client, line, watch);
+                assert_eq!(lab.dead_end(), None, "{id}: {line}");
             }
             play(&mut lab);
             assert!(
@@ -117,6 +118,91 @@ fn every_lesson_of_the_course_is_completed_and_its_task_is_won_by_typing() {
             lab.attempt()
         });
         assert_eq!(attempts[0], attempts[1], "{id}");
+    }
+}
+
+fn bundled_task(id: &str) -> Lab {
+    let mut lab = Lab::open_story(Some(id));
+    lab.dispatch(Action::ReplayAttempt(Attempt::default()));
+    lab
+}
+
+#[test]
+fn the_winning_line_gets_its_reply() {
+    let (id, lines) = typed_ways()
+        .into_iter()
+        .find(|(id, _)| id == "watches")
+        .expect("it is bundled");
+    for watch in [false, true] {
+        let (mut lab, mut reloaded) = (bundled_task(&id), bundled_task(&id));
+        for (client, line) in &lines {
+            enter(&mut lab, client, line, watch);
+        }
+        play(&mut lab);
+        assert_ends(&lab, 1, "Created /config/font");
+        reloaded.dispatch(Action::ReplayAttempt(lab.attempt().expect("an attempt")));
+        assert_ends(&reloaded, 1, "Created /config/font");
+        lab.dispatch(Action::Task(TaskAction::ShowSolution { watch: false }));
+        assert!((0..80).any(|_| {
+            lab.dispatch(Action::Next { watch: false });
+            lab.task().is_some_and(|task| task.is_solved)
+        }));
+        assert_ends(&lab, 1, "Created /config/font");
+    }
+}
+
+#[test]
+fn a_task_names_the_line_that_has_put_a_goal_out_of_reach() {
+    // The line to blame ends in `!`. The other attempts can still be won.
+    for (id, lines) in [
+        (
+            "lock-by-hand",
+            "b get -w /lock;b ls -w /lock!;a create -e -s /lock/n-;b ls /lock",
+        ),
+        ("lock-by-hand", "b ls -w /lock;a ls /lock"),
+        ("versions", "a get /stock;a set /stock 7!;b get /stock"),
+        ("versions", "a set -v 0 /stock 7;b set -v 1 /stock 8!"),
+        ("versions", "a set -v 3 /stock 7"),
+        ("ephemerals", "a create /workers/main x!;b ls /workers"),
+        ("ephemerals", "a close!"),
+        ("ephemerals", "a create -e /workers/main x;b close!"),
+        (
+            "create-timed-out",
+            "b create -s /jobs/p2- ship!;b create -s /jobs/p1- pack",
+        ),
+        ("create-timed-out", "b create -s /jobs/p1- pack!"),
+        (
+            "create-timed-out",
+            "b sync /jobs;b ls /jobs;b create -s /jobs/p1- pak!",
+        ),
+        ("fencing", "a set -v 0 /report late!;b ls /lock"),
+        ("queues-and-leaders", "b close!"),
+        ("znodes", "a create /store wrong;a deleteall /shop"),
+    ] {
+        let mut lab = bundled_task(id);
+        for line in lines.split(';') {
+            enter(&mut lab, &line[..1], line[2..].trim_end_matches('!'), false);
+        }
+        let blamed = lines.split(';').position(|line| line.ends_with('!'));
+        assert_eq!(lab.dead_end().map(|(action, _)| action), blamed, "{lines}");
+        lab.dispatch(Action::Task(TaskAction::GoBack(blamed.unwrap_or(0))));
+        assert_eq!(lab.dead_end(), None, "{lines}");
+    }
+}
+
+#[test]
+fn a_hint_follows_the_error_of_zkcli() {
+    let mut lab = sandbox();
+    for (line, error, meant) in [
+        ("create /db db 1", "Acl is not valid", "create /db \"db 1\""),
+        ("ls ／", "Path must start with /", "ls /"),
+        ("rmr /db", "Command not found", "deleteall /db"),
+    ] {
+        enter(&mut lab, "a", line, false);
+        let lines = lab.consoles().swap_remove(0).view.lines;
+        let [refusal, hint] = lines.last_chunk().expect("two lines");
+        assert!(refusal.text.en.starts_with(error), "{refusal:?}");
+        assert_eq!(hint.instead.as_deref(), Some(meant));
     }
 }
 

@@ -136,7 +136,8 @@ pub(in crate::app) fn story_view(
         <div class={classes!(class, embedded.then_some("reader"))} ref={session.root.clone()}>
             if let Some(bar) = homework.bar(screen) { { bar } } else if !embedded && !editing.is_open() { { screen.story_top(size, &story) } }
             if let Some(task) = task {
-                <TaskScreen {task} is_typed={has_consoles} has_next_lesson={has_next_lesson(lab, unit) && (unit.is_some() || !embedded)} {story} {playing} {on_story} {pictures} {whole} />
+                <TaskScreen {task} is_typed={has_consoles} dead_end={lab.dead_end()}
+                    has_next_lesson={has_next_lesson(lab, unit) && (unit.is_some() || !embedded)} {story} {playing} {on_story} {pictures} {whole} />
             } else {
                 <Story {story} {chosen} {playing} {on_story} {pictures} {timeline} {footer} {whole} {sandbox} {writer} />
             }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use zablab_script::console::{Entered, Shell, ShellAction};
+use zablab_script::console::{Entered, Shell, ShellAction, typing_hint};
 use zablab_sim::world::{Client, ClientState, Command, World};
 use zablab_store::base::{ClientId, ServerId, Text};
 use zablab_view::{machines, status};
@@ -70,8 +70,10 @@ pub(super) fn enter(
 fn output_of(mut entered: Entered, text: &str) -> Vec<ConsoleLine> {
     // The last line gives the reason for the refusal, and the lines before it are the usage text.
     let why = entered.print.pop_if(|_| entered.refused);
-    let advice = entered.advice.map(|advice| ConsoleLine {
-        instead: entered.nearest.map(|word| with_first_word(text, word)),
+    let nearest = entered.nearest.map(|word| with_first_word(text, word));
+    let advice = typing_hint(text).or(entered.advice.map(|advice| (advice, nearest)));
+    let advice = advice.map(|(advice, instead)| ConsoleLine {
+        instead,
         ..ConsoleLine::new(LineKind::Advice, advice)
     });
     printed(LineKind::Printed, entered.print)

@@ -71,18 +71,18 @@ pub(crate) fn dispatch(player: &mut Player, action: Action) -> Option<Action> {
     None
 }
 
+fn is_typed(player: &Player) -> bool {
+    let task = player.run.lesson().and_then(|lesson| lesson.task());
+    task.is_some_and(|task| task.is_typed())
+}
+
 /// Opens the task, or free play. An unsolved attempt at a typed task goes on, so that the reader can look a command up in the
 /// lesson without typing everything again.
 pub(crate) fn begin_or_resume(player: &mut Player) {
-    let is_typed = player
-        .run
-        .lesson()
-        .and_then(|it| it.task())
-        .is_some_and(|it| it.is_typed());
     let Some(index) = player
         .reader
         .newest_attempt(&player.run)
-        .filter(|_| is_typed)
+        .filter(|_| is_typed(player))
     else {
         return acting::begin_free_play(player);
     };
@@ -121,6 +121,10 @@ pub(crate) fn replay_attempt(player: &mut Player, attempt: &Attempt) {
     }
     while branch.timeline.len() < end && branch.step() {}
     replace_attempt(player, branch);
+    if replay.goals.solved_at.is_some() && is_typed(player) {
+        update(player);
+        player.jump(player.run.branch().timeline.len());
+    }
     if let Some(why) = replay.problem {
         player.status.say(NoticeKind::Refused, why);
     }
@@ -148,6 +152,14 @@ pub(crate) fn update(player: &mut Player) {
     let solved_at = player.reader.judge_attempt(&player.run);
     let len = player.run.branch().timeline.len();
     match solved_at {
+        // The goals can hold before the winning line has its reply, which the console must show.
+        Some(end) if is_typed(player) => {
+            if player.grow_to(end)
+                && let Some(quiet) = player.run.branch().quiet_after(end)
+            {
+                player.grow_to(quiet);
+            }
+        }
         Some(end) if end < len => {
             let solved = Arc::new(player.run.branch().cut(end));
             player.run.swap_branch(player.run.shown(), solved);

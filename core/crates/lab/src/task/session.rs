@@ -34,7 +34,8 @@ pub struct TaskView {
     pub is_request_waiting: bool,
     /// Whether the run has come to rest: it stands at its last recorded step, and playback is not running.
     pub is_quiet: bool,
-    /// Whether the task is solved: all goals held together at this step or an earlier one. The run stops at that step.
+    /// Whether the task is solved: all goals held together at this step or an earlier one. The run stops at that step,
+    /// or in a typed task at the end of that line.
     pub is_solved: bool,
     /// Why a solution works. It may be empty.
     pub explanation: Text,
@@ -176,17 +177,40 @@ impl TaskSession {
                 .map(action)
                 .collect(),
             faults: self.faults(timeline, at),
-            faults_max: task.faults_max,
+            faults_max: task
+                .allowed
+                .has_only_requests()
+                .then_some(0)
+                .or(task.faults_max),
             is_at_start: at <= self.judge.start(),
             is_request_waiting: attempt::requester(timeline, at).is_some(),
             is_quiet: at == timeline.len(),
-            is_solved: self.is_solved(at),
+            // The reader steps through a solution up to its last reply.
+            is_solved: self.is_solved(at) && (!self.shows_solution || at == timeline.len()),
             explanation: task.explanation.clone(),
             hints: task.hints.clone(),
             has_solution: task.has_solution(),
             shows_solution: self.shows_solution,
             problem: self.problem.clone(),
         }
+    }
+
+    /// The indexes of the action that has put a goal out of reach, and of that goal.
+    pub(crate) fn dead_end(
+        &self,
+        timeline: &Timeline,
+        log: &ClientLog,
+        at: u64,
+    ) -> Option<(usize, usize)> {
+        let end = self
+            .goals
+            .dead_end
+            .filter(|end| end.at <= at && self.goals.solved_at.is_none())?;
+        let actions = self.actions(timeline, log, at);
+        let action = actions
+            .iter()
+            .rposition(|(begins, _)| *begins <= end.cause)?;
+        Some((action, end.goal))
     }
 
     pub(crate) const fn set_shows_solution(&mut self, shows: bool) {

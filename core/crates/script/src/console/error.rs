@@ -92,7 +92,7 @@ impl ConsoleError {
             .find(|known| known.eq_ignore_ascii_case(word));
         ConsoleProblem::NotFound {
             word: word.to_owned(),
-            nearest: same.or_else(|| nearest(word, words)),
+            nearest: same.or(counterpart(word)).or_else(|| nearest(word, words)),
         }
         .into()
     }
@@ -162,6 +162,22 @@ impl ConsoleProblem {
     }
 }
 
+/// The command for a word from a Unix shell, a client library or an older `zkCli.sh`.
+fn counterpart(word: &str) -> Option<&'static str> {
+    Some(match word.to_ascii_lowercase().as_str() {
+        "rmr" => "deleteall",
+        "rm" | "rmdir" | "del" | "remove" => "delete",
+        "mkdir" | "touch" => "create",
+        "cat" | "getdata" => "get",
+        "put" | "update" | "setdata" => "set",
+        "ls2" | "ll" | "dir" | "list" | "getchildren" => "ls",
+        "exists" => "stat",
+        "watch" => "addWatch",
+        "exit" => "quit",
+        _ => return None,
+    })
+}
+
 /// The text that `help` prints after the command list of `zkCli.sh`. It lists the four-letter commands.
 pub fn help_advice() -> Text {
     let words = FOUR_LETTER_WORDS.join(", ");
@@ -201,7 +217,10 @@ mod tests {
             ("GETALLCHILDRENNUMBER", Some("getAllChildrenNumber")),
             ("craete", Some("create")),
             ("srvrr", Some("srvr")),
-            ("rm", None),
+            ("rmr", Some("deleteall")),
+            ("mkdir", Some("create")),
+            ("rm", Some("delete")),
+            ("mv", None),
             ("banana", None),
             ("", None),
         ] {

@@ -28,6 +28,7 @@ pub mod command;
 pub mod complete;
 mod config;
 pub mod error;
+mod hint;
 mod limits;
 pub mod options;
 pub mod parse;
@@ -49,6 +50,8 @@ pub use answer::answer;
 pub use command::{ConsoleCommand, ParsedLine};
 pub use complete::{Completion, complete};
 pub use error::{ConsoleError, LINE_MAX};
+#[doc(hidden)]
+pub use hint::typing_hint;
 pub use parse::parse;
 pub use shell::{Entered, Shell, ShellAction};
 pub use task::{ConsoleTask, Next};

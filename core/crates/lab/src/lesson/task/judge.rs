@@ -14,6 +14,7 @@ use zablab_store::base::{Duration, StepLog, Text};
 
 use super::Task;
 use super::attempt::Attempt;
+use super::dead_end::DeadEnd;
 use super::rules::is_fault;
 use crate::lesson::Lesson;
 
@@ -44,6 +45,7 @@ pub(crate) struct GoalHistory {
     /// Each step at which the set of satisfied goals changed, with that set.
     changes: Vec<(u64, Vec<bool>)>,
     pub(crate) solved_at: Option<u64>,
+    pub(crate) dead_end: Option<DeadEnd>,
     faults: u32,
 }
 
@@ -86,6 +88,8 @@ impl GoalWatcher {
             .collect();
         if held.iter().all(|it| *it) {
             history.solved_at = Some(timeline.len());
+        } else if let (None, Some((start, _))) = (history.dead_end, history.changes.first()) {
+            history.dead_end = DeadEnd::find(&self.task, &scene, timeline, *start);
         }
         if history.changes.last().is_none_or(|(_, last)| *last != held) {
             history.changes.push((timeline.len(), held));

@@ -7,6 +7,7 @@
 //! The page, `lesson check` and the grader share that one replay, so they cannot disagree.
 
 pub(crate) mod attempt;
+mod dead_end;
 pub(crate) mod judge;
 pub(crate) mod rules;
 mod typed;

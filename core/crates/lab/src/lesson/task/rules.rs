@@ -48,6 +48,23 @@ impl Allowed {
         faults().any(|it| self.has(it.name) || self.has(it.verb()))
     }
 
+    /// Whether every listed verb is a client's request, so that no fault is offered.
+    pub(crate) fn has_only_requests(&self) -> bool {
+        let is_request = |verb: &String| CLIENT_VERBS.contains(&verb.as_str()) && verb != "drop";
+        self.0
+            .as_ref()
+            .is_some_and(|verbs| verbs.iter().all(is_request))
+    }
+
+    /// Whether nothing that is allowed can remove a persistent znode.
+    pub(super) fn keeps_znodes(&self) -> bool {
+        const KEEPING: [&str; 9] = [
+            "create", "set", "acl", "close", "get", "ls", "exists", "sync", "watch",
+        ];
+        let keeps = |verb: &String| KEEPING.contains(&verb.as_str());
+        self.0.as_ref().is_some_and(|verbs| verbs.iter().all(keeps))
+    }
+
     /// Whether the author listed this verb explicitly, as opposed to allowing everything.
     pub(crate) fn names(&self, verb: &str) -> bool {
         self.0.is_some() && self.has(verb)
