@@ -2,6 +2,7 @@
 #![cfg(unix)]
 
 mod access;
+mod advice;
 pub mod configs;
 mod exact;
 mod listings;
@@ -11,6 +12,7 @@ mod numbers;
 mod past;
 pub mod restores;
 pub mod starts;
+mod transcripts;
 
 use std::fs;
 use std::path::{Path, PathBuf};

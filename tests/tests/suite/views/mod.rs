@@ -12,4 +12,5 @@ mod stage_clients;
 mod stage_members;
 mod stage_pictures;
 mod stage_summaries;
+mod standalone;
 mod writes;

@@ -150,6 +150,7 @@ impl Monitor {
             | Outcome::Sent(_)
             | Outcome::Unknown { .. }
             | Outcome::TurnedAway { .. }
+            | Outcome::GaveUpSession { .. }
             | Outcome::Expired { .. }
             | Outcome::Notified { .. }
             | Outcome::Recipe { .. }
@@ -198,6 +199,12 @@ impl Monitor {
             Effect::Append { record, .. } => self.appended(server, record),
             Effect::Propose(record) => {
                 order::proposed(&mut self.ghost, &mut self.findings, server, record);
+                if step
+                    .before
+                    .is_some_and(|status| status.current == STANDALONE)
+                {
+                    self.ghost.proposed_standalone(server, record.zxid());
+                }
             }
             Effect::Commit(zxid) => self.commits(step, server, *zxid),
             Effect::Apply(record) => self.applied(server, record, deferred),

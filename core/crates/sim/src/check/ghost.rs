@@ -59,6 +59,9 @@ pub(super) struct LedgerEntry {
     pub confirmed_at: Option<Instant>,
     /// The step in which a joint restore (of several servers from one backup) declared this transaction lost.
     pub declared: Option<StepId>,
+    /// A higher epoch that was already over, with nothing committed in it, when a standalone server
+    /// proposed this transaction.
+    after_epoch: Option<Epoch>,
 }
 
 /// A transaction that reuses the zxid of an earlier one.
@@ -351,6 +354,36 @@ impl Ghost {
             && !self.entry(zxid).is_some_and(later)
     }
 
+    /// Records whether a standalone server's proposal continues the history of the newest epoch.
+    ///
+    /// Such a server counts on from the last zxid on its disk, so after an epoch without writes its
+    /// zxids look older than that epoch. That does no harm if the epoch's leader no longer serves,
+    /// and the server has exactly that leader's history, followed by its own writes.
+    pub(super) fn proposed_standalone(&mut self, server: ServerId, zxid: Zxid) {
+        let has_all = self.advance_kept(server) == self.committed.len();
+        let Some((&epoch, newest)) = self.established.last() else {
+            return;
+        };
+        let is_over = newest.leader == server || !self.model(newest.leader).serving;
+        let last = self.end_of(self.committed.len());
+        let is_same_history = self.began_with(newest, last) || self.comes_after(last, epoch);
+        let continues = has_all && is_same_history && last < zxid && zxid.epoch() < epoch;
+        if is_over
+            && continues
+            && let Some(entry) = self.ledger.get_mut(&zxid)
+            && entry.rivals.is_empty()
+        {
+            entry.after_epoch = Some(epoch);
+        }
+    }
+
+    /// True if the transaction follows `epoch` in spite of its lower zxid, so that the leader of
+    /// that epoch need not have it.
+    pub(super) fn comes_after(&self, zxid: Zxid, epoch: Epoch) -> bool {
+        self.entry(zxid)
+            .is_some_and(|entry| entry.after_epoch == Some(epoch))
+    }
+
     /// True if recovery from the server's disk would restore the transaction.
     pub(super) fn holds(&self, server: ServerId, zxid: Zxid) -> bool {
         self.covers(server, self.model(server).base, zxid)
@@ -606,6 +639,7 @@ impl LedgerEntry {
             confirmed: None,
             confirmed_at: None,
             declared: None,
+            after_epoch: None,
         }
     }
 }

@@ -217,8 +217,14 @@ impl Monitor {
         let declared = self.ghost.entry(zxid).and_then(|entry| entry.declared);
         let ended = declared.is_some_and(|step| step < established.at);
         let lacks = ended || !self.ghost.began_with(established, zxid);
-        let gone = zxid.epoch() < *epoch && lacks;
+        let gone = zxid.epoch() < *epoch && lacks && !self.comes_after(zxid, *epoch);
         gone.then_some((*epoch, established.leader))
+    }
+
+    /// True if a standalone server made this transaction after `epoch` had ended without writes.
+    #[doc(hidden)]
+    pub fn comes_after(&self, zxid: Zxid, epoch: Epoch) -> bool {
+        self.ghost.comes_after(zxid, epoch)
     }
 
     /// The committed transactions that no disk holds, or that the newest established leader lacks. Takes time linear in the

@@ -185,7 +185,9 @@ pub fn outcome(outcome: &Outcome) -> Classification {
                 Phase
             },
         ),
-        Outcome::Notified { .. } | Outcome::TurnedAway { .. } => class(Client, Event),
+        Outcome::Notified { .. } | Outcome::TurnedAway { .. } | Outcome::GaveUpSession { .. } => {
+            class(Client, Event)
+        }
         Outcome::Recipe { standing, .. } => class(Client, recipe(standing.state)),
         Outcome::Stored { token, highest, .. } => class(
             Client,

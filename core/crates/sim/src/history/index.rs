@@ -136,6 +136,7 @@ impl StepIndex {
                 | Outcome::Refused(_)
                 | Outcome::Unknown { .. }
                 | Outcome::TurnedAway { .. }
+                | Outcome::GaveUpSession { .. }
                 | Outcome::Expired { .. }
                 | Outcome::Recipe { .. }
                 | Outcome::Stored { .. }

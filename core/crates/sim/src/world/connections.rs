@@ -161,6 +161,7 @@ impl World {
             (ClientState::Closed | ClientState::Expired, _) => {}
             _ if client.is_outside() => self.check_absent(id),
             (ClientState::Connecting, line) if lost => {
+                outcomes.push(Outcome::GaveUpSession { client: id });
                 if let Some(line) = line {
                     self.hang_up(id, line, &mut outcomes);
                 }

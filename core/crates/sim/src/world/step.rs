@@ -171,6 +171,8 @@ pub enum Outcome {
         /// The size of the files, without preallocated zeros.
         bytes: u64,
     },
+    /// A client ended its session by itself, after 4/3 of its timeout without a sign of any server.
+    GaveUpSession { client: ClientId },
 }
 
 /// One event of the simulation run, with everything that it caused.
@@ -245,6 +247,8 @@ fn mix_outcome(digest: Mix, outcome: &Outcome) -> Mix {
         }
         // Nothing to hash: this outcome only explains why a connection closed, and the closing was hashed as the step's cause.
         Outcome::TurnedAway { .. } => digest,
+        // This only explains the step, and saved runs have digests without it.
+        Outcome::GaveUpSession { .. } => digest,
         Outcome::Expired { client, entries } => {
             digest.add(6 << 48 | u64::from(client.0) << 32 | entries.len() as u64)
         }

@@ -313,6 +313,11 @@ pub(super) fn sentence(caption: &Caption) -> Phrase {
             "{client} learns that its session has expired.", "{client}得知自己的会话已过期。";
             client = Phrase::client(client)
         ),
+        Caption::GaveUpSession(client) => phrase!(
+            "{client} gives up its session: it has heard from no server for 4/3 of its timeout.",
+            "{client}联系不上服务器的时间已达会话超时的 4/3，所以自行放弃会话。";
+            client = Phrase::client(client)
+        ),
         Caption::Absent {
             client,
             has_expired: true,

@@ -303,6 +303,9 @@ impl<'a> Teller<'a> {
                 why: *why,
                 next: *next,
             }),
+            Outcome::GaveUpSession { client } => {
+                self.say_instead_of_disconnected(Caption::GaveUpSession(self.name(*client)));
+            }
             Outcome::Expired { client, entries } => self.say(Caption::NeverSent {
                 client: self.name(*client),
                 requests: self.requests(*client, entries),

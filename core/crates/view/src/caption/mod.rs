@@ -274,6 +274,8 @@ pub enum Caption {
         czxid: Zxid,
         version: i32,
     },
+    /// A client ends its session by itself, because it has heard from no server for too long.
+    GaveUpSession(String),
 }
 
 /// Why the ACKs of a proposal are enough.
@@ -372,7 +374,7 @@ impl Caption {
             | Self::Dialled { .. }
             | Self::Answered { .. }
             | Self::Disconnected(_)
-| Self::Absent { .. }
+            | Self::Absent { .. }
             | Self::Stranded(_) => Weight::Detail,
             Self::Decided(_, decision) | Self::DecidedByHalf(_, decision) => classify::decision(decision).weight,
             Self::Recipe { standing, .. } => classify::recipe(standing.state),
@@ -415,6 +417,7 @@ impl Caption {
             | Self::Unknown { .. }
             | Self::NoServer { .. }
             | Self::Expired(_)
+            | Self::GaveUpSession(_)
             | Self::DiskFailed(_) => Weight::Milestone,
         }
     }

@@ -254,6 +254,7 @@ fn kind_of(caption: &Caption) -> Option<EventKind> {
         | Caption::Asked { server: None, .. }
         | Caption::Stored { .. }
         | Caption::Expired(_)
+        | Caption::GaveUpSession(_)
         | Caption::Disconnected(_) => EventKind::News,
         _ => return None,
     })

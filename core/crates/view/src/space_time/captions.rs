@@ -69,7 +69,7 @@ fn of_outcome(step: &Step, outcome: &Outcome) -> Option<EventSymbol> {
     match outcome {
         Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)) => Some(EventSymbol::Death),
         Outcome::Unknown { entries, .. } if !entries.is_empty() => Some(EventSymbol::Unknown),
-        Outcome::Expired { .. } => Some(EventSymbol::Denied),
+        Outcome::Expired { .. } | Outcome::GaveUpSession { .. } => Some(EventSymbol::Denied),
         Outcome::Told { .. } => Some(if is_error(step) {
             EventSymbol::Denied
         } else {

@@ -172,6 +172,7 @@ pub fn of_caption(caption: &Caption) -> Option<Kind> {
         Caption::Died { .. } | Caption::Halted(..) => Kind::Crash,
         Caption::Closed(..) | Caption::Disconnected(_) => Kind::Link,
         Caption::Expired(_)
+        | Caption::GaveUpSession(_)
         | Caption::Told { .. }
         | Caption::Exists { .. }
         | Caption::Unknown { .. }

@@ -427,6 +427,7 @@ impl<'a> Writes<'a> {
         let restored_in = self.notes.restored_in(self.steps());
         let lacks = lacks.filter(|(since, _)| !txn.is_committed || restored_in < Some(*since));
         let lacks = lacks.filter(|_| !self.is_kept_by_older_leader(txn.zxid));
+        let lacks = lacks.filter(|(_, leader)| !self.monitor.comes_after(txn.zxid, leader.epoch));
         txn.overruled = lacks.map(|(_, leader)| (leader.epoch, leader.id));
         txn
     }

@@ -93,7 +93,7 @@ pub fn parse(mut args: Vec<OsString>) -> Result<CliVerb, clap::Error> {
         Err(error) if error.use_stderr() && args[1] == "help" => {
             command.try_get_matches_from_mut([&args[0], &args[1]])
         }
-        other => other,
+        other => other.map_err(values::with_release_tips),
     }?;
     let verb = CliVerb::from_arg_matches(&matches)?;
     let (used, matches) = innermost(&mut command, &matches);

@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::error::{ContextKind, ContextValue};
 use jiff::fmt::temporal::DateTimeParser;
 use jiff::tz::Disambiguation;
 use zablab_core::base::{Lang, ServerId};
@@ -19,6 +20,24 @@ type Parsed<T> = Result<T, &'static str>;
 pub fn release() -> impl TypedValueParser<Value = Profile> {
     let names = PossibleValuesParser::new(Profile::ALL.map(Profile::name));
     names.map(|name| Profile::from_name(&name).expect("clap has checked the name"))
+}
+
+/// Says which profile fits a release that `--as` does not know. clap would suggest the most similar
+/// spelling, which need not behave alike.
+pub fn with_release_tips(mut error: clap::Error) -> clap::Error {
+    let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    if context(ContextKind::InvalidArg).ends_with("<RELEASE>")
+        && context(ContextKind::InvalidValue).contains(|sign: char| sign.is_ascii_digit())
+    {
+        let tips = [
+            "for releases up to 3.8.4 use 3.8.0, and from 3.9.3 on use 3.9.4",
+            "for those between, try both: from 3.8.5 on, 3.8 replays a log as 3.9.4 does",
+        ];
+        let tips = ContextValue::StyledStrs(tips.map(Into::into).into());
+        error.remove(ContextKind::SuggestedValue);
+        error.insert(ContextKind::Suggested, tips);
+    }
+    error
 }
 
 pub fn line_kind() -> impl TypedValueParser<Value = Kind> {

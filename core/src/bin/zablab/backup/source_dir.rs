@@ -3,12 +3,16 @@
 //! The directories are only read. They may belong to a running server, so files can grow or disappear at any time.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
-use zablab_core::storage::FileName;
+use zablab_core::model::{Epoch, Zxid};
 use zablab_core::storage::backup::{Source, SourceFault};
+use zablab_core::storage::scan::zxid_in_name;
+use zablab_core::storage::{Content, FileName, snapshot};
+use zablab_core::tree::Database;
 
 use super::failures::failed;
 
@@ -18,6 +22,8 @@ pub struct SourceDir {
     logs: PathBuf,
     /// Snapshots that are not listed, because they cannot be loaded.
     skipped: Vec<FileName>,
+    /// The snapshot of the empty tree, if it stands in for one that the server never wrote.
+    implied: BTreeMap<FileName, Content>,
     /// The file that was read last, kept open for the next read.
     open: RefCell<Option<(FileName, File)>>,
 }
@@ -30,11 +36,30 @@ impl SourceDir {
             snapshots,
             logs,
             skipped: Vec::new(),
+            implied: BTreeMap::new(),
             open,
         }
     }
 
+    /// Adds a snapshot of the empty tree if there is none and the log begins with the first
+    /// transaction. A server with `snapshot.trust.empty` replays its log onto that tree.
+    pub fn trust_empty(&mut self) -> Result<(), SourceFault> {
+        let names = self.names()?;
+        let oldest = |kind| {
+            let zxids = names.iter().map(|name| zxid_in_name(name, kind));
+            zxids.filter(|zxid| *zxid >= Zxid::ZERO).min()
+        };
+        // A log that begins in a later epoch does not show whether older ones were purged.
+        let is_first = |zxid: Zxid| zxid.counter() == 1 && zxid.epoch() <= Epoch(1);
+        if oldest("snapshot").is_none() && oldest("log").is_some_and(is_first) {
+            let empty = Content::from(&snapshot::whole(&Database::new())[..]);
+            self.implied.insert(snapshot::file_name(Zxid::ZERO), empty);
+        }
+        Ok(())
+    }
+
     pub fn skip(&mut self, snapshot: FileName) {
+        self.implied.remove(&snapshot);
         self.skipped.push(snapshot);
     }
 
@@ -64,11 +89,15 @@ impl Source for SourceDir {
         // stays in the list, because it makes a server fail.
         names.retain(|name| self.path(name).is_file() && !self.skipped.contains(name));
         names.extend(listed(&self.logs, |name| name.starts_with("log."))?);
+        names.extend(self.implied.keys().cloned());
         names.sort();
         Ok(names)
     }
 
     fn len(&self, name: &FileName) -> Result<u64, SourceFault> {
+        if let Some(content) = self.implied.get(name) {
+            return Ok(content.len());
+        }
         self.metadata(name).map(|found| found.len())
     }
 
@@ -79,6 +108,9 @@ impl Source for SourceDir {
         len: u64,
         to: &mut Vec<u8>,
     ) -> Result<(), SourceFault> {
+        if self.implied.contains_key(name) {
+            return Source::append(&self.implied, name, at, len, to);
+        }
         let mut open = self.open.borrow_mut();
         let path = self.path(name);
         let bad = |e: io::Error| fault(name, &path, &e);

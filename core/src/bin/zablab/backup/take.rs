@@ -38,6 +38,9 @@ struct BackupJson<'a> {
     zxid: String,
     bytes: u64,
     why: Option<String>,
+    /// What to do about it, unless `why` says so.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<&'a str>,
     backup: &'a Manifest,
 }
 
@@ -49,7 +52,7 @@ pub fn run(
     parent_id: Option<&str>,
 ) -> Result<bool, CliError> {
     let place = layout::places(&options.server(), Profile::V3_8_0)?.remove(0);
-    place.notes.iter().for_each(|note| eprintln!("{note}"));
+    place.print_notes();
     log_is_known(&place)?;
     let snapshots = version_2(&place.dir)?;
     let logs = place.log_dir.as_deref();
@@ -59,6 +62,13 @@ pub fn run(
     apart(&options.to, &[&place.dir, log_dir, &snapshots, &logs])?;
     options.id.as_deref().map_or(Ok(()), check_name)?;
     tell_of_logs(&source, &snapshots, &logs)?;
+    if place
+        .config
+        .as_ref()
+        .is_some_and(|config| config.trust_empty)
+    {
+        source.trust_empty().map_err(|fault| words(&fault))?;
+    }
     // The canonical path identifies the source, however the user has spelled it.
     let place = fs::canonicalize(&snapshots).map_err(|e| ends_at(&snapshots, &e))?;
     let place = place.display().to_string();
@@ -87,6 +97,7 @@ pub fn run(
         }
     };
     let restorable = why.is_none();
+    let next = next_step(&manifest, holds(&logs, "log."));
     if options.json {
         output::print_json(&BackupJson {
             whole,
@@ -94,6 +105,7 @@ pub fn run(
             zxid: format!("{:#x}", manifest.zxid().0),
             bytes: manifest.bytes(),
             why,
+            next,
             backup: &manifest,
         })?;
     } else {
@@ -102,8 +114,32 @@ pub fn run(
             resumed,
             why.as_deref().filter(|_| !whole),
         ))?;
+        if let Some(next) = next {
+            output::print(&format!("what to do: {next}\n"))?;
+        }
     }
     Ok(restorable)
+}
+
+/// Advice for a backup that was given up, if its reason has none.
+fn next_step(manifest: &Manifest, has_log: bool) -> Option<&'static str> {
+    let ManifestState::Broken(why) = &manifest.state else {
+        return None;
+    };
+    Some(match why {
+        BrokenReason::NoSnapshot if has_log => {
+            "if the snapshots are elsewhere, name both directories as DIR:LOGDIR. If there never \
+             was one and the log begins at 0x1 or 0x100000001, give --config a zoo.cfg with \
+             snapshot.trust.empty=true. Otherwise back up another server, or stop this one and \
+             copy its directories"
+        }
+        BrokenReason::NoSnapshot => "check that this is the dataDir of a server that has run",
+        BrokenReason::Uncovered(_) | BrokenReason::Damaged { .. } => {
+            "back up another server, or take a full backup after the next snapshot"
+        }
+        BrokenReason::Vanished(_) | BrokenReason::SourceRestored => "take a new full backup",
+        _ => return None,
+    })
 }
 
 /// Refuses to leave out a log that may be the server's, because the backup would then lack the newest writes.

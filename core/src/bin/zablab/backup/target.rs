@@ -40,7 +40,10 @@ impl Target {
                     &"no dataDir: is this the zoo.cfg of a server?",
                 ));
             }
-            Some(config) => (config.data_dir, config.log_dir),
+            Some(config) => {
+                config.misread.iter().for_each(|path| eprintln!("{path}"));
+                (config.data_dir, config.log_dir)
+            }
             None => (None, None),
         };
         let dir = options.to.clone().or(data_dir.clone());

@@ -69,7 +69,7 @@ fn files_of(named: &Path) -> Result<Vec<PathBuf>, CliError> {
         return Ok(vec![named.to_owned()]);
     }
     let place = ServerDirs::find(named, None)?;
-    place.notes.iter().for_each(|note| eprintln!("{note}"));
+    place.print_notes();
     let mut files = Vec::new();
     for dir in std::iter::once(&place.dir).chain(&place.log_dir) {
         let inner = dir.join("version-2");

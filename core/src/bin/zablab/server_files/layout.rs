@@ -21,6 +21,7 @@ use zablab_core::storage::{Finding, MyId, ReadFiles, RecoverOptions, Recovery, S
 
 use super::data_dir::{self, DataDir, LoadMode, STAGING, holds};
 use super::log_search::{self, Log};
+use super::strays;
 use super::zoo_cfg::{self, ConfigFault, ZooCfg};
 use crate::output::CliError;
 use crate::output::progress::ReadProgress;
@@ -67,9 +68,6 @@ impl Servers {
     }
 }
 
-/// How many levels of subfolders are searched for data that is not where a server looks for it.
-const DEPTH: usize = 3;
-
 /// Where one server has its files.
 #[derive(Clone, Debug)]
 pub struct ServerDirs {
@@ -100,14 +98,11 @@ pub struct ServerFolder {
 pub fn configs(servers: &Servers, release: Profile) -> Result<Vec<ZooCfg>, CliError> {
     let read = |path: &PathBuf| {
         let mut config = zoo_cfg::read(path, release, servers.multi_address)?;
-        let too_new = config
-            .members
-            .iter()
-            .chain(&config.pending)
-            .find_map(|it| it.too_new());
-        match servers.is_release_known {
-            true => config.faults.extend(too_new),
-            false => config.notes.extend(too_new.map(|it| it.to_string())),
+        let too_new = config.too_new();
+        if servers.is_release_known {
+            config.faults.extend(too_new);
+        } else {
+            config.notes.extend(too_new.iter().map(ToString::to_string));
         }
         Ok(config)
     };
@@ -240,8 +235,8 @@ impl ServerDirs {
             let Some(gone) = dir.filter(|dir| !dir.is_dir()) else {
                 continue;
             };
-            if let Some(fault) = config.misread.first() {
-                return Err(CliError::Input(format!("{fault}: {}", fault.next)));
+            if let Some(garbled) = config.misread.iter().find(|path| path.is_garbled) {
+                return Err(CliError::Input(garbled.to_string()));
             }
             // A directory that this user may not look at can be full of data.
             if let Err(why) = fs::metadata(gone)
@@ -251,6 +246,12 @@ impl ServerDirs {
                     "{}: {why}: run this as the user of the server",
                     gone.display()
                 )));
+            }
+            match config.misread.iter().find(|misread| misread.path == *gone) {
+                Some(misread) if is_needed => return Err(CliError::Input(misread.to_string())),
+                // `all_notes` gives the real reason, so advice on mounting would only mislead.
+                Some(_) => continue,
+                None => {}
             }
             let what = format!("{path}: {} is not here", gone.display());
             let next = format!("name the directory, too, as in {form} --config {path}");
@@ -291,6 +292,21 @@ impl ServerDirs {
     /// Returns true if `zoo.cfg` names this directory as its `dataDir`. The directory is then the server's own, and not a copy.
     pub fn is_at_home(&self) -> bool {
         self.config.as_ref().is_some_and(|it| self.is_dir_of(it))
+    }
+
+    /// The notes of the search, and those on data that the server misses.
+    fn all_notes(&self) -> Vec<String> {
+        let misread = self.config.iter().flat_map(|config| &config.misread);
+        let dirs: Vec<&PathBuf> = std::iter::once(&self.dir).chain(&self.log_dir).collect();
+        let mut notes = self.notes.clone();
+        notes.extend(misread.map(ToString::to_string));
+        notes.extend(strays::notes(&dirs, self.is_at_home()));
+        notes
+    }
+
+    /// Prints the notes to standard error, for a command whose output has no place for them.
+    pub fn print_notes(&self) {
+        self.all_notes().iter().for_each(|note| eprintln!("{note}"));
     }
 
     /// Combines the recovery settings of the command line with those of the configuration.
@@ -369,15 +385,9 @@ fn fill_refused(dir: &mut DataDir, recovery: &Recovery) -> Result<bool, CliError
 }
 
 fn read(place: &ServerDirs, reading: LoadMode) -> Result<ServerFolder, CliError> {
-    let mut notes = place.notes.clone();
+    let mut notes = place.all_notes();
     let mut read = data_dir::read(&place.dir, place.log_dir.as_deref(), reading)?;
     let has = |prefix: &str| read.files.keys().any(|name| name.starts_with(prefix));
-    if !has("snapshot.") && !has("log.") {
-        notes.extend(strayed(&place.dir).map(|lost| {
-            let lost = lost.display();
-            format!("there is data in {lost}, where the server does not look")
-        }));
-    }
     if has("snapshot.") && !has("log.") {
         notes.push("there is no log: what was written after the snapshot is not here".to_owned());
     }
@@ -397,7 +407,6 @@ fn read(place: &ServerDirs, reading: LoadMode) -> Result<ServerFolder, CliError>
         let (own_faults, own_notes) = config.findings_for(myid);
         faults.extend(own_faults);
         notes.extend(own_notes);
-        notes.extend(config.misread.iter().map(|it| format!("{it}: {}", it.next)));
         match &config.dynamic_missing {
             Some(missing) if place.is_at_home() => faults.push(missing.clone()),
             Some(missing) if config.members.is_none() => {
@@ -456,23 +465,4 @@ fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, CliError> {
         None => data_dir::myid(&data_dir::home(dir)),
         own => Ok(own),
     }
-}
-
-/// Searches the subfolders of `dir` for logs or snapshots, which a server would not find there. Returns the first folder
-/// that has some.
-fn strayed(dir: &Path) -> Option<PathBuf> {
-    let mut level = vec![dir.to_path_buf()];
-    for _ in 0..DEPTH {
-        let inside = level.iter().flat_map(fs::read_dir).flatten().flatten();
-        let mut folders: Vec<PathBuf> = inside
-            .map(|entry| entry.path())
-            .filter(|path| path.is_dir())
-            .collect();
-        folders.sort();
-        if let Some(found) = folders.iter().find(|folder| holds(folder, "")) {
-            return Some(found.clone());
-        }
-        level = folders;
-    }
-    None
 }

@@ -3,4 +3,5 @@
 pub mod data_dir;
 pub mod layout;
 pub mod log_search;
+mod strays;
 pub mod zoo_cfg;

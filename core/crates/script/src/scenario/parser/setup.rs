@@ -207,8 +207,13 @@ fn protocol(args: &mut Args) -> Result<Protocol, ScriptError> {
 fn profile(args: &mut Args) -> Result<(Profile, Switches), ScriptError> {
     let words = Profile::ALL.map(|p| (p.name(), p));
     let found = args.option("profile");
+    let what = sentence!(
+        "a profile: zablab, 3.8.0 (up to 3.8.4) or 3.9.4 (from 3.9.3 on; between them, try both)",
+        "版本配置：zablab、3.8.0（3.8.4 及以前）或 3.9.4（3.9.3 起；介于其间的版本请两个都试）"
+    );
+    // The release with the most similar spelling need not behave alike, so none is suggested.
     let profile =
-        found.map(|p| value::choice(&p, sentence!("a profile", "版本配置（profile）"), &words));
+        found.map(|name| value::choice(&name, what, &words).map_err(|_| name.expected(what)));
     let profile = profile.transpose()?.unwrap_or(Profile::Zablab);
     let mut switches = profile.switches();
     for (key, on) in [("off", false), ("on", true)] {

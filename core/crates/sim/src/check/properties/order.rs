@@ -136,6 +136,7 @@ pub(in crate::check) fn join(ghost: &mut Ghost, findings: &mut Findings, zxid: Z
         .map(|(epoch, established)| (*epoch, established.clone()));
     if let Some((epoch, established)) = newest
         && zxid.epoch() < epoch
+        && !ghost.comes_after(zxid, epoch)
         && established.at < findings.step
         && !ghost.model(established.leader).proposed.is_epoch_start()
     {

@@ -5,6 +5,7 @@
 
 mod address;
 mod members;
+mod misread;
 mod ports;
 mod properties;
 mod settings;
@@ -19,8 +20,9 @@ use zablab_core::scenario::decode_any;
 
 pub use self::members::ConfiguredMembers;
 use self::members::{ConfiguredServer, is_of_members};
+use self::misread::MisreadPath;
 pub use self::ports::Ports;
-use self::properties::{ConfigEntry, MARK, Properties, as_typed, escaped};
+use self::properties::{ConfigEntry, MARK, Properties, as_typed};
 use crate::output::CliError;
 
 /// The maximum size of a configuration file. A longer file must be something else, such as a log that was named by mistake.
@@ -71,9 +73,8 @@ pub struct ZooCfg {
     /// Set if the dynamic configuration file is not at the configured path. This is kept apart from `faults`, because it is normal
     /// for files that were copied to another machine.
     pub dynamic_missing: Option<ConfigFault>,
-    /// The configured directories that a server will not find, because it decodes `zoo.cfg` as Latin-1 and so misreads their
-    /// non-ASCII names.
-    pub misread: Vec<ConfigFault>,
+    /// The configured paths that a server reads differently than they were meant.
+    pub misread: Vec<MisreadPath>,
     /// Notes on lines that may not do what their author meant.
     pub notes: Vec<String>,
     settings: Properties,
@@ -141,6 +142,7 @@ pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg
         }
     }
     config.count_members(&settings);
+    config.note_comments();
     Ok(config)
 }
 
@@ -193,6 +195,26 @@ impl ZooCfg {
         (ports.faults, ports.notes)
     }
 
+    /// The faults that releases up to 3.9 find in lines that later ones accept.
+    pub fn too_new(&self) -> Vec<ConfigFault> {
+        let mut lists = self.members.iter().chain(&self.pending);
+        let member = lists.find_map(ConfiguredMembers::too_new);
+        member
+            .into_iter()
+            .chain(settings::too_new(&self.settings))
+            .collect()
+    }
+
+    /// Notes the comments after values, on lines that have no other message.
+    fn note_comments(&mut self) {
+        for entry in self.settings.all() {
+            let paths = self.misread.iter().map(|path| &path.fault);
+            if paths.chain(&self.faults).all(|fault| fault.at != entry.at) {
+                self.notes.extend(misread::comment_note(entry));
+            }
+        }
+    }
+
     fn line_of(&self, myid: Option<i64>) -> Option<&ConfiguredServer> {
         self.members.as_ref()?.servers.get(&myid?)
     }
@@ -222,21 +244,18 @@ impl ZooCfg {
         let whole = path::absolute(&self.path).unwrap_or_default();
         let bases = || std::iter::once(Path::new("")).chain(whole.ancestors().skip(1).take(2));
         let first = |value: &str| bases().map(|it| it.join(value)).find(|it| it.exists());
-        let (value, typed) = (entry.value(), as_typed(entry.value()));
+        let value = entry.value();
         let key = entry.key.trim_start_matches(MARK);
-        let Some(found) = first(value) else {
-            if typed != value {
-                self.misread.push(entry.fault(
-                    format!("a server reads this file as Latin-1, and so does not find {typed}"),
-                    format!("write {key}={}", escaped(&typed)),
-                ));
-            }
+        let found = first(value).unwrap_or_else(|| {
             // What does not exist yet belongs in the working directory in which `dataDir` was found.
             let data = self.settings.get("dataDir").map(ConfigEntry::value);
             let base = data.and_then(|data| bases().find(|it| it.join(data).exists()));
-            return base.unwrap_or(Path::new("")).join(value);
-        };
-        if found != Path::new(value) {
+            base.unwrap_or(Path::new("")).join(value)
+        });
+        let exists = |value: &str| first(value).is_some();
+        self.misread
+            .extend(MisreadPath::of(entry, found.clone(), exists));
+        if exists(value) && found != Path::new(value) {
             self.notes.push(format!(
                 "{}: {key} begins at the server's working directory; it is taken to be {}",
                 entry.at,
@@ -261,8 +280,11 @@ impl ZooCfg {
         let mut path = self.find(named);
         if !path.is_file() {
             let why = format!("{} is not here", as_typed(named.value()));
-            self.dynamic_missing =
-                Some(named.fault(why, "correct the path, or bring the file back"));
+            let next = match self.misread.iter().find(|misread| misread.path == path) {
+                Some(misread) => &misread.fault.next,
+                None => "correct the path, or bring the file back",
+            };
+            self.dynamic_missing = Some(named.fault(why, next));
             // A server records the absolute path of its dynamic file. In a copy that path is wrong, so look beside `zoo.cfg`
             // instead.
             path = self

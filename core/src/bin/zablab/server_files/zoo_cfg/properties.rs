@@ -9,6 +9,7 @@ use super::ConfigFault;
 
 /// A UTF-8 byte order mark, read as Latin-1.
 pub const MARK: &str = "\u{ef}\u{bb}\u{bf}";
+pub const MOVE_COMMENT: &str = "move the comment to a line of its own";
 const BLANKS: [char; 3] = [' ', '\t', '\u{c}'];
 
 /// One key and its value.
@@ -44,8 +45,8 @@ impl ConfigEntry {
     /// value.
     pub fn is_not(&self, wanted: &str) -> ConfigFault {
         let (key, value) = (as_typed(&self.key), as_typed(&self.raw));
-        let next = if value.contains('#') {
-            "move the comment to a line of its own".to_owned()
+        let next = if value.contains('#') || has_comment(&value) {
+            MOVE_COMMENT.to_owned()
         } else if value.contains(['"', '\'']) {
             "remove the quotes".to_owned()
         } else if key.starts_with("server.") && value.ends_with(BLANKS) {
@@ -112,6 +113,14 @@ impl Properties {
     pub fn number(&self, key: &str) -> Option<i32> {
         self.get(key)?.value().parse().ok()
     }
+}
+
+/// Whether a value goes on with what other formats would take for a comment.
+pub fn has_comment(value: &str) -> bool {
+    let mut later_words = value.split_whitespace().skip(1);
+    // A semicolon before a word or number may belong to a member's client address.
+    later_words
+        .any(|word| word.starts_with(['#', '＃', '!']) || word.starts_with("//") || word == ";")
 }
 
 /// Decodes Latin-1 text as UTF-8 again, which gives what the author saw in the editor.

@@ -117,11 +117,37 @@ pub fn limits(settings: &Properties) -> impl Iterator<Item = ConfigFault> {
     })
 }
 
+/// The fault that releases up to 3.9 find in a setting that later ones accept.
+pub fn too_new(settings: &Properties) -> Option<ConfigFault> {
+    let entry = settings
+        .all()
+        .into_iter()
+        .find(|entry| is_interval_with_unit(entry))?;
+    Some(entry.fault(
+        format!(
+            "the unit in {} needs ZooKeeper 3.10 or later; 3.8 and 3.9 refuse the line",
+            entry.key
+        ),
+        "give whole hours without a unit; if the server is that new, leave out --as",
+    ))
+}
+
+/// Whether this is a purge interval such as `30m`. In ZooKeeper: `Time.parseTimeInterval`.
+fn is_interval_with_unit(entry: &ConfigEntry) -> bool {
+    let units = ["ms", "MS", "s", "S", "m", "M", "h", "H", "d", "D"];
+    let number = units
+        .into_iter()
+        .find_map(|unit| entry.value().strip_suffix(unit));
+    entry.key == "autopurge.purgeInterval"
+        && number.is_some_and(|number| number.parse::<i32>().is_ok())
+}
+
 fn value_fault(entry: &ConfigEntry) -> Option<ConfigFault> {
     let (key, value) = (entry.key.as_str(), entry.value());
     let number = value.parse::<i32>().ok();
     let is_either = |words: [&str; 2]| words.iter().any(|it| value.eq_ignore_ascii_case(it));
     let wanted = match key {
+        _ if is_interval_with_unit(entry) => return None,
         _ if NUMBERS.contains(&key) && number.is_none() => "a whole number of 32 bits",
         _ if LONG_NUMBERS.contains(&key) && value.parse::<i64>().is_err() => "a whole number",
         _ if SWITCHES.contains(&key) && !is_either(["true", "false"]) => "true or false",

@@ -1,0 +1,150 @@
+//! The advice for a server whose data lies beside the place that it reads, or that is set up for
+//! another release.
+
+use std::fs;
+use std::path::PathBuf;
+
+use super::configs::check;
+use super::{Past, member, put, run, zxid};
+use crate::datadirs::scratch;
+
+const BACKUP: &str = "backup full --config zoo.cfg --to vault";
+
+/// A standalone server with one znode in `data`, and these further lines in its `zoo.cfg`.
+fn server(lines: &str) -> PathBuf {
+    let home = scratch("advice");
+    member(&home.join("data"), "1");
+    put(&home.join("zoo.cfg"), format!("dataDir=data\n{lines}\n"));
+    home
+}
+
+#[test]
+fn a_misread_path_is_explained_by_its_cause() {
+    let comment = ["the comment is part of the path", "a line of its own"];
+    for key in ["dataDir", "dataLogDir"] {
+        for (value, code, says) in [
+            ("data # snapshots", 0, &comment[..]),
+            ("data#snapshots", 0, &comment),
+            ("data\t// snapshots", 0, &comment),
+            ("data # 快照", 2, &comment),
+            ("data\u{3000}#스냅샷", 2, &comment),
+            ("\"data\"", 0, &["remove the quotes"]),
+            ("data\u{a0}", 2, &["an invisible space"]),
+            ("${ZK_HOME}/data", 0, &["in full"]),
+        ] {
+            let home = server(&format!("{key}={value}"));
+            fs::remove_file(home.join("data/version-2/log.100000001")).expect("it was written");
+            check(&home)
+                .is(code, says)
+                .lacks("mount it")
+                .lacks("Latin-1");
+            run(&home, BACKUP).is(2, says);
+        }
+    }
+    let home = server("dataDir=data # snapshots");
+    Past::default().write(&home.join("data # snapshots"), 0);
+    check(&home).is(0, &comment);
+    run(&home, BACKUP).is(0, &comment);
+    check(&server("dynamicConfigFile=members # all")).is(1, &["what to do: move the comment"]);
+}
+
+#[test]
+fn a_comment_after_another_value_is_named_but_a_hash_in_a_name_is_not() {
+    let home = server("snapshot.trust.empty=true # for the upgrade");
+    check(&home).is(0, &["zoo.cfg:2: the comment is part of the value"]);
+    let home = server("dataDir=zk#1\nssl.keyStore.password=a#b");
+    member(&home.join("zk#1"), "1");
+    check(&home).is(0, &[]).lacks("comment");
+}
+
+#[test]
+fn files_at_the_wrong_level_are_named_after_the_server_has_written_its_own() {
+    for folder in [
+        "data",
+        "data/version-2/version-2",
+        "data/data/version-2",
+        "data/../version-2",
+        "logs",
+    ] {
+        let home = server("dataLogDir=logs");
+        let log = |dir: &str| home.join(dir).join("version-2/log.100000001");
+        put(&log("logs"), "");
+        fs::rename(log("data"), log("logs")).expect("it was written");
+        put(&home.join("data/log.txt"), "");
+        check(&home).is(0, &[]).lacks("does not look");
+        put(&home.join(folder).join("log.1"), "");
+        put(&home.join(folder).join("snapshot.0"), "");
+        let says = format!("in {folder}, where the server does not look: log.1, snapshot.0;");
+        check(&home).is(0, &[&says]);
+        run(&home, BACKUP).is(0, &[&says]);
+        fs::remove_file(log("logs")).expect("it was moved here");
+        check(&home).is(0, &[&says, "starts at 0x0"]);
+    }
+}
+
+#[test]
+fn a_log_without_a_snapshot_is_backed_up_if_it_is_trusted_and_complete() {
+    for (first, is_complete) in [
+        (1, true),
+        (zxid(1, 1), true),
+        (5, false),
+        (zxid(2, 1), false),
+    ] {
+        let home = server("dataDir=old\nsnapshot.trust.empty=true");
+        let write = |past: &Past| {
+            let files = past.write(&home.join("old"), 0);
+            fs::remove_file(files.join("snapshot.0")).expect("it was written");
+        };
+        let past = Past::default().create(first, "/order", "new");
+        write(&past);
+        let advice = [
+            "what to do: ",
+            "snapshot.trust.empty=true",
+            "copy its directories",
+        ];
+        run(&home, "backup full --from old --to vault").is(1, &advice);
+        if !is_complete {
+            run(&home, BACKUP).is(1, &advice);
+            continue;
+        }
+        run(&home, &format!("{BACKUP} --order log-first")).is(0, &[]);
+        run(&home, BACKUP).is(0, &[]);
+        assert!(!home.join("old/version-2/snapshot.0").exists());
+        write(&past.set(first + 1, "/order", "paid"));
+        run(&home, "backup incremental --config zoo.cfg --to vault").is(0, &[]);
+        run(&home, "backup verify --vault vault").is(0, &[]);
+        run(&home, "backup restore --vault vault --to new").is(0, &[]);
+        let wanted = run(&home, "recover --config zoo.cfg --json").json();
+        let restored = run(&home, "recover new --json").json();
+        assert!(restored["tree"]["/order"].is_object(), "{restored}");
+        assert_eq!(restored["tree"], wanted["tree"]);
+    }
+}
+
+#[test]
+fn a_purge_interval_with_a_unit_fails_only_for_a_named_release() {
+    let with = |value| server(&format!("autopurge.purgeInterval={value}"));
+    for home in ["30m", "1D", "500ms"].map(with) {
+        let says = ["zoo.cfg:2: the unit in autopurge.purgeInterval needs ZooKeeper 3.10"];
+        check(&home).is(0, &says);
+        run(&home, "recover --check --config zoo.cfg --as 3.9.4").is(1, &says);
+    }
+    for home in ["30min", "1.5h", "30 m", "5Ms", "h"].map(with) {
+        check(&home).is(1, &["must be a whole number"]);
+    }
+}
+
+#[test]
+fn a_release_without_a_profile_gets_a_tip_by_behaviour_and_not_by_spelling() {
+    let home = server("");
+    for verb in ["recover data", "run leader-dies"] {
+        let done = run(&home, &format!("{verb} --as 3.8.6"));
+        done.is(2, &["from 3.8.5 on", "as 3.9.4 does"])
+            .lacks("similar");
+    }
+    put(&home.join("a.zab"), "ensemble profile=3.8.6");
+    run(&home, "run a.zab")
+        .is(2, &["try both"])
+        .lacks("did you mean");
+    run(&home, "recover data --as zablap").is(2, &["similar"]);
+}
