@@ -65,6 +65,13 @@ impl Folder {
     }
 }
 
+const CONNECTED: &str = "until quiet\nclient a server=1\nuntil quiet\n";
+
+/// Undoes the wrapping of lines and comments.
+fn in_one_line(text: &str) -> String {
+    text.replace("\n# ", " ").replace('\n', " ")
+}
+
 /// The words of the line of a text map that ends with this event.
 fn line_of(text: &str, event: &str) -> String {
     let line = text.lines().find(|it| it.ends_with(event)).expect(text);
@@ -194,4 +201,194 @@ fn bad_input_is_named_with_the_next_step() {
         let error = folder.zablab(&format!("explore {arguments}"), 2);
         assert!(error.contains(words), "{arguments}: {error}");
     }
+}
+
+#[test]
+fn settling_never_flushes_the_write_that_is_judged() {
+    let folder = Folder::with(&format!(
+        "ensemble force-sync=no\n{CONNECTED}a create /order\nuntil reply a OK\nbeat answered\nrun 100ms"
+    ));
+    for (subject, outcome) in [("", "lost"), (" --fact znode_/order", "fails")] {
+        let command = format!("explore . --from answered{subject}");
+        let map = folder.json(&command, 1);
+        let last = map["cells"].as_array().and_then(|cells| cells.last());
+        assert_eq!(last.expect("all three fail")["outcome"], outcome);
+        let found = folder.json(&format!("{command} --find --budget 200"), 1);
+        assert_eq!(found["failure"]["outcome"], outcome);
+    }
+    // The script breaks a guarantee by itself, which counts for the search as it does for the map.
+    let nothing = folder.zablab("explore . --find --fault connection --budget 20", 1);
+    assert!(nothing.starts_with("No added fault"), "{nothing}");
+}
+
+#[test]
+fn disks_are_settled_although_no_wait_precedes_the_write() {
+    let folder =
+        Folder::with("ensemble profile=3.9.4\nclient a server=1\na create /order\nuntil quiet");
+    let map = folder.zablab("explore .", 0);
+    assert!(!map.contains("Unavailable"), "{map}");
+    let from_boot = folder.zablab("explore . --fact leader --fault connection", 0);
+    assert!(in_one_line(&from_boot).contains("brand new"), "{from_boot}");
+}
+
+#[test]
+fn armed_faults_strike_and_later_ones_are_named() {
+    let script = format!("{CONNECTED}lose 3 1 commit\na create /order\nrun 2s\ncrash 2 power");
+    let map = in_one_line(&Folder::with(&script).zablab("explore . --fault connection", 0));
+    assert!(
+        !map.contains("OK at") && map.contains("left out: “crash 2 power”"),
+        "{map}"
+    );
+}
+
+#[test]
+fn a_cell_tells_the_effect_of_its_run() {
+    let reconfig = "ensemble servers=4 reconfig=yes super=secret\nuntil quiet\nclient a server=2\n\
+                    a auth digest \"super:secret\"\nuntil quiet\na reconfig remove=1";
+    let ephemeral =
+        "until quiet\nclient a servers=1 timeout=4s\nuntil quiet\na create /w ephemeral";
+    let child = "until quiet\nclient a server=3\nclient b server=1\nuntil quiet\n\
+                 slow a 3 20ms\nb create /app\na create /app/job";
+    let orphan = format!("{CONNECTED}a create /app/job");
+    let one_way = format!("{CONNECTED}cut 2 3 one-way\na create /order");
+    for (script, cell, outcome, words, fact) in [
+        (
+            reconfig,
+            "s1-s2-s3-s4:request-s4",
+            "kept",
+            "activates it",
+            "members 2,3,4",
+        ),
+        (
+            ephemeral,
+            "s1:reply-a",
+            "expired",
+            "the session ended",
+            "absent /w",
+        ),
+        (
+            child,
+            "s1:send-a",
+            "dropped",
+            "stopped the create of /app",
+            "reply a NONODE",
+        ),
+        (
+            &orphan,
+            "s2:send-a",
+            "dropped",
+            "as it is without the fault",
+            "reply a NONODE",
+        ),
+        (
+            &one_way,
+            "s2:send-a --fault isolation",
+            "confirmed",
+            "cut off",
+            "not arrived 3 2 proposal 1.2",
+        ),
+    ] {
+        let folder = Folder::with(script);
+        let run = &folder.json(&format!("explore . --cell {cell}"), 0)["cells"][0];
+        assert!(
+            run["outcome"] == outcome && run["sentence"].to_string().contains(words),
+            "{run}"
+        );
+        folder.play(&format!(
+            "{}expect {fact}\n",
+            run["script"].as_str().expect("it is text")
+        ));
+    }
+}
+
+#[test]
+fn a_write_that_only_some_servers_have_is_not_called_kept() {
+    let folder = Folder::with(&format!(
+        "ensemble protocol=by-timestamp\n{CONNECTED}a create /x"
+    ));
+    let map =
+        crate::program::zablab("explore", &[folder.0.path().to_owned()], &[]).expect("it is JSON");
+    let cells = map["cells"].as_array().expect("it is a list");
+    assert!(cells.iter().any(|cell| cell["outcome"] == "split"));
+    for cell in cells {
+        let facts = match cell["outcome"].as_str() {
+            Some("kept" | "confirmed") => "znode /x",
+            Some("split") => "not znode /x\nexpect not absent /x",
+            _ => "absent /x",
+        };
+        folder.play(&format!(
+            "{}expect {facts}\n",
+            cell["script"].as_str().expect("it is text")
+        ));
+    }
+}
+
+#[test]
+fn an_isolation_that_nobody_notices_says_so() {
+    let folder = Folder::with(&format!(
+        "ensemble tick=2s sync-limit=5\n{CONNECTED}a create /x"
+    ));
+    let map = in_one_line(&folder.zablab("explore . --fault isolation", 0));
+    assert!(
+        map.contains("because the links heal before") && map.contains("repair-after"),
+        "{map}"
+    );
+    assert!(
+        !folder
+            .zablab("explore . --fault isolation --repair-after 15s", 0)
+            .contains("repair-after")
+    );
+}
+
+#[test]
+fn the_search_honours_the_fact_and_the_fault_and_a_failing_fact_does_not_count() {
+    let folder = Folder::with(WRITE);
+    let found = folder.json(
+        "explore . --from ready --fact znode_/x --fault kill --find",
+        0,
+    );
+    assert_eq!(
+        (&found["failure"]["outcome"], &found["runs"]),
+        (&json!("fails"), &json!(7 * 13))
+    );
+    assert!(found["failure"]["sentence"].to_string().contains("killed"));
+    assert!(
+        folder
+            .zablab("explore . --find --budget 5", 0)
+            .starts_with("The budget ended")
+    );
+}
+
+#[test]
+fn moments_at_which_a_fact_fails_without_a_fault_are_marked() {
+    let map = Folder::with(WRITE).json("explore . --fault connection --fact znode_/x", 0);
+    let cells = map["cells"].as_array().expect("it is a list");
+    let sent = cells
+        .iter()
+        .position(|cell| cell["event"] == "send-a")
+        .expect("it is sent");
+    for (index, cell) in cells.iter().enumerate() {
+        assert_eq!(cell["outcome"] == "fails-anyway", index < sent, "{cell}");
+    }
+}
+
+#[test]
+fn a_write_is_found_in_a_multi_and_by_its_sequential_name() {
+    let folder = Folder::with(&format!(
+        "{CONNECTED}a create /stock\na create /job- \"first\" sequential\nuntil quiet\n\
+         a multi {{\nset /stock \"6\"\ncreate /order\n}}\nuntil quiet\na create /job- \"last\" sequential"
+    ));
+    for (path, line) in [
+        ("/stock", "}"),
+        ("/order", "}"),
+        ("/job-0000000001", "\"first\" sequential"),
+        ("/job-0000000003", "\"last\" sequential"),
+    ] {
+        let script = folder.zablab(
+            &format!("explore . --write {path} --fault connection --cell a:send-a"),
+            0,
+        );
+        assert!(script.contains(&format!("{line}\na drop")), "{script}");
+    }
+    folder.zablab("explore . --write /job-0000000002", 2);
 }

@@ -9,7 +9,9 @@ use crate::widgets::icon::Icon;
 
 fn shape(outcome: Outcome) -> Html {
     match outcome {
-        Outcome::Dropped => Icon::Dash,
+        Outcome::Expired => Icon::Trash,
+        Outcome::Split => Icon::Branch,
+        Outcome::Dropped | Outcome::FailsAnyway => Icon::Dash,
         Outcome::Kept => Icon::Disk,
         Outcome::Confirmed | Outcome::Holds => Icon::Tick,
         Outcome::Lost | Outcome::Fails => Icon::Close,

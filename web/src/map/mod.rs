@@ -97,6 +97,11 @@ impl MapScreen<'_> {
             }
             <div class="map-body">
                 if let Some(view) = &map.view {
+                    if !map.lead.is_empty() {
+                        <p class="map-lead" data-kind="map" data-id="lead">
+                            { map.lead.get(lang) }
+                        </p>
+                    }
                     <MapGrid map={Arc::clone(map)} />
                     { marks::legend(lang, view, map.activity == MapActivity::Complete) }
                 } else if let Some(error) = &map.error {

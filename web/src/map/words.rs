@@ -27,7 +27,7 @@ crate::words::words! {
     Original: "With the switch off", "开关关闭时";
     Also: "With other seeds", "换种子后";
     Broken: "Breaks a guarantee", "破坏了保证";
-    BrokenAnyway: "Broken even without a fault", "不注入故障也会破坏";
+    BrokenAnyway: "Guarantees that the run breaks even without a fault", "不注入故障也会被破坏的保证";
 }
 
 crate::words::phrases! {

@@ -1,5 +1,12 @@
 //! The events after which a fault is injected, and their names.
 
+#![expect(
+    clippy::disallowed_types,
+    reason = "the threads of a map share a result that each would compute alike"
+)]
+
+use std::sync::OnceLock;
+
 use zablab_script::scenario::print;
 use zablab_sim::history::classify::is_background;
 use zablab_sim::protocol::{Effect, Timer};
@@ -31,6 +38,9 @@ pub(super) struct Event {
     pub(super) place: Place,
     /// What happens, to follow "just after" or "when".
     pub(super) clause: Phrase,
+    /// Whether the map's fact holds in the end if the script stops here and no fault is added. It
+    /// costs a run, so it is found out only once a cell fails.
+    pub(super) holds_without_fault: OnceLock<bool>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,6 +77,7 @@ impl Event {
             hue,
             place,
             clause,
+            holds_without_fault: OnceLock::new(),
         }
     }
 }

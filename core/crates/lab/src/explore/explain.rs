@@ -9,17 +9,20 @@ use zablab_view::guarantee;
 use zablab_view::outcome::{Service, WriteOutcome};
 use zablab_view::writes::{Told, WriteId, WriteState};
 
+use super::effect::{
+    Effect, expired_znode, is_logged, leader, new_members, outcome_of, refusal, written_paths,
+};
 use super::event::Event;
 use super::fork::Fork;
 use super::plan::Plan;
 use super::request::FaultKind;
 use super::rows::Row;
 use super::stretch::Judged;
-use super::trial::{FaultyRun, Trial, is_refused, is_skipped};
+use super::trial::{FaultyRun, Trial};
 use super::view::{MapRun, Outcome};
 
 pub(super) fn explain(plan: &Plan, trial: &Trial, wording: &Wording<'_>) -> MapRun {
-    let mut run = FaultyRun::new(plan, trial);
+    let mut run = FaultyRun::new(plan, trial.event, trial.repeat);
     let fault_at = run.fork.steps();
     let fault_line = print::program(run.fork.runner.program()).lines().count();
     let hit = run.inject(&trial.fault);
@@ -37,8 +40,25 @@ pub(super) fn explain(plan: &Plan, trial: &Trial, wording: &Wording<'_>) -> MapR
     let after_fault = plan.write().map(|it| run.fork.state(it));
     let ending = run.finish();
     let (fork, outcome) = (&run.fork, ending.outcome);
-    match after_fault.filter(|_| outcome != Outcome::Unavailable) {
-        Some(then) => sentences.extend(reason(fork, outcome, &then, fault_at)),
+    let now = plan.write().map(|write| fork.state(write));
+    match after_fault
+        .zip(now.as_ref())
+        .filter(|_| outcome != Outcome::Unavailable)
+    {
+        Some((then, now)) => sentences.extend(match refusal(now) {
+            Some(error) => Some(why_refused(
+                now.id,
+                error,
+                fork,
+                &FaultyRun::without_fault(plan, trial.event),
+            )),
+            None => unlike_the_logs(now, fork, outcome)
+                .or_else(|| reason(fork, outcome, &then, now, fault_at)),
+        }),
+        None if outcome == Outcome::FailsAnyway => sentences.push(phrase!(
+            "The script’s later lines are not played.",
+            "脚本后面的行不会执行。"
+        )),
         None => sentences.push(Service::of(fork.world()).sentence(fork.world())),
     }
     if let Some(property) = ending.broken.first().filter(|_| outcome != Outcome::Lost) {
@@ -52,7 +72,7 @@ pub(super) fn explain(plan: &Plan, trial: &Trial, wording: &Wording<'_>) -> MapR
     );
     MapRun {
         outcome,
-        verdict: verdict(plan, outcome, wording).worded(wording),
+        verdict: verdict(plan, outcome, now.map(|write| write.told), wording).worded(wording),
         detail: Text::joined(sentences.iter().map(|it| it.worded(wording)), " ", ""),
         script: print::program(&Program::of(actions)),
         fault_at,
@@ -76,10 +96,14 @@ pub(super) fn is_reader(client: &str, wording: &Wording<'_>) -> bool {
         .any(|(id, name)| id == client && name.en == you().en)
 }
 
-fn verdict(plan: &Plan, outcome: Outcome, wording: &Wording<'_>) -> Phrase {
+fn verdict(plan: &Plan, outcome: Outcome, told: Option<Told>, wording: &Wording<'_>) -> Phrase {
     let gets = match writer(plan).unwrap_or_default() {
         name if is_reader(name, wording) => phrase!("You get", "你"),
         name => phrase!("{who} gets", "{who}"; who = Phrase::client(name)),
+    };
+    let ok = match told {
+        Some(Told::Ok(_)) => phrase!("an OK", "收到了 OK"),
+        _ => phrase!("no OK", "没有收到 OK"),
     };
     match outcome {
         Outcome::Dropped => {
@@ -97,6 +121,16 @@ fn verdict(plan: &Plan, outcome: Outcome, wording: &Wording<'_>) -> Phrase {
         Outcome::Unavailable => phrase!(
             "Even after the repair, the write cannot be served.",
             "故障修复之后，这次写入仍然得不到服务。"
+        ),
+        Outcome::Expired => {
+            phrase!("{gets} {ok}, and the znode is gone with its session.", "{gets}{ok}，znode 已随会话删除。"; gets, ok)
+        }
+        Outcome::Split => {
+            phrase!("{gets} {ok}, and the servers disagree.", "{gets}{ok}，各服务器的数据不一致。"; gets, ok)
+        }
+        Outcome::FailsAnyway => phrase!(
+            "From this moment, the fact fails even without a fault.",
+            "停在这个时刻，即使没有故障，条件也不成立。"
         ),
         Outcome::Holds => phrase!("The fact holds at the end.", "结束时，条件成立。"),
         Outcome::Fails => phrase!("The fact fails at the end.", "结束时，条件不成立。"),
@@ -137,22 +171,100 @@ fn fault_sentence(kind: FaultKind, hit: Option<Row>, event: &Event) -> Phrase {
     phrase!("{fault} just after {event}.", "{event} 之后，{fault}。"; fault, event = event.clause)
 }
 
+/// `undisturbed` is the end of the same run without the fault.
+fn why_refused(write: WriteId, error: ErrorCode, fork: &Fork, undisturbed: &Fork) -> Phrase {
+    let is_refused_anyway = refusal(&undisturbed.state(write)) == Some(error);
+    let error = error.name();
+    if is_refused_anyway {
+        return phrase!("The request is refused with {error}, as it is without the fault.", "请求被拒绝（{error}），没有故障时也是如此。"; error);
+    }
+    match stopped_write(write, fork, undisturbed) {
+        Some(other) => {
+            phrase!("The request is refused with {error}, because the fault stopped {other}.", "请求被拒绝（{error}），因为故障使{other}没有生效。"; error, other)
+        }
+        None => {
+            phrase!("The request is refused with {error}, which does not happen without the fault.", "请求被拒绝（{error}），没有故障时则不会。"; error)
+        }
+    }
+}
+
+/// An earlier write to the same znode, or to one above or below it, that only the fault has undone.
+fn stopped_write(write: WriteId, fork: &Fork, undisturbed: &Fork) -> Option<Phrase> {
+    let writes = undisturbed.writes();
+    let (own, zxid) = (
+        written_paths(&writes.invocation(write)?.request),
+        writes.record(write)?.zxid(),
+    );
+    let is_within =
+        |inner: &str, outer: &str| format!("{inner}/").starts_with(&format!("{outer}/"));
+    let is_related = |path: &&str| {
+        own.iter()
+            .any(|own| is_within(own, path) || is_within(path, own))
+    };
+    writes
+        .transactions()
+        .filter(|record| record.zxid() < zxid)
+        .find_map(|record| {
+            let (other, body) = (writes.id_of(record), &record.txn.body);
+            let path = body.paths().into_iter().find(is_related)?;
+            let verb = fork.writes().invocation(other)?.request.word();
+            let is_undone = |run: &Fork| {
+                matches!(
+                    outcome_of(&run.state(other), run),
+                    Outcome::Dropped | Outcome::Lost
+                )
+            };
+            (is_undone(fork) && !is_undone(undisturbed))
+                .then(|| phrase!("the {verb} of {path}", "对 {path} 的 {verb}"; verb, path))
+        })
+}
+
+/// The reason for an outcome that the copies in the logs do not explain.
+fn unlike_the_logs(write: &WriteState, fork: &Fork, outcome: Outcome) -> Option<Phrase> {
+    Some(match outcome {
+        Outcome::Expired => phrase!(
+            "The write took effect, but then the session ended and took {path} with it.",
+            "写入已经生效，但随后会话结束，{path} 也被删除。"; path = expired_znode(write, fork)?
+        ),
+        Outcome::Split => {
+            let effect = Effect::of(write, fork);
+            let have = servers_with(&effect.shown_by, "has", "have");
+            let lack = servers_with(&effect.missing_on, "lacks", "lack");
+            phrase!("{have} the write, but {lack} it.", "{have} 有这次写入，{lack} 却没有。"; have, lack)
+        }
+        Outcome::Dropped | Outcome::Lost if is_logged(write) => phrase!(
+            "It is in the logs, but the leader has not applied it.",
+            "日志里有这次写入，Leader 却没有应用它。"
+        ),
+        Outcome::Kept | Outcome::Confirmed if !is_logged(write) => match new_members(write) {
+            Some(_) => phrase!(
+                "The log lacks the change, but the next leader finds the new member list beside zoo.cfg and activates it.",
+                "日志里没有这次变更，但下一任 Leader 在 zoo.cfg 旁找到了新的成员列表，并启用了它。"
+            ),
+            None => phrase!(
+                "It was never committed, yet the servers’ data has it.",
+                "它从未提交，却留在了各服务器的数据里。"
+            ),
+        },
+        _ => return None,
+    })
+}
+
 /// Why the write has its outcome. `then` is its state right after the last fault.
-fn reason(fork: &Fork, outcome: Outcome, then: &WriteState, fault_at: u64) -> Option<Phrase> {
-    let (now, writes) = (fork.state(then.id), fork.writes());
-    let general = WriteOutcome::of(&now, &writes)?;
+fn reason(
+    fork: &Fork,
+    outcome: Outcome,
+    then: &WriteState,
+    now: &WriteState,
+    fault_at: u64,
+) -> Option<Phrase> {
+    let writes = fork.writes();
+    let general = WriteOutcome::of(now, &writes)?;
     let holders = then.places.iter().filter(|it| it.is_held());
     let holders: Vec<ServerId> = holders.map(|it| it.server).collect();
     let have = servers_with(&holders, "still has", "still have");
     let is_gone = matches!(outcome, Outcome::Dropped | Outcome::Lost);
-    Some(if is_refused(&now) {
-        phrase!("The request is refused anyway.", "这个请求本来就会被拒绝。")
-    } else if is_skipped(&now, fork) {
-        phrase!(
-            "It is in the logs, but the leader has not applied it.",
-            "日志里有这次写入，Leader 却没有应用它。"
-        )
-    } else if is_gone && holders.is_empty() && then.zxid.is_some() {
+    Some(if is_gone && holders.is_empty() && then.zxid.is_some() {
         phrase!(
             "No server had it on disk, so no copy is left.",
             "还没有服务器落盘，所以一份副本也没留下。"
@@ -214,7 +326,19 @@ fn expectations(plan: &Plan, fork: &Fork, outcome: Outcome) -> Vec<Claim> {
                 data: None,
                 czxid: None,
             }));
-            let txn = fork.state(*id).zxid.map(TxnTarget::Zxid);
+            let write = fork.state(*id);
+            facts.extend(expired_znode(&write, fork).map(|path| Fact::Absent {
+                path: path.to_owned(),
+                on: On::All,
+            }));
+            facts.extend(new_members(&write).zip(leader(fork)).map(|(list, leader)| {
+                Fact::Members {
+                    list,
+                    version: None,
+                    on: On::Servers(vec![leader]),
+                }
+            }));
+            let txn = write.zxid.map(TxnTarget::Zxid);
             facts.extend(match outcome {
                 Outcome::Lost => Some(Fact::Lost(txn)),
                 Outcome::Unavailable => Some(Fact::Quiet),

@@ -119,13 +119,23 @@ pub fn cells(map: &MapView) -> impl Iterator<Item = &MapCell> {
 /// The symbol of an outcome in a box of 24 units around the origin, and the class that colours it and its background.
 pub const fn symbol(outcome: Outcome) -> (&'static str, &'static str) {
     match outcome {
-        Outcome::Dropped => (r#"<path d="M-6 0H6" class="pen"/>"#, "outcome-dropped"),
+        Outcome::Dropped | Outcome::FailsAnyway => {
+            (r#"<path d="M-6 0H6" class="pen"/>"#, "outcome-dropped")
+        }
         Outcome::Kept => (
             r#"<path d="M-8-6a8 3 0 0 0 16 0 8 3 0 0 0-16 0V6a8 3 0 0 0 16 0V-6" class="pen"/>"#,
             "outcome-kept",
         ),
         Outcome::Confirmed | Outcome::Holds => (StageIcon::Tick.markup(), "outcome-good"),
         Outcome::Lost | Outcome::Fails => (StageIcon::Cross.markup(), "outcome-bad"),
+        Outcome::Expired => (
+            r#"<path d="M-8-5H8M-3-8H3M-6-5-5 8H5L6-5" class="pen"/>"#,
+            "outcome-unavailable",
+        ),
+        Outcome::Split => (
+            r#"<path d="M-7-3H7M-7 3H7M4-8-4 8" class="pen"/>"#,
+            "outcome-bad",
+        ),
         Outcome::Unavailable => (StageIcon::Pause.markup(), "outcome-unavailable"),
     }
 }

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use zablab_script::scenario::ast::Line;
 use zablab_script::scenario::{Action, Images, Options, Program, Progress, Runner, Witness};
 use zablab_sim::check::Property;
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Actor, Command, Outcome, Step, World};
-use zablab_store::base::ServerId;
+use zablab_store::base::{Instant, ServerId};
 use zablab_view::LogIndex;
 use zablab_view::writes::{Notes, WriteId, WriteState, Writes};
 
@@ -26,10 +27,18 @@ pub(super) struct Seen {
     pub(super) leaders: Vec<(u64, ServerId)>,
     /// The step count after each event. They are collected only while this is `Some`.
     pub(super) events: Option<Vec<u64>>,
+    /// When the present line began, and how many steps it has made.
+    line_began: Instant,
+    line_steps: u64,
 }
 
 impl Witness for Seen {
+    fn line(&mut self, at: Instant, _: &Line) {
+        (self.line_began, self.line_steps) = (at, 0);
+    }
+
     fn step(&mut self, step: &Step, timeline: &Timeline) {
+        self.line_steps += 1;
         self.notes.note(step, timeline.world(), timeline.monitor());
         let establishes = |it: &Outcome| {
             matches!(
@@ -86,6 +95,47 @@ impl Fork {
 
     pub(super) fn perform(&mut self, command: Command) -> bool {
         self.play(Action::Perform(Arc::new(command)), u64::MAX)
+    }
+
+    /// The program with a command just before the last step. If that step was in the middle of a
+    /// wait, the wait is split around the command.
+    pub(super) fn program_with_earlier(&self, command: Command) -> Program {
+        let (mut program, index) = (
+            self.runner.program().clone(),
+            self.runner.line_of_last_step(),
+        );
+        let Line {
+            at,
+            action: mut rest,
+        } = program.lines[index].clone();
+        let (done, waited) = (
+            self.seen.line_steps - 1,
+            self.world().now().since(self.seen.line_began),
+        );
+        let first_part = match (&mut rest, self.runner.wait_so_far()) {
+            _ if done == 0 => None,
+            (Action::Step(steps), _) => {
+                *steps -= done;
+                Some(Action::Step(done))
+            }
+            (rest, Some(Action::At { instant, after })) => {
+                if let Action::Run(time) | Action::Until { within: time, .. } = rest {
+                    *time = *time - waited;
+                }
+                Some(Action::At {
+                    instant,
+                    after: after.map(|events| events - 1),
+                })
+            }
+            _ => None,
+        };
+        let actions = first_part
+            .into_iter()
+            .chain([Action::Perform(Arc::new(command)), rest]);
+        program
+            .lines
+            .splice(index..=index, actions.map(|action| Line { at, action }));
+        program
     }
 
     pub(super) fn writes(&self) -> Writes<'_> {

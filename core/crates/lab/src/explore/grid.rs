@@ -30,6 +30,10 @@ impl Grid {
         self.rows.len() * self.plan.events.len()
     }
 
+    pub(super) fn heals_before_timeout(&self) -> bool {
+        self.fault == FaultKind::Isolation && self.plan.repair_after < self.plan.sync_timeout()
+    }
+
     pub(super) fn index(&self, row: usize, event: usize) -> usize {
         event * self.rows.len() + row
     }

@@ -8,11 +8,13 @@
 //! Each run is a clone of the script's runner that goes on with other lines, so its program is a whole script that gives the same
 //! run. Only the outcome of a run is kept. Its sentence and its script come from playing it again.
 
+mod effect;
 mod event;
 mod explain;
 pub mod figure;
 mod fork;
 mod grid;
+mod only_outcome;
 mod plan;
 mod request;
 mod rows;
@@ -20,15 +22,17 @@ mod search;
 mod setting;
 mod stretch;
 mod table;
+mod traits;
 mod trial;
 mod view;
 
 use zablab_script::scenario::{Images, Program};
+use zablab_store::base::{ServerId, Text};
 pub use zablab_store::phrase::Wording;
 
 use self::grid::Grid;
 pub use self::request::{FaultKind, MapError, MapRequest, Subject};
-use self::search::Search;
+use self::search::{Search, SearchRequest};
 use self::setting::Setting;
 use self::table::Table;
 pub use self::trial::{Ending, Job};
@@ -52,25 +56,45 @@ pub struct Explorer {
     program: Program,
     images: Images,
     request: MapRequest,
+    lesson_end: u32,
     /// Each setting with its rules. The first is the script's own.
     settings: Vec<(String, Setting)>,
     shown: usize,
     repeats: bool,
-    /// The budget of the search that was asked for. The search begins once the script has been played.
-    budget: Option<usize>,
+    /// The search that was asked for. It begins once the script has been played.
+    asked: Option<SearchRequest>,
     search: Option<Search>,
 }
 
 impl Explorer {
     pub fn new(program: &Program, images: Images, request: MapRequest) -> Self {
+        Self::after_lesson(program, images, request, 0)
+    }
+
+    /// The map of a lesson's script. It cancels the faults that the lesson has armed.
+    pub fn of_lesson(program: &Program, images: Images, request: MapRequest) -> Self {
+        Self::after_lesson(program, images, request, u32::MAX)
+    }
+
+    /// The map of a script whose lines are a lesson's up to the line number `lesson_end`.
+    pub(crate) fn after_lesson(
+        program: &Program,
+        images: Images,
+        request: MapRequest,
+        lesson_end: u32,
+    ) -> Self {
         Self {
-            settings: vec![(String::new(), Setting::new(program, &images, &request))],
+            settings: vec![(
+                String::new(),
+                Setting::new(program, &images, &request, lesson_end),
+            )],
             program: program.clone(),
             images,
             request,
+            lesson_end,
             shown: 0,
             repeats: false,
-            budget: None,
+            asked: None,
             search: None,
         }
     }
@@ -164,7 +188,7 @@ impl Explorer {
         self.shown = known.unwrap_or_else(|| {
             let program = setting::under_rules(&self.program, rules);
             let setting = program.map_or_else(Setting::Failed, |it| {
-                Setting::new(&it, &self.images, &self.request)
+                Setting::new(&it, &self.images, &self.request, self.lesson_end)
             });
             self.settings.push((rules.to_owned(), setting));
             self.settings.len() - 1
@@ -180,12 +204,27 @@ impl Explorer {
     }
 
     pub fn search(&mut self, budget: usize) {
-        (self.budget, self.search) = (Some(budget), None);
+        self.ask_for(SearchRequest {
+            budget,
+            any_fault: true,
+        });
+    }
+
+    /// Like [`Self::search`], but only with the kind of fault that the request names.
+    pub fn search_with_own_fault(&mut self, budget: usize) {
+        self.ask_for(SearchRequest {
+            budget,
+            any_fault: false,
+        });
+    }
+
+    fn ask_for(&mut self, search: SearchRequest) {
+        (self.asked, self.search) = (Some(search), None);
         self.begin_search();
     }
 
     pub fn end_search(&mut self) {
-        (self.budget, self.search) = (None, None);
+        (self.asked, self.search) = (None, None);
     }
 
     /// The result of the search, once it has ended.
@@ -209,6 +248,17 @@ impl Explorer {
             }
             .view(),
         )
+    }
+
+    /// If the map is complete and has only one outcome, the sentence that says why.
+    pub fn only_outcome(&self) -> Option<Text> {
+        let grid = self.grid()?;
+        only_outcome::reason(grid, grid.cells() * self.rounds())
+    }
+
+    /// The key of the row that stands for these servers.
+    pub(crate) fn row_for(&self, servers: &[ServerId]) -> Option<String> {
+        Some(self.grid()?.plan.roles.row_for(servers).key())
     }
 
     /// The run of one cell, by the keys of its row and its event.
@@ -242,12 +292,16 @@ impl Explorer {
 
     /// Whether any run so far has lost a confirmed write or broken a guarantee, with an injected fault or without one.
     pub fn broke_a_guarantee(&self) -> bool {
-        let fails = |it: &Ending| it.outcome == Outcome::Lost || !it.broken.is_empty();
         let mut grids = self
             .needed()
             .filter_map(|(index, _)| self.settings[index].1.grid());
-        self.search.as_ref().is_some_and(Search::has_found)
-            || grids.any(|it| !it.plan.broken_anyway.is_empty() || it.endings.iter().any(fails))
+        self.search
+            .as_ref()
+            .is_some_and(|search| search.broke_a_guarantee)
+            || grids.any(|it| {
+                !it.plan.broken_anyway.is_empty()
+                    || it.endings.iter().any(Ending::breaks_a_guarantee)
+            })
     }
 
     fn grid(&self) -> Option<&Grid> {
@@ -287,8 +341,8 @@ impl Explorer {
     }
 
     fn begin_search(&mut self) {
-        if let (Some(budget), Some(grid), None) = (self.budget, self.grid(), &self.search) {
-            self.search = Some(Search::new(grid.plan.clone(), budget));
+        if let (Some(asked), Some(grid), None) = (self.asked, self.grid(), &self.search) {
+            self.search = Some(Search::new(grid, asked));
         }
     }
 }

@@ -3,8 +3,9 @@
 use litemap::LiteMap;
 use zablab_script::scenario::{Images, Progress};
 use zablab_sim::check::Property;
-use zablab_sim::protocol::Config;
-use zablab_sim::world::{Cause, Invocation, RequestOutcome};
+use zablab_sim::protocol::{Config, Profile};
+use zablab_sim::world::command::WriteBack;
+use zablab_sim::world::{Cause, Command, Invocation, RequestOutcome};
 use zablab_store::base::Duration;
 use zablab_view::writes::WriteId;
 
@@ -27,6 +28,8 @@ pub(super) struct Plan {
     pub(super) events: Vec<Event>,
     pub(super) roles: Roles,
     pub(super) broken_anyway: Vec<Property>,
+    /// The step count after the inserted `disk all settle`, if there is one.
+    pub(super) settled_at: Option<u64>,
     forks: Vec<Fork>,
 }
 
@@ -48,6 +51,11 @@ impl Plan {
         self.start().world().config()
     }
 
+    /// How long a leader and its follower wait for each other.
+    pub(super) fn sync_timeout(&self) -> Duration {
+        self.config().tick.times(self.config().sync_limit.into())
+    }
+
     pub(super) const fn write(&self) -> Option<WriteId> {
         match self.stretch.subject {
             Judged::Write(id) => Some(id),
@@ -64,6 +72,18 @@ pub(super) struct Planner {
     keys: LiteMap<String, u64>,
     /// The number of requests that all clients have made.
     requests: usize,
+    has_served: bool,
+}
+
+/// Releases do not sync their first snapshot, and `force-sync=no` syncs no record. Unless the disks
+/// are settled, a map shows the troubles of an ensemble that is one second old.
+pub(super) fn needs_settling(config: &Config) -> bool {
+    config.profile != Profile::Zablab || !config.force_sync
+}
+
+/// A request that waits for its client's first session has not begun.
+fn is_sent(asked: &Invocation) -> bool {
+    asked.server.is_some() || asked.outcome != RequestOutcome::Pending
 }
 
 impl Planner {
@@ -71,22 +91,28 @@ impl Planner {
         Self {
             fork: Fork::new(stretch.program.clone(), images.clone()),
             plan: Plan {
+                roles: Roles::of(&stretch),
                 stretch,
                 repair_after: request.repair_after,
                 events: Vec::new(),
-                roles: Roles::default(),
+                settled_at: None,
                 broken_anyway: Vec::new(),
                 forks: Vec::new(),
             },
             keys: LiteMap::new(),
             requests: 0,
+            has_served: false,
         }
     }
 
     /// Plays one step, and returns whether the stretch is over.
-    pub(super) fn step(&mut self, request: &MapRequest) -> Result<bool, MapError> {
+    pub(super) fn step(&mut self, images: &Images, request: &MapRequest) -> Result<bool, MapError> {
         match self.fork.advance(1) {
             Progress::Failed(error) => return Err(MapError::Script(error)),
+            Progress::More if self.is_settling_due() => {
+                self.begin_again_settled(images, request);
+                return Ok(false);
+            }
             Progress::More if !self.is_write_over() => {
                 self.note_step();
                 // Counting the rows takes time, so the limit is not checked at every step.
@@ -115,6 +141,43 @@ impl Planner {
         }
     }
 
+    /// Whether the disks must be settled just before the last step. That must not make the subject
+    /// durable, and a fact may depend on any write of a client.
+    fn is_settling_due(&mut self) -> bool {
+        let (fork, plan, world) = (&self.fork, &self.plan, self.fork.world());
+        if plan.settled_at.is_some() || !needs_settling(world.config()) {
+            return false;
+        }
+        if let Some(write) = plan.write() {
+            return fork.writes().invocation(write).is_some_and(is_sent);
+        }
+        if !self.has_served {
+            let mut peers = world.hosts().iter().flat_map(|host| &host.process);
+            self.has_served = peers.any(|peer| peer.serves());
+            return false;
+        }
+        let mut requests = world
+            .clients()
+            .iter()
+            .flat_map(|client| client.history.iter());
+        fork.runner.line_of_last_step() >= plan.stretch.first_line
+            || requests.any(|asked| asked.request.is_write() && is_sent(asked))
+    }
+
+    fn begin_again_settled(&mut self, images: &Images, request: &MapRequest) {
+        let settle = Command::WriteBack {
+            server: None,
+            mode: WriteBack::Now,
+        };
+        let (program, steps) = (self.fork.program_with_earlier(settle), self.fork.steps());
+        let mut stretch = self.plan.stretch.clone();
+        if self.fork.runner.line_of_last_step() < stretch.first_line {
+            stretch.first_line += program.lines.len() - stretch.program.lines.len();
+        }
+        *self = Self::new(Stretch { program, ..stretch }, images, request);
+        self.plan.settled_at = Some(steps);
+    }
+
     /// A write is over some time after its answer, or earlier if a recipe then sends the next request.
     fn is_write_over(&mut self) -> bool {
         let world = self.fork.world();
@@ -140,24 +203,25 @@ impl Planner {
     fn note_step(&mut self) {
         let (fork, plan) = (&self.fork, &mut self.plan);
         let asked = plan.write().map(|it| fork.writes().invocation(it));
-        // A request that waits for its client's first session has not begun.
-        let is_sent =
-            |it: &Invocation| it.server.is_some() || it.outcome != RequestOutcome::Pending;
         let has_begun = fork.runner.line_of_last_step() >= plan.stretch.first_line
-            && asked.is_none_or(|it| it.is_some_and(is_sent));
+            && asked.is_none_or(|it| it.is_some_and(is_sent))
+            && plan.settled_at != Some(fork.steps());
         let last = fork.runner.timeline().last();
         let Some(step) = last.filter(|it| has_begun && event::counts(it)) else {
             return;
         };
-        let named = match &step.cause {
-            Cause::Command(command) => command.server(),
-            _ => None,
-        };
-        plan.roles.note(
-            fork.world(),
-            asked.flatten().and_then(|it| it.server),
-            named,
-        );
+        if let Cause::Command(command) = &step.cause {
+            plan.roles.name_servers_of(command);
+        }
+        for fault in fork.world().armed_faults() {
+            plan.roles.name_servers_of(&fault);
+            let cancelled = &mut plan.stretch.cancelled;
+            if plan.stretch.disarms && !cancelled.contains(&fault) {
+                cancelled.push(fault);
+            }
+        }
+        plan.roles
+            .note(fork, asked.flatten().and_then(|asked| asked.server));
         let mut event = Event::of(step, fork.world());
         let count = self.keys.entry(event.key.clone()).or_default();
         *count += 1;

@@ -8,7 +8,7 @@ use zablab_view::writes::WriteId;
 pub struct MapRequest {
     pub subject: Subject,
     /// The beats between which faults are injected. A missing one is the script's start or end. If both are missing and the
-    /// subject is a write, the map follows that write to its end, without the script's later lines and armed faults.
+    /// subject is a write, the map follows that write to its end, without the script's later lines.
     pub from: Option<String>,
     pub to: Option<String>,
     pub fault: FaultKind,

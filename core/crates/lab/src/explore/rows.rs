@@ -1,12 +1,15 @@
 //! The rows of a map: the sets of servers that fail, and their names.
 
 use zablab_sim::protocol::zab::state::Role;
-use zablab_sim::world::{End, World};
+use zablab_sim::world::Command;
 use zablab_store::base::{Order, ServerId, Text};
 use zablab_store::phrase::{Phrase, ToPhrase};
 use zablab_view::machines;
 
+use super::fork::Fork;
 use super::request::FaultKind;
+use super::stretch::{Judged, Stretch};
+use super::traits::{Traits, named_by_command, named_by_fact, past_of};
 
 /// Up to this many servers, every set has a row of its own.
 const ALL_SETS_MAX: usize = 3;
@@ -42,6 +45,8 @@ pub(super) struct Roles {
     /// The servers that run at some time, in id order.
     pub(super) servers: Vec<(ServerId, ServerRole)>,
     clients: Vec<String>,
+    /// The servers that the fact, an armed fault or a command of the stretch singles out.
+    named: Vec<ServerId>,
 }
 
 /// Servers are interchangeable if all of this is equal.
@@ -52,36 +57,45 @@ pub(super) struct ServerRole {
     observes: bool,
     /// The write is sent to it.
     has_client: bool,
-    /// Its own id, if a command of the stretch names it.
-    named: Option<ServerId>,
-    disk_slowness: u32,
-    is_paused: bool,
-    cut_from: Vec<End>,
-    site: Option<String>,
+    past: Vec<String>,
+    /// Its traits at the start, and after each change.
+    traits: Vec<Traits>,
 }
 
 impl Roles {
-    pub(super) fn note(
-        &mut self,
-        world: &World,
-        of_client: Option<ServerId>,
-        named: Option<ServerId>,
-    ) {
+    pub(super) fn of(stretch: &Stretch) -> Self {
+        let named = match &stretch.subject {
+            Judged::Fact(claim) => named_by_fact(&claim.fact),
+            // The script's own next fault should have a cell, although no run plays that line.
+            Judged::Write(_) => {
+                Vec::from_iter(stretch.later_faults.first().and_then(Command::server))
+            }
+        };
+        Self {
+            named,
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn name_servers_of(&mut self, command: &Command) {
+        for id in named_by_command(command) {
+            if !self.named.contains(&id) {
+                self.named.push(id);
+            }
+        }
+    }
+
+    pub(super) fn note(&mut self, fork: &Fork, of_client: Option<ServerId>) {
+        let world = fork.world();
         for host in machines::in_service(world) {
             let (id, Some(peer)) = (host.id, &host.process) else {
                 continue;
             };
             let index = self.servers.partition_point(|it| it.0 < id);
             if self.servers.get(index).is_none_or(|it| it.0 != id) {
-                let others = world.hosts().iter().map(|it| End::Server(it.id));
                 let role = ServerRole {
                     observes: !world.ensemble().is_voter(id),
-                    disk_slowness: host.slow,
-                    is_paused: host.paused,
-                    cut_from: others
-                        .filter(|it| world.is_cut(End::Server(id), *it))
-                        .collect(),
-                    site: world.config().site_of(id).map(|it| it.name.clone()),
+                    past: past_of(id, fork.runner.timeline().recording()),
                     ..ServerRole::default()
                 };
                 self.servers.insert(index, (id, role));
@@ -90,7 +104,10 @@ impl Roles {
             role.leads |=
                 world.config().protocol.has_leader() && peer.status().role == Role::Leading;
             role.has_client |= of_client == Some(id);
-            role.named = role.named.or(named.filter(|it| *it == id));
+            let traits = Traits::of(host, world);
+            if role.traits.last() != Some(&traits) {
+                role.traits.push(traits);
+            }
         }
         for client in world.clients().iter().filter(|it| it.is_active()) {
             if !self.clients.contains(&client.name) {
@@ -132,9 +149,43 @@ impl Roles {
     fn earlier_twin(&self, index: usize) -> Option<ServerId> {
         let twin = self.servers[..index]
             .iter()
-            .rfind(|it| it.1 == self.servers[index].1);
-        twin.filter(|_| self.servers.len() > ALL_SETS_MAX)
-            .map(|it| it.0)
+            .rfind(|other| self.are_twins(other, &self.servers[index]));
+        twin.map(|(id, _)| *id)
+    }
+
+    fn are_twins(&self, one: &(ServerId, ServerRole), other: &(ServerId, ServerRole)) -> bool {
+        let is_named = self.named.contains(&one.0) || self.named.contains(&other.0);
+        one.0 == other.0 || self.servers.len() > ALL_SETS_MAX && !is_named && one.1 == other.1
+    }
+
+    /// The row that stands for this set of servers.
+    pub(super) fn row_for(&self, set: &[ServerId]) -> Row {
+        let mut row = Vec::new();
+        for server in self.servers.iter().filter(|(id, _)| set.contains(id)) {
+            let twins = self
+                .servers
+                .iter()
+                .filter(|other| self.are_twins(other, server));
+            let free = twins.map(|(id, _)| *id).find(|id| !row.contains(id));
+            row.extend(free);
+        }
+        row.order();
+        Row::Servers(row)
+    }
+
+    /// Whether "a follower" and "an observer" are enough to tell the rows apart.
+    fn has_only_plain_roles(&self) -> bool {
+        let plain = self
+            .servers
+            .iter()
+            .filter(|(_, role)| !role.leads && !role.has_client);
+        self.servers.len() <= ALL_SETS_MAX
+            || plain.clone().all(|one| {
+                let mut peers = plain
+                    .clone()
+                    .filter(|other| other.1.observes == one.1.observes);
+                peers.all(|other| self.are_twins(one, other))
+            })
     }
 
     fn count(&self, set: &[ServerId], is: fn(&ServerRole) -> bool) -> usize {
@@ -169,7 +220,7 @@ impl Roles {
             [a, b] => phrase!("{a} + {b}", "{a} + {b}"; a, b),
             _ => id_list(set).phrase(),
         };
-        match has_one_leader {
+        match has_one_leader && self.has_only_plain_roles() {
             true => [self.by_roles(set, &all, is_yours), short],
             false => [short.clone(), short],
         }

@@ -22,8 +22,13 @@ pub(super) enum Setting {
 }
 
 impl Setting {
-    pub(super) fn new(program: &Program, images: &Images, request: &MapRequest) -> Self {
-        Survey::new(program, images, request)
+    pub(super) fn new(
+        program: &Program,
+        images: &Images,
+        request: &MapRequest,
+        lesson_end: u32,
+    ) -> Self {
+        Survey::new(program, images, request, lesson_end)
             .map_or_else(Self::Failed, |it| Self::Surveying(Box::new(it)))
     }
 
@@ -44,7 +49,7 @@ impl Setting {
             Self::Surveying(survey) => survey.step(request).map(|found| {
                 found.map(|it| Self::Planning(Box::new(Planner::new(it, images, request))))
             }),
-            Self::Planning(planner) => planner.step(request).map(|is_over| {
+            Self::Planning(planner) => planner.step(images, request).map(|is_over| {
                 is_over.then(|| Self::Ready(Grid::new(planner.take_plan(), request.fault)))
             }),
             Self::Ready(_) | Self::Failed(_) => Ok(None),

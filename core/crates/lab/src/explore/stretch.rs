@@ -6,13 +6,13 @@ use std::sync::Arc;
 use zablab_script::scenario::ast::{Claim, Line};
 use zablab_script::scenario::runner::CALM;
 use zablab_script::scenario::{Action, Images, Program, Progress, ScriptError, parse, print};
-use zablab_sim::protocol::Profile;
 use zablab_sim::world::Command;
-use zablab_sim::world::command::WriteBack;
+use zablab_sim::world::command::CommandClass;
 use zablab_store::base::Text;
 use zablab_store::model::Request;
 use zablab_view::writes::WriteId;
 
+use super::effect::{changed_paths, written_paths};
 use super::fork::Fork;
 use super::request::{MapError, MapRequest, Subject};
 
@@ -34,19 +34,28 @@ pub(super) struct Stretch {
     pub(super) subject: Judged,
     /// Whether the stretch ends when the write is over, and not only with the program.
     pub(super) follows_write: bool,
-    /// Whether `disk all settle` was inserted.
-    pub(super) settles: bool,
+    /// Whether armed faults are cancelled. A lesson arms the one crash that it is about, and the
+    /// map tries all others in its place.
+    pub(super) disarms: bool,
+    pub(super) cancelled: Vec<Command>,
+    /// The faults in the lines after a followed write, which no run plays. Those of a lesson are
+    /// not listed, because they would give its later chapters away.
+    pub(super) later_faults: Vec<Command>,
 }
 
 /// Plays a script to find its write, because a recipe's writes are not in the text.
 #[derive(Clone, Debug)]
 pub(super) struct Survey {
+    program: Program,
+    /// The lines with a lower number than this are a lesson's.
+    lesson_end: u32,
     fork: Fork,
     /// The index of the line at the beat `from`.
     from: usize,
     /// How many of each client's requests have been looked at.
     counted: Vec<usize>,
-    found: Option<FoundWrite>,
+    /// The writes that may be the subject, oldest first.
+    found: Vec<FoundWrite>,
 }
 
 #[derive(Clone, Debug)]
@@ -56,7 +65,9 @@ struct FoundWrite {
     line: usize,
     /// If that line is a wait, the `at` line that ends it with the write.
     wait: Option<Action>,
-    has_armed_faults: bool,
+    armed: Vec<Command>,
+    /// False for a sequential create, which is the subject only if it gets the wanted number.
+    is_certain: bool,
 }
 
 impl Survey {
@@ -64,6 +75,7 @@ impl Survey {
         program: &Program,
         images: &Images,
         request: &MapRequest,
+        lesson_end: u32,
     ) -> Result<Self, MapError> {
         let mut lines = program.lines.clone();
         lines.retain(|it| !matches!(it.action, Action::Expect(_)));
@@ -75,11 +87,14 @@ impl Survey {
                 line.action = Action::Note(CALM.to_owned());
             }
         }
+        let program = Program { lines };
         Ok(Self {
-            fork: Fork::new(Program { lines }, images.clone()),
+            fork: Fork::new(program.clone(), images.clone()),
+            program,
+            lesson_end,
             from: range.start,
             counted: Vec::new(),
-            found: None,
+            found: Vec::new(),
         })
     }
 
@@ -87,33 +102,38 @@ impl Survey {
     pub(super) fn step(&mut self, request: &MapRequest) -> Result<Option<Stretch>, MapError> {
         let takes_first = match &request.subject {
             Subject::Fact(fact) => {
-                let program = self.fork.runner.program().clone();
-                let (claim, declared) = parse_fact(&program, fact)?;
-                return Ok(Some(Stretch::new(
-                    program,
-                    declared.max(self.from),
-                    Judged::Fact(claim),
-                    false,
-                )));
+                let (claim, declared) = parse_fact(&self.program, fact)?;
+                return Ok(Some(self.stretch_from(declared, Judged::Fact(claim))));
             }
             Subject::Write(_) => true,
             Subject::WriteTo(_) => request.from.is_some(),
         };
+        let from = self.from;
+        let is_first = |write: &&FoundWrite| takes_first && write.line >= from;
         match self.fork.advance(1) {
             Progress::Failed(error) => return Err(MapError::Script(error)),
             Progress::More => {
                 self.note_writes(&request.subject);
-                if !takes_first || self.found.as_ref().is_none_or(|it| it.line < self.from) {
+                if !self
+                    .found
+                    .last()
+                    .is_some_and(|write| write.is_certain && is_first(&write))
+                {
                     return Ok(None);
                 }
             }
             Progress::Finished => {}
         }
-        let write = self
-            .found
-            .take()
-            .ok_or_else(|| no_write(&request.subject))?;
-        Ok(Some(self.stretch_of(write, request)))
+        if let Subject::WriteTo(Some(path)) = &request.subject {
+            self.drop_other_numbers(path);
+        }
+        let write = self.found.iter().find(is_first).or(self.found.last());
+        let write = write.ok_or_else(|| no_write(&request.subject))?;
+        let mut stretch = self.stretch_from(write.line, Judged::Write(write.id));
+        if request.from.is_none() && request.to.is_none() {
+            self.end_with(write, &mut stretch);
+        }
+        Ok(Some(stretch))
     }
 
     fn note_writes(&mut self, subject: &Subject) {
@@ -121,87 +141,102 @@ impl Survey {
         self.counted.resize(world.clients().len(), 0);
         for (client, counted) in world.clients().iter().zip(&mut self.counted) {
             for entry in std::mem::replace(counted, client.history.len())..client.history.len() {
-                let (id, request) = (
-                    WriteId::request(client.id, entry as u32),
-                    &client.history[entry].request,
-                );
-                let is_wanted = match subject {
-                    Subject::Write(it) => *it == id,
-                    Subject::WriteTo(Some(path)) => request.path() == Some(path),
-                    _ => !matches!(**request, Request::CloseSession),
+                let id = WriteId::request(client.id, entry as u32);
+                let request = &*client.history[entry].request;
+                let (is_certain, is_possible) = match subject {
+                    Subject::Write(wanted) => (*wanted == id, false),
+                    Subject::WriteTo(Some(path)) => (
+                        written_paths(request).contains(&&**path),
+                        may_be_numbered(request, path),
+                    ),
+                    _ => (!matches!(request, Request::CloseSession), false),
                 };
-                if is_wanted && request.is_write() {
-                    self.found = Some(FoundWrite {
+                if (is_certain || is_possible) && request.is_write() {
+                    self.found.push(FoundWrite {
                         id,
                         line: runner.line_of_last_step(),
                         wait: runner.wait_so_far(),
-                        has_armed_faults: world.has_armed_faults(),
+                        armed: world.armed_faults(),
+                        is_certain,
                     });
                 }
             }
         }
     }
 
-    fn stretch_of(&self, write: FoundWrite, request: &MapRequest) -> Stretch {
-        let mut program = self.fork.runner.program().clone();
-        let follows_write = request.from.is_none() && request.to.is_none();
-        if follows_write {
-            let (at, tick) = (program.lines[write.line].at, program.config().tick);
-            program
-                .lines
-                .truncate(write.line + usize::from(write.wait.is_none()));
-            let disarm = write
-                .has_armed_faults
-                .then(|| Action::Perform(Arc::new(Command::Disarm)));
-            let rest = [
-                write.wait,
-                disarm,
-                Some(Action::Run(tick.times(FOLLOWED_TICKS))),
-            ];
-            program
-                .lines
-                .extend(rest.into_iter().flatten().map(|action| Line { at, action }));
+    /// Forgets the sequential creates that did not make `path`.
+    fn drop_other_numbers(&mut self, path: &str) {
+        if self.found.iter().all(|write| write.is_certain) {
+            return;
         }
-        Stretch::new(
-            program,
-            write.line.max(self.from),
-            Judged::Write(write.id),
-            follows_write,
-        )
+        // The script may end before the leader has chosen the number.
+        self.fork.runner.interrupt();
+        self.fork.play(self.follow(), u64::MAX);
+        let writes = self.fork.writes();
+        self.found.retain(|write| {
+            let record = writes.record(write.id);
+            write.is_certain
+                || record.is_some_and(|record| changed_paths(&record.txn.body).contains(&path))
+        });
+    }
+
+    fn follow(&self) -> Action {
+        Action::Run(self.program.config().tick.times(FOLLOWED_TICKS))
+    }
+
+    fn is_lessons(&self, line: &Line) -> bool {
+        line.at.line < self.lesson_end
+    }
+
+    fn stretch_from(&self, line: usize, subject: Judged) -> Stretch {
+        let first_line = line.max(self.from);
+        Stretch {
+            program: self.program.clone(),
+            first_line,
+            subject,
+            follows_write: false,
+            disarms: self
+                .program
+                .lines
+                .get(first_line)
+                .is_some_and(|line| self.is_lessons(line)),
+            cancelled: Vec::new(),
+            later_faults: Vec::new(),
+        }
+    }
+
+    /// Replaces the lines after the write by a wait for its end.
+    fn end_with(&self, write: &FoundWrite, stretch: &mut Stretch) {
+        let lines = &mut stretch.program.lines;
+        let at = lines[write.line].at;
+        for line in lines.split_off(write.line + usize::from(write.wait.is_none())) {
+            if let Action::Perform(command) = &line.action
+                && !matches!(
+                    command.class(),
+                    CommandClass::Operation | CommandClass::Repair
+                )
+                && !self.is_lessons(&line)
+            {
+                stretch.later_faults.push(Command::clone(command));
+            }
+        }
+        let mut rest = Vec::from_iter(write.wait.clone());
+        if stretch.disarms && !write.armed.is_empty() {
+            stretch.cancelled.clone_from(&write.armed);
+            rest.push(Action::Perform(Arc::new(Command::Disarm)));
+        }
+        rest.push(self.follow());
+        lines.extend(rest.into_iter().map(|action| Line { at, action }));
+        stretch.follows_write = true;
     }
 }
 
-impl Stretch {
-    fn new(mut program: Program, first_line: usize, subject: Judged, follows_write: bool) -> Self {
-        // Releases do not sync their first snapshot, and `force-sync=no` syncs no record. Without this, a map would show the
-        // troubles of an ensemble that is one second old. A stretch that begins before the servers do has nothing to settle.
-        let is_wait = |it: &Action| {
-            matches!(
-                it,
-                Action::Run(_) | Action::Step(_) | Action::At { .. } | Action::Until { .. }
-            )
-        };
-        let config = program.config();
-        let settles = (config.profile != Profile::Zablab || !config.force_sync)
-            && program.actions().take(first_line).any(is_wait);
-        if settles {
-            let command = Command::WriteBack {
-                server: None,
-                mode: WriteBack::Now,
-            };
-            let (at, action) = (
-                program.lines[first_line - 1].at,
-                Action::Perform(Arc::new(command)),
-            );
-            program.lines.insert(first_line, Line { at, action });
-        }
-        Self {
-            program,
-            first_line: first_line + usize::from(settles),
-            subject,
-            follows_write,
-            settles,
-        }
+/// Whether a sequential create in the request could make `wanted`.
+fn may_be_numbered(request: &Request, wanted: &str) -> bool {
+    match request {
+        Request::Multi(parts) => parts.iter().any(|part| may_be_numbered(part, wanted)),
+        Request::Create { path, mode, .. } => mode.is_sequential() && wanted.starts_with(&**path),
+        _ => false,
     }
 }
 

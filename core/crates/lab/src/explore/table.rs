@@ -4,15 +4,17 @@ use std::mem::discriminant;
 
 use litemap::LiteMap;
 use zablab_script::scenario::print;
+use zablab_sim::world::Command;
 use zablab_store::base::{Duration, Order, Text};
 use zablab_store::phrase::{Phrase, Wording};
 use zablab_view::outcome::lasting;
 
 use super::REPEATS;
+use super::effect::written_paths;
 use super::event::{Event, Place};
 use super::explain::{is_reader, writer};
 use super::grid::Grid;
-use super::plan::Plan;
+use super::plan::{Plan, needs_settling};
 use super::request::FaultKind;
 use super::rows::{Row, id_list};
 use super::stretch::Judged;
@@ -165,7 +167,8 @@ impl<'a> Table<'a> {
         };
         let event = |it: &Slot<'_>| MapEvent {
             key: it.event.key.clone(),
-            steps: it.event.steps - u64::from(plan.stretch.settles),
+            steps: it.event.steps
+                - u64::from(plan.settled_at.is_some_and(|at| at < it.event.steps)),
         };
         MapColumn {
             events: slots.iter().map(event).collect(),
@@ -216,10 +219,12 @@ impl<'a> Table<'a> {
     }
 
     fn legend(&self) -> Vec<(Outcome, usize)> {
-        use Outcome::{Confirmed, Dropped, Fails, Holds, Kept, Lost, Unavailable};
+        use Outcome::{
+            Confirmed, Dropped, Expired, Fails, FailsAnyway, Holds, Kept, Lost, Split, Unavailable,
+        };
         let outcomes: &[Outcome] = match self.grid.plan.write() {
-            Some(_) => &[Dropped, Kept, Confirmed, Lost, Unavailable],
-            None => &[Holds, Fails],
+            Some(_) => &[Dropped, Kept, Confirmed, Lost, Unavailable, Expired, Split],
+            None => &[Holds, Fails, FailsAnyway],
         };
         let endings = &self.grid.endings[..self.runs()];
         let counted = outcomes.iter().map(|outcome| {
@@ -228,7 +233,9 @@ impl<'a> Table<'a> {
                 endings.iter().filter(|it| it.outcome == *outcome).count(),
             )
         });
-        counted.filter(|it| *it != (Unavailable, 0)).collect()
+        counted
+            .filter(|entry| !matches!(entry, (Unavailable | Expired | Split | FailsAnyway, 0)))
+            .collect()
     }
 
     fn scope(&self) -> Text {
@@ -242,27 +249,76 @@ impl<'a> Table<'a> {
                 FaultKind::Isolation => text!("The links heal together after {after}.", "链路在 {after}后同时恢复。"; after),
                 FaultKind::Connection => text!("The client reconnects by itself.", "客户端自行重连。"),
             }),
+            self.grid.heals_before_timeout().then(|| text!(
+                "That is before the servers’ timeout of {timeout}; a longer “repair-after” lets them notice the cut.",
+                "此时还没到服务器的超时时间（{timeout}）；加长 repair-after，它们才会察觉。";
+                timeout = time(plan.sync_timeout())
+            )),
             plan.write().is_none().then(|| text!("The fact is checked {time} after the fault.", "故障发生 {time}后检验条件。"; time = time(plan.repair_after + settling_time(plan)))),
             (self.rounds > 1).then(|| match has_servers {
                 true => text!("Each cell is repeated with {n} other seeds, and with repairs in other orders, {gap} apart.", "每格另用 {n} 个种子重复，并按不同顺序、每隔 {gap}修复一台。"; n = REPEATS, gap = time(STAGGER)),
                 false => text!("Each cell is repeated with {n} other seeds.", "每格另用 {n} 个种子重复。"; n = REPEATS),
             }),
             (has_servers && plan.roles.shares_rows()).then(|| text!("Of sets with equal roles, only the one shown is tried.", "角色相同的组合只试了图中的那一组。")),
-            plan.stretch.settles.then(|| text!("Older data is on disk at the start.", "开始时，旧数据均已落盘。")),
+            self.grid.endings.iter().any(|ending| ending.outcome == Outcome::FailsAnyway).then(|| text!(
+                "No run plays the script’s later lines; “from” lets the map begin later.",
+                "各次运行都不执行脚本后面的行；可用起点（from）推迟故障图的开始。"
+            )),
         ];
-        Text::joined(sentences.into_iter().flatten(), " ", "")
+        Text::joined(
+            sentences.into_iter().chain(departures(plan)).flatten(),
+            " ",
+            "",
+        )
     }
+}
+
+/// The sentences about how the runs differ from the script, apart from their added faults.
+pub(super) fn departures(plan: &Plan) -> [Option<Text>; 3] {
+    let disks = match plan.settled_at {
+        _ if !needs_settling(plan.config()) => None,
+        _ if plan.write().is_some() => Some(text!(
+            "Data older than the write is on disk.",
+            "这次写入之前的数据均已落盘。"
+        )),
+        Some(at) if at < plan.events[0].steps => Some(text!(
+            "The servers’ first files are on disk at the start.",
+            "开始时，服务器最初的文件均已落盘。"
+        )),
+        _ => Some(text!(
+            "Until a server first serves, the disks are brand new, and their files not yet written back.",
+            "在首次提供服务之前，磁盘是全新的，文件尚未回写。"
+        )),
+    };
+    let cancelled = quoted(&plan.stretch.cancelled).map(|lines| {
+        text!("Cancelled from the lesson: {lines}.", "已取消课程预设的故障：{lines}。"; lines)
+    });
+    let later = quoted(&plan.stretch.later_faults).map(|lines| {
+        text!("Faults after the write are left out: {lines}.", "写入之后的故障未计入：{lines}。"; lines)
+    });
+    [disks, cancelled, later]
+}
+
+fn quoted(commands: &[Command]) -> Option<Text> {
+    first_few(
+        commands
+            .iter()
+            .map(|command| format!("“{}”", print::command(command))),
+    )
+}
+
+fn first_few(mut names: impl Iterator<Item = String>) -> Option<Text> {
+    let mut shown: Vec<String> = names.by_ref().take(4).collect();
+    shown.extend(names.next().map(|_| "…".to_owned()));
+    (!shown.is_empty()).then(|| Text::list(shown))
 }
 
 fn subject(plan: &Plan) -> Text {
     match &plan.stretch.subject {
         Judged::Fact(claim) => text!("“{fact}”", "“{fact}”"; fact = print::claim(claim)),
-        Judged::Write(id) => match plan
-            .start()
-            .writes()
-            .invocation(*id)
-            .and_then(|it| it.request.path())
-        {
+        Judged::Write(id) => match plan.start().writes().invocation(*id).and_then(|asked| {
+            first_few(written_paths(&asked.request).into_iter().map(str::to_owned))
+        }) {
             Some(path) => text!("One write to {path}", "写一次 {path}"; path),
             None => text!("One write", "一次写入"),
         },

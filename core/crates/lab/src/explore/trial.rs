@@ -6,14 +6,15 @@ use std::sync::Arc;
 use zablab_script::scenario::Action;
 use zablab_script::scenario::ast::{Claim, Fact};
 use zablab_sim::check::Property;
+use zablab_sim::world::client::ClientState;
 use zablab_sim::world::command::{CrashKind, Endpoint};
 use zablab_sim::world::{Command, End};
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::storage::Unsynced;
 use zablab_view::machines;
-use zablab_view::outcome::Service;
-use zablab_view::writes::{Fate, Told, WriteState};
+use zablab_view::writes::WriteId;
 
+use super::effect::{outcome_of, owners};
 use super::fork::Fork;
 use super::plan::Plan;
 use super::request::FaultKind;
@@ -59,9 +60,15 @@ pub struct Ending {
     pub(super) events: Vec<u64>,
 }
 
+impl Ending {
+    pub(super) fn breaks_a_guarantee(&self) -> bool {
+        self.outcome == Outcome::Lost || !self.broken.is_empty()
+    }
+}
+
 impl Job<'_> {
     pub fn run(&self) -> Ending {
-        let mut run = FaultyRun::new(self.plan, &self.trial);
+        let mut run = FaultyRun::new(self.plan, self.trial.event, self.trial.repeat);
         run.inject(&self.trial.fault);
         run.fork.seen.events = self.lists_events.then(Vec::new);
         if let Some((steps, fault)) = &self.trial.second {
@@ -74,6 +81,7 @@ impl Job<'_> {
 
 pub(super) struct FaultyRun<'a> {
     plan: &'a Plan,
+    event: usize,
     repeat: usize,
     pub(super) fork: Fork,
     /// The waits and repairs that are still to come.
@@ -81,22 +89,32 @@ pub(super) struct FaultyRun<'a> {
 }
 
 impl<'a> FaultyRun<'a> {
-    pub(super) fn new(plan: &'a Plan, trial: &Trial) -> Self {
-        let mut fork = plan.fork_after(trial.event);
-        if fork.world().has_armed_faults() {
+    pub(super) fn new(plan: &'a Plan, event: usize, repeat: usize) -> Self {
+        let mut fork = plan.fork_after(event);
+        if plan.stretch.disarms && fork.world().has_armed_faults() {
             fork.perform(Command::Disarm);
         }
-        if trial.repeat > 0 {
+        if repeat > 0 {
             fork.perform(Command::Reseed(
-                plan.config().seed.wrapping_add(trial.repeat as u64),
+                plan.config().seed.wrapping_add(repeat as u64),
             ));
         }
         Self {
             plan,
-            repeat: trial.repeat,
+            event,
+            repeat,
             fork,
             rest: VecDeque::new(),
         }
+    }
+
+    /// The end of the run that leaves the script after the same event, but adds no fault.
+    pub(super) fn without_fault(plan: &'a Plan, event: usize) -> Fork {
+        let mut run = Self::new(plan, event, 0);
+        run.rest.push_back(Action::Run(plan.repair_after));
+        run.rest.extend(settling(plan));
+        run.play_to_end();
+        run.fork
     }
 
     /// Returns whom the fault has hit: a server that is down already stays as it is. The repairs of an earlier fault that are
@@ -154,22 +172,34 @@ impl<'a> FaultyRun<'a> {
 
     /// Cuts the links one by one, because healing a `partition` would also heal the script's own cuts.
     fn isolate(&mut self, server: ServerId) -> Vec<Repair> {
-        let world = self.fork.world();
-        let is_linked =
-            |it: &ServerId| *it != server && !world.is_cut(End::Server(server), End::Server(*it));
-        let others: Vec<ServerId> = machines::in_service(world)
-            .map(|it| it.id)
-            .filter(is_linked)
-            .collect();
-        let cut = |other| {
+        let machines = machines::in_service(self.fork.world()).map(|host| host.id);
+        let others: Vec<ServerId> = machines.filter(|id| *id != server).collect();
+        let mut repairs = Vec::new();
+        for other in others {
+            let ways = [(server, other), (other, server)];
+            let world = self.fork.world();
+            let is_cut =
+                ways.map(|(from, to)| world.is_cut_from(End::Server(from), End::Server(to)));
+            let [outwards, inwards] = ways.map(|(from, to)| Command::CutOneWay {
+                from: Endpoint::Server(from),
+                to: Endpoint::Server(to),
+            });
             let (a, b) = (Endpoint::Server(server), Endpoint::Server(other));
-            self.fork.perform(Command::Cut(a.clone(), b.clone()));
-            Repair {
+            let (cut, of_script) = match is_cut {
+                [true, true] => continue,
+                [true, false] => (inwards, Some(outwards)),
+                [false, true] => (outwards, Some(inwards)),
+                [false, false] => (Command::Cut(a.clone(), b.clone()), None),
+            };
+            self.fork.perform(cut);
+            // `heal` opens both directions, so the script's own cut is made again at once.
+            let commands = [Command::Heal(Some((a, b)))].into_iter().chain(of_script);
+            repairs.extend(commands.map(|command| Repair {
                 servers: [server, other],
-                command: Command::Heal(Some((a, b))),
-            }
-        };
-        others.into_iter().map(cut).collect()
+                command,
+            }));
+        }
+        repairs
     }
 
     pub(super) fn play_up_to(&mut self, steps: u64) {
@@ -180,16 +210,51 @@ impl<'a> FaultyRun<'a> {
         }
     }
 
-    pub(super) fn finish(&mut self) -> Ending {
+    fn play_to_end(&mut self) {
         self.play_up_to(u64::MAX);
-        let fork = &mut self.fork;
-        fork.runner.close();
+        if self
+            .plan
+            .write()
+            .is_some_and(|write| self.may_expire(write))
+        {
+            self.rest.push_back(Action::Run(settling_time(self.plan)));
+            self.rest.extend(settling(self.plan));
+            self.play_up_to(u64::MAX);
+        }
+        self.fork.runner.close();
+    }
+
+    /// Whether a znode of the write belongs to a session that its client is not keeping alive. An
+    /// ensemble is quiet while it waits for that session's timeout.
+    fn may_expire(&self, write: WriteId) -> bool {
+        let (world, owners) = (self.fork.world(), owners(write, &self.fork));
+        let mut clients = world
+            .clients()
+            .iter()
+            .filter(|client| owners.contains(&client.session));
+        clients.any(|client| {
+            let is_cut_off = |server| world.is_cut(End::Client(client.id), End::Server(server));
+            client.state != ClientState::Connected
+                || client.paused
+                || client.holds_dead_connection()
+                || client.server.is_none_or(is_cut_off)
+        })
+    }
+
+    pub(super) fn finish(&mut self) -> Ending {
+        self.play_to_end();
+        let (fork, plan, event) = (&mut self.fork, self.plan, self.event);
+        let holds_without_fault = |claim| {
+            let known = &plan.events[event].holds_without_fault;
+            *known.get_or_init(|| Self::without_fault(plan, event).runner.holds(claim))
+        };
         let mut broken = fork.broken();
         broken.retain(|it| !self.plan.broken_anyway.contains(it));
         let outcome = match &self.plan.stretch.subject {
             Judged::Write(id) => outcome_of(&fork.state(*id), fork),
             Judged::Fact(claim) if fork.runner.holds(claim) => Outcome::Holds,
-            Judged::Fact(_) => Outcome::Fails,
+            Judged::Fact(claim) if holds_without_fault(claim) => Outcome::Fails,
+            Judged::Fact(_) => Outcome::FailsAnyway,
         };
         Ending {
             outcome,
@@ -229,6 +294,8 @@ fn settling(plan: &Plan) -> Vec<Action> {
     match plan.stretch.subject {
         // A fact can still change in a quiet ensemble, for example when a session expires.
         Judged::Fact(_) => vec![Action::Run(within)],
+        // Without a leader, servers may still pass the write on while they look quiet.
+        Judged::Write(_) if !plan.config().protocol.has_leader() => vec![Action::Run(within)],
         // An ensemble seems quiet until it has noticed the repair.
         Judged::Write(_) => {
             let claim = Claim {
@@ -239,47 +306,6 @@ fn settling(plan: &Plan) -> Vec<Action> {
                 Action::Run(plan.config().tick),
                 Action::Until { claim, within },
             ]
-        }
-    }
-}
-
-/// Whether the leader turned the request into a transaction that only records an error.
-pub(super) fn is_refused(write: &WriteState) -> bool {
-    matches!(write.told, Told::Refused(_))
-        || write
-            .record
-            .as_ref()
-            .is_some_and(|it| it.txn.body.is_error())
-}
-
-/// Whether the write is in the logs, but a defect has kept it out of the leader's tree, so that clients cannot read it.
-pub(super) fn is_skipped(write: &WriteState, fork: &Fork) -> bool {
-    let (Service::Led(leader), Some(zxid)) = (Service::of(fork.world()), write.zxid) else {
-        return false;
-    };
-    // The model of writes cannot tell a skipped create from a later delete, but the parent's pzxid can.
-    let lacks_znode = || {
-        let tree = &fork.world().host(leader).process.as_ref()?.db().tree;
-        let path = write.record.as_ref()?.txn.body.path()?;
-        let parent = tree.node(&path[..path.rfind('/')?.max(1)])?;
-        Some(tree.node(path).is_none() && parent.stat.pzxid < zxid)
-    };
-    matches!(write.fate, Fate::Kept | Fate::AtRisk)
-        && fork.broken().contains(&Property::S5)
-        && (write.on(leader).contradicted || lacks_znode() == Some(true))
-}
-
-fn outcome_of(write: &WriteState, fork: &Fork) -> Outcome {
-    match (write.fate, write.told) {
-        (Fate::Lost(_) | Fate::Dropped(_), Told::Ok(_)) => Outcome::Lost,
-        _ if !Service::of(fork.world()).takes_writes() => Outcome::Unavailable,
-        (_, Told::Ok(_)) if is_skipped(write, fork) => Outcome::Lost,
-        _ if is_refused(write) || is_skipped(write, fork) => Outcome::Dropped,
-        (Fate::Kept | Fate::AtRisk, Told::Ok(_)) => Outcome::Confirmed,
-        (Fate::Kept | Fate::AtRisk, _) => Outcome::Kept,
-        (Fate::Open | Fate::OnItsWay, _) | (Fate::NotSent, Told::Waiting) => Outcome::Unavailable,
-        (Fate::NotSent | Fate::NeverProposed | Fate::Lost(_) | Fate::Dropped(_), _) => {
-            Outcome::Dropped
         }
     }
 }

@@ -17,6 +17,12 @@ pub enum Outcome {
     Unavailable,
     Holds,
     Fails,
+    /// The write took effect, but its znode then went with its session.
+    Expired,
+    /// Some servers show the write to their clients, and others do not.
+    Split,
+    /// The fact also fails if the script ends at this moment and no fault is added.
+    FailsAnyway,
 }
 
 impl Outcome {
@@ -30,6 +36,9 @@ impl Outcome {
             Self::Unavailable => "unavailable",
             Self::Holds => "holds",
             Self::Fails => "fails",
+            Self::Expired => "expired",
+            Self::Split => "split",
+            Self::FailsAnyway => "fails-anyway",
         }
     }
 
@@ -42,6 +51,9 @@ impl Outcome {
             Self::Unavailable => text!("Unavailable", "不可用"),
             Self::Holds => text!("Holds", "成立"),
             Self::Fails => text!("Fails", "不成立"),
+            Self::Expired => text!("Gone with its session", "随会话删除"),
+            Self::Split => text!("Servers disagree", "各服务器不一致"),
+            Self::FailsAnyway => text!("Fails without a fault too", "无故障也不成立"),
         }
     }
 }

@@ -127,11 +127,9 @@ impl Maps {
         match action {
             MapAction::Open(_) if self.is_watching(player) => self.back(player),
             MapAction::Open(server) => {
-                let (selection, fault) = opening::first_cell(player, server);
-                let request = MapRequest {
-                    fault,
-                    ..opening::usual_request(player)
-                };
+                let usual = opening::usual_request(player);
+                let (selection, fault) = opening::first_cell(player, server, &usual.subject);
+                let request = MapRequest { fault, ..usual };
                 if let Some(map) = self.open(player, imports, request) {
                     map.selection = selection;
                 }

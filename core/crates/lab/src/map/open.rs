@@ -34,6 +34,8 @@ pub struct ShownMap {
     /// It is missing while the script is being played, and after an error.
     pub view: Option<MapView>,
     pub error: Option<Text>,
+    /// The sentences above the map: why it has only one outcome, and which run it covers.
+    pub lead: Text,
     /// The indices of the selected row and column.
     pub selected: Option<(usize, usize)>,
     /// The run of the selected cell, or after a search the failure that it found.
@@ -81,6 +83,8 @@ pub(super) struct OpenMap {
     /// Whether the reader has changed anything. Until then, a chapter's address is enough for its map.
     pub(super) is_changed: bool,
     program: Program,
+    lesson_end: u32,
+    is_own_run: bool,
     lesson: Option<Arc<Lesson>>,
     explorer: Explorer,
     /// The rules of the switch, unless they are those of the first alternative.
@@ -102,13 +106,16 @@ impl OpenMap {
         request: MapRequest,
     ) -> Self {
         let images = with_aliases(imports.images(&player.run), &program);
+        let lesson_end = opening::lesson_end(player, &program);
         Self {
+            lesson_end,
+            is_own_run: opening::is_own_run(player),
             opened_at: player.run.shown_moment(),
             block: None,
             selection: Selection::default(),
             is_changed: false,
             lesson: player.run.lesson().cloned(),
-            explorer: Explorer::new(&program, images.clone(), request),
+            explorer: Explorer::after_lesson(&program, images.clone(), request, lesson_end),
             program,
             images,
             rules: None,
@@ -212,7 +219,12 @@ impl OpenMap {
     /// Passes the reader's choices to the explorer, which keeps its results while the request is the same.
     fn explore(&mut self, request: MapRequest) {
         if request != *self.explorer.request() || self.explorer.error().is_some() {
-            self.explorer = Explorer::new(&self.program, self.images.clone(), request);
+            self.explorer = Explorer::after_lesson(
+                &self.program,
+                self.images.clone(),
+                request,
+                self.lesson_end,
+            );
         }
         if self.rules.is_none() {
             self.rules = self
@@ -262,7 +274,9 @@ impl OpenMap {
     fn describe(&self, wording: &Wording<'_>) -> ShownMap {
         let explorer = &self.explorer;
         let view = explorer.view(wording);
-        let selected = view.as_ref().and_then(|it| self.selection.find(it));
+        let selected = view
+            .as_ref()
+            .and_then(|it| self.selection.find(it, explorer));
         let run = match &self.found {
             Some(found) => found.failure.clone(),
             None => view.as_ref().zip(selected).and_then(|(view, cell)| {
@@ -287,7 +301,11 @@ impl OpenMap {
                     0
                 })
         });
+        let coverage = self
+            .is_own_run
+            .then(|| opening::coverage(explorer.request()));
         ShownMap {
+            lead: Text::joined(explorer.only_outcome().into_iter().chain(coverage), " ", ""),
             is_chapters: self.block.is_some(),
             request: explorer.request().clone(),
             view,

@@ -1,7 +1,8 @@
 //! Chooses what a map covers when it opens, from the reader's place in the run.
 
+use zablab_script::scenario::{Action, Program};
 use zablab_sim::world::{Command, CrashKind, World};
-use zablab_store::base::ServerId;
+use zablab_store::base::{ServerId, Text};
 use zablab_store::model::Request;
 use zablab_view::writes::WriteId;
 
@@ -9,6 +10,7 @@ use super::selection::Selection;
 use crate::explore::{FaultKind, MapRequest, Subject};
 use crate::lesson::MapBlock;
 use crate::player::Player;
+use crate::run::DEPARTURE_NOTE;
 
 /// The map of the chapter that is shown, once its question is closed.
 pub(super) fn chapters_block(player: &Player) -> Option<&MapBlock> {
@@ -83,30 +85,92 @@ pub(super) fn about_fact(player: &Player, subject: Subject) -> MapRequest {
     }
 }
 
-/// The cell of the pressed server at this moment, or else that of the last crash in the reader's own run.
-pub(super) fn first_cell(player: &Player, pressed: Option<ServerId>) -> (Selection, FaultKind) {
-    let own = player
-        .run
-        .last_command()
-        .filter(|it| pressed.is_none() && it.0 >= player.run.own_start());
-    let (server, fault) = match own {
-        Some((
-            _,
-            Command::Crash {
-                server,
-                kind: CrashKind::Process,
-            },
-        )) => (Some(*server), FaultKind::Kill),
-        Some((_, Command::Crash { server, .. })) => (Some(*server), FaultKind::Power),
-        _ => (pressed, FaultKind::Power),
-    };
-    let steps = Some(own.map_or(player.seen().steps, |it| it.0));
-    (
-        Selection {
-            server,
-            steps,
+/// The cell of the reader's own crash, if the map has one for it. Otherwise that of the pressed
+/// server at this moment.
+pub(super) fn first_cell(
+    player: &Player,
+    pressed: Option<ServerId>,
+    subject: &Subject,
+) -> (Selection, FaultKind) {
+    own_crash(player, subject).unwrap_or_else(|| {
+        let selection = Selection {
+            servers: Vec::from_iter(pressed),
+            steps: Some(player.seen().steps),
             keys: None,
-        },
-        fault,
-    )
+        };
+        (selection, FaultKind::Power)
+    })
+}
+
+/// For a write, the first crash after it, because earlier ones are part of every run of its map.
+/// For a fact, the last crash. Servers that crashed at the same instant make one row.
+fn own_crash(player: &Player, subject: &Subject) -> Option<(Selection, FaultKind)> {
+    let (run, branch) = (&player.run, player.run.branch());
+    let recording = branch.timeline.recording();
+    let start = branch.noted_departure().unwrap_or_else(|| run.own_start());
+    let own = recording
+        .commands
+        .get(recording.commands_before(start)..recording.commands_before(run.at()));
+    let own = own.filter(|_| is_own_run(player))?;
+    let crash = |command: &Command| match *command {
+        Command::Crash {
+            server,
+            kind: CrashKind::Process,
+        } => Some((server, FaultKind::Kill)),
+        Command::Crash { server, .. }
+        | Command::PowerLoss {
+            server, at: None, ..
+        } => Some((server, FaultKind::Power)),
+        _ => None,
+    };
+    let (since, candidates) = match subject {
+        Subject::Write(write) => {
+            let is_write = |command: &Command| matches!(command, Command::Invoke { request, .. } if request.is_write());
+            let asked = branch.writes(run.world()?).invocation(*write)?.invoked;
+            (asked, own.rsplit(|done| is_write(&done.command)).next()?)
+        }
+        _ => (
+            own.iter().rfind(|done| crash(&done.command).is_some())?.at,
+            own,
+        ),
+    };
+    let crashes = candidates.iter().filter(|done| done.at >= since);
+    let crashes = crashes.filter_map(|done| Some((done, crash(&done.command)?)));
+    let (first, (_, fault)) = crashes.clone().next()?;
+    let together = crashes.take_while(|(done, (_, kind))| done.at == first.at && *kind == fault);
+    let selection = Selection {
+        servers: together.map(|(_, (server, _))| server).collect(),
+        steps: Some(first.at_step),
+        keys: None,
+    };
+    Some((selection, fault))
+}
+
+pub(super) fn is_own_run(player: &Player) -> bool {
+    !player.run.shows_authors_branch() || player.run.branch().noted_departure().is_some()
+}
+
+/// The number of the line at which the reader's own commands begin in the script of their run.
+pub(super) fn lesson_end(player: &Player, program: &Program) -> u32 {
+    if player.run.lesson().is_none() || player.reader.is_sandbox(&player.run) {
+        return 0;
+    }
+    let is_departure =
+        |action: &Action| matches!(action, Action::Note(note) if note == DEPARTURE_NOTE);
+    let departure = program.lines.iter().find(|line| is_departure(&line.action));
+    departure.map_or(u32::MAX, |line| line.at.line)
+}
+
+/// Says how much of the reader's own run a map covers.
+pub(super) fn coverage(request: &MapRequest) -> Text {
+    match (&request.subject, &request.from, &request.to) {
+        (Subject::Write(_) | Subject::WriteTo(_), None, None) => text!(
+            "This map replays your run up to the write, without what you did after it.",
+            "这张图把你的运行重放到这次写入为止，不含你之后的操作。"
+        ),
+        _ => text!(
+            "Each cell replays your run up to its moment, without what you did after it.",
+            "每一格都把你的运行重放到对应的时刻，不含你之后的操作。"
+        ),
+    }
 }

@@ -2,25 +2,25 @@
 
 use zablab_store::base::ServerId;
 
-use crate::explore::{MapCell, MapRow, MapView, Outcome};
+use crate::explore::{Explorer, MapCell, MapRow, MapView, Outcome};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Selection {
     /// The keys of the row and the event that the reader has chosen. The other fields apply if the map lacks them.
     pub(super) keys: Option<(String, String)>,
-    pub(super) server: Option<ServerId>,
+    pub(super) servers: Vec<ServerId>,
     pub(super) steps: Option<u64>,
 }
 
 impl Selection {
     /// The indices of the row and the column. A vanished cell gives way to its left neighbour.
-    pub(super) fn find(&self, view: &MapView) -> Option<(usize, usize)> {
+    pub(super) fn find(&self, view: &MapView, explorer: &Explorer) -> Option<(usize, usize)> {
         if *self == Self::default()
             && let Some(cell) = first_failure(view)
         {
             return Some(cell);
         }
-        let (row, columns) = (self.row(&view.rows), &view.columns);
+        let (row, columns) = (self.row(&view.rows, explorer), &view.columns);
         let cells = &view.rows.get(row)?.cells;
         let chosen = self.keys.as_ref().and_then(|(_, key)| {
             columns
@@ -51,28 +51,16 @@ impl Selection {
         Some((row, chosen.cloned().unwrap_or(last)))
     }
 
-    fn row(&self, rows: &[MapRow]) -> usize {
+    fn row(&self, rows: &[MapRow], explorer: &Explorer) -> usize {
         let alone = |row: &MapRow| {
             let mut failing = row.servers.iter().filter(|it| it.fails);
             failing.next().copied().filter(|_| failing.next().is_none())
         };
-        let chosen = self
-            .keys
-            .as_ref()
-            .and_then(|(key, _)| rows.iter().position(|it| it.key == *key));
-        let found = chosen.or_else(|| match self.server {
-            // A server without a row of its own shares that of the other followers, which is the last of its kind.
-            Some(id) => (rows
-                .iter()
-                .position(|it| alone(it).is_some_and(|it| it.id == id)))
-            .or_else(|| {
-                rows.iter()
-                    .rposition(|it| alone(it).is_some_and(|it| !it.leads && it.id < id))
-            }),
-            None => rows
-                .iter()
-                .position(|it| alone(it).is_some_and(|it| it.leads)),
-        });
+        let with_key = |key: &str| rows.iter().position(|row| row.key == key);
+        let is_leaders = |row| alone(row).is_some_and(|server| server.leads);
+        let found = (self.keys.as_ref().and_then(|(key, _)| with_key(key)))
+            .or_else(|| with_key(&explorer.row_for(&self.servers)?))
+            .or_else(|| rows.iter().position(is_leaders));
         found.unwrap_or(0)
     }
 }

@@ -282,7 +282,7 @@ fn no_fault_loses_the_first_write_of_a_course_lesson(extent: Extent) {
                 fault,
                 ..MapRequest::default()
             };
-            let mut explorer = Explorer::new(&program, Images::new(), request);
+            let mut explorer = Explorer::of_lesson(&program, Images::new(), request);
             let map = finished(&mut explorer);
             assert!(
                 !explorer.broke_a_guarantee(),
@@ -412,6 +412,100 @@ fn equal_followers_share_a_row() {
     assert_eq!(rows("servers=5", ""), 2 * 2 * 4 - 1);
     assert_eq!(rows("servers=5", "disk 2 slow=10x"), 2 * 2 * 2 * 3 - 1);
     assert_eq!(rows("servers=9 observers=4", ""), 2 * 2 * 8 * 5 - 1);
+}
+
+#[test]
+fn whatever_tells_a_server_apart_gives_it_rows_of_its_own() {
+    let rows = |settings: &str, before, fact: Option<&str>| {
+        let request = MapRequest {
+            subject: fact.map_or(Subject::WriteTo(None), |fact| {
+                Subject::Fact(fact.to_owned())
+            }),
+            from: Some("ready".to_owned()),
+            ..MapRequest::default()
+        };
+        let script = one_write(&format!("servers=5 {settings}"), before);
+        planned(&mut explorer(&script, request))
+            .expect("there is a map")
+            .rows
+    };
+    let plain = rows("", "", None);
+    assert!(plain.iter().all(|row| row.key != "s4"));
+    for (settings, before, fact) in [
+        ("groups=1,2,3/4,5", "", None),
+        ("groups=1,2,3,4,5 weights=4:0", "", None),
+        ("", "disk 4 lying", None),
+        ("", "disk 4 write-back=no", None),
+        ("", "clock 4 +1h", None),
+        ("", "slow 4 5 50ms", None),
+        ("", "cut 4 a", None),
+        ("", "late 5 4 commit 50ms", None),
+        ("", "crash 4 power at=during-snapshot", None),
+        (
+            "",
+            "client b server=4\nuntil quiet",
+            Some("session b connected"),
+        ),
+        ("", "", Some("znode /x on=4")),
+    ] {
+        let rows = rows(settings, before, fact);
+        // The rows of equal servers stay, because links name them.
+        for key in plain.iter().map(|row| &*row.key).chain(["s4"]) {
+            assert!(
+                rows.iter().any(|row| row.key == key),
+                "{key}: {settings}{before} {fact:?}"
+            );
+        }
+        let count = |row: &MapRow| rows.iter().filter(|other| other.name == row.name).count();
+        assert!(rows.iter().all(|row| count(row) == 1));
+    }
+}
+
+#[test]
+fn three_groups_of_three_have_a_row_of_followers_that_ends_the_quorum() {
+    let script =
+        one_write("servers=9 groups=1,2,3/4,5,6/7,8,9", "").replace("server=1", "server=9");
+    let mut explorer = explorer(&script, MapRequest::default());
+    planned(&mut explorer);
+    let is_confirmed = |row| {
+        let run = explorer.run(row, "send-a", &Wording::default()).expect(row);
+        run.outcome == Outcome::Confirmed
+    };
+    assert!(is_confirmed("s1-s2-s3-s4") && !is_confirmed("s1-s2-s4-s5"));
+}
+
+#[test]
+fn a_search_knows_the_failures_that_the_map_already_shows() {
+    let mut explorer = explorer(&one_write("force-sync=no", ""), MapRequest::default());
+    explorer.finish();
+    explorer.search(1);
+    explorer.finish();
+    let failure = explorer
+        .found(&Wording::default())
+        .and_then(|found| found.failure);
+    assert_eq!(failure.map(|run| run.outcome), Some(Outcome::Lost));
+}
+
+#[test]
+fn settling_in_the_middle_of_a_wait_leaves_the_events_as_they_are() {
+    for wait in ["run 1s", "step 150", "until reply a OK", "at 1s"] {
+        let script =
+            format!("ensemble force-sync=no\nclient a\na create /x\n{wait}\nbeat later\na get /x");
+        let request = MapRequest {
+            from: Some("later".to_owned()),
+            ..MapRequest::default()
+        };
+        let mut explorer = explorer(&script, request);
+        planned(&mut explorer);
+        let run = explorer
+            .run("s1-s2-s3", "send-a", &Wording::default())
+            .expect(wait);
+        assert_eq!(run.outcome, Outcome::Lost, "{}", run.script);
+        assert_eq!(run.script.matches("disk all settle").count(), 1);
+        let mut own = Runner::new(Arc::new(parse(&script).expect(wait)), Options::default());
+        own.finish_with(&mut ());
+        assert_eq!(run.fault_at, own.world().steps() + 1, "{}", run.script);
+    }
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod explorer;
 mod faults;
 pub(crate) mod gallery;
 mod live;
+mod map_by_hand;
 mod members;
 mod motion;
 mod panels;

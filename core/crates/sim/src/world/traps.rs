@@ -4,8 +4,10 @@
 //! A trap fires once and is then removed. Crash points are detected from a server's inputs and effects, so the server's state
 //! machine knows nothing about them.
 
+use std::sync::Arc;
+
 use super::aim::AimedFault;
-use super::command::{CrashKind, CrashPoint, PacketMatch};
+use super::command::{Command, CrashKind, CrashPoint, PacketMatch};
 use super::message::{End, Payload};
 use super::refusal::Refusal;
 use super::step::{Cause, Outcome};
@@ -265,6 +267,51 @@ impl World {
     /// Whether a crash, a loss or a delay still waits for its moment.
     pub fn has_armed_faults(&self) -> bool {
         self.traps != Traps::default()
+    }
+
+    /// The commands that would arm the faults that are still waiting.
+    #[doc(hidden)]
+    pub fn armed_faults(&self) -> Vec<Command> {
+        let crashes = self.traps.crashes.iter().map(|trap| {
+            let CrashTrap {
+                server,
+                kind,
+                keep,
+                point,
+                zxid,
+            } = *trap;
+            match keep {
+                Some(keep) => Command::PowerLoss {
+                    server,
+                    keep,
+                    at: Some((point, zxid)),
+                },
+                None => Command::CrashAt {
+                    server,
+                    kind,
+                    point,
+                    zxid,
+                },
+            }
+        });
+        let packets = self.traps.packets.iter().map(|trap| {
+            let packet = PacketMatch {
+                from: self.endpoint(trap.from),
+                to: self.endpoint(trap.to),
+                word: trap.word.clone(),
+                zxid: trap.zxid,
+                nth: trap.pass + 1,
+            };
+            match trap.delay {
+                Some(by) => Command::Late { packet, by },
+                None => Command::Lose(packet),
+            }
+        });
+        let aimed = self.traps.aimed.iter().cloned().map(Arc::new);
+        crashes
+            .chain(packets)
+            .chain(aimed.map(Command::Aim))
+            .collect()
     }
 
     pub(super) fn set_packet_trap(

@@ -14,7 +14,7 @@ use super::values;
 
 #[derive(Debug, Args)]
 #[command(
-    after_help = "The exit code is 1 if a run loses a confirmed write or breaks another guarantee."
+    after_help = "The exit code is 1 if a run loses a confirmed write or breaks another guarantee. A fact that fails does not count."
 )]
 pub struct ExploreOptions {
     /// A script, a lesson, the id of a bundled one, or a folder with a run.zab
@@ -32,9 +32,9 @@ pub struct ExploreOptions {
     /// Judge a fact of the script language instead, such as 'leader 3'
     #[arg(long, conflicts_with = "write")]
     fact: Option<String>,
-    /// What fails (default: power)
+    /// What fails (default: power, and with --find every kind)
     #[arg(long, value_parser = fault())]
-    fault: Option<FaultKind>,
+    pub fault: Option<FaultKind>,
     /// How long each fault lasts (default: 5s)
     #[arg(long, value_name = "TIME", value_parser = time)]
     repair_after: Option<Duration>,

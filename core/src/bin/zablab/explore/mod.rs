@@ -9,7 +9,7 @@ use std::sync::Arc;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use rayon::prelude::*;
 use zablab_core::base::{Lang, Text};
-use zablab_core::lab::explore::{Explorer, MapError, MapRun, MapView, Wording, figure};
+use zablab_core::lab::explore::{Explorer, MapError, MapRun, MapView, Outcome, Wording, figure};
 use zablab_core::lab::lesson::Lesson;
 use zablab_core::scenario::error::nearest;
 use zablab_core::scenario::runner::under_profile;
@@ -28,7 +28,7 @@ const BATCH: usize = 128;
 
 /// Returns true if no run broke a guarantee.
 pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
-    let (mut path, mut lesson) = (options.path.clone(), Lesson::default());
+    let (mut path, mut lesson) = (options.path.clone(), None);
     if path.is_dir() {
         path.push("run.zab");
         if !path.is_file() {
@@ -38,12 +38,13 @@ pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
             ));
         }
     } else if let Some(bundled) = bundled::find(&path)? {
-        lesson = bundled.lesson();
+        lesson = Some(bundled.lesson());
     } else if is_markdown(&path) {
         let paths = LessonPaths::of(&path);
-        (path, lesson) = (paths.lesson().to_owned(), paths.read()?);
+        (path, lesson) = (paths.lesson().to_owned(), Some(paths.read()?));
     }
-    let mut explorer = explorer(&path, &lesson, options)?;
+    let mut explorer = explorer(&path, lesson.as_ref(), options)?;
+    let lesson = lesson.unwrap_or_default();
     finish(&mut explorer);
     match explorer.error() {
         Some(MapError::Script(error)) => Err(output::bad_script(&path, error)),
@@ -57,14 +58,21 @@ fn wrong(path: &Path, why: &str) -> CliError {
     CliError::Input(format!("{}: {why}", path.display()))
 }
 
-fn explorer(path: &Path, lesson: &Lesson, options: &ExploreOptions) -> Result<Explorer, CliError> {
+fn explorer(
+    path: &Path,
+    lesson: Option<&Lesson>,
+    options: &ExploreOptions,
+) -> Result<Explorer, CliError> {
     let (mut program, base, compare) = match &options.chapter {
         None => (output::read_script(path)?.program, Default::default(), None),
         Some(id) => {
             let why = format!(
                 "no chapter {id:?} has a valid map block; check its id, or use --from and --to"
             );
-            let block = lesson.map_at(id).ok_or_else(|| wrong(path, &why))?.clone();
+            let block = lesson
+                .and_then(|lesson| lesson.map_at(id))
+                .ok_or_else(|| wrong(path, &why))?
+                .clone();
             (block.program, block.request, block.compare)
         }
     };
@@ -72,10 +80,15 @@ fn explorer(path: &Path, lesson: &Lesson, options: &ExploreOptions) -> Result<Ex
         program = program.with_config(Arc::new(under_profile(&program.config(), profile)));
     }
     let images = boot::images_of(path, &program)?;
-    let mut explorer = Explorer::new(&program, images, options.request(base));
+    let mut explorer = match lesson {
+        Some(_) => Explorer::of_lesson(&program, images, options.request(base)),
+        None => Explorer::new(&program, images, options.request(base)),
+    };
     explorer.compare(options.compare.as_deref().or(compare.as_deref()));
     explorer.repeat(options.repeat);
-    if options.find {
+    if options.find && options.fault.is_some() {
+        explorer.search_with_own_fault(options.budget);
+    } else if options.find {
         explorer.search(options.budget);
     }
     Ok(explorer)
@@ -130,10 +143,14 @@ fn print_map(
     } else if let Some(place) = chosen {
         output::print(&with_comment(&replay(place), lang))?;
     } else {
-        output::print(&table::text(&map, compared, lang))?;
+        output::print(&table::text(&map, explorer, lang))?;
     }
     Ok(match chosen {
-        Some(place) => place.cell.broken.is_empty() && map.broken_anyway.is_empty(),
+        Some(place) => {
+            place.cell.outcome != Outcome::Lost
+                && place.cell.broken.is_empty()
+                && map.broken_anyway.is_empty()
+        }
         None => !explorer.broke_a_guarantee(),
     })
 }
@@ -164,7 +181,7 @@ fn print_search(
     options: &ExploreOptions,
 ) -> Result<bool, CliError> {
     let found = explorer.found(wording).expect("it ended without an error");
-    let (summary, held) = (found.summary.get(options.lang), found.failure.is_none());
+    let summary = found.summary.get(options.lang);
     match &found.failure {
         _ if options.json => output::print_json(&SearchJson::of(found, options.lang))?,
         Some(run) => {
@@ -172,7 +189,7 @@ fn print_search(
         }
         None => output::print(&table::wrapped(summary, ""))?,
     }
-    Ok(held)
+    Ok(!explorer.broke_a_guarantee())
 }
 
 /// The sentences are a comment, so that the output can be saved and played.

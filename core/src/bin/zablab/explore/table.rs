@@ -2,15 +2,24 @@
 
 use unicode_width::UnicodeWidthStr;
 use zablab_core::base::{Lang, Text};
-use zablab_core::lab::explore::{MapCell, MapRow, MapView, Outcome, figure};
+use zablab_core::lab::explore::{Explorer, MapCell, MapRow, MapView, Outcome, figure};
 use zablab_core::text;
 use zablab_core::view::figure::drawing::lines_fitting;
 
 const WIDTH: usize = 100;
+const LEGEND_ENTRIES_PER_LINE: usize = 4;
 const GAP: usize = 2;
 
-pub fn text(map: &MapView, compared: Option<&str>, lang: Lang) -> String {
-    let mut parts = vec![wrapped(figure::title(map, compared).get(lang), "")];
+pub fn text(map: &MapView, explorer: &Explorer, lang: Lang) -> String {
+    let mut parts = vec![wrapped(
+        figure::title(map, explorer.compared()).get(lang),
+        "",
+    )];
+    parts.extend(
+        explorer
+            .only_outcome()
+            .map(|why| wrapped(why.get(lang), "")),
+    );
     parts.extend(tables(map, lang));
     parts.extend([legend(map, lang), borders(map, lang)]);
     parts.push(wrapped(map.scope.get(lang), "") + &hint(map, lang).unwrap_or_default());
@@ -27,7 +36,9 @@ pub fn wrapped(text: &str, indent: &str) -> String {
 
 const fn symbol(outcome: Outcome) -> char {
     match outcome {
-        Outcome::Dropped => '-',
+        Outcome::Expired => 'e',
+        Outcome::Split => '≠',
+        Outcome::Dropped | Outcome::FailsAnyway => '-',
         Outcome::Kept => 'o',
         Outcome::Confirmed | Outcome::Holds => '✓',
         Outcome::Lost | Outcome::Fails => '✗',
@@ -115,7 +126,9 @@ fn legend(map: &MapView, lang: Lang) -> String {
     let entries = map.legend.iter().map(|(outcome, runs)| {
         figure::legend_entry(*outcome, *runs).map(|it| format!("{} {it}", symbol(*outcome)))
     });
-    let mut lines = vec![Text::joined(entries, "   ", "   ")];
+    let entries: Vec<Text> = entries.collect();
+    let line = |entries: &[Text]| Text::joined(entries.to_vec(), "   ", "   ");
+    let mut lines: Vec<Text> = entries.chunks(LEGEND_ENTRIES_PER_LINE).map(line).collect();
     if figure::cells(map).any(|it| it.original.is_some()) {
         lines.push(text!(
             "The outcome with the original settings is in brackets.",
@@ -153,7 +166,7 @@ fn hint(map: &MapView, lang: Lang) -> Option<String> {
     let places = super::Place::all(map).into_iter();
     let place = places.min_by_key(|it| {
         (
-            it.cell.outcome != Outcome::Lost,
+            !matches!(it.cell.outcome, Outcome::Lost | Outcome::Fails),
             it.cell.broken.is_empty(),
             it.cell.border.is_none(),
         )

@@ -320,3 +320,45 @@ fn a_chapter_shows_its_map_once_its_question_is_closed() {
     }
     assert!(maps > 0);
 }
+
+#[test]
+fn the_map_of_an_own_run_says_what_it_covers_and_selects_the_crash_whoever_is_pressed() {
+    let of_lesson = shown(&opened());
+    let scope = &of_lesson.view.as_ref().expect("a view").scope.en;
+    assert!(
+        of_lesson.lead.is_empty() && scope.contains("“crash 3 power at=before-commit”"),
+        "{scope}"
+    );
+
+    let mut lab = at_copies();
+    act_on_stage(&mut lab, Operation::Do(crash(3, CrashKind::Power)));
+    act_on_stage(&mut lab, Operation::Do(Command::Restart(ServerId(3))));
+    act(&mut lab, MapAction::Open(Some(ServerId(1))));
+    let map = shown(&lab);
+    assert_eq!(selected(&lab), "s3,fsync-s1");
+    assert_eq!(map.run.as_ref().map(|run| run.outcome), Some(Outcome::Kept));
+    assert!(
+        map.lead
+            .en
+            .starts_with("This map replays your run up to the write")
+    );
+    assert!(
+        map.view
+            .as_ref()
+            .is_some_and(|view| view.scope.en.ends_with("left out: “crash 3 power”."))
+    );
+}
+
+#[test]
+fn a_map_with_one_outcome_leads_with_the_reason() {
+    let mut lab = Lab::open_story(Some("two-leaders"));
+    let third = lab.run().branch().whole().beat_names()[2].clone();
+    lab.dispatch(Action::Go(format!("beat:{third}")));
+    act(&mut lab, MapAction::Open(Some(ServerId(1))));
+    let lead = shown(&lab).lead.en.clone();
+    assert!(
+        lead.starts_with("Every run ends as “Never happened”")
+            && lead.ends_with("reaches no quorum."),
+        "{lead}"
+    );
+}
