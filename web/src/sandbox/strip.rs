@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 use zablab_view::live::{StripGap, WriteStrip};
-use zablab_view::{Lang, text};
+use zablab_view::{Lang, Text, text};
 
 const WIDTH_MS: u64 = WriteStrip::WIDTH_MS;
 /// The distance between the labels of the time axis.
@@ -20,6 +20,12 @@ fn label(text: &str, at: u64, y: &'static str, anchor: &'static str) -> Html {
         _ => "0",
     };
     html! { <text x={percent(at)} {y} {dx} text-anchor={anchor}>{ text }</text> }
+}
+
+/// A path that has `stroke` at each of these places.
+fn ticks(places: &[u64], stroke: &str) -> String {
+    let tick = |at: &u64| ["M".to_owned(), at.to_string(), stroke.to_owned()];
+    places.iter().flat_map(tick).collect()
 }
 
 /// `width` is that of the room for the stage, in pixels. It only decides which labels fit.
@@ -77,20 +83,38 @@ pub(crate) fn strip(strip: &WriteStrip, lang: Lang, width: u32) -> Html {
             "middle",
         )
     });
-    let ticks: String = strip
-        .ticks
-        .iter()
-        .flat_map(|at| ["M".to_owned(), at.to_string(), " 0v1".to_owned()])
-        .collect();
+    let losses = [
+        (
+            "undone",
+            &strip.undone,
+            text!("{n} undone", "{n} 次被撤销"; n = strip.undone.total),
+        ),
+        (
+            "lost",
+            &strip.lost,
+            text!("{n} lost", "{n} 次丢失"; n = strip.lost.total),
+        ),
+    ];
+    let losses = || losses.iter().filter(|(_, loss, _)| loss.total > 0);
+    // These ticks are shorter, so that colour is not the only difference.
+    let gone = losses().map(|(id, loss, _)| {
+        html! { <path data-kind="gone-writes" data-id={*id} d={ticks(&loss.ticks, " .6v.4")} /> }
+    });
+    let counts =
+        losses().map(|(id, _, count)| html! { <span data-id={*id}>{ count.get(lang) }</span> });
     let name = text!(
         "Confirmed writes in the last 20 seconds: {count}. Outages: {gaps}.", "最近 20 秒内确认了 {count} 次写入，中断 {gaps} 次。";
         count = strip.ticks.len(), gaps = strip.gaps.len()
     );
+    let said = losses().map(|(_, _, count)| text!("{count} in all.", "共 {count}。"; count));
+    let name = Text::joined([name].into_iter().chain(said), " ", "");
     html! {
         <div class="write-strip" role="img" aria-label={name.get(lang).to_owned()} data-kind="write-strip">
-            <p><b>{ strip.total }</b>{ text!("confirmed", "次确认").get(lang) }</p>
+            <p><b>{ strip.total }</b>{ text!("confirmed", "次确认").get(lang) }{ for counts }</p>
             <svg>
-                <svg y="20" height="16" viewBox={format!("0 0 {WIDTH_MS} 1")} preserveAspectRatio="none"><path d={ticks} /></svg>
+                <svg y="20" height="16" viewBox={format!("0 0 {WIDTH_MS} 1")} preserveAspectRatio="none">
+                    <path d={ticks(&strip.ticks, " 0v1")} />{ for gone }
+                </svg>
                 <line x2="100%" y1="37.5" y2="37.5" />
                 { for strip.gaps.iter().map(gap) }{ marks }<g class="write-axis">{ for axis }</g>
             </svg>

@@ -180,7 +180,11 @@ impl WhatIfReplay {
     /// Adds the finished branch to the run and shows it.
     pub(crate) fn finish(mut self, player: &mut Player) {
         if self.disarms {
-            self.branch.disarm();
+            // `Run::last_action` tells the repeated commands from the reader's by this one.
+            if self.commands > 0 || self.branch.timeline.world().has_armed_faults() {
+                let done = self.branch.perform(Command::Disarm);
+                debug_assert!(done.is_ok(), "nothing refuses it");
+            }
         }
         player.adopt(self.branch, self.shown, |branch, old| {
             branch_notice(branch, old, &self.skipped)

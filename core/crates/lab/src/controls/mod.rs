@@ -25,6 +25,8 @@ pub(crate) mod returning;
 pub(crate) mod steps;
 pub(crate) mod task;
 
+use zablab_sim::world::Command;
+
 use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::story;
@@ -45,7 +47,27 @@ pub(crate) fn settle(player: &mut Player) {
         let consequence = is_shown.then(|| story::consequence(player)).flatten();
         player.reader.set_consequence(consequence);
     }
+    player.set_resting(has_come_to_rest(player));
     player.update_script();
+}
+
+/// Whether the run has ended with an answer that is not about the messages of its last move. In a
+/// task and in guided play, the reader may still want to act on those.
+fn has_come_to_rest(player: &Player) -> bool {
+    let (run, reader) = (&player.run, &player.reader);
+    let is_about_reply = || match run.last_action() {
+        Some((_, Command::Invoke { request, .. })) => {
+            !request.is_write() || player.shows_clients_view()
+        }
+        _ => false,
+    };
+    reader.consequence().is_some()
+        && reader.is_story()
+        && run.is_at_head()
+        && !(player.is_live()
+            || player.is_guided_play()
+            || reader.is_in_task(run)
+            || is_about_reply())
 }
 
 /// Turns the story view on or off. Questions before the current step count as skipped.

@@ -41,6 +41,7 @@ impl Storyboard {
     }
 
     pub(super) fn recent_moves(mut self) -> RecentMoves {
+        self.lab.player.set_resting(false);
         for _ in 0..FIGURE_MOVES_MAX / 2 {
             let moves = self.lab.story_view().moves;
             let leads_on = moves.done > 0 || !moves.can_go_back && moves.of > 0;
@@ -66,6 +67,7 @@ impl Storyboard {
     }
 
     pub(super) fn moves_since(mut self, name: Option<&str>) -> Result<Vec<FigureMoment>, Text> {
+        self.lab.player.set_resting(false);
         let (end, last) = (self.lab.position(), self.present());
         match name {
             Some(name) => {
@@ -113,6 +115,8 @@ impl Storyboard {
     fn make_move(&mut self, direction: Direction) -> bool {
         let (before, watch) = (self.lab.position(), false);
         self.lab.dispatch(Action::Move { direction, watch });
+        // A chart or a film needs the messages of the last move too.
+        self.lab.player.set_resting(false);
         self.lab.position() != before
     }
 

@@ -24,6 +24,12 @@ impl Player {
         self.staging().filter(|it| !it.is_stale())
     }
 
+    pub(crate) fn set_resting(&mut self, rests: bool) {
+        if let Some(staging) = &mut self.staging {
+            staging.set_resting(rests);
+        }
+    }
+
     pub(crate) fn forget_stage(&mut self) {
         self.staging = None;
         self.clock.stop();

@@ -79,6 +79,8 @@ impl BranchIndex {
             .note_weighed(step, weight, timeline.world(), timeline.monitor());
         self.clients.note(step, timeline.world());
         self.live.note(step, timeline.world());
+        self.live
+            .note_losses(step, timeline.world(), timeline.monitor(), &self.notes);
         self.note_invariants(timeline.monitor(), shown);
         // Most steps of a long run are heartbeats.
         if weight == Weight::Background {

@@ -11,6 +11,7 @@ mod coverage;
 mod departure;
 mod disk_names;
 mod events;
+mod last_action;
 mod milestones;
 mod outages;
 mod places;

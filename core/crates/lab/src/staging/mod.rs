@@ -62,6 +62,8 @@ pub(crate) struct Staging {
     is_stale: bool,
     shot: Option<Arc<Shot>>,
     other_shot: Option<Arc<Shot>>,
+    /// What replaces the two shots while the answer of the reader's run is shown.
+    resting: [Option<Arc<Shot>>; 2],
 }
 
 impl Staging {
@@ -89,6 +91,7 @@ impl Staging {
             is_stale: false,
             shot: None,
             other_shot: None,
+            resting: [None, None],
         }
     }
 
@@ -120,6 +123,7 @@ impl Staging {
             at: 1,
             is_stale: false,
             other_shot: None,
+            resting: [None, None],
         })
     }
 
@@ -187,11 +191,22 @@ impl Staging {
     }
 
     pub(crate) fn shot(&self) -> Option<Arc<Shot>> {
-        self.shot.clone()
+        self.resting[0].as_ref().or(self.shot.as_ref()).cloned()
     }
 
     pub(crate) fn other_shot(&self) -> Option<Arc<Shot>> {
-        self.other_shot.clone()
+        self.resting[1]
+            .as_ref()
+            .or(self.other_shot.as_ref())
+            .cloned()
+    }
+
+    /// Sets whether the picture shows only the state after its move.
+    pub(crate) fn set_resting(&mut self, rests: bool) {
+        if rests != self.resting[0].is_some() {
+            self.resting = [&self.shot, &self.other_shot]
+                .map(|shot| Some(Arc::new(shot.as_ref().filter(|_| rests)?.at_rest())));
+        }
     }
 
     /// Rebuilds the shots (the data for drawing the current move). An unchanged shot keeps its `Arc`, so that the page can skip
@@ -214,6 +229,7 @@ impl Staging {
             let new = new.map(|it| it.interactive(is_interactive));
             if kept.as_deref() != new.as_ref() {
                 *kept = new.map(Arc::new);
+                self.resting = [None, None];
             }
         }
     }

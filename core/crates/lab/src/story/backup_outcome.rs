@@ -14,49 +14,51 @@ const NAMED: usize = 3;
 
 /// Describes the result of the most recent command if it is a successful backup or restore, and returns `None` otherwise.
 pub(super) fn backup_outcome(run: &Run) -> Option<Consequence> {
-    let (step, Command::Vault(order)) = run.last_command()? else {
+    let (step, Command::Vault(order)) = run.last_action()? else {
         return None;
     };
     let now = run.world()?;
-    let (head, text) = match order {
-        VaultOrder::Take(order) => taken(&order.name, now)?,
+    match order {
+        VaultOrder::Take(order) => taken(run, &order.name, now),
         VaultOrder::Restore(order) => {
-            let before = run.branch().timeline.world_at(step);
-            restored(order, &before, now)?
+            restored(run, order, &run.branch().timeline.world_at(step), now)
         }
-        _ => return None,
-    };
-    Some(Consequence {
-        head,
-        text,
-        is_success: true,
-    })
+        _ => None,
+    }
 }
 
-fn taken(name: &str, now: &World) -> Option<(Text, Text)> {
+/// The name that the stage gives to a backup.
+fn shown_name(run: &Run, id: &str) -> Text {
+    let guide = run.lesson().and_then(|lesson| lesson.guide.as_ref());
+    let named = guide.and_then(|guide| guide.backups.iter().find(|(other, _)| other == id));
+    named.map_or_else(|| Text::same(id), |(_, name)| name.clone())
+}
+
+fn taken(run: &Run, name: &str, now: &World) -> Option<Consequence> {
     let backup = now.vault().get(name).filter(|it| it.manifest.is_whole())?;
     let (source, zxid) = (backup.source, backup.zxid.on_page());
     let text = match &backup.manifest.parent {
         Some(parent) => text!(
             "It holds only the log of {source} after {parent}, up to {zxid}. A restore needs {parent} too.",
-            "它只含 {source} 在 {parent} 之后的事务日志，截至 {zxid}。恢复时还需要 {parent}。"; source, parent, zxid
+            "它只含 {source} 在 {parent} 之后的事务日志，截至 {zxid}。恢复时还需要 {parent}。"; source, parent = shown_name(run, parent), zxid
         ),
         None => text!(
             "It holds a snapshot of {source} and the log up to {zxid}.",
             "它含有 {source} 的快照，以及截至 {zxid} 的事务日志。"; source, zxid
         ),
     };
-    Some((
-        text!("Backup {name} is complete.", "备份 {name} 已完成。"; name),
+    Some(Consequence {
+        head: text!("Backup {name} is complete.", "备份 {name} 已完成。"; name),
         text,
-    ))
+        is_success: true,
+    })
 }
 
-fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<(Text, Text)> {
+fn restored(run: &Run, order: &RestoreOrder, before: &World, now: &World) -> Option<Consequence> {
     let serves = |id| now.host(id).process.as_ref().is_some_and(|it| it.serves());
     let is_done = now.restoring().is_none() && order.to.iter().copied().all(serves);
     let declared = before.forecast(order).ok().filter(|_| is_done)?;
-    let (name, zxid) = (&order.name, declared.zxid.on_page());
+    let (name, zxid) = (shown_name(run, &order.name), declared.zxid.on_page());
     let mut parts = Vec::new();
     let (old, new) = (newest_tree(before), newest_tree(now)?);
     let mut back = Vec::new();
@@ -71,13 +73,15 @@ fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<(Text, 
     }
     parts.push(text!(
         "The servers serve the data of {name}, up to {zxid}.",
-        "各服务器已用 {name} 中截至 {zxid} 的数据恢复服务。"; name, zxid
+        "各服务器已用“{name}”中截至 {zxid} 的数据恢复服务。"; name, zxid
     ));
-    parts.push(inspect::undone(&declared, before));
-    Some((
-        text!("The restore is finished.", "恢复完成。"),
-        Text::joined(parts, " ", ""),
-    ))
+    let finished = text!("The restore is finished.", "恢复完成。");
+    Some(Consequence {
+        head: Text::joined([finished, inspect::undone(&declared, before)], " ", ""),
+        text: Text::joined(parts, " ", ""),
+        // Undoing a deletion is what a restore is for. Any further write is its price.
+        is_success: declared.lost.len() <= back.len(),
+    })
 }
 
 /// The data tree of the running server with the highest applied zxid.

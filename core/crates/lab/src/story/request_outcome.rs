@@ -15,16 +15,16 @@ use crate::zkcli;
 /// A longer line is cut in the heading. The console has all of it.
 const QUOTED_MAX: usize = 48;
 
-/// Describes the last command if a console or the client's view shows it. A write without a reply is left out, since only the
-/// servers know its fate.
-pub(super) fn request_outcome(player: &Player) -> Option<Consequence> {
+/// Describes the last command if a console or the client's view shows it, or if it `is_wanted`
+/// anyway. A write without a reply is left out, since only the servers know its fate.
+pub(super) fn request_outcome(player: &Player, is_wanted: bool) -> Option<Consequence> {
     let (run, world) = (&player.run, player.run.world()?);
     let (step, command) = run.last_command()?;
     let log = &run.branch().index.clients;
     let typed = log
         .typed_after(step)
         .map(|(it, _)| it.text.trim().to_owned());
-    if typed.is_none() && !player.shows_consoles() && !player.shows_clients_view() {
+    if !is_wanted && typed.is_none() && !player.shows_consoles() && !player.shows_clients_view() {
         return None;
     }
     let client = match command {

@@ -382,3 +382,68 @@ fn another_size_starts_afresh_and_can_be_undone() {
     lab.dispatch(Action::Undo);
     assert_eq!(world(&lab).digest(), digest);
 }
+
+/// The number in `/stock` on the first server, which is how many of the writes it has.
+fn stock(lab: &Lab) -> usize {
+    let peer = world(lab).hosts()[0].process.as_ref().expect("it runs");
+    let node = peer.db().tree.node("/stock").expect("it is written");
+    let data = String::from_utf8_lossy(node.data.as_deref().unwrap_or_default());
+    data.parse().expect("a number")
+}
+
+#[test]
+fn the_strip_marks_a_restore_and_the_writes_that_it_undid() {
+    let mut lab = writing(5);
+    let press = |lab: &mut Lab, id: &str| {
+        let menu = lab.menu_page(&zablab_view::Target::Vault).expect("a menu");
+        let mut offers = menu.items.iter().flat_map(|item| item.offers());
+        let operation = offers
+            .find(|offer| offer.id == id)
+            .expect(id)
+            .operation
+            .clone();
+        lab.dispatch(Action::Act {
+            operation,
+            watch: true,
+        });
+    };
+    watch(&mut lab, 2_000, |_| {});
+    press(&mut lab, "full");
+    watch(&mut lab, 5_000, |_| {});
+    press(&mut lab, "restore-jointly-b1");
+    let (mut confirmed, mut kept) = (0, usize::MAX);
+    watch(&mut lab, 6_000, |lab| {
+        if world(lab).hosts()[0].process.is_some() && stock(lab) < kept {
+            (confirmed, kept) = (strip(lab).total + strip(lab).undone.total, stock(lab));
+        }
+    });
+    let (after, undone) = (strip(&lab), confirmed - kept);
+    assert!(undone > 10 && after.total > kept, "{after:?}");
+    assert_eq!((after.undone.ticks.len(), after.lost.total), (undone, 0));
+    assert_eq!(after.ticks.len(), after.total);
+    assert_eq!(after.marks[0].label.en, "restore");
+    assert_eq!(
+        consequence(&lab),
+        format!("The restore undid {undone} confirmed writes.")
+    );
+    assert_eq!(strip(&followed(&lab)), after);
+    lab.dispatch(Action::Undo);
+    assert_eq!(strip(&lab).undone.total, 0);
+}
+
+#[test]
+fn the_strip_shows_the_writes_that_went_with_the_disks_as_lost() {
+    let mut lab = writing(3);
+    watch(&mut lab, 2_000, |_| {});
+    let confirmed = strip(&lab).ticks;
+    for server in 1..=3 {
+        assert_eq!(strip(&lab).lost.total, 0);
+        act(&mut lab, crash(server, CrashKind::Power));
+        act(&mut lab, Command::Wipe(ServerId(server)));
+    }
+    assert_eq!(
+        consequence(&lab),
+        format!("{} confirmed writes are lost.", confirmed.len())
+    );
+    assert_eq!((strip(&lab).total, strip(&lab).lost.ticks), (0, confirmed));
+}

@@ -3,12 +3,16 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use crate::LogIndex;
 use crate::moves::decisions;
+use crate::writes::{Fate, Gone, Notes, WriteId, Writes};
+use zablab_sim::check::Monitor;
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncPlan};
 use zablab_sim::world::{
-    Actor, Cause, Client, Command, Outcome, Payload, Recipe, RequestOutcome, Step, World,
+    Actor, Cause, Client, Command, Outcome, Payload, Recipe, RequestOutcome, Step, VaultEvent,
+    World,
 };
 use zablab_store::base::{Duration, Instant, ServerId, StepLog};
 use zablab_store::model::ErrorCode;
@@ -31,12 +35,22 @@ pub enum LiveEvent {
     CaughtUp,
 }
 
+/// Confirmed writes that are gone, as ascending indices into [`LiveLog::confirmed`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Losses {
+    /// A restore has given these up on purpose.
+    pub(super) undone: Vec<usize>,
+    pub(super) lost: Vec<usize>,
+}
+
 /// Each list is ordered by the number of steps after which its entries hold.
 #[derive(Clone, Debug, Default)]
 pub struct LiveLog {
     /// When steady writing began, or `None` where it ended.
     periods: Vec<(u64, Option<Instant>)>,
-    pub(super) confirmed: Vec<(u64, Instant)>,
+    pub(super) confirmed: Vec<(u64, (Instant, WriteId))>,
+    /// Each entry is complete, because a restore can bring writes back.
+    losses: Vec<(u64, Arc<Losses>)>,
     pub(super) outages: Vec<(u64, Range<Instant>)>,
     pub(super) events: Vec<(u64, (Instant, LiveEvent))>,
     plans: Vec<(u64, (ServerId, SyncPlan))>,
@@ -58,14 +72,17 @@ impl LiveLog {
         if !is_writing && self.periods.is_empty() {
             return;
         }
-        let is_confirmed = step.outcomes.iter().any(|it| confirms(it, world));
-        if (is_confirmed || !is_writing)
+        let confirmed = step
+            .outcomes
+            .iter()
+            .find_map(|outcome| confirmed_by(outcome, world));
+        if (confirmed.is_some() || !is_writing)
             && let Some(outage) = self.open_outage(steps, step.at)
         {
             self.outages.push((steps, outage));
         }
-        if is_confirmed {
-            self.confirmed.push((steps, step.at));
+        if let Some(write) = confirmed {
+            self.confirmed.push((steps, (step.at, write)));
         }
         if is_writing != self.writing_since(steps).is_some() {
             self.periods.push((steps, is_writing.then_some(step.at)));
@@ -78,6 +95,48 @@ impl LiveLog {
         if let Some(event) = self.event_of(step) {
             self.events.push((steps, (step.at, event)));
         }
+    }
+
+    /// Records which confirmed writes are gone. It follows [`Self::note`] for the same step.
+    #[doc(hidden)]
+    pub fn note_losses(&mut self, step: &Step, world: &World, monitor: &Monitor, notes: &Notes) {
+        if self.confirmed.is_empty() {
+            return;
+        }
+        // Reading every disk is slow, so it waits for a restore or a broken guarantee, and is then
+        // repeated only where a server's history can change.
+        let steps = world.steps();
+        let broken = || monitor.verdicts().violations();
+        let restores =
+            |outcome: &Outcome| matches!(outcome, Outcome::Vault(VaultEvent::Restored { .. }));
+        let may_change = match self.event_at(steps) {
+            Some(LiveEvent::Command(command)) => command.client().is_none(),
+            event => matches!(event, Some(LiveEvent::Leads(_) | LiveEvent::CaughtUp)),
+        };
+        let is_due = step.outcomes.iter().any(restores)
+            || broken().any(|violation| may_change || violation.at == step.id)
+            || may_change && !self.losses.is_empty();
+        if !is_due {
+            return;
+        }
+        let (writes, mut logs) = (Writes::at(world, monitor, notes), LogIndex::default());
+        let mut losses = Losses::default();
+        for (index, (_, (_, write))) in self.confirmed.iter().enumerate() {
+            match writes.state(*write, &mut logs).fate {
+                Fate::Lost(Gone::Declared) => losses.undone.push(index),
+                Fate::Lost(_) => losses.lost.push(index),
+                _ => {}
+            }
+        }
+        if self.losses.last().is_none_or(|(_, last)| **last != losses) {
+            self.losses.push((steps, Arc::new(losses)));
+        }
+    }
+
+    pub(super) fn losses_at(&self, steps: u64) -> Arc<Losses> {
+        let last = self.losses.up_to(steps).last();
+        last.map(|(_, losses)| Arc::clone(losses))
+            .unwrap_or_default()
     }
 
     fn event_of(&self, step: &Step) -> Option<LiveEvent> {
@@ -116,6 +175,7 @@ impl LiveLog {
         Self {
             periods: self.periods.up_to(steps).to_vec(),
             confirmed: self.confirmed.up_to(steps).to_vec(),
+            losses: self.losses.up_to(steps).to_vec(),
             outages: self.outages.up_to(steps).to_vec(),
             events: self.events.up_to(steps).to_vec(),
             plans: self.plans.up_to(steps).to_vec(),
@@ -151,7 +211,7 @@ impl LiveLog {
     pub(super) fn open_outage(&self, steps: u64, now: Instant) -> Option<Range<Instant>> {
         let began = self.writing_since(steps)?;
         let last = self.confirmed.up_to(steps).last();
-        let start = last.map_or(began, |(_, at)| began.max(*at));
+        let start = last.map_or(began, |(_, (at, _))| began.max(*at));
         (now.since(start) > GAP_MAX).then_some(start..now)
     }
 }
@@ -160,11 +220,11 @@ fn changes_log(plan: &SyncPlan) -> bool {
     plan.mode != SyncMode::Diff || plan.count > 0
 }
 
-fn confirms(outcome: &Outcome, world: &World) -> bool {
+fn confirmed_by(outcome: &Outcome, world: &World) -> Option<WriteId> {
     let Outcome::Told { client, entry, .. } = outcome else {
-        return false;
+        return None;
     };
     let asked = &world.clients()[usize::from(client.0)].history[*entry as usize];
-    asked.request.is_write()
-        && matches!(&asked.outcome, RequestOutcome::Told { reply, .. } if reply.outcome() == ErrorCode::Ok)
+    let is_ok = matches!(&asked.outcome, RequestOutcome::Told { reply, .. } if reply.outcome() == ErrorCode::Ok);
+    (is_ok && asked.request.is_write()).then(|| WriteId::request(*client, *entry))
 }

@@ -7,4 +7,4 @@ mod strip;
 
 pub use log::{LiveEvent, LiveLog, steady_writer};
 pub use status::status;
-pub use strip::{StripGap, StripMark, WriteStrip};
+pub use strip::{StripGap, StripLoss, StripMark, WriteStrip};

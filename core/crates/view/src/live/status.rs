@@ -5,10 +5,12 @@ use super::strip::length_of;
 use crate::{Text, machines};
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
+use zablab_sim::world::command::CommandClass;
 use zablab_sim::world::{Client, ClientState, End, Host, World};
 use zablab_store::base::{ServerId, StepLog};
 
-/// A headline, which changes only when an outage begins or ends, and its explanation.
+/// A headline, which changes only when an outage begins or ends or writes are lost, and its
+/// explanation.
 pub fn status(log: &LiveLog, world: &World) -> Option<(Text, Text)> {
     let (writer, steps) = (steady_writer(world)?, world.steps());
     let is_out = log.open_outage(steps, world.now()).is_some();
@@ -40,7 +42,40 @@ pub fn status(log: &LiveLog, world: &World) -> Option<(Text, Text)> {
         None if world.config().protocol.has_leader() => without_leader(world),
         None => Text::default(),
     };
-    Some((head, text))
+    Some(match recent_loss(log, steps) {
+        Some(loss) => (loss, Text::joined([head, text], " ", "")),
+        None => (head, text),
+    })
+}
+
+/// Counts the confirmed writes that have gone since the reader's last command other than a repair.
+fn recent_loss(log: &LiveLog, steps: u64) -> Option<Text> {
+    let (since, _) = log.events.up_to(steps).iter().rfind(|(_, (_, event))| {
+        matches!(event, LiveEvent::Command(command) if command.class() != CommandClass::Repair)
+    })?;
+    let (before, now) = (log.losses_at(since - 1), log.losses_at(steps));
+    let added = |old: &[usize], new: &[usize]| {
+        new.iter()
+            .filter(|index| old.binary_search(index).is_err())
+            .count()
+    };
+    Some(
+        match (
+            added(&before.lost, &now.lost),
+            added(&before.undone, &now.undone),
+        ) {
+            (0, 0) => return None,
+            (0, 1) => text!(
+                "The restore undid 1 confirmed write.",
+                "恢复备份撤销了 1 次已确认的写入。"
+            ),
+            (0, n) => {
+                text!("The restore undid {n} confirmed writes.", "恢复备份撤销了 {n} 次已确认的写入。"; n)
+            }
+            (1, _) => text!("1 confirmed write is lost.", "1 次已确认的写入丢了。"),
+            (n, _) => text!("{n} confirmed writes are lost.", "{n} 次已确认的写入丢了。"; n),
+        },
+    )
 }
 
 /// The servers that run and can exchange messages with `from`, including itself.

@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::log::{LiveEvent, LiveLog};
 use crate::Text;
 use zablab_sim::world::command::CommandClass;
+use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Command, World};
 use zablab_store::base::{Instant, StepLog};
 
@@ -14,11 +15,25 @@ use zablab_store::base::{Instant, StepLog};
 pub struct WriteStrip {
     /// The time from the start of steady writing to the left edge.
     pub offset_ms: u64,
-    /// The number of confirmed writes, including those that have left the strip.
+    /// The number of confirmed writes that still exist, including those that have left the strip.
     pub total: usize,
     pub ticks: Vec<u64>,
     pub gaps: Vec<StripGap>,
     pub marks: Vec<StripMark>,
+    /// The writes that a restore has given up on purpose.
+    #[doc(hidden)]
+    pub undone: StripLoss,
+    #[doc(hidden)]
+    pub lost: StripLoss,
+}
+
+/// Confirmed writes that are gone. They are not among the strip's own ticks and total.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StripLoss {
+    pub total: usize,
+    pub ticks: Vec<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,14 +73,28 @@ impl WriteStrip {
             log.outages.up_to(steps),
             log.events.up_to(steps),
         );
-        let ticks = &confirmed[confirmed.partition_point(|(_, at)| *at < edge)..];
+        let first = confirmed.partition_point(|(_, (at, _))| *at < edge);
+        let ticks = |is_meant: &dyn Fn(usize) -> bool| -> Vec<u64> {
+            let meant = (first..)
+                .zip(&confirmed[first..])
+                .filter(|(index, _)| is_meant(*index));
+            meant.map(|(_, (_, (at, _)))| place(*at)).collect()
+        };
+        let is_in = |gone: &[usize], index: usize| gone.binary_search(&index).is_ok();
+        let loss = |gone: &[usize]| StripLoss {
+            total: gone.len(),
+            ticks: ticks(&|index| is_in(gone, index)),
+        };
+        let losses = log.losses_at(steps);
         let outages = &outages[outages.partition_point(|(_, it)| it.end <= edge)..];
         let events = &events[events.partition_point(|(_, (at, _))| *at < edge)..];
         let open = log.open_outage(steps, now).map(|it| gap(&it, true));
         Some(Self {
             offset_ms: edge.since(origin).as_ms(),
-            total: confirmed.len(),
-            ticks: ticks.iter().map(|(_, at)| place(*at)).collect(),
+            total: confirmed.len() - losses.undone.len() - losses.lost.len(),
+            ticks: ticks(&|index| !is_in(&losses.undone, index) && !is_in(&losses.lost, index)),
+            undone: loss(&losses.undone),
+            lost: loss(&losses.lost),
             gaps: outages
                 .iter()
                 .map(|(_, it)| gap(it, false))
@@ -101,9 +130,11 @@ fn mark(at: u64, event: &LiveEvent) -> Option<StripMark> {
             (Command::Restart(server) | Command::Resume(server), _) => {
                 ("repair", text!("{server} back", "{server} 恢复"; server))
             }
+            (Command::Vault(VaultOrder::Restore(_)), _) | (_, CommandClass::Restore(_)) => {
+                ("repair", text!("restore", "恢复备份"))
+            }
             (_, CommandClass::Operation) => return None,
             (_, CommandClass::Repair) => ("repair", text!("repair", "修复")),
-            (_, CommandClass::Restore(_)) => ("repair", text!("restore", "恢复备份")),
             _ => ("fault", text!("fault", "故障")),
         },
         _ => return None,

@@ -165,6 +165,10 @@ impl<'a> WriteOutcome<'a> {
         let places = at_fault.iter().flat_map(|it| &it.places);
         let survivors = places.filter(|it| it.is_held() && world.host(it.server).is_up());
         let survivors: Vec<ServerId> = survivors.map(|it| it.server).collect();
+        let on_disk = state.places.iter().filter(|place| place.durable);
+        let on_disk: Vec<ServerId> = on_disk.map(|place| place.server).collect();
+        let mut uncounted = on_disk.clone();
+        uncounted.retain(|server| !state.lists.counts(*server));
         Some(match (state.fate, state.told) {
             (_, Told::Refused(ErrorCode::NodeExists)) => {
                 phrase!("The znode exists already.", "这个 znode 已经存在。")
@@ -191,6 +195,16 @@ impl<'a> WriteOutcome<'a> {
             (Fate::Kept, Told::Unknown) if !survivors.is_empty() => phrase!(
                 "At the time of the fault {who} already had it, and now a majority has it on disk.",
                 "故障发生时 {who} 已经收到它，现在过半的服务器已落盘。"; who = names(&survivors).text
+            ),
+            _ if !uncounted.is_empty() && self.is_on_majority() => phrase!(
+                "{who} it on disk: a majority. {others} it too, but no vote.",
+                "{who} 已落盘，达到过半。{others} 也已落盘，但没有投票权。";
+                who, others = names(&uncounted).with("has", "have")
+            ),
+            _ if !uncounted.is_empty() => phrase!(
+                "{all} it on disk, but only voting members count. {others} not among them, so that is no majority.",
+                "{all} 已落盘，但 {others} 不是有投票权的成员，不计入，所以没有过半。";
+                all = names(&on_disk).with("has", "have"), others = names(&uncounted).with("is", "are")
             ),
             _ if state.durable_on.is_empty() => {
                 phrase!("No server has it on disk.", "还没有服务器落盘。")

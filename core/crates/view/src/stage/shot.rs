@@ -75,6 +75,26 @@ impl Shot {
         }
     }
 
+    /// The state after the move, without the messages and timeouts that only its line explains.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn at_rest(&self) -> Self {
+        let mut scene = Scene::clone(&self.after);
+        scene.sends.clear();
+        for activity in &mut scene.activities {
+            (activity.forces, activity.times_out) = (false, false);
+        }
+        if let Some(side) = &mut scene.client_side {
+            side.exchanges.clear();
+        }
+        let after = Arc::new(scene);
+        Self {
+            before: Arc::clone(&after),
+            after,
+            ..self.clone()
+        }
+    }
+
     /// The layout in which the move is drawn.
     pub fn layout(&self) -> StageLayout {
         match self.after.client_side {

@@ -79,14 +79,18 @@ fn a_server_that_is_cut_off_can_be_reconnected() {
     assert!(lab.frame().cuts.is_empty());
 }
 
-/// Presses the main button, at most five times, until the page reports an outcome with the headline `wanted`.
+/// Presses the main button, at most five times, until the page reports an outcome with the verdict `wanted`,
+/// which follows the action in the headline.
 fn comes_to(lab: &mut Lab, wanted: &str) {
     let mut heads = vec![consequence(lab)];
-    while heads.last().is_some_and(|head| head != wanted) && heads.len() < 6 {
+    while heads.last().is_some_and(|head| !head.ends_with(wanted)) && heads.len() < 6 {
         lab.dispatch(NEXT);
         heads.push(consequence(lab));
     }
-    assert_eq!(heads.last().map(String::as_str), Some(wanted), "{heads:?}");
+    assert!(
+        heads.last().is_some_and(|head| head.ends_with(wanted)),
+        "{heads:?}"
+    );
 }
 
 const SEND: Action = Action::SendWrite { watch: false };
@@ -134,7 +138,7 @@ fn two_empty_disks_take_everything_with_them() {
     }
     assert_eq!(
         consequence(&lab),
-        "The write is committed, but it can still be lost."
+        "S2 is started again. The write is committed, but it can still be lost."
     );
     press(&mut lab, Tool::Power, 3);
     comes_to(&mut lab, WON);

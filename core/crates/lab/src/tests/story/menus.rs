@@ -111,7 +111,7 @@ fn a_deleted_znode_comes_back_from_a_full_and_an_incremental_backup() {
     watch(&mut lab);
     assert_eq!(
         success(&lab),
-        "The restore is finished. /key2 is back. The servers serve the data of b2, up to e1·3. Undone: delete /key2."
+        "The restore is finished. Undone: delete /key2. /key2 is back. The servers serve the data of b2, up to e1·3."
     );
     assert!((1..=3).all(|id| lab.znode(ServerId(id), "/key2").is_some()));
     assert!(lab.breaches().is_empty());
@@ -197,7 +197,12 @@ fn a_fault_plays_until_the_others_have_dealt_with_it() {
         press(&mut lab, "S3", lines);
         let frame = lab.frame();
         assert_eq!(frame.servers[0].leader, Some(ServerId(2)), "{lines:?}");
-        assert_eq!(consequence(&lab), "S2 leads, and 2 of 3 servers serve.");
+        let said = lab.story_view().plain().en;
+        assert!(consequence(&lab).contains("S3"), "{said}");
+        assert!(
+            said.contains("S2 leads, and 2 of 3 servers serve."),
+            "{said}"
+        );
         let cure = lab
             .menu_page(&Target::Server(ServerId(3)))
             .map(Menu::from)
@@ -242,7 +247,10 @@ fn without_a_majority_it_comes_to_rest_and_says_why_nothing_can_be_written() {
         &["more", "crash-process"],
     );
     assert!(watch(&mut lab).0.len() < 20);
-    assert_eq!(consequence(&lab), "No write can be committed now.");
+    assert_eq!(
+        consequence(&lab),
+        "The process of S1 is killed. No write can be committed now."
+    );
     assert!(!lab.story_view().writes);
     lab.dispatch(Action::SendWrite { watch: true });
     assert!(

@@ -25,7 +25,7 @@ fn leader_dies_at(chapter: &str) -> Lab {
     lab
 }
 
-fn random_offer(lab: &mut Lab, dice: &mut Dice) -> Option<Offer> {
+pub(super) fn random_offer(lab: &mut Lab, dice: &mut Dice) -> Option<Offer> {
     let things = lab.shot()?.animation(1_220, 600, Lang::En).pressables();
     let menu = lab.menu_page(&dice.pick(&things).target)?;
     let items: Vec<&MenuItem> = menu.items.iter().collect();
@@ -97,7 +97,7 @@ fn assert_own_run(mut lab: Lab, operation: Operation, place: &str) {
     let (before, seen) = (lab.clone(), lab.player().seen());
     let asked = lab.player().commands_of(&operation);
     lab.dispatch(Action::Act {
-        operation,
+        operation: operation.clone(),
         watch: false,
     });
     finish(&mut lab);
@@ -133,6 +133,7 @@ fn assert_own_run(mut lab: Lab, operation: Operation, place: &str) {
         assert!(!own.timeline.world_at(first).has_armed_faults(), "{place}");
     }
     assert_true_answer(&lab, place);
+    answers::assert_about_action(&before, &lab, &operation, place);
 
     let mut linked = before.clone();
     linked.dispatch(Action::Follow(lab.shared()));
@@ -160,7 +161,8 @@ fn the_leader_lives_whenever_a_follower_is_cut_off_before_its_crash_is_shown() {
         act(&mut lab, crash(2, CrashKind::Power));
         let said = said(&lab);
         assert!(
-            said.starts_with("The write is done. Your client got the OK for /orders/3 after"),
+            said.starts_with("S2 loses power. The write is done.")
+                && said.contains("Your client got the OK for /orders/3 after"),
             "{said}"
         );
         assert!(
@@ -216,7 +218,7 @@ fn a_stuck_ensemble_says_what_is_missing_and_then_how_long_it_was_stuck() {
     act(&mut lab, crash(2, CrashKind::Power));
     assert_eq!(
         consequence(&lab),
-        "The write is safe, but not committed yet."
+        "S2 loses power. The write is safe, but not committed yet."
     );
     assert!(
         said(&lab).ends_with("1 of 3 servers runs; a majority is 2."),
@@ -224,7 +226,10 @@ fn a_stuck_ensemble_says_what_is_missing_and_then_how_long_it_was_stuck() {
         said(&lab)
     );
     act(&mut lab, Command::Restart(ServerId(3)));
-    assert_eq!(consequence(&lab), "The write is done, without an OK.");
+    assert_eq!(
+        consequence(&lab),
+        "S3 is started again. The write is done, without an OK."
+    );
     assert!(
         said(&lab).contains("Writes were unavailable for"),
         "{}",

@@ -1,0 +1,155 @@
+//! Tests that the answer of the reader's own run is about their action, and fits its picture.
+
+use zablab_sim::world::{ClientState, DownReason};
+use zablab_view::Target;
+use zablab_view::inspect::{Operation, PastChange};
+
+use super::menus::{offers, pressables};
+use super::moves::forward;
+use super::*;
+
+/// Checks the answer to any action against the servers and clients themselves.
+pub(super) fn assert_about_action(before: &Lab, lab: &Lab, operation: &Operation, place: &str) {
+    let (head, said) = (consequence(lab), lab.story_view().plain().en);
+    let place = format!("{place}: {said}");
+    let named = match operation {
+        Operation::WhatIf(PastChange::Lost(_)) => {
+            assert!(said.contains("the connection broke"), "{place}");
+            " is lost".to_owned()
+        }
+        Operation::WhatIf(PastChange::Late(..)) => " late".to_owned(),
+        Operation::Isolate(server) => server.to_string(),
+        Operation::Do(Command::Vault(_)) => String::new(),
+        Operation::Do(command) if command.client().is_none() => command
+            .server()
+            .map(|server| server.to_string())
+            .unwrap_or_default(),
+        _ => return,
+    };
+    let first = head.split(". ").next().unwrap_or_default();
+    assert!(first.contains(&named), "{place}");
+    assert_eq!(lab.shot().expect("a stage").scene().sends, [], "{place}");
+
+    let now = lab.run().world().expect("a moment");
+    let then = before
+        .run()
+        .branch()
+        .timeline
+        .world_at(before.player().seen().steps);
+    for (old, new) in then.clients().iter().zip(now.clients()) {
+        let has_expired = new.state == ClientState::Expired && old.state != new.state;
+        assert!(!has_expired || said.contains("expired"), "{place}");
+    }
+    for (old, new) in then.hosts().iter().zip(now.hosts()) {
+        let has_halted = old.is_up() && matches!(new.down, Some(DownReason::Halted(_)));
+        let is_told = said.contains("stops itself") || said.contains("refuses to start");
+        assert!(!has_halted || is_told, "{place}");
+    }
+}
+
+fn at_chapter(lesson: &str, chapter: &str) -> Lab {
+    let mut lab = Lab::open_story(Some(lesson));
+    lab.dispatch(Action::Go(format!("beat:{chapter}")));
+    lab
+}
+
+fn answer_to(lab: &mut Lab, operation: Operation) -> String {
+    let before = lab.clone();
+    lab.dispatch(Action::Act {
+        operation: operation.clone(),
+        watch: false,
+    });
+    finish(lab);
+    assert_about_action(&before, lab, &operation, "");
+    lab.story_view().plain().en
+}
+
+fn press(lab: &mut Lab, target: &Target, id: &str) -> String {
+    let offer = offers(lab, target).into_iter().find(|offer| offer.id == id);
+    answer_to(lab, offer.expect(id).operation)
+}
+
+#[test]
+fn a_lost_ack_breaks_its_connection() {
+    let mut lab = at_chapter("leader-dies", "copies");
+    let ack = pressables(&lab)
+        .into_iter()
+        .rfind(|thing| thing.name.contains("ACK"));
+    let said = press(&mut lab, &ack.expect("it is drawn").target, "what-if-lost");
+    assert!(
+        said.starts_with("The ACK from S2 to S3 is lost. The write is done. TCP"),
+        "{said}"
+    );
+    assert!(said.contains("S2 had to reconnect to S3"), "{said}");
+}
+
+#[test]
+fn a_copy_that_does_not_count_is_named() {
+    let mut lab = at_chapter("grow-to-five", "uncounted");
+    let said = press(&mut lab, &Target::Server(ServerId(3)), "crash-power");
+    assert!(
+        said.contains("S3 and S4 have it on disk, but only voting members count. S4 is not"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_restore_names_the_undone_write_and_the_refused_client() {
+    let mut lab = at_chapter("full-and-incremental", "full");
+    let has_written = |lab: &Lab| {
+        lab.run()
+            .world()
+            .is_some_and(|world| world.clients()[0].last_zxid.counter() > 5)
+    };
+    while !has_written(&lab) {
+        assert!(forward(&mut lab));
+    }
+    let said = press(&mut lab, &Target::Vault, "restore-jointly-sunday");
+    assert_eq!(
+        consequence(&lab),
+        "The restore is finished. Undone: setData /limit."
+    );
+    assert!(
+        said.contains("of Sunday") && said.contains("refuses such a client"),
+        "{said}"
+    );
+    assert!(
+        lab.story_view()
+            .consequence
+            .is_some_and(|answer| !answer.is_success)
+    );
+}
+
+#[test]
+fn a_start_during_an_election_changes_a_vote() {
+    let mut lab = at_chapter("election", "first");
+    assert_eq!(
+        answer_to(&mut lab, Operation::Do(Command::Start(ServerId(5)))),
+        "S5 is started. S1 changed its vote to S5, whose id is higher. 2 of 5 servers run; a majority is 3."
+    );
+}
+
+#[test]
+fn an_action_is_not_blamed_for_what_the_lesson_had_begun() {
+    let mut lab = at_chapter("leader-dies", "power-loss");
+    let jump = Command::Clock {
+        server: ServerId(1),
+        by_ms: 5,
+    };
+    let said = answer_to(&mut lab, Operation::Do(jump));
+    assert!(
+        said.contains("Your action did not change that.") && !said.contains("took over"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_listing_is_answered_as_a_request() {
+    let mut lab = at_chapter("leader-dies", "copies");
+    let all = offers(&mut lab, &Target::Client(ClientId(0)));
+    let listing = all
+        .into_iter()
+        .find(|offer| offer.label.en.contains("ls /"));
+    let said = answer_to(&mut lab, listing.expect("it is offered").operation);
+    assert!(said.starts_with("S1 has answered “ls /”."), "{said}");
+}
