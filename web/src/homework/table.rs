@@ -156,8 +156,11 @@ fn mark(lang: Lang, mark: Mark) -> Html {
 }
 
 fn outcome(lang: Lang, row: &Row) -> String {
-    let result = row.faults().map(|it| words::solved_with(lang, it));
-    let result = result.unwrap_or_else(|| Word::NotSolved.get(lang).to_owned());
+    let result = match row.faults() {
+        None => Word::NotSolved.get(lang).to_owned(),
+        Some(0) => Word::Solved.get(lang).to_owned(),
+        Some(faults) => words::solved_with(lang, faults),
+    };
     words::variant(lang, row.variant.unwrap_or(1)) + lang.pick(", ", "，") + &result
 }
 
