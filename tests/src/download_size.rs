@@ -6,7 +6,8 @@ use std::process::{Command, Stdio};
 
 use zablab_core::lab::scenarios::SCENARIOS;
 
-/// A Node script that prints the size of a file after brotli. It is the fallback if `brotli` is not installed.
+/// A Node script that prints the size of a file after brotli. It is the fallback if `brotli` is not
+/// installed.
 const WITH_NODE: &str = "const {constants: c, brotliCompressSync: brotli} = require('zlib'); \
     const text = require('fs').readFileSync(process.argv[1]); \
     console.log(brotli(text, {params: {[c.BROTLI_PARAM_QUALITY]: 11, [c.BROTLI_PARAM_SIZE_HINT]: text.length}}).length)";
@@ -22,7 +23,8 @@ pub struct DownloadSize {
 /// Returns `None` if neither `brotli` nor `node` is installed.
 pub fn measure(dist: &Path) -> Option<DownloadSize> {
     let files = fs::read_dir(dist).into_iter().flatten().flatten();
-    // Skip the examples and the copies that `cargo xtask dist` adds, because the page does not load them.
+    // Skip the examples and the copies that `cargo xtask dist` adds, because the page does not load
+    // them.
     let is_copy = |path: &Path| {
         path.ends_with("zablab.html")
             || path
@@ -54,8 +56,8 @@ pub fn measure(dist: &Path) -> Option<DownloadSize> {
     })
 }
 
-/// The size of a file in bytes after brotli at its highest quality, or `None` if neither `brotli` nor `node` could compress
-/// it.
+/// The size of a file in bytes after brotli at its highest quality, or `None` if neither `brotli`
+/// nor `node` could compress it.
 fn compressed(file: &Path) -> Option<f64> {
     let brotli = Command::new("brotli")
         .args(["-q", "11", "-c"])

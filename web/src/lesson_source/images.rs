@@ -70,7 +70,8 @@ fn shown_in(file: &str, text: &str) -> Vec<String> {
         .collect()
 }
 
-/// The different paths among `others` that have the file name of `path` and the most of its folders.
+/// The different paths among `others` that have the file name of `path` and the most of its
+/// folders.
 fn closest<'a>(path: &str, others: &'a [String]) -> Vec<&'a str> {
     let shared = |other: &str| {
         let pairs = path.rsplit('/').zip(other.rsplit('/'));

@@ -23,7 +23,8 @@ const TARGETS: [&str; 5] = [
     "x86_64-pc-windows-msvc",
 ];
 
-/// A blocked or throttled host must cost seconds, because the source is still there to fall back on.
+/// A blocked or throttled host must cost seconds, because the source is still there to fall back
+/// on.
 const TIMEOUTS: &str = "--connect-timeout 5 --speed-limit 20000 --speed-time 5 --max-time 120";
 
 pub(super) struct Archive {
@@ -43,7 +44,8 @@ pub(super) enum Checksum {
 }
 
 impl Archive {
-    /// Puts the programs of `tool` into `home/bin`. Nothing is unpacked unless the checksum matches.
+    /// Puts the programs of `tool` into `home/bin`. Nothing is unpacked unless the checksum
+    /// matches.
     pub(super) fn install(&self, sh: &Shell, host: &str, tool: &Tool, home: &Path) -> Result<()> {
         let scratch = home.join("download");
         files::clear(&scratch)?;

@@ -34,8 +34,8 @@ pub struct TaskView {
     pub is_request_waiting: bool,
     /// Whether the run has come to rest: it stands at its last recorded step, and playback is not running.
     pub is_quiet: bool,
-    /// Whether the task is solved: all goals held together at this step or an earlier one. The run stops at that step,
-    /// or in a typed task at the end of that line.
+    /// Whether the task is solved: all goals held together at this step or an earlier one. The run
+    /// stops at that step, or in a typed task at the end of that line.
     pub is_solved: bool,
     /// Why a solution works. It may be empty.
     pub explanation: Text,

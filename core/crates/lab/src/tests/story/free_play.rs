@@ -79,8 +79,8 @@ fn a_server_that_is_cut_off_can_be_reconnected() {
     assert!(lab.frame().cuts.is_empty());
 }
 
-/// Presses the main button, at most five times, until the page reports an outcome with the verdict `wanted`,
-/// which follows the action in the headline.
+/// Presses the main button, at most five times, until the page reports an outcome with the verdict
+/// `wanted`, which follows the action in the headline.
 fn comes_to(lab: &mut Lab, wanted: &str) {
     let mut heads = vec![consequence(lab)];
     while heads.last().is_some_and(|head| !head.ends_with(wanted)) && heads.len() < 6 {
