@@ -56,10 +56,7 @@ pub(super) fn controls(
             press(StoryRequest::Lesson),
         ),
     };
-    let is_idle = task.is_quiet && !task.is_solved;
-    let is_step = !task.is_solved && props.dead_end.is_none();
-    // A typed line runs by itself, so there is a next step only after a pause or a step back.
-    let runs_by_itself = props.is_typed && !task.shows_solution && (is_idle || props.playing);
+    let is_idle = task.is_quiet && !task.is_solved && props.dead_end.is_none();
     let icon = if props.dead_end.is_some() {
         Icon::Undo
     } else {
@@ -67,16 +64,13 @@ pub(super) fn controls(
     };
     html! {
         <div class="act">
-            if !(is_step && runs_by_itself) {
-                <button type="button" class="btn primary onward" {onclick}
-                    aria-disabled={(is_step && is_idle).then_some("true")}
-                    data-kind="next" data-id={id}>
-                    <span>{ label }</span>{ icon.html() }
-                    if props.playing && props.story.moves.hold_ms.is_some() {
-                        <span class="wait-line"><i></i></span>
-                    }
-                </button>
-            }
+            <button type="button" class="btn primary onward" {onclick}
+                aria-disabled={is_idle.then_some("true")} data-kind="next" data-id={id}>
+                <span>{ label }</span>{ icon.html() }
+                if props.playing && props.story.moves.hold_ms.is_some() {
+                    <span class="wait-line"><i></i></span>
+                }
+            </button>
             <div class="task-buttons">
                 if task.is_solved {
                     { button("again", Icon::Again, StoryWord::Again.get(lang), press(StoryRequest::Again), true) }
