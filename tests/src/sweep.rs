@@ -1,6 +1,6 @@
 //! Sweeps: tests that repeat one check over many lessons or seeds.
 //!
-//! Each sweep is two tests. `NAME::sample` always runs. `NAME::whole` is ignored, and runs with `cargo xtask test all` or
+//! Each sweep is two tests. `NAME::sample` runs in CI. `NAME::whole` is ignored, and runs with `cargo xtask test all` or
 //! `--include-ignored`. What a lesson is tested with depends on its id alone, so a new lesson cannot fail an unrelated one.
 //!
 //! The unit tests of `zablab-lab` include this file too, because they cannot depend on a crate above their own.

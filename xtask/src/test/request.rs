@@ -113,6 +113,11 @@ impl Request {
         self.wants(Part::Page) || self.wants(Part::Browsers)
     }
 
+    /// The page's sweeps take minutes even as samples, so a person's run has them only by name.
+    pub(super) const fn wants_page_sweeps(&self) -> bool {
+        self.release || self.filter.is_some()
+    }
+
     /// The lines of the summary that say which checks this run leaves to a longer one.
     pub(super) fn left_out(&self) -> Vec<String> {
         let on_release_page = self.release && self.wants(Part::Page);
@@ -121,6 +126,7 @@ impl Request {
                 on_release_page,
                 "the installed release page with its manual and its size",
             ),
+            (on_release_page, "the samples of the page's sweeps"),
             (self.wants(Part::Browsers), "Firefox and WebKit"),
             (self.wants(Part::Wasm), "the wasm tests"),
         ];
@@ -172,6 +178,7 @@ mod tests {
         assert_eq!(usual, kinds.expect("it is valid"));
         assert!(usual.test_args().is_empty() && usual.release);
         assert_eq!(usual.left_out().len(), 1);
+        assert!(usual.wants_page_sweeps());
     }
 
     #[test]
@@ -179,7 +186,7 @@ mod tests {
         let usual = parse("").expect("it is valid");
         let kinds = parse("formatting lints native oracle page");
         assert_eq!(usual, kinds.expect("it is valid"));
-        assert!(!usual.release);
+        assert!(!usual.release && !usual.wants_page_sweeps());
         for check in ["CI=true", "release page", "Firefox", "wasm"] {
             assert!(usual.left_out()[0].contains(check), "{check}");
         }

@@ -39,6 +39,7 @@ async fn assert_notice(page: &Page, old: &str, address: &str) {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn an_old_browser_is_told_which_versions_the_page_needs() {
     in_browser(async |site, browser| {
         let page = browser.open(&site.page(), "", "", &View::default()).await;

@@ -111,6 +111,7 @@ async fn dropped(page: &Page, paths: &[PathBuf], disks: usize) -> Shown {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn every_kind_of_archive_gives_the_disks_of_its_directories() {
     in_browser(async |site, browser| {
         let scratch = Scratch::new("archives");

@@ -168,6 +168,7 @@ fn fields_and_bytes_are_walked_with_the_keyboard_and_the_run_stands_still() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn a_flipped_bit_is_seen_in_the_checksum_and_in_what_recovery_would_do() {
     let script = "zablab 1\nensemble servers=3 seed=3\nuntil leader within=5s\n\
                   client a server=1\nrun 200ms\na create /x \"paid\"\nuntil reply a within=2s\nrun 50ms\n";

@@ -268,6 +268,7 @@ fn what_is_no_disk_is_told_and_the_run_stays() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn sixty_megabytes_come_in_while_the_page_answers() {
     in_browser(async |site, browser| {
         let scratch = Scratch::new("large");

@@ -5,6 +5,7 @@ use zablab_tests::browser::in_browser;
 use crate::{assert_sound, branches, leader, of, open_at, play_until, step, wait_for_state};
 
 #[test]
+#[ignore = "long page test"]
 fn the_leader_crashes_another_is_elected_and_it_recovers() {
     in_browser(async |site, browser| {
         // Go five steps beyond the step at which the page opens. At that point the leader has bytes that are not fsynced yet,
@@ -65,6 +66,7 @@ fn a_write_from_the_page_is_committed_and_its_client_told() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn the_isolated_leader_claims_to_lead_and_follows_when_the_network_is_whole() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=happy-path&ui=full", "").await;

@@ -29,6 +29,7 @@ async fn go(page: &Page, anchor: &str) {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn from_a_write_over_a_crash_to_another_future_and_its_script() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=sandbox-3&ui=full", "").await;

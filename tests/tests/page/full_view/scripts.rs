@@ -7,6 +7,7 @@ use zablab_tests::browser::{View, in_browser};
 use crate::{assert_sound, branches, digest, of, open_at, play_until, reload, run_script, step};
 
 #[test]
+#[ignore = "long page test"]
 fn a_bad_script_shows_the_error_of_the_command_line_and_keeps_the_run() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "ui=full", "").await;

@@ -41,6 +41,7 @@ pub(crate) async fn wait_until_solved(page: &Page) {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn every_lesson_of_the_course_is_completed_and_its_task_is_won_by_typing() {
     in_browser(async |site, browser| {
         for (at, (id, lines)) in typed_ways().into_iter().enumerate() {

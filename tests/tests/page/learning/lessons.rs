@@ -64,6 +64,7 @@ pub(crate) async fn play(page: &Page) -> (usize, Vec<String>) {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn the_first_course_is_completed_in_both_languages() {
     in_browser(async |site, browser| {
         for (lang, theme, (width, height), remember) in [

@@ -46,6 +46,7 @@ fn the_checks_see_a_bad_page() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn at_every_size_in_both_languages_and_themes_it_is_sound() {
     in_browser(async |site, browser| {
         for (width, height) in [

@@ -95,6 +95,7 @@ fn a_panic_shows_one_notice_whose_link_opens_the_same_run() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn a_saved_file_reports_a_panic_too() {
     in_browser(async |site, browser| {
         let view = without_motion(View::default());

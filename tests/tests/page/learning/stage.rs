@@ -271,6 +271,7 @@ fn nothing_runs_at_rest_and_a_press_that_comes_too_late_is_ignored() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn the_tools_of_free_play_are_on_the_stage_or_in_the_menu_of_their_server() {
     // Only a task without a goal has tools, so replace the tasks of three lessons.
     let with_verbs = |markdown: &str, keys: &str| {

@@ -287,6 +287,7 @@ fn a_word_is_explained_where_it_stands_and_the_focus_stays() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn no_rule_is_broken_in_any_state_of_the_lesson() {
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();

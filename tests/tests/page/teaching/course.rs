@@ -198,6 +198,7 @@ const MESSAGES: &str = "(async () => {
 })()";
 
 #[test]
+#[ignore = "long page test"]
 fn ten_thousand_changed_messages_do_no_harm() {
     in_browser(async |site, browser| {
         let frames = ["s=leader-dies&ui=embed#at=beat:copies"];

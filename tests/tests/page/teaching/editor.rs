@@ -118,6 +118,7 @@ fn a_copy_is_edited_beside_its_preview_and_survives_a_reload_and_a_second_copy()
 }
 
 #[test]
+#[ignore = "long page test"]
 fn an_own_run_becomes_a_lesson_in_a_narrow_window_of_the_saved_file() {
     in_browser(async |site, browser| {
         let folder = TempDir::new().expect("a folder");

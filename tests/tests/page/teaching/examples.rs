@@ -7,6 +7,7 @@ const PAGE_DOWN: &str = "\u{e00f}";
 const LEFT: &str = "\u{e012}";
 
 #[test]
+#[ignore = "long page test"]
 fn links_in_an_article_move_its_picture() {
     in_browser(async |site, browser| {
         let page = browser

@@ -292,6 +292,7 @@ fn a_package_of_an_own_script_is_completed_only_by_going_through_it() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn a_package_of_a_unit_has_one_score_and_is_completed_with_its_last_lesson() {
     in_browser(async |site, browser| {
         let learner =
@@ -339,6 +340,7 @@ fn a_package_of_a_unit_has_one_score_and_is_completed_with_its_last_lesson() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn homework_takes_the_platforms_student_and_reports_its_points() {
     in_browser(async |site, browser| {
         let learner = Learner::with_homework(&browser, &site).await;
@@ -380,6 +382,7 @@ fn homework_takes_the_platforms_student_and_reports_its_points() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn homework_that_the_platform_does_not_store_says_so_and_offers_a_file() {
     in_browser(async |site, browser| {
         let learner = Learner::with_homework(&browser, &site).await;

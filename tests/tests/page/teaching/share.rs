@@ -307,6 +307,7 @@ fn help_links_to_the_manual_and_the_download_beside_the_page() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn everything_in_share_works_from_a_plain_trunk_build_under_any_path() {
     in_browser(async |_, browser| {
         // `cargo xtask test page` keeps Trunk's unprocessed output here. It has an inline script, so it must be served

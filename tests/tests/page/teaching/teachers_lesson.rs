@@ -94,6 +94,7 @@ pub(crate) async fn problems(page: &Page) -> String {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn a_dropped_lesson_is_completed_and_travels_as_a_link_and_as_one_file() {
     in_browser(async |site, browser| {
         let folder = TempDir::new().expect("a folder");
