@@ -33,6 +33,8 @@
 #[macro_use]
 extern crate zablab_store;
 
+#[doc(hidden)]
+pub mod action_outcome;
 pub mod caption;
 mod clients;
 mod describe;

@@ -7,8 +7,9 @@ use zablab_sim::world::Command;
 use zablab_sim::world::command::CommandClass;
 use zablab_store::base::{Duration, Text};
 use zablab_store::phrase::{Phrase, Wording};
+use zablab_view::action_outcome::ActionOutcome;
 use zablab_view::frame::Frame;
-use zablab_view::outcome::{ActionOutcome, OpenWrites, Service, WriteOutcome, lasting};
+use zablab_view::outcome::{OpenWrites, Service, WriteOutcome, lasting};
 use zablab_view::writes::{Fate, Gone, Told, WriteId, Writes};
 use zablab_view::{LogIndex, guarantee, moves};
 

@@ -1,14 +1,11 @@
 //! How a run has turned out, in sentences: whether the ensemble can commit, and what became of the writes that were open.
 
-mod action;
 mod service;
 mod write;
 
 use zablab_store::base::Duration;
 use zablab_store::phrase::Phrase;
 
-#[doc(hidden)]
-pub use self::action::ActionOutcome;
 pub use self::service::Service;
 pub use self::write::{OpenWrites, WriteOutcome};
 

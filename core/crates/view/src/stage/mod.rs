@@ -45,7 +45,7 @@ pub(crate) mod tag;
 mod targets;
 mod timing;
 mod wires;
-pub(crate) mod words;
+mod words;
 
 pub use animation::Animation;
 pub use buttons::SiteButton;

@@ -15,11 +15,11 @@ use zablab_sim::world::{
 use zablab_store::base::ServerId;
 use zablab_store::phrase::{Phrase, ToPhrase};
 
-use super::{Service, lasting};
 use crate::caption::{self, Caption, SubjectNames};
 use crate::members::{machines, quorum};
 use crate::moves::{decisions, expired};
-use crate::stage::words;
+use crate::outcome::{Service, lasting};
+use crate::stage::message_name;
 use crate::writes::WriteId;
 
 /// Later steps are not replayed, so that the cost does not grow with the run.
@@ -128,7 +128,7 @@ impl<'a> ActionOutcome<'a> {
         let name = match message.payload.word() {
             "notification" => text!("vote", "选票"),
             "connected" => text!("answer to CONNECT", "连接响应"),
-            _ => words::message(&message.payload).0,
+            _ => message_name(&message.payload).0,
         };
         let [from, to] =
             [message.from, message.to].map(|end| SubjectNames::of(&[end], self.now).text);
