@@ -28,10 +28,30 @@ const SMALL: Font = regular(13.0);
 const BODY: Font = regular(14.0);
 const HEADING: Font = bold(13.0);
 
+/// The words in which the map of a real program differs from that of a script.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Labels {
+    pub columns_heading: fn() -> Text,
+    pub legend_entry: fn(Outcome, usize) -> Text,
+}
+
+impl Labels {
+    pub const OF_SCRIPT: Self = Self {
+        columns_heading,
+        legend_entry,
+    };
+}
+
 /// The map as a file of its own. `compared` are the options of the `ensemble` line that are being compared.
 pub fn svg(map: &MapView, compared: Option<&str>, lang: Lang, style: Style) -> Svg {
-    let figure = Figure::new(title(map, compared), lang, style);
-    let mut drawing = Drawing::new(map, lang, FILE_WIDTH_MAX);
+    labelled_svg(map, title(map, compared), Labels::OF_SCRIPT, lang, style)
+}
+
+#[doc(hidden)]
+pub fn labelled_svg(map: &MapView, title: Text, labels: Labels, lang: Lang, style: Style) -> Svg {
+    let figure = Figure::new(title, lang, style);
+    let mut drawing = Drawing::new(map, labels, lang, FILE_WIDTH_MAX);
     drawing.y = figure.head(&mut drawing.canvas, drawing.width) + 16.0;
     drawing.add_all();
     let size = (drawing.width, drawing.y + MARGIN / 2.0);
@@ -40,7 +60,7 @@ pub fn svg(map: &MapView, compared: Option<&str>, lang: Lang, style: Style) -> S
 
 /// The map without its title, to be styled by the page that prints it.
 pub fn picture(map: &MapView, lang: Lang) -> Picture {
-    let mut drawing = Drawing::new(map, lang, PRINT_WIDTH_MAX);
+    let mut drawing = Drawing::new(map, Labels::OF_SCRIPT, lang, PRINT_WIDTH_MAX);
     drawing.add_all();
     let [left, width, height] =
         [MARGIN, drawing.width - 2.0 * MARGIN, drawing.y].map(|it| it as u32);
@@ -142,6 +162,7 @@ pub const fn symbol(outcome: Outcome) -> (&'static str, &'static str) {
 
 struct Drawing<'a> {
     map: &'a MapView,
+    labels: Labels,
     lang: Lang,
     canvas: Canvas,
     width: f32,
@@ -154,7 +175,7 @@ struct Drawing<'a> {
 }
 
 impl<'a> Drawing<'a> {
-    fn new(map: &'a MapView, lang: Lang, width_max: f32) -> Self {
+    fn new(map: &'a MapView, labels: Labels, lang: Lang, width_max: f32) -> Self {
         let width = |font: Font, text: &Text| font.width(text.get(lang)).min(LABEL_WIDTH_MAX);
         let rows = map.rows.iter();
         let names = rows.map(|it| width(BODY, &it.name) + SERVER_WIDTH * it.servers.len() as f32);
@@ -170,6 +191,7 @@ impl<'a> Drawing<'a> {
         let column_width = column_width.max(filling.min(2.0 * column_width));
         Self {
             map,
+            labels,
             lang,
             canvas: Canvas::default(),
             width: (left + column_width * columns_per_table as f32 + MARGIN).max(WIDTH_MIN),
@@ -205,11 +227,11 @@ impl<'a> Drawing<'a> {
     fn add_table(&mut self, columns: Range<usize>) {
         let (map, top, left, width) = (self.map, self.y, self.left, self.column_width);
         let middle = |nth: usize| left + width * (nth as f32 + 0.5);
-        let just_after = columns_heading();
+        let heading = (self.labels.columns_heading)();
         self.label(
             point(left - 10.0, top + 13.0),
             TextAnchor::End,
-            &just_after,
+            &heading,
             HEADING,
             "",
         );
@@ -353,7 +375,7 @@ impl<'a> Drawing<'a> {
     fn add_legend(&mut self) {
         let mut x = MARGIN;
         for (outcome, runs) in &self.map.legend {
-            let text = legend_entry(*outcome, *runs);
+            let text = (self.labels.legend_entry)(*outcome, *runs);
             let width = 36.0 + BODY.width(text.get(self.lang));
             if x + width > self.width - MARGIN {
                 (x, self.y) = (MARGIN, self.y + 32.0);
