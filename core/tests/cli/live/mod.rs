@@ -2,6 +2,7 @@
 
 mod client;
 mod connections;
+mod explored;
 mod faults;
 mod page;
 mod process;

@@ -1,25 +1,40 @@
 //! The options of `explore`.
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 
-use clap::Args;
-use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::{ArgGroup, Args};
 use zablab_core::base::{Duration, Lang};
-use zablab_core::lab::explore::{FaultKind, MapRequest, SEARCH_BUDGET, Subject};
+use zablab_core::lab::explore::{FaultKind, MapRequest, Subject};
 use zablab_core::protocol::Profile;
 use zablab_core::scenario::parser::value::parse_duration;
 
 use super::figure::check_svg_name;
 use super::values;
 
+const EPILOGUE: &str = "\
+The exit code is 1 if a run loses a confirmed write or breaks another guarantee. A fact that fails does not count.
+
+With --program, FILE is an optional script that sets up the ensemble. The connect string is in
+ZABLAB_CONNECT and replaces {connect} in the arguments. For each request, one run loses it, one
+loses its reply, and one kills the leader. The exit code is 0 only if every fault strikes and the
+program always exits with 0. For example:
+  zablab explore --out map.svg --program python3 test.py {connect}";
+const PROGRAM: &str = "Your own program";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fault {
+    OfScript(FaultKind),
+    Expire,
+}
+
 #[derive(Debug, Args)]
-#[command(
-    after_help = "The exit code is 1 if a run loses a confirmed write or breaks another guarantee. A fact that fails does not count."
-)]
+#[command(after_help = EPILOGUE, group = ArgGroup::new("budgeted").args(["find", "program"]))]
 pub struct ExploreOptions {
     /// A script, a lesson, the id of a bundled one, or a folder with a run.zab
-    #[arg(value_name = "FILE")]
-    pub path: PathBuf,
+    #[arg(value_name = "FILE", required_unless_present = "program")]
+    pub path: Option<PathBuf>,
     /// Inject faults from this beat or chapter on
     #[arg(long, value_name = "BEAT")]
     from: Option<String>,
@@ -32,9 +47,9 @@ pub struct ExploreOptions {
     /// Judge a fact of the script language instead, such as 'leader 3'
     #[arg(long, conflicts_with = "write")]
     fact: Option<String>,
-    /// What fails (default: power, and with --find every kind)
+    /// What fails (default: power, and with --find every kind); with --program, `expire` adds a row
     #[arg(long, value_parser = fault())]
-    pub fault: Option<FaultKind>,
+    pub fault: Option<Fault>,
     /// How long each fault lasts (default: 5s)
     #[arg(long, value_name = "TIME", value_parser = time)]
     repair_after: Option<Duration>,
@@ -53,10 +68,10 @@ pub struct ExploreOptions {
     /// Search one fault, then two, and print the script of a failure
     #[arg(long, conflicts_with_all = ["cell", "out", "repeat"])]
     pub find: bool,
-    /// The most runs that --find tries
-    #[arg(long, value_name = "N", requires = "find", default_value_t = SEARCH_BUDGET, value_parser = budget)]
-    pub budget: usize,
-    /// Print the script of one run, such as s1-s3:proposal-s2
+    /// The most runs that --find tries (default: 2000) or --program may need (default: 300)
+    #[arg(long, value_name = "N", requires = "budgeted", value_parser = budget)]
+    pub budget: Option<usize>,
+    /// Print the script of one run, such as s1-s3:proposal-s2, or repeat a program's, such as reply-lost:3
     #[arg(long, value_name = "WHO:EVENT", value_parser = cell)]
     pub cell: Option<(String, String)>,
     /// Also draw the map into this file
@@ -68,6 +83,19 @@ pub struct ExploreOptions {
     /// Print nothing but JSON on standard output
     #[arg(long)]
     pub json: bool,
+    /// Run this command, without a shell; all that follows is its arguments
+    #[arg(long, value_name = "COMMAND", num_args = 1.., help_heading = PROGRAM)]
+    #[arg(conflicts_with_all = ["from", "to", "write", "fact", "chapter", "compare", "repeat"])]
+    pub program: Vec<OsString>,
+    /// A run hangs after this time (default: 10s + the repair time + 3 times the first run)
+    #[arg(long, value_name = "TIME", value_parser = timeout, help_heading = PROGRAM)]
+    pub timeout: Option<std::time::Duration>,
+    /// Make this many runs at once, if they share no file or port (default: 1)
+    #[arg(long, value_name = "N", value_parser = values::runs, help_heading = PROGRAM)]
+    pub jobs: Option<usize>,
+    /// Keep outputs and run files in a new folder below this one (default: zablab-runs)
+    #[arg(long, value_name = "DIR", help_heading = PROGRAM)]
+    pub keep: Option<PathBuf>,
 }
 
 impl ExploreOptions {
@@ -81,23 +109,53 @@ impl ExploreOptions {
             },
             from: self.from.clone().or(base.from),
             to: self.to.clone().or(base.to),
-            fault: self.fault.unwrap_or(base.fault),
+            fault: match self.fault {
+                Some(Fault::OfScript(kind)) => kind,
+                _ => base.fault,
+            },
             repair_after: self.repair_after.unwrap_or(base.repair_after),
         }
     }
 
+    pub fn repair_time(&self) -> Duration {
+        self.request(MapRequest::default()).repair_after
+    }
+
+    pub fn expires(&self) -> bool {
+        self.fault == Some(Fault::Expire)
+    }
+
     pub(super) fn check(&self) -> Result<(), &'static str> {
+        let needs_program =
+            self.timeout.is_some() || self.jobs.is_some() || self.keep.is_some() || self.expires();
+        if self.program.is_empty() && needs_program {
+            return Err(
+                "--timeout, --jobs, --keep and --fault expire are for a real program; add --program COMMAND at the end",
+            );
+        }
+        if !self.program.is_empty() && matches!(self.fault, Some(Fault::OfScript(_))) {
+            return Err(
+                "--program always loses requests and replies and kills the leader; --fault can only add `expire`",
+            );
+        }
         self.out.as_deref().map_or(Ok(()), check_svg_name)
     }
 }
 
-fn fault() -> impl TypedValueParser<Value = FaultKind> {
-    let words = PossibleValuesParser::new(FaultKind::ALL.map(FaultKind::word));
-    words.map(|word| FaultKind::from_word(&word).expect("clap has checked the word"))
+fn fault() -> impl TypedValueParser<Value = Fault> {
+    let words = FaultKind::ALL.map(|kind| PossibleValue::new(kind.word()));
+    let expire = PossibleValue::new("expire").hide(true);
+    PossibleValuesParser::new(words.into_iter().chain([expire]))
+        .map(|word| FaultKind::from_word(&word).map_or(Fault::Expire, Fault::OfScript))
 }
 
 fn time(word: &str) -> Result<Duration, &'static str> {
     parse_duration(word).ok_or("expected a time like 500ms or 5s")
+}
+
+fn timeout(word: &str) -> Result<std::time::Duration, &'static str> {
+    let time = values::duration(word).ok().filter(|time| !time.is_zero());
+    time.ok_or("expected a time above zero, like 500ms or 5s")
 }
 
 fn budget(word: &str) -> Result<usize, &'static str> {
@@ -107,6 +165,8 @@ fn budget(word: &str) -> Result<usize, &'static str> {
 
 fn cell(word: &str) -> Result<(String, String), &'static str> {
     let parts = word.split_once(':');
-    let (row, event) = parts.ok_or("expected who fails and an event, like s1-s3:proposal-s2")?;
+    let (row, event) = parts.ok_or(
+        "expected who fails and an event, like s1-s3:proposal-s2, or reply-lost:3 for a program",
+    )?;
     Ok((row.to_owned(), event.to_owned()))
 }

@@ -48,7 +48,7 @@ pub enum CliVerb {
     Run(RunOptions),
     /// Serve real ZooKeeper clients from a simulated ensemble, and inject faults
     Live(LiveOptions),
-    /// Inject a fault after every event of a run, and print the map of outcomes
+    /// Inject a fault at every moment of a script or your own program, and map the outcomes
     Explore(ExploreOptions),
     /// Draw a moment, a sequence chart or an animation as SVG
     Figure(FigureOptions),

@@ -1,6 +1,7 @@
 //! `zablab explore`: computes a failure map on all cores, or searches for a failure.
 
 mod json;
+mod program;
 mod table;
 
 use std::path::Path;
@@ -9,7 +10,9 @@ use std::sync::Arc;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use rayon::prelude::*;
 use zablab_core::base::{Lang, Text};
-use zablab_core::lab::explore::{Explorer, MapError, MapRun, MapView, Outcome, Wording, figure};
+use zablab_core::lab::explore::{
+    Explorer, MapError, MapRun, MapView, Outcome, SEARCH_BUDGET, Wording, figure,
+};
 use zablab_core::lab::lesson::Lesson;
 use zablab_core::scenario::error::nearest;
 use zablab_core::scenario::runner::under_profile;
@@ -27,16 +30,16 @@ use crate::output::{self, CliError};
 /// The number of runs that are handed to the cores at once. It is fixed, so that no result depends on the number of cores.
 const BATCH: usize = 128;
 
-/// Returns true if no run broke a guarantee.
+/// Returns true if no run broke a guarantee, or with `--program`, if every cell holds.
 pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
-    let (mut path, mut lesson) = (options.path.clone(), None);
+    let (Some(given), []) = (&options.path, &*options.program) else {
+        return program::run(options);
+    };
+    let (mut path, mut lesson) = (given.clone(), None);
     if path.is_dir() {
         path.push("run.zab");
         if !path.is_file() {
-            return Err(wrong(
-                &options.path,
-                "a map is made of one script; name its file",
-            ));
+            return Err(wrong(given, "a map is made of one script; name its file"));
         }
     } else if let Some(bundled) = bundled::find(&path)? {
         lesson = Some(bundled.lesson());
@@ -91,10 +94,11 @@ fn explorer(
     };
     explorer.compare(options.compare.as_deref().or(compare.as_deref()));
     explorer.repeat(options.repeat);
+    let budget = options.budget.unwrap_or(SEARCH_BUDGET);
     if options.find && options.fault.is_some() {
-        explorer.search_with_own_fault(options.budget);
+        explorer.search_with_own_fault(budget);
     } else if options.find {
-        explorer.search(options.budget);
+        explorer.search(budget);
     }
     Ok(explorer)
 }

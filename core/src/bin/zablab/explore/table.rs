@@ -2,7 +2,8 @@
 
 use unicode_width::UnicodeWidthStr;
 use zablab_core::base::{Lang, Text};
-use zablab_core::lab::explore::{Explorer, MapCell, MapRow, MapView, Outcome, figure};
+use zablab_core::lab::explore::figure::{self, Labels};
+use zablab_core::lab::explore::{Explorer, MapCell, MapRow, MapView, Outcome};
 use zablab_core::text;
 use zablab_core::view::figure::drawing::lines_fitting;
 
@@ -20,8 +21,8 @@ pub fn text(map: &MapView, explorer: &Explorer, lang: Lang) -> String {
             .only_outcome()
             .map(|why| wrapped(why.get(lang), "")),
     );
-    parts.extend(tables(map, lang));
-    parts.extend([legend(map, lang), borders(map, lang)]);
+    parts.extend(tables(map, Labels::OF_SCRIPT, lang));
+    parts.extend([legend(map, Labels::OF_SCRIPT, lang), borders(map, lang)]);
     parts.push(wrapped(map.scope.get(lang), "") + &hint(map, lang).unwrap_or_default());
     parts.retain(|it| !it.is_empty());
     parts.join("\n")
@@ -83,7 +84,7 @@ fn outcomes(row: &MapRow) -> Vec<String> {
 }
 
 /// One table, or several if the sets of servers do not fit side by side.
-fn tables(map: &MapView, lang: Lang) -> Vec<String> {
+pub fn tables(map: &MapView, labels: Labels, lang: Lang) -> Vec<String> {
     let servers = map.rows.first().map_or(&[][..], |it| &it.servers);
     let mut left = vec![String::new(); servers.len().max(1)];
     let mut right = left.clone();
@@ -91,7 +92,7 @@ fn tables(map: &MapView, lang: Lang) -> Vec<String> {
     if let Some(at) = servers.iter().position(|it| it.leads) {
         right[at] += lang.pick("(leader)", "（Leader）");
     }
-    left.push(figure::columns_heading().get(lang).to_owned());
+    left.push((labels.columns_heading)().get(lang).to_owned());
     right.push(String::new());
     let time_width = map.columns.iter().map(|it| it.time.get(lang).width()).max();
     for column in &map.columns {
@@ -122,9 +123,9 @@ fn beside(left: &[String], right: &[String]) -> Vec<String> {
     left.iter().zip(right).map(|(a, b)| a.clone() + b).collect()
 }
 
-fn legend(map: &MapView, lang: Lang) -> String {
+pub fn legend(map: &MapView, labels: Labels, lang: Lang) -> String {
     let entries = map.legend.iter().map(|(outcome, runs)| {
-        figure::legend_entry(*outcome, *runs).map(|it| format!("{} {it}", symbol(*outcome)))
+        (labels.legend_entry)(*outcome, *runs).map(|it| format!("{} {it}", symbol(*outcome)))
     });
     let entries: Vec<Text> = entries.collect();
     let line = |entries: &[Text]| Text::joined(entries.to_vec(), "   ", "   ");

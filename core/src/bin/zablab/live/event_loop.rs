@@ -29,6 +29,8 @@ pub struct EventLoop {
     pub terminal: Terminal,
     pub page: Option<Arc<PageServer>>,
     pub save: Option<SaveFile>,
+    /// Whether the lines of the run file stay in `live`, for the caller to take at the end.
+    pub keeps_recording: bool,
 }
 
 /// The lines that have begun and are not answered yet.
@@ -42,34 +44,46 @@ struct OpenLines {
 
 impl OpenLines {
     fn begin(&mut self, line: Line, live: &mut Live) {
-        let ticket = match line.source {
+        let (source, text, answer) = match line {
+            Line::Script {
+                source,
+                text,
+                answer,
+            } => (source, text, answer),
+            Line::Status(answer) => return drop(answer.send(live.status())),
+        };
+        let ticket = match source {
             Source::StandardInput => {
-                live.type_line(&line.text);
+                live.type_line(&text);
                 None
             }
             Source::Page => {
                 self.last_ticket += 1;
-                live.submit(self.last_ticket, &line.text);
+                live.submit(self.last_ticket, &text);
                 Some(self.last_ticket)
             }
         };
-        self.running.insert(ticket, line.answer);
+        self.running.insert(ticket, answer);
     }
 }
 
 impl EventLoop {
     /// Serves until `stop`, and then ends the run file.
-    pub async fn run(&mut self, mut lines: mpsc::Receiver<Line>, stop: impl Future<Output = ()>) {
+    pub async fn run<T>(
+        &mut self,
+        mut lines: mpsc::Receiver<Line>,
+        stop: impl Future<Output = T>,
+    ) -> T {
         let mut stop = pin!(stop);
         let mut clock = Clock::starting_at(self.live.now());
         let mut open = OpenLines::default();
-        loop {
+        let stopped = loop {
             let now = self.live.now();
             let deadlines = self.sockets.deadlines(now).chain(self.live.next_due());
             let due = deadlines.fold(now + SLEEP_MAX, Ord::min);
             let mut line = None;
             tokio::select! {
-                () = &mut stop => break,
+                stopped = &mut stop => break stopped,
                 () = sleep_until(clock.real_time_of(due)) => {}
                 () = poll_fn(|context| self.sockets.poll_ready(context, &self.live)) => {}
                 () = page_is_waiting(self.page.as_deref()) => self.live.want_news(),
@@ -83,9 +97,10 @@ impl EventLoop {
             self.carry_out(&mut open);
             // A client that always has more to say must not keep the runtime from polling the other sockets.
             yield_now().await;
-        }
+        };
         self.live.finish();
         self.record();
+        stopped
     }
 
     fn carry_out(&mut self, open: &mut OpenLines) {
@@ -95,6 +110,7 @@ impl EventLoop {
                 match output {
                     Output::Send { socket, bytes } => self.sockets.send(socket, &bytes),
                     Output::Close { socket } => self.sockets.close(socket),
+                    Output::Warning(text) => self.terminal.warn(text.en),
                     Output::Notice(text) => self.terminal.notify(text.en),
                     Output::Answer { ticket, answer } => {
                         let sender = open.running.remove(&ticket);
@@ -125,6 +141,9 @@ impl EventLoop {
     }
 
     fn record(&mut self) {
+        if self.keeps_recording {
+            return;
+        }
         let lines = self.live.take_recorded();
         if lines.is_empty() {
             return;

@@ -9,15 +9,19 @@ mod port;
 mod save;
 mod sockets;
 mod terminal;
+mod unattended;
 
 use std::collections::BTreeMap;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde::Serialize;
+use tokio::runtime::{Builder, Runtime};
 use tokio::sync::mpsc;
 use zablab_core::live::{Limits, Live, default_set_up};
+use zablab_core::protocol::Profile;
+use zablab_core::scenario::runner::under_profile;
 use zablab_core::scenario::{Action, Images, Program};
 use zablab_core::world::vault::VaultOrder;
 use zablab_core::world::{Command, Config};
@@ -27,9 +31,10 @@ use self::page::PageServer;
 use self::save::SaveFile;
 use self::sockets::Sockets;
 use self::terminal::Terminal;
+pub use self::unattended::serve_while;
 use crate::args::LiveOptions;
 use crate::boot;
-use crate::output::{self, CliError};
+use crate::output::{self, CliError, LoadedScript};
 
 const NO_PAGE: &str =
     "none; use a release archive, `cargo xtask live` in a checkout, or --page DIR";
@@ -45,26 +50,67 @@ struct Addresses {
 /// Serves until Ctrl-C. Breaking the ensemble is the purpose, so a broken guarantee is no failure.
 pub fn run(options: &LiveOptions) -> Result<bool, CliError> {
     let page_dir = page::find(options.page.as_deref())?;
-    let live = set_up(options.script.as_deref())?;
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
-    let runtime = runtime.map_err(cannot_start)?;
+    let live = SetUp::read(options.script.as_deref())?.start()?;
+    let runtime = runtime()?;
     let served = runtime.block_on(serve(live, page_dir.as_deref(), options));
     runtime.shutdown_background();
     served.map(|()| true)
 }
 
-fn set_up(script: Option<&Path>) -> Result<Live, CliError> {
-    let now_ms = jiff::Timestamp::now().as_millisecond();
-    let Some(path) = script else {
-        let program = default_set_up(now_ms);
-        let live = Live::start(program, Images::new(), Limits::default());
-        return Ok(live.expect("the default set-up has no line that can fail"));
-    };
-    let program = with_real_clock(output::read_script(path)?.program, now_ms);
-    let images = boot::images_of(path, &program)?;
-    Live::start(program, images, Limits::default()).map_err(|e| output::bad_script(path, &e))
+pub fn runtime() -> Result<Runtime, CliError> {
+    let runtime = Builder::new_current_thread().enable_all().build();
+    runtime.map_err(cannot_start)
+}
+
+/// A set-up that has been read once, and can start any number of ensembles.
+pub struct SetUp {
+    path: PathBuf,
+    program: Program,
+    images: Images,
+    names_delays: bool,
+}
+
+impl SetUp {
+    pub fn read(script: Option<&Path>) -> Result<Self, CliError> {
+        let Some(path) = script else {
+            return Ok(Self {
+                path: PathBuf::new(),
+                program: default_set_up(Config::default().clock_ms),
+                images: Images::new(),
+                names_delays: true,
+            });
+        };
+        let LoadedScript {
+            program,
+            names_delays,
+            ..
+        } = output::read_script(path)?;
+        Ok(Self {
+            path: path.to_owned(),
+            names_delays,
+            images: boot::images_of(path, &program)?,
+            program,
+        })
+    }
+
+    pub fn under(mut self, profile: Option<Profile>) -> Self {
+        if let Some(profile) = profile {
+            let config = under_profile(&self.program.config(), profile);
+            self.program = self.program.with_config(Arc::new(config));
+        }
+        self
+    }
+
+    pub fn start(&self) -> Result<Live, CliError> {
+        let now_ms = jiff::Timestamp::now().as_millisecond();
+        let program = with_real_clock(self.program.clone(), now_ms);
+        let mut live = Live::start(program, self.images.clone(), Limits::default())
+            .map_err(|error| output::bad_script(&self.path, &error))?;
+        if !self.names_delays {
+            live.shorten_delays();
+        }
+        Ok(live)
+    }
 }
 
 /// Session ids come from the clock. With the fixed one of scripts, a client left over from an earlier run on the same port would
@@ -115,10 +161,14 @@ async fn serve(
         terminal,
         page,
         save,
+        keeps_recording: false,
     };
     event_loop.run(lines, stop).await;
 
     drop(event_loop.sockets);
+    if let Some(warning) = event_loop.live.unstruck_warning() {
+        event_loop.terminal.warn(warning);
+    }
     let saved = event_loop.save.map_or(Ok(()), SaveFile::finish);
     if let (Ok(()), Some(path)) = (&saved, &options.save) {
         let path = path.display();
@@ -196,7 +246,7 @@ fn stop_signal() -> io::Result<impl Future<Output = ()>> {
 }
 
 #[cfg(windows)]
-fn stop_signal() -> io::Result<impl Future<Output = ()>> {
+pub fn stop_signal() -> io::Result<impl Future<Output = ()>> {
     use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close};
 
     let (mut interrupt, mut break_key, mut close) = (ctrl_c()?, ctrl_break()?, ctrl_close()?);

@@ -1,0 +1,255 @@
+//! A program's map as text, SVG and JSON. The table and the drawing are those of a script's map.
+
+use std::time::Duration;
+
+use serde::Serialize;
+use zablab_core::base::Text;
+use zablab_core::lab::explore::figure::{self, Labels};
+use zablab_core::lab::explore::{MapCell, MapColumn, MapEvent, MapRow, MapView, Outcome};
+use zablab_core::live::ListedRequest;
+use zablab_core::text;
+use zablab_core::view::figure::Style;
+
+use super::cell::{Cell, Verdict, described};
+use super::{shortened, tell, written};
+use crate::args::ExploreOptions;
+use crate::explore::{table, wrong};
+use crate::figure::STYLE;
+use crate::output::{self, CliError};
+
+const PATH_LENGTH_MAX: usize = 22;
+const COMMAND_LENGTH_MAX: usize = 48;
+const LABELS: Labels = Labels {
+    columns_heading: || text!("Request", "请求"),
+    legend_entry,
+};
+
+pub struct Report<'a> {
+    pub options: &'a ExploreOptions,
+    /// The requests of the run without a fault.
+    pub requests: &'a [ListedRequest],
+    /// They come row by row, and there is at least one.
+    pub cells: &'a [Cell],
+    pub timeout: Duration,
+}
+
+#[derive(Serialize)]
+struct MapJson<'a> {
+    subject: String,
+    scope: &'a str,
+    warning: Option<&'a str>,
+    requests: Vec<RequestJson<'a>>,
+    cells: Vec<CellJson<'a>>,
+}
+
+#[derive(Serialize)]
+struct RequestJson<'a> {
+    nth: u32,
+    client: &'a str,
+    op: &'a str,
+    path: Option<&'a str>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct CellJson<'a> {
+    row: &'a str,
+    event: String,
+    column: String,
+    outcome: &'a str,
+    sentence: &'a str,
+    exit_code: Option<i32>,
+    differs: bool,
+    output: Option<&'a str>,
+    run_file: Option<&'a str>,
+}
+
+impl Report<'_> {
+    pub fn print(&self) -> Result<(), CliError> {
+        let (map, lang) = (self.view(), self.options.lang);
+        let warning = self.warning();
+        let printed = if self.options.json {
+            output::print_json(&self.json(&map, warning.as_ref()))
+        } else if self.options.cell.is_some() {
+            let cell = &self.cells[0];
+            let last_lines = cell
+                .last_lines
+                .as_ref()
+                .map(|lines| format!("{}\n", lines.get(lang)));
+            output::print(&(self.paragraph(cell) + &last_lines.unwrap_or_default()))
+        } else {
+            output::print(&self.text(&map))
+        };
+        if let Some(warning) = &warning {
+            tell(warning, lang);
+        }
+        if let Some(out) = &self.options.out {
+            let title = figure::title(&map, None);
+            let svg = figure::labelled_svg(&map, title, LABELS, lang, Style::of(STYLE));
+            std::fs::write(out, svg.text).map_err(|error| wrong(out, &error.to_string()))?;
+        }
+        printed
+    }
+
+    fn command(&self) -> String {
+        let words = self
+            .options
+            .program
+            .iter()
+            .map(|word| word.to_string_lossy());
+        words.collect::<Vec<_>>().join(" ")
+    }
+
+    fn view(&self) -> MapView {
+        let rows: Vec<&[Cell]> = self
+            .cells
+            .chunk_by(|a, b| a.place.row == b.place.row)
+            .collect();
+        let counted = |verdict: Verdict| {
+            let cells = self.cells.iter().filter(|cell| cell.verdict == verdict);
+            (verdict.drawn_as(), cells.count())
+        };
+        MapView {
+            subject: Text::same(shortened(&self.command(), COMMAND_LENGTH_MAX)),
+            title: text!("a fault at every request", "在每个请求处注入故障"),
+            rows_heading: text!("Fault", "故障"),
+            columns: rows[0]
+                .iter()
+                .map(|cell| self.column(cell.place.index))
+                .collect(),
+            rows: rows.into_iter().map(row).collect(),
+            legend: Verdict::ALL.map(counted).to_vec(),
+            scope: text!(
+                "Each run has one fault and a fresh ensemble, and holds if the program exits with 0 within {timeout}. A killed leader restarts after {repair}.",
+                "每次运行都使用全新的集群，只注入一个故障；程序在 {timeout} 内以 0 退出即为通过。被杀掉的 Leader 在 {repair} 后重启。";
+                timeout = written(self.timeout), repair = self.options.repair_time()
+            ),
+            broken_anyway: Vec::new(),
+        }
+    }
+
+    fn column(&self, index: usize) -> MapColumn {
+        let request = &self.requests[index];
+        let mut number = format!("#{}", request.nth);
+        if self
+            .requests
+            .iter()
+            .any(|other| other.client != request.client)
+        {
+            number += &format!(" {}", request.client);
+        }
+        let path = request.path.as_deref().unwrap_or_default();
+        MapColumn {
+            events: vec![MapEvent {
+                key: request.nth.to_string(),
+                steps: 0,
+            }],
+            name: Text::same(request.operation),
+            place: Text::same(shortened(path, PATH_LENGTH_MAX)),
+            time: Text::same(number),
+            hue: if request.is_write {
+                "hue-volatile"
+            } else {
+                "hue-slate"
+            },
+            is_absent: false,
+        }
+    }
+
+    fn text(&self, map: &MapView) -> String {
+        let lang = self.options.lang;
+        let wrapped = |text: &Text| table::wrapped(text.get(lang), "");
+        let mut parts = vec![wrapped(&figure::title(map, None))];
+        parts.extend(table::tables(map, LABELS, lang));
+        parts.push(table::legend(map, LABELS, lang));
+        let mut broken = self
+            .cells
+            .iter()
+            .filter(|cell| cell.verdict != Verdict::Holds);
+        parts.extend(broken.clone().map(|cell| self.paragraph(cell)));
+        let hint = broken.next().map(|cell| {
+            wrapped(&text!(
+                "To repeat a run alone, add an option such as --cell {cell} before --program. To watch it, drop its run file onto the page.",
+                "要单独重复某次运行，可在 --program 之前加上 --cell {cell} 这样的选项。把运行文件拖到页面上即可观看。"; cell = cell.place.key()
+            ))
+        });
+        parts.push(wrapped(&map.scope) + &hint.unwrap_or_default());
+        parts.join("\n")
+    }
+
+    fn paragraph(&self, cell: &Cell) -> String {
+        let lang = self.options.lang;
+        let verdict = cell.verdict.name().get(lang).to_lowercase();
+        let mut text = format!("{} {verdict}\n", cell.place.key());
+        text += &table::wrapped(cell.sentence.get(lang), "  ");
+        if let Some(kept) = &cell.kept {
+            text += &format!("{}\n", kept.text().get(lang));
+        }
+        text
+    }
+
+    fn warning(&self) -> Option<Text> {
+        let mut differing = self.cells.iter().filter(|cell| cell.difference.is_some());
+        let example = differing.next()?;
+        Some(text!(
+            "warning: the program's requests differ before the fault in {count} of {all} runs, so some may not have been tested. In {cell}, {difference}. Look for threads, random choices or files that outlive a run.",
+            "警告：{all} 次运行中有 {count} 次在故障之前发送的请求就已不同，因此有些请求可能没有测到。例如 {cell} 的{difference}。请检查多线程、随机选择，以及上次运行留下的文件。";
+            count = differing.count() + 1, all = self.cells.len(), cell = example.place.key(),
+            difference = example.difference.clone()?
+        ))
+    }
+
+    fn json<'a>(&'a self, map: &'a MapView, warning: Option<&'a Text>) -> MapJson<'a> {
+        let lang = self.options.lang;
+        let requests = self.requests.iter().map(|request| RequestJson {
+            nth: request.nth,
+            client: &request.client,
+            op: request.operation,
+            path: request.path.as_deref(),
+        });
+        let cells = self.cells.iter().map(|cell| CellJson {
+            row: cell.place.row.key(),
+            event: cell.place.nth.to_string(),
+            column: described(&self.requests[cell.place.index]),
+            outcome: cell.verdict.word(),
+            sentence: cell.sentence.get(lang),
+            exit_code: cell.exit.code(),
+            differs: cell.difference.is_some(),
+            output: cell.kept.as_ref().map(|kept| &*kept.output),
+            run_file: cell.kept.as_ref().map(|kept| &*kept.run_file),
+        });
+        MapJson {
+            subject: self.command(),
+            scope: map.scope.get(lang),
+            warning: warning.map(|warning| warning.get(lang)),
+            requests: requests.collect(),
+            cells: cells.collect(),
+        }
+    }
+}
+
+fn row(cells: &[Cell]) -> MapRow {
+    let row = cells[0].place.row;
+    let drawn = |cell: &Cell| MapCell {
+        outcome: cell.verdict.drawn_as(),
+        original: None,
+        also: Vec::new(),
+        broken: Vec::new(),
+        border: None,
+    };
+    MapRow {
+        key: row.key().to_owned(),
+        name: row.name(),
+        short_name: row.name(),
+        servers: Vec::new(),
+        cells: cells.iter().map(drawn).map(Some).collect(),
+    }
+}
+
+fn legend_entry(outcome: Outcome, runs: usize) -> Text {
+    let verdict = Verdict::ALL
+        .into_iter()
+        .find(|verdict| verdict.drawn_as() == outcome);
+    let name = verdict.map(Verdict::name).unwrap_or_default();
+    text!("{name}: {runs}", "{name}：{runs} 次"; name, runs)
+}
