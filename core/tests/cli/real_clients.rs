@@ -100,3 +100,29 @@ fn the_manual_shows_the_fixture_that_the_lab_uses() {
     let fixture = include_str!("../../../static/examples/lock-lab/conftest.py");
     assert!(include_str!("../../../docs/live.md").contains(fixture));
 }
+
+mod the_map_of_a_program_finds_its_bug {
+    #[test]
+    #[ignore = "starts real clients: cargo xtask test oracle"]
+    fn sample() {
+        super::pytest(&["test_explore.py", "-k", "counter"], 1);
+    }
+
+    #[test]
+    #[ignore = "starts real clients: cargo xtask test all oracle"]
+    fn whole() {
+        super::pytest(&["test_explore.py"], 4);
+    }
+}
+
+#[test]
+fn the_manual_shows_the_counter_that_is_tested() {
+    let program = include_str!("../../../tests/clients/count_once.py");
+    assert!(include_str!("../../../docs/programs.md").contains(program));
+}
+
+#[test]
+#[ignore = "starts real clients: cargo xtask test oracle"]
+fn it_runs_on_as_a_background_job() {
+    pytest(&["test_terminal.py"], 1);
+}
