@@ -46,3 +46,14 @@ def test_a_client_that_is_cut_off_learns_of_its_expiry_when_it_is_back(ensemble:
     assert states.next(2) == [KazooState.LOST, KazooState.CONNECTED]
     assert client.client_id[0] != session
     assert client.exists('/mine') is None
+
+
+def test_the_manuals_line_provokes_a_stale_read(ensemble: Ensemble, clients: Clients) -> None:
+    reader, writer = clients.kazoo(1), clients.kazoo(2)
+    reader.create('/x', b'old')
+    ensemble.run('late leader 1 commit 5s')
+    writer.set('/x', b'new')
+    assert reader.get('/x')[0] == b'old'
+    reader.sync('/x')
+    assert reader.get('/x')[0] == b'new'
+    ensemble.run('expect struck')

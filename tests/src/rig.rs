@@ -17,6 +17,7 @@ pub struct Rig {
     pub closed: BTreeSet<u64>,
     pub answers: Vec<Answer>,
     pub notices: Vec<String>,
+    pub warnings: Vec<String>,
     pub file: String,
 }
 
@@ -33,6 +34,7 @@ impl Rig {
             closed: BTreeSet::new(),
             answers: Vec::new(),
             notices: Vec::new(),
+            warnings: Vec::new(),
             file: String::new(),
         }
     }
@@ -50,6 +52,7 @@ impl Rig {
                 }
                 Output::Close { socket } => assert!(self.closed.insert(socket)),
                 Output::Answer { answer, .. } => self.answers.push(answer),
+                Output::Warning(text) => self.warnings.push(text.en),
                 Output::Notice(text) => self.notices.push(text.en),
             }
         }

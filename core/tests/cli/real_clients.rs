@@ -86,7 +86,7 @@ fn curators_lock_survives_a_power_loss() {
 #[test]
 #[ignore = "starts real clients: cargo xtask test oracle"]
 fn kazoo_survives_a_power_loss_and_sees_an_expiry() {
-    pytest(&["test_kazoo.py"], 2);
+    pytest(&["test_kazoo.py"], 3);
 }
 
 #[test]

@@ -84,7 +84,7 @@ fn a_changed_file_is_never_taken_for_the_recorded_run() {
             &format!("x:{crash}:7:"),
         ),
         ("crash 2 power", "run 1s", 2, "only commands and at lines"),
-        ("zablab live 1", "zablab live 2", 2, "use a newer ZabLab"),
+        ("zablab live 2", "zablab live 3", 2, "use a newer ZabLab"),
         ("zablab end", "# zablab end", 2, "breaks off"),
         ("zablab end", "zablab limit", 0, "only the beginning"),
     ] {

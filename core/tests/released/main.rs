@@ -444,3 +444,21 @@ fn a_run_file_of_format_1_leaves_the_znodes_that_its_client_wrote() {
     }
     assert!(runner.passed(), "{:?}", runner.checks());
 }
+
+#[test]
+fn a_run_file_of_format_1_verifies_under_the_rules_that_format_2_changed() {
+    use zablab_core::check::assumption::BrokenAssumption;
+
+    let file = fs::read_to_string(released::folder().join("live/escape-1.zabrun"));
+    let file = file.expect("it is committed");
+    let (replay, _) = rig::replayed(&file, u64::MAX);
+    assert_eq!(replay.difference(), None);
+    let verdicts = replay.timeline().expect("it has run").monitor().verdicts();
+    let causes: Vec<_> = verdicts
+        .violations()
+        .map(|breach| &breach.assumption)
+        .collect();
+    assert_eq!(causes, [&Some(BrokenAssumption::ContradictoryCreate)]);
+    let (renumbered, _) = rig::replayed(&file.replace("live 1", "live 2"), u64::MAX);
+    assert!(renumbered.difference().is_some());
+}

@@ -2,7 +2,6 @@
 //!
 //! What concerns only the wire stays here and is not recorded: the client's xids, and the form in which it wants each reply.
 
-use std::borrow::Cow;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -10,10 +9,12 @@ use crate::scenario::parser::is_printable;
 use zablab_sim::protocol::ServerPacket;
 use zablab_sim::protocol::framing::{self, Handshake};
 use zablab_sim::protocol::wire::op;
+use zablab_sim::protocol::zab::peer::Peer;
 use zablab_sim::world::outside::{self, OutsideAction};
 use zablab_sim::world::{Cause, Client, Command, Payload, Step, World};
 use zablab_store::base::{ClientId, ConnId};
-use zablab_store::model::{Reply, ReplyBody, Request};
+use zablab_store::model::{Members, Reply, ReplyBody, Request};
+use zablab_store::tree::auth::java_hash;
 use zablab_store::tree::path::CONFIG;
 
 /// A request is recorded in words unless they are this many bytes longer than its hexadecimal form.
@@ -145,7 +146,16 @@ impl Translator {
                 let place = self.unanswered.iter().position(|it| it.cxid == *cxid)?;
                 let sent = self.unanswered.remove(place)?;
                 self.unanswered_bytes -= sent.body.len();
-                let reply = without_client_addresses(&sent.request, reply);
+                let mut reply = Reply::clone(reply);
+                let server = self.client(world).server;
+                let peer = server.and_then(|server| world.host(server).process.as_ref());
+                let members = peer.map_or(world.members(), |peer| &peer.membership().active);
+                let is_standalone = peer.is_some_and(Peer::is_standalone);
+                as_on_the_wire(
+                    &mut reply.body,
+                    &sent.request,
+                    (!is_standalone).then_some(members),
+                );
                 let rules = world.config().tree_rules();
                 let body = framing::reply_body(sent.op, &sent.body, &sent.request, &reply, rules);
                 Some(framing::reply_frame(sent.xid, &reply, &body))
@@ -154,21 +164,54 @@ impl Translator {
     }
 }
 
-/// Curator replaces its connect string by the client addresses in the member list, but those of simulated machines lead nowhere.
-fn without_client_addresses<'a>(request: &Request, reply: &'a Reply) -> Cow<'a, Reply> {
-    let mut reply = Cow::Borrowed(reply);
-    if (request.is_reconfig() || request.path() == Some(CONFIG))
-        && let ReplyBody::Data {
-            data: Some(data),
-            stat,
-        } = &mut reply.to_mut().body
-    {
-        let lines = data.split(|it| *it == b'\n');
-        let lines: Vec<&[u8]> = lines
-            .filter_map(|line| line.split(|it| *it == b';').next())
-            .collect();
-        *data = lines.join(&b'\n').into();
-        stat.data_length = data.len() as i32;
+/// Undoes what the engine simplifies for its readers, because a program could come to rely on it.
+fn as_on_the_wire(body: &mut ReplyBody, request: &Request, members: Option<&Members>) {
+    let is_of_config = request.is_reconfig() || request.path() == Some(CONFIG);
+    let listed = || members.map(|members| without_client_addresses(members.text().as_bytes()));
+    match (body, request) {
+        (ReplyBody::Multi(results), Request::MultiRead(reads)) => {
+            for ((_, body), read) in results.iter_mut().zip(reads) {
+                as_on_the_wire(body, read, members);
+            }
+        }
+        (ReplyBody::Children { names, .. }, _) => in_hash_order(names, 8),
+        (ReplyBody::Paths(paths), _) => in_hash_order(paths, 16),
+        // The engine fills this znode only if reconfiguration is on, but a real server always does.
+        (ReplyBody::Data { data, stat }, _) if is_of_config => {
+            let stored = data.as_deref().filter(|data| !data.is_empty());
+            if let Some(list) = stored.map(without_client_addresses).or_else(listed) {
+                (stat.data_length, stat.version) = (list.len() as i32, -1);
+                *data = Some(list.into());
+            }
+        }
+        (ReplyBody::Stat(stat), _) if is_of_config => {
+            if let Some(list) = listed() {
+                (stat.data_length, stat.version) = (list.len() as i32, -1);
+            }
+        }
+        _ => {}
     }
-    reply
+}
+
+/// Orders names like a Java `HashSet` that began with `buckets` and has never held more of them.
+/// Names in one bucket stay sorted, which for sequential znodes is the order of their insertion.
+fn in_hash_order(names: &mut [String], buckets: usize) {
+    let buckets = (names.len() * 4)
+        .div_ceil(3)
+        .next_power_of_two()
+        .max(buckets);
+    names.sort_by_cached_key(|name| {
+        let hash = java_hash(name).cast_unsigned();
+        (hash ^ (hash >> 16)) as usize % buckets
+    });
+}
+
+/// Curator replaces its connect string by the client addresses in the member list, but those of
+/// simulated machines lead nowhere.
+fn without_client_addresses(list: &[u8]) -> Vec<u8> {
+    let lines = list.split(|byte| *byte == b'\n');
+    let lines: Vec<&[u8]> = lines
+        .filter_map(|line| line.split(|byte| *byte == b';').next())
+        .collect();
+    lines.join(&b'\n')
 }

@@ -113,3 +113,29 @@ fn an_idle_run_sleeps_also_after_its_input_has_ended() {
     assert!(processor_ticks() - before < 10);
     client.create("/still-here", b"");
 }
+
+#[test]
+fn the_ipv6_port_follows_its_server_where_the_machine_has_one() {
+    let (mut live, has_ipv6) = (start(), TcpListener::bind("[::1]:0").is_ok());
+    let (_, port) = live.server(1).split_once(':').expect("it has a port");
+    let host = if has_ipv6 { "[::1]" } else { "127.0.0.1" };
+    let address = format!("{host}:{port}");
+    let conf = Socket::open(&address, b"conf").rest();
+    assert!(conf.starts_with(&format!("clientPort={port}\n")), "{conf}");
+    live.run("crash 1 process");
+    assert!(refuses(&address));
+    live.run("restart 1");
+    assert!(is_ok(&address));
+}
+
+#[test]
+fn a_set_up_keeps_its_delays_only_if_it_names_them() {
+    for (ensemble, is_quick) in [("tick=2s", true), ("latency=1ms..5ms", false)] {
+        let mut live = start_with(&format!("ensemble {ensemble}\nclient a\nrun 2s"));
+        // The lines of a block follow each other without any real time between them.
+        for line in ["repeat 1 {", "a create /a", "until reply a OK within=3ms"] {
+            live.run(line);
+        }
+        assert_eq!(live.ask("}")["ok"], is_quick, "{ensemble}");
+    }
+}

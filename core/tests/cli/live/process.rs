@@ -234,3 +234,34 @@ fn a_signal_leaves_a_private_file_with_the_run() {
         }
     }
 }
+
+#[cfg(unix)]
+#[test]
+fn standard_error_says_which_faults_struck_and_which_never_did() {
+    for (args, status) in [
+        (&[][..], "not struck: lose"),
+        (&["--json"], r#""leader":3"#),
+    ] {
+        let output = file_with("");
+        let stdout = fs::File::create(&output).expect("the folder is writable");
+        let mut process = Process::spawn(args, stdout);
+        process.type_lines("lose next reply op=set\nlose next reply op=get\nclient a\na get /\n");
+        process.type_lines("until struck 1\nSTATUS\r\n");
+        wait_until(status, || read(&output).contains(status));
+        let kill = format!("kill {}", process.0.id());
+        Command::new("sh")
+            .args(["-c", &kill])
+            .status()
+            .expect("there is a shell");
+        let error =
+            read_to_string(process.0.stderr.take().expect("it is piped")).expect("it is text");
+        assert!(
+            error.contains("has struck: lose next reply op=get\n"),
+            "{error}"
+        );
+        assert!(
+            error.ends_with("never struck: lose next reply op=set\n"),
+            "{error}"
+        );
+    }
+}

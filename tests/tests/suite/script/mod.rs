@@ -2,6 +2,8 @@
 
 mod language;
 mod live_driver;
+mod live_faults;
+mod live_strictness;
 mod loops_and_messages;
 mod manual;
 mod recorder;

@@ -38,7 +38,8 @@ fn touched(body: &TxnBody) -> Vec<(String, bool)> {
     match body {
         _ if body.is_error() => Vec::new(),
         TxnBody::Multi(parts) => parts.iter().flat_map(touched).collect(),
-        TxnBody::Check { .. } => Vec::new(),
+        // These leave their zxid in no stat.
+        TxnBody::Check { .. } | TxnBody::SetAcl { .. } => Vec::new(),
         // A reconfig is ignored. `/zookeeper/config` mirrors the member list in the server's files, and a server may have learned
         // that list from an election vote instead of a transaction.
         TxnBody::Reconfig { .. } => Vec::new(),

@@ -14,7 +14,10 @@ use crate::scenario::parser::incremental::{LineParser, OpenBlock};
 use crate::scenario::{Action, Images, Options, Problem, Program, Runner, ScriptError, Witness};
 use zablab_sim::history::{Keep, Timeline};
 use zablab_sim::protocol::Profile;
+use zablab_sim::world::Command;
+use zablab_sim::world::outside::OutsideAction;
 use zablab_store::base::{Mix, Text};
+use zablab_store::tree::TreeRules;
 
 /// Why [`RunReplay::advance`] has returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +39,7 @@ pub struct RunReplay {
     line: u32,
     bytes: u64,
     sum: Mix,
-    has_format: bool,
+    format: Option<u64>,
     block: OpenBlock,
     /// The number of lines before the one with which `block` begins.
     before_block: u32,
@@ -63,7 +66,7 @@ impl RunReplay {
             line: 0,
             bytes: 0,
             sum: Mix::new(),
-            has_format: false,
+            format: None,
             block: OpenBlock::default(),
             before_block: 0,
             parser: LineParser::default(),
@@ -211,7 +214,7 @@ impl RunReplay {
         let line = line.trim_start_matches('\u{feff}');
         match (is_remark(line), self.block.bytes()) {
             (true, 0) => {}
-            (false, 0) if Directive::is_meant(line) || !self.has_format => {
+            (false, 0) if Directive::is_meant(line) || self.format.is_none() => {
                 self.read_directive(line)?
             }
             _ => self.read_script(line)?,
@@ -234,18 +237,18 @@ impl RunReplay {
     }
 
     fn read_directive(&mut self, line: &str) -> Result<(), ScriptError> {
-        match (self.has_format, Directive::parse(line)) {
-            (false, Some(Directive::Format(FORMAT))) => self.has_format = true,
+        match (self.format.is_some(), Directive::parse(line)) {
+            (false, Some(Directive::Format(number @ 1..=FORMAT))) => self.format = Some(number),
             (false, Some(Directive::Format(number))) if number > FORMAT => {
                 return Err(self.error(text!(
-                    "this run file has format {number}, and this ZabLab reads format {known}; use a newer ZabLab",
-                    "此运行文件的格式为 {number}，而当前的 ZabLab 只能读取格式 {known}；请改用更新的版本"; number, known = FORMAT
+                    "this run file has format {number}, and this ZabLab reads up to format {known}; use a newer ZabLab",
+                    "此运行文件的格式为 {number}，而当前的 ZabLab 最高只能读取格式 {known}；请改用更新的版本"; number, known = FORMAT
                 )));
             }
             (false, _) => {
                 return Err(self.error(text!(
-                    "a run file begins with zablab live 1",
-                    "运行文件的第一行应为 zablab live 1"
+                    "a run file begins with zablab live and its format",
+                    "运行文件的第一行应为 zablab live 及格式编号"
                 )));
             }
             (true, Some(Directive::Connect(addresses))) => {
@@ -289,6 +292,10 @@ impl RunReplay {
         };
         at.line += self.before_block;
         match (&mut self.runner, &action) {
+            (Some(runner), _) if self.format == Some(1) => {
+                let action = as_in_format_1(action, runner.world().config().tree_rules());
+                runner.set_line(Some(Line { at, action }));
+            }
             (Some(runner), _) => runner.set_line(Some(Line { at, action })),
             (None, Action::Ensemble(config)) => {
                 self.options.profile.take_if(|it| *it == config.profile);
@@ -297,6 +304,9 @@ impl RunReplay {
                 let runner = self.runner.insert(runner.without_causes());
                 runner.timeline_mut().set_finds_causes(true);
                 runner.forget_transactions();
+                if self.format == Some(1) {
+                    runner.timeline_mut().let_newcomers_escape();
+                }
             }
             (None, _) => return Err(self.no_ensemble()),
         }
@@ -364,6 +374,25 @@ impl RunReplay {
     fn error(&self, why: Text) -> ScriptError {
         ScriptError::on_line(self.line.max(1), Problem::Misplaced(why))
     }
+}
+
+/// In format 1, a create kept flags that contradict its op code under every profile.
+fn as_in_format_1(line: Action, rules: TreeRules) -> Action {
+    let uncorrected = TreeRules {
+        refuse_poison: false,
+        ..rules
+    };
+    if let Action::Perform(command) = &line
+        && let Command::Outside { client, action } = &**command
+        && let Some(request) = action.request(uncorrected)
+        && action
+            .request(rules)
+            .is_some_and(|corrected| corrected != request)
+    {
+        let (client, action) = (client.clone(), OutsideAction::Request(request));
+        return Action::Perform(Arc::new(Command::Outside { client, action }));
+    }
+    line
 }
 
 fn is_remark(line: &str) -> bool {

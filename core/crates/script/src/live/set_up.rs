@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use crate::scenario::token::{self, TokenKind};
+use crate::scenario::typed;
 use crate::scenario::{Action, Problem, Program, Progress, Runner, ScriptError, Witness};
 use zablab_sim::protocol::zab::peer::Peer;
 use zablab_sim::world::{Config, Range, World};
@@ -11,18 +13,36 @@ use zablab_store::base::Duration;
 const LOOK_AHEAD: Duration = Duration::from_s(10);
 const LOOK_AHEAD_STEPS: u64 = 20_000;
 
+pub(super) const LOCAL_LATENCY: Range = micros(100, 300);
+pub(super) const SSD_FSYNC: Range = micros(500, 1_000);
+
+const fn micros(lo: u64, hi: u64) -> Range {
+    Range {
+        lo: Duration::from_us(lo),
+        hi: Duration::from_us(hi),
+    }
+}
+
+/// Whether a script has `latency=` or `fsync=`. Its program cannot tell, since these may repeat
+/// the defaults.
+pub fn names_delays(script: &str) -> bool {
+    let script = typed::as_meant(script);
+    let mut tokens = script
+        .lines()
+        .flat_map(|line| token::tokens(line, 1).unwrap_or_default());
+    tokens.any(|token| {
+        matches!(token.kind, TokenKind::Pair { .. }) && matches!(token.shown(), "latency" | "fsync")
+    })
+}
+
 /// Three servers with the timeouts of ZooKeeper's sample `zoo.cfg`, on a local network with solid-state disks. Their wall clocks
 /// start at `clock_ms`.
 pub fn default_set_up(clock_ms: i64) -> Program {
-    let micros = |lo, hi| Range {
-        lo: Duration::from_us(lo),
-        hi: Duration::from_us(hi),
-    };
     Program::of([Action::Ensemble(Arc::new(Config {
         tick: Duration::from_s(2),
         sync_limit: 5,
-        latency: micros(100, 300),
-        fsync: micros(500, 1_000),
+        latency: LOCAL_LATENCY,
+        fsync: SSD_FSYNC,
         clock_ms,
         ..Config::default()
     }))])

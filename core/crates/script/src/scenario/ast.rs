@@ -265,6 +265,8 @@ pub enum Fact {
     /// The ensemble is idle: every live server serves and has caught up, and only background messages such as pings are in
     /// flight.
     Quiet,
+    /// All armed faults have struck, or at least this many.
+    Struck(Option<u64>),
     /// A server has this role, and its current or last election has this round number.
     RoleInRound(ServerId, Role, u64),
     /// A znode with these properties exists.

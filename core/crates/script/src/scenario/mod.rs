@@ -21,9 +21,9 @@ pub mod runner;
 pub mod show;
 pub mod shrink;
 pub mod swarm;
-mod token;
+pub(crate) mod token;
 pub mod transcript;
-mod typed;
+pub(crate) mod typed;
 
 pub use ast::{Action, Program};
 pub use error::{Position, Problem, ScriptError};

@@ -8,7 +8,8 @@
 //! The property monitor sees only one run, so it can only guess the cause of a violation. [`super::blame`] tests that guess
 //! by replay. The guess is the first of these that applies:
 //!
-//! 1. Member lists that allow disjoint quorums, or a member that went on standalone.
+//! 1. Member lists that allow disjoint quorums, a member that went on standalone, or a create
+//!    whose flags contradict its op code.
 //! 2. Damage to the affected server's disk, if that kind of damage can break the property.
 //! 3. Old data that an operator restored, if the property is about histories.
 //! 4. `forceSync=no`, if the property is about durability.
@@ -22,9 +23,10 @@ use std::sync::Arc;
 
 use super::servers::ServerSet;
 use super::verdict::Property;
-use crate::protocol::{Config, Profile, Switch, Switches};
+use crate::protocol::{ClientPacket, Config, Profile, Switch, Switches, wire};
+use crate::world::Payload;
 use crate::world::command::{Command, DiskFault};
-use crate::world::step::{Cause, Step};
+use crate::world::step::{Cause, Outcome, Step};
 use zablab_store::base::{ServerId, StepId};
 use zablab_store::model::Ensemble;
 
@@ -50,6 +52,8 @@ pub enum BrokenAssumption {
     Several(Vec<Self>),
     /// A member of an ensemble went on standalone. It then gives out zxids of the old epoch, which others may have used.
     Standalone(ServerId),
+    /// A client sent a create whose flags and op code disagree on whether it makes a container.
+    ContradictoryCreate,
 }
 
 /// Two leaders that used different member lists to count their quorums, each with its list.
@@ -105,6 +109,7 @@ pub(super) struct Assumptions {
     lists: Option<Arc<ListsDiffer>>,
     /// The first server that ran standalone after another leader had served.
     standalone: Option<ServerId>,
+    had_contradictory_create: bool,
 }
 
 impl Assumptions {
@@ -119,6 +124,7 @@ impl Assumptions {
             lists_were_edited: false,
             lists: None,
             standalone: None,
+            had_contradictory_create: false,
         }
     }
 
@@ -138,6 +144,7 @@ impl Assumptions {
             **command,
             Command::AddMachine { .. } | Command::EditMembers { .. }
         );
+        self.had_contradictory_create |= step.outcomes.iter().any(sends_contradictory_create);
         let (server, kind) = damage(command)?;
         let at = step.id;
         Arc::make_mut(&mut self.commanded).push(Damage { server, at, kind });
@@ -198,6 +205,11 @@ impl Assumptions {
         lists
             .or(self.standalone.map(BrokenAssumption::Standalone))
             .filter(|_| property != Property::S2)
+            .or_else(|| {
+                let is_affected = property == Property::S15 || property.is_of_clients();
+                (self.had_contradictory_create && is_affected)
+                    .then_some(BrokenAssumption::ContradictoryCreate)
+            })
             .or_else(|| self.damage_of(property, concerned))
             .or_else(|| self.spread_damage(property))
             .or_else(|| unforced().filter(|_| property.is_of_durability()))
@@ -278,4 +290,14 @@ impl Assumptions {
 pub(super) fn damage(command: &Command) -> Option<(ServerId, DamageKind)> {
     let kind = command.class().damage()?;
     Some((command.server()?, kind))
+}
+
+fn sends_contradictory_create(outcome: &Outcome) -> bool {
+    let (Outcome::Sent(message) | Outcome::Lost(message)) = outcome else {
+        return false;
+    };
+    let Payload::ToServer(ClientPacket::Request { request, .. }) = &message.payload else {
+        return false;
+    };
+    wire::has_contradictory_flags(request)
 }

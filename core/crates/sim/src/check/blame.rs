@@ -150,7 +150,8 @@ impl CauseSearch<'_> {
     fn cause(&self) -> Option<BrokenAssumption> {
         let suspect = self.violation.assumption.clone();
         let all = self.factors();
-        let is_clear = matches!(all[..], [] | [Factor::Damage(..) | Factor::ForceSyncOff]);
+        let is_clear = matches!(all[..], [] | [Factor::Damage(..) | Factor::ForceSyncOff])
+            || suspect == Some(BrokenAssumption::ContradictoryCreate);
         // Member lists that were edited by hand cannot be tested as a cause, because a replay without the edits would be an
         // entirely different run.
         let is_of_lists = matches!(

@@ -207,6 +207,15 @@ impl Timeline {
         self.head.monitor.forget_history(&self.recording.config);
     }
 
+    /// Gives a run that has not begun the rule of run files of format 1: a partition whose first
+    /// group has no server does not apply to later clients.
+    #[doc(hidden)]
+    pub fn let_newcomers_escape(&mut self) {
+        self.head.world.let_newcomers_escape();
+        self.checkpoints = Checkpoints::default();
+        self.checkpoint();
+    }
+
     /// Adds a named marker (a beat) to the recording at the current step.
     pub fn beat(&mut self, name: &str) {
         let beat = self.named(name);

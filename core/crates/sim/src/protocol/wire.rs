@@ -78,6 +78,40 @@ pub fn decode(op: i32, body: &[u8], rules: TreeRules) -> Request {
         .unwrap_or_else(|fault| body.malformed(op, fault))
 }
 
+/// If a create's flags contradict its op code, the flags that describe the znode that it makes.
+///
+/// The op code decides whether the znode is a container, but a real leader calculates the digest
+/// from the flags, and so reports a mismatch against itself. No flags mean a sequential container.
+const fn matching_flags(mode: CreateMode, op: CreateOp) -> Option<CreateMode> {
+    use CreateMode::{Container, Ephemeral, EphemeralSequential, Persistent, PersistentSequential};
+
+    match (op, mode) {
+        (CreateOp::Create | CreateOp::Create2, Container) => Some(Persistent),
+        (CreateOp::Container, Persistent | Ephemeral) => Some(Container),
+        (CreateOp::Container, PersistentSequential | EphemeralSequential) => {
+            Some(CreateMode::Other(-1))
+        }
+        _ => None,
+    }
+}
+
+pub(crate) fn has_contradictory_flags(request: &Request) -> bool {
+    match request {
+        Request::Create { mode, op, .. } => matching_flags(*mode, *op).is_some(),
+        Request::Multi(parts) => parts.iter().any(has_contradictory_flags),
+        _ => false,
+    }
+}
+
+pub(crate) fn with_matching_flags(mut request: Request) -> Request {
+    match &mut request {
+        Request::Create { mode, op, .. } => *mode = matching_flags(*mode, *op).unwrap_or(*mode),
+        Request::Multi(parts) => *parts = parts.drain(..).map(with_matching_flags).collect(),
+        _ => {}
+    }
+    request
+}
+
 /// Why a body cannot be decoded.
 #[derive(Clone, Copy)]
 enum DecodeError {

@@ -140,12 +140,14 @@ impl World {
             .get(*client.in_flight.get(&cxid)? as usize)?
             .request;
         let mut due = None;
-        for (place, fault) in self.traps.aimed.iter_mut().enumerate() {
+        for (place, armed) in self.traps.aimed.iter_mut().enumerate() {
+            let fault = &mut armed.trap;
             if applies(fault.effect).is_some() && fault.matches(&client.name, request) {
                 fault.nth = fault.nth.saturating_sub(1);
                 due = due.or((fault.nth == 0).then_some(place));
             }
         }
-        applies(self.traps.aimed.remove(due?).effect)
+        let armed = self.traps.aimed.remove(due?);
+        applies(self.traps.account.strike(armed).effect)
     }
 }

@@ -14,6 +14,7 @@ use super::outside::OutsideAction;
 use super::recipe::Recipe;
 use super::vault::{BackupKind, VaultFault, VaultOrder};
 use crate::match_command;
+use crate::protocol::config::Range;
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Ensemble, Epoch, Members, Request, Zxid};
 use zablab_store::storage::Image;
@@ -174,6 +175,9 @@ pub enum Command {
         client: String,
         action: OutsideAction,
     },
+    /// From now on, messages and fsyncs take this long.
+    #[doc(hidden)]
+    Delays { latency: Range, fsync: Range },
 }
 
 /// When a kernel writes back what nobody has synced.
@@ -285,7 +289,8 @@ impl Command {
                     None => Other(class, Affected::Other),
                 }
             }
-            Self::Fencing(_) | Self::Disarm | Self::Reseed(_) => Other(Operation, Affected::Other),
+            Self::Fencing(_) | Self::Disarm | Self::Reseed(_) | Self::Delays { .. } =>
+                Other(Operation, Affected::Other),
             Self::Vault(order) => {
                 let class = match order {
                     VaultOrder::Fault(VaultFault::Cut(false) | VaultFault::Capacity(None)) => {

@@ -196,7 +196,7 @@ impl World {
     }
 
     fn sync(&mut self, id: ServerId, write: FsyncId, target: &SyncTarget) {
-        let Range { lo, hi } = self.config.fsync;
+        let Range { lo, hi } = self.fsync;
         let latency = self.dice.of(Drawer::Disk(id)).duration(lo, hi);
         let now = self.now;
         let host = self.host_mut(id);
@@ -219,7 +219,7 @@ impl World {
     // --- network ---
 
     pub(super) fn latency(&mut self, a: End, b: End) -> Duration {
-        let Range { lo, hi } = self.config.latency;
+        let Range { lo, hi } = self.latency;
         self.dice.of(Drawer::Link(a, b)).duration(lo, hi) + self.network.slowness(a, b)
     }
 

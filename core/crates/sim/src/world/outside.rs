@@ -70,6 +70,7 @@ impl OutsideAction {
 pub fn decode(op: i32, body: &[u8], rules: TreeRules) -> Arc<Request> {
     Arc::new(match op {
         op::CREATE_SESSION | op::DELETE_CONTAINER => Request::Unknown { op },
+        _ if rules.refuse_poison => wire::with_matching_flags(wire::decode(op, body, rules)),
         _ => wire::decode(op, body, rules),
     })
 }
@@ -128,13 +129,18 @@ impl World {
     #[doc(hidden)]
     pub fn reach(&self, server: ServerId) -> Reach {
         let host = self.host(server);
-        if !host.has_power() || host.paused || self.network.beyond_partition.contains(&server) {
+        let is_far = self.network.beyond_newcomers().any(|far| far == server);
+        if !host.has_power() || host.paused || is_far {
             Reach::Silent
         } else if host.is_up() {
             Reach::Accepts
         } else {
             Reach::Refuses
         }
+    }
+
+    pub(crate) const fn let_newcomers_escape(&mut self) {
+        self.network.newcomers_escape = true;
     }
 
     /// The outside client whose session `request` asks for with the right password.
@@ -210,7 +216,7 @@ impl World {
         // A server keeps one connection for each client, so an abandoned attempt that arrives late would displace this one.
         self.lose(|it| it.from == me && it.payload.is_call(), outcomes);
         if is_newcomer {
-            for far in self.network.beyond_partition.clone() {
+            for far in self.network.beyond_newcomers().collect::<Vec<_>>() {
                 self.cut(me, End::Server(far), outcomes);
             }
         }
@@ -336,17 +342,22 @@ impl World {
 
     /// Marks an absent client as expired if no serving server has its session any more.
     pub(super) fn check_absent(&mut self, id: ClientId) {
-        let session = self.client(id).session;
+        if self.has_forgotten(self.client(id).session) {
+            self.client_mut(id).state = ClientState::Expired;
+        } else {
+            self.await_return(id);
+        }
+    }
+
+    /// Whether servers are serving, and none of them has this session.
+    #[doc(hidden)]
+    pub fn has_forgotten(&self, session: SessionId) -> bool {
         let peers = self.hosts.iter().filter_map(|it| it.process.as_ref());
         let mut serving = peers
             .filter(|it| it.serves() || it.is_read_only())
             .peekable();
         let has_it =
             |it: &Peer| it.db().sessions.contains_key(&session) || it.service().is_local(session);
-        if serving.peek().is_none() || serving.any(has_it) {
-            self.await_return(id);
-        } else {
-            self.client_mut(id).state = ClientState::Expired;
-        }
+        serving.peek().is_some() && !serving.any(has_it)
     }
 }

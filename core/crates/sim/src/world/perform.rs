@@ -12,7 +12,7 @@ use super::links::network::{Channel, Conn, HeldEvent};
 use super::message::{End, Message};
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
-use super::traps::{CrashTrap, Traps};
+use super::traps::CrashTrap;
 use super::world::World;
 use crate::protocol::zab::Peer;
 use crate::protocol::{Input, Timer};
@@ -27,6 +27,7 @@ impl World {
         self.needs_simulated(command)?;
         let mut outcomes = Vec::new();
         let cause = Cause::Command(Arc::clone(command));
+        let traps = self.traps.count();
         match &**command {
             Command::Snapshot(id) => {
                 self.needs_up(*id)?;
@@ -97,8 +98,9 @@ impl World {
             Command::Outside { client, action } => {
                 self.act_outside(client, action, &mut outcomes)?
             }
-            Command::Aim(fault) => self.traps.aimed.push((**fault).clone()),
-            Command::Disarm => self.traps = Traps::default(),
+            Command::Aim(fault) => self.traps.set_aimed((**fault).clone()),
+            Command::Disarm => self.traps.disarm(),
+            Command::Delays { latency, fsync } => (self.latency, self.fsync) = (*latency, *fsync),
             Command::Reseed(seed) => self.dice = AllDice::new(*seed),
             Command::Fencing(on) => self.store.set_fencing(*on),
             Command::Crash { server, kind } => {
@@ -169,6 +171,7 @@ impl World {
             Command::Partition(groups) => self.partition(groups, &mut outcomes)?,
             Command::Heal(None) => {
                 self.network.beyond_partition.clear();
+                self.network.beyond_clients.clear();
                 let cuts: Vec<(End, End)> = self.cuts().collect();
                 for (a, b) in cuts {
                     self.heal(a, b, &mut outcomes);
@@ -195,6 +198,9 @@ impl World {
                 self.needs_down(*id)?;
                 self.host_mut(*id).disk.wipe();
             }
+        }
+        if self.traps.count() > traps {
+            self.traps.account.enter(command);
         }
         let actor = match &**command {
             Command::Crash { server, .. }

@@ -4,6 +4,7 @@
 //! A trap fires once and is then removed. Crash points are detected from a server's inputs and effects, so the server's state
 //! machine knows nothing about them.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::aim::AimedFault;
@@ -14,6 +15,7 @@ use super::step::{Cause, Outcome};
 use super::world::World;
 use crate::protocol::zab::Packet;
 use crate::protocol::{Effect, Timer};
+use rpds::VectorSync;
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::FileOp;
@@ -71,30 +73,84 @@ impl TrapEffect {
     }
 }
 
+/// A trap, with the number of the command that armed it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Armed<T> {
+    pub trap: T,
+    number: usize,
+}
+
+/// What has become of the commands that armed a fault. They are numbered from 0.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Account {
+    struck: VectorSync<Arc<Command>>,
+    /// These include the faults that can no longer strike, such as those of a stopped server.
+    unstruck: BTreeMap<usize, Arc<Command>>,
+    first_since_disarm: usize,
+}
+
+impl Account {
+    fn next_number(&self) -> usize {
+        self.struck.len() + self.unstruck.len()
+    }
+
+    pub(super) fn number<T>(&self, trap: T) -> Armed<T> {
+        let number = self.next_number();
+        Armed { trap, number }
+    }
+
+    pub(super) fn enter(&mut self, command: &Arc<Command>) {
+        self.unstruck
+            .insert(self.next_number(), Arc::clone(command));
+    }
+
+    pub(super) fn strike<T>(&mut self, armed: Armed<T>) -> T {
+        self.struck.extend(self.unstruck.remove(&armed.number));
+        armed.trap
+    }
+}
+
 /// All traps that have not fired yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Traps {
-    crashes: Vec<CrashTrap>,
-    packets: Vec<PacketTrap>,
-    pub(super) aimed: Vec<AimedFault>,
+    crashes: Vec<Armed<CrashTrap>>,
+    packets: Vec<Armed<PacketTrap>>,
+    pub(super) aimed: Vec<Armed<AimedFault>>,
+    pub(super) account: Account,
 }
 
 impl Traps {
     pub fn set_crash(&mut self, trap: CrashTrap) {
-        self.crashes.push(trap);
+        self.crashes.push(self.account.number(trap));
     }
 
     pub fn set_packet(&mut self, trap: PacketTrap) {
-        self.packets.push(trap);
+        self.packets.push(self.account.number(trap));
+    }
+
+    pub(super) fn set_aimed(&mut self, fault: AimedFault) {
+        self.aimed.push(self.account.number(fault));
     }
 
     /// Removes the crash traps of a server that has stopped or restarted.
     pub fn clear_crashes(&mut self, server: ServerId) {
-        self.crashes.retain(|t| t.server != server);
+        self.crashes.retain(|armed| armed.trap.server != server);
     }
 
     pub(super) fn forget(&mut self, end: End) {
-        self.packets.retain(|it| it.from != end && it.to != end);
+        self.packets
+            .retain(|Armed { trap, .. }| trap.from != end && trap.to != end);
+    }
+
+    pub(super) fn disarm(&mut self) {
+        self.crashes.clear();
+        self.packets.clear();
+        self.aimed.clear();
+        self.account.first_since_disarm = self.account.next_number();
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.crashes.len() + self.packets.len() + self.aimed.len()
     }
 
     fn take(
@@ -105,8 +161,8 @@ impl Traps {
     ) -> Option<Sprung> {
         let hit =
             |t: &CrashTrap| t.server == server && t.point == point && t.zxid.is_none_or(&zxid);
-        let found = self.crashes.iter().position(hit)?;
-        Some(self.crashes.remove(found))
+        let found = self.crashes.iter().position(|armed| hit(&armed.trap))?;
+        Some(self.account.strike(self.crashes.remove(found)))
     }
 
     /// Returns the trap that fires before a server handles an input. `epoch_renamed` is true for the first fsync after
@@ -227,7 +283,7 @@ impl Traps {
                 let waits = |t: &&CrashTrap| {
                     t.server == server && t.point == CrashPoint::DuringSync && t.zxid == Some(zxid)
                 };
-                self.crashes.iter().find(waits)?;
+                self.crashes.iter().map(|armed| &armed.trap).find(waits)?;
                 self.take(server, CrashPoint::DuringSync, |z| z == zxid)
             }
             _ => None,
@@ -245,14 +301,14 @@ impl Traps {
                 && t.word == payload.word()
                 && t.zxid.is_none_or(|z| payload.zxid() == Some(z))
         };
-        let Some(found) = self.packets.iter().position(hit) else {
+        let Some(found) = self.packets.iter().position(|armed| hit(&armed.trap)) else {
             return TrapEffect::Pass;
         };
-        if let Some(left) = self.packets[found].pass.checked_sub(1) {
-            self.packets[found].pass = left;
+        if let Some(left) = self.packets[found].trap.pass.checked_sub(1) {
+            self.packets[found].trap.pass = left;
             return TrapEffect::Pass;
         }
-        match self.packets.remove(found).delay {
+        match self.account.strike(self.packets.remove(found)).delay {
             Some(by) => TrapEffect::Late(by),
             None => TrapEffect::Lost,
         }
@@ -266,13 +322,33 @@ fn is_ack(outcome: &Outcome) -> bool {
 impl World {
     /// Whether a crash, a loss or a delay still waits for its moment.
     pub fn has_armed_faults(&self) -> bool {
-        self.traps != Traps::default()
+        self.traps.count() > 0
+    }
+
+    /// The armed faults that have struck, as they were commanded, in the order of striking.
+    #[doc(hidden)]
+    pub fn struck_faults(&self) -> impl DoubleEndedIterator<Item = &Command> + ExactSizeIterator {
+        self.traps.account.struck.iter().map(Arc::as_ref)
+    }
+
+    /// The armed faults that have not struck, whether they still wait or not.
+    #[doc(hidden)]
+    pub fn unstruck_faults(&self) -> impl Iterator<Item = &Command> {
+        self.traps.account.unstruck.values().map(Arc::as_ref)
+    }
+
+    /// Whether faults were armed since the last [`Command::Disarm`], and all of them have struck.
+    #[doc(hidden)]
+    pub fn all_faults_struck(&self) -> bool {
+        let account = &self.traps.account;
+        let first = account.first_since_disarm;
+        account.next_number() > first && account.unstruck.range(first..).next().is_none()
     }
 
     /// The commands that would arm the faults that are still waiting.
     #[doc(hidden)]
     pub fn armed_faults(&self) -> Vec<Command> {
-        let crashes = self.traps.crashes.iter().map(|trap| {
+        let crashes = self.traps.crashes.iter().map(|Armed { trap, .. }| {
             let CrashTrap {
                 server,
                 kind,
@@ -294,7 +370,7 @@ impl World {
                 },
             }
         });
-        let packets = self.traps.packets.iter().map(|trap| {
+        let packets = self.traps.packets.iter().map(|Armed { trap, .. }| {
             let packet = PacketMatch {
                 from: self.endpoint(trap.from),
                 to: self.endpoint(trap.to),
@@ -307,7 +383,11 @@ impl World {
                 None => Command::Lose(packet),
             }
         });
-        let aimed = self.traps.aimed.iter().cloned().map(Arc::new);
+        let aimed = self
+            .traps
+            .aimed
+            .iter()
+            .map(|armed| Arc::new(armed.trap.clone()));
         crashes
             .chain(packets)
             .chain(aimed.map(Command::Aim))

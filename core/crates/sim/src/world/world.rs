@@ -17,7 +17,7 @@ use super::step::{Actor, Cause, Outcome, Step};
 use super::store::ExternalStore;
 use super::traps::Traps;
 use super::vault::{JointRestore, Vault};
-use crate::protocol::config::Config;
+use crate::protocol::config::{Config, Range};
 use crate::protocol::zab::peer::Peer;
 use crate::protocol::zab::state::{Phase, Status};
 use crate::protocol::{Input, Membership, Outbox};
@@ -43,6 +43,9 @@ pub struct World {
     pub(super) vault: Vault,
     pub(super) restoring: Option<Arc<JointRestore>>,
     pub(super) traps: Traps,
+    /// The delays of the configuration, until a command changes them.
+    pub(super) latency: Range,
+    pub(super) fsync: Range,
     pub(super) dice: AllDice,
     pub(super) messages: u64,
     /// Empty between steps. It is kept so that the next step can use its memory.
@@ -69,6 +72,8 @@ impl World {
             vault: Vault::default(),
             restoring: None,
             traps: Traps::default(),
+            latency: config.latency,
+            fsync: config.fsync,
             dice: AllDice::new(config.seed),
             messages: 0,
             outbox: Outbox::default(),

@@ -105,7 +105,8 @@ pub fn in_order(mut ids: Vec<AuthId>) -> Vec<AuthId> {
 }
 
 /// Java's `String.hashCode`.
-fn java_hash(text: &str) -> i32 {
+#[doc(hidden)]
+pub fn java_hash(text: &str) -> i32 {
     let units = text.encode_utf16();
     units.fold(0, |hash: i32, unit| {
         hash.wrapping_mul(31).wrapping_add(i32::from(unit))

@@ -327,6 +327,10 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
             "The cause: {s} left the ensemble and ran standalone, where it gives out zxids without a new epoch.",
             "原因：{s} 离开集群后以单机模式运行，没有开启新 epoch 就继续分配 zxid。"; s
         ),
+        BrokenAssumption::ContradictoryCreate => text!(
+            "A client sent a create whose flags and op code disagree on whether the znode is a container. ZooKeeper follows the op code, but calculates the digest from the flags.",
+            "客户端发来的 create 中，标志位与操作码对该节点是否为容器节点的说法不一致。ZooKeeper 按操作码创建节点，却按标志位计算摘要。"
+        ),
         BrokenAssumption::Several(causes) => several(causes),
         BrokenAssumption::Release(profile) => text!(
             "The cause is how release {release} reads or applies a write; it has no switch.",

@@ -98,6 +98,11 @@ pub(super) fn sentence(command: &Command) -> Phrase {
             "The session of {client} is made to expire.", "{client}的会话被强制过期。"; client = Phrase::client(client)
         ),
         Command::Disarm => phrase!("The armed faults are cancelled.", "取消预设的故障。"),
+        Command::Delays { latency, fsync } => phrase!(
+            "From now on, a message takes up to {latency}, and an fsync up to {fsync}.",
+            "此后每条消息最多耗时 {latency}，每次 fsync 最多耗时 {fsync}。";
+            latency = latency.hi.to_string(), fsync = fsync.hi.to_string()
+        ),
         Command::Reseed(seed) => {
             phrase!("Random delays now come from seed {seed}.", "此后的随机延迟改用种子 {seed}。"; seed)
         }

@@ -741,6 +741,7 @@ pub(super) fn interrupts(step: &Step) -> bool {
                 | Command::CrashAt { .. }
                 | Command::Disarm
                 | Command::Reseed(_)
+                | Command::Delays { .. }
                 | Command::PowerLoss { .. }
                 | Command::Lose(_)
                 | Command::Late { .. }

@@ -20,6 +20,7 @@ use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{End, Host, World};
 use zablab_store::base::{ConnId, DateTime, Gather, Instant, ServerId};
+use zablab_store::storage::ReadFiles;
 
 const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests";
 
@@ -74,11 +75,14 @@ fn lines(world: &World, server: ServerId, word: &str, version: &str) -> Vec<Stri
     match word {
         "ruok" => return vec!["imok".to_owned()],
         "envi" => return status.envi(),
-        "conf" => return status.conf(),
         _ if !peer.serves() && !peer.is_read_only() => return vec![NOT_SERVING.to_owned()],
         _ => {}
     }
     match word {
+        "conf" => status.conf(),
+        "dirs" => status.dirs(),
+        "crst" => vec!["Connection stats reset.".to_owned()],
+        "srst" => vec!["Server stats reset.".to_owned()],
         "srvr" => status.srvr(false),
         "stat" => status.srvr(true),
         "mntr" => status.mntr(),
@@ -90,7 +94,7 @@ fn lines(world: &World, server: ServerId, word: &str, version: &str) -> Vec<Stri
         "wchc" => status.watches_by_session(),
         "wchp" => status.watches_by_path(),
         _ => vec![format!(
-            "{word} is not executed because it is not in the whitelist."
+            "{word} is not executed because ZabLab does not simulate it."
         )],
     }
 }
@@ -301,6 +305,20 @@ impl StatusContext<'_> {
             lines.extend(sessions.iter().map(|session| format!("\t{session:#x}")));
         }
         lines
+    }
+
+    /// Snapshots and logs share a directory, so both sizes are its size.
+    fn dirs(&self) -> Vec<String> {
+        let disk = &self.host.disk;
+        let sizes = disk
+            .names()
+            .into_iter()
+            .filter_map(|name| Some(disk.content(&name)?.len()));
+        let size: u64 = sizes.sum();
+        vec![
+            format!("datadir_size: {size}"),
+            format!("logdir_size: {size}"),
+        ]
     }
 
     fn conf(&self) -> Vec<String> {

@@ -6,9 +6,9 @@ use clap::Args;
 
 const EPILOGUE: &str = "\
 Each line on standard input is a line of script, such as `crash 3 power`, `cut 1 c1` or `until synced 2`.
-Clients are named c1, c2, ... as they connect. Ctrl-C ends the run.
+Clients are named c1, c2, ... as they connect, and `status` lists them. Ctrl-C ends the run.
 
-This is for learning and testing: it listens on 127.0.0.1 only, and its servers keep nothing on disk.";
+This is for learning and testing: it listens on 127.0.0.1 and ::1 only, and its servers keep nothing on disk.";
 
 #[derive(Debug, Args)]
 #[command(after_help = EPILOGUE)]

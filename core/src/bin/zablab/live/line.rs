@@ -1,7 +1,7 @@
 //! A line of script on its way from standard input or the page to the ensemble, and its answer.
 
 use tokio::sync::{mpsc, oneshot};
-use zablab_core::live::Answer;
+use zablab_core::live::{Answer, RunStatus};
 use zablab_core::scenario::parser::SCRIPT_BYTES_MAX;
 
 /// This leaves room for CRLF after the longest line that the parser takes.
@@ -13,10 +13,20 @@ pub enum Source {
     Page,
 }
 
-pub struct Line {
-    pub source: Source,
-    pub text: String,
-    pub answer: oneshot::Sender<Answer>,
+pub enum Line {
+    Script {
+        source: Source,
+        text: String,
+        answer: oneshot::Sender<Answer>,
+    },
+    Status(oneshot::Sender<RunStatus>),
+}
+
+/// Returns `None` if the run has ended.
+pub async fn status(ensemble: &mpsc::Sender<Line>) -> Option<RunStatus> {
+    let (answer, answered) = oneshot::channel();
+    ensemble.send(Line::Status(answer)).await.ok()?;
+    answered.await.ok()
 }
 
 /// Hands a line to the ensemble and waits until it is done.
@@ -34,7 +44,7 @@ pub async fn perform(bytes: &[u8], source: Source, ensemble: &mpsc::Sender<Line>
         );
     }
     let (answer, answered) = oneshot::channel();
-    let line = Line {
+    let line = Line::Script {
         source,
         text: text.to_owned(),
         answer,

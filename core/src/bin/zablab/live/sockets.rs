@@ -55,7 +55,17 @@ impl Sockets {
             } else {
                 first_port + offset(id)
             };
-            Ok((id, Port::open(number, &id.to_string(), "--port")?))
+            let mut port = Port::open(number, &id.to_string(), "--port")?;
+            // Any other error means that this machine has no IPv6.
+            if port
+                .add_ipv6()
+                .is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
+            {
+                terminal.warn(format!(
+                    "Warning: another program has the port of {id} on ::1, so avoid localhost."
+                ));
+            }
+            Ok((id, port))
         });
         let mut sockets = Self {
             ports: ports.collect::<Result<_, _>>()?,
@@ -127,6 +137,7 @@ impl Sockets {
             }
             self.last_socket += 1;
             self.connections.insert(self.last_socket, connection);
+            live.set_client_port(server, self.ports[&server].address().port());
             live.opened(self.last_socket, server);
         }
     }

@@ -1,11 +1,13 @@
 //! Standard input and output. Each has a thread, so that the ensemble runs on when a pipe is full, empty or closed.
 
-use std::io::{self, BufRead, Read, Write};
+use std::io::{self, BufRead, BufReader, Read, Stdin, Write};
 use std::thread;
 use std::time::Duration;
 
+use serde::Serialize;
 use tokio::runtime::Handle;
 use tokio::sync::{mpsc, oneshot};
+use zablab_core::live::{Answer, RunStatus};
 
 use super::line::{self, LINE_BYTES_MAX, Line, Source};
 use crate::output;
@@ -13,21 +15,36 @@ use crate::output;
 pub const USAGE: &str =
     "Type a line of script, such as `crash 1 power`, or `help` for more. Ctrl-C ends the run.";
 const HELP: &str = "\
+status                                 who leads, the names of the sessions, and the armed faults
 crash 3 power                          S3 falls silent; with `process`, it closes its connections
+crash leader power                     the same for whichever server leads
 restart 3                              S3 starts again
 until synced 3 within=10s              wait until it serves
 cut 1 c1                               cut a link; `heal` repairs all
+partition c1 1,2,3                     cut off c1 and every new session
 c1 drop                                break a connection, and keep its session
 expire c1                              end a session
 lose next reply op=create path=/lock/  the create succeeds, but its client is not told
+expect struck                          check that every armed fault has struck
 The manual's page on scripts has all lines. Ctrl-C ends the run.";
 const WAITING: &str = "Waiting. Further lines begin when this one is done or has timed out.";
+const NO_HISTORY: &str =
+    "the arrow keys do not work here; for a history, start `rlwrap zablab live`";
 const WAITING_TEXTS_MAX: usize = 1024;
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
 
 enum Job {
     Print(String),
+    Warn(String),
     Flush(oneshot::Sender<()>),
+}
+
+#[derive(Serialize)]
+struct Reply {
+    #[serde(flatten)]
+    answer: Answer,
+    #[serde(flatten)]
+    status: Option<RunStatus>,
 }
 
 #[derive(Clone)]
@@ -42,10 +59,10 @@ impl Terminal {
         thread::spawn(move || {
             while let Some(job) = waiting.blocking_recv() {
                 match job {
-                    Job::Print(text) if json => {
+                    Job::Print(text) if !json => _ = output::print(&printable(&text)),
+                    Job::Print(text) | Job::Warn(text) => {
                         _ = io::stderr().write_all(printable(&text).as_bytes());
                     }
-                    Job::Print(text) => _ = output::print(&printable(&text)),
                     Job::Flush(done) => _ = done.send(()),
                 }
             }
@@ -53,9 +70,20 @@ impl Terminal {
         Self { json, jobs }
     }
 
+    /// Prints nothing, for an ensemble that nobody watches.
+    pub fn silent() -> Self {
+        let (jobs, _) = mpsc::channel(1);
+        Self { json: true, jobs }
+    }
+
     /// Prints a text for people. It is dropped if nobody has read the earlier ones.
     pub fn notify(&self, text: String) {
         let _ = self.jobs.try_send(Job::Print(text));
+    }
+
+    /// Like `notify`, but on standard error also without `--json`.
+    pub fn warn(&self, text: String) {
+        let _ = self.jobs.try_send(Job::Warn(text));
     }
 
     pub async fn flush(&self) {
@@ -69,42 +97,65 @@ impl Terminal {
 
     /// Performs and answers the lines of standard input one after the other, until it ends.
     pub fn read_lines(&self, ensemble: mpsc::Sender<Line>) {
-        let (Self { json, jobs }, runtime) = (self.clone(), Handle::current());
+        let (terminal, runtime) = (self.clone(), Handle::current());
         thread::spawn(move || {
-            while let Some(bytes) = next_line().filter(|_| !ensemble.is_closed()) {
-                if !json {
-                    let typed = bytes.trim_ascii().to_ascii_lowercase();
-                    if matches!(&*typed, b"help" | b"?") {
-                        let _ = jobs.blocking_send(Job::Print(HELP.to_owned()));
-                        continue;
-                    }
-                    if typed.starts_with(b"until ") {
-                        let _ = jobs.blocking_send(Job::Print(WAITING.to_owned()));
-                    }
-                }
-                let answer =
-                    runtime.block_on(line::perform(&bytes, Source::StandardInput, &ensemble));
-                if json {
-                    let _ = output::print_json(&answer);
+            let mut input = BufReader::new(io::stdin());
+            while let Some(bytes) = next_line(&mut input).filter(|_| !ensemble.is_closed()) {
+                let reply = runtime.block_on(terminal.reply_to(&bytes, &ensemble));
+                if terminal.json {
+                    let _ = output::print_json(&reply);
                 } else if !bytes.trim_ascii().is_empty() {
-                    let _ = jobs.blocking_send(Job::Print(match answer.error {
-                        None => format!("ok: {}", answer.line),
-                        Some(_) if matches!(&*answer.line, "quit" | "exit") => {
-                            format!("error: that is no line of script. {USAGE}")
-                        }
-                        Some(why) => format!("error: {why}"),
-                    }));
+                    let _ = terminal.jobs.blocking_send(Job::Print(
+                        match (reply.status, reply.answer.error) {
+                            (Some(status), _) => status.to_string(),
+                            (None, None) => format!("ok: {}", reply.answer.line),
+                            (None, Some(why)) => format!("error: {why}"),
+                        },
+                    ));
                 }
             }
         });
     }
+
+    async fn reply_to(&self, bytes: &[u8], ensemble: &mpsc::Sender<Line>) -> Reply {
+        let typed = String::from_utf8_lossy(bytes);
+        let typed = typed.trim_start_matches('\u{feff}').trim();
+        let done = || Answer {
+            ok: true,
+            line: typed.to_owned(),
+            error: None,
+            error_zh: None,
+        };
+        let mut status = None;
+        let answer = match &*typed.to_ascii_lowercase() {
+            "status" => {
+                status = line::status(ensemble).await;
+                done()
+            }
+            "help" | "?" => {
+                self.notify(HELP.to_owned());
+                done()
+            }
+            "quit" | "exit" => line::failure(typed, format!("that is no line of script. {USAGE}")),
+            keys if keys.starts_with('\u{1b}') => line::failure(typed, NO_HISTORY.to_owned()),
+            script => {
+                if !self.json && script.starts_with("until ") {
+                    let _ = self.jobs.send(Job::Print(WAITING.to_owned())).await;
+                }
+                line::perform(bytes, Source::StandardInput, ensemble).await
+            }
+        };
+        Reply { answer, status }
+    }
 }
 
 /// Of a line that is too long, this keeps only enough to reject it.
-fn next_line() -> Option<Vec<u8>> {
+fn next_line(input: &mut BufReader<Stdin>) -> Option<Vec<u8>> {
     #[cfg(unix)]
-    wait_for_foreground();
-    let (mut input, mut bytes) = (io::stdin().lock(), Vec::new());
+    if input.buffer().is_empty() {
+        wait_for_typing(input.get_ref());
+    }
+    let mut bytes = Vec::new();
     let mut limited = input.by_ref().take(LINE_BYTES_MAX as u64 + 1);
     limited.read_until(b'\n', &mut bytes).ok()?;
     if bytes.len() > LINE_BYTES_MAX && !bytes.ends_with(b"\n") {
@@ -113,12 +164,16 @@ fn next_line() -> Option<Vec<u8>> {
     (!bytes.is_empty()).then_some(bytes)
 }
 
-/// The system stops a background job, such as `zablab live &`, as soon as it reads from its terminal.
+/// The system stops a background job as soon as it reads from its terminal, and `bg` repeats a read
+/// that Ctrl-Z has interrupted. So a read begins only in the foreground, and when it will not wait.
 #[cfg(unix)]
-fn wait_for_foreground() {
-    use rustix::{process::getpgrp, termios::tcgetpgrp};
+fn wait_for_typing(input: &Stdin) {
+    use rustix::event::{PollFd, PollFlags, poll};
+    use rustix::{io::Errno, process::getpgrp, termios::tcgetpgrp};
 
-    while tcgetpgrp(io::stdin()).is_ok_and(|foreground| foreground != getpgrp()) {
+    while poll(&mut [PollFd::new(input, PollFlags::IN)], None) == Err(Errno::INTR)
+        || tcgetpgrp(input).is_ok_and(|foreground| foreground != getpgrp())
+    {
         thread::sleep(Duration::from_millis(250));
     }
 }

@@ -76,6 +76,7 @@ pub struct LoadedScript {
     pub program: Program,
     /// The kinds of lines that the script asks to print.
     pub show: Show,
+    pub names_delays: bool,
 }
 
 /// Reads a script or a run file. If the file is too large, it reads only enough for the parser to reject it.
@@ -117,7 +118,11 @@ fn loaded(
     let program = program.map_err(|e| bad_script(path, &e))?;
     let show = Show::of_script(text, &program).map_err(|e| bad_script(path, &e))?;
     let show = show.unwrap_or_else(|| Show::new(Filter::notable()));
-    Ok(LoadedScript { program, show })
+    Ok(LoadedScript {
+        program,
+        show,
+        names_delays: zablab_core::live::names_delays(text),
+    })
 }
 
 /// The failure for an error of a script.

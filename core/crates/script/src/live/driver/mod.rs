@@ -2,16 +2,23 @@
 
 mod notices;
 mod purging;
+mod requests;
 mod sockets;
+mod status;
 mod typed_lines;
+mod warnings;
 
 use std::sync::Arc;
 
 use self::notices::Notices;
 use self::purging::Purging;
+use self::requests::Requests;
+pub use self::requests::{ListedRequest, RequestFault};
 use self::sockets::Sockets;
+pub use self::status::RunStatus;
 pub use self::typed_lines::Answer;
 use self::typed_lines::TypedLines;
+use self::warnings::Warnings;
 use super::format::{Ending, Limits};
 use super::recorder::Recorder;
 use super::set_up;
@@ -44,6 +51,8 @@ pub enum Output {
     },
     /// News for the person at the terminal.
     Notice(Text),
+    /// News that decides what a test has proved, which belongs on standard error.
+    Warning(Text),
 }
 
 /// A running ensemble that outside clients can connect to.
@@ -52,8 +61,10 @@ pub struct Live {
     runner: Runner,
     recorder: Recorder,
     sockets: Sockets,
+    requests: Requests,
     typed: TypedLines,
     notices: Notices,
+    warnings: Warnings,
     /// `Some` once the recording has ended and the history is forgotten.
     purging: Option<Purging>,
     news_due: Option<Instant>,
@@ -69,9 +80,11 @@ impl Live {
         let mut recorder = Recorder::new(runner.world(), limits);
         set_up::play(&mut runner, &mut recorder)?;
         let mut live = Self {
+            warnings: Warnings::after(runner.world()),
             runner,
             recorder,
             sockets: Sockets::default(),
+            requests: Requests::default(),
             typed,
             notices: Notices::default(),
             purging: None,
@@ -80,6 +93,14 @@ impl Live {
         };
         live.forget_history_at_limit();
         Ok(live)
+    }
+
+    /// Continues with the short delays of the default set-up. A script's own are long enough to be
+    /// watched, which would make a real program's writes five times slower.
+    pub fn shorten_delays(&mut self) {
+        let (latency, fsync) = (set_up::LOCAL_LATENCY, set_up::SSD_FSYNC);
+        self.perform(Command::Delays { latency, fsync })
+            .expect("this command is never refused");
     }
 
     /// Writes the connect string into the run file, for the page to show.
@@ -111,6 +132,7 @@ impl Live {
                 continue;
             }
             self.close_stalled();
+            self.restart_killed_leader();
             self.react();
             if self.news_due.take_if(|due| *due <= limit).is_some() {
                 self.recorder.mark(limit);
@@ -151,6 +173,7 @@ impl Live {
         self.typed
             .deadlines()
             .chain(self.sockets.next_deadline())
+            .chain(self.requests.deadline())
             .chain(self.news_due)
     }
 
@@ -186,8 +209,10 @@ impl Live {
         let (Some(step), world) = (timeline.last(), timeline.world()) else {
             return;
         };
+        self.requests.observe(step);
         self.sockets.deliver(step, world, &mut self.outputs);
         self.notices.observe(step, timeline, &mut self.outputs);
+        self.warnings.observe(step, world, &mut self.outputs);
         if let Some(purging) = &mut self.purging {
             purging.observe(step, world);
         }

@@ -29,6 +29,7 @@ pub(super) struct Sockets {
     deadlines: BTreeMap<u64, Instant>,
     /// The number in the newest name.
     named: u64,
+    ports: BTreeMap<ServerId, u16>,
 }
 
 #[derive(Clone, Debug)]
@@ -72,7 +73,7 @@ impl Socket {
         !self.is_held && self.link.as_ref().is_none_or(has_room)
     }
 
-    fn next(&mut self, world: &World) -> Incoming {
+    fn next(&mut self, world: &World, port: Option<u16>) -> Incoming {
         let unread = &self.buffer[self.consumed..];
         if !self.takes_frames() || unread.is_empty() && self.link.is_some() {
             return Incoming::Nothing;
@@ -82,9 +83,9 @@ impl Socket {
             .filter(|it| self.link.is_none() && status::is_word(it))
         {
             return match world.reach(self.server) {
-                Reach::Accepts => Incoming::Word(status::on_the_wire(world, self.server, word)),
+                Reach::Accepts => Incoming::Word(word_answer(world, self.server, word, port)),
                 Reach::Refuses => Incoming::Word(Vec::new()),
-                Reach::Silent => Incoming::Incomplete,
+                Reach::Silent => Incoming::Nothing,
             };
         }
         let frame = match next_frame(unread) {
@@ -111,7 +112,24 @@ impl Socket {
     }
 }
 
+fn word_answer(world: &World, server: ServerId, word: &[u8], port: Option<u16>) -> Vec<u8> {
+    let answer = status::on_the_wire(world, server, word);
+    match port {
+        // A server that does not serve answers with a sentence in place of its settings.
+        Some(port) if word == b"conf" && answer.contains(&b'=') => {
+            [format!("clientPort={port}\n").into_bytes(), answer].concat()
+        }
+        _ => answer,
+    }
+}
+
 impl Sockets {
+    /// A four-letter word waits in its socket while the server is silent, which a line may end.
+    pub(super) fn retry_words(&mut self) {
+        let waiting = self.open.iter().filter(|(_, socket)| socket.link.is_none());
+        self.ready.extend(waiting.map(|(number, _)| number));
+    }
+
     pub(super) fn next_deadline(&self) -> Option<Instant> {
         self.deadlines.values().min().copied()
     }
@@ -182,6 +200,11 @@ impl Sockets {
 }
 
 impl Live {
+    /// Says on which port a server listens, for its answer to `conf`.
+    pub fn set_client_port(&mut self, server: ServerId, port: u16) {
+        self.sockets.ports.insert(server, port);
+    }
+
     /// A program has connected to a server's port. The caller numbers the sockets, and never uses a number twice.
     pub fn opened(&mut self, socket: u64, server: ServerId) {
         let opened = Socket {
@@ -192,6 +215,14 @@ impl Live {
             link: None,
         };
         self.sockets.open.insert(socket, opened);
+        let connections = self
+            .sockets
+            .open
+            .values()
+            .filter(|open| open.server == server)
+            .count();
+        self.warnings
+            .count_connections(connections, &mut self.outputs);
         self.wake(socket);
     }
 
@@ -244,7 +275,8 @@ impl Live {
             return true;
         };
         let (server, deadline) = (open.server, self.sockets.deadlines.remove(&socket));
-        let handled = match open.next(self.runner.world()) {
+        let port = self.sockets.ports.get(&server).copied();
+        let handled = match open.next(self.runner.world(), port) {
             Incoming::Nothing => Ok(()),
             Incoming::Incomplete => {
                 self.sockets.deadlines.insert(
@@ -261,7 +293,7 @@ impl Live {
             Incoming::Handshake(handshake) => self.connect(socket, server, handshake),
             Incoming::Request(command) => {
                 self.sockets.ready.insert(socket);
-                self.perform(command).map_err(|it| it.text())
+                self.perform_request(command).map_err(|it| it.text())
             }
             Incoming::Malformed(why) => Err(why),
         };

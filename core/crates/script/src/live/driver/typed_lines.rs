@@ -142,6 +142,7 @@ impl Live {
             .iter()
             .map(|it| it.name.clone());
         let parser = &mut self.typed.parser;
+        parser.set_aliases(self.runner.leader(), self.runner.world().clients());
         parser.set_clients(present.clone());
         parser.try_typed(text).or_else(|error| {
             // The advice for a line of zkCli names a client, and only a simulated one could follow it.
@@ -221,6 +222,7 @@ impl Live {
             _ => {
                 self.act(action.clone())?;
                 self.typed.declare(action);
+                self.sockets.retry_words();
                 Ok(true)
             }
         }

@@ -190,6 +190,8 @@ impl ClaimContext<'_> {
             Fact::Crash(server) => !self.host(*server).is_up(),
             Fact::Synced(server) => self.is_synced(self.host(*server)),
             Fact::Quiet => self.unquiet().is_none(),
+            Fact::Struck(None) => self.world.all_faults_struck(),
+            Fact::Struck(Some(least)) => self.world.struck_faults().len() as u64 >= *least,
             Fact::Znode(it) => self.all(&it.on, |peer| self.has_znode(peer, it)),
             Fact::Watching { client, path } => {
                 self.watched(client).any(|it| znodes::matches(path, it))
@@ -311,6 +313,16 @@ impl ClaimContext<'_> {
             Fact::Znode(it) => self.each(&it.on, |peer| self.znodes_text(peer, &it.path)),
             Fact::Watching { client, .. } => self.watches_text(client),
             Fact::Request(it) => self.requests_text(it),
+            Fact::Struck(_) => {
+                let struck = self.world.struck_faults().len();
+                let others: Vec<String> =
+                    self.world.unstruck_faults().map(print::command).collect();
+                if others.is_empty() {
+                    format!("{struck} struck, and no fault is armed")
+                } else {
+                    format!("{struck} struck, but not: {}", others.join("; "))
+                }
+            }
             Fact::Quiet => self.unquiet().unwrap_or_else(|| "it is quiet".to_owned()),
         }
     }
@@ -324,7 +336,7 @@ impl ClaimContext<'_> {
     }
 
     /// The established leader of the newest epoch.
-    fn leader(&self) -> Option<ServerId> {
+    pub(crate) fn leader(&self) -> Option<ServerId> {
         let statuses = self.world.hosts().iter().filter_map(|h| h.process.as_ref());
         let leading = statuses
             .map(Peer::status)

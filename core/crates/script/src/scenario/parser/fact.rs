@@ -54,7 +54,7 @@ pub const FACTS: [&str; 36] = [
 ];
 
 /// More words that a claim can begin with. They are apart from [`FACTS`], whose length is part of its public type.
-pub const CLIENT_FACTS: &[&str] = &["znode", "watching", "notified", "request"];
+pub const CLIENT_FACTS: &[&str] = &["znode", "watching", "notified", "request", "struck"];
 
 /// The ids of the six safety invariants that the page displays, as a script writes them.
 pub const INVARIANTS: [&str; 6] = ["I1", "I2", "I3", "I4", "I5", "I6"];
@@ -167,6 +167,10 @@ fn fact(word: &Piece, args: &mut Args, scope: &Scope) -> Result<Fact, ScriptErro
         "crash" => Fact::Crash(scope.server(&args.word(expected::SERVER)?)?),
         "synced" => Fact::Synced(scope.server(&args.word(expected::SERVER)?)?),
         "quiet" => Fact::Quiet,
+        "struck" => {
+            let count = |piece| value::number(&piece, expected::COUNT, 1, 1_000_000);
+            Fact::Struck(args.next_if_any().map(count).transpose()?)
+        }
         "members" => members::active(args, scope)?,
         "pending" => members::pending(args, scope)?,
         "read-only" => Fact::ReadOnly(scope.server(&args.word(expected::SERVER)?)?),

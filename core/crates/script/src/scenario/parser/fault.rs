@@ -43,7 +43,7 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
     let server = |args: &mut Args| scope.server(&args.word(expected::SERVER)?);
     Ok(Some(match verb {
         "lose" | "late" | "crash" if is_aimed(args, scope) => {
-            Command::Aim(aimed(verb, args)?.into())
+            Command::Aim(aimed(verb, args, scope)?.into())
         }
         "expire" => Command::Expire {
             client: scope.client(&args.word(expected::CLIENT)?)?,
@@ -74,6 +74,10 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
         }
         "lose" => Command::Lose(packet(args, scope)?),
         "late" => late(args, scope)?,
+        "delays" => Command::Delays {
+            latency: value::range(&args.required("latency")?)?,
+            fsync: value::range(&args.required("fsync")?)?,
+        },
         "disarm" => Command::Disarm,
         "reseed" => {
             let seed = args.word(expected::SEED)?;
@@ -125,7 +129,7 @@ fn is_aimed(args: &Args, scope: &Scope) -> bool {
 }
 
 /// `lose next reply op=create path=/lock/`, `late next request 2s` or `crash next reply power`.
-fn aimed(verb: &str, args: &mut Args) -> Result<AimedFault, ScriptError> {
+fn aimed(verb: &str, args: &mut Args, scope: &Scope) -> Result<AimedFault, ScriptError> {
     args.take("next");
     let legs = [Leg::Reply, Leg::Request].map(|it| (it.word(), it));
     let (what, legs) = match verb {
@@ -159,7 +163,11 @@ fn aimed(verb: &str, args: &mut Args) -> Result<AimedFault, ScriptError> {
         path: args.option("path").map(value::path).transpose()?,
         client: args
             .option("client")
-            .map(|it| fresh_name(&it, expected::NEW_CLIENT))
+            .map(|name| {
+                scope
+                    .known_client(&name)
+                    .map_or_else(|| fresh_name(&name, expected::NEW_CLIENT), Ok)
+            })
             .transpose()?,
         nth: nth(args)?,
     })

@@ -6,6 +6,8 @@ use super::super::token::{self, TokenKind};
 use super::super::typed;
 use super::lines::ScriptLines;
 use super::{Parser, Scope};
+use zablab_sim::world::Client;
+use zablab_store::base::ServerId;
 
 /// A parser that remembers the declarations of earlier lines.
 #[derive(Clone, Debug, Default)]
@@ -50,7 +52,29 @@ impl LineParser {
 
     /// Parses what a person typed, and keeps none of its declarations, because the line may yet be refused.
     pub(crate) fn try_typed(&self, text: &str) -> Result<Vec<Line>, ScriptError> {
-        self.clone().parse(&typed::as_meant(text))
+        let text = typed::as_meant(text);
+        let lines = self.clone().parse(&text)?;
+        if lines.len() <= 1 {
+            return Ok(lines);
+        }
+        // The leader may have changed by the time that a later round of a `repeat` runs.
+        let mut parser = self.clone();
+        if let Some(scope) = &mut parser.scope {
+            scope.leader = None;
+        }
+        parser.parse(&text)
+    }
+
+    /// Lets lines name a server as `leader`, and a client by its session id.
+    pub(crate) fn set_aliases(&mut self, leader: Option<ServerId>, clients: &[Client]) {
+        if let Some(scope) = &mut self.scope {
+            let with_session = clients.iter().filter(|client| client.session.0 != 0);
+            scope.leader = leader;
+            scope.sessions.clear();
+            scope
+                .sessions
+                .extend(with_session.map(|client| (client.session.0, client.name.clone())));
+        }
     }
 
     /// Replaces the clients that lines may name.

@@ -23,7 +23,7 @@ mod vault;
 mod zkcli;
 mod znodes;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use self::args::{Args, Piece};
@@ -99,7 +99,7 @@ fn unreserved_fault_verbs<'a>() -> impl Iterator<Item = &'a str> + Clone {
     let verbs = FAULTS
         .iter()
         .map(Fault::verb)
-        .chain(["disarm", "reseed", "expire", "outside"]);
+        .chain(["disarm", "reseed", "expire", "outside", "delays"]);
     verbs
         .filter(|it| !VERBS.contains(it))
         .map(|it| -> &'a str { it })
@@ -155,6 +155,10 @@ struct Scope {
     /// The wall-clock time at the start of the run.
     clock_ms: i64,
     clients: BTreeSet<String>,
+    /// In a line that is typed into a live run, a session id stands for its client's name.
+    sessions: BTreeMap<i64, String>,
+    /// In such a line, the word `leader` stands for this server.
+    leader: Option<ServerId>,
     backups: BTreeSet<String>,
     /// The names of the backup policies and log shipping jobs. A backup that one of them takes gets that name with a number
     /// appended.
@@ -178,6 +182,8 @@ impl<'a> Parser<'a> {
                 sites: Vec::new(),
                 clock_ms: Config::default().clock_ms,
                 clients: BTreeSet::new(),
+                sessions: BTreeMap::new(),
+                leader: None,
                 backups: BTreeSet::new(),
                 rules: BTreeSet::new(),
             },
@@ -509,6 +515,15 @@ fn fresh_name(piece: &Piece, what: Phrase) -> Result<String, ScriptError> {
 
 impl Scope {
     fn server(&self, piece: &Piece) -> Result<ServerId, ScriptError> {
+        if piece.text.eq_ignore_ascii_case(LEADER) {
+            let why = text!(
+                "leader names a server only in zablab live, outside repeat, and while one leads; wait with until leader, or write the server's number",
+                "只有在 zablab live 中、repeat 之外且已有 Leader 时，才能用 leader 指代服务器；请先用 until leader 等待，或直接写服务器编号"
+            );
+            return self
+                .leader
+                .ok_or_else(|| ScriptError::new(piece.at, Problem::Misplaced(why)));
+        }
         let number = Piece {
             text: id_in_name(&piece.text).unwrap_or(&piece.text).to_owned(),
             ..*piece
@@ -527,19 +542,32 @@ impl Scope {
         Ok(ids)
     }
 
+    fn known_client(&self, piece: &Piece) -> Option<String> {
+        let by_session = || {
+            let id = match piece.text.to_ascii_lowercase().strip_prefix("0x") {
+                Some(digits) => i64::from_str_radix(digits, 16),
+                None => piece.text.parse(),
+            };
+            self.sessions.get(&id.ok()?)
+        };
+        self.clients.get(&piece.text).or_else(by_session).cloned()
+    }
+
     fn client(&self, piece: &Piece) -> Result<String, ScriptError> {
-        if self.clients.contains(&piece.text) {
-            return Ok(piece.text.clone());
+        if let Some(name) = self.known_client(piece) {
+            return Ok(name);
         }
         let known = self.clients.iter().map(String::as_str);
         Err(piece.expected_word(expected::CLIENT, known))
     }
 
     fn endpoint(&self, piece: &Piece) -> Result<Endpoint, ScriptError> {
-        if self.clients.contains(&piece.text) {
-            return Ok(Endpoint::Client(piece.text.clone()));
+        if let Some(name) = self.known_client(piece) {
+            return Ok(Endpoint::Client(name));
         }
-        if piece.text.starts_with(|c: char| c.is_ascii_digit()) || id_in_name(&piece.text).is_some()
+        if piece.text.starts_with(|c: char| c.is_ascii_digit())
+            || id_in_name(&piece.text).is_some()
+            || piece.text.eq_ignore_ascii_case(LEADER)
         {
             return self.server(piece).map(Endpoint::Server);
         }
@@ -560,6 +588,8 @@ impl Scope {
         Err(piece.expected_word(sentence!("a backup", "备份名"), known))
     }
 }
+
+const LEADER: &str = "leader";
 
 /// The default of `until … within=`.
 const WITHIN: Duration = Duration::from_s(60);

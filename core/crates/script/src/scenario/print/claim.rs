@@ -155,6 +155,8 @@ fn fact(fact: &Fact) -> String {
         Fact::Started(s, yes) => format!("started {} {}", s.0, yes_no(*yes)),
         Fact::Crash(s) => format!("crash {}", s.0),
         Fact::Synced(s) => format!("synced {}", s.0),
+        Fact::Struck(None) => "struck".to_owned(),
+        Fact::Struck(Some(count)) => format!("struck {count}"),
         Fact::Quiet => "quiet".to_owned(),
         Fact::Znode(it) => {
             let mut line = OptionLine(format!("znode {}", word(&it.path)));

@@ -217,6 +217,8 @@ pub fn command(command: &Command) -> String {
         Command::Expire { client } => format!("expire {client}"),
         Command::Aim(fault) => aimed(fault),
         Command::Outside { client, action } => format!("outside {client} {}", outside(action)),
+        Command::Delays { latency, fsync } =>
+            format!("delays latency={} fsync={}", range(*latency), range(*fsync)),
         Command::Disarm => "disarm".to_owned(),
         Command::Reseed(seed) => format!("reseed {seed}"),
         Command::Fencing(on) => format!("store fencing={}", yes_no(*on)),

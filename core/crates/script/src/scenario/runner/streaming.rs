@@ -6,7 +6,7 @@ use super::{Runner, Witness, named_property};
 use crate::scenario::ast::{Action, Claim, Line, Program};
 use crate::scenario::error::{Position, ScriptError};
 use zablab_sim::history::Timeline;
-use zablab_store::base::Instant;
+use zablab_store::base::{Instant, ServerId};
 use zablab_store::storage::Image;
 
 impl Runner {
@@ -46,6 +46,10 @@ impl Runner {
             _ => {}
         }
         (!self.holds(claim)).then(|| self.scene().saw(claim))
+    }
+
+    pub(crate) fn leader(&self) -> Option<ServerId> {
+        self.scene().leader()
     }
 
     pub(crate) const fn lift_step_limit(&mut self) {

@@ -255,9 +255,13 @@ impl Sequence<'_> {
         let Some(expected) = self.model.read(read.asked.session, request) else {
             return;
         };
+        let mut told = timeless(&read.reply.body);
+        if let ReplyBody::Paths(paths) = &mut told {
+            paths.retain(|path| !is_path_of_servers(path));
+        }
         if !is_answer_modelled(read.reply)
             || is_of_servers(request)
-            || expected == (read.reply.error, timeless(&read.reply.body))
+            || expected == (read.reply.error, told)
         {
             return;
         }
@@ -320,11 +324,14 @@ fn is_of_servers(request: &Request) -> bool {
     match request {
         Request::Multi(parts) | Request::MultiRead(parts) => parts.iter().any(is_of_servers),
         Request::Reconfig | Request::ChangeMembers(_) => true,
-        _ => request
-            .path()
-            .and_then(|path| path.strip_prefix("/zookeeper"))
-            .is_some_and(|rest| rest.is_empty() || rest.starts_with('/')),
+        // The number makes this znode a sibling of `/zookeeper`.
+        Request::Create { path, mode, .. } if mode.is_sequential() && path == "/zookeeper" => false,
+        _ => request.path().is_some_and(is_path_of_servers),
     }
+}
+
+fn is_path_of_servers(path: &str) -> bool {
+    path == "/zookeeper" || path.starts_with("/zookeeper/")
 }
 
 /// The overall error code of the model's answer, for comparison with the error code in a committed transaction.

@@ -66,6 +66,8 @@ impl World {
         let is_far = |id: &ServerId| group_of(End::Server(*id)) != 0;
         if !machines.clone().all(|id| is_far(&id)) {
             self.network.beyond_partition = machines.filter(is_far).gather();
+        } else if !self.network.newcomers_escape {
+            self.network.beyond_clients = machines.gather();
         }
         for (i, (a, group_a)) in all.iter().enumerate() {
             for (b, group_b) in &all[i + 1..] {

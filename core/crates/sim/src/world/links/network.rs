@@ -80,6 +80,11 @@ pub struct Network {
     cuts: BTreeSet<(End, End)>,
     /// The servers outside the first group of a partition. Outside clients that come later belong to that group.
     pub beyond_partition: BTreeSet<ServerId>,
+    /// The same for a partition whose first group has only clients. It ends for a server when a
+    /// client's link to it heals, because the servers may have no cut link between them.
+    pub beyond_clients: BTreeSet<ServerId>,
+    /// In run files of format 1, such a partition does not apply to later clients.
+    pub newcomers_escape: bool,
     /// The events that were sent in a cut direction and wait for retransmission, oldest first.
     pub held: Queue<HeldEvent>,
     /// The pairs of servers that could not open an election channel, because one direction of their link was cut.
@@ -113,6 +118,11 @@ impl Network {
         self.cuts.insert((from, to))
     }
 
+    /// The servers that a new outside client cannot reach.
+    pub(in crate::world) fn beyond_newcomers(&self) -> impl Iterator<Item = ServerId> + '_ {
+        self.beyond_partition.union(&self.beyond_clients).copied()
+    }
+
     /// Heals both directions. Returns false if neither was cut.
     pub fn heal(&mut self, a: End, b: End) -> bool {
         if let (End::Server(one), End::Server(other)) = (a, b)
@@ -122,6 +132,12 @@ impl Network {
             if far.contains(&one) != far.contains(&other) {
                 far.retain(|it| *it != one && *it != other);
             }
+        }
+        if let (End::Server(server), End::Client(_)) | (End::Client(_), End::Server(server)) =
+            (a, b)
+            && self.is_cut(a, b)
+        {
+            self.beyond_clients.remove(&server);
         }
         let there = self.cuts.remove(&(a, b));
         self.cuts.remove(&(b, a)) || there
