@@ -93,7 +93,8 @@ const HIDDEN: &str = r#"(() => {
     const covered = [...document.querySelectorAll('button, select, input')].filter(e => {
         const b = e.getBoundingClientRect();
         const parts = [.5, .2, .8];
-        return shown(e) && !e.disabled
+        // A term in a closed fold has a box, but is not drawn.
+        return shown(e) && e.checkVisibility() && !e.disabled
             && !parts.some(x => parts.some(y => reached(e, b.left + b.width * x, b.top + b.height * y)));
     });
     const name = e => `${e.tagName}.${e.className.baseVal ?? e.className} ${e.dataset.id ?? ''} "${e.textContent.trim().slice(0, 40)}"`;
