@@ -51,6 +51,7 @@ fn every_kind_needs_nothing_else_and_has_only_greys_on_request() {
                 "class=",
                 "href",
                 "pathLength",
+                "paint-order",
             ] {
                 assert!(!svg.contains(foreign), "{kind}: {foreign}");
             }
@@ -61,6 +62,28 @@ fn every_kind_needs_nothing_else_and_has_only_greys_on_request() {
             assert_eq!(svg.contains("@keyframes"), kind == "--animate");
         }
     }
+}
+
+/// LibreOffice paints a stroke over the letters, and aligns each `<tspan>` by itself.
+#[test]
+fn a_halo_lies_behind_its_label_and_a_centred_label_is_one_piece() {
+    let svg = drawn("election");
+    let labels: Vec<_> = (svg.split("<text").skip(1))
+        .filter_map(|rest| rest.split_once("</text>")?.0.split_once('>'))
+        .collect();
+    let (mut halos, mut centred_zxids) = (0, 0);
+    for (nth, (attributes, text)) in labels.iter().enumerate() {
+        if attributes.contains("stroke") {
+            let (above, same_text) = labels[nth + 1];
+            assert!(!above.contains("stroke") && same_text == *text, "{text}");
+            halos += 1;
+        }
+        if !attributes.contains(r#"text-anchor="start""#) {
+            assert!(!text.contains("<tspan"), "{text}");
+            centred_zxids += text.matches('·').count();
+        }
+    }
+    assert!(halos > 0 && centred_zxids > 0);
 }
 
 #[test]

@@ -17,6 +17,8 @@ const ON_PAPER: (&str, &str) = ("--paper", "var(--panel)");
 /// dot of a zxid is as wide as a whole character.
 const NARROW: &str = "Arial,DejaVu Sans";
 
+const DOTS: [char; 2] = ['·', '…'];
+
 type Attributes<'a> = Vec<(&'a str, String)>;
 
 impl Figure {
@@ -49,13 +51,15 @@ impl Figure {
         for (tag, text) in markup.split('<').filter_map(|it| it.split_once('>')) {
             let (is_end, is_empty) = (tag.starts_with('/'), tag.ends_with('/'));
             if is_end {
-                out.extend(["<", tag, ">"]);
+                out.extend(["<", tag, ">", text]);
             } else {
                 let (element, mut attributes) = read(tag.trim_end_matches('/'));
-                out.extend(["<", &element.tag]);
+                let name = element.tag.clone();
                 // On the page, the style sheet preserves spaces in values. A file needs an
                 // attribute for that.
-                if element.tag == "text" && (text.contains("  ") || text.trim() != text) {
+                // LibreOffice also needs it for the spaces around a `<tspan>`.
+                let has_outer_space = text.split(DOTS).any(|piece| piece.trim() != piece);
+                if element.tag == "text" && (text.contains("  ") || has_outer_space) {
                     attributes.push(("xml:space", "preserve".to_owned()));
                 }
                 path.push(element);
@@ -63,22 +67,21 @@ impl Figure {
                 let declared = self.style.declared(&path);
                 variables.extend(declared.iter().filter(|(name, _)| name.starts_with("--")));
                 variables.extend((path.len() == 1).then_some(ON_PAPER));
-                for (name, value) in self.painted(attributes, &declared, &variables) {
-                    out.extend([" ", name, "=\"", &value, "\""]);
+                let mut attributes = self.painted(attributes, &declared, &variables);
+                if name == "text" {
+                    write_halo(&mut out, &mut attributes, text);
                 }
+                begin_tag(&mut out, &name, &attributes);
                 out.push_str(if is_empty { "/>" } else { ">" });
+                if name == "text" {
+                    write_label(&mut out, &attributes, text);
+                } else {
+                    out.push_str(text);
+                }
             }
             if is_end || is_empty {
                 path.pop();
                 variables.truncate(scopes.pop().unwrap_or(0));
-            }
-            for c in text.chars() {
-                match c {
-                    '·' | '…' if path.last().is_some_and(|it| it.tag == "text") => {
-                        out += &format!(r#"<tspan font-family="{NARROW}">{c}</tspan>"#);
-                    }
-                    _ => out.push(c),
-                }
             }
         }
         out
@@ -102,6 +105,41 @@ impl Figure {
             attributes.extend(value.map(|it| (*name, it)));
         }
         attributes
+    }
+}
+
+/// Writes a start tag without its closing bracket.
+fn begin_tag(out: &mut String, tag: &str, attributes: &Attributes<'_>) {
+    out.extend(["<", tag]);
+    for (name, value) in attributes {
+        out.extend([" ", name, "=\"", value, "\""]);
+    }
+}
+
+/// Moves the stroke of a label to a copy behind it. The page uses `paint-order` for that, but
+/// LibreOffice ignores it and would paint the stroke over the letters.
+fn write_halo(out: &mut String, attributes: &mut Attributes<'_>, text: &str) {
+    if let Some((_, colour)) = attributes.iter().find(|(name, _)| *name == "stroke") {
+        let mut halo = attributes.clone();
+        halo.retain(|(name, _)| *name != "fill");
+        halo.extend([("fill", colour.clone()), ("aria-hidden", "true".to_owned())]);
+        begin_tag(out, "text", &halo);
+        out.push('>');
+        write_label(out, &halo, text);
+        out.push_str("</text>");
+    }
+    attributes.retain(|(name, _)| !name.starts_with("stroke"));
+}
+
+fn write_label(out: &mut String, attributes: &Attributes<'_>, text: &str) {
+    // LibreOffice aligns each `<tspan>` by itself, so the pieces of a centred label would overlap.
+    let may_split = attributes.contains(&("text-anchor", "start".to_owned()));
+    for sign in text.chars() {
+        if may_split && DOTS.contains(&sign) {
+            *out += &format!(r#"<tspan font-family="{NARROW}">{sign}</tspan>"#);
+        } else {
+            out.push(sign);
+        }
     }
 }
 

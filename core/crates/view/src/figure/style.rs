@@ -9,11 +9,10 @@ use std::rc::Rc;
 use zablab_store::base::Order;
 
 /// Name prefixes of the CSS properties that also exist as SVG attributes.
-const PAINTS: [&str; 8] = [
+const PAINTS: [&str; 7] = [
     "fill",
     "stroke",
     "opacity",
-    "paint-order",
     "font-family",
     "font-style",
     "font-weight",
