@@ -1,19 +1,16 @@
 //! The "Picture" dialog: options at the top, a preview below, and a save button for each format.
 
-use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::map::ShownMap;
 use zablab_lab::{Lab, RecentMoves};
-use zablab_view::figure::{Figure, FigureMoment, Film, Style, Svg};
+use zablab_view::figure::{Figure, FigureMoment, Style};
 use zablab_view::{Lang, Text};
 
+use super::saving::{RenderedFigure, SaveButtons};
 use super::{FigureHandle, map, pixels};
-use crate::browser::download;
 use crate::browser::focus::focus_on;
 use crate::context::use_page_context;
 use crate::share::dialog::{choices, file_name};
@@ -33,15 +30,8 @@ crate::words::words! {
     Without: "without", "不带";
     From: "From", "从";
     To: "To", "到";
-    Save: "Save as", "保存为";
-    Saved: "Saved", "已保存";
     NoMoves: "Nothing has moved yet. Continue the run first.", "还没有可画的步骤，请先继续运行。";
     Asks: "A question is open, so the picture does not give the answer.", "问题还没有回答，所以图中不含答案。";
-}
-
-crate::words::phrases! {
-    /// The countdown while a video is recorded.
-    recording(seconds: u32): "Recording, {seconds} s left. Keep this tab in front.", "正在录制，还剩 {seconds} 秒。请不要切换标签页。";
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,16 +60,6 @@ struct Material {
     /// The map that stands in place of the stage.
     map: Option<Arc<ShownMap>>,
 }
-
-/// The picture rendered for the chosen options.
-struct RenderedFigure {
-    svg: Svg,
-    address: AttrValue,
-    film: Option<Film>,
-}
-
-/// Sets the text of the status line, and whether it reports a failure.
-type StatusSetter = UseStateSetter<Option<(String, bool)>>;
 
 impl Material {
     fn of(lab: &Lab) -> Self {
@@ -135,22 +115,12 @@ pub(crate) fn Chooser(props: &Props) -> Html {
         has_caption: true,
         range: None,
     });
-    let (chosen, status) = (*state, use_state(|| None));
+    let chosen = *state;
     let made = use_memo((chosen, props.lang), |(chosen, lang)| {
-        material.make(*chosen, *lang)
+        material.make(*chosen, *lang).map(Rc::new)
     });
-    // Changing this counter cancels a running recording.
-    let presses = use_memo((), |()| Cell::new(0_u32));
-    use_effect_with(Rc::clone(&presses), |presses| {
-        focus_on("[data-kind=figure-choice]");
-        let presses = Rc::clone(presses);
-        move || presses.set(presses.get() + 1)
-    });
-    let choose = callback!([state, status, presses], move |to: FigureChoice| {
-        presses.set(presses.get() + 1);
-        status.set(None);
-        state.set(to);
-    });
+    use_effect_with((), |()| focus_on("[data-kind=figure-choice]"));
+    let choose = Callback::from(move |to: FigureChoice| state.set(to));
     let group = |head: Word, all: &[(&'static str, Word, FigureChoice)]| {
         let one = |&(id, word, to): &(&'static str, Word, FigureChoice)| {
             (id, word.get(lang), to == chosen, choose.reform(move |_| to))
@@ -203,33 +173,16 @@ pub(crate) fn Chooser(props: &Props) -> Html {
             </>
         }
     };
-    let save = |format: &'static str| {
-        let id = format.to_lowercase();
-        let form = match chosen.kind {
-            FigureForm::Moment => "",
-            FigureForm::Chart => Word::Chart.get(props.lang),
-            FigureForm::Animation => Word::Animation.get(props.lang),
-        };
-        let stem = file_name(&format!("{} {form}", material.title.get(props.lang)));
-        let name = format!("{stem}.{id}");
-        let onclick = callback!([made, status, presses], move |_: MouseEvent| {
-            presses.set(presses.get() + 1);
-            let job = (Rc::clone(&made), Rc::clone(&presses), status.setter());
-            spawn_local(save(name.clone(), lang, job));
-        });
-        html! {
-            <button type="button" class="btn" {onclick} data-kind="figure-save" data-id={id}>
-                { Word::Save.get(lang) }
-                { " " }
-                { format }
-            </button>
-        }
+    let form = match chosen.kind {
+        FigureForm::Moment => "",
+        FigureForm::Chart => Word::Chart.get(props.lang),
+        FigureForm::Animation => Word::Animation.get(props.lang),
     };
-    let (said, has_failed) = match (&*status, &*made) {
-        (Some((text, has_failed)), _) => (&**text, *has_failed),
-        (None, None) => (Word::NoMoves.get(lang), false),
-        (None, _) if context.asks => (Word::Asks.get(lang), false),
-        (None, _) => ("", false),
+    let stem = file_name(&format!("{} {form}", material.title.get(props.lang)));
+    let note = match *made {
+        None => Word::NoMoves.get(lang),
+        Some(_) if context.asks => Word::Asks.get(lang),
+        Some(_) => "",
     };
     html! {
         <>
@@ -254,57 +207,11 @@ pub(crate) fn Chooser(props: &Props) -> Html {
                     data-kind="figure"
                 />
             }
-            <div
-                class="saves"
-            >
-                if let Some(made) = &*made {
-                    { save("SVG") }
-                    if made.film.is_none() {
-                        { save("PNG") }
-                    } else if pixels::can_record() {
-                        { save("WebM") }
-                    }
-                }
-                <p
-                    class={classes!("soft", has_failed.then_some("failed"))}
-                    role="status"
-                >
-                    { said }
-                </p>
-            </div>
+            <SaveButtons
+                figure={(*made).clone()}
+                {stem}
+                {note}
+            />
         </>
     }
-}
-
-/// Saves the picture in the format given by the extension of `name`.
-async fn save(
-    name: String,
-    lang: Lang,
-    (made, presses, status): (Rc<Option<RenderedFigure>>, Rc<Cell<u32>>, StatusSetter),
-) {
-    let Some(made) = &*made else {
-        return;
-    };
-    let (press, mut said_s) = (presses.get(), 0);
-    let goes_on = |left_ms: u32| {
-        // Screen readers announce every change, so count down in steps of five seconds.
-        let left_s = left_ms.div_ceil(5_000).max(1) * 5;
-        let is_wanted = presses.get() == press;
-        if is_wanted && std::mem::replace(&mut said_s, left_s) != left_s {
-            status.set(Some((recording(lang, left_s), false)));
-        }
-        is_wanted
-    };
-    let saved: Result<(), JsValue> = match &made.film {
-        _ if name.ends_with(".svg") => download::save_bytes(&name, made.svg.text.as_bytes()),
-        None => (pixels::png(&made.svg).await).and_then(|it| download::save(&it, &name)),
-        Some(film) => match pixels::webm(film, goes_on).await.transpose() {
-            Some(video) => video.and_then(|it| download::save(&it, &name)),
-            None => return,
-        },
-    };
-    status.set(Some(match saved {
-        Ok(()) => (Word::Saved.get(lang).to_owned(), false),
-        Err(_) => (download::not_saved(lang, &name), true),
-    }));
 }

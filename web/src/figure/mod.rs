@@ -3,9 +3,12 @@
 //! The core crates draw the SVG. This module offers the options and has the browser rasterize the SVG.
 
 mod chooser;
+mod gif_file;
 mod map;
+mod palette;
 mod pixels;
 mod print;
+mod saving;
 
 use yew::prelude::*;
 

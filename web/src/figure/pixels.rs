@@ -1,10 +1,10 @@
-//! Converts SVG figures to PNG images and WebM videos, by painting them on a canvas that the browser encodes.
+//! Converts SVG figures to pixels, PNG images and videos, by painting them on a canvas.
 
 use std::time::Duration;
 
 use js_sys::{Function, JSON, Promise, Reflect};
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::{Clamped, JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Element};
 use zablab_view::figure::{Film, Svg};
@@ -17,9 +17,8 @@ const FRAME_MS: u32 = 33;
 /// An unchanged frame is repainted only once in this many milliseconds, so that a slow video encoder can catch up. Frames
 /// that are still unencoded when the recording ends are lost.
 const REST_MS: u32 = 500;
-const WEBM: &str = "video/webm";
 /// Sharp text needs a higher bit rate than the recorder's default.
-const RECORDING: &str = r#"{"mimeType":"video/webm","videoBitsPerSecond":4000000}"#;
+const BITS_PER_SECOND: u32 = 4_000_000;
 
 // These browser APIs are declared by hand, because their `web_sys` features would add hundreds of other methods to every
 // build of the page.
@@ -32,7 +31,7 @@ extern "C" {
     #[wasm_bindgen(extends = Element)]
     type Canvas;
     #[wasm_bindgen(method, js_name = getContext)]
-    fn context(this: &Canvas, kind: &str) -> Option<Context>;
+    fn context(this: &Canvas, kind: &str, options: &JsValue) -> Option<Context>;
     #[wasm_bindgen(method, js_name = toBlob, catch)]
     fn to_blob(this: &Canvas, done: &Function) -> Result<(), JsValue>;
     #[wasm_bindgen(method, js_name = captureStream, catch)]
@@ -41,6 +40,12 @@ extern "C" {
     type Context;
     #[wasm_bindgen(method, js_name = drawImage, catch)]
     fn draw(this: &Context, image: &Image, x: u32, y: u32, w: u32, h: u32) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, js_name = getImageData, catch)]
+    fn read(this: &Context, x: u32, y: u32, w: u32, h: u32) -> Result<ImageData, JsValue>;
+
+    type ImageData;
+    #[wasm_bindgen(method, getter)]
+    fn data(this: &ImageData) -> Clamped<Vec<u8>>;
 
     type MediaRecorder;
     #[wasm_bindgen(constructor, catch)]
@@ -51,8 +56,35 @@ extern "C" {
     fn start(this: &MediaRecorder) -> Result<(), JsValue>;
     #[wasm_bindgen(method)]
     fn stop(this: &MediaRecorder);
+    #[wasm_bindgen(method, getter)]
+    fn state(this: &MediaRecorder) -> String;
     #[wasm_bindgen(method, setter)]
     fn set_ondataavailable(this: &MediaRecorder, done: &Function);
+}
+
+/// A canvas whose pixels are read after each figure.
+pub(super) struct Raster {
+    canvas: Canvas,
+    context: Context,
+}
+
+impl Raster {
+    pub(super) fn new(size: (u32, u32)) -> Result<Self, JsValue> {
+        let (canvas, options) = (
+            canvas(size)?,
+            JSON::parse(r#"{"willReadFrequently":true}"#)?,
+        );
+        let context = canvas.context("2d", &options).ok_or(JsValue::NULL)?;
+        Ok(Self { canvas, context })
+    }
+
+    /// Four bytes for each pixel, row by row.
+    pub(super) async fn rgba(&self, svg: &Svg) -> Result<Vec<u8>, JsValue> {
+        // A data URL is decoded within the same task, so only a timer lets the page respond.
+        yew::platform::time::sleep(Duration::ZERO).await;
+        paint(&self.canvas, svg, svg.size).await?;
+        Ok(self.context.read(0, 0, svg.size.0, svg.size.1)?.data().0)
+    }
 }
 
 /// The figure as a data URL.
@@ -61,8 +93,8 @@ pub(super) fn address(svg: &Svg) -> String {
     format!("data:image/svg+xml,{}", String::from(encoded))
 }
 
-pub(super) fn can_record() -> bool {
-    MediaRecorder::supports(WEBM).unwrap_or(false)
+pub(super) fn can_record(media_type: &str) -> bool {
+    MediaRecorder::supports(media_type).unwrap_or(false)
 }
 
 pub(super) async fn png(svg: &Svg) -> Result<Blob, JsValue> {
@@ -78,27 +110,34 @@ pub(super) async fn png(svg: &Svg) -> Result<Blob, JsValue> {
     JsFuture::from(encoded).await?.dyn_into()
 }
 
-/// Records the animation as a WebM video, in real time. `goes_on` receives the remaining milliseconds. If it returns false,
-/// the recording is cancelled and the result is `None`.
-pub(super) async fn webm(
+/// Records the animation in real time. `goes_on` receives the percentage that is done. If it
+/// returns false, the recording is cancelled and the result is `None`.
+pub(super) async fn video(
     film: &Film,
-    mut goes_on: impl FnMut(u32) -> bool,
+    media_type: &str,
+    goes_on: &mut dyn FnMut(u32) -> bool,
 ) -> Result<Option<Blob>, JsValue> {
     let first = film.frame(0);
     // Video encoders need an even width and height.
     let size = (first.size.0 & !1, first.size.1 & !1);
     let canvas = canvas(size)?;
     paint(&canvas, &first, size).await?;
-    let recorder = MediaRecorder::new(&canvas.stream()?, &JSON::parse(RECORDING)?)?;
+    let options =
+        format!(r#"{{"mimeType":"{media_type}","videoBitsPerSecond":{BITS_PER_SECOND}}}"#);
+    let recorder = MediaRecorder::new(&canvas.stream()?, &JSON::parse(&options)?)?;
     let recorded = Promise::new(&mut |done, _| recorder.set_ondataavailable(&done));
     recorder.start()?;
     let start_ms = now_ms();
     let passed_ms = || (now_ms() - start_ms) as u32;
     let mut painted = (first, 0);
     let played = async {
-        while let Some(left_ms) = film.duration_ms().checked_sub(passed_ms()) {
-            if !goes_on(left_ms) {
+        while passed_ms() <= film.duration_ms() {
+            if !goes_on(passed_ms() * 100 / film.duration_ms()) {
                 return Ok(false);
+            }
+            // A recorder whose encoder fails stops by itself, and would deliver a broken file.
+            if recorder.state() == "inactive" {
+                return Err(JsValue::NULL);
             }
             let now = (film.frame(passed_ms()), passed_ms() / REST_MS);
             if now != painted {
@@ -131,6 +170,8 @@ async fn paint(canvas: &Canvas, svg: &Svg, (width, height): (u32, u32)) -> Resul
     image.set_attribute("src", &address(svg))?;
     let image: Image = image.unchecked_into();
     JsFuture::from(image.decode()).await?;
-    let context = canvas.context("2d").ok_or(JsValue::NULL)?;
+    let context = canvas
+        .context("2d", &JsValue::UNDEFINED)
+        .ok_or(JsValue::NULL)?;
     context.draw(&image, 0, 0, width, height)
 }

@@ -120,6 +120,16 @@ fn an_animation_plays_by_itself_and_is_recorded_as_a_video() {
         let svg = BASE64.encode(&saved(&page, "svg").await);
         let video = saved(&page, "webm").await;
         assert!(video.len() > 10_000 && video[..64].windows(4).any(|it| it == b"webm"));
+        if page
+            .value("MediaRecorder.isTypeSupported('video/mp4')")
+            .await
+            == true
+        {
+            let video = saved(&page, "mp4").await;
+            assert!(video.len() > 10_000 && video[4..8] == *b"ftyp");
+        } else {
+            assert_eq!(page.count("[data-id=mp4]").await, 0);
+        }
 
         page.go(&format!("data:image/svg+xml;base64,{svg}")).await;
         let tag_at = async |ms: u32| {
@@ -136,6 +146,68 @@ fn an_animation_plays_by_itself_and_is_recorded_as_a_video() {
             matches!(places, [None, Some(a), Some(b)] if a + 30.0 < b),
             "{places:?}"
         );
+    });
+}
+
+#[test]
+fn a_gif_can_be_cancelled_and_has_the_length_and_the_last_picture_of_its_animation() {
+    const PLAYED: &str = "(async () => {
+        const data = Uint8Array.from(atob(saved), letter => letter.charCodeAt());
+        const gif = new ImageDecoder({ data, type: 'image/gif' });
+        await Promise.all([gif.tracks.ready, gif.completed]);
+        const { frameCount, repetitionCount } = gif.tracks.selectedTrack;
+        const { image } = await gif.decode({ frameIndex: frameCount - 1 });
+        const size = { width: image.displayWidth, height: image.displayHeight };
+        const canvas = Object.assign(document.createElement('canvas'), size);
+        canvas.getContext('2d').drawImage(image, 0, 0);
+        window.last = canvas.toDataURL();
+        const ms = (image.timestamp + image.duration) / 1000;
+        image.close();
+        return { moves: frameCount > 10, loops: repetitionCount === Infinity, ms };
+    })()";
+    in_browser(async |site, browser| {
+        let view = View::default();
+        let page = browser.open(&site.page(), "s=leader-dies", "", &view).await;
+        open_chooser(&page).await;
+        page.press("figure-choice", "animation").await;
+        choose(&page, "figure-to", "0").await;
+        // An observer presses Cancel, because a fast machine could finish before the driver does.
+        // Its timer fires in time only if the page stays responsive.
+        page.value(
+            "new MutationObserver((_, observer) => {
+                if (!(document.querySelector('.saves progress')?.value > 20)) return;
+                observer.disconnect();
+                setTimeout(() => document.querySelector('.saves [data-id=cancel]').click());
+            }).observe(document.body, { subtree: true, attributes: true })",
+        )
+        .await;
+        page.value("window.files = 0, void (HTMLAnchorElement.prototype.click = () => files++)")
+            .await;
+        page.press("figure-save", "gif").await;
+        page.wait_until("document.querySelector('.save-state').textContent === 'Cancelled'")
+            .await;
+
+        let bytes = saved(&page, "gif").await.len();
+        assert!(bytes < 150_000, "{bytes}");
+        assert_eq!(page.value("files").await, 1);
+        let lab = Lab::open_story(Some("leader-dies"));
+        let figure = Figure::new(lab.title(), Lang::En, Style::of(STYLE));
+        let film = figure
+            .film(&lab.recent_moves().moves[..1])
+            .expect("there is a move");
+        let ms = film.duration_ms() / 10 * 10;
+        assert_eq!(
+            page.value(PLAYED).await,
+            json!({ "moves": true, "loops": true, "ms": ms })
+        );
+        let svg = BASE64.encode(film.frame(ms).text.as_bytes());
+        page.value(&format!(
+            "({DIFFERENCE})('data:image/svg+xml;base64,{svg}', last)"
+        ))
+        .await;
+        let difference = page.value("window.difference").await.as_f64();
+        assert!(difference.is_some_and(|most| most < 8.0), "{difference:?}");
+        assert_sound(&page, &site).await;
     });
 }
 

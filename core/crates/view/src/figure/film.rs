@@ -55,6 +55,19 @@ impl Film {
         self.figure.file(self.size, "", &body)
     }
 
+    /// The multiples of `step_ms` at which the picture can differ from the one a step earlier.
+    #[doc(hidden)]
+    pub fn changes_ms(&self, step_ms: u32) -> Vec<u32> {
+        let mut times = Vec::new();
+        for (start, placed) in &self.moves {
+            let end = start + placed.motion_ms() + 1;
+            let steps = start.div_ceil(step_ms)..=end.div_ceil(step_ms);
+            times.extend(steps.map(|step| step * step_ms));
+        }
+        times.dedup();
+        times
+    }
+
     /// An SVG that loops without a script. A viewer that does not animate shows the last picture.
     pub fn to_svg(&self) -> Svg {
         let mut tracks = Tracks::default();
