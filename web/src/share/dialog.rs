@@ -17,7 +17,6 @@ use crate::browser::download;
 use crate::browser::focus::focus_on;
 use crate::browser::place;
 use crate::context::{set_to, use_page_context};
-use crate::exam::ExamForm;
 use crate::figure::{Chooser, Scoring, print_handout};
 use crate::homework;
 use crate::lab_handle::LabHandle;
@@ -57,8 +56,6 @@ crate::words::words! {
     AboutHandout: "pictures, texts and questions, on paper or as a PDF", "图、正文和问题，可打印或存为 PDF";
     AboutUnitHandout: "the whole unit, with the chapters that answer its questions", "整个单元，包括揭晓答案的章节";
     Print: "Print…", "打印……";
-    Exam: "Paper exam", "纸质试卷";
-    AboutExam: "generated practice questions in several variants, with a key", "自动生成练习题，可分多套，附答案";
     Homework: "Homework", "作业";
     AboutHomework: "one link for the class; each student hands in a small file, and this page grades them", "全班共用一个链接，每人交一个小文件，由本页面批改";
     AboutHomeworkOfUnit: "of this lesson alone, not of the whole unit", "只包含当前这一课，不含整个单元";
@@ -82,7 +79,11 @@ crate::words::words! {
         "你是从本地文件打开的。生成链接需要网址，下面的文件不需要。";
     UseSite: "Use", "确定";
     Slide: "Slide", "幻灯片";
-    AboutSlide: "for reveal.js; the clicker goes through chapters and answers", "用于 reveal.js，翻页笔可逐章前进并揭晓答案";
+    AboutSlide: "for reveal.js; with the site script, the clicker goes through the lesson",
+        "用于 reveal.js；加上站点脚本后，可用翻页笔逐章讲解";
+    SiteScript: "Site script", "站点脚本";
+    AboutSiteScript: "once in your site’s <head>, if frames should grow with their text",
+        "在网站的 <head> 里加一次，嵌入的画面就会随文字变高";
     Copy: "Copy", "复制";
     Copied: "Copied", "已复制";
     Selected: "Selected: press Ctrl+C", "已选中，请按 Ctrl+C";
@@ -134,7 +135,6 @@ pub(crate) fn Share(props: &Props) -> Html {
     let wanted = use_state(LinkOptions::default);
     let done = use_state(|| None::<ButtonResult>);
     let is_picture = use_state(|| false);
-    let is_exam = use_state(|| false);
     // The homework with its URL fragment, which is slow to make for a lesson with images.
     let homework = use_state(|| None::<Result<Rc<(Homework, String)>, Text>>);
     let hand_ins = use_node_ref();
@@ -152,28 +152,23 @@ pub(crate) fn Share(props: &Props) -> Html {
     });
     let unit = context.lesson.unit.as_ref();
     let is_teachers = props.lab.ask(|lab| link::is_teachers(lab, unit));
-    let onclick = callback!(
-        [opened, done, wanted, homework, is_exam],
-        move |_: MouseEvent| {
-            // For a lesson that a teacher wrote, share from the beginning by default. A teacher who has just tried the lesson
-            // is at its end, which is not where students should start.
-            if was_teachers.replace(is_teachers) != is_teachers {
-                wanted.set(LinkOptions {
-                    begin: is_teachers,
-                    ..*wanted
-                });
-            }
-            done.set(None);
-            homework.set(None);
-            is_exam.set(false);
-            opened.set(*opened + 1);
+    let onclick = callback!([opened, done, wanted, homework], move |_: MouseEvent| {
+        // For a lesson that a teacher wrote, share from the beginning by default. A teacher who has just tried the lesson
+        // is at its end, which is not where students should start.
+        if was_teachers.replace(is_teachers) != is_teachers {
+            wanted.set(LinkOptions {
+                begin: is_teachers,
+                ..*wanted
+            });
         }
-    );
+        done.set(None);
+        homework.set(None);
+        opened.set(*opened + 1);
+    });
     let name = Word::Share.get(lang);
     let heading = match *homework {
         _ if *is_picture => Word::Picture,
         Some(_) => Word::Homework,
-        None if *is_exam => Word::Exam,
         None => Word::Share,
     };
     let sheet = |inside: Html| {
@@ -201,9 +196,6 @@ pub(crate) fn Share(props: &Props) -> Html {
     if *is_picture {
         return sheet(html! { <Chooser lang={wanted.lang.unwrap_or(lang)} /> });
     }
-    if *is_exam {
-        return sheet(html! { <ExamForm {lang} text_lang={wanted.lang.unwrap_or(lang)} /> });
-    }
     let title = unit
         .filter(|_| homework.is_none())
         .map_or(&props.title, |it| &it.unit.course.title)
@@ -221,6 +213,7 @@ pub(crate) fn Share(props: &Props) -> Html {
         ..*wanted
     });
     let article = snippets::article(&framed, title);
+    let script = snippets::site_script(&framed);
     let notebook = snippets::notebook(&framed);
     let steps = props.lab.ask(|lab| lab.slide_steps(wanted.begin));
     let slide = snippets::slide(&framed, title, &steps);
@@ -280,17 +273,6 @@ pub(crate) fn Share(props: &Props) -> Html {
     });
     let words = [Word::Reading, Word::AboutReading, Word::Save];
     let reading = row("reading", words, Html::default(), save_article);
-    let open_exam = callback!([is_exam], move |_: MouseEvent| {
-        is_exam.set(true);
-        // Move the focus, because the pressed button disappears.
-        in_next_frame(|| focus_on("dialog.share .exam-form input"));
-    });
-    let exam = row(
-        "exam",
-        [Word::Exam, Word::AboutExam, Word::Choose],
-        Html::default(),
-        open_exam,
-    );
     if link.is_empty() {
         return sheet(html! {
             <ul class="shlist">
@@ -459,6 +441,7 @@ pub(crate) fn Share(props: &Props) -> Html {
                     if unit.is_none() || !wanted.begin {
                         { text("slide", Word::Slide, Word::AboutSlide, slide) }
                     }
+                    { text("script", Word::SiteScript, Word::AboutSiteScript, script) }
                 }
                 { picture }
                 { reading }
@@ -466,7 +449,6 @@ pub(crate) fn Share(props: &Props) -> Html {
                 { file("file", Word::OneFile, Word::AboutFile, *wanted) }
                 { file("platform", Word::Platform, Word::AboutPlatform, package) }
                 { as_homework }
-                { exam }
             </ul>
             { status(Word::Nothing) }
         </>

@@ -1,4 +1,7 @@
 //! The markup that embeds the page in an article, a notebook or a slide.
+//!
+//! None of it has a `<script>`, which breaks a page of VitePress, or a `style`, which React refuses
+//! as a text. The script that serves all frames of a site is a snippet of its own.
 
 use zablab_lab::SlideStep;
 
@@ -8,14 +11,30 @@ use super::single::escaped;
 const HEIGHT: u32 = 560;
 
 pub(super) fn article(address: &str, title: &str) -> String {
-    // The script is a file and not inline code, which MDX and strict content security policies would refuse.
-    let script =
-        folder_of(address).map(|it| format!("<script async src=\"{it}embed.js\"></script>"));
+    let size = format!(r#"height="{HEIGHT}" loading="lazy""#);
+    frame(address, title, &size)
+}
+
+fn frame(address: &str, title: &str, attributes: &str) -> String {
+    // React needs the capital in `frameBorder`, and HTML ignores it.
     format!(
-        "<iframe src=\"{address}\" title=\"{}\" width=\"100%\" height=\"{HEIGHT}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\"></iframe>{}",
-        escaped(title),
-        script.unwrap_or_default()
+        "<iframe src=\"{address}\" title=\"{}\" width=\"100%\" {attributes} frameBorder=\"0\" \
+         allow=\"fullscreen; clipboard-write\"></iframe>",
+        escaped(title)
     )
+}
+
+/// The script that lets frames grow and follow a slide's fragments.
+pub(super) fn site_script(address: &str) -> String {
+    // A strict content security policy refuses inline code, so that is only the last resort.
+    if let Some(folder) = folder_of(address) {
+        return format!(r#"<script async src="{folder}embed.js"></script>"#);
+    }
+    let lines = include_str!("../../../static/embed.js")
+        .lines()
+        .map(str::trim);
+    let code: String = lines.filter(|line| !line.starts_with("//")).collect();
+    format!("<script>{code}</script>")
 }
 
 /// The address of the folder with the page's files, or `None` if the page is served as a single file.
@@ -30,8 +49,6 @@ pub(super) fn notebook(address: &str) -> String {
 
 /// A reveal.js slide with a fragment for each step after the first. The frame fits the default slide of 960 by 700.
 pub(super) fn slide(address: &str, title: &str, steps: &[SlideStep]) -> String {
-    let code = include_str!("slide.js").lines().map(str::trim);
-    let script: String = code.filter(|line| !line.starts_with("//")).collect();
     let attributes = |step: &SlideStep| {
         let reveal = if step.reveals { " data-reveal" } else { "" };
         format!("data-at=\"{}\"{reveal}", escaped(&step.at))
@@ -39,8 +56,6 @@ pub(super) fn slide(address: &str, title: &str, steps: &[SlideStep]) -> String {
     let first = steps.first().map(attributes).unwrap_or_default();
     let fragment = |step| format!("<i class=\"fragment\" {}></i>", attributes(step));
     let fragments: String = steps.iter().skip(1).map(fragment).collect();
-    format!(
-        "<section {first}><iframe src=\"{address}\" title=\"{}\" width=\"960\" height=\"600\" style=\"max-width: 100%; border: 0\"></iframe>{fragments}<script>{script}</script></section>",
-        escaped(title)
-    )
+    let frame = frame(address, title, r#"height="600""#);
+    format!("<section data-zablab {first}>{frame}{fragments}</section>")
 }

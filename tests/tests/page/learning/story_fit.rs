@@ -169,6 +169,12 @@ fn in_an_article_everything_can_be_read(extent: Extent) {
     assert_in_sight(extent, |id| in_languages(extent, id, &windows));
 }
 
+sweep!(in_the_narrowest_column_everything_can_be_read);
+fn in_the_narrowest_column_everything_can_be_read(extent: Extent) {
+    let windows = [window("embed", (320, 560))];
+    assert_in_sight(extent, |id| in_languages(extent, id, &windows));
+}
+
 sweep!(on_a_laptop_and_a_slide_everything_can_be_read);
 fn on_a_laptop_and_a_slide_everything_can_be_read(extent: Extent) {
     let windows = [window("story", (1366, 650)), window("embed", (960, 600))];

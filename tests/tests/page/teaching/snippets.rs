@@ -10,7 +10,15 @@ use crate::{dist, of};
 /// Keeps the latest value of everything that the frame has reported.
 const LISTENER: &str = "<script>window.told = {}; addEventListener('message', e => Object.assign(told, e.data.zablab))</script>";
 
-/// Opens a page that consists of a snippet from Share and `script`. It is served until the other results are dropped.
+async fn offered(page: &Page, kind: &str) -> String {
+    let text = page
+        .value(&format!("{}.value", of("share-text", kind)))
+        .await;
+    text.as_str().expect("a text").to_owned()
+}
+
+/// Opens a page that consists of Share's site script, another of its snippets and `script`. It is
+/// served until the other results are dropped.
 async fn pasted(
     browser: &Browser,
     site: &Site,
@@ -21,13 +29,11 @@ async fn pasted(
         .open(&site.page(), "s=election&ui=story", "", view)
         .await;
     page.press("tool", "share").await;
-    let snippet = page
-        .value(&format!("{}.value", of("share-text", kind)))
-        .await;
-    let snippet = snippet.as_str().expect("a text");
+    let (snippet, site_script) = (offered(&page, kind).await, offered(&page, "script").await);
+    assert!(!snippet.contains("<script") && !snippet.contains("style="));
     let folder = TempDir::new().expect("a folder");
     let html = format!(
-        "<!DOCTYPE html><meta name=viewport content='width=device-width'><link rel=icon href=data:,>{LISTENER}{snippet}<script>{script}</script>"
+        "<!DOCTYPE html><meta name=viewport content='width=device-width'><link rel=icon href=data:,>{LISTENER}{site_script}{snippet}<script>{script}</script>"
     );
     fs::write(folder.path().join("index.html"), html).expect("it is written");
     let host = Site::lenient(folder.path());
@@ -52,6 +58,8 @@ fn a_frame_in_an_article_grows_with_its_text_but_not_beyond_the_window() {
         };
         page.wait_until("told.height > 0").await;
         assert_eq!(page.value(height).await, 560);
+        let border = "document.querySelector('iframe').clientLeft";
+        assert_eq!(page.value(border).await, 0);
         let with_question = go("beat:first").await;
         assert!((600..810).contains(&with_question), "{with_question}");
         assert!(go("beat:start").await >= with_question);
@@ -64,11 +72,29 @@ fn a_frame_in_an_article_grows_with_its_text_but_not_beyond_the_window() {
 }
 
 #[test]
+fn the_narrowest_column_shows_every_moment_of_a_write_on_the_map() {
+    in_browser(async |site, browser| {
+        for lang in ["en", "zh-CN"] {
+            let view = View::sized(320, 560).lang(lang);
+            let page = browser
+                .open(&site.page(), "s=one-write&ui=embed", "map=write", &view)
+                .await;
+            page.wait_until("document.querySelectorAll('[data-kind=cell]').length >= 77")
+                .await;
+            let hidden = "(grid => grid.scrollWidth - grid.clientWidth)
+                (document.querySelector('[role=grid]'))";
+            assert_eq!(page.value(hidden).await, 0, "{lang}");
+        }
+    });
+}
+
+#[test]
 fn a_slide_resumes_at_its_fragment_and_reveals_the_answer_before_it_moves_on() {
     // This does to the fragments what reveal.js does, which after a reload is earlier than the frame's start.
     const DECK: &str = "const show = count => document.querySelectorAll('.fragment')
         .forEach((it, at) => it.classList.toggle('visible', at < count)); window.show = show; show(1)";
-    in_browser(async |site, browser| {
+    in_browser(async |_, browser| {
+        let site = Site::lenient(&dist());
         let (page, _host, _folder) =
             pasted(&browser, &site, ("slide", DECK), &View::default()).await;
         for (fragments, state) in [
