@@ -10,6 +10,7 @@ use crate::browser::listen::listen;
 use crate::browser::place::Ui;
 use crate::context::{PageContext, use_page_context};
 use crate::editor::{EditorRequest, Start, edit_button};
+use crate::exam::{self, ExamButton};
 use crate::gallery::{Destination, LinkTo};
 use crate::help::Help;
 use crate::lab_handle::LabHandle;
@@ -158,6 +159,10 @@ pub(crate) fn Header(props: &Props) -> Html {
                     { link("practice", Word::Practice, Destination::Practice(None)) }
                     <hr/>
                     { own_entries }
+                    // Scripts know this entry by the attributes that it was released with.
+                    <ExamButton class="tool" kind={run.map_or(kind, |_| "share")} id="exam">
+                        { exam::Word::PaperExam.get(lang) }
+                    </ExamButton>
                     <hr />
                     { entry("theme", context.word(PageWord::Theme), "T", props.on_theme.clone()) }
                     if let Some(run) = run {

@@ -57,6 +57,7 @@ pub(crate) fn Top(props: &Props) -> Html {
                     { tool(Icon::Disks, context.word(Word::OpenDisks), "files", props.on_files.clone()) }
                     { edit_button(&context, false) }
                     <Share title={props.title.clone()} lab={props.lab.clone()} />
+                    { crate::exam::button_for_scripts() }
                 }
                 <button
                     type="button"

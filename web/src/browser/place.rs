@@ -12,6 +12,7 @@
 //! - `lesson`: the URL of a teacher's lesson.
 //! - `course`: a built-in course.
 //! - `practice`: a practice question, or a kind of question.
+//! - `exam`, with `questions` and others: the form for a paper exam.
 //!
 //! Fragment keys:
 //! - `at`: a position in the run, such as `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14` or `3.2s`.
@@ -357,7 +358,7 @@ pub(crate) fn lesson_files() -> Option<(String, Option<String>)> {
 }
 
 /// A value from the query string.
-fn value(key: &str) -> Option<String> {
+pub(crate) fn value(key: &str) -> Option<String> {
     params(&search())?.get(key)
 }
 

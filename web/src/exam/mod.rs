@@ -1,5 +1,6 @@
 //! The form in which a teacher makes a paper exam of practice questions, and prints it.
 
+mod link;
 mod pages;
 mod words;
 
@@ -10,12 +11,13 @@ use zablab_lab::exam::{Exam, ExamPlan};
 use zablab_lab::practice::{LEVELS, PracticeKind};
 use zablab_view::Lang;
 
+use self::link::Settings;
 use self::pages::Printed;
 pub(crate) use self::words::Word;
 use crate::browser::styles;
 use crate::context::{set_to, use_page_context};
 use crate::figure::print_pages;
-use crate::practice::new_seed;
+use crate::share::link::copy;
 use crate::widgets::picker::Picker;
 use crate::widgets::progress::now_ms;
 use crate::widgets::sheet::{Sheet, use_sheet};
@@ -25,7 +27,10 @@ const SLICE_MS: f64 = 30.0;
 #[derive(PartialEq, Properties)]
 pub(crate) struct ButtonProps {
     pub(crate) class: &'static str,
+    #[prop_or("exam")]
+    pub(crate) kind: &'static str,
     pub(crate) id: &'static str,
+    #[prop_or_default]
     pub(crate) children: Html,
 }
 
@@ -41,35 +46,79 @@ pub(crate) fn ExamButton(props: &ButtonProps) -> Html {
                 class={props.class}
                 onclick={set_to(&calls, *calls + 1)}
                 aria-haspopup="dialog"
-                data-kind="exam"
+                data-kind={props.kind}
                 data-id={props.id}
             >
                 { props.children.clone() }
             </button>
             if *calls > 0 {
-                { create_portal(html! { <Sheet {node} id="exam" title={Word::PaperExam.get(lang)}><ExamForm {lang} text_lang={lang} /></Sheet> }, gloo_utils::body().into()) }
+                { dialog(node, lang, None) }
             }
         </>
     }
 }
 
-#[derive(PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) lang: Lang,
-    /// The language of the printed pages.
-    pub(crate) text_lang: Lang,
+/// Lets scripts open the form by its released attributes in a view that has no menu.
+pub(crate) fn button_for_scripts() -> Html {
+    html! {
+        <span hidden=true>
+            <ExamButton class="" kind="share" id="exam" />
+        </span>
+    }
 }
 
-pub(crate) enum ExamMsg {
+/// Opens the form if the page was loaded from the link to an exam.
+#[component]
+pub(crate) fn LinkedExam() -> Html {
+    let lang = use_page_context().lang;
+    let linked = use_memo((), |()| Settings::take_from_address(lang));
+    let node = use_sheet(u32::from(linked.is_some()));
+    html! {
+        if linked.is_some() {
+            { dialog(node, lang, (*linked).clone()) }
+        }
+    }
+}
+
+fn dialog(node: NodeRef, lang: Lang, linked: Option<Settings>) -> Html {
+    let sheet = html! {
+        <Sheet {node} id="exam" title={Word::PaperExam.get(lang)}>
+            <ExamForm {lang} {linked} />
+        </Sheet>
+    };
+    create_portal(sheet, gloo_utils::body().into())
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    lang: Lang,
+    linked: Option<Settings>,
+}
+
+enum ExamMsg {
     Plan(ExamPlan),
     Title(String),
+    Lang(Option<Lang>),
+    TypedNumber(String),
+    BadNumber,
+    Copy,
+    /// The link, and whether the clipboard took it.
+    Copied(String, bool),
     Work,
     Print(Printed),
 }
 
-pub(crate) struct ExamForm {
+struct ExamForm {
     exam: Exam,
     title: String,
+    /// The language of the printed pages, if the teacher has chosen one.
+    lang: Option<Lang>,
+    /// The number while it is being typed, which each generated question would otherwise erase.
+    typed_number: Option<String>,
+    problems: Vec<String>,
+    /// The link that was copied last, and what the button then says.
+    copied: Option<(String, Word)>,
+    link_field: NodeRef,
     /// What the teacher asked to print before all questions were generated.
     wanted: Option<Printed>,
     timer: Option<Timeout>,
@@ -84,17 +133,24 @@ impl Component for ExamForm {
             "exam",
             include_str!("../../../static/styles/features/exam.css"),
         );
+        styles::load_once("exam-pages", &pages::numbering());
         ctx.link().send_message(ExamMsg::Work);
-        let plan = ExamPlan {
-            kinds: PracticeKind::ALL.to_vec(),
-            questions: 6,
-            variants: 2,
-            level: None,
-            seed: new_seed(),
-        };
+        let Settings {
+            plan,
+            title,
+            mut problems,
+        } = ctx.props().linked.clone().unwrap_or_else(Settings::usual);
+        if !problems.is_empty() {
+            problems.push(Word::OtherExam.get(ctx.props().lang).to_owned());
+        }
         Self {
             exam: Exam::new(plan),
-            title: String::new(),
+            title,
+            lang: None,
+            typed_number: None,
+            problems,
+            copied: None,
+            link_field: NodeRef::default(),
             wanted: None,
             timer: None,
         }
@@ -102,7 +158,33 @@ impl Component for ExamForm {
 
     fn update(&mut self, ctx: &Context<Self>, msg: ExamMsg) -> bool {
         match msg {
-            ExamMsg::Plan(plan) => (self.exam, self.wanted) = (Exam::new(plan), None),
+            ExamMsg::Plan(plan) => {
+                (self.exam, self.wanted) = (Exam::new(plan), None);
+                self.typed_number = None;
+                self.problems.clear();
+            }
+            ExamMsg::Lang(lang) => self.lang = lang,
+            ExamMsg::TypedNumber(typed) => self.typed_number = Some(typed),
+            ExamMsg::BadNumber => {
+                self.typed_number = None;
+                let lang = ctx.props().lang;
+                self.problems = vec![words::bad_number(lang, &words::range(lang, 0, u32::MAX))];
+            }
+            ExamMsg::Copy => {
+                // The same press may have confirmed a new number that is not rendered yet.
+                let address = link::address(self.exam.plan(), &self.title, self.text_lang(ctx));
+                ctx.link().send_future(async move {
+                    let is_copied = copy(&address).await.is_ok();
+                    ExamMsg::Copied(address, is_copied)
+                });
+            }
+            ExamMsg::Copied(address, true) => self.copied = Some((address, Word::Copied)),
+            ExamMsg::Copied(address, false) => {
+                if let Some(field) = self.link_field.cast::<HtmlInputElement>() {
+                    field.select();
+                }
+                self.copied = Some((address, Word::Selected));
+            }
             ExamMsg::Title(title) => self.title = title,
             ExamMsg::Print(printed) => self.wanted = Some(printed),
             ExamMsg::Work => {
@@ -112,8 +194,7 @@ impl Component for ExamForm {
                     .wanted
                     .take_if(|_| self.exam.generated() == self.exam.plan().total())
                 {
-                    let pages =
-                        pages::pages(ctx.props().text_lang, &self.title, &self.exam, printed);
+                    let pages = pages::pages(self.text_lang(ctx), &self.title, &self.exam, printed);
                     // The browser lays out the pages during the call, and Yew cannot render them while it runs this component.
                     self.timer = Some(Timeout::new(0, move || print_pages(pages)));
                     return true;
@@ -151,12 +232,19 @@ impl Component for ExamForm {
         };
         html! {
             <div class="exam-form" data-kind="exam" data-id="form" data-state={state}>
-                <p>{ Word::About.get(lang) }</p>
+                if self.problems.is_empty() {
+                    <p>{ Word::About.get(lang) }</p>
+                } else {
+                    <p role="alert" data-kind="exam" data-id="problem">
+                        { self.problems.join(lang.pick(" ", "")) }
+                    </p>
+                }
                 <fieldset>
                     <legend>{ Word::Kinds.get(lang) }</legend>
                     { for PracticeKind::ALL.map(|it| self.kind(ctx, it)) }
                 </fieldset>
                 { self.fields(ctx) }
+                { self.link(ctx) }
                 <div class="exam-print">
                     { print("print", "btn primary", Word::PrintAll, Printed::All) }
                     { print("sheets", "btn", Word::OnlySheets, Printed::Sheets) }
@@ -171,6 +259,48 @@ impl Component for ExamForm {
 impl ExamForm {
     fn left(&self) -> usize {
         self.exam.plan().total() - self.exam.generated()
+    }
+
+    fn text_lang(&self, ctx: &Context<Self>) -> Lang {
+        self.lang.unwrap_or(ctx.props().lang)
+    }
+
+    fn link(&self, ctx: &Context<Self>) -> Html {
+        let (lang, plan) = (ctx.props().lang, self.exam.plan());
+        let address = if plan.kinds.is_empty() {
+            String::new()
+        } else {
+            link::address(plan, &self.title, self.text_lang(ctx))
+        };
+        let copied = self.copied.as_ref().filter(|(last, _)| *last == address);
+        let (disabled, value) = (address.is_empty(), address.clone());
+        let onclick = ctx.link().callback(|_: MouseEvent| ExamMsg::Copy);
+        html! {
+            <div class="exam-fields exam-link">
+                <label>
+                    { Word::Link.get(lang) }
+                    <input
+                        ref={&self.link_field}
+                        type="text"
+                        readonly=true
+                        {value}
+                        data-kind="exam"
+                        data-id="link"
+                    />
+                </label>
+                <button
+                    type="button"
+                    class="btn"
+                    {disabled}
+                    {onclick}
+                    aria-live="polite"
+                    data-kind="exam"
+                    data-id="copy"
+                >
+                    { copied.map_or(Word::Copy, |(_, word)| *word).get(lang) }
+                </button>
+            </div>
+        }
     }
 
     fn kind(&self, ctx: &Context<Self>, kind: PracticeKind) -> Html {
@@ -198,10 +328,13 @@ impl ExamForm {
         let (lang, plan) = (ctx.props().lang, self.exam.plan());
         let changing = |change: fn(&mut ExamPlan, u32)| {
             let plan = plan.clone();
-            ctx.link().batch_callback(move |typed: String| {
+            ctx.link().callback(move |typed: String| {
                 let mut plan = plan.clone();
-                change(&mut plan, typed.parse().ok()?);
-                Some(ExamMsg::Plan(plan))
+                let Ok(number) = typed.trim().parse() else {
+                    return ExamMsg::BadNumber;
+                };
+                change(&mut plan, number);
+                ExamMsg::Plan(plan)
             })
         };
         let picker = |id: &'static str,
@@ -230,6 +363,12 @@ impl ExamForm {
         };
         let mut levels = up_to(LEVELS.into());
         levels.insert(0, ("0".to_owned(), Word::Rising.get(lang).to_owned()));
+        let languages = [Lang::En, Lang::Zh].map(|lang| {
+            (
+                lang.tag().to_owned(),
+                lang.pick("English", "中文").to_owned(),
+            )
+        });
         let typed = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
         let on_seed = changing(|plan, seed| plan.seed = seed)
             .reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().value());
@@ -243,8 +382,9 @@ impl ExamForm {
                     <input
                         type="text"
                         inputmode="numeric"
-                        maxlength="9"
-                        value={plan.seed.to_string()}
+                        maxlength="10"
+                        value={self.typed_number.clone().unwrap_or_else(|| plan.seed.to_string())}
+                        oninput={ctx.link().callback(move |event| ExamMsg::TypedNumber(typed(event)))}
                         onchange={on_seed}
                         data-kind="exam"
                         data-id="number"
@@ -254,12 +394,23 @@ impl ExamForm {
                     { Word::Title.get(lang) }
                     <input
                         type="text"
-                        maxlength="120"
+                        maxlength={link::TITLE_MAX.to_string()}
                         value={self.title.clone()}
-                        placeholder={Word::Exam.get(ctx.props().text_lang)}
+                        placeholder={Word::Exam.get(self.text_lang(ctx))}
                         oninput={ctx.link().callback(move |event| ExamMsg::Title(typed(event)))}
                         data-kind="exam"
                         data-id="title"
+                    />
+                </label>
+                <label>
+                    { Word::Language.get(lang) }
+                    <Picker
+                        label={Word::Language.get(lang)}
+                        class=""
+                        kind="exam-language"
+                        options={languages.to_vec()}
+                        value={self.text_lang(ctx).tag()}
+                        on_pick={ctx.link().callback(|tag: String| ExamMsg::Lang(Lang::from_tag(&tag)))}
                     />
                 </label>
             </div>

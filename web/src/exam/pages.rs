@@ -3,10 +3,10 @@
 //! The name of a case and the number of the exam both lead to the answers, so only the key has them.
 
 use yew::prelude::*;
-use zablab_lab::exam::{Exam, ExamQuestion};
+use zablab_lab::exam::{Exam, ExamPlan, ExamQuestion};
 use zablab_lab::practice::Case;
 use zablab_view::Lang;
-use zablab_view::figure::FigureMoment;
+use zablab_view::stage::{self, Animation, Picture};
 
 use super::words::{self, Word};
 
@@ -43,8 +43,11 @@ fn variant_name(lang: Lang, exam: &Exam, at: usize) -> String {
 }
 
 fn sheet(lang: Lang, title: &str, variant: &str, questions: &[ExamQuestion]) -> Html {
+    // At the width of an A4 page, this size makes the smallest font 9 points.
+    let lay_out = |question: &ExamQuestion| question.moment.shot.animation(696, 316, lang);
+    let stages: Vec<Animation> = questions.iter().map(lay_out).collect();
     // Each question names its variant, because pages come apart.
-    let question = |(at, ExamQuestion { case, moment }): (usize, &ExamQuestion)| {
+    let question = |(at, ExamQuestion { case, .. }): (usize, &ExamQuestion)| {
         html! {
             <section>
                 <h2>
@@ -52,7 +55,7 @@ fn sheet(lang: Lang, title: &str, variant: &str, questions: &[ExamQuestion]) -> 
                     <small>{ variant }</small>
                 </h2>
                 <p>{ case.situation().get(lang) }</p>
-                { picture(lang, moment) }
+                <figure>{ svg(&stages[at].at(u32::MAX), case.situation().get(lang)) }</figure>
                 <h3>{ case.stem().get(lang) }</h3>
                 <ol>
                     { for case.answers().iter().map(|it| html! { <li>{ it.text.get(lang) }</li> }) }
@@ -72,6 +75,7 @@ fn sheet(lang: Lang, title: &str, variant: &str, questions: &[ExamQuestion]) -> 
                     <span>{ Word::StudentNumber.get(lang) }</span>
                 </p>
                 <p class="handout-note">{ Word::Instructions.get(lang) }</p>
+                { legend(lang, &stages) }
             </header>
             { for questions.iter().enumerate().map(question) }
         </article>
@@ -147,10 +151,38 @@ fn key(lang: Lang, title: &str, exam: &Exam) -> Html {
     }
 }
 
-fn picture(lang: Lang, moment: &FigureMoment) -> Html {
-    // At the width of an A4 page, this size makes the smallest font 9 points.
-    let picture = moment.shot.animation(696, 316, lang).at(u32::MAX);
+fn legend(lang: Lang, stages: &[Animation]) -> Html {
+    let entry = |(sample, meaning): (Picture, &'static str)| {
+        html! {
+            <li>
+                <span aria-hidden="true">{ svg(&sample, "") }</span>
+                { meaning }
+            </li>
+        }
+    };
+    html! {
+        <ul class="exam-legend" aria-label={Word::Legend.get(lang)}>
+            { for stage::legend(stages).into_iter().map(entry) }
+        </ul>
+    }
+}
+
+fn svg(picture: &Picture, name: &str) -> Html {
     // The stage escapes every text that it draws.
-    let svg = Html::from_html_unchecked(picture.to_svg(moment.shot.line.get(lang)).into());
-    html! { <figure>{ svg }</figure> }
+    Html::from_html_unchecked(picture.to_svg(name).into())
+}
+
+/// The style sheet that numbers the pages of each variant, and of the key, from 1. Chromium cannot
+/// reset the counter `page` within a document, so each part has a named page with its own counter.
+pub(super) fn numbering() -> String {
+    let rules = |part: usize| {
+        format!(
+            ".paper > :is(.exam-sheet, .exam-key):nth-child({part}) {{ page: exam{part} }}
+            @page exam{part} {{
+                counter-increment: exam{part};
+                @bottom-center {{ content: counter(exam{part}); font: 9pt sans-serif }}
+            }}"
+        )
+    };
+    (1..=ExamPlan::VARIANTS_MAX + 1).map(rules).collect()
 }

@@ -29,7 +29,7 @@ fn the_key_has_the_answers_of_the_sheets_and_no_sheet_leads_to_them() {
         let page = browser
             .open(&site.page(), "s=leader-dies", "", &still_view())
             .await;
-        page.press("tool", "share").await;
+        page.press("tool", "menu").await;
         page.press("share", "exam").await;
         for kind in ["sync", "survival", "restart", "backups"] {
             page.press("exam", kind).await;
@@ -76,7 +76,7 @@ fn the_key_has_the_answers_of_the_sheets_and_no_sheet_leads_to_them() {
         assert_eq!(
             (
                 sheets.len(),
-                printed(&page, "svg.stage", "tagName").await.len()
+                printed(&page, "figure svg.stage", "tagName").await.len()
             ),
             (3, 12)
         );
@@ -94,10 +94,29 @@ fn the_key_has_the_answers_of_the_sheets_and_no_sheet_leads_to_them() {
             );
         }
 
+        let legends = printed(&page, ".exam-legend", "textContent").await;
+        assert!(legends[2].contains("client") && !legends[2].contains("snapshot"));
+
         print(&page, "sheets").await;
         assert_eq!(printed(&page, "article", "outerHTML").await, sheets);
         print(&page, "key").await;
         assert_eq!(printed(&page, "article", "className").await, ["exam-key"]);
+
+        choose(&page, "exam-level", "2").await;
+        choose(&page, "exam-language", "zh-CN").await;
+        page.press("exam", "title").await;
+        page.keys(" &level=1 #+%").await;
+        print(&page, "print").await;
+        let pages = printed(&page, "article", "textContent").await;
+        let link = page.value(&format!("{}.value", of("exam", "link"))).await;
+        page.go(link.as_str().expect("a link")).await;
+        print(&page, "print").await;
+        assert_eq!(printed(&page, "article", "textContent").await, pages);
+        // A browser may print the address on every sheet.
+        assert_eq!(
+            page.value("location.href.includes('987654321')").await,
+            false
+        );
     });
 }
 
@@ -116,5 +135,47 @@ fn a_search_for_exam_or_moodle_leads_to_the_form() {
         print(&page, "print").await;
         assert_eq!(printed(&page, "article", "lang").await, ["zh-CN"; 3]);
         assert_sound(&page, &site).await;
+    });
+}
+
+#[test]
+fn a_bad_link_names_each_wrong_value_and_keeps_the_others() {
+    in_browser(async |site, browser| {
+        let query = "exam=12x&questions=31&variants=3&level=0&kinds=commit,%3Cb%3E";
+        let page = browser.open(&site.page(), query, "", &still_view()).await;
+        let problem = page.text("[data-kind=exam][data-id=problem]").await;
+        for part in [
+            "exam=12x",
+            "questions=31",
+            "1 to 30",
+            "level=0",
+            "commit,<b>",
+            "another exam",
+        ] {
+            assert!(problem.contains(part), "{problem}");
+        }
+        let variants = format!("{}.value", of("picker", "exam-variants"));
+        assert_eq!(page.value(&variants).await, "3");
+        assert_sound(&page, &site).await;
+    });
+}
+
+#[test]
+fn a_script_opens_the_form_in_both_views_and_each_part_counts_its_own_pages() {
+    in_browser(async |site, browser| {
+        for query in ["s=leader-dies", "s=leader-dies&ui=full"] {
+            let page = browser.open(&site.page(), query, "", &still_view()).await;
+            page.press("tool", "share").await;
+            page.value(&format!("{}.click()", of("share", "exam")))
+                .await;
+            page.value("void (window.print = () => dispatchEvent(new Event('beforeprint')))")
+                .await;
+            page.press("exam", "print").await;
+            page.wait_until(
+                "[...document.querySelectorAll('.handout article')]
+                    .map(part => getComputedStyle(part).page).join() === 'exam1,exam2,exam3'",
+            )
+            .await;
+        }
     });
 }

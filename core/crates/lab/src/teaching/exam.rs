@@ -43,7 +43,7 @@ impl ExamPlan {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExamQuestion {
     pub case: Case,
-    /// The stage while the question is open.
+    /// The stage while the question is open, without hints.
     pub moment: FigureMoment,
 }
 
@@ -78,11 +78,8 @@ impl Exam {
     /// The number of questions that occur earlier in their own variant, because their kind and level have no more cases.
     pub fn repeats(&self) -> usize {
         let of_variant = |all: &[ExamQuestion]| {
-            let is_repeat = |at: &usize| {
-                all[..*at]
-                    .iter()
-                    .any(|it| is_alike(&it.case, &all[*at].case))
-            };
+            let is_repeat =
+                |at: &usize| all[..*at].iter().any(|it| it.case.is_like(&all[*at].case));
             (0..all.len()).filter(is_repeat).count()
         };
         self.variants().map(of_variant).max().unwrap_or(0)
@@ -109,7 +106,7 @@ impl Exam {
         let mut best: Option<((bool, usize, bool), Case)> = None;
         for _ in 0..TRIES_MAX {
             let case = Case::new(kinds[at % kinds.len()], level, dice.below(100_000) as u32);
-            let is_used = |it: &&ExamQuestion| is_alike(&it.case, &case);
+            let is_used = |it: &&ExamQuestion| it.case.is_like(&case);
             let on_this_sheet = self.questions[done - at..].iter().any(|it| is_used(&it));
             let on_others = self
                 .questions
@@ -130,17 +127,21 @@ impl Exam {
             }
         }
         let (_, case) = best.expect("there is at least one try");
-        let handout = Handout::of_lesson(&Arc::new(case.lesson()), Some(0));
-        let asked = handout.and_then(|mut it| it.chapters.pop());
-        let moment = asked.expect("generated lessons are tested").0.moment;
+        let moment = picture_of(&case);
         self.questions.push(ExamQuestion { case, moment });
         true
     }
 }
 
-/// Whether a student would take two cases for the same question. Their scripts may still differ in what the picture does not show.
-fn is_alike(a: &Case, b: &Case) -> bool {
-    (a.situation(), a.stem(), a.answers()) == (b.situation(), b.stem(), b.answers())
+fn picture_of(case: &Case) -> FigureMoment {
+    let handout = Handout::of_lesson(&Arc::new(case.lesson_without_outcome()), None);
+    let asked = handout.and_then(|mut handout| handout.chapters.pop());
+    let moment = asked.expect("generated lessons are tested").0.moment;
+    FigureMoment {
+        shot: Arc::new(moment.shot.without_hints()),
+        text: case.situation().clone(),
+        ..moment
+    }
 }
 
 #[cfg(test)]
@@ -184,7 +185,7 @@ mod tests {
                 assert!(
                     !variants[..number]
                         .iter()
-                        .any(|it| is_alike(&it[at].case, case)),
+                        .any(|it| it[at].case.is_like(case)),
                     "{case}"
                 );
                 if let Some(neighbour) = variants[..number].last() {

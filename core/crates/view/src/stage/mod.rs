@@ -35,6 +35,7 @@ mod client_view;
 pub(crate) mod draw;
 mod facts;
 pub(crate) mod layout;
+mod legend;
 pub(crate) mod marks;
 mod sequence;
 mod shot;
@@ -56,6 +57,8 @@ pub use facts::scene::Scene;
 pub use facts::sends::{DeliveryState, Send};
 pub use facts::state::{RecordLook, Server, ServerWrite, ShownRole, State};
 pub use layout::geometry::Area;
+#[doc(hidden)]
+pub use legend::legend;
 pub use sequence::Stage;
 pub use shot::Shot;
 #[doc(hidden)]

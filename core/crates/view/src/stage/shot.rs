@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::animation::Animation;
 use super::client_view::{self, ClientPicture, Overflow};
 use super::facts::scene::Scene;
+use super::facts::vault::BackupStatus;
 use super::layout::needs::Needs;
 use super::layout::outline::Outline;
 use super::layout::plan::StagePlan;
@@ -93,6 +94,33 @@ impl Shot {
             after,
             ..self.clone()
         }
+    }
+
+    /// The state after the move, without the conclusions that the stage draws for a learner: the
+    /// count of a quorum, which epoch is the newest, and whether a backup can still be used.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_hints(&self) -> Self {
+        let (mut scene, mut outline) = (Scene::clone(&self.after), Outline::clone(&self.outline));
+        for activity in &mut scene.activities {
+            activity.counts.clear();
+        }
+        for backup in &mut Arc::make_mut(&mut scene.state.vault).backups {
+            if matches!(backup.status, BackupStatus::Needs { .. }) {
+                backup.status = BackupStatus::Complete;
+            }
+        }
+        (outline.has_counts, outline.stresses_epochs) = (false, false);
+        let after = Arc::new(scene);
+        let mut shot = Self {
+            line: Text::default(),
+            before: Arc::clone(&after),
+            after,
+            outline: Arc::new(outline),
+            ..self.clone()
+        };
+        shot.overlay.asks = true;
+        shot
     }
 
     /// How the line writes zxids.

@@ -120,7 +120,7 @@ pub fn message_name(payload: &Payload) -> (Text, &'static str) {
     )
 }
 
-fn look(word: &str, is_bad_news: bool) -> (&'static str, StageIcon) {
+pub(super) fn look(word: &str, is_bad_news: bool) -> (&'static str, StageIcon) {
     match word {
         _ if is_bad_news => ("hue-loss", StageIcon::Cross),
         "proposal" => ("hue-volatile", StageIcon::Square),

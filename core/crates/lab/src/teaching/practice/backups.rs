@@ -52,6 +52,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         3 => &moments[1..3],
         _ => &moments[..],
     });
+    let loss = loses_one.then(|| effect_of_loss(CaseRun::new(&setup).world(), zxid_of(value)));
     if loses_one {
         setup.line("vault delete B2");
     }
@@ -78,7 +79,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
             kept.for_each(|name| outcome.line(format!("backup verify {name}")));
             (
                 text!("No backup leads to {write}.", "没有备份能恢复到 {write}。"; write),
-                why_none_works(world, moment),
+                loss.unwrap_or_else(|| why_none_works(world, moment)),
             )
         }
     };
@@ -105,6 +106,12 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         why: why.clone(),
         ..PracticeAnswer::new(text!("None can", "都不行"), [])
     });
+    if fewest.is_none() {
+        let gist = why_none_works(world, moment);
+        for answer in &mut answers {
+            answer.gist = Some(gist.clone());
+        }
+    }
     CaseQuestion {
         setup: setup.into_text(),
         outcome: outcome.into_text(),
@@ -189,6 +196,9 @@ fn forecast(world: &World, name: &str, moment: Zxid) -> Result<(), Text> {
     };
     Err(match why {
         NotThere::Before { first } => {
+            // The full backup sets this limit, whichever of its increments is restored.
+            let chain = world.vault().chain(name).unwrap_or_default();
+            let name = chain.first().map_or(name, |full| &*full.id);
             text!("{name} cannot go back before {first}.", "{name} 最早只能恢复到 {first}。"; name, first = first.on_page())
         }
         NotThere::Behind { last } => {
@@ -217,6 +227,21 @@ fn why_none_works(world: &World, moment: Zxid) -> Text {
     let ends = vault.iter().filter(|(it, _)| vault.child_of(it).is_none());
     let obstacles = ends.filter_map(|(name, _)| forecast(world, name, moment).err());
     Text::joined(obstacles, " ", "")
+}
+
+/// Explains why a chain cannot restore the moment without B2. `world` still has that backup.
+fn effect_of_loss(world: &World, moment: Zxid) -> Text {
+    let write = moment.on_page();
+    let loss = if forecast(world, "B2", moment).is_ok() {
+        text!("{write} was in B2, which is lost.", "{write} 在 B2 里，而 B2 已经丢失。"; write)
+    } else {
+        text!(
+            "{write} is in B3, but B3 builds on B2, which is lost.",
+            "{write} 在 B3 里，但 B3 依赖的 B2 已经丢失。"; write
+        )
+    };
+    let too_short = forecast(world, "B1", moment).err();
+    Text::joined(too_short.into_iter().chain([loss]), " ", "")
 }
 
 fn situation(loses_one: bool) -> Text {

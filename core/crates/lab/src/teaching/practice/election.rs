@@ -39,6 +39,15 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
                 if let Some(chosen) = answer.server {
                     answer.why = comparison(&trial, winner, &rivals, chosen);
                 }
+                if answer.is_right
+                    && let Some(second) = runner_up(&trial, &rivals)
+                {
+                    let decisive = comparison(&trial, winner, &rivals, second);
+                    if decisive != answer.why {
+                        answer.gist = Some(answer.why.clone());
+                        answer.why = Text::joined([answer.why.clone(), decisive], " ", "");
+                    }
+                }
             }
             outcome.each("until role # leading", &[winner]);
             outcome.each("until role # following", &rivals);
@@ -118,6 +127,13 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, Vec<ServerId>) {
     };
     script.each("restart #", &starting);
     (script, starting)
+}
+
+/// The rival with the best ballot, which need not be the one with the longest log.
+fn runner_up(trial: &CaseRun, rivals: &[ServerId]) -> Option<ServerId> {
+    let votes = rivals.iter().map(|rival| trial.first_vote(*rival));
+    let best = votes.max_by_key(|vote| (vote.peer_epoch, (vote.zxid, vote.leader)));
+    best.map(|vote| vote.leader)
 }
 
 /// Explains why the winner beats the server that the student chose. If the student chose the winner, the comparison is with the

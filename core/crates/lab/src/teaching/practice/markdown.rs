@@ -11,15 +11,51 @@ pub(super) fn files(kind: PracticeKind, question: &CaseQuestion) -> LessonFiles 
     }
 }
 
+pub(super) fn without_outcome(kind: PracticeKind, question: &CaseQuestion) -> LessonFiles {
+    let parts = [
+        format!("# {}", kind.title().en),
+        top_settings(question),
+        block("zab", &question.setup),
+        "## Question".to_owned(),
+        highlights(question),
+        escaped(&question.situation.en),
+        escaped(&question.stem.en),
+        // The stage draws epochs and snapshots only if a text mentions them.
+        escaped(&kind.hint().en),
+    ];
+    LessonFiles {
+        lesson: parts.join("\n\n"),
+        translation: None,
+    }
+}
+
+fn block(tag: &str, lines: &str) -> String {
+    match lines.trim_end() {
+        "" => String::new(),
+        lines => format!("```{tag}\n{lines}\n```"),
+    }
+}
+
+fn top_settings(question: &CaseQuestion) -> String {
+    let bare = if question.hides_counts { "yes" } else { "no" };
+    block(
+        "lesson",
+        &format!("group: {}\nbare: {bare}", question.group.id()),
+    )
+}
+
+fn highlights(question: &CaseQuestion) -> String {
+    match question.show.as_str() {
+        "" => String::new(),
+        things => block("lesson", &format!("show: {things}")),
+    }
+}
+
 fn file(kind: PracticeKind, question: &CaseQuestion, lang: Lang) -> String {
     // Scripts and `expect` assertions go only into the English file, because a translation holds only text.
     let in_original = |text: String| match lang {
         Lang::En => text,
         Lang::Zh => String::new(),
-    };
-    let block = |tag: &str, lines: &str| match lines.trim_end() {
-        "" => String::new(),
-        lines => format!("```{tag}\n{lines}\n```"),
     };
     let answer = |it: &PracticeAnswer| {
         let facts = it.facts.iter().map(|fact| format!(" `expect {fact}`"));
@@ -31,12 +67,7 @@ fn file(kind: PracticeKind, question: &CaseQuestion, lang: Lang) -> String {
             escaped(it.why.get(lang))
         )
     };
-    let bare = if question.hides_counts { "yes" } else { "no" };
-    let top = format!("group: {}\nbare: {bare}", question.group.id());
-    let show = match question.show.as_str() {
-        "" => String::new(),
-        things => in_original(block("lesson", &format!("show: {things}"))),
-    };
+    let show = in_original(highlights(question));
     let settings = format!(
         "{}hint: {}\nsummary: {}",
         in_original("checked-at: answer\nexplained-at: answer\n".to_owned()),
@@ -45,7 +76,7 @@ fn file(kind: PracticeKind, question: &CaseQuestion, lang: Lang) -> String {
     );
     let parts = [
         format!("# {}", kind.title().get(lang)),
-        in_original(block("lesson", &top)),
+        in_original(top_settings(question)),
         in_original(block("zab", &question.setup)),
         format!("## {} {{#question}}", lang.pick("Question", "题目")),
         show.clone(),

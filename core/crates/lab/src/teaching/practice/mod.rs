@@ -57,6 +57,8 @@ pub struct PracticeAnswer {
     /// Conditions in the script language, such as `role 3 leading`. They all hold at the end of the run only if this answer is
     /// right.
     facts: Vec<String>,
+    /// The part of `why` by which exams tell cases apart, if that is not all of it.
+    gist: Option<Text>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -148,6 +150,25 @@ impl Case {
         let read = Lesson::read(markdown::files(self.kind, &self.question));
         read.expect("generated lessons are tested")
     }
+
+    /// A lesson that ends at the question. The stage plans its layout from a lesson's whole run and
+    /// all its texts, so only this picture cannot depend on the answer.
+    pub(crate) fn lesson_without_outcome(&self) -> Lesson {
+        let read = Lesson::read(markdown::without_outcome(self.kind, &self.question));
+        read.expect("generated lessons are tested")
+    }
+
+    /// Whether a student would take two cases for the same question. Exams skip such cases, so a
+    /// change here, or a new detail in an explanation without a `gist`, changes released exams.
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
+        let compared = |answer: &PracticeAnswer| PracticeAnswer {
+            why: answer.gist.as_ref().unwrap_or(&answer.why).clone(),
+            gist: None,
+            ..answer.clone()
+        };
+        let [own, others] = [self, other].map(|case| case.answers().iter().map(compared));
+        self.situation() == other.situation() && self.stem() == other.stem() && own.eq(others)
+    }
 }
 
 impl fmt::Display for Case {
@@ -188,6 +209,7 @@ impl PracticeAnswer {
             why: Text::default(),
             is_right: false,
             server: None,
+            gist: None,
             facts: facts.into_iter().collect(),
         }
     }

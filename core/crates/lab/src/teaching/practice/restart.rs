@@ -73,6 +73,12 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         Some((snapshot, end)) => {
             let mut why = vec![recovery(snapshot, end)];
             why.extend(unforced.map(|(first, _)| fate_of_unforced(first, end)));
+            if !plan.loses_power && end < zxid_of(PATHS.len()) {
+                why.push(text!(
+                    "What came after it was still queued inside the process, and is lost.",
+                    "它之后的写入还在进程里排队，随进程一起丢失。"
+                ));
+            }
             if end > before.committed {
                 why.push(text!(
                     "A log does not say what was committed, so all of it is replayed.",

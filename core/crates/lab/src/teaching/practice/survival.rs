@@ -56,14 +56,15 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     let winner = trial.elected().expect("a majority has started");
     let write = zxid.on_page();
     let has_survived = answers[0].is_right;
+    // The word "epoch" in only one of these would show in the picture, and betray the answer.
     let mut why = vec![match has_survived {
         true => text!(
             "{winner} starts with {write} in its log and wins the election, so the write is committed with that log.",
             "{winner} 启动时日志里有 {write}，又赢得了选举，所以这个写入随它的日志一起提交。"; winner, write
         ),
         false => text!(
-            "No server that starts has {write} in its log, so {winner} begins the new epoch without it. Other copies no longer count, and the client got no OK.",
-            "启动的服务器日志里都没有 {write}，所以 {winner} 的新 epoch 里没有它。别处的副本不再算数，客户端也没有收到过 OK。"; write, winner
+            "No server that starts has {write} in its log, so {winner} becomes the leader without it. Other copies no longer count, and the client got no OK.",
+            "启动的服务器日志里都没有 {write}，所以 {winner} 当选后也没有它。别处的副本不再算数，客户端也没有收到过 OK。"; write, winner
         ),
     }];
     if has_survived && plan.unforced.contains(&winner) {

@@ -58,6 +58,8 @@ pub(crate) struct Outline {
     chapters: Vec<(u64, Needs)>,
     pub(crate) has_snapshots: bool,
     pub(crate) has_epochs: bool,
+    /// Whether the newest epoch stands out while some server is not in it.
+    pub(crate) stresses_epochs: bool,
     pub(crate) has_counts: bool,
     pub(crate) has_comparisons: bool,
     pub(crate) has_disk_faults: bool,
@@ -174,6 +176,7 @@ impl Outline {
                     && story.focus.catch_ups
                     && sends()
                         .any(|it| it.word == "leaderinfo" && it.course == DeliveryState::Arrives),
+            stresses_epochs: true,
             has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
             has_comparisons: activities().any(|it| it.comparison.is_some()),
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),

@@ -318,8 +318,8 @@ impl MarkCollector<'_> {
     fn epochs(&mut self, column: &ServerColumn, server: &Server) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
         let newest = self.scene.state.servers.iter().map(|it| it.accepted).max();
-        let is_changing =
-            self.scene.state.servers.iter().any(|it| {
+        let is_changing = self.outline.stresses_epochs
+            && self.scene.state.servers.iter().any(|it| {
                 Some(it.current) != newest && it.disk_fault != Some(DiskCondition::Empty)
             });
         let (accepted, current) = (server.accepted, server.current);
