@@ -79,8 +79,7 @@ crate::words::words! {
         "你是从本地文件打开的。生成链接需要网址，下面的文件不需要。";
     UseSite: "Use", "确定";
     Slide: "Slide", "幻灯片";
-    AboutSlide: "for reveal.js; with the site script, the clicker goes through the lesson",
-        "用于 reveal.js；加上站点脚本后，可用翻页笔逐章讲解";
+    AboutSlide: "for reveal.js; the clicker goes through chapters and answers", "用于 reveal.js，翻页笔可逐章前进并揭晓答案";
     SiteScript: "Site script", "站点脚本";
     AboutSiteScript: "once in your site’s <head>, if frames should grow with their text",
         "在网站的 <head> 里加一次，嵌入的画面就会随文字变高";

@@ -1,7 +1,4 @@
 //! The markup that embeds the page in an article, a notebook or a slide.
-//!
-//! None of it has a `<script>`, which breaks a page of VitePress, or a `style`, which React refuses
-//! as a text. The script that serves all frames of a site is a snippet of its own.
 
 use zablab_lab::SlideStep;
 
@@ -11,20 +8,16 @@ use super::single::escaped;
 const HEIGHT: u32 = 560;
 
 pub(super) fn article(address: &str, title: &str) -> String {
-    let size = format!(r#"height="{HEIGHT}" loading="lazy""#);
-    frame(address, title, &size)
-}
-
-fn frame(address: &str, title: &str, attributes: &str) -> String {
-    // React needs the capital in `frameBorder`, and HTML ignores it.
+    // A `<script>` would break a page of VitePress, and React refuses a `style` that is a text.
+    // React also needs the capital in `frameBorder`, which HTML ignores.
     format!(
-        "<iframe src=\"{address}\" title=\"{}\" width=\"100%\" {attributes} frameBorder=\"0\" \
-         allow=\"fullscreen; clipboard-write\"></iframe>",
+        "<iframe src=\"{address}\" title=\"{}\" width=\"100%\" height=\"{HEIGHT}\" \
+         loading=\"lazy\" frameBorder=\"0\" allow=\"fullscreen; clipboard-write\"></iframe>",
         escaped(title)
     )
 }
 
-/// The script that lets frames grow and follow a slide's fragments.
+/// The script that lets all frames of a site grow.
 pub(super) fn site_script(address: &str) -> String {
     // A strict content security policy refuses inline code, so that is only the last resort.
     if let Some(folder) = folder_of(address) {
@@ -49,6 +42,8 @@ pub(super) fn notebook(address: &str) -> String {
 
 /// A reveal.js slide with a fragment for each step after the first. The frame fits the default slide of 960 by 700.
 pub(super) fn slide(address: &str, title: &str, steps: &[SlideStep]) -> String {
+    let code = include_str!("slide.js").lines().map(str::trim);
+    let script: String = code.filter(|line| !line.starts_with("//")).collect();
     let attributes = |step: &SlideStep| {
         let reveal = if step.reveals { " data-reveal" } else { "" };
         format!("data-at=\"{}\"{reveal}", escaped(&step.at))
@@ -56,6 +51,8 @@ pub(super) fn slide(address: &str, title: &str, steps: &[SlideStep]) -> String {
     let first = steps.first().map(attributes).unwrap_or_default();
     let fragment = |step| format!("<i class=\"fragment\" {}></i>", attributes(step));
     let fragments: String = steps.iter().skip(1).map(fragment).collect();
-    let frame = frame(address, title, r#"height="600""#);
-    format!("<section data-zablab {first}>{frame}{fragments}</section>")
+    format!(
+        "<section {first}><iframe src=\"{address}\" title=\"{}\" width=\"960\" height=\"600\" style=\"max-width: 100%; border: 0\"></iframe>{fragments}<script>{script}</script></section>",
+        escaped(title)
+    )
 }

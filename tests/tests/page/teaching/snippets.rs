@@ -17,7 +17,7 @@ async fn offered(page: &Page, kind: &str) -> String {
     text.as_str().expect("a text").to_owned()
 }
 
-/// Opens a page that consists of Share's site script, another of its snippets and `script`. It is
+/// Opens a page that consists of a snippet from Share, the script that it needs and `script`. It is
 /// served until the other results are dropped.
 async fn pasted(
     browser: &Browser,
@@ -29,11 +29,15 @@ async fn pasted(
         .open(&site.page(), "s=election&ui=story", "", view)
         .await;
     page.press("tool", "share").await;
-    let (snippet, site_script) = (offered(&page, kind).await, offered(&page, "script").await);
-    assert!(!snippet.contains("<script") && !snippet.contains("style="));
+    let mut snippet = offered(&page, kind).await;
+    // A slide carries its own script, so that it works as it is pasted.
+    if kind != "slide" {
+        assert!(!snippet.contains("<script") && !snippet.contains("style="));
+        snippet += &offered(&page, "script").await;
+    }
     let folder = TempDir::new().expect("a folder");
     let html = format!(
-        "<!DOCTYPE html><meta name=viewport content='width=device-width'><link rel=icon href=data:,>{LISTENER}{site_script}{snippet}<script>{script}</script>"
+        "<!DOCTYPE html><meta name=viewport content='width=device-width'><link rel=icon href=data:,>{LISTENER}{snippet}<script>{script}</script>"
     );
     fs::write(folder.path().join("index.html"), html).expect("it is written");
     let host = Site::lenient(folder.path());
@@ -93,8 +97,7 @@ fn a_slide_resumes_at_its_fragment_and_reveals_the_answer_before_it_moves_on() {
     // This does to the fragments what reveal.js does, which after a reload is earlier than the frame's start.
     const DECK: &str = "const show = count => document.querySelectorAll('.fragment')
         .forEach((it, at) => it.classList.toggle('visible', at < count)); window.show = show; show(1)";
-    in_browser(async |_, browser| {
-        let site = Site::lenient(&dist());
+    in_browser(async |site, browser| {
         let (page, _host, _folder) =
             pasted(&browser, &site, ("slide", DECK), &View::default()).await;
         for (fragments, state) in [
