@@ -71,8 +71,10 @@ impl Sections<'_> {
             needs_moves || is_chart == Some(true),
         ));
         if let Some(asked) = &chapter.question {
-            more.push(question(writer, asked));
+            let reads_map = matches!(chapter.picture, Some(Picture::Map { .. }));
+            more.push(question(writer, asked, reads_map));
             more.extend((!asked.hint.is_empty()).then(|| writer.hint(&asked.hint)));
+            more.extend(predicted_map(writer, chapter));
         } else if is_chart != Some(true) {
             more.splice(0..0, term_notes(told));
         }
@@ -293,6 +295,18 @@ fn moves(writer: &Writer, chapter: &Chapter, is_open: bool) -> Option<Element> {
         .child(element("summary").child(summary))
         .child(element("ol").children(lines));
     Some(if is_open { list.with("open", "") } else { list })
+}
+
+fn predicted_map(writer: &Writer, chapter: &Chapter) -> Option<Element> {
+    let ((title, shown), lang) = (chapter.predicted_map.as_ref()?, writer.lang);
+    let summary = lang.pick("Check your answer on the map", "看故障图，核对答案");
+    let folded = writer
+        .own("details")
+        .class("book-hint")
+        .child(element("summary").child(summary))
+        .child(element("p").child(title.get(lang)))
+        .child(map(shown, lang));
+    Some(folded)
 }
 
 fn console(writer: &Writer, name: &str, lines: &[ConsoleLine]) -> Element {

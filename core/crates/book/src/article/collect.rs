@@ -79,7 +79,8 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
         if moves.is_empty() || moment.line == moment.text {
             moment.line = Text::default();
         }
-        let map = handout.maps.iter().find(|map| map.0 == at);
+        let mut map = handout.maps.iter().find(|map| map.0 == at);
+        let predicted_map = map.take_if(|_| details.predicts_map);
         let picture = if let Some((_, title, map)) = map {
             Some(Picture::Map {
                 title: title.clone(),
@@ -103,6 +104,7 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
             button: details.button.clone(),
             question: question.cloned(),
             picture,
+            predicted_map: predicted_map.map(|(_, title, map)| (title.clone(), map.clone())),
             moves: moves[earlier_moves..].to_vec(),
             earlier_moves,
             consoles: printed_since(consoles, &details.consoles),

@@ -47,6 +47,8 @@ pub(crate) struct Chapter {
     pub(crate) question: Option<Question>,
     /// `None` if nothing has happened since the previous picture.
     pub(crate) picture: Option<Picture>,
+    /// The map that the question predicts, with its title. It is folded away like the replies.
+    pub(crate) predicted_map: Option<(Text, MapView)>,
     /// The last moves that lead here. Beside a question there are none, as they may hint at the
     /// answer.
     pub(crate) moves: Vec<FigureMoment>,

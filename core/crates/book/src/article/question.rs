@@ -6,7 +6,12 @@ use super::content::Blocks;
 use super::writer::{Writer, div};
 use crate::tree::{Element, element};
 
-pub(super) fn question(writer: &Writer, question: &Question) -> Element {
+pub(super) fn question(writer: &Writer, question: &Question, reads_map: bool) -> Element {
+    let kicker = if reads_map {
+        writer.word("p", "Read the map", "看图作答")
+    } else {
+        writer.word("p", "Predict", "猜一猜")
+    };
     let has_replies = question.answers.iter().any(|answer| answer.right);
     let answer = |(letter, answer): (char, &Choice)| {
         let label = element(if has_replies { "summary" } else { "p" })
@@ -26,7 +31,7 @@ pub(super) fn question(writer: &Writer, question: &Question) -> Element {
             .child(reply(writer, question, answer))
     };
     div("book-question")
-        .child(writer.word("p", "Predict", "猜一猜").class("book-kicker"))
+        .child(kicker.class("book-kicker"))
         .child(element("h3").children(writer.line(&question.stem)))
         .children(('A'..).zip(&question.answers).map(answer))
 }

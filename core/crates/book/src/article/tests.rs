@@ -240,3 +240,18 @@ fn formulas_are_styled_as_in_the_player() {
         assert!(article.contains(rule), "{rule}");
     }
 }
+
+#[test]
+fn a_map_stands_beside_its_question_unless_that_predicts_it() {
+    let visible = include_str!("../../../../../static/examples/read-a-map.md");
+    let scored = from_markdown(visible, Some(0));
+    assert!(scored.contains("figure-map") && scored.contains("Read the map"));
+
+    let predicted = visible.replace("visible: always", "");
+    assert!(!from_markdown(&predicted, Some(0)).contains("figure-map"));
+    let whole = from_markdown(&predicted, None);
+    let (before, folded) = whole
+        .split_once("on the map</summary>")
+        .expect("it is folded");
+    assert!(!before.contains("figure-map") && folded.contains("figure-map"));
+}

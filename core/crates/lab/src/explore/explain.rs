@@ -262,6 +262,7 @@ fn reason(
     let general = WriteOutcome::of(now, &writes)?;
     let holders = then.places.iter().filter(|it| it.is_held());
     let holders: Vec<ServerId> = holders.map(|it| it.server).collect();
+    // The sentence before this one may end with a server, so this one does not begin with one.
     let have = servers_with(&holders, "still has", "still have");
     let is_gone = matches!(outcome, Outcome::Dropped | Outcome::Lost);
     Some(if is_gone && holders.is_empty() && then.zxid.is_some() {
@@ -288,7 +289,7 @@ fn reason(
             "写入已经在路上，仍然送达了。"
         )
     } else if outcome == Outcome::Confirmed {
-        phrase!("{have} the write.", "{have} 仍保存着这次写入。"; have)
+        phrase!("At that point, {have} the write.", "此时 {have} 仍保存着这次写入。"; have)
     } else if then.fate.was_committed() {
         phrase!(
             "The write was committed already; only the answer is lost.",
@@ -298,7 +299,7 @@ fn reason(
         let mut leaders = fork.seen.leaders.iter();
         match leaders.rfind(|(since, _)| *since > fault_at && Some(*since) <= now.committed_in) {
             Some((_, leader)) => {
-                phrase!("{have} the write, and {leader} commits it after the next election.", "{have} 仍保存着这次写入，{leader} 当选后将它提交。"; have, leader)
+                phrase!("At that point, {have} the write, and {leader} commits it after the next election.", "此时 {have} 仍保存着这次写入，{leader} 当选后将它提交。"; have, leader)
             }
             None => phrase!(
                 "The write is still committed; only the answer is lost.",

@@ -73,6 +73,7 @@ impl Lab {
     pub(super) fn settle(&mut self) {
         controls::settle(&mut self.player);
         self.maps.settle(&mut self.player, &self.imports);
+        self.ask_postponed();
     }
 
     fn in_task(&mut self, action: Action) {

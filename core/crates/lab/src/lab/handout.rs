@@ -68,6 +68,8 @@ pub struct ChapterDetails {
     /// The moves since the previous chapter.
     pub moves: Vec<FigureMoment>,
     pub consoles: Vec<ClientConsole>,
+    /// Whether the chapter's map would give away the answer to its question.
+    pub predicts_map: bool,
 }
 
 impl Handout {
@@ -125,7 +127,13 @@ impl Handout {
                 },
                 question: story.question,
             };
-            if let Some((title, map)) = board.lab.lesson().and_then(|it| map_of(it, &beat.name)) {
+            let (lesson, is_open) = (board.lab.lesson(), open.as_ref() == Some(&beat.name));
+            let block = lesson.and_then(|lesson| lesson.map_at(&beat.name));
+            let predicts_map =
+                part.question.is_some() && block.is_some_and(|block| !block.is_always_visible);
+            if !(predicts_map && is_open)
+                && let Some((title, map)) = lesson.and_then(|lesson| map_of(lesson, &beat.name))
+            {
                 handout.maps.push((handout.chapters.len(), title, map));
             }
             handout.chapters.push((part, story.prose));
@@ -138,8 +146,9 @@ impl Handout {
                 button: story.next,
                 moves: way.map_or_else(Vec::new, |(staging, step)| staging.moves_after(step)),
                 consoles: board.lab.consoles(),
+                predicts_map,
             });
-            if open.as_ref() == Some(&beat.name) {
+            if is_open {
                 handout.awaits_answer = true;
                 return handout;
             }

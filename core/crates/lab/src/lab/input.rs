@@ -13,7 +13,7 @@ use crate::content::lesson::Lesson;
 use crate::features::action::Action;
 use crate::features::console::Consoles;
 use crate::features::disks::import::{ImportHandle, ImportId, Imported, Unread};
-use crate::features::editor::PreviewMoment;
+use crate::features::editor::{PreviewBlock, PreviewMoment};
 use crate::features::jobs::{JobContext, LabJobs};
 use crate::features::map::Maps;
 use crate::playing::controls::{self, playing, questions};
@@ -168,6 +168,16 @@ impl Lab {
         self.dispatch(Action::Go(anchor));
         if let PreviewMoment::Reply(_, answer) = moment {
             self.dispatch(Action::Give(Given::Answer(*answer)));
+        }
+    }
+
+    /// Opens a block at the moment of [`Self::preview`], once that has no work left.
+    #[doc(hidden)]
+    pub fn preview_block(&mut self, block: PreviewBlock) {
+        match block {
+            PreviewBlock::Map if self.map().is_some() => {}
+            PreviewBlock::Map => self.dispatch(Action::Give(Given::Skipped)),
+            PreviewBlock::Task => self.dispatch(Action::FreePlay),
         }
     }
 

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use zablab_store::base::Text;
+
 use super::Lab;
 use crate::features::action::Action;
 use crate::playing::reader::{Activity, Given};
@@ -43,6 +45,50 @@ impl Lab {
         if let (true, Activity::Lesson, Some(last)) = (has_task, self.activity(), last) {
             self.dispatch(Action::Go(format!("beat:{last}")));
             self.dispatch(Action::FreePlay);
+        }
+    }
+
+    /// The titles of all the lesson's chapters, also of those behind an open question.
+    pub fn chapter_titles(&self) -> Vec<Text> {
+        let player = self.maps.player_below(&self.player);
+        let beats = &player.run.branches()[0].whole().timeline.recording().beats;
+        beats
+            .iter()
+            .map(|beat| player.reader.title_of(beat))
+            .collect()
+    }
+
+    /// Shows the chapter with this number, counted from 1, and postpones the questions before it.
+    pub fn jump_to_chapter(&mut self, number: usize) {
+        let below = self.maps.player_below(&self.player);
+        let names = below.run.branches()[0].whole().beat_names();
+        let Some([before @ .., wanted]) = names.get(..number) else {
+            return;
+        };
+        if self.leaving().is_some() {
+            self.dispatch(Action::BackToLesson);
+        }
+        for chapter in before {
+            self.player.reader.postpone(chapter);
+        }
+        self.player.cut_at_question();
+        self.dispatch(Action::Go(format!("beat:{wanted}")));
+    }
+
+    pub(crate) fn has_postponed_questions(&self) -> bool {
+        !self.player.reader.postponed().is_empty()
+    }
+
+    /// At a chapter, opens the postponed questions that are no longer behind the reader.
+    pub(super) fn ask_postponed(&mut self) {
+        if self.has_postponed_questions()
+            && !self.is_playing()
+            && self.activity() == Activity::Lesson
+            && self.player.place().chapters().next().is_some()
+            && !self.player.place().is_on_the_way
+        {
+            let chapters = self.player.reader.postponed().to_vec();
+            self.ask_again(&chapters);
         }
     }
 

@@ -113,7 +113,7 @@ fn one_write_has_three_bands_and_without_fsync_a_fourth() {
         .expect("it has a run");
     assert_eq!(
         run.detail.en,
-        "S3 loses power just after S3’s PROPOSAL for e1·2 reaches S2. S1 and S2 still have the write, and S2 commits it after the next election."
+        "S3 loses power just after S3’s PROPOSAL for e1·2 reaches S2. At that point, S1 and S2 still have the write, and S2 commits it after the next election."
     );
 
     explorer.compare(Some("force-sync=no"));

@@ -43,6 +43,7 @@ pub(super) struct Assembly {
     /// The chapter that was added last.
     previous: Option<String>,
     pub(super) problems: Problems,
+    pub(super) advice: Problems,
 }
 
 pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
@@ -67,6 +68,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
         named_chapters: Vec::new(),
         previous: None,
         problems,
+        advice: Problems::default(),
     };
     // The task depends on this setting, so it is read before the sections.
     let settings = &outline.top.settings;
@@ -120,6 +122,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
             claims: assembly.claims,
             task_lines: assembly.task_lines,
             warnings: assembly.problems.sorted(),
+            advice: assembly.advice.all,
         },
         ..assembly.lesson
     })
@@ -322,6 +325,8 @@ impl Assembly {
             (self.lesson.chapter_layouts).extend(layout.map(|it| (id.clone(), it)));
             if at == 0 {
                 self.add_map(section, &id);
+            } else if section.map.is_some() {
+                self.keep_map_at(&id);
             }
             if let Some(question) = section.questions.get(at) {
                 self.add_question((question, pair.1.map(|it| &it.questions[at])), &id);

@@ -26,6 +26,10 @@ pub struct MapBlock {
     pub compare: Option<String>,
     /// The lesson's script up to the chapter, with the line numbers of the Markdown file.
     pub program: Program,
+    /// Whether the chapter's questions are about the map. Otherwise the first one predicts it.
+    pub(crate) is_always_visible: bool,
+    /// The ids of the chapter's further questions, if they show the map too.
+    also_at: Vec<String>,
     line: u32,
 }
 
@@ -42,8 +46,10 @@ impl Lesson {
     /// The map of the chapter with this id.
     #[doc(hidden)]
     pub fn map_at(&self, chapter: &str) -> Option<&MapBlock> {
-        let found = self.maps.iter().find(|(id, _)| id == chapter);
-        found?.1.as_ref()
+        self.maps.iter().find_map(|(id, block)| {
+            let block = block.as_ref()?;
+            (id == chapter || block.also_at.iter().any(|id| id == chapter)).then_some(block)
+        })
     }
 
     /// Calls `word` with the lesson's names for its clients and backups.
@@ -75,6 +81,21 @@ impl Assembly {
         let lines = all[..end.map_or(0, |it| it + 1)].to_vec();
         let block = read(*line, settings, &LessonScript { lines }, &mut self.problems);
         self.lesson.maps.push((chapter.to_owned(), block));
+        if !section.questions.is_empty() && settings.get("visible").is_none() {
+            self.advice.warn(*line, text!(
+                "Students see this map only after they answer. To ask about it, add “visible: always” to this block. If they should predict it, add “visible: after-answer”.",
+                "学生作答后才能看到这张故障图。要让学生看图作答，请在代码块中加上“visible: always”；要让他们先预测，请加上“visible: after-answer”。"
+            ));
+        }
+    }
+
+    /// Shows the last map at a further question of its chapter, if the author wants that.
+    pub(super) fn keep_map_at(&mut self, question: &str) {
+        if let Some((_, Some(block))) = self.lesson.maps.last_mut()
+            && block.is_always_visible
+        {
+            block.also_at.push(question.to_owned());
+        }
     }
 }
 
@@ -88,6 +109,8 @@ fn read(
     let mut block = MapBlock {
         request: MapRequest::default(),
         compare: None,
+        is_always_visible: false,
+        also_at: Vec::new(),
         // The script's own errors are reported when all of it is parsed.
         program: script.program().ok()?,
         line,
@@ -126,6 +149,16 @@ fn apply(block: &mut MapBlock, setting: &Setting, script: &LessonScript) -> Resu
             request.fault = FaultKind::from_word(value)
                 .ok_or_else(|| text!("The faults are: {all}.", "可用的故障：{all}。"; all))?;
         }
+        "visible" => match &*value.to_ascii_lowercase() {
+            "always" => block.is_always_visible = true,
+            "after-answer" => block.is_always_visible = false,
+            _ => {
+                return Err(text!(
+                    "Write always or after-answer.",
+                    "请写 always 或 after-answer。"
+                ));
+            }
+        },
         "repair-after" => {
             request.repair_after = parse_duration(value)
                 .ok_or_else(|| text!("Write a time such as 5s.", "请写一段时间，例如 5s。"))?;

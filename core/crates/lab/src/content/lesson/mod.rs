@@ -156,9 +156,15 @@ struct LessonSource {
     claims: Vec<check::AnswerClaims>,
     task_lines: task_block::TaskLines,
     warnings: Vec<LessonProblem>,
+    advice: Vec<LessonProblem>,
 }
 
 impl Lesson {
+    /// What is valid but may surprise the author. Only the editor shows it.
+    pub(crate) fn advice(&self) -> &[LessonProblem] {
+        &self.source.advice
+    }
+
     /// Parses a Markdown lesson without running it. Problems that do not prevent showing it are in [`Self::warnings`].
     ///
     /// # Errors

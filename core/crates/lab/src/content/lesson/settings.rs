@@ -88,6 +88,7 @@ impl SettingScope {
                 "fault",
                 "repair-after",
                 "compare",
+                "visible",
             ],
         }
     }

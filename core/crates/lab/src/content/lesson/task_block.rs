@@ -169,10 +169,18 @@ impl Assembly {
             let label = self.task_text(pair, "label", at);
             goals.push(Goal { label, claims });
         }
-        goals.extend(claims.map(|(_, claim)| Goal {
-            label: words::goal(&claim),
-            claims: vec![claim],
-        }));
+        for (line, claim) in claims {
+            let label = words::goal(&claim);
+            self.advice.warn(line, text!(
+                "This goal has no label, so students read “{shown}”. Add a line “label: …” below it.",
+                "这个目标没有 label，学生看到的将是“{shown}”。请在它下面加一行“label: …”。";
+                shown = label.clone()
+            ));
+            goals.push(Goal {
+                label,
+                claims: vec![claim],
+            });
+        }
         for further in goals.split_off(GOALS_MAX.min(goals.len())) {
             let last = goals.last_mut()?;
             last.label = Text::joined([last.label.clone(), further.label], "; ", "；");

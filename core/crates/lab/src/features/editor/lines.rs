@@ -73,7 +73,9 @@ pub(super) struct LessonLines {
     kinds: Vec<LineRole>,
     /// The code blocks that the check reads besides the script: maps, the task and its solution.
     checked_blocks: Vec<Range<u32>>,
-    has_task: bool,
+    maps: Vec<Range<u32>>,
+    /// The first line of the first `task` block.
+    task: Option<u32>,
 }
 
 impl LessonLines {
@@ -82,7 +84,8 @@ impl LessonLines {
         let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
         let index = |offset| ends.partition_point(|end| *end < offset);
         let mut kinds = vec![LineRole::Text; texts.len()];
-        let (mut checked_blocks, mut has_task) = (Vec::new(), false);
+        let (mut checked_blocks, mut maps) = (Vec::new(), Vec::new());
+        let mut task = None;
         let options = Options::ENABLE_TABLES
             | Options::ENABLE_TASKLISTS
             | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
@@ -106,9 +109,14 @@ impl LessonLines {
                     block = Some(kind_in_block(info));
                     let info = info.to_lowercase();
                     let words: Vec<&str> = info.split_whitespace().collect();
-                    has_task |= words == ["task"];
+                    let lines = first as u32 + 1..last as u32 + 2;
+                    match words[..] {
+                        ["task"] => task = task.or(Some(lines.start)),
+                        ["map"] => maps.push(lines.clone()),
+                        _ => {}
+                    }
                     if matches!(words[..], ["map" | "task"] | ["zab", "solution"]) {
-                        checked_blocks.push(first as u32 + 1..last as u32 + 2);
+                        checked_blocks.push(lines);
                     }
                 }
                 Event::Text(_) if let Some(kind) = block => kinds[rows].fill(kind),
@@ -134,7 +142,8 @@ impl LessonLines {
             texts,
             kinds,
             checked_blocks,
-            has_task,
+            maps,
+            task,
         }
     }
 
@@ -191,7 +200,17 @@ impl LessonLines {
     }
 
     pub(super) const fn has_task(&self) -> bool {
-        self.has_task
+        self.task.is_some()
+    }
+
+    /// Whether the line is anywhere in the section of the task.
+    pub(super) fn is_in_task(&self, line: u32) -> bool {
+        self.task
+            .is_some_and(|task| self.section(task).contains(&line))
+    }
+
+    pub(super) fn is_in_map(&self, line: u32) -> bool {
+        self.maps.iter().any(|block| block.contains(&line))
     }
 
     /// Adds a block at the end of a section, with an empty line on both sides.

@@ -32,6 +32,8 @@ pub(crate) use from_run::{as_lesson, files_to_copy};
 pub use insert::image_address;
 use lines::LessonLines;
 pub use lines::{Edit, LineRole, end_of_line, line_at_offset, line_kinds};
+#[doc(hidden)]
+pub use moments::PreviewBlock;
 pub use moments::PreviewMoment;
 use played::{Played, STEPS_MAX};
 use problems::{CheckResult, judged};
@@ -258,6 +260,7 @@ impl Draft {
     pub fn problems(&self) -> Vec<LessonProblem> {
         let mut all = self.problems.clone();
         if let Some((playable, run)) = self.run() {
+            all.extend_from_slice(playable.lesson.advice());
             let (numbers, judged) = judged(&playable.lines);
             let checked = self.verdict_on(&judged).into_iter();
             all.extend(

@@ -27,6 +27,14 @@ pub enum PreviewMoment {
     Step(u64),
 }
 
+/// A part of a lesson that a student reaches only by a press at its [`PreviewMoment`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PreviewBlock {
+    Map,
+    Task,
+}
+
 impl PreviewMoment {
     pub(super) fn chapter(&self) -> Option<&str> {
         match self {
@@ -153,6 +161,19 @@ impl Draft {
             }
             _ => PreviewMoment::Chapter(id),
         })
+    }
+
+    /// Returns what the preview opens at [`Self::moment_at`] while the cursor is on `line`.
+    #[doc(hidden)]
+    pub fn block_at(&self, mut line: u32, in_translation: bool) -> Option<PreviewBlock> {
+        let playable = self.playable.as_ref()?;
+        if in_translation {
+            line = counterpart(line, &self.translated_lines, &self.lines);
+        }
+        if playable.lines.is_in_task(line) && playable.lesson.guide.as_ref()?.challenge.is_some() {
+            return Some(PreviewBlock::Task);
+        }
+        playable.lines.is_in_map(line).then_some(PreviewBlock::Map)
     }
 
     /// Returns the line of the draft that corresponds to a moment: a chapter's text, a question, a reply, or the running command.

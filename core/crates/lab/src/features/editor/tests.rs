@@ -675,8 +675,13 @@ fn lines_and_offsets_are_counted_as_a_browser_does() {
 
 #[test]
 fn a_map_is_checked_again_when_its_block_changes() {
-    let with =
-        |path: &str| EXAMPLE.replacen("### ", &format!("```map\nwrite: {path}\n```\n\n### "), 1);
+    let with = |path: &str| {
+        EXAMPLE.replacen(
+            "### ",
+            &format!("```map\nwrite: {path}\nvisible: always\n```\n\n### "),
+            1,
+        )
+    };
     let mut draft = read(&with("/y"));
     draft.check();
     let lines: Vec<u32> = draft.problems().iter().map(|it| it.line).collect();

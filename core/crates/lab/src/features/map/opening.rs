@@ -12,17 +12,18 @@ use crate::explore::{FaultKind, MapRequest, Subject};
 use crate::playing::player::Player;
 use crate::run::DEPARTURE_NOTE;
 
-/// The map of the chapter that is shown, once its question is closed.
+/// The map of the chapter that is shown, unless an open question predicts it.
 pub(super) fn chapters_block(player: &Player) -> Option<&MapBlock> {
     let place = player.place();
     let is_read = player.reader.is_story() && player.run.shows_authors_branch();
-    if !is_read || place.is_on_the_way || place.is_asking() {
+    if !is_read || place.is_on_the_way {
         return None;
     }
     player
         .run
         .lesson()?
         .map_at(&place.chapters_reached().last()?.name)
+        .filter(|block| block.is_always_visible || !place.is_asking())
 }
 
 /// The current or last write, unless that only prepares the one that the lesson is about. Without a write, the map asks whether

@@ -60,6 +60,9 @@ pub(crate) struct ReaderState {
     /// them.
     guide: Option<Guide>,
     progress: ReaderProgress,
+    /// The chapters whose questions a lecturer has jumped over. They are skipped only until the
+    /// lesson returns to them, and count for no score.
+    postponed: Vec<String>,
     task: Option<TaskSession>,
     left_at: Option<LeftAt>,
     /// The layout of the stage that the reader has chosen instead of the lesson's.
@@ -159,12 +162,26 @@ impl ReaderState {
         self.progress.given.entry(chapter).or_insert(given);
     }
 
+    pub(crate) fn postpone(&mut self, chapter: &str) {
+        if self.open_question(chapter).is_some() {
+            self.give(chapter.to_owned(), Given::Skipped);
+            self.postponed.push(chapter.to_owned());
+        }
+    }
+
+    pub(crate) fn postponed(&self) -> &[String] {
+        &self.postponed
+    }
+
     pub(crate) fn set_answers(&mut self, given: BTreeMap<String, Given>) {
+        self.postponed
+            .retain(|chapter| given.get(chapter) == Some(&Given::Skipped));
         self.progress.given = given;
     }
 
     pub(crate) fn forget_answers(&mut self) {
         self.progress.given.clear();
+        self.postponed.clear();
         // That place may lie behind a question that is open again.
         self.left_at = None;
     }
@@ -174,6 +191,7 @@ impl ReaderState {
         let results = self.questions().filter_map(|question| {
             let right = match self.given(question)? {
                 Given::Answer(at) => Some(question.answers.get(at)?.right),
+                Given::Skipped if self.postponed.contains(&question.at) => return None,
                 Given::Skipped => None,
             };
             Some((question.at.as_str(), right))

@@ -93,7 +93,8 @@ impl UnitRecord {
             let given = results.iter().find(|it| it.0 == id);
             *first = first.or(given.map(|it| it.1 == Some(true)));
         }
-        record.is_finished |= lab.story_view().is_at_last_chapter();
+        record.is_finished |=
+            lab.story_view().is_at_last_chapter() && !lab.has_postponed_questions();
         *record != before
     }
 

@@ -3,6 +3,7 @@
 mod activities;
 mod answers;
 mod beside;
+mod class;
 mod free_play;
 mod lesson;
 mod lesson_check;
