@@ -143,6 +143,10 @@ impl App {
             Action::Give(given) if self.is_recorded(&self.session.lab.borrow()) => self
                 .record
                 .note_response(&self.session.lab.borrow(), *given),
+            // The stage is locked during a scored question, and a map's run would unlock it.
+            Action::Map(MapAction::Watch { .. }) if self.is_locked(&self.session.lab.borrow()) => {
+                return;
+            }
             Action::Map(_) if self.session.place.ui == Ui::Full => self.show_view(Ui::Story),
             Action::Act { .. } => crate::story::what_if::note_first_use(),
             _ => {}
@@ -279,6 +283,10 @@ impl App {
             StoryEffect::Render => {}
             StoryEffect::Replace(other) => return self.on_story(other),
             StoryEffect::Act(action) => self.act(action),
+            StoryEffect::Jump(number) => {
+                self.session.change(|lab| lab.jump_to_chapter(number));
+                self.begin_work();
+            }
             StoryEffect::OpenList => self.open_overlay(Overlay::List),
             StoryEffect::Review => self.open_review(),
             StoryEffect::StartAgain => self.start_again(),

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 use zablab_lab::Lab;
+use zablab_lab::editor::PreviewBlock;
 use zablab_view::Lang;
 
 use super::screen::RenderState;
@@ -24,6 +25,8 @@ pub(super) struct Editing {
     first: Option<Rc<Stored>>,
     /// The language of the preview, if the author has chosen one.
     lang: Option<Lang>,
+    /// What the preview opens as soon as the draft's script has run.
+    awaited: Option<PreviewBlock>,
 }
 
 /// What the page has to do after a request to or from the editor.
@@ -88,10 +91,11 @@ impl Editing {
             EditorRequest::Preview {
                 lesson,
                 moment,
+                block,
                 lang,
                 at_once,
             } => {
-                self.lang = lang;
+                (self.lang, self.awaited) = (lang, block);
                 session.change(|lab| lab.preview(&lesson, &moment));
                 Some(EditorEffect::Previewed { at_once })
             }
@@ -102,6 +106,18 @@ impl Editing {
                 });
                 None
             }
+        }
+    }
+
+    /// Called before a render.
+    pub(super) fn show_block(&mut self, session: &mut PageSession) {
+        let is_ready = session.lab.borrow().working().is_none();
+        if let Some(block) = self
+            .awaited
+            .take_if(|_| is_ready)
+            .filter(|_| self.is_open())
+        {
+            session.change(|lab| lab.preview_block(block));
         }
     }
 

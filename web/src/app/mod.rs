@@ -245,6 +245,7 @@ impl Component for App {
                 { self.homework.grading(&screen) }
                 { self.unit.sheet(&lab, &self.record.progress, &self.callbacks.story) }
                 { self.lesson.problem_sheet() }
+                <crate::exam::LinkedExam />
             </ContextProvider<PageContext>>
         }
     }
@@ -293,6 +294,7 @@ impl App {
     fn follow_lab(&mut self) {
         self.layout.follow(&mut self.session.lab.borrow_mut());
         self.show_wanted();
+        self.editing.show_block(&mut self.session);
         let lab = self.session.lab.borrow();
         let can_be_read =
             lab.working().is_some() || self.has_article(&lab) && lab.detour_depth() == 0;
@@ -407,12 +409,22 @@ impl App {
             activity: lab.activity(),
             has_record: around.has_record,
             is_review: series == Series::Review,
+            may_jump: self.may_jump(lab),
             kind,
             chosen,
             sure,
             lab: self.session.handle(Lab::version),
             on_story: self.callbacks.story.clone(),
         }
+    }
+
+    /// Whether chapters behind an open question can be reached. They give its answer away, so this
+    /// is only for a lecture whose answers nobody grades.
+    fn may_jump(&self, lab: &Lab) -> bool {
+        self.session.place.ui == Ui::Present
+            && self.has_article(lab)
+            && !(self.homework.is_open() || self.frame.is_scored())
+            && !matches!(lab.activity(), Activity::Task(_) | Activity::Recording(_))
     }
 
     /// Whether an open question counts for a score.

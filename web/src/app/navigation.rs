@@ -82,6 +82,9 @@ impl App {
         self.keyboard.reset_help();
         self.story.end_blank();
         self.read_chapter = None;
+        if self.session.place.ui == Ui::Present {
+            self.record.end_lecture();
+        }
         self.session.show_view(ui);
         if ui == Ui::Read {
             self.record.end_review();
@@ -162,6 +165,7 @@ impl App {
         let lab = self.session.lab.borrow();
         let is_offered = self.offers_map(&lab);
         let awaited = self.map.take_awaited(&lab, is_offered);
+        let awaited = awaited.filter(|_| !self.is_locked(&lab));
         drop(lab);
         if let Some(action) = awaited {
             self.act(Action::Map(action));

@@ -15,6 +15,8 @@ pub(super) struct ReaderRecord {
     /// The chapters whose questions those responses have closed.
     recalled: Vec<String>,
     place: Option<LastPlace>,
+    /// Whether a lecture has led to the place that is shown, so that the reader has not reached it.
+    is_after_lecture: bool,
     /// The chapter whose missed question is being asked again.
     reviewed: Option<String>,
 }
@@ -93,9 +95,14 @@ impl ReaderRecord {
             part,
         };
         let has_moved = self.place.replace(place.clone()).as_ref() != Some(&place);
-        if has_moved && has_acted && !self.is_reviewing() {
+        let is_after_lecture = std::mem::take(&mut self.is_after_lecture);
+        if has_moved && has_acted && !is_after_lecture && !self.is_reviewing() {
             self.change(|progress| progress.reach(place));
         }
+    }
+
+    pub(super) const fn end_lecture(&mut self) {
+        self.is_after_lecture = true;
     }
 
     /// A lecturer's own answers from an earlier day must not be shown to the class.

@@ -36,6 +36,8 @@ pub enum StoryRequest {
     Again,
     /// Goes to a chapter, numbered from 1.
     Chapter(usize),
+    /// In lecture mode, goes to the next or the previous chapter without playing or asking.
+    Jump(Direction),
     /// Selects an answer without submitting it.
     Choose(usize),
     /// Selects how confident the user is in the chosen answer.
@@ -131,6 +133,8 @@ pub(super) enum StoryEffect {
     /// Handles the given request instead of the original one.
     Replace(StoryRequest),
     Act(Action),
+    /// Goes to the chapter with this number, past any open question.
+    Jump(usize),
     OpenList,
     Review,
     StartAgain,
@@ -237,6 +241,13 @@ impl StoryState {
         lab: &Lab,
         controls: &Controls,
     ) -> StoryEffect {
+        if controls.may_jump
+            && let Some(number) = jump_target(request, lab, &controls.story)
+        {
+            self.forget_choice();
+            (self.moved, self.arrived_ms) = (true, None);
+            return StoryEffect::Jump(number);
+        }
         if let Some(effect) = in_detour(request, controls) {
             return effect;
         }
@@ -352,6 +363,18 @@ impl StoryState {
             actions.push(Action::Next { watch });
         }
         actions
+    }
+}
+
+fn jump_target(request: StoryRequest, lab: &Lab, story: &StoryView) -> Option<usize> {
+    let (reached, _) = lab.reached_chapter()?;
+    // During playback, the run is already at the chapter that the picture is heading for.
+    let passed = if story.own { reached } else { story.number };
+    match request {
+        StoryRequest::Chapter(number) => Some(number),
+        StoryRequest::Jump(Direction::Forward) => Some(passed + 1),
+        StoryRequest::Jump(Direction::Back) => passed.checked_sub(usize::from(story.here)),
+        _ => None,
     }
 }
 

@@ -140,6 +140,7 @@ pub(crate) fn LiveFigure(props: &Props) -> Html {
         kind,
         has_record: false,
         is_review: false,
+        may_jump: false,
         chosen: None,
         sure: None,
         lab: handle,

@@ -19,10 +19,12 @@ crate::words::words! {
     AboutImage: "An image. Drop its file on the editor.", "图片。把图片文件拖到编辑器里即可。";
     AboutFormula: "A formula in LaTeX. Between $$ it gets a line of its own.", "LaTeX 公式。写在 $$ 之间则独占一行。";
     AboutSettings: "Settings, here the language of the text and practice questions for homework.", "设置。这里是正文的语言，以及作业附带的练习题。";
+    AboutMap: "A failure map in place of the chapter’s stage. Without “visible: always”, a question hides it until it is answered.", "故障图，显示在本章画面的位置。不写“visible: always”时，要答完本章的问题才会显示。";
+    AboutConsoles: "Before the first chapter: clients get consoles, and students solve the task by typing.", "写在第一章之前：显示客户端的控制台，学生通过输入命令完成任务。";
     AboutTask: "A task, below a last ## heading. The engine judges its goal.", "任务，写在最后一个 ## 标题下，目标由引擎判定。";
 }
 
-const PARTS: [(&str, Word); 8] = [
+const PARTS: [(&str, Word); 10] = [
     ("# …", Word::AboutTitle),
     ("## … {#id}", Word::AboutChapter),
     (
@@ -33,8 +35,10 @@ const PARTS: [(&str, Word); 8] = [
     ("![…](quorum.png)", Word::AboutImage),
     ("$n \\ge 2f+1$", Word::AboutFormula),
     ("```lesson\nlang: es\npractice: 4\n```", Word::AboutSettings),
+    ("```lesson\nconsoles: yes\n```", Word::AboutConsoles),
+    ("```map\nwrite: /x\nvisible: always\n```", Word::AboutMap),
     (
-        "```task\ngoal: leader 1\nfaults: at most 2\n```",
+        "```task\ngoal: leader 1\nlabel: …\nfaults: at most 2\n```",
         Word::AboutTask,
     ),
 ];

@@ -23,7 +23,8 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_lab::editor::{
-    Draft, EXAMPLE, Edit, PreviewMoment, SuggestedFacts, end_of_line, image_address, line_at_offset,
+    Draft, EXAMPLE, Edit, PreviewBlock, PreviewMoment, SuggestedFacts, end_of_line, image_address,
+    line_at_offset,
 };
 use zablab_lab::lesson::{Lesson, LessonFiles, LessonImages, LessonProblem, is_same_file_name};
 use zablab_view::{Lang, Text};
@@ -63,6 +64,7 @@ pub enum EditorRequest {
     Preview {
         lesson: Arc<Lesson>,
         moment: PreviewMoment,
+        block: Option<PreviewBlock>,
         /// The language of the file that is being edited, if there is a translation.
         lang: Option<Lang>,
         /// Whether to run the lesson's script to its end in one go instead of in time slices, because the author may be
@@ -159,6 +161,8 @@ pub(crate) struct Editor {
     /// The position in the lesson that the preview shows. It is `None` if the draft has nothing to play, or while the author
     /// experiments in the preview outside the script.
     moment: Option<PreviewMoment>,
+    /// What the preview has opened at that position, because the cursor is in it.
+    block: Option<PreviewBlock>,
     /// The language that the preview was last asked for.
     preview_lang: Option<Lang>,
     /// The value of `Lab::edition`, the simulator's edit counter, when the preview was last requested.
@@ -206,6 +210,7 @@ impl Component for Editor {
             problems: Rc::default(),
             facts: SuggestedFacts::default(),
             moment: None,
+            block: None,
             preview_lang: None,
             asked_at: 0,
             line: 1,
@@ -450,7 +455,10 @@ impl Editor {
             .props()
             .lab
             .ask(|lab| (self.is_shown(lab), lab.edition()));
-        let is_there = is_shown && (&moment, lang) == (&self.moment, self.preview_lang);
+        let block = self.draft.block_at(self.line, self.in_translation);
+        let is_there =
+            is_shown && block == self.block && (&moment, lang) == (&self.moment, self.preview_lang);
+        self.block = block;
         (self.moment, self.preview_lang, self.asked_at) = (moment, lang, edition);
         self.find_facts();
         let wanted = self.draft.playable().cloned().zip(self.moment.clone());
@@ -458,6 +466,7 @@ impl Editor {
             ctx.props().ask.emit(EditorRequest::Preview {
                 lesson,
                 moment,
+                block,
                 lang,
                 at_once: at_once && !self.draft.is_cut_short(),
             });
@@ -478,8 +487,12 @@ impl Editor {
             return;
         }
         let moment = lab.ask(Lab::previewed);
-        if moment != self.moment {
-            self.moment = moment;
+        let was_in_task = self.shows_task();
+        if was_in_task && moment.is_none() {
+            return;
+        }
+        if was_in_task || moment != self.moment {
+            (self.moment, self.block) = (moment, None);
             self.facts = SuggestedFacts::default();
             let line = self
                 .moment
@@ -500,6 +513,10 @@ impl Editor {
     /// the translation is being edited it is 1, because a translation has no such conditions.
     const fn line_in_lesson(&self) -> u32 {
         if self.in_translation { 1 } else { self.line }
+    }
+
+    fn shows_task(&self) -> bool {
+        self.block == Some(PreviewBlock::Task)
     }
 
     fn find_facts(&mut self) {

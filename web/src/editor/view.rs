@@ -111,6 +111,7 @@ impl Editor {
                     </button>
                     if let Some(lesson) = self.draft.playable().filter(|_| !is_coming) {
                         <Share title={lesson.title().clone()} lab={props.shared.clone()} />
+                        { crate::exam::button_for_scripts() }
                     }
                     <button
                         type="button"
@@ -341,7 +342,9 @@ impl Editor {
                 >
                     { props.story.clone() }
                 </div>
-                { self.fact_list(ctx) }
+                if !self.shows_task() {
+                    { self.fact_list(ctx) }
+                }
             </>
         }
     }

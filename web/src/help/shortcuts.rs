@@ -195,6 +195,10 @@ keys! {
     Any ["."], "., B" => Shortcut::Story(StoryRequest::Blank), "black screen; while a question is open, B is an answer", "黑屏；提问时 B 用于选择答案";
     Plain ["End"], "End" => Shortcut::Story(StoryRequest::Finish),
         "skip to the result; in a live ensemble, to now", "直接看结果；在实时集群中跳到现在";
+    Any ["]"], "]" => Shortcut::Story(StoryRequest::Jump(FORWARD)),
+        "jump to the next chapter, also past a question", "跳到下一章，可越过问题";
+    Any ["["], "[" => Shortcut::Story(StoryRequest::Jump(BACK)),
+        "jump to the previous chapter", "跳到上一章";
     Shift ["ArrowRight"], "Shift + →" => Shortcut::Story(StoryRequest::Move(FORWARD)), "one step forward", "前进一步";
     Shift ["ArrowLeft"], "Shift + ←" => Shortcut::Story(StoryRequest::Move(BACK)), "one step back", "后退一步";
 }

@@ -9,6 +9,7 @@ use zablab_lab::explore::{MapCell, MapColumn, MapRow, MapView, figure};
 use zablab_lab::map::{MapAction, ShownMap, cell_keys};
 use zablab_view::Lang;
 
+use super::fit::{Fit, is_hall};
 use super::marks::{corners_in_words, marks};
 use super::words::{self, Word};
 
@@ -16,15 +17,6 @@ use crate::browser::place::Ui;
 use crate::browser::projector::own_box;
 use crate::context::use_page_context;
 use crate::motion::SizeObserver;
-
-/// The widths in pixels from which the headings are chosen. They follow the style sheet.
-const ROW_NAME: usize = 150;
-const SHORT_ROW_NAME: usize = 88;
-const SERVER: usize = 30;
-const LETTER: usize = 8;
-const PILL_EDGES: usize = 12;
-/// In a narrower grid, the rows have their short names.
-const SHORT_BELOW: usize = 800;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -83,19 +75,12 @@ pub(super) fn MapGrid(props: &Props) -> Html {
     // A clicker may send the arrow keys, which must go on driving the lecture.
     let onmousedown = (map.is_chapters && context.ui == Ui::Present)
         .then(|| Callback::from(|event: MouseEvent| event.prevent_default()));
-    let (is_short, servers) = (*width < SHORT_BELOW, view.rows[0].servers.len());
-    let (heads, edges) = if is_short {
-        (SHORT_ROW_NAME, 2)
+    let Fit { is_short, is_dense } = if is_hall(context.ui) {
+        Fit::in_hall(view, *width, context.width)
     } else {
-        (ROW_NAME + SERVER * servers, PILL_EDGES)
+        Fit::of(view, *width)
     };
-    let longest = view
-        .columns
-        .iter()
-        .map(|it| it.name.en.chars().count())
-        .max()
-        .unwrap_or(0);
-    let is_dense = heads + view.columns.len() * (LETTER * longest + edges) > *width;
+    let servers = view.rows[0].servers.len();
     let class = classes!(
         "map-grid",
         is_short.then_some("map-short"),

@@ -1,5 +1,6 @@
 //! The failure map: as a page of its own, or in place of a chapter's stage.
 
+mod fit;
 mod grid;
 mod marks;
 mod options;
@@ -40,7 +41,7 @@ impl MapScreen<'_> {
         };
         html! {
             <main
-                class="map map-page"
+                class={classes!("map", "map-page", self.hall_class())}
                 data-kind="map"
                 data-id="page"
                 data-state={self.map.activity.word()}
@@ -66,16 +67,22 @@ impl MapScreen<'_> {
     pub(crate) fn in_chapter(&self) -> Html {
         html! {
             <div
-                class="pictures map map-chapter"
+                class={classes!("pictures", "map", "map-chapter", self.hall_class())}
                 data-kind="map"
                 data-id="chapter"
                 data-state={self.map.activity.word()}
             >
                 <h2 class="map-title">{ self.title() }</h2>
                 { self.body() }
-                <div class="map-tools">{ self.options() }</div>
+                if !self.context.lesson.is_locked {
+                    <div class="map-tools">{ self.options() }</div>
+                }
             </div>
         }
+    }
+
+    fn hall_class(&self) -> Option<&'static str> {
+        fit::is_hall(self.context.ui).then_some("map-hall")
     }
 
     fn title(&self) -> Html {
@@ -97,10 +104,15 @@ impl MapScreen<'_> {
     fn body(&self) -> Html {
         styles::load_once(
             "map",
-            include_str!("../../../static/styles/features/map.css"),
+            concat!(
+                include_str!("../../../static/styles/features/map.css"),
+                include_str!("../../../static/styles/features/map_hall.css"),
+            ),
         );
         let (map, lang) = (self.map, self.context.lang);
         let is_busy = matches!(map.activity, MapActivity::Filling | MapActivity::Searching);
+        // A scored question is about the map as its author has set it up.
+        let is_locked = self.context.lesson.is_locked;
         let (row, column) = map.selected.unwrap_or_default();
         let watch = if map.is_chapters {
             "btn map-watch"
@@ -109,11 +121,12 @@ impl MapScreen<'_> {
         };
         html! {
             <>
-                if let Some(other) = map.alternatives.get(map.alternative) {
+                if let Some(other) = map.alternatives.get(map.alternative).filter(|_| map.compares || !is_locked) {
                     <button
                         type="button"
                         class="map-switch"
                         role="switch"
+                        disabled={is_locked}
                         aria-checked={map.compares.to_string()}
                         onclick={self.context.ask(Action::Map(MapAction::Compare(!map.compares)))}
                         data-kind="map"
@@ -154,7 +167,7 @@ impl MapScreen<'_> {
                         { sentence(lang, map) }
                     </ScrollingText>
                 </div>
-                if map.run.is_some() {
+                if map.run.is_some() && !is_locked {
                     { self.button(watch, "watch", Some(Icon::Next), Word::Watch.get(lang), MapAction::Watch { watch: !self.context.still }) }
                 }
                 { self.status() }

@@ -25,6 +25,8 @@ pub(crate) struct Controls {
     pub(crate) kind: ScreenKind,
     pub(crate) has_record: bool,
     pub(crate) is_review: bool,
+    /// Whether a lecturer can go to any chapter.
+    pub(crate) may_jump: bool,
     /// The index of the selected answer.
     pub(crate) chosen: Option<usize>,
     /// How sure the reader is of it, from 0 for a guess to 2.

@@ -4,11 +4,11 @@
 //! advances.
 
 use yew::prelude::*;
-use zablab_lab::{Activity, Button, Question};
-use zablab_view::Lang;
+use zablab_lab::{Activity, Button, Lab, Question};
+use zablab_view::{Lang, Text};
 
 use super::scrolling::ScrollingText;
-use super::story_words::Word;
+use super::story_words::{self as say, Word};
 use super::{Controls, LessonContext, end, many, read};
 use crate::app::StoryRequest;
 use crate::context::{PageContext, use_page_context};
@@ -53,8 +53,41 @@ pub(crate) fn Present(props: &Props) -> Html {
                     { answers(lang, lesson, question, controls) }
                 }
             </main>
+            if controls.may_jump {
+                { chapters(lang, controls) }
+            }
             { lecture_keys(&context, controls, props.help, props.is_blank) }
         </>
+    }
+}
+
+/// A number for each chapter. The titles are not shown, because they give answers away.
+fn chapters(lang: Lang, controls: &Controls) -> Html {
+    let reached = controls
+        .lab
+        .ask(Lab::reached_chapter)
+        .map(|(number, _)| number);
+    let chapter = |(number, title): (usize, Text)| {
+        html! {
+            <button
+                type="button"
+                title={title.get(lang).to_owned()}
+                aria-label={say::chapter(lang, number)}
+                aria-current={(Some(number) == reached).then_some("step")}
+                onclick={controls.on_story.reform(move |_| StoryRequest::Chapter(number))}
+                data-kind="chapter"
+                data-id={number.to_string()}
+            >
+                { number }
+            </button>
+        }
+    };
+    // A button with the focus would take the space bar, which must go on driving the lecture.
+    let onmousedown = |event: MouseEvent| event.prevent_default();
+    html! {
+        <nav class="lecture-chapters" aria-label={Word::Chapters.get(lang)} {onmousedown}>
+            { for (1..).zip(controls.lab.ask(Lab::chapter_titles)).map(chapter) }
+        </nav>
     }
 }
 

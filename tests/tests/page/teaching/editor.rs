@@ -153,3 +153,26 @@ fn an_own_run_becomes_a_lesson_in_a_narrow_window_of_the_saved_file() {
         page.assert_console_clean().await;
     });
 }
+
+#[test]
+fn the_preview_follows_the_cursor_into_a_task_and_a_hidden_map() {
+    in_browser(async |site, browser| {
+        let (view, query) = (still_view(1440, 900), "lesson=examples/read-a-map.md");
+        let page = browser.open(&site.page(), query, "", &view).await;
+        page.press("tool", "edit").await;
+        text(&page).await;
+        put_cursor_behind(&page, "the new leader").await;
+        wait_for_words(&page, ".editor-story", "S2 is the new leader").await;
+        page.keys(" now").await;
+        wait_for_words(&page, ".editor-story", "S2 is the new leader now").await;
+
+        put_cursor_behind(&page, "write: /order\n").await;
+        wait_for_words(&page, ".editor-story:has(.map)", "never notice?").await;
+        page.keys("#").await;
+        wait_for_words(&page, "[data-kind=problem]", "visible: always").await;
+        wait_for_words(&page, ".editor-story:has(.map):not(:has(.opt))", "Rows say").await;
+        put_cursor_behind(&page, "### Whose").await;
+        wait_for_words(&page, ".editor-story:not(:has(.map))", "never notice?").await;
+        assert_sound(&page, &site).await;
+    });
+}

@@ -187,3 +187,23 @@ fn the_zip_of_a_platform_is_graded_and_one_that_unpacks_to_gigabytes_is_refused(
         assert_sound(&page, &site).await;
     });
 }
+
+#[test]
+fn a_student_reads_the_map_of_a_question_but_can_neither_play_it_nor_jump_ahead() {
+    in_browser(async |site, browser| {
+        let lesson = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/examples/read-a-map.md");
+        let lesson = lesson.canonicalize().expect("it is committed");
+        let page = begin_as_student(&browser, &site, &lesson, "Read a").await;
+        page.keys("2").await;
+        page.wait_until("!!document.querySelector('.asks .map[data-state=complete]')")
+            .await;
+        page.click("[data-kind=cell]").await;
+        page.keys("\u{e007}p]").await;
+        assert_eq!(page.count(".asks .map").await, 1);
+        assert_eq!(page.count(".lecture, .map button").await, 0);
+        assert_eq!(page.root("data-chapter").await.as_deref(), Some("2/4"));
+        page.keys("b\u{e007}").await;
+        shows(&page, "map", "watch").await;
+        assert_sound(&page, &site).await;
+    });
+}

@@ -1,5 +1,6 @@
 //! What a teacher uses: own lessons, the editor, embedding in an `<iframe>`, exports and homework.
 
+mod class;
 mod course;
 mod editor;
 mod exam;
