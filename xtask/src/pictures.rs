@@ -33,14 +33,16 @@ const PICTURES: &[(&str, &str)] = &[
     ("images/vault.svg", "figure undo-a-delete --at restored"),
     ("images/clients.svg", "figure lock-by-hand --at waiting"),
     ("images/story.png", "--query s=leader-dies&ui=story --hash at=beat:power-loss"),
+    ("images/book.png", "--query s=leader-dies&ui=read --hash at=beat:copies --wait 3000"),
+    ("images/book.zh-CN.png", "--lang zh-CN --query s=leader-dies&ui=read --hash at=beat:copies --wait 3000"),
     ("images/menu.png", "--query s=sandbox-3&ui=story --click [data-kind=target][data-id=S3]"),
     ("images/full-view.png", "--size 1366x768 --query s=leader-power-loss&ui=full&picture=table --hash at=beat:power-loss"),
     ("images/console.png", "--query s=watches&ui=story --hash at=beat:notified"),
     ("images/share.png", "--query s=leader-dies --click [data-kind=tool][data-id=share] --wait 500"),
     ("images/share.zh-CN.png", "--lang zh-CN --query s=leader-dies --click [data-kind=tool][data-id=share] --wait 500"),
-    ("images/editor.png", "--size 1366x768 --query s=leader-dies --click [data-kind=tool][data-id=edit] --wait 3000"),
+    ("images/editor.png", "--size 1366x768 --query s=leader-dies --click [data-kind=tool][data-id=menu] --click [data-kind=tool][data-id=edit] --wait 3000"),
     ("images/image-and-formula.png", "--query lesson=examples/quorums.md --hash at=beat:quorums-overlap"),
-    ("images/exam.png", "--query s=leader-dies --click [data-kind=tool][data-id=share] --click [data-kind=share][data-id=exam] --wait 3000"),
+    ("images/exam.png", "--query s=leader-dies&exam=4711 --wait 3000"),
     ("images/practice.png", "--query practice=election-2-4711"),
 ];
 
