@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use super::Live;
 use crate::scenario::Problem;
-use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::{ClientPacket, ServerPacket};
 use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg};
 use zablab_sim::world::{Client, Command, CrashKind, End, Message, Outcome, Payload, Step, World};
@@ -159,7 +158,7 @@ impl Live {
             }
             RequestFault::KillLeader { repair_after } => {
                 self.perform(request)?;
-                if let Some(server) = leader(self.world()) {
+                if let Some(server) = self.runner.leader() {
                     let kind = CrashKind::Process;
                     self.perform(Command::Crash { server, kind })?;
                     self.requests.has_struck = true;
@@ -190,13 +189,4 @@ fn unsent_replies(world: &World, client: &Client) -> usize {
     let sent = sent
         .filter(|packet| packet.client == client.id && packet.leg == Leg::Reply && packet.cxid > 0);
     client.pending().saturating_sub(sent.count())
-}
-
-/// A deposed leader may not know it yet, so the one with the newest commit counts.
-fn leader(world: &World) -> Option<ServerId> {
-    let leaders = world.hosts().iter().filter_map(|host| {
-        let status = host.process.as_ref()?.status();
-        (status.role == Role::Leading).then_some((status.committed, host.id))
-    });
-    leaders.max().map(|(_, server)| server)
 }
