@@ -124,7 +124,7 @@ pub(super) fn page_tests(
         .args(browser::OTHERS.map(|it| format!("--skip=browsers::{}", it.test)))
         .env("RUST_TEST_THREADS", threads)
         .args((!request.release).then_some("--skip=release_only::"))
-        .args((!request.wants_page_sweeps()).then_some("--skip=::sample"))
+        .args((!request.wants_page_samples()).then_some("--skip=::sample"))
         .args(kazoo.is_none().then_some("--skip=kazoo"))
         .envs(kazoo.map(|folder| ("PYTHONPATH", folder)))
         .envs(axe.map(|axe| ("ZABLAB_AXE", axe)))

@@ -114,8 +114,9 @@ impl Request {
     }
 
     /// The page's sweeps take minutes even as samples, so a person's run has them only by name.
-    pub(super) const fn wants_page_sweeps(&self) -> bool {
-        self.release || self.filter.is_some()
+    /// So does `all`, because each whole sweep contains its sample.
+    pub(super) const fn wants_page_samples(&self) -> bool {
+        (self.release && !self.all) || self.filter.is_some()
     }
 
     /// The lines of the summary that say which checks this run leaves to a longer one.
@@ -172,13 +173,19 @@ mod tests {
     }
 
     #[test]
+    fn all_repeats_the_sample_of_a_page_sweep_only_by_name() {
+        assert!(parse("CI=true all").is_ok_and(|it| !it.wants_page_samples()));
+        assert!(parse("all page ::sample").is_ok_and(|it| it.wants_page_samples()));
+    }
+
+    #[test]
     fn in_ci_every_kind_of_check_runs_on_its_sample() {
         let usual = parse("CI=true").expect("it is valid");
         let kinds = parse("formatting lints native oracle wasm page browsers --release");
         assert_eq!(usual, kinds.expect("it is valid"));
         assert!(usual.test_args().is_empty() && usual.release);
         assert_eq!(usual.left_out().len(), 1);
-        assert!(usual.wants_page_sweeps());
+        assert!(usual.wants_page_samples());
     }
 
     #[test]
@@ -186,7 +193,7 @@ mod tests {
         let usual = parse("").expect("it is valid");
         let kinds = parse("formatting lints native oracle page");
         assert_eq!(usual, kinds.expect("it is valid"));
-        assert!(!usual.release && !usual.wants_page_sweeps());
+        assert!(!usual.release && !usual.wants_page_samples());
         for check in ["CI=true", "release page", "Firefox", "wasm"] {
             assert!(usual.left_out()[0].contains(check), "{check}");
         }
