@@ -8,7 +8,7 @@ use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
 /// The commit of each release, and the SHA-256 of its archive. Archives never change, so never edit an existing entry.
-pub const RELEASES: [(&str, &str); 4] = [
+pub const RELEASES: [(&str, &str); 5] = [
     (
         "59eb76c",
         "424a5d8c538942500314330297442c7384b01965cbaf8be870fec589f48263fb",
@@ -24,6 +24,10 @@ pub const RELEASES: [(&str, &str); 4] = [
     (
         "932e9f6c",
         "7bd6721b9d0c194a6fa56d84521f47128571da96c8bb8f09ba387714b906e748",
+    ),
+    (
+        "80d0e2ea",
+        "c4e52f9bc966c3f05ee48619f9a691c2c8ed3a14e1c52486c3e0fb99e1066ea4",
     ),
 ];
 

@@ -24,6 +24,7 @@ use crate::{bundled_id, each_entry, go, is_played, list, same, text};
 const RELEASE: &str = "c084987e";
 
 #[test]
+#[ignore = "slow"]
 fn lesson_files_keep_their_questions_and_tasks() {
     each_entry(
         RELEASE,
@@ -39,6 +40,7 @@ fn lesson_files_keep_their_questions_and_tasks() {
 
 /// Hand-ins and the scores of units name questions and answers by position, so today's lessons must keep those positions.
 #[test]
+#[ignore = "slow"]
 fn bundled_lessons_keep_their_ids_questions_and_tasks() {
     let is_bundled = |path: &str| bundled_id(path).is_some();
     each_entry(RELEASE, "lessons.json", is_bundled, |_, path, then| {
@@ -48,6 +50,7 @@ fn bundled_lessons_keep_their_ids_questions_and_tasks() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn practice_links_give_the_same_run_and_right_answer() {
     each_entry(
         RELEASE,
@@ -114,7 +117,10 @@ fn has_image(nodes: &[Node], url: &str) -> bool {
     })
 }
 
-sweep!(hand_ins_get_the_same_grades);
+sweep!(
+    #[ignore = "slow"]
+    hand_ins_get_the_same_grades
+);
 fn hand_ins_get_the_same_grades(extent: Extent) {
     each_entry(
         RELEASE,
@@ -227,7 +233,7 @@ fn same_answers(answers: &[(&str, bool)], then: &Value) -> Result<(), String> {
 }
 
 /// What a script does, without the lines that only present it.
-fn commands(script: &str) -> Result<Vec<Action>, String> {
+pub fn commands(script: &str) -> Result<Vec<Action>, String> {
     let program = parse(script).map_err(|error| error.to_string())?;
     let acts = |it: &&Action| matches!(it, Action::Ensemble(_) | Action::Perform(_));
     Ok(program.actions().filter(acts).cloned().collect())

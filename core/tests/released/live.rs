@@ -72,6 +72,13 @@ fn has_fields(now: &Value, then: &Value) -> Result<(), String> {
             .ok_or_else(|| format!("{now} has no `{key}`"))?;
         match (new, old) {
             (_, Value::Object(_)) => has_fields(new, old)?,
+            (Value::Array(new), Value::Array(old))
+                if new.len() == old.len() && old.iter().all(Value::is_object) =>
+            {
+                for (new, old) in new.iter().zip(old) {
+                    has_fields(new, old)?;
+                }
+            }
             (Value::String(_), Value::String(_)) if key != "line" => {}
             _ => same(key, new, old)?,
         }

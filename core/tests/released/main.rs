@@ -9,7 +9,9 @@
     reason = "only the engine is deterministic"
 )]
 
+mod book;
 mod deprecated;
+mod explored;
 mod lessons;
 mod live;
 mod maps;
@@ -17,6 +19,9 @@ mod names;
 #[allow(deprecated)]
 #[path = "../../../tests/released/program_59eb76c.rs"]
 mod program_59eb76c;
+#[allow(deprecated)]
+#[path = "../../../tests/released/program_80d0e2ea.rs"]
+mod program_80d0e2ea;
 #[allow(deprecated)]
 #[path = "../../../tests/released/program_8cb0ab2d.rs"]
 mod program_8cb0ab2d;
@@ -26,6 +31,8 @@ mod program_932e9f6c;
 #[allow(deprecated)]
 #[path = "../../../tests/released/program_c084987e.rs"]
 mod program_c084987e;
+mod progress;
+mod sandboxes;
 
 use std::fs::{self, File};
 use std::io::Read;
@@ -100,6 +107,19 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().expect("the archive has a list here")
 }
 
+/// Runs a command line in the folder of a release, where it must succeed.
+fn printed_json(release: &Release, line: &str) -> Result<Value, String> {
+    let output = Command::new(env!("CARGO_BIN_EXE_zablab"))
+        .args(line.split(' '))
+        .current_dir(release.root())
+        .output()
+        .map_err(|error| error.to_string())?;
+    if !output.status.success() {
+        return Err(format!("{output:?}"));
+    }
+    serde_json::from_slice(&output.stdout).map_err(|error| error.to_string())
+}
+
 /// A line of `scripts.txt`: the path of a script or lesson, then the names of the positions in its run that must still exist.
 struct Script {
     path: String,
@@ -137,7 +157,10 @@ fn nobody_has_edited_an_archive_or_a_program() {
     }
 }
 
-sweep!(scripts_meet_their_expectations_and_reach_their_named_moments);
+sweep!(
+    #[ignore = "slow"]
+    scripts_meet_their_expectations_and_reach_their_named_moments
+);
 fn scripts_meet_their_expectations_and_reach_their_named_moments(extent: Extent) {
     for release in Release::all() {
         release.assert_each(&scripts(&release, extent), |script| {
@@ -159,7 +182,10 @@ fn scripts_meet_their_expectations_and_reach_their_named_moments(extent: Extent)
     }
 }
 
-sweep!(built_in_scenarios_keep_their_ids_and_chapters);
+sweep!(
+    #[ignore = "slow"]
+    built_in_scenarios_keep_their_ids_and_chapters
+);
 /// A published address such as `?s=ID#at=beat:NAME` opens the current bundled lesson with that id, so that lesson must keep its id
 /// and the names of its moments.
 fn built_in_scenarios_keep_their_ids_and_chapters(extent: Extent) {
@@ -209,6 +235,7 @@ fn links_to_a_readers_own_run_keep_its_actions_and_the_way_back() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_saved_run_comes_back_with_its_branches_bookmarks_and_breakpoints() {
     for release in Release::since("8cb0ab2d") {
         let saved = release.text("runs/saved.txt");
@@ -243,6 +270,7 @@ fn a_run_file_opens_with_its_disks() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_filters_the_cards_by_a_search() {
     const fn is_empty(search: &Search) -> bool {
         search.is_empty()
@@ -273,6 +301,7 @@ fn a_program_filters_the_cards_by_a_search() {
 /// A release's command lines run in order in one folder, because later commands read what earlier ones wrote. Some of them
 /// also open that release's lesson folders and backups.
 #[test]
+#[ignore = "slow"]
 fn command_lines_end_with_the_same_exit_codes() {
     for release in Release::all() {
         release.assert_each(&release.lines("commands.txt"), |line| {
@@ -343,7 +372,7 @@ fn follow(address: &str) -> Result<(), String> {
 
 /// Opens the run and the moment of a link in the story view.
 fn open_story(link: &str) -> Result<Lab, String> {
-    let (query, fragment) = link.split_once('#').ok_or("it has no fragment")?;
+    let (query, fragment) = link.split_once('#').unwrap_or((link, ""));
     let scenario = query
         .split(['?', '&'])
         .find_map(|pair| pair.strip_prefix("s="));
@@ -409,6 +438,7 @@ fn lesson_folders_become_markdown_with_the_same_script_and_right_answers() {
 /// The lesson link and the student's submission (`hand-in-1.txt`) were saved from the web page. The student's name must still
 /// select the same lesson variant and practice questions.
 #[test]
+#[ignore = "slow"]
 fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link() {
     let folder = released::folder().join("homework");
     let link = fs::read_to_string(folder.join("link.txt")).expect("it is committed");

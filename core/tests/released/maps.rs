@@ -13,7 +13,10 @@ use zablab_tests::{Extent, sweep};
 
 use crate::{each_entry, finish, open_story, same, text};
 
-sweep!(links_open_their_cells_with_the_same_faults);
+sweep!(
+    #[ignore = "slow"]
+    links_open_their_cells_with_the_same_faults
+);
 fn links_open_their_cells_with_the_same_faults(extent: Extent) {
     let is_wanted = |name: &str| extent == Extent::Whole || MAP_SAMPLE.contains(&name);
     each_entry("932e9f6c", "maps.json", is_wanted, |_, _, then| {

@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
-use zablab_tests::browser::{View, in_browser};
+use zablab_core::lab::{Action, Lab, Library};
+use zablab_tests::browser::{Page, Site, View, in_browser};
 use zablab_tests::released::{MAP_SAMPLE, Release};
 
-use super::{assert_sound, branches, of, open_at, step, wait_for_state};
+use super::{assert_sound, branches, chapters, of, open_at, step, wait_for_state};
 use crate::learning::story::without_motion;
 
 const IDLE: &str = "document.querySelector('[data-kind=progress]') === null";
@@ -193,5 +194,141 @@ fn the_promised_attributes_are_where_the_manual_says() {
                     .await;
             }
         }
+    });
+}
+
+/// The entries of a JSON object in the archive of 0.5.0.
+fn entries(file: &str) -> BTreeMap<String, Value> {
+    serde_json::from_str(&Release::unpack("80d0e2ea").text(file)).expect("it is JSON")
+}
+
+/// Opens a link and keeps local storage. The blank page between makes a new fragment load too.
+async fn visit(page: &Page, site: &Site, link: &str) {
+    page.go("about:blank").await;
+    page.go(&(site.page() + link)).await;
+    page.wait_ready().await;
+}
+
+async fn shows(page: &Page, css: &str) {
+    page.wait_until(&format!("document.querySelector({css:?}) !== null"))
+        .await;
+}
+
+/// Titles and the numbers of chapters may change, so both are taken from today's lesson.
+async fn shows_chapter(page: &Page, id: &str, chapter: &str) {
+    let lesson = Library::default().lesson(id).expect("it is bundled");
+    let title = json!(lesson.title().en);
+    page.wait_until(&format!("document.title.startsWith({title})"))
+        .await;
+    let at = chapters(lesson.script())
+        .iter()
+        .position(|it| it == chapter);
+    let number = at.expect("the chapter exists") + 1;
+    shows(page, &format!("html[data-chapter^='{number}/']")).await;
+}
+
+#[test]
+fn released_links_into_the_sandboxes_show_the_same_run() {
+    let links = entries("sandboxes.json");
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        for name in ["3/chapter", "3/failover", "5/here", "7/failover"] {
+            let then = &links[name];
+            let text = |key: &str| then[key].as_str().expect("it is a text");
+            visit(&page, &site, text("link")).await;
+            for (server, state) in then["servers"].as_object().expect("it is an object") {
+                wait_for_state(&page, server, state.as_str().expect("it is a text")).await;
+            }
+            // Today's engine gives the digest, so that a correction changes both sides alike.
+            let mut lab = Lab::new(text("script")).expect("it runs");
+            lab.dispatch(Action::Go(text("moment").to_owned()));
+            while lab.work(1_000) {}
+            let digest = lab.shared().digest;
+            shows(&page, &format!("html[data-digest*='{digest:08x}']")).await;
+            page.assert_console_clean().await;
+        }
+    });
+}
+
+#[test]
+fn released_links_into_the_courses_open_the_same_lesson_and_chapter() {
+    let courses = entries("courses.json");
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        for links in courses.values() {
+            let mut links = links.as_object().expect("it is an object").iter();
+            let (link, id, chapter) = links
+                .find_map(|(link, id)| Some((link, id.as_str()?, link.split_once("beat:")?.1)))
+                .expect("one link names a chapter");
+            visit(&page, &site, link).await;
+            shows_chapter(&page, id, chapter).await;
+            page.assert_console_clean().await;
+        }
+    });
+}
+
+#[test]
+fn released_links_to_articles_scroll_to_their_chapters() {
+    let links = entries("read-links.json");
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        for (link, anchor) in links {
+            visit(&page, &site, &link).await;
+            shows(&page, "[data-kind=article]").await;
+            page.wait_until(&format!(
+                "Math.abs(document.getElementById({anchor}).getBoundingClientRect().top) < 200"
+            ))
+            .await;
+            page.assert_console_clean().await;
+        }
+    });
+}
+
+#[test]
+fn a_released_link_to_an_exam_keeps_its_settings() {
+    let link = Release::unpack("80d0e2ea").text("links/exam.txt");
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        visit(&page, &site, link.trim()).await;
+        page.wait_until(&format!(
+            "[...new URLSearchParams({:?})].every(([key, value]) =>
+                new URL({}.value).searchParams.get(key) === value)",
+            link.trim(),
+            of("exam", "link")
+        ))
+        .await;
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_released_progress_record_is_continued_and_reviewed() {
+    let record = Release::unpack("80d0e2ea").text("progress.txt");
+    let chapter = |start: &str, end: &str| {
+        let line = record
+            .lines()
+            .find(|it| it.starts_with(start) && it.ends_with(end));
+        line.and_then(|it| it.split(' ').nth(2))
+            .expect("it is recorded")
+    };
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        visit(&page, &site, "").await;
+        page.value(&format!(
+            "localStorage['zablab.progress'] = {}",
+            json!(record)
+        ))
+        .await;
+        visit(&page, &site, "").await;
+        page.press("story", "continue").await;
+        shows_chapter(&page, "election", chapter("place", "")).await;
+        visit(&page, &site, "#lessons").await;
+        shows(&page, ".done[data-id=leader-dies]").await;
+        shows(&page, ".done[data-id=znodes]").await;
+        assert_eq!(page.count(".done[data-id=election]").await, 0);
+        page.press("gallery", "review").await;
+        shows_chapter(&page, "znodes", chapter("answer", "missed")).await;
+        shows(&page, "[data-kind=answer]").await;
+        page.assert_console_clean().await;
     });
 }
