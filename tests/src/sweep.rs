@@ -79,12 +79,14 @@ pub fn spread(id: &str) -> usize {
     id.bytes().map(usize::from).sum()
 }
 
-/// Makes the two tests of a sweep from the function `name(Extent)`.
+/// Makes the two tests of a sweep from the function `name(Extent)`. Attributes before the name,
+/// such as `#[ignore = "slow"]`, go to the sample.
 #[macro_export]
 macro_rules! sweep {
-    ($name:ident) => {
+    ($(#[$attribute:meta])* $name:ident) => {
         mod $name {
             #[test]
+            $(#[$attribute])*
             fn sample() {
                 super::$name($crate::sweep::Extent::Sample);
             }
