@@ -30,6 +30,9 @@ impl Family {
     }
 
     pub fn try_wait(&mut self) -> io::Result<Option<ExitStatus>> {
+        // After a signal, only its handler may reap. If the program vanished while the handler
+        // lists our children, it would find nobody to kill and overlook the program's orphans.
+        let _running = running();
         self.0.try_wait()
     }
 }
