@@ -13,6 +13,7 @@ use super::editing::EditorEffect;
 use super::framed::HostFrame;
 use super::homework::HomeworkEffect;
 use super::navigation::Wanted;
+use super::postponed::Postponed;
 use super::practising::PracticeEffect;
 use super::story_state::StoryEffect;
 use super::teachers_lesson::TeachersLesson;
@@ -379,7 +380,10 @@ impl App {
         }
     }
 
-    fn on_host(&mut self, link: &Scope<Self>, asked: HostRequest) {
+    pub(super) fn on_host(&mut self, link: &Scope<Self>, asked: HostRequest) {
+        if self.is_loading() || !self.postponed.is_empty() {
+            return self.postponed.push(Postponed::Host(asked));
+        }
         match asked.stored {
             // This answers a report. Reporting again would make the two pages answer each other for ever.
             Some(is_stored) => self.homework.note_stored(is_stored),

@@ -27,6 +27,7 @@ mod looks;
 mod map_state;
 mod messages;
 mod navigation;
+mod postponed;
 mod practising;
 mod record;
 mod reload;
@@ -55,6 +56,7 @@ use self::map_state::MapState;
 use self::messages::Callbacks;
 pub use self::messages::Msg;
 use self::navigation::Wanted;
+use self::postponed::Postponed;
 use self::practising::Practising;
 use self::record::ReaderRecord;
 use self::reload::{Autosave, RecoveryLink, RunOwner};
@@ -100,6 +102,7 @@ pub struct App {
     /// The part of the address that named the reader's place when that was last looked at.
     addressed: Option<String>,
     wanted: Option<Wanted>,
+    postponed: Vec<Postponed>,
     /// The chapter to which the reader has scrolled an article. The lab follows when they play.
     read_chapter: Option<String>,
     record: ReaderRecord,
@@ -164,6 +167,7 @@ impl Component for App {
             visits: Visits::at_start(),
             addressed: None,
             wanted: None,
+            postponed: Vec::new(),
             read_chapter: None,
             record: ReaderRecord::read(),
             awaited: AwaitedLesson::default(),
@@ -211,6 +215,7 @@ impl Component for App {
         let has_changed = self.dispatch(ctx.link(), msg);
         self.live.follow(&mut self.session.lab.borrow_mut());
         if has_changed {
+            self.follow_postponed(ctx.link());
             self.follow_lab();
         }
         has_changed

@@ -13,6 +13,7 @@ use zablab_lab::{Action, Activity, Lab};
 
 use super::framed::HostFrame;
 use super::layout_address::LayoutAddress;
+use super::postponed::Postponed;
 use super::practising::Practising;
 use super::visits::{Current, HistoryMove, Left, Visits};
 use super::{App, Msg};
@@ -210,6 +211,7 @@ impl App {
     /// the new choice. Also closes the homework, and passes the bundled lessons fetched so far to the simulator.
     pub(super) fn leave_lesson(&mut self) {
         self.awaited.cancel();
+        self.forget_postponed_moment();
         // Back returns to the lab's position, which has not followed the scrolling of an article.
         if let Some(chapter) = self.read_chapter.take() {
             self.session.dispatch(Action::Go(format!("beat:{chapter}")));
@@ -292,6 +294,7 @@ impl App {
 
     /// Handles Back, Forward or a new URL fragment.
     pub(super) fn follow_history(&mut self, link: &Scope<Self>) {
+        self.forget_postponed_moment();
         match self.with_current_visit(Visits::follow_history) {
             _ if self.follow_live_address() => {}
             HistoryMove::Fragment => self.follow_fragment(link),
@@ -343,20 +346,28 @@ impl App {
         } else if let Some(carried) = link::carried(scenario) {
             self.follow_link(carried);
         } else if let Some(at) = place::read_at() {
-            self.record.end_review();
-            if matches!(self.session.lab.borrow().activity(), Activity::Task(_)) {
-                self.session.dispatch(Action::BackToLesson);
-            }
-            // Pause, because a reader who follows a link wants to see that moment, not what comes after it.
-            self.session.lab.borrow_mut().dispatch(Action::Pause);
-            self.session.place.at = Some(at.clone());
-            self.go_to(at);
-            self.addressed = None;
-            if self.origin(&self.session.lab.borrow()).is_teachers() {
-                // Following the link has overwritten the URL fragment, which held the encoded teacher's lesson. Write the
-                // lesson back into the URL.
-                self.write_address();
-            }
+            self.follow_moment(at);
+        }
+    }
+
+    /// Goes to the moment that a new fragment names.
+    pub(super) fn follow_moment(&mut self, at: String) {
+        if self.is_loading() {
+            return self.postponed.push(Postponed::Moment(at));
+        }
+        self.record.end_review();
+        if matches!(self.session.lab.borrow().activity(), Activity::Task(_)) {
+            self.session.dispatch(Action::BackToLesson);
+        }
+        // Pause, because a reader who follows a link wants to see that moment, not what comes after it.
+        self.session.lab.borrow_mut().dispatch(Action::Pause);
+        self.session.place.at = Some(at.clone());
+        self.go_to(at);
+        self.addressed = None;
+        if self.origin(&self.session.lab.borrow()).is_teachers() {
+            // Following the link has overwritten the URL fragment, which held the encoded teacher's lesson. Write the
+            // lesson back into the URL.
+            self.write_address();
         }
     }
 

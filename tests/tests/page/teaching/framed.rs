@@ -158,3 +158,33 @@ fn the_reader_comes_back_to_the_moment_of_the_author() {
         );
     });
 }
+
+#[test]
+fn a_moment_that_is_asked_for_while_a_script_loads_is_shown_afterwards() {
+    let fragment = "at=1&run=zablab+1~ensemble+servers=9~run+300s";
+    in_browser(async |site, browser| {
+        for (request, wanted) in [
+            ("frames.z0.location.hash = 'at=5000'", "5000"),
+            (
+                "for (const zablab of [{ at: '5000' }, { step: 1 }]) frames.z0.dispatchEvent(
+                    new frames.z0.MessageEvent('message', { data: { zablab }, source: window }))",
+                "5001",
+            ),
+        ] {
+            let page = host(&browser, &site, &["ui=full"]).await;
+            wait_ready(&page, 0).await;
+            page.value(&format!(
+                "(async () => {{
+                    frames.z0.location.hash = '{fragment}';
+                    while (!frames.z0.{}) await new Promise(requestAnimationFrame);
+                    {request};
+                }})()",
+                of("progress", "work")
+            ))
+            .await;
+            page.wait_until(&format!("!frames.z0.{}", of("progress", "work")))
+                .await;
+            assert_eq!(page.value(&inside(0, "step")).await, wanted, "{request}");
+        }
+    });
+}
