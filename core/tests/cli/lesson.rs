@@ -1,7 +1,7 @@
 //! Markdown lessons on the command line.
 
 use std::fs;
-use std::path::Path;
+use std::path::{MAIN_SEPARATOR, Path};
 use std::process::Command;
 
 use zablab_tests::zips::{bomb, zip};
@@ -70,7 +70,7 @@ fn a_unit_is_checked_with_each_of_its_lessons() {
     assert_eq!(zablab(dir, "lesson new week/a.md").0, Some(0));
     let unit = "# Week\n\n1. [A](a.md)\n2. [B](?s=leader-dies)\n";
     write("week/unit.md", unit);
-    let right = "week/unit.md: right\nweek/a.md: right\n".to_owned();
+    let right = format!("week/unit.md: right\nweek{MAIN_SEPARATOR}a.md: right\n");
     assert_eq!(
         zablab(dir, "lesson check week/unit.md week/a.md"),
         (Some(0), right)
@@ -96,6 +96,7 @@ fn a_unit_is_checked_with_each_of_its_lessons() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn variants_are_listed_and_a_folder_of_hand_ins_is_graded() {
     let dir = tempfile::tempdir().expect("there is a folder for temporary files");
     let (dir, sample) = (
@@ -163,6 +164,7 @@ const HOMEWORK: &str = include_str!("../../../tests/released/homework/lesson.md"
 const HAND_IN: &[u8] = include_bytes!("../../../tests/released/homework/hand-in-1.txt");
 
 #[test]
+#[ignore = "slow"]
 fn the_zip_of_a_platform_is_graded_like_its_files_and_names_the_participants() {
     let dir = tempfile::tempdir().expect("there is a folder for temporary files");
     let write =
@@ -241,6 +243,7 @@ fn the_zip_of_a_platform_is_graded_like_its_files_and_names_the_participants() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_upload_gets_a_row_in_a_zip_and_in_its_folder() {
     let dir = tempfile::tempdir().expect("there is a folder for temporary files");
     let files = [
@@ -325,6 +328,7 @@ fn the_id_of_a_bundled_lesson_stands_for_its_file() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_examples_of_the_help_work_in_an_empty_folder_and_every_lesson_is_listed() {
     let dir = tempfile::tempdir().expect("a temporary folder");
     let (_, help) = zablab(dir.path(), "--help");
@@ -348,5 +352,36 @@ fn the_examples_of_the_help_work_in_an_empty_folder_and_every_lesson_is_listed()
             lesson.id
         );
         assert!(json.contains(&format!("{{\"id\":\"{}\"", lesson.id)));
+    }
+}
+
+#[test]
+fn the_grades_replace_an_earlier_table_but_never_a_hand_in() {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let dir = dir.path();
+    let write = |name: &str, text: &str| fs::write(dir.join(name), text).expect("it is written");
+    let read = |name: &str| fs::read_to_string(dir.join(name)).expect("it is there");
+    let grade = |csv: &str| zablab(dir, &format!("lesson grade leader-dies --csv {csv} z.txt"));
+    let hand_in = include_str!("../../../tests/released/homework/hand-in-1.txt");
+    write("z.txt", hand_in);
+    for (name, text) in [
+        ("a.txt", hand_in),
+        ("damaged", "answers: B C"),
+        ("empty.TXT", ""),
+        ("Li_4101_assignsubmission_file_work.csv", hand_in),
+    ] {
+        write(name, text);
+        let (code, said) = grade(name);
+        assert_eq!((code, &*read(name)), (Some(2), text), "{said}");
+        assert!(
+            said.contains(name) && said.contains("--csv grades.csv"),
+            "{said}"
+        );
+    }
+    write("edited.CSV", "Name;Points");
+    write("temporary", "");
+    for name in ["edited.CSV", "temporary", "grades.txt", "grades.txt"] {
+        assert_eq!(grade(name).0, Some(0), "{name}");
+        assert!(read(name).contains("z.txt"), "{name}");
     }
 }

@@ -110,6 +110,13 @@ impl<'a> Graded<'a> {
 
 /// Grades the hand-ins. A file that cannot be graded does not fail the command, but gets a row that says why.
 pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(), CliError> {
+    if let Some(path) = csv.filter(|path| !may_hold_grades(path)) {
+        return Err(CliError::Input(format!(
+            "{}: --csv would replace this file, which is no table of grades; \
+             name the table after it, as in --csv grades.csv",
+            path.display()
+        )));
+    }
     let mut book = Gradebook::new(homework(&options.lesson)?);
     let mut files = Vec::new();
     for path in &options.hand_ins {
@@ -154,6 +161,23 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
         ),
         false => output::print(&(table(&rows, out_of) + &totals(&rows, book.homework()))),
     }
+}
+
+/// Whether the grades may be written to `path`. If `--csv` is mistaken for a switch, as in
+/// `--csv hand-ins/*.txt`, that is a student's file, which may be damaged or even empty.
+fn may_hold_grades(path: &Path) -> bool {
+    let Some(file) = fs::metadata(path).ok().filter(fs::Metadata::is_file) else {
+        return true;
+    };
+    let has_ending = |wanted| {
+        path.extension()
+            .is_some_and(|ending| ending.eq_ignore_ascii_case(wanted))
+    };
+    let is_earlier_table = start_of(path, 64)
+        .is_ok_and(|start| String::from_utf8_lossy(&start).contains("Name,Variant,Points,"));
+    let is_placeholder = file.len() == 0 && !has_ending("txt");
+    let is_upload = is_from_platform(&path.to_string_lossy());
+    is_earlier_table || !is_upload && (has_ending("csv") || is_placeholder)
 }
 
 fn homework(named: &Path) -> Result<Homework, CliError> {
