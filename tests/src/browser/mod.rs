@@ -15,6 +15,11 @@ mod pool;
 mod site;
 mod view;
 
+use std::fs;
+use std::path::Path;
+
+use tempfile::TempDir;
+
 pub use driver::Browser;
 pub use other::OtherBrowser;
 pub use page::Page;
@@ -31,6 +36,20 @@ pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F)
         return;
     };
     pool::with_browser(&site, |browser| test(site.clone(), browser));
+}
+
+/// A temporary folder whose files a browser can read. It lies under `target/`, because Ubuntu's
+/// browsers are snaps, which see neither the system's `/tmp` nor hidden folders such as the cache.
+///
+/// # Panics
+///
+/// If the folder cannot be made.
+pub fn temp_folder() -> TempDir {
+    let target = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("target");
+    let parent = target.join("tmp");
+    let folder =
+        fs::create_dir_all(&parent).and_then(|()| TempDir::with_prefix_in("page-", &parent));
+    folder.unwrap_or_else(|error| panic!("{}: {error}", parent.display()))
 }
 
 /// Runs a future to its end on this thread.

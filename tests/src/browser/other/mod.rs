@@ -52,7 +52,7 @@ impl OtherBrowser {
     }
 
     fn start<S: Session + 'static>(start: fn(&Path) -> Result<S, String>) -> Self {
-        let home = TempDir::new().expect("a temporary folder can be made");
+        let home = super::temp_folder();
         let session = start(home.path()).unwrap_or_else(|why| {
             let log = fs::read_to_string(home.path().join(LOG)).unwrap_or_default();
             panic!("the browser does not start: {why}\n{log}")

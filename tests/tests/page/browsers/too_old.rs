@@ -2,7 +2,7 @@
 //! Chromium.
 
 use serde_json::json;
-use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::browser::{Page, View, in_browser, temp_folder};
 
 use crate::teaching::share::{address, saved};
 
@@ -50,7 +50,7 @@ fn an_old_browser_is_told_which_versions_the_page_needs() {
 
         // Check the page saved as one file too. That is also the file that a SCORM package (for learning platforms) shows.
         let page = browser.open(&site.page(), "", "", &View::default()).await;
-        let folder = tempfile::tempdir().expect("a folder for the file");
+        let folder = temp_folder();
         let file = folder.path().join("lesson.html");
         std::fs::write(&file, saved(&page, "file").await).expect("it can be written");
         assert_notice(&page, OLD[1], &address(&file)).await;

@@ -6,7 +6,7 @@ use std::ops::Deref;
 
 use serde_json::json;
 use tempfile::TempDir;
-use zablab_tests::browser::{OtherBrowser, Site};
+use zablab_tests::browser::{OtherBrowser, Site, temp_folder};
 
 use crate::teaching::share::copy_page;
 
@@ -36,7 +36,7 @@ impl Deref for Visit {
 
 impl Visit {
     pub(super) fn new(browser: OtherBrowser) -> Self {
-        let folder = TempDir::new().expect("a folder for the page");
+        let folder = temp_folder();
         let path = folder.path();
         copy_page(path);
         let index = fs::read_to_string(path.join("index.html")).expect("it was copied");

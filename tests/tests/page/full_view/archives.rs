@@ -10,20 +10,21 @@ use flate2::write::{DeflateEncoder, GzEncoder};
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 use serde_json::json;
 use tar::{Builder, EntryType, Header};
-use zablab_tests::browser::{Page, in_browser};
+use tempfile::TempDir;
+use zablab_tests::browser::{Page, in_browser, temp_folder};
 
-use super::disks::{Scratch, drop_on, recorded, unpack, wait_judged};
+use super::disks::{drop_on, recorded, unpack, wait_judged};
 use crate::{assert_sound, of, open_at};
 
 type Files = Vec<(String, Vec<u8>)>;
 
 /// The files of the recorded data directory `name`, with their paths placed below `dir`.
-fn server(scratch: &Scratch, name: &str, dir: &str) -> Files {
-    let listed = fs::read_dir(scratch.path(name).join("version-2")).expect("a directory");
+fn server(scratch: &TempDir, name: &str, dir: &str) -> Files {
+    let listed = fs::read_dir(scratch.path().join(name).join("version-2")).expect("a directory");
     let names = listed.map(|entry| entry.expect("an entry").file_name());
     let paths = names.map(|name| format!("version-2/{}", name.display()));
     let read = |path: String| {
-        let bytes = fs::read(scratch.path(name).join(&path)).expect("it can be read");
+        let bytes = fs::read(scratch.path().join(name).join(&path)).expect("it can be read");
         (format!("{dir}/{path}"), bytes)
     };
     paths.chain(["myid".to_owned()]).map(read).collect()
@@ -76,8 +77,8 @@ fn zip(files: &Files, method: CompressionMethod) -> Vec<u8> {
     zip.finish().expect("in memory")
 }
 
-fn write(scratch: &Scratch, name: &str, bytes: &[u8]) -> PathBuf {
-    let path = scratch.path(name);
+fn write(scratch: &TempDir, name: &str, bytes: &[u8]) -> PathBuf {
+    let path = scratch.path().join(name);
     fs::create_dir_all(path.parent().expect("it has a directory")).expect("it can be made");
     fs::write(&path, bytes).expect("it can be written");
     path
@@ -114,11 +115,11 @@ async fn dropped(page: &Page, paths: &[PathBuf], disks: usize) -> Shown {
 #[ignore = "long page test"]
 fn every_kind_of_archive_gives_the_disks_of_its_directories() {
     in_browser(async |site, browser| {
-        let scratch = Scratch::new("archives");
-        unpack(&recorded("ensemble.tar.gz"), &scratch.0);
+        let scratch = temp_folder();
+        unpack(&recorded("ensemble.tar.gz"), scratch.path());
         let page = open_at(&browser, &site, "ui=full", "").await;
         let servers = ["s1", "s2", "s3"];
-        let plain = dropped(&page, &servers.map(|dir| scratch.path(dir)), 3).await;
+        let plain = dropped(&page, &servers.map(|dir| scratch.path().join(dir)), 3).await;
         let [one, two, three] = servers.map(|name| server(&scratch, name, "data"));
         let write = |name: &str, bytes: &[u8]| write(&scratch, name, bytes);
 
@@ -154,7 +155,7 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
                 write(&format!("{dir}/{path}"), bytes);
             }
         }
-        let drop = ["c/data", "d/data"].map(|dir| scratch.path(dir));
+        let drop = ["c/data", "d/data"].map(|dir| scratch.path().join(dir));
         assert_eq!(dropped(&page, &drop, 2).await.disks, plain.disks[..2]);
 
         // An archive that holds a data directory and a hard-linked copy of it. When only one archive is dropped, the disk
@@ -171,8 +172,8 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
 #[test]
 fn what_an_archive_does_not_give_is_named_with_the_next_step() {
     in_browser(async |site, browser| {
-        let scratch = Scratch::new("archive-notes");
-        unpack(&recorded("ensemble.tar.gz"), &scratch.0);
+        let scratch = temp_folder();
+        unpack(&recorded("ensemble.tar.gz"), scratch.path());
         let page = open_at(&browser, &site, "ui=full", "").await;
         let write = |name: &str, bytes: &[u8]| write(&scratch, name, bytes);
         let mut files = server(&scratch, "s2", "data");
@@ -203,7 +204,8 @@ fn what_an_archive_does_not_give_is_named_with_the_next_step() {
         files.push(("more.tgz".to_owned(), Vec::new()));
         let link = (EntryType::Symlink, "datalog".to_owned(), "/logs".to_owned());
         let joined = [tar(&files, &[link]), tar(&files, &[])].concat();
-        let snapshot = fs::read(scratch.path("tail/version-2/snapshot.0")).expect("it is there");
+        let snapshot =
+            fs::read(scratch.path().join("tail/version-2/snapshot.0")).expect("it is there");
         let drop = [
             write("zk.tar", &joined),
             xz,
@@ -230,8 +232,8 @@ fn what_an_archive_does_not_give_is_named_with_the_next_step() {
 #[test]
 fn a_script_finds_its_disks_in_archives_that_are_dropped_together() {
     in_browser(async |site, browser| {
-        let scratch = Scratch::new("archive-script");
-        unpack(&recorded("ensemble.tar.gz"), &scratch.0);
+        let scratch = temp_folder();
+        unpack(&recorded("ensemble.tar.gz"), scratch.path());
         let page = open_at(&browser, &site, "ui=full", "").await;
         let archives = [("a.tar", "s1"), ("b.tar", "s2")];
         let [a, b] = archives

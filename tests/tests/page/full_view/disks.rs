@@ -11,31 +11,9 @@ use std::time::Duration;
 use serde_json::json;
 use zablab_core::storage::{Content, RecoverOptions, Recovery, recover};
 use zablab_core::view::findings;
-use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::browser::{Page, View, in_browser, temp_folder};
 
 use crate::{assert_sound, digest, leader, of, open_at, reload, step};
-
-/// A temporary directory that is deleted when the test ends.
-pub(crate) struct Scratch(pub(crate) PathBuf);
-
-impl Scratch {
-    pub(crate) fn new(name: &str) -> Self {
-        let dir = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
-        let _ = fs::remove_dir_all(&dir);
-        fs::create_dir_all(&dir).expect("a directory of our own");
-        Self(dir)
-    }
-
-    pub(crate) fn path(&self, name: &str) -> PathBuf {
-        self.0.join(name)
-    }
-}
-
-impl Drop for Scratch {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
-    }
-}
 
 pub(crate) fn recorded(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -110,8 +88,8 @@ async fn show_files(page: &Page) {
 #[test]
 fn a_dropped_directory_is_judged_as_the_command_line_judges_it() {
     in_browser(async |site, browser| {
-        let scratch = Scratch::new("drop");
-        unpack(&recorded("standalone.tar.gz"), &scratch.0);
+        let scratch = temp_folder();
+        unpack(&recorded("standalone.tar.gz"), scratch.path());
         for (size, lang, theme) in [
             ((1440, 900), "en", "light"),
             ((800, 500), "zh-CN", "dark"),
@@ -120,9 +98,9 @@ fn a_dropped_directory_is_judged_as_the_command_line_judges_it() {
             let view = View::sized(size.0, size.1).lang(lang).theme(theme);
             let page = browser.open(&site.page(), "ui=full", "", &view).await;
             let before = (step(&page).await, digest(&page).await);
-            drop_on(&page, &[&scratch.path("trace")]).await;
+            drop_on(&page, &[&scratch.path().join("trace")]).await;
             wait_judged(&page, 1).await;
-            let recovery = judged(&scratch.path("trace/version-2"));
+            let recovery = judged(&scratch.path().join("trace/version-2"));
             let card = page.text("[data-kind=brought]").await;
             assert!(
                 card.contains(&zxid(&recovery)) && card.contains("snapshot.86"),
@@ -156,9 +134,9 @@ fn a_dropped_directory_is_judged_as_the_command_line_judges_it() {
 #[test]
 fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
     in_browser(async |site, browser| {
-        let scratch = Scratch::new("ensemble");
-        unpack(&recorded("ensemble.tar.gz"), &scratch.0);
-        let servers = ["s1", "s2", "s3"].map(|server| scratch.path(server));
+        let scratch = temp_folder();
+        unpack(&recorded("ensemble.tar.gz"), scratch.path());
+        let servers = ["s1", "s2", "s3"].map(|server| scratch.path().join(server));
         let page = open_at(&browser, &site, "ui=full", "").await;
         drop_on(&page, &[&servers[0], &servers[1], &servers[2]]).await;
         wait_judged(&page, 3).await;
@@ -185,13 +163,13 @@ fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
         let last = format!("{:#x}", last.expect("three servers").0);
         page.press("server", "S1").await;
         show_files(&page).await;
-        let packed = download(&page, &scratch.0, "disk", "server-1-version-2.tar.gz").await;
-        unpack(&packed, &scratch.path("out"));
+        let packed = download(&page, scratch.path(), "disk", "server-1-version-2.tar.gz").await;
+        unpack(&packed, &scratch.path().join("out"));
         assert_eq!(
-            fs::read_to_string(scratch.path("out/myid")).expect("it is there"),
+            fs::read_to_string(scratch.path().join("out/myid")).expect("it is there"),
             "1\n"
         );
-        assert_eq!(zxid(&judged(&scratch.path("out/version-2"))), last);
+        assert_eq!(zxid(&judged(&scratch.path().join("out/version-2"))), last);
 
         // A reload restores the run, including its imported disks.
         let shown = (step(&page).await, digest(&page).await);
@@ -207,7 +185,7 @@ fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
             .await;
         page.press("notice", "close").await;
         show_files(&page).await;
-        let packed = download(&page, &scratch.0, "run", "zablab-run.tar.gz").await;
+        let packed = download(&page, scratch.path(), "run", "zablab-run.tar.gz").await;
         let page = open_at(&browser, &site, "ui=full", "").await;
         drop_on(&page, &[&packed]).await;
         page.wait_until("document.querySelectorAll('[data-kind=server]').length === 3")
@@ -223,14 +201,14 @@ fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
 #[test]
 fn what_is_no_disk_is_told_and_the_run_stays() {
     in_browser(async |site, browser| {
-        let scratch = Scratch::new("bad");
+        let scratch = temp_folder();
         let whole = fs::read(recorded("standalone.tar.gz")).expect("it is there");
         let write = |name: &str, bytes: &[u8]| {
-            let path = scratch.path(name);
+            let path = scratch.path().join(name);
             fs::write(&path, bytes).expect("it can be written");
             path
         };
-        let large = scratch.path("log.1");
+        let large = scratch.path().join("log.1");
         let file = fs::File::create(&large).expect("it can be made");
         file.set_len((1 << 30) + 1).expect("it is sparse");
         let cases = [
@@ -271,11 +249,11 @@ fn what_is_no_disk_is_told_and_the_run_stays() {
 #[ignore = "long page test"]
 fn sixty_megabytes_come_in_while_the_page_answers() {
     in_browser(async |site, browser| {
-        let scratch = Scratch::new("large");
-        let dir = scratch.path("large/version-2");
+        let scratch = temp_folder();
+        let dir = scratch.path().join("large/version-2");
         fs::create_dir_all(&dir).expect("it can be made");
-        unpack(&recorded("standalone.tar.gz"), &scratch.0);
-        let snapshot = scratch.path("trace/version-2/snapshot.0");
+        unpack(&recorded("standalone.tar.gz"), scratch.path());
+        let snapshot = scratch.path().join("trace/version-2/snapshot.0");
         fs::copy(snapshot, dir.join("snapshot.0")).expect("it can be copied");
         fs::write(dir.join("log.1"), log(60 << 20)).expect("it can be written");
         let recovery = judged(&dir);
@@ -294,7 +272,7 @@ fn sixty_megabytes_come_in_while_the_page_answers() {
             return true;
         })()";
         page.value(watch).await;
-        drop_on(&page, &[&scratch.path("large")]).await;
+        drop_on(&page, &[&scratch.path().join("large")]).await;
         page.wait_until(&format!("{} !== null", of("progress", "work")))
             .await;
         page.keys(",").await;
@@ -315,7 +293,7 @@ fn sixty_megabytes_come_in_while_the_page_answers() {
                 .contains(&zxid(&recovery))
         );
 
-        drop_on(&page, &[&scratch.path("large")]).await;
+        drop_on(&page, &[&scratch.path().join("large")]).await;
         page.press("progress", "stop").await;
         page.wait_until(&format!("{} === null", of("progress", "work")))
             .await;

@@ -7,8 +7,7 @@ use std::path::{Path, PathBuf};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::json;
-use tempfile::TempDir;
-use zablab_tests::browser::{Page, Site, View, in_browser};
+use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
 
 use crate::dist;
 use crate::teaching::share::{address, copy_page, saved};
@@ -51,7 +50,7 @@ async fn has_taken_gzip(page: &Page) -> bool {
 #[test]
 fn from_a_host_that_does_not_compress_the_page_starts_and_saves_itself_with_the_gzip() {
     in_browser(async |_, browser| {
-        let folder = TempDir::new().expect("a folder for the page");
+        let folder = temp_folder();
         copy_page(folder.path());
         with_gzip(folder.path());
         fs::write(wasm_in(folder.path()), "not used").expect("it can be written");
@@ -73,7 +72,7 @@ fn from_a_host_that_does_not_compress_the_page_starts_and_saves_itself_with_the_
 #[test]
 fn the_plain_wasm_is_taken_if_the_host_compresses_it_or_spoils_the_gzip() {
     in_browser(async |_, browser| {
-        let folder = TempDir::new().expect("a folder for the page");
+        let folder = temp_folder();
         copy_page(folder.path());
         let file = with_gzip(folder.path());
         let open = async |site: &Site| browser.open(&site.page(), "", "", &View::default()).await;
@@ -102,7 +101,7 @@ fn the_plain_wasm_is_taken_if_the_host_compresses_it_or_spoils_the_gzip() {
 #[test]
 fn a_failed_download_is_told_with_a_link_to_try_again() {
     in_browser(async |_, browser| {
-        let folder = TempDir::new().expect("a folder for the page");
+        let folder = temp_folder();
         let site = Site::new(folder.path());
         for query in ["", "?s=leader-power-loss&ui=embed#at=beat:writes"] {
             copy_page(folder.path());
@@ -161,7 +160,7 @@ async fn downloading_frame(page: &Page) -> u16 {
 #[test]
 fn frames_share_one_download_and_survive_the_frame_that_began_it() {
     in_browser(async |_, browser| {
-        let folder = TempDir::new().expect("a folder for the article");
+        let folder = temp_folder();
         let host = Site::lenient(folder.path());
         for (is_removed, frames, downloads) in [(false, 3, 1), (true, 2, 2)] {
             let (slow, gate) = Site::gated(&dist());

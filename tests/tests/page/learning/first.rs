@@ -3,9 +3,8 @@
 use std::fs;
 
 use serde_json::json;
-use tempfile::TempDir;
 use zablab_core::lab::Lab;
-use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 
 use super::download::IS_HALFWAY;
 use super::story::{chapter, wait_for_chapter, without_motion};
@@ -71,7 +70,7 @@ fn the_loading_screen_knows_the_first_lesson_and_every_title() {
 fn a_figure_tells_its_host_the_progress() {
     in_browser(async |_, browser| {
         let (slow, _gate) = Site::gated(&dist());
-        let folder = TempDir::new().expect("a folder for the host");
+        let folder = temp_folder();
         let host = format!(
             "<!DOCTYPE html><script>onmessage = event => heard = event.data</script>\
              <iframe src='{}?s=leader-dies&ui=figure#at=beat:copies'></iframe>",

@@ -4,7 +4,7 @@ use serde_json::json;
 use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::lab::search::Index;
 use zablab_core::lab::{Group, Lab};
-use zablab_tests::browser::{View, in_browser};
+use zablab_tests::browser::{View, in_browser, temp_folder};
 
 use super::story::{answer, chapter, without_motion};
 use crate::{assert_sound, choose, focus, focused, of, open_at, step};
@@ -473,7 +473,7 @@ fn on_paper_the_page_is_light_and_says_where_it_comes_from() {
 #[test]
 fn a_lesson_that_cannot_be_fetched_says_so_and_opens_at_the_next_try() {
     in_browser(async |_, browser| {
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = temp_folder();
         crate::teaching::share::copy_page(folder.path());
         let file = folder.path().join("scenarios/lose-a-write.txt");
         let lesson = std::fs::read(&file).expect("it was built");

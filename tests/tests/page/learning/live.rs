@@ -1,6 +1,6 @@
 //! Tests of the page that `zablab live` serves, and of the run files that it saves.
 
-use zablab_tests::browser::{Browser, Page, View, in_browser};
+use zablab_tests::browser::{Browser, Page, View, in_browser, temp_folder};
 use zablab_tests::live::{Live, program};
 
 use crate::{assert_sound, dist, of, open_at, reload, step, wait_for_state};
@@ -123,7 +123,7 @@ fn a_live_page_survives_a_reload_and_tells_of_a_wrong_token_and_of_the_end() {
 #[test]
 fn a_run_file_that_zablab_live_has_saved_is_dropped_and_stepped_through() {
     in_browser(async |site, browser| {
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = temp_folder();
         let file = folder.path().join("lab.zabrun");
         let mut live = Live::start(&program(), &["--save", &file.to_string_lossy()]);
         live.run("crash 1 power");

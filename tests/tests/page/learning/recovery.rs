@@ -1,7 +1,7 @@
 //! Tests that the page reports a failure and offers a way to continue: after a panic, when a browser's translator changes
 //! the DOM, and for a damaged link.
 
-use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::browser::{Page, View, in_browser, temp_folder};
 
 use super::story::{RIGHT, wait_for_chapter, without_motion};
 use crate::teaching::share::{address, saved};
@@ -100,7 +100,8 @@ fn a_saved_file_reports_a_panic_too() {
     in_browser(async |site, browser| {
         let view = without_motion(View::default());
         let page = browser.open(&site.page(), "s=leader-dies", "", &view).await;
-        let file = std::env::temp_dir().join(format!("zablab-panic-{}.html", std::process::id()));
+        let folder = temp_folder();
+        let file = folder.path().join("panic.html");
         std::fs::write(&file, saved(&page, "file").await).expect("it can be written");
         page.go(&address(&file)).await;
         page.wait_ready().await;
@@ -109,7 +110,6 @@ fn a_saved_file_reports_a_panic_too() {
         panic_at_next_chapter(&page).await;
         follow_notice(&page).await;
         wait_for_chapter(&page, 2).await;
-        std::fs::remove_file(file).expect("it can be removed");
     });
 }
 

@@ -2,8 +2,7 @@
 
 use std::fs;
 
-use tempfile::TempDir;
-use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::browser::{Page, View, in_browser, temp_folder};
 
 use super::share::{KEEP, address, kept, saved};
 use crate::{assert_sound, of};
@@ -121,7 +120,7 @@ fn a_copy_is_edited_beside_its_preview_and_survives_a_reload_and_a_second_copy()
 #[ignore = "long page test"]
 fn an_own_run_becomes_a_lesson_in_a_narrow_window_of_the_saved_file() {
     in_browser(async |site, browser| {
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         let file = folder.path().join("sandbox.html");
         let page = browser
             .open(&site.page(), "s=sandbox-3", "", &still_view(900, 700))

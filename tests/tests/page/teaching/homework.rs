@@ -3,8 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use tempfile::TempDir;
-use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 use zablab_tests::zips::{bomb, zip};
 
 use super::share::{KEEP, kept};
@@ -96,7 +95,7 @@ fn a_student_works_on_a_locked_variant_and_the_teacher_replays_his_file() {
         );
         assert_sound(&page, &site).await;
 
-        let folder = TempDir::new().expect("a folder for the hand-ins");
+        let folder = temp_folder();
         fs::write(folder.path().join("a.txt"), hand_in).expect("a file is written");
         fs::write(folder.path().join("=b.txt"), "").expect("a file is written");
         grade(&page, &site, folder.path(), &lesson).await;
@@ -139,7 +138,7 @@ fn a_task_that_was_solved_by_typing_is_handed_in_and_graded() {
         let hand_in = saved_text(&page, "homework", "hand-in").await;
         assert!(hand_in.contains("b create /new \"1\""), "{hand_in}");
 
-        let folder = TempDir::new().expect("a folder for the hand-in");
+        let folder = temp_folder();
         fs::write(folder.path().join("a.txt"), hand_in).expect("a file is written");
         grade(&page, &site, folder.path(), &lesson).await;
         let csv = saved_text(&page, "grades", "csv").await;
@@ -152,7 +151,7 @@ fn the_zip_of_a_platform_is_graded_and_one_that_unpacks_to_gigabytes_is_refused(
     in_browser(async |site, browser| {
         let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("released/homework");
         let hand_in = fs::read(released.join("hand-in-1.txt")).expect("it is committed");
-        let folder = TempDir::new().expect("a folder for the zips");
+        let folder = temp_folder();
         let [moodle, huge] = ["moodle.zip", "huge.zip"].map(|it| folder.path().join(it));
         let files = [
             ("王芳_4101_assignsubmission_file/a.txt", &hand_in[..]),

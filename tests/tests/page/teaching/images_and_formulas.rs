@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
-use zablab_tests::browser::{Page, in_browser};
+use zablab_tests::browser::{Page, in_browser, temp_folder};
 
 use super::share::{KEEP, address, kept, saved};
 use super::teachers_lesson::{complete, drop_files, problems, still_view};
@@ -49,7 +49,7 @@ fn a_served_lesson_shows_its_formulas_and_its_image() {
 #[test]
 fn a_script_in_an_image_and_html_in_a_formula_do_nothing_in_the_page_or_a_saved_file() {
     in_browser(async |site, browser| {
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         let script =
             "<script>top.ran = 1</script><image href='/loaded.png' onerror='top.ran = 1'/></svg>";
         let formula = "$\\text{<img src=x onerror=\"window.ran=1\">} \\color{red} b$";
@@ -107,7 +107,7 @@ fn a_script_in_an_image_and_html_in_a_formula_do_nothing_in_the_page_or_a_saved_
 #[test]
 fn a_lesson_with_an_image_too_large_for_an_address_survives_a_reload() {
     in_browser(async |site, browser| {
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         let noise = (0..150_000_u64).map(|it| {
             format!(
                 "{:016x}",
@@ -136,7 +136,7 @@ fn a_lesson_with_an_image_too_large_for_an_address_survives_a_reload() {
 #[test]
 fn the_editor_takes_an_image_and_adds_a_task_that_can_be_solved() {
     in_browser(async |site, browser| {
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         let page = browser
             .open(
                 &site.page(),

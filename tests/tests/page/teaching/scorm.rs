@@ -8,7 +8,7 @@ use flate2::bufread::DeflateDecoder;
 use rawzip::{CompressionMethod, ZipArchive};
 use serde_json::json;
 use tempfile::TempDir;
-use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 
 use super::share::{KEEP, kept, saved};
 use crate::learning::story::without_motion;
@@ -73,7 +73,7 @@ impl Learner {
     }
 
     async fn with_zip(page: Page, zip: Vec<u8>) -> Self {
-        let folder = TempDir::new().expect("a folder for the package");
+        let folder = temp_folder();
         let zip = ZipArchive::from_slice(zip).expect("it is a zip");
         let mut names = Vec::new();
         for entry in zip.entries() {

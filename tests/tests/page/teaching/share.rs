@@ -2,12 +2,12 @@
 //! tested too.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use data_encoding::BASE64;
 use flate2::bufread::DeflateDecoder;
 use rawzip::ZipArchive;
-use zablab_tests::browser::{Page, Site, View, in_browser};
+use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
 
 use crate::{assert_sound, digest, dist, of, script};
 
@@ -35,12 +35,6 @@ pub(crate) async fn kept(page: &Page) -> Vec<u8> {
     let letters = page.value("window.saved").await;
     let letters = letters.as_str().expect("a text");
     BASE64.decode(letters.as_bytes()).expect("base64")
-}
-
-fn folder(name: &str) -> PathBuf {
-    let folder = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
-    fs::create_dir_all(&folder).expect("a folder for the file");
-    folder
 }
 
 pub(crate) fn address(file: &Path) -> String {
@@ -113,7 +107,7 @@ fn a_run_that_is_too_long_for_a_link_goes_by_file() {
 
         let run = (script(&page).await, digest(&page).await);
         assert_eq!(run.0.matches("# a comment").count(), 200);
-        let folder = tempfile::tempdir().expect("a folder for the file");
+        let folder = temp_folder();
         let file = folder.path().join("run.html");
         fs::write(&file, saved(&page, "file").await).expect("the file can be written");
         page.go(&address(&file)).await;
@@ -125,7 +119,8 @@ fn a_run_that_is_too_long_for_a_link_goes_by_file() {
 #[test]
 fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
     in_browser(async |site, browser| {
-        let folder = folder("share");
+        let folder = temp_folder();
+        let folder = folder.path();
         let query = "s=two-leaders&lang=zh-CN";
         let page = browser
             .open(&site.page(), query, "at=beat:one-ok", &View::default())
@@ -168,7 +163,6 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
             page.wait_until("heard.some(it => it && it.ready && it.at === 'beat:one-ok')")
                 .await;
         }
-        fs::remove_dir_all(&folder).expect("the folder can go");
     });
 }
 
@@ -212,7 +206,7 @@ pub(crate) fn deploy(folder: &Path) -> Vec<String> {
 #[test]
 fn a_saved_page_is_whole_or_the_page_says_that_it_failed() {
     in_browser(async |_, browser| {
-        let folder = tempfile::tempdir().expect("a folder for the page");
+        let folder = temp_folder();
         let parts = deploy(folder.path());
         let site = Site::new(folder.path());
         let page = browser
@@ -352,7 +346,7 @@ fn everything_in_share_works_from_a_plain_trunk_build_under_any_path() {
 
         let file = String::from_utf8(file).expect("it is a text");
         assert!(code(&lesson) == code(&file), "the package has another page");
-        let folder = tempfile::tempdir().expect("a folder for the file");
+        let folder = temp_folder();
         let path = folder.path().join("lesson.html");
         fs::write(&path, file).expect("the file can be written");
         page.go(&address(&path)).await;

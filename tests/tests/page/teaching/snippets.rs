@@ -3,7 +3,7 @@
 use std::fs;
 
 use tempfile::TempDir;
-use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 
 use crate::{dist, of};
 
@@ -35,7 +35,7 @@ async fn pasted(
         assert!(!snippet.contains("<script") && !snippet.contains("style="));
         snippet += &offered(&page, "script").await;
     }
-    let folder = TempDir::new().expect("a folder");
+    let folder = temp_folder();
     let html = format!(
         "<!DOCTYPE html><meta name=viewport content='width=device-width'><link rel=icon href=data:,>{LISTENER}{snippet}<script>{script}</script>"
     );

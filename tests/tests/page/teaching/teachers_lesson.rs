@@ -9,8 +9,7 @@ use flate2::Compression;
 use flate2::bufread::DeflateDecoder;
 use flate2::write::DeflateEncoder;
 use rawzip::ZipArchive;
-use tempfile::TempDir;
-use zablab_tests::browser::{Page, Site, View, in_browser};
+use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
 
 use super::share::{address, deploy, saved};
 use crate::{assert_sound, of, reload};
@@ -97,7 +96,7 @@ pub(crate) async fn problems(page: &Page) -> String {
 #[ignore = "long page test"]
 fn a_dropped_lesson_is_completed_and_travels_as_a_link_and_as_one_file() {
     in_browser(async |site, browser| {
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         let [good, bad, html] = ["good.md", "bad.md", "a.html"].map(|it| folder.path().join(it));
         fs::write(&good, TWO_DISKS).expect("it is written");
         let wrong = "# Bad\n\n```zab\nensemble servers=3\nexplode 1\n```\n\n## A\n\n### Q?\n\n- [ ] a\n- [ ] b\n";
@@ -170,7 +169,7 @@ fn a_lesson_is_fetched_from_the_own_site_and_from_no_other() {
         assert_eq!(share_text(&page, "link").await, link);
         assert_sound(&page, &site).await;
 
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         deploy(folder.path());
         let other = Site::new(folder.path());
         let elsewhere = format!("{}examples/two-disks.md", site.page());
@@ -242,7 +241,7 @@ fn html_in_a_lesson_stays_text_in_the_page_and_in_every_export() {
             assert!(!export.contains("<img src=x") && !export.contains("<script>window.ran"));
         }
 
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         let html = folder.path().join("a.html");
         fs::write(&html, file).expect("it is written");
         page.go(&address(&html)).await;

@@ -2,8 +2,7 @@
 
 use std::fs;
 
-use tempfile::TempDir;
-use zablab_tests::browser::{Page, Site, in_browser};
+use zablab_tests::browser::{Page, Site, in_browser, temp_folder};
 
 use super::share::{address, deploy, saved};
 use super::teachers_lesson::{complete, drop_files, problems, share_text, still_view};
@@ -30,7 +29,7 @@ async fn list(page: &Page) -> String {
 #[test]
 fn a_unit_is_completed_with_one_score_that_survives_a_reload() {
     in_browser(async |site, browser| {
-        let temporary = TempDir::new().expect("a folder");
+        let temporary = temp_folder();
         let [folder, html] = ["week", "week.html"].map(|it| temporary.path().join(it));
         fs::create_dir_all(folder.join("lessons")).expect("a folder");
         for (name, text) in [
@@ -104,7 +103,7 @@ fn a_unit_is_completed_with_one_score_that_survives_a_reload() {
 #[test]
 fn a_unit_on_the_site_opens_at_a_lesson_whose_links_count_from_its_file() {
     in_browser(async |_, browser| {
-        let folder = TempDir::new().expect("a folder");
+        let folder = temp_folder();
         deploy(folder.path());
         fs::create_dir_all(folder.path().join("week/lessons")).expect("a folder");
         let lesson = "# Links\n```zab\nuntil quiet\n```\n## A\n[Slides](slides.pdf), [more](?s=leader-dies)\n";
