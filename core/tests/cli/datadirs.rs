@@ -62,6 +62,10 @@ pub fn scratch(name: &str) -> PathBuf {
     let n = COUNT.fetch_add(1, Ordering::Relaxed);
     let run = std::process::id();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-{run}-{n}"));
+    // An earlier run may have had the same process id, as is usual in a container.
+    if folder.exists() {
+        fs::remove_dir_all(&folder).expect("the folder of an earlier run can be removed");
+    }
     fs::create_dir_all(&folder).expect("the folder of the tests can be written to");
     folder
 }

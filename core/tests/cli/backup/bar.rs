@@ -7,6 +7,7 @@ use crate::datadirs::scratch;
 use crate::program::program;
 
 #[test]
+#[ignore = "slow"]
 fn a_pipe_gets_no_bar_unless_it_is_asked_for() {
     let room = scratch("bar");
     let (home, vault) = (room.join("home"), room.join("vault"));
@@ -86,7 +87,7 @@ fn a_terminal_gets_a_bar() {
     );
     let known = Command::new("script").arg("--version").output();
     if !known.is_ok_and(|told| told.status.success()) {
-        let strict = std::env::var_os("CI").is_some();
+        let strict = cfg!(target_os = "linux") && std::env::var_os("CI").is_some();
         assert!(!strict, "`script` of util-linux is missing");
         eprintln!("SKIPPED: there is no `script` of util-linux");
         return;

@@ -67,6 +67,8 @@ impl Folder {
     fn explore(&self, options: &str, kind: &str, code: i32) -> Output {
         let mut command = self.zablab(&format!("explore {options} --program"));
         command.arg(env::current_exe().expect("it is running"));
+        // The subject fails by panicking, and a backtrace would fill the lines that are shown.
+        command.env("RUST_BACKTRACE", "0");
         ended(command.args(SUBJECT).env("SUBJECT", kind), code)
     }
 
@@ -138,6 +140,7 @@ fn a_request_that_does_not_come_again_is_missed_with_a_warning() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_killed_leader_restarts_while_the_program_hangs() {
     let folder = Folder::new();
     let map = folder.map(

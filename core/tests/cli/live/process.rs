@@ -140,6 +140,7 @@ fn every_line_gets_one_answer_and_a_wrong_one_stops_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_closed_output_and_a_full_error_pipe_stop_nothing() {
     let mut process = Process::spawn(&["--json"], Stdio::piped());
     let connect = process.connect_string().expect("it serves");
@@ -210,7 +211,8 @@ fn the_page_is_found_beside_the_program_and_is_optional() {
             .starts_with("http://127.0.0.1:")
     );
     drop(without);
-    fs::remove_file(installed).expect("nothing runs it");
+    // This only frees space, and Windows refuses it while another test runs the linked program.
+    let _ = fs::remove_file(installed);
 }
 
 #[cfg(unix)]

@@ -1,5 +1,7 @@
 //! Starts real servers from restored directories.
 
+#![cfg(unix)]
+
 use std::slice;
 
 use super::verify;

@@ -42,7 +42,8 @@ Exit codes:
 
 /// A simulated ZooKeeper ensemble that can be run, crashed and read
 #[derive(Debug, Parser)]
-#[command(name = "zablab", version, after_help = EPILOGUE, args_override_self = true)]
+#[command(name = "zablab", bin_name = "zablab", version)]
+#[command(after_help = EPILOGUE, args_override_self = true)]
 pub enum CliVerb {
     /// Run a script, or every script of a folder, and print what happens
     Run(RunOptions),
