@@ -1,4 +1,4 @@
-# Runs the whole sweeps on main every night. A change runs only their samples.
+# Runs the whole sweeps on main every night, and the native tests on Windows and macOS.
 name: Nightly
 
 on:
@@ -14,3 +14,18 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       all: true
+
+  platforms:
+    name: cargo test on ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install --no-self-update
+      - run: cargo test --locked --no-fail-fast

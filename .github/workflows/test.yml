@@ -20,9 +20,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [formatting lints, native, oracle, wasm, page, browsers, rustdoc install semver]
+        parts: [quick, lints, native, oracle, wasm, page, browsers, rustdoc platforms install semver]
         exclude:
-          - parts: ${{ inputs.all && 'none' || 'rustdoc install semver' }}
+          - parts: ${{ inputs.all && 'none' || 'rustdoc platforms install semver' }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # As root on Debian, xtask installs the browsers and ZooKeeper itself.

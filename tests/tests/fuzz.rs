@@ -19,7 +19,9 @@ const INPUTS: u32 = 100_000;
 fn main() -> ExitCode {
     let trials = PARSERS.into_iter().flat_map(|parser| {
         let whole = trial(parser, "whole", INPUTS).with_ignored_flag(true);
-        [trial(parser, "sample", INPUTS / 10), whole]
+        let is_slow = matches!(parser.name, "lesson" | "unit" | "connection");
+        let sample = trial(parser, "sample", INPUTS / 10).with_ignored_flag(is_slow);
+        [sample, whole]
     });
     let arguments = Arguments {
         test_threads: Some(1),

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Result, bail, ensure};
 use xshell::{Shell, cmd};
 
-use crate::packages::{Missing, apt_get, root_on_debian};
+use crate::packages::{Missing, apt_get, is_ubuntu, root_on_debian};
 use crate::places;
 
 /// Where Debian installs the fonts that the page tests use. `tests/tests/page/fonts.conf` names the same folders.
@@ -88,11 +88,12 @@ pub(crate) fn chromium(sh: &Shell) -> Result<()> {
         apt_get(sh, &["librsvg2-bin"])?;
     }
     let packages = ["chromium", "chromium-driver", "fonts-noto-cjk"];
-    if root_on_debian(sh) && !(chromium_is_here() && Path::new(CHINESE_FONTS).is_dir()) {
+    let can_install = root_on_debian(sh) && !is_ubuntu();
+    if can_install && !(chromium_is_here() && Path::new(CHINESE_FONTS).is_dir()) {
         apt_get(sh, &packages)?;
     }
     // Install the headless shell together with Chromium and its driver, so that all three have the same version.
-    if root_on_debian(sh)
+    if can_install
         && places::on_path(HEADLESS_SHELL).is_none()
         && apt_get(sh, &[HEADLESS_SHELL, "chromium", "chromium-driver"]).is_err()
     {
@@ -180,16 +181,18 @@ pub(crate) fn font_config() -> Option<PathBuf> {
 
 fn install_command(packages: &[&str]) -> String {
     let has = |name: &str| places::on_path(name).is_some();
-    if has("apt-get") {
+    if is_ubuntu() {
+        "sudo apt-get install chromium-browser chromium-chromedriver fonts-noto-cjk".into()
+    } else if has("apt-get") {
         format!("sudo apt-get install {}", packages.join(" "))
     } else if has("dnf") {
         "sudo dnf install chromium chromedriver".into()
     } else if has("pacman") {
         "sudo pacman -S chromium".into()
-    } else if has("brew") {
-        "brew install --cask google-chrome chromedriver".into()
     } else {
-        "https://googlechromelabs.github.io/chrome-for-testing/ (both on PATH)".into()
+        "Chrome, and on PATH the chromedriver of its version from \
+         https://googlechromelabs.github.io/chrome-for-testing/"
+            .into()
     }
 }
 

@@ -1,4 +1,4 @@
-//! The project's tasks: `cargo xtask serve` shows the page, and `cargo xtask test` tests everything.
+//! The project's tasks: `cargo xtask serve` shows the page, and `cargo xtask test` tests it.
 //!
 //! This is a thin sequence of calls to cargo, trunk, npm and apt-get, not a build system. Every step is printed, and is
 //! a command that a person could type. It needs only a few small libraries, so that it builds in seconds on a bare
@@ -68,10 +68,10 @@ cargo xtask <task>
 
   serve [--no-open] [--port N] [--release]   show the page; installs what is missing
   live [SCRIPT] [options]                    `zablab live` with its page: an ensemble for real clients (live --help)
-  test [part...]                             the usual checks; parts: formatting lints native oracle page
-                                             CI=true takes the release page, and more parts: wasm browsers
-  test all [part...]                         as in CI, with the long tests, and more parts: rustdoc install semver
-  test quick                                 formatting, lints and native tests
+  test                                       the quick tests; with CI=true, all parts of the next line
+  test PART...                               parts: quick lints native oracle wasm page browsers
+  test all [PART...]                         the same with the whole sweeps, and with
+                                             more parts: rustdoc platforms install semver
   test native|page FILTER                    the tests with FILTER in their name; page tests on a quickly built page
   build                                      leave the release page in dist/
   dist                                       the same, with the page as one HTML file, a zip and an npm package

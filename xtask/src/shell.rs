@@ -13,9 +13,8 @@ pub(crate) fn in_root() -> Result<Shell> {
     sh.change_dir(places::root());
     if places::ci() {
         sh.set_var("CARGO_TARGET_DIR", places::target());
-        // CI builds nothing twice, so incremental compilation and its many codegen units would only cost time.
+        // CI builds nothing twice, so incremental compilation would only cost time.
         sh.set_var("CARGO_INCREMENTAL", "0");
-        sh.set_var("CARGO_PROFILE_TEST_CODEGEN_UNITS", "1");
     }
     Ok(sh)
 }

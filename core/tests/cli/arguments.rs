@@ -49,6 +49,7 @@ impl Folder {
 }
 
 #[test]
+#[ignore = "slow"]
 fn unusual_spellings_mean_the_same_as_the_usual_ones() {
     let folder = Folder::new("spellings");
     folder.succeeds("lesson new a.md");

@@ -79,6 +79,7 @@ fn line_of(text: &str, event: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn json_has_every_run_with_its_script_whatever_the_number_of_cores() {
     let folder = Folder::with(WRITE);
     let [one, many] = ["1", "5"].map(|cores| folder.on_cores(cores, "explore . --json", 0));
@@ -146,6 +147,7 @@ fn a_map_of_many_servers_fits_in_a_hundred_columns() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_prints_a_script_that_fails_or_says_what_it_tried() {
     let folder = Folder::with(WRITE);
     let nothing = folder.json("explore . --find --budget 20", 0);
@@ -242,6 +244,7 @@ fn armed_faults_strike_and_later_ones_are_named() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cell_tells_the_effect_of_its_run() {
     let reconfig = "ensemble servers=4 reconfig=yes super=secret\nuntil quiet\nclient a server=2\n\
                     a auth digest \"super:secret\"\nuntil quiet\na reconfig remove=1";
@@ -302,6 +305,7 @@ fn a_cell_tells_the_effect_of_its_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_write_that_only_some_servers_have_is_not_called_kept() {
     let folder = Folder::with(&format!(
         "ensemble protocol=by-timestamp\n{CONNECTED}a create /x"

@@ -40,6 +40,7 @@ fn words(svg: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_kind_needs_nothing_else_and_has_only_greys_on_request() {
     for kind in ["--lang en", "--chart", "--animate"] {
         for (grey, is_grey) in [("", false), (" --grey", true)] {
@@ -109,6 +110,7 @@ fn a_chart_numbers_the_moves_in_its_rows_and_in_its_legend() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_text_of_a_user_stays_text() {
     let script = "zablab 1\nensemble servers=3 seed=7\nuntil leader within=5s\nclient a server=1\nrun 300ms\n\
                   beat before\na create /x \"<b>&\\\"\"\nuntil reply a within=2s\nbeat after\n";
@@ -144,7 +146,10 @@ fn bad_input_is_named_and_nothing_is_written() {
     }
 }
 
-sweep!(no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_explanation);
+sweep!(
+    #[ignore = "slow"]
+    no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_explanation
+);
 fn no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_explanation(
     extent: Extent,
 ) {
@@ -188,6 +193,7 @@ fn no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_page_offers_the_whole_way_to_a_chapter_from_anywhere_on_it_and_in_the_full_view() {
     let lines = |lab: &Lab| {
         let recent = lab.recent_moves();

@@ -47,6 +47,7 @@ fn plain_text(dir: &TempDir, markdown: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn pictures_are_stills_unless_the_site_is_named() {
     let dir = examples();
     let still = render(&dir, "leader-dies --lang zh-CN", "leader-dies.html");
@@ -68,6 +69,7 @@ fn pictures_are_stills_unless_the_site_is_named() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_unit_has_a_cover_and_each_lesson_leads_to_the_next() {
     let dir = examples();
     assert!(render(&dir, "unit.md", "index.html").contains("href=\"01-leader-dies.html\""));

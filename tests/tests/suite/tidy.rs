@@ -52,6 +52,25 @@ const HOSTS: [&str; 12] = [
 ];
 
 #[test]
+fn the_test_profile_checks_every_debug_assertion() {
+    let manifest = include_str!("../../../Cargo.toml");
+    for file in engine()
+        .iter()
+        .filter(|file| file.text.contains("debug_assert"))
+    {
+        let name = file.module_below("core/crates/").first().copied();
+        let package = format!("zablab-{}", name.unwrap_or("core"));
+        let turns_on =
+            |line: &str| line.starts_with(&package) && line.contains("debug-assertions = true");
+        assert!(
+            manifest.lines().any(turns_on),
+            "{}: turn on the debug assertions of {package} in Cargo.toml",
+            file.path
+        );
+    }
+}
+
+#[test]
 fn modules_form_no_cycle() {
     let engine = engine();
     for folder in WITHOUT_CYCLES {

@@ -3,13 +3,13 @@
 //! Every native test command selects the default packages and features, as a plain `cargo test` does. Another selection
 //! would turn on other features of the dependencies, and Cargo would compile the engine again.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::{env, thread};
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use xshell::{Cmd, Shell, cmd};
 
-use super::request::Request;
+use super::request::{Part, Request};
 use super::steps::run_logged;
 use crate::shell::cargo;
 use crate::tools::{self, Toolbox, WASM};
@@ -23,17 +23,27 @@ const REAL_CLIENTS: &str = "real_clients::";
 const WASM_TESTS: &str = "--package=zablab-web --package=zablab-tests --lib --test=wasm";
 
 pub(super) fn formatting(sh: &Shell) -> Result<()> {
-    run_logged(cmd!(sh, "cargo fmt --all --check")).map(drop)
+    run_logged(cmd!(sh, "cargo fmt --all --check"))
 }
 
 pub(super) fn lints(sh: &Shell) -> Result<()> {
-    clippy(sh, "--all-features --all-targets")?;
+    native_lints(sh, "")
+}
+
+/// Clippy needs no linker and no SDK, so any machine can check that the tests compile elsewhere.
+pub(super) fn lints_for(sh: &Shell, target: &str) -> Result<()> {
+    tools::rust_target(sh, target)?;
+    native_lints(sh, &format!("--target={target}"))
+}
+
+fn native_lints(sh: &Shell, options: &str) -> Result<()> {
+    clippy(sh, &format!("--all-features --all-targets {options}"))?;
     // `--all-targets` leaves out the tests that `cargo test` does not run.
-    clippy(sh, "--all-features --test=page")
+    clippy(sh, &format!("--all-features --test=page {options}"))
 }
 
 pub(super) fn wasm_lints(sh: &Shell) -> Result<()> {
-    tools::wasm_target(sh)?;
+    tools::rust_target(sh, WASM)?;
     // The test profile checks each library with its unit tests. The binary has the page's library checked without them.
     clippy(
         sh,
@@ -42,11 +52,11 @@ pub(super) fn wasm_lints(sh: &Shell) -> Result<()> {
 }
 
 fn clippy(sh: &Shell, selection: &str) -> Result<()> {
-    run_logged(cargo(sh, &format!("clippy {selection}")).args(["--", "-D", "warnings"])).map(drop)
+    run_logged(cargo(sh, &format!("clippy {selection}")).args(["--", "-D", "warnings"]))
 }
 
 pub(super) fn rustdoc(sh: &Shell) -> Result<()> {
-    tools::wasm_target(sh)?;
+    tools::rust_target(sh, WASM)?;
     for selection in [
         "--all-features",
         &format!("--package=zablab-web --target={WASM}"),
@@ -57,41 +67,47 @@ pub(super) fn rustdoc(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
-pub(super) fn native_tests(sh: &Shell, request: &Request) -> Result<()> {
-    let skips = ["--", "--skip", REAL_SERVERS, "--skip", REAL_CLIENTS];
-    let args = [&skips, &request.test_args()[..]].concat();
-    if places::on_path("cargo-nextest").is_none() {
-        return run_libtest(cargo(sh, "test --no-fail-fast").args(args));
-    }
-    run_logged(cargo(sh, "nextest run --no-fail-fast --failure-output=final").args(args))?;
-    // nextest does not run the examples in the documentation.
-    match request.filter {
-        None => run_libtest(cargo(sh, "test --doc")),
-        Some(_) => Ok(()),
-    }
+pub(super) fn quick_native_tests(sh: &Shell) -> Cmd<'_> {
+    cargo(sh, "test --no-fail-fast")
+}
+
+/// The native tests including the slow ones, except those that the quick part has just run.
+pub(super) fn native_tests<'a>(sh: &'a Shell, request: &Request) -> Cmd<'a> {
+    let selection = match request.wants(Part::Quick) {
+        true => &["--tests", "--", "--ignored"][..],
+        false => &["--", "--include-ignored"],
+    };
+    quick_native_tests(sh)
+        .args(request.all.then_some("--profile=sweep"))
+        .args(selection)
+        .args(["--skip", REAL_SERVERS, "--skip", REAL_CLIENTS])
+        .args(request.skip_whole_sweeps())
+        .args(&request.filter)
 }
 
 /// Starts real servers from data directories that the simulator wrote, and compares real ensembles with simulated ones.
-pub(super) fn real_servers(sh: &Shell, request: &Request) -> Result<()> {
-    run_libtest(cli_tests_in(sh, REAL_SERVERS, request))
+pub(super) fn real_servers<'a>(sh: &'a Shell, request: &Request) -> Cmd<'a> {
+    cli_tests_in(sh, REAL_SERVERS, request)
 }
 
 /// Connects zkCli, Curator and kazoo to `zablab live`.
-pub(super) fn real_clients(sh: &Shell, kazoo: &Path, request: &Request) -> Result<()> {
+pub(super) fn real_clients<'a>(sh: &'a Shell, kazoo: &Path, request: &Request) -> Cmd<'a> {
     // These tests mostly wait for timeouts, so two cores are enough for four of them.
     let test = cli_tests_in(sh, REAL_CLIENTS, request).arg("--test-threads=4");
-    run_libtest(test.env("PYTHONPATH", kazoo))
+    test.env("PYTHONPATH", kazoo)
 }
 
-/// Runs every test of a module that the native step skips, whether it is marked as ignored or not.
+/// Selects every test of a module that the native step skips, whether it is ignored or not.
 fn cli_tests_in<'a>(sh: &'a Shell, module: &str, request: &Request) -> Cmd<'a> {
-    // The samples are ignored too, so only its name tells a whole sweep from a sample.
-    let skip = (!request.all).then_some("--skip=::whole");
-    let test = cargo(sh, "test --test=cli").args(["--", "--include-ignored", module]);
-    test.args(skip)
+    let test = cli_tests(sh).args(["--include-ignored", module]);
+    test.args(request.skip_whole_sweeps())
 }
 
-pub(super) fn wasm_tests(sh: &Shell, tools: &Toolbox, request: &Request) -> Result<()> {
+pub(super) fn cli_tests(sh: &Shell) -> Cmd<'_> {
+    cargo(sh, "test --test=cli").arg("--")
+}
+
+pub(super) fn wasm_tests<'a>(sh: &'a Shell, tools: &Toolbox, request: &Request) -> Result<Cmd<'a>> {
     let test = cargo(
         sh,
         &format!("test --profile=dev {WASM_TESTS} --target={WASM}"),
@@ -104,53 +120,46 @@ pub(super) fn wasm_tests(sh: &Shell, tools: &Toolbox, request: &Request) -> Resu
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities)
         .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "120")
         .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
-    run_libtest(test.arg("--").args(request.test_args()))
+    Ok(test.arg("--").args(request.test_args()))
 }
 
-pub(super) fn page_tests(
-    sh: &Shell,
+/// Some page tests start `zablab`, which Cargo builds only for the tests of its own package.
+pub(super) fn build_page_tests(sh: &Shell) -> Result<()> {
+    run_logged(cargo(sh, "test --no-run --test=cli --test=page"))
+}
+
+pub(super) fn page_tests<'a>(
+    sh: &'a Shell,
     page: &Path,
-    axe: Option<PathBuf>,
     kazoo: Option<&Path>,
     request: &Request,
-) -> Result<()> {
-    // Some page tests start `zablab`, which Cargo builds only for the tests of its own package.
-    run_logged(cargo(sh, "test --no-run --test=cli"))?;
-    // Use one more thread than there are cores, because some test is usually idle while it waits for playback.
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    let threads = env::var("RUST_TEST_THREADS").unwrap_or_else(|_| (cores + 1).to_string());
-    let test = on_page(sh, page)
+) -> Cmd<'a> {
+    in_chromium(sh, page)
         .args(request.test_args())
         .args(browser::OTHERS.map(|it| format!("--skip=browsers::{}", it.test)))
-        .env("RUST_TEST_THREADS", threads)
         .args((!request.release).then_some("--skip=release_only::"))
         .args((!request.wants_page_samples()).then_some("--skip=::sample"))
         .args(kazoo.is_none().then_some("--skip=kazoo"))
         .envs(kazoo.map(|folder| ("PYTHONPATH", folder)))
-        .envs(axe.map(|axe| ("ZABLAB_AXE", axe)))
-        .envs(browser::font_config().map(|file| ("FONTCONFIG_FILE", file)));
-    run_libtest(test)
 }
 
-pub(super) fn other_browsers(sh: &Shell, page: &Path, names: &[&str]) -> Result<()> {
+pub(super) fn in_chromium<'a>(sh: &'a Shell, page: &Path) -> Cmd<'a> {
+    // Use one more thread than there are cores, because some test is usually idle while it waits for playback.
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    let threads = env::var("RUST_TEST_THREADS").unwrap_or_else(|_| (cores + 1).to_string());
+    on_page(sh, page)
+        .env("RUST_TEST_THREADS", threads)
+        .envs(browser::axe_if_here().map(|axe| ("ZABLAB_AXE", axe)))
+        .envs(browser::font_config().map(|file| ("FONTCONFIG_FILE", file)))
+}
+
+pub(super) fn other_browsers<'a>(sh: &'a Shell, page: &Path, names: &[&str]) -> Cmd<'a> {
     let tests = names.iter().map(|name| format!("browsers::{name}"));
-    run_libtest(on_page(sh, page).arg("--ignored").args(tests))
+    on_page(sh, page).arg("--ignored").args(tests)
 }
 
-/// The page tests share their browsers, which nextest would prevent by giving each test a process of its own.
 fn on_page<'a>(sh: &'a Shell, page: &Path) -> Cmd<'a> {
     cargo(sh, "test --test=page")
         .arg("--")
         .env("ZABLAB_DIST", page)
-}
-
-/// Runs `cargo test`, and fails if no test ran, so that a mistyped filter does not look like a pass.
-fn run_libtest(test: Cmd) -> Result<()> {
-    let lines = run_logged(test)?;
-    let mut results = lines.iter().filter(|it| it.contains("test result:"));
-    ensure!(
-        results.any(|it| !it.contains(" 0 passed")),
-        "no test has such a name"
-    );
-    Ok(())
 }

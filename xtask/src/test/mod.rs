@@ -1,17 +1,20 @@
 //! `cargo xtask test`: runs the project's checks.
 //!
-//! A person's run reuses the page that `serve` built. CI and `all` test what is shipped instead.
+//! A plain run is the [`quick`] part alone. CI and `all` begin with it, and go on to the other
+//! parts, which test what is shipped.
 //!
 //! In this diagram, an arrow means "runs before", and parallel lines run at the same time:
 //!
 //! ```text
-//!   formatting, tools ─┬─► lints ─► native tests ─► real servers ─┬─► real clients ─► page tests ─► browsers ─► the parts of `all`
-//!                      └─► page ─► wasm tests ────────────────────┘
+//!   quick ─► tools ─┬─► lints ─► slow tests ─► real servers ─┬─► real clients ─► page tests ─► …
+//!                   └─► release page ─► wasm tests ──────────┘
 //! ```
 //! Linking the release page occupies one core for minutes, so it runs beside the native steps. After a step fails, the
 //! later steps still run unless they need its output.
 
 mod commands;
+mod libtest;
+mod quick;
 mod request;
 mod steps;
 
@@ -19,42 +22,60 @@ use std::path::PathBuf;
 use std::thread;
 
 use anyhow::Result;
+use xshell::Shell;
 
+use self::libtest::Totals;
 use self::request::{Part, Request};
 use self::steps::Steps;
 use crate::tools::Toolbox;
 use crate::{book, browser, clients, oracle, outside, page, places, semver, single};
+
+const OTHER_PLATFORMS: [&str; 2] = ["x86_64-pc-windows-msvc", "aarch64-apple-darwin"];
 
 /// Runs what the arguments ask for.
 pub(crate) fn run(args: &[String]) -> Result<()> {
     let run = TestRun {
         request: Request::parse(args, places::ci())?,
         steps: Steps::new(places::ci()),
+        totals: Totals::default(),
     };
-    run.all();
-    let result = run.steps.summary();
-    for line in run.request.left_out() {
-        println!("{line}");
+    if let Some(duration) = run.request.duration() {
+        println!("On two cores, this takes {duration}.");
     }
-    result
+    if run.request.wants(Part::Quick) {
+        run.quick();
+    }
+    run.other_parts();
+    run.steps.summary(&run.totals, &run.request.left_out())
 }
 
 struct TestRun {
     request: Request,
     steps: Steps,
+    totals: Totals,
 }
 
 impl TestRun {
-    fn all(&self) {
-        let Self { request, steps } = self;
+    fn other_parts(&self) {
+        let Self {
+            request,
+            steps,
+            totals,
+        } = self;
         let wants = |part| request.wants(part);
-        if wants(Part::Formatting) {
+        if wants(Part::Formatting) && !wants(Part::Quick) {
             steps.step("formatting", commands::formatting);
         }
         // Install everything before the steps start to run in parallel, because apt cannot run twice at once.
         let in_browser = wants(Part::Wasm) || request.wants_built_page();
-        let tools = in_browser.then(|| self.browser_tools()).flatten();
-        let axe = wants(Part::Page).then(|| steps.step("axe-core", browser::axe));
+        let provide = match wants(Part::Wasm) {
+            true => Toolbox::for_tests,
+            false => Toolbox::for_page,
+        };
+        let tools = in_browser.then(|| self.browser_tools(provide)).flatten();
+        if wants(Part::Page) {
+            steps.step("axe-core", browser::axe);
+        }
         let others = self.other_browsers();
         let has_oracle =
             wants(Part::Oracle) && steps.step("ZooKeeper and Java", oracle::ready).is_some();
@@ -70,7 +91,9 @@ impl TestRun {
                 let needs_page = wants(Part::Page) || !others.is_empty();
                 let page = needs_page.then(|| self.build_page(tools)).flatten();
                 if wants(Part::Wasm) {
-                    steps.step("wasm tests", |sh| commands::wasm_tests(sh, tools, request));
+                    steps.step("wasm tests", |sh| {
+                        totals.run(commands::wasm_tests(sh, tools, request)?)
+                    });
                 }
                 page
             });
@@ -79,11 +102,13 @@ impl TestRun {
                 steps.step("lints for wasm", commands::wasm_lints);
             }
             if wants(Part::Native) {
-                steps.step("native tests", |sh| commands::native_tests(sh, request));
+                steps.step("native tests", |sh| {
+                    totals.run(commands::native_tests(sh, request))
+                });
             }
             if has_oracle {
                 steps.step("tests against real ZooKeeper servers", |sh| {
-                    commands::real_servers(sh, request)
+                    totals.run(commands::real_servers(sh, request))
                 });
             }
             wasm.join().expect("a step does not panic")
@@ -91,23 +116,31 @@ impl TestRun {
         // Real clients have timeouts of their own, so they wait until no compiler competes with them.
         if has_curator && let Some(kazoo) = &kazoo {
             steps.step("tests with real clients", |sh| {
-                commands::real_clients(sh, kazoo, request)
+                totals.run(commands::real_clients(sh, kazoo, request))
             });
         }
         if let Some(page) = &page {
             if wants(Part::Page) {
                 steps.step("page tests", |sh| {
-                    commands::page_tests(sh, page, axe.flatten(), kazoo.as_deref(), request)
+                    commands::build_page_tests(sh)?;
+                    totals.run(commands::page_tests(sh, page, kazoo.as_deref(), request))
                 });
             }
             if !others.is_empty() {
                 steps.step("tests in other browsers", |sh| {
-                    commands::other_browsers(sh, page, &others)
+                    totals.run(commands::other_browsers(sh, page, &others))
                 });
             }
         }
         if wants(Part::Rustdoc) {
             steps.step("links of the documentation", commands::rustdoc);
+        }
+        if wants(Part::Platforms) {
+            for target in OTHER_PLATFORMS {
+                steps.step(&format!("lints for {target}"), |sh| {
+                    commands::lints_for(sh, target)
+                });
+            }
         }
         if wants(Part::Install) {
             steps.step("cargo install --git", outside::command_line);
@@ -118,11 +151,7 @@ impl TestRun {
     }
 
     /// Provides the build tools. Returns `None` if they or the browser for the tests cannot be installed.
-    fn browser_tools(&self) -> Option<Toolbox> {
-        let provide = match self.request.wants(Part::Wasm) {
-            true => Toolbox::for_tests,
-            false => Toolbox::for_page,
-        };
+    fn browser_tools(&self, provide: fn(&Shell) -> Result<Toolbox>) -> Option<Toolbox> {
         let tools = self.steps.step("build tools", provide);
         let name = "Chromium and chromedriver, for the wasm tests and the page tests";
         self.steps.step(name, browser::chromium).and(tools)

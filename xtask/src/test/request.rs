@@ -5,6 +5,7 @@ use anyhow::{Context, Result};
 /// A part of the test run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Part {
+    Quick,
     Formatting,
     Lints,
     Native,
@@ -13,11 +14,13 @@ pub(super) enum Part {
     Page,
     Browsers,
     Rustdoc,
+    Platforms,
     Install,
     Semver,
 }
 
-const PARTS: [(&str, Part); 10] = [
+const PARTS: [(&str, Part); 12] = [
+    ("quick", Part::Quick),
     ("formatting", Part::Formatting),
     ("lints", Part::Lints),
     ("native", Part::Native),
@@ -26,21 +29,19 @@ const PARTS: [(&str, Part); 10] = [
     ("page", Part::Page),
     ("browsers", Part::Browsers),
     ("rustdoc", Part::Rustdoc),
+    ("platforms", Part::Platforms),
     ("install", Part::Install),
     ("semver", Part::Semver),
 ];
 
 /// The parts that run only with `all` or by name, because each compiles the engine once more.
-const LONG_PARTS: [Part; 3] = [Part::Rustdoc, Part::Install, Part::Semver];
-
-/// The parts that a person's run leaves to CI, unless they are named.
-const CI_PARTS: [Part; 2] = [Part::Wasm, Part::Browsers];
+const LONG_PARTS: [Part; 4] = [Part::Rustdoc, Part::Platforms, Part::Install, Part::Semver];
 
 const USAGE: &str = "
-  cargo xtask test [PART...]           parts: formatting lints native oracle page
-  CI=true cargo xtask test [PART...]   on the release page, and more parts: wasm browsers
-  cargo xtask test all [PART...]       also the long tests, and more parts: rustdoc install semver
-  cargo xtask test quick               formatting, lints and native tests
+  cargo xtask test                     the part `quick`
+  CI=true cargo xtask test             then also: lints native oracle wasm page browsers
+  cargo xtask test all                 with the whole sweeps, and: rustdoc platforms install semver
+  cargo xtask test [all] PART...       only these parts, or `formatting`
   cargo xtask test native|page FILTER  the tests with FILTER in their name
   cargo xtask test browsers NAME       the suite in `firefox` or `webkit` alone
 
@@ -69,13 +70,13 @@ impl Request {
         let words = &words[usize::from(all)..];
         let as_shipped = all || in_ci;
         let (parts, filter) = match *words {
-            [] => {
+            [] if as_shipped => {
                 let parts = (PARTS.iter().map(|(_, part)| *part))
-                    .filter(|part| all || !LONG_PARTS.contains(part))
-                    .filter(|part| as_shipped || !CI_PARTS.contains(part));
+                    .filter(|part| all || !LONG_PARTS.contains(part));
                 (parts.collect(), None)
             }
-            ["quick"] => (vec![Part::Formatting, Part::Lints, Part::Native], None),
+            [] if flags.is_empty() => (vec![Part::Quick], None),
+            [] => (vec![Part::Quick, Part::Page], None),
             ["native", filter] if is_filter(filter) => (vec![Part::Native], Some(filter)),
             ["page", filter] if is_filter(filter) => (vec![Part::Page], Some(filter)),
             ["browsers", name @ ("firefox" | "webkit")] => (vec![Part::Browsers], Some(name)),
@@ -98,10 +99,15 @@ impl Request {
         })
     }
 
-    /// The arguments for a test program. The whole sweeps are the tests that it ignores by default.
+    /// The arguments for the page tests and the wasm tests, whose ignored tests wait for `all`.
     pub(super) fn test_args(&self) -> Vec<&str> {
         let sweeps = self.all.then_some("--include-ignored");
         sweeps.into_iter().chain(self.filter.as_deref()).collect()
+    }
+
+    /// Slow native tests are ignored too, so only its name tells a whole sweep from them.
+    pub(super) fn skip_whole_sweeps(&self) -> Option<&'static str> {
+        (!self.all).then_some("--skip=::whole")
     }
 
     pub(super) fn wants(&self, part: Part) -> bool {
@@ -119,34 +125,51 @@ impl Request {
         (self.release && !self.all) || self.filter.is_some()
     }
 
-    /// The lines of the summary that say which checks this run leaves to a longer one.
-    pub(super) fn left_out(&self) -> Vec<String> {
-        let on_release_page = self.release && self.wants(Part::Page);
+    fn has_parts_of_ci(&self) -> bool {
+        PARTS
+            .iter()
+            .all(|(_, part)| self.wants(*part) || LONG_PARTS.contains(part))
+    }
+
+    /// How long the run takes on two cores, unless it is an unusual choice of parts.
+    pub(super) fn duration(&self) -> Option<&'static str> {
+        match self.parts[..] {
+            [Part::Quick] => Some("about 12 minutes the first time after `serve`, and then 4"),
+            _ if !self.has_parts_of_ci() => None,
+            _ if self.all => Some("over two hours"),
+            _ => Some("about an hour"),
+        }
+    }
+
+    /// The end of the summary, which says what this run leaves to a longer one.
+    pub(super) fn left_out(&self) -> String {
+        let is_whole = |part| self.wants(part) && self.filter.is_none();
         let of_ci = [
+            (is_whole(Part::Lints), "clippy"),
+            (is_whole(Part::Native), "slow tests"),
+            (is_whole(Part::Oracle), "more real servers and clients"),
             (
-                on_release_page,
-                "the installed release page with its manual and its size",
+                is_whole(Part::Page) && self.release,
+                "all page tests on the release page",
             ),
-            (on_release_page, "the samples of the page's sweeps"),
-            (self.wants(Part::Browsers), "Firefox and WebKit"),
-            (self.wants(Part::Wasm), "the wasm tests"),
+            (is_whole(Part::Wasm), "wasm tests"),
+            (is_whole(Part::Browsers), "Firefox and WebKit"),
         ];
         let of_all = [
-            (self.all, "the whole sweeps and the long page tests"),
-            (self.wants(Part::Rustdoc), "rustdoc"),
-            (self.wants(Part::Install), "install"),
-            (self.wants(Part::Semver), "semver"),
+            (self.all, "whole sweeps and long page tests"),
+            (is_whole(Part::Rustdoc), "rustdoc"),
+            (is_whole(Part::Platforms), "clippy for Windows and macOS"),
+            (is_whole(Part::Install), "install"),
+            (is_whole(Part::Semver), "semver"),
         ];
         let line = |command: &str, checks: &[(bool, &str)]| {
             let left = checks.iter().filter(|(has_run, _)| !has_run);
             let left: Vec<&str> = left.map(|(_, name)| *name).collect();
             (!left.is_empty()).then(|| format!("Left to `{command}`: {}.", left.join(", ")))
         };
-        let lines = [
-            line("CI=true cargo xtask test", &of_ci),
-            line("cargo xtask test all", &of_all),
-        ];
-        lines.into_iter().flatten().collect()
+        line("CI=true cargo xtask test", &of_ci)
+            .or_else(|| line("cargo xtask test all", &of_all))
+            .unwrap_or_default()
     }
 }
 
@@ -167,7 +190,7 @@ mod tests {
         let all = parse("all").expect("it is valid");
         assert!(PARTS.iter().all(|(_, part)| all.wants(*part)));
         assert!(all.test_args() == ["--include-ignored"] && all.release);
-        assert!(all.left_out().is_empty());
+        assert!(all.left_out().is_empty() && all.skip_whole_sweeps().is_none());
         let one = parse("all native swarm").expect("it is valid");
         assert_eq!(one.test_args(), ["--include-ignored", "swarm"]);
     }
@@ -181,21 +204,33 @@ mod tests {
     #[test]
     fn in_ci_every_kind_of_check_runs_on_its_sample() {
         let usual = parse("CI=true").expect("it is valid");
-        let kinds = parse("formatting lints native oracle wasm page browsers --release");
+        let kinds = parse("quick formatting lints native oracle wasm page browsers --release");
         assert_eq!(usual, kinds.expect("it is valid"));
         assert!(usual.test_args().is_empty() && usual.release);
-        assert_eq!(usual.left_out().len(), 1);
+        assert!(
+            usual
+                .left_out()
+                .starts_with("Left to `cargo xtask test all`")
+        );
+        assert!(usual.skip_whole_sweeps().is_some() && usual.duration().is_some());
         assert!(usual.wants_page_samples());
     }
 
     #[test]
-    fn a_persons_run_takes_the_served_page_and_says_what_it_leaves_to_ci() {
+    fn a_persons_run_is_the_quick_part_and_says_what_it_leaves_to_ci() {
         let usual = parse("").expect("it is valid");
-        let kinds = parse("formatting lints native oracle page");
+        let kinds = parse("quick");
         assert_eq!(usual, kinds.expect("it is valid"));
         assert!(!usual.release && !usual.wants_page_samples());
-        for check in ["CI=true", "release page", "Firefox", "wasm"] {
-            assert!(usual.left_out()[0].contains(check), "{check}");
+        for check in [
+            "CI=true",
+            "clippy",
+            "slow",
+            "release page",
+            "Firefox",
+            "wasm",
+        ] {
+            assert!(usual.left_out().contains(check), "{check}");
         }
     }
 

@@ -4,13 +4,14 @@
 //! happens and in the summary. In CI it counts as a failure.
 
 use std::io::{self, BufRead, BufReader};
-use std::process::Command;
+use std::process::{Command, ExitStatus};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use xshell::{Cmd, Shell};
 
+use super::libtest::Totals;
 use crate::packages::Missing;
 use crate::shell;
 
@@ -72,8 +73,8 @@ impl Steps {
         made
     }
 
-    /// Prints the result of each step. Returns an error if a step failed.
-    pub(super) fn summary(self) -> Result<()> {
+    /// Prints the result of each step, and a line of totals. Returns an error if a step failed.
+    pub(super) fn summary(self, totals: &Totals, left_out: &str) -> Result<()> {
         println!("\n== summary ==\n{:>17}{:>10}", "began", "took");
         let mut done = self.done.into_inner().expect(UNPOISONED);
         done.sort_by_key(|step| step.began);
@@ -86,13 +87,17 @@ impl Steps {
                 Outcome::Skipped(_) => skipped += 1,
             }
         }
-        let total = self.start.elapsed().as_secs();
-        println!("total: {} min {} s", total / 60, total % 60);
         if skipped > 0 {
             println!(
                 "\nATTENTION: {skipped} of the steps above did not run. What is missing is named there."
             );
         }
+        let took = self.start.elapsed().as_secs();
+        println!(
+            "\n{totals} in {} min {} s. {left_out}",
+            took / 60,
+            took % 60
+        );
         ensure!(failed.is_empty(), "failed: {}", failed.join(", "));
         Ok(())
     }
@@ -111,27 +116,52 @@ impl Done {
     }
 }
 
-/// Runs a command, and prints and returns the lines of both its streams. If it fails, the last ones are in the error.
-pub(super) fn run_logged(cmd: Cmd) -> Result<Vec<String>> {
-    let words = cmd.to_string();
-    println!("$ {words}");
-    let (reader, writer) = io::pipe()?;
-    // A backtrace would push the message of a failed test out of the last lines.
-    let mut child = Command::from(cmd.env("RUST_BACKTRACE", "0"))
-        .stdout(writer.try_clone()?)
-        .stderr(writer)
-        .spawn()
-        .with_context(|| format!("cannot run `{words}`"))?;
-    let mut lines = Vec::new();
-    for line in BufReader::new(reader).split(b'\n') {
-        let line = String::from_utf8_lossy(&line?).trim_end().to_owned();
-        println!("{line}");
-        lines.push(line);
+/// What a command printed on both its streams, and how it ended.
+pub(super) struct Log {
+    command: String,
+    status: ExitStatus,
+    pub(super) lines: Vec<String>,
+}
+
+impl Log {
+    /// Runs a command, and prints its lines as they come.
+    pub(super) fn of(cmd: Cmd) -> Result<Self> {
+        let command = cmd.to_string();
+        println!("$ {command}");
+        let (reader, writer) = io::pipe()?;
+        let mut child = Command::from(cmd)
+            .stdout(writer.try_clone()?)
+            .stderr(writer)
+            .spawn()
+            .with_context(|| format!("cannot run `{command}`"))?;
+        let mut lines = Vec::new();
+        for line in BufReader::new(reader).split(b'\n') {
+            let line = String::from_utf8_lossy(&line?).trim_end().to_owned();
+            println!("{line}");
+            lines.push(line);
+        }
+        Ok(Self {
+            command,
+            status: child.wait()?,
+            lines,
+        })
     }
-    let status = child.wait()?;
-    let last = lines[lines.len().saturating_sub(LAST_LINES)..].join("\n");
-    ensure!(status.success(), "`{words}` failed ({status})\n{last}");
-    Ok(lines)
+
+    /// If the command failed, the error has its last lines.
+    pub(super) fn check(&self) -> Result<()> {
+        let Self {
+            command,
+            status,
+            lines,
+        } = self;
+        let last = lines[lines.len().saturating_sub(LAST_LINES)..].join("\n");
+        ensure!(status.success(), "`{command}` failed ({status})\n{last}");
+        Ok(())
+    }
+}
+
+pub(super) fn run_logged(cmd: Cmd) -> Result<()> {
+    Log::of(cmd)?.check()
 }
 
 #[cfg(test)]
@@ -144,7 +174,9 @@ mod tests {
     fn run(strict: bool, result: Result<()>) -> Result<(), String> {
         let steps = Steps::new(strict);
         steps.step("a step", |_| result);
-        steps.summary().map_err(|error| error.to_string())
+        steps
+            .summary(&Totals::default(), "")
+            .map_err(|error| error.to_string())
     }
 
     #[test]
@@ -164,7 +196,7 @@ mod tests {
     #[test]
     fn both_streams_of_a_command_are_read_and_its_failure_is_told() -> Result<()> {
         let sh = Shell::new()?;
-        assert!(run_logged(cmd!(sh, "cargo --version"))?[0].starts_with("cargo 1."));
+        assert!(Log::of(cmd!(sh, "cargo --version"))?.lines[0].starts_with("cargo 1."));
         let why = run_logged(cmd!(sh, "cargo --no-such-option")).map_err(|it| it.to_string());
         assert!(why.is_err_and(|why| why.contains("failed") && why.contains("Usage")));
         Ok(())

@@ -80,7 +80,7 @@ impl Toolbox {
 
     fn with(sh: &Shell, bindgen: &Tool) -> Result<Self> {
         Step::of_build(1).say("Rust's wasm target");
-        wasm_target(sh)?;
+        rust_target(sh, WASM)?;
         let installer = Installer::new(sh);
         let trunk = installer.provide(&TRUNK, Step::of_build(2))?;
         let mut bindgen = installer.provide(bindgen, Step::of_build(3))?;
@@ -108,14 +108,14 @@ impl Toolbox {
     }
 }
 
-/// Installs the standard library for wasm.
-pub(crate) fn wasm_target(sh: &Shell) -> Result<()> {
-    let folder = cmd!(sh, "rustc --print target-libdir --target {WASM}").read();
+/// Installs the standard library for a target.
+pub(crate) fn rust_target(sh: &Shell, target: &str) -> Result<()> {
+    let folder = cmd!(sh, "rustc --print target-libdir --target {target}").read();
     if folder.is_ok_and(|folder| Path::new(&folder).is_dir()) {
         return Ok(());
     }
-    let added = cmd!(sh, "rustup target add {WASM}").run();
-    added.with_context(|| format!("the page needs Rust's target {WASM}"))
+    let added = cmd!(sh, "rustup target add {target}").run();
+    added.with_context(|| format!("this needs Rust's target {target}"))
 }
 
 /// The path of a program in a folder.

@@ -153,6 +153,7 @@ fn an_old_program_and_failing_managers_are_passed_over_and_the_result_is_kept() 
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_source_is_compiled_if_the_download_fails() -> Result<()> {
     for host in [Host::Alters, Host::HasNothing, Host::Stalls] {
         assert_eq!(

@@ -163,7 +163,10 @@ fn text(path: &Path) -> &str {
     path.to_str().expect("a path of the test")
 }
 
-sweep!(a_backup_that_is_killed_is_whole_or_says_that_it_is_not);
+sweep!(
+    #[ignore = "slow"]
+    a_backup_that_is_killed_is_whole_or_says_that_it_is_not
+);
 fn a_backup_that_is_killed_is_whole_or_says_that_it_is_not(extent: Extent) {
     let room = scratch("kill-backup");
     let home = room.join("home");
@@ -230,7 +233,10 @@ fn a_backup_that_is_killed_is_whole_or_says_that_it_is_not(extent: Extent) {
     );
 }
 
-sweep!(an_increment_that_is_killed_harms_no_backup_and_is_resumed);
+sweep!(
+    #[ignore = "slow"]
+    an_increment_that_is_killed_harms_no_backup_and_is_resumed
+);
 fn an_increment_that_is_killed_harms_no_backup_and_is_resumed(extent: Extent) {
     let kills = extent.pick(3, 12);
     for kill in 0..kills {
@@ -299,7 +305,10 @@ fn an_increment_that_is_killed_harms_no_backup_and_is_resumed(extent: Extent) {
     }
 }
 
-sweep!(a_restore_that_is_killed_leaves_a_whole_directory_or_none);
+sweep!(
+    #[ignore = "slow"]
+    a_restore_that_is_killed_leaves_a_whole_directory_or_none
+);
 fn a_restore_that_is_killed_leaves_a_whole_directory_or_none(extent: Extent) {
     let room = scratch("kill-restore");
     let (home, vault) = (room.join("home"), room.join("vault"));

@@ -201,6 +201,7 @@ fn one_bad_manifest_does_not_take_the_others_with_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_newest_is_the_one_that_was_whole_last_and_sources_are_not_mixed() {
     let room = scratch("newest");
     let (home, vault) = (room.join("home"), room.join("vault"));
@@ -280,6 +281,7 @@ fn another_backup_is_not_what_was_interrupted_and_what_was_given_up_goes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_backup_that_is_being_taken_is_not_called_interrupted() {
     let room = scratch("busy");
     let (home, vault) = (room.join("home"), room.join("vault"));

@@ -156,6 +156,7 @@ fn a_packed_snapshot_that_is_half_written_is_passed_over() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_log_directory_of_its_own_is_copied_and_a_forgotten_one_is_told() {
     let room = scratch("apart");
     // The log directory has an unusual name, so that the program cannot find it without `--log-dir`.
@@ -211,6 +212,7 @@ fn a_log_directory_of_its_own_is_copied_and_a_forgotten_one_is_told() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn dense_logs_and_sparse_ones_are_copied_up_to_their_last_record() {
     let room = scratch("dense");
     let (home, vault) = (room.join("home"), room.join("vault"));
@@ -259,6 +261,7 @@ fn dense_logs_and_sparse_ones_are_copied_up_to_their_last_record() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn whatever_else_lies_there_is_left_alone() {
     let room = scratch("odd");
     let (home, vault) = (room.join("home"), room.join("vault"));
@@ -294,6 +297,7 @@ fn whatever_else_lies_there_is_left_alone() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn files_behind_links_are_files() {
     let room = scratch("links");
     let (home, far, vault) = (room.join("home"), room.join("far"), room.join("vault"));
@@ -329,6 +333,7 @@ fn files_behind_links_are_files() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn files_without_version_2_are_found_and_an_empty_directory_is_no_source() {
     let room = scratch("bare");
     let (home, vault) = (room.join("home"), room.join("vault"));

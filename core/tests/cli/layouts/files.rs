@@ -78,6 +78,7 @@ fn recovered(dir: &Path, options: &[&str]) -> Value {
 }
 
 #[test]
+#[ignore = "slow"]
 fn long_values_need_the_servers_own_limit_and_a_backup_needs_none() {
     let long = create(2, "/long", LONG);
     let empty = snapshot::whole(&Database::new());

@@ -41,6 +41,7 @@ fn a_stream_may_arrive_in_any_pieces_and_end_early() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_late_reader_gets_every_reply_of_a_long_pipeline_in_order() {
     let mut live = start();
     let mut client = Socket::with_session(live.server(1));
@@ -56,6 +57,7 @@ fn a_late_reader_gets_every_reply_of_a_long_pipeline_in_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_oversized_malformed_stalled_or_unread_connection_is_closed_alone() {
     let live = start_with(LONG_SESSIONS);
     let address = live.server(1);

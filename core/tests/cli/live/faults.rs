@@ -83,6 +83,7 @@ fn a_wait_passes_in_real_time() {
 
 #[cfg(unix)]
 #[test]
+#[ignore = "slow"]
 fn the_time_in_which_the_process_was_suspended_does_not_pass_in_the_run() {
     let mut live = start();
     live.signal("STOP");
@@ -94,6 +95,7 @@ fn the_time_in_which_the_process_was_suspended_does_not_pass_in_the_run() {
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "slow"]
 fn an_idle_run_sleeps_also_after_its_input_has_ended() {
     let mut live = start();
     let mut client = Socket::with_session(live.server(2));

@@ -141,6 +141,7 @@ fn a_line_of_the_page_is_answered_like_a_typed_one_and_holds_up_no_other() {
 
 #[cfg(unix)]
 #[test]
+#[ignore = "slow"]
 fn the_channel_carries_the_whole_run_in_bounded_pieces() {
     let (site, mut run) = (Site::start(), String::new());
     site.follow_until(&mut run, site.live.connect());
@@ -161,6 +162,7 @@ fn the_channel_carries_the_whole_run_in_bounded_pieces() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn stalled_requests_are_bounded_and_closed() {
     let site = Site::start();
     let stalled: Vec<_> = (0..64)

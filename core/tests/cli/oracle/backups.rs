@@ -36,6 +36,7 @@ pub fn backed_up_and_restored(homes: &Homes, title: &str) -> Result<PathBuf, Str
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_recorded_directory_is_backed_up_and_restored() {
     for name in recorded() {
         let homes = Homes::damaged(&name, &[]);
@@ -56,7 +57,10 @@ fn every_recorded_directory_is_backed_up_and_restored() {
     }
 }
 
-sweep!(a_backup_of_a_damaged_directory_fails_or_restores_the_real_tree);
+sweep!(
+    #[ignore = "slow"]
+    a_backup_of_a_damaged_directory_fails_or_restores_the_real_tree
+);
 fn a_backup_of_a_damaged_directory_fails_or_restores_the_real_tree(extent: Extent) {
     let text = fs::read_to_string(recordings().join("matrix.json")).expect("a recorded matrix");
     let cases: Vec<Value> = serde_json::from_str(&text).expect("a matrix is JSON");

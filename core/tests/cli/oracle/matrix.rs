@@ -40,11 +40,13 @@ fn every_directory_recovers_to_the_tree_that_was_served() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_case_has_the_verdict_of_a_real_3_8_0() {
     none(&wrong("3.8.0", "3.8.0"));
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_case_has_the_verdict_of_a_real_3_9_4() {
     none(&wrong("3.9.4", "3.9.4"));
 }
@@ -52,6 +54,7 @@ fn every_case_has_the_verdict_of_a_real_3_9_4() {
 /// Checks that the comparison can fail at all: `recover --as 3.8.0` must disagree with the results recorded from a real 3.9.4
 /// server.
 #[test]
+#[ignore = "slow"]
 fn another_release_judges_otherwise() {
     let found = wrong("3.8.0", "3.9.4");
     let told = found.join("\n");

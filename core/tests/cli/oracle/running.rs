@@ -55,6 +55,7 @@ fn image(name: &str) -> Arc<Image> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn recorded_disks_run_on() {
     let images: Images = ["s1", "s2", "s3", "trace", "mix"]
         .into_iter()

@@ -214,6 +214,7 @@ pub fn check(home: &Path) -> super::Done {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_configuration_is_refused_with_its_line_or_passed_with_what_was_not_judged() {
     for case in cases() {
         let done = check(&case.write());

@@ -43,7 +43,10 @@ fn a_later_acl_is_left_out_or_reported() {
     run(&homes.data(), "recover . --until 0x2b --path /t0").is(0, &["aversion=2"]);
 }
 
-sweep!(every_moment_of_a_recorded_directory_is_exact);
+sweep!(
+    #[ignore = "slow"]
+    every_moment_of_a_recorded_directory_is_exact
+);
 fn every_moment_of_a_recorded_directory_is_exact(extent: Extent) {
     let mut exact = 0;
     for name in recorded().iter().filter(|name| name.contains('-')) {
@@ -197,7 +200,10 @@ fn fuzzy_snapshot(dice: &mut Dice, past: &Past, from: usize) -> Vec<u8> {
     }
 }
 
-sweep!(a_fuzzy_snapshot_never_passes_later_writes_off_as_exact);
+sweep!(
+    #[ignore = "slow"]
+    a_fuzzy_snapshot_never_passes_later_writes_off_as_exact
+);
 fn a_fuzzy_snapshot_never_passes_later_writes_off_as_exact(extent: Extent) {
     const FROM: usize = 10;
     const LEN: usize = 18;

@@ -132,6 +132,7 @@ fn overrule(older: &Past, newer: &Past, with_log: &[&str], without_log: &[&str])
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_kind_of_write_can_be_lost() {
     let (next, conf) = (zxid(1, 3), "/app/conf");
     let set_acl = TxnBody::SetAcl {
@@ -184,6 +185,7 @@ fn different_writes_to_one_znode_make_no_quorum() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_directory_that_only_lags_loses_nothing_wherever_the_logs_begin() {
     let whole = common()
         .create(zxid(1, 3), "/app/x", "")

@@ -355,7 +355,10 @@ fn sit(ExamQuestion { case, moment }: &ExamQuestion) {
     check_legend(case, stage);
 }
 
-sweep!(pictures_have_the_facts_for_the_key_and_no_hints);
+sweep!(
+    #[ignore = "slow"]
+    pictures_have_the_facts_for_the_key_and_no_hints
+);
 fn pictures_have_the_facts_for_the_key_and_no_hints(extent: Extent) {
     for seed in 0..extent.seeds(20) as u32 {
         questions(ExamPlan {
@@ -368,6 +371,7 @@ fn pictures_have_the_facts_for_the_key_and_no_hints(extent: Extent) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn better_explanations_do_not_change_a_released_exam() {
     let only = |kind| ExamPlan {
         kinds: vec![kind],

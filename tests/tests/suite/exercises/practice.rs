@@ -41,7 +41,10 @@ fn kinds_and_levels() -> impl Iterator<Item = (PracticeKind, u8)> {
     PracticeKind::ALL.into_iter().flat_map(levels)
 }
 
-sweep!(exactly_one_answer_is_right_and_none_usually);
+sweep!(
+    #[ignore = "slow"]
+    exactly_one_answer_is_right_and_none_usually
+);
 fn exactly_one_answer_is_right_and_none_usually(extent: Extent) {
     let seeds = extent.seeds(SEEDS) as u32;
     let mut unbalanced = Vec::new();
@@ -72,7 +75,10 @@ fn exactly_one_answer_is_right_and_none_usually(extent: Extent) {
     );
 }
 
-sweep!(the_lesson_of_a_case_passes_the_check_and_shows_what_the_answer_says);
+sweep!(
+    #[ignore = "slow"]
+    the_lesson_of_a_case_passes_the_check_and_shows_what_the_answer_says
+);
 fn the_lesson_of_a_case_passes_the_check_and_shows_what_the_answer_says(extent: Extent) {
     let seeds = extent.seeds(SEEDS) as u32;
     for (kind, level) in kinds_and_levels() {

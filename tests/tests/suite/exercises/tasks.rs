@@ -56,6 +56,7 @@ fn judge(lab: &Lab) -> Judge {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_bundled_task_is_won_with_the_buttons_with_and_without_motion() {
     let library = Library::default();
     let cards = library.cards();
@@ -100,6 +101,7 @@ fn every_bundled_task_is_won_with_the_buttons_with_and_without_motion() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_solution_can_be_stepped_through_and_is_nobodys_attempt() {
     let typed = typed_ways();
     for id in typed
@@ -133,7 +135,10 @@ fn operations(rows: Vec<MenuRow>) -> Vec<Operation> {
     rows.into_iter().flat_map(of).collect()
 }
 
-sweep!(after_random_presses_the_page_and_the_judge_agree);
+sweep!(
+    #[ignore = "slow"]
+    after_random_presses_the_page_and_the_judge_agree
+);
 /// Makes random presses in each task. The page must enforce the task's rules, and agree with the grader on whether the task is
 /// solved.
 fn after_random_presses_the_page_and_the_judge_agree(extent: Extent) {

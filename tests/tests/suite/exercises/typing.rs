@@ -88,6 +88,7 @@ fn crash(server: u8) -> Action {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_lesson_of_the_course_is_completed_and_its_task_is_won_by_typing() {
     for (id, lines) in typed_ways() {
         let mut lab = Lab::open_story(Some(&id));
@@ -152,6 +153,7 @@ fn the_winning_line_gets_its_reply() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_task_names_the_line_that_has_put_a_goal_out_of_reach() {
     // The line to blame ends in `!`. The other attempts can still be won.
     for (id, lines) in [
@@ -207,6 +209,7 @@ fn a_hint_follows_the_error_of_zkcli() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lines_run_in_the_typed_order_however_fast_they_come() {
     for seed in 0..6 {
         let mut dice = Dice::new(seed, Subject::Generator);
@@ -246,6 +249,7 @@ fn lines_run_in_the_typed_order_however_fast_they_come() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_mix_of_lines_and_presses_leaves_a_console_stuck() {
     let lines = [
         "create /old/x",
@@ -437,6 +441,7 @@ fn a_line_ends_without_a_quorum_and_beside_a_steady_writer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_attempt_goes_on_after_a_look_at_the_lesson_unless_it_is_solved() {
     for (id, lines) in typed_ways() {
         let mut lab = Lab::open_story(Some(&id));

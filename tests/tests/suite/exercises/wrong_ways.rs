@@ -63,6 +63,7 @@ fn failure(case: &str) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_typical_mistake_misses_a_goal() {
     for case in MISTAKES.lines() {
         let why = failure(case).unwrap_or_default();

@@ -44,7 +44,10 @@ fn corrections(cause: &BrokenAssumption) -> Vec<&'static str> {
     }
 }
 
-sweep!(under_a_release_every_breach_is_cured_by_the_corrections_that_it_names);
+sweep!(
+    #[ignore = "slow"]
+    under_a_release_every_breach_is_cured_by_the_corrections_that_it_names
+);
 /// When the engine imitates a real release, each violation names the missing corrections (bug fixes) that caused it. Turning
 /// them on must remove the violation; otherwise the engine has a bug. This test misses engine bugs that a correction happens
 /// to avoid, so `core/tests/cli/real_servers/differential.rs` also starts real servers from the same random disks.

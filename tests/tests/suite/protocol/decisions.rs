@@ -54,6 +54,7 @@ names! {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_decision_is_taken_in_some_script() {
     let mut taken = BTreeSet::new();
     let mut left = BTreeSet::new();

@@ -132,6 +132,7 @@ fn a_mistake_names_its_line_and_what_would_be_right() {
 
 /// Checks that the random scripts reach the hard cases, because they would also pass if no reconfiguration ever succeeded.
 #[test]
+#[ignore = "slow"]
 fn random_reconfigurations_reach_hand_overs_and_interrupted_changes() {
     let mut reached = BTreeSet::new();
     for seed in 0..60 {

@@ -29,7 +29,10 @@ fn assert_no_violation(mut timeline: Timeline, place: &str) {
     assert_eq!(monitor.unjudged(), None, "{place}");
 }
 
-sweep!(random_programs_break_no_guarantee_and_their_script_gives_the_same_run);
+sweep!(
+    #[ignore = "slow"]
+    random_programs_break_no_guarantee_and_their_script_gives_the_same_run
+);
 fn random_programs_break_no_guarantee_and_their_script_gives_the_same_run(extent: Extent) {
     let (seeds, mut confirmed) = (extent.seeds(150), 0);
     for seed in 1..=seeds {

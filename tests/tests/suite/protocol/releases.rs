@@ -56,6 +56,7 @@ fn ending(id: &str, release: Option<Profile>) -> Ending {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_course_lesson_has_a_note_exactly_if_a_release_ends_differently() {
     let mut courses = 0;
     for scenario in SCENARIOS {
@@ -75,6 +76,7 @@ fn a_course_lesson_has_a_note_exactly_if_a_release_ends_differently() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_answers_and_tasks_of_using_zookeeper_hold_in_a_release() {
     let read = |id| std::fs::read_to_string(scripts::lesson(id)).expect("it is bundled");
     let mut sources: Vec<String> = SCENARIOS.iter().map(|it| read(it.id)).collect();

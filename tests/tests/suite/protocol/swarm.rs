@@ -26,7 +26,10 @@ const THREADS: usize = 2;
 /// The maximum number of failures that are printed in full.
 const TOLD: usize = 12;
 
-sweep!(every_safety_property_survives_what_zookeeper_promises_to_survive);
+sweep!(
+    #[ignore = "slow"]
+    every_safety_property_survives_what_zookeeper_promises_to_survive
+);
 fn every_safety_property_survives_what_zookeeper_promises_to_survive(extent: Extent) {
     let swarm = Swarm::play(Class::A, extent.seeds(SEEDS_A));
     swarm.must_be_clean();
@@ -72,7 +75,10 @@ fn a_server_that_exits_after_its_disk_was_repaired_is_started_again() {
     assert!(judged.is_ok(), "{judged:?}");
 }
 
-sweep!(whatever_happens_is_repeatable_and_explained);
+sweep!(
+    #[ignore = "slow"]
+    whatever_happens_is_repeatable_and_explained
+);
 fn whatever_happens_is_repeatable_and_explained(extent: Extent) {
     let swarm = Swarm::play(Class::B, extent.seeds(SEEDS_B));
     swarm.must_be_clean();

@@ -474,6 +474,7 @@ fn random_bytes_never_panic() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mutated_scripts_never_panic_and_those_that_are_read_print_back() {
     let mut dice = Dice::new(2, Subject::Generator);
     let lines: Vec<&str> = EVERYTHING.lines().collect();

@@ -143,7 +143,10 @@ fn random_operation(dice: &mut Dice) -> (i32, Vec<u8>) {
     (op, [path, rest].concat())
 }
 
-sweep!(without_faults_only_a_release_breaks_a_guarantee_and_names_the_cause);
+sweep!(
+    #[ignore = "slow"]
+    without_faults_only_a_release_breaks_a_guarantee_and_names_the_cause
+);
 fn without_faults_only_a_release_breaks_a_guarantee_and_names_the_cause(extent: Extent) {
     let (mut wrong, mut explained) = (Vec::new(), 0);
     for seed in 1..=extent.seeds(400) {

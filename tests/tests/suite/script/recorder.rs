@@ -11,7 +11,10 @@ use zablab_tests::{Extent, sweep};
 /// The number of random runs for each fault class (A: faults that ZooKeeper must survive, B: any fault).
 const SEEDS: u64 = 100;
 
-sweep!(random_runs_printed_from_their_recording_run_the_same_way_again);
+sweep!(
+    #[ignore = "slow"]
+    random_runs_printed_from_their_recording_run_the_same_way_again
+);
 fn random_runs_printed_from_their_recording_run_the_same_way_again(extent: Extent) {
     let seeds = |class| (1..=extent.seeds(SEEDS)).map(move |seed| (class, seed));
     let mut between = 0;

@@ -90,7 +90,10 @@ fn act_at_random(rig: &mut Rig, dice: &mut Dice) {
     }
 }
 
-sweep!(random_live_runs_replay_to_their_digest_in_any_pieces);
+sweep!(
+    #[ignore = "slow"]
+    random_live_runs_replay_to_their_digest_in_any_pieces
+);
 fn random_live_runs_replay_to_their_digest_in_any_pieces(extent: Extent) {
     let (seeds, mut replies) = (extent.seeds(500), 0);
     for seed in 1..=seeds {
@@ -186,6 +189,7 @@ fn assert_ends_at_limit(rig: &mut Rig, limits: Limits) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn at_any_limit_the_file_keeps_the_beginning_and_the_servers_go_on() {
     let by_steps = (0..200).map(|steps| Limits {
         steps,
@@ -240,6 +244,7 @@ fn after_the_limit_neither_history_nor_disks_grow() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn ended_sessions_free_their_place() {
     let mut rig = Rig::new("ensemble servers=1");
     for _ in 0..PLACES_MAX + 50 {

@@ -131,6 +131,7 @@ fn a_log_file_is_preallocated() {
 /// A record is durable before it is acknowledged. This is checked in every script that turns off neither a bug fix nor
 /// `force-sync`, and that stays within ZooKeeper's fault assumptions.
 #[test]
+#[ignore = "slow"]
 fn an_ack_follows_its_fsync_in_every_script() {
     use zablab_core::check::Property;
     let mut acks = 0;

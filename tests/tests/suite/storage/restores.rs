@@ -421,7 +421,10 @@ fn random_restores_never_lose_what_they_did_not_declare(extent: Extent) {
     );
 }
 
-sweep!(random_damage_is_never_silent);
+sweep!(
+    #[ignore = "slow"]
+    random_damage_is_never_silent
+);
 /// With disks that only pretend to fsync, bit flips and manual copies, nothing panics and every violation names its cause.
 fn random_damage_is_never_silent(extent: Extent) {
     let mut restores = 0;

@@ -45,7 +45,10 @@ fn in_random_runs(extent: Extent, mut check: impl FnMut(&Frame, &World, &str)) {
     }
 }
 
-sweep!(what_is_said_of_elections_and_epochs_is_what_the_rows_show);
+sweep!(
+    #[ignore = "slow"]
+    what_is_said_of_elections_and_epochs_is_what_the_rows_show
+);
 fn what_is_said_of_elections_and_epochs_is_what_the_rows_show(extent: Extent) {
     let (mut restarts, mut choices, mut discoveries) = (0, 0, 0);
     in_random_runs(extent, |frame, world, place| {

@@ -63,7 +63,10 @@ fn the_moves_of_every_script_keep_the_rules(extent: Extent) {
     }
 }
 
-sweep!(the_moves_of_random_runs_keep_the_rules);
+sweep!(
+    #[ignore = "slow"]
+    the_moves_of_random_runs_keep_the_rules
+);
 fn the_moves_of_random_runs_keep_the_rules(extent: Extent) {
     let seeds = extent.seeds(SEEDS);
     for (seed, class) in (1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]) {
@@ -72,7 +75,10 @@ fn the_moves_of_random_runs_keep_the_rules(extent: Extent) {
     }
 }
 
-sweep!(the_moves_of_random_reconfigurations_keep_the_rules);
+sweep!(
+    #[ignore = "slow"]
+    the_moves_of_random_reconfigurations_keep_the_rules
+);
 fn the_moves_of_random_reconfigurations_keep_the_rules(extent: Extent) {
     let seeds = extent.seeds(SEEDS);
     for seed in 1..=seeds {

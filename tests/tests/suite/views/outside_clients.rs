@@ -12,7 +12,10 @@ use super::stage_clients::shots;
 use super::stage_pictures::Seen;
 use super::writes;
 
-sweep!(the_views_of_random_programs_agree_with_the_engine_and_can_be_read);
+sweep!(
+    #[ignore = "slow"]
+    the_views_of_random_programs_agree_with_the_engine_and_can_be_read
+);
 fn the_views_of_random_programs_agree_with_the_engine_and_can_be_read(extent: Extent) {
     let check = |seed| {
         let timeline = random_run(seed);
@@ -29,6 +32,7 @@ fn the_views_of_random_programs_agree_with_the_engine_and_can_be_read(extent: Ex
 }
 
 #[test]
+#[ignore = "slow"]
 fn after_hundreds_of_sessions_both_layouts_show_only_the_open_one() {
     let mut rig = Rig::new("until quiet");
     for _ in 0..300 {

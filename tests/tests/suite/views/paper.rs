@@ -44,7 +44,10 @@ fn assert_paper_follows_screen(mut lab: Lab, name: &str) {
     assert_eq!(scored.chapters.len(), whole.chapters.len(), "{name}");
 }
 
-sweep!(paper_shows_no_more_of_a_scored_lesson_than_the_screen);
+sweep!(
+    #[ignore = "slow"]
+    paper_shows_no_more_of_a_scored_lesson_than_the_screen
+);
 fn paper_shows_no_more_of_a_scored_lesson_than_the_screen(extent: Extent) {
     for id in extent.lessons().map(|it| it.id) {
         let lab = Lab::open_story(Some(id));

@@ -183,6 +183,7 @@ fn one_write_is_told_move_by_move_in_both_layouts_and_pings_leave_its_last_sente
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_stage_keeps_up_with_a_burst_and_with_a_slow_stream() {
     for (each_second, seconds, lag) in [(60, 15, 8), (1, 90, 30)] {
         let mut watched = Watched::with_client();

@@ -25,7 +25,10 @@ pub(super) const BOXES: [(u32, u32); 5] =
 /// The number of random runs for each class of faults. `ZABLAB_SEEDS` asks for more runs, and `ZABLAB_SEED` for a single one.
 const SEEDS: u64 = 12;
 
-sweep!(the_stage_of_random_runs_is_the_engines_state_and_can_be_read);
+sweep!(
+    #[ignore = "slow"]
+    the_stage_of_random_runs_is_the_engines_state_and_can_be_read
+);
 fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read(extent: Extent) {
     let seeds = seeds(extent);
     let wrong = |class: Class| -> Vec<String> {
@@ -44,7 +47,10 @@ fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read(extent: Extent)
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-sweep!(the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read);
+sweep!(
+    #[ignore = "slow"]
+    the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read
+);
 fn the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read(extent: Extent) {
     let wrong = |seed| {
         let (runner, _) = generate::play_with_reconfigurations(seed);
@@ -97,7 +103,10 @@ pub(super) fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
     })
 }
 
-sweep!(every_move_of_every_scenario_can_be_read_in_every_size);
+sweep!(
+    #[ignore = "slow"]
+    every_move_of_every_scenario_can_be_read_in_every_size
+);
 fn every_move_of_every_scenario_can_be_read_in_every_size(extent: Extent) {
     let mut wrong = Vec::new();
     for id in extent.lessons().map(|it| it.id) {

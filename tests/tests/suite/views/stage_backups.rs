@@ -196,6 +196,7 @@ fn a_restore_says_how_long_no_write_succeeded_once_one_does() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_course_on_backups_shows_a_refused_client_and_keeps_its_ways_short() {
     let seen = chapters(Lab::open_story(Some("manual-recovery")), LAPTOP);
     assert!(seen[3].says("client1", "refused: has seen e2·1"));

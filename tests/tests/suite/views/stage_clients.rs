@@ -131,7 +131,10 @@ fn assert_lag_is_marked(seen: &Seen, world: &World, committed: &Database, place:
     }
 }
 
-sweep!(the_clients_view_of_random_runs_can_be_read);
+sweep!(
+    #[ignore = "slow"]
+    the_clients_view_of_random_runs_can_be_read
+);
 fn the_clients_view_of_random_runs_can_be_read(extent: Extent) {
     for (seed, class) in seeds(extent).flat_map(|it| [(it, Class::A), (it, Class::B)]) {
         for (nth, shot) in shots(generate::play(seed, class).0.timeline())
@@ -267,6 +270,7 @@ fn a_client_whose_server_misses_a_write_is_marked_and_no_caption_is_about_replic
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_large_tree_scrolls_through_every_whole_name_and_a_figure_has_them_all() {
     let names: Vec<String> = (100..220)
         .map(|it| format!("worker-{it}"))
@@ -362,6 +366,7 @@ fn assert_switch_keeps_the_moment(lab: &Lab) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_switch_keeps_the_moment_in_a_lesson_and_in_a_run_of_ones_own() {
     for layout in [Clients, Servers] {
         let mut lab = Lab::open_story(Some("lock-with-fencing"));

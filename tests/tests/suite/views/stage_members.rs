@@ -38,6 +38,7 @@ fn pictures(stage: &Stage, size: (u32, u32)) -> Vec<Seen> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_membership_script_can_be_read_in_every_size() {
     let mut paths = scripts::all();
     paths.retain(|it| it.parent().is_some_and(|it| it.ends_with("membership")));
@@ -103,7 +104,10 @@ fn a_pending_change_has_a_gauge_for_each_list_until_it_is_active() {
     }
 }
 
-sweep!(an_epoch_that_completes_a_change_shows_a_majority_of_each_list);
+sweep!(
+    #[ignore = "slow"]
+    an_epoch_that_completes_a_change_shows_a_majority_of_each_list
+);
 fn an_epoch_that_completes_a_change_shows_a_majority_of_each_list(extent: Extent) {
     let mut seen = 0;
     for seed in 1..=extent.pick(20, 60) {

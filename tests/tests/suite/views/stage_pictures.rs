@@ -178,6 +178,7 @@ fn a_lock_shows_its_queue_the_session_that_ends_and_the_store() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_broken_guarantee_has_one_marker_and_none_before_a_question() {
     for id in ["lying-disk", "backup", "old-backup-shipped"] {
         let moves = scenario(id);
@@ -313,6 +314,7 @@ fn trees_show_what_their_servers_would_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_story_about_files_lists_them_with_those_that_are_deleted_or_damaged() {
     let count = |seen: &Seen, state: &str| {
         let files = seen.states("file");

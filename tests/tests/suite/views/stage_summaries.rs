@@ -27,7 +27,10 @@ const PHONE: u32 = 346;
 
 type Size = ((u32, u32), Lang);
 
-sweep!(random_runs_are_readable_and_true_in_any_box);
+sweep!(
+    #[ignore = "slow"]
+    random_runs_are_readable_and_true_in_any_box
+);
 fn random_runs_are_readable_and_true_in_any_box(extent: Extent) {
     let mut wrong = Vec::new();
     for seed in seeds(extent) {
@@ -43,7 +46,10 @@ fn random_runs_are_readable_and_true_in_any_box(extent: Extent) {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-sweep!(lessons_are_readable_and_true_in_any_box);
+sweep!(
+    #[ignore = "slow"]
+    lessons_are_readable_and_true_in_any_box
+);
 fn lessons_are_readable_and_true_in_any_box(extent: Extent) {
     let wrong = |id| Some(format!("{id}: {}", check_lesson(id).err()?));
     let wrong: Vec<String> = extent.lessons().map(|it| it.id).filter_map(wrong).collect();
@@ -51,6 +57,7 @@ fn lessons_are_readable_and_true_in_any_box(extent: Extent) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_snapshot_from_the_start_of_an_epoch_is_drawn() {
     assert_eq!(check_lesson("grow-to-five"), Ok(()));
 }
@@ -66,6 +73,7 @@ fn a_range_does_not_name_a_record_that_only_the_minority_has() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_ballot_keeps_its_three_fields_on_a_phone() {
     let mut ballots = 0;
     for Moment { shot, .. } in moments("election") {

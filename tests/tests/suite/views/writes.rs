@@ -41,7 +41,10 @@ macro_rules! ensure {
     };
 }
 
-sweep!(the_model_agrees_with_the_checker_and_the_views_in_random_runs);
+sweep!(
+    #[ignore = "slow"]
+    the_model_agrees_with_the_checker_and_the_views_in_random_runs
+);
 fn the_model_agrees_with_the_checker_and_the_views_in_random_runs(extent: Extent) {
     let runs = (1..=extent.seeds(SEEDS)).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]);
     let wrong = runs.filter_map(|(seed, class)| {
@@ -52,7 +55,10 @@ fn the_model_agrees_with_the_checker_and_the_views_in_random_runs(extent: Extent
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-sweep!(the_model_agrees_with_the_checker_and_the_views_under_reconfigurations);
+sweep!(
+    #[ignore = "slow"]
+    the_model_agrees_with_the_checker_and_the_views_under_reconfigurations
+);
 fn the_model_agrees_with_the_checker_and_the_views_under_reconfigurations(extent: Extent) {
     let wrong = (1..=extent.seeds(SEEDS) / 2).filter_map(|seed| {
         let why = check(generate::play_with_reconfigurations(seed).0.timeline()).err()?;
@@ -62,7 +68,10 @@ fn the_model_agrees_with_the_checker_and_the_views_under_reconfigurations(extent
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-sweep!(the_model_agrees_with_the_checker_and_the_views_in_scripts);
+sweep!(
+    #[ignore = "slow"]
+    the_model_agrees_with_the_checker_and_the_views_in_scripts
+);
 fn the_model_agrees_with_the_checker_and_the_views_in_scripts(extent: Extent) {
     let wrong = scripts::swept(extent).into_iter().filter_map(|path| {
         let program = Arc::new(scripts::read(&path));

@@ -132,6 +132,7 @@ fn prose(element: &Element, is_inside: bool) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_text_of_every_chapter_is_there_once_and_in_order() {
     for id in [
         "leader-dies",
@@ -242,6 +243,7 @@ fn formulas_are_styled_as_in_the_player() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_map_stands_beside_its_question_unless_that_predicts_it() {
     let visible = include_str!("../../../../../static/examples/read-a-map.md");
     let scored = from_markdown(visible, Some(0));

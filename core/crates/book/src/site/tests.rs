@@ -55,6 +55,7 @@ fn leads_somewhere(files: &BTreeMap<String, String>, from: &str, link: &str) -> 
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_link_of_the_book_is_broken_and_the_front_page_reaches_every_listed_lesson() {
     let files = files(has_article, None);
     let mut wrong = Vec::new();
@@ -99,6 +100,7 @@ fn no_link_of_the_book_is_broken_and_the_front_page_reaches_every_listed_lesson(
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_address_of_the_site_gives_a_sitemap_and_a_preview() {
     let files = files(|id| id == "leader-dies", Some("https://HOST/z"));
     for name in ["leader-dies", "revise-zab", "questions"] {

@@ -140,7 +140,10 @@ fn one_write_has_three_bands_and_without_fsync_a_fourth() {
     assert!(!explorer.is_busy() && !explorer.broke_a_guarantee());
 }
 
-sweep!(each_cells_script_ends_as_the_cell_says);
+sweep!(
+    #[ignore = "slow"]
+    each_cells_script_ends_as_the_cell_says
+);
 fn each_cells_script_ends_as_the_cell_says(extent: Extent) {
     for seed in 0..extent.seeds(60) {
         let mut dice = Dice::new(seed, rng::Subject::Network);
@@ -200,7 +203,10 @@ fn each_cells_script_ends_as_the_cell_says(extent: Extent) {
     }
 }
 
-sweep!(a_write_in_the_middle_of_a_random_run_has_a_map);
+sweep!(
+    #[ignore = "slow"]
+    a_write_in_the_middle_of_a_random_run_has_a_map
+);
 fn a_write_in_the_middle_of_a_random_run_has_a_map(extent: Extent) {
     let mut outcomes = Vec::new();
     for seed in 0..extent.seeds(150) {
@@ -257,7 +263,10 @@ fn writes_of(runner: &Runner) -> Vec<WriteId> {
     all.into_iter().map(|it| it.1).collect()
 }
 
-sweep!(no_fault_loses_the_first_write_of_a_course_lesson);
+sweep!(
+    #[ignore = "slow"]
+    no_fault_loses_the_first_write_of_a_course_lesson
+);
 fn no_fault_loses_the_first_write_of_a_course_lesson(extent: Extent) {
     let mut maps = 0;
     for lesson in extent.lessons().filter(|it| it.card().group.is_course()) {
@@ -306,6 +315,7 @@ fn searched(script: &str, budget: usize) -> SearchResult {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_finds_the_loss_when_an_ack_does_not_wait_for_the_disk() {
     let slow = "disk 1 slow=20x\ndisk 2 slow=20x\ndisk 3 slow=20x";
     for script in [
@@ -321,6 +331,7 @@ fn the_search_finds_the_loss_when_an_ack_does_not_wait_for_the_disk() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_finds_a_loss_that_takes_two_faults() {
     // Only S3 really stores the write. The others must lose power, and then elect a leader without S3.
     let found = searched(&one_write("", "disk 1 lying\ndisk 2 lying"), SEARCH_BUDGET);
@@ -342,6 +353,7 @@ fn a_write_is_followed_from_when_its_client_has_a_session() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_without_a_failure_says_what_it_tried() {
     let found = searched(&one_write("", ""), 400);
     assert_eq!((found.runs, found.failure), (400, None));
@@ -350,6 +362,7 @@ fn a_search_without_a_failure_says_what_it_tried() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn repeats_mark_a_write_that_only_the_old_leader_has() {
     let mut explorer = explorer(&one_write("", ""), MapRequest::default());
     explorer.repeat(true);

@@ -100,6 +100,7 @@ fn told(id: &str) -> Vec<(String, Option<ChapterCaption>, Arc<Frame>)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
     let mut wrong = Vec::new();
     for scenario in SCENARIOS {
@@ -166,6 +167,7 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_scenario_has_a_place_in_the_gallery() {
     let cards = Lab::gallery();
     let mut wrong = Vec::new();
@@ -240,6 +242,7 @@ fn an_edited_run_is_not_told_by_its_author() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_correction_has_a_lesson_beside_the_run_without_it() {
     let mut shown: Vec<Switch> = Vec::new();
     for card in Lab::gallery()

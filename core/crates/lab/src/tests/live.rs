@@ -253,7 +253,10 @@ fn assert_strip_is_true(lab: &Lab) {
     assert!(client.pending() <= 1);
 }
 
-sweep!(random_faults_happen_at_the_moment_shown_and_replay);
+sweep!(
+    #[ignore = "slow"]
+    random_faults_happen_at_the_moment_shown_and_replay
+);
 fn random_faults_happen_at_the_moment_shown_and_replay(extent: Extent) {
     for seed in 0..extent.pick(3, 30) {
         let (mut dice, servers) = (Dice::new(seed, Subject::Generator), 3 + seed % 3 * 2);

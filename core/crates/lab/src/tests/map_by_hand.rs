@@ -239,7 +239,10 @@ fn isolate(world: &mut World, hit: &[ServerId]) -> Vec<Command> {
     repairs
 }
 
-sweep!(each_cell_ends_as_the_same_fault_by_hand);
+sweep!(
+    #[ignore = "slow"]
+    each_cell_ends_as_the_same_fault_by_hand
+);
 fn each_cell_ends_as_the_same_fault_by_hand(extent: Extent) {
     let (mut seen, mut wrong) = (BTreeSet::new(), Vec::new());
     for seed in 0..extent.seeds(100) {

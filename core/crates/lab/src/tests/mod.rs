@@ -139,6 +139,7 @@ fn the_script_of_an_edited_run_gives_the_same_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_built_in_scenario_runs_keeps_its_claims_and_opens_at_its_moment() {
     for (id, title) in Lab::scenarios() {
         let lab = Lab::open(Some(&id));

@@ -177,6 +177,7 @@ fn the_line_of_the_moment_is_the_last_that_was_carried_out() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_link_that_is_cut_off_after_its_step_says_so_or_shows_the_same_moment() {
     let mut lab = at_end(SCRIPT);
     lab.dispatch(Action::Perform(crash(2, CrashKind::Power)));

@@ -33,6 +33,7 @@ fn stops(lab: &mut Lab, unit: Unit, most: usize) -> Vec<u64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_every_unit_back_leads_where_forward_came_from() {
     let mut lab = crashed();
     for unit in Unit::ALL {
@@ -52,6 +53,7 @@ fn in_every_unit_back_leads_where_forward_came_from() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stop_of_a_coarser_unit_is_one_of_the_finer_ones() {
     let mut lab = crashed();
     let total = lab.transport().total;
@@ -69,6 +71,7 @@ fn a_stop_of_a_coarser_unit_is_one_of_the_finer_ones() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn beats_are_the_named_moments_and_behind_them_comes_the_end() {
     let mut lab = crashed();
     let marks = lab.transport().marks;
@@ -103,6 +106,7 @@ fn what_happens_at_one_instant_is_one_micro_step() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn behind_the_head_every_unit_finds_the_next_thing_or_says_that_it_is_quiet() {
     for unit in Unit::ALL {
         let mut lab = crashed();
@@ -137,6 +141,7 @@ fn the_unit_is_message_in_a_sandbox_and_what_the_reader_chose_then() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_breakpoint_is_hit_in_some_scenario_and_stops_there() {
     let mut missing: Vec<String> = lab().breakpoints().into_iter().map(|b| b.id).collect();
     missing

@@ -17,6 +17,7 @@ fn play_to(lab: &mut Lab, step: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn back_at_step_50_000_the_frame_is_the_one_that_playing_showed_there() {
     let script = "zablab 1\nensemble servers=3 seed=9\nuntil leader within=5s\nclient a server=1\n\
                   run 200ms\na create /x \"1\"\n";

@@ -219,6 +219,7 @@ fn untruths(lab: &mut Lab) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_picture_and_the_menus_hold_in_random_runs_with_reconfigurations() {
     for seed in 1..=6 {
         let (runner, _) = generate::play_with_reconfigurations(seed);
@@ -294,7 +295,10 @@ fn disagreements(lab: &mut Lab) -> Vec<String> {
     wrong
 }
 
-sweep!(bench_story_and_list_of_writes_agree_at_every_step);
+sweep!(
+    #[ignore = "slow"]
+    bench_story_and_list_of_writes_agree_at_every_step
+);
 fn bench_story_and_list_of_writes_agree_at_every_step(extent: Extent) {
     let mut wrong = BTreeMap::new();
     for scenario in extent.lessons() {

@@ -85,6 +85,7 @@ fn played(recording: &Recording, steps: u64) -> World {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seeking_gives_what_playing_gave() {
     for seed in 0..4 {
         let mut line = eventful(seed, Keep::Everything);

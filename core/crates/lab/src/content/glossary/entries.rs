@@ -194,6 +194,7 @@ mod tests {
     ];
 
     #[test]
+    #[ignore = "slow"]
     fn each_term_leads_to_a_chapter_that_uses_it() {
         let mut wrong = Vec::new();
         for term in TERMS {

@@ -111,7 +111,10 @@ fn failures(draft: &Draft) -> Vec<Text> {
     checked.problems.into_iter().map(|it| it.what).collect()
 }
 
-sweep!(an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were);
+sweep!(
+    #[ignore = "slow"]
+    an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were
+);
 fn an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were(extent: Extent) {
     for (text, count) in samples(extent) {
         let draft = read(&text);
@@ -137,7 +140,10 @@ fn an_inserted_chapter_ends_at_its_moment_and_leaves_the_events_as_they_were(ext
     }
 }
 
-sweep!(every_offered_fact_holds_where_it_is_inserted);
+sweep!(
+    #[ignore = "slow"]
+    every_offered_fact_holds_where_it_is_inserted
+);
 fn every_offered_fact_holds_where_it_is_inserted(extent: Extent) {
     let mut kinds = std::collections::BTreeSet::new();
     for (text, count) in samples(extent) {
@@ -185,6 +191,7 @@ fn every_offered_fact_holds_where_it_is_inserted(extent: Extent) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_fact_in_an_answer_agrees_with_its_tick_at_the_chapter_that_judges_it() {
     let draft = read(EXAMPLE);
     for (answer, checked_at) in [
@@ -214,7 +221,10 @@ fn a_fact_in_an_answer_agrees_with_its_tick_at_the_chapter_that_judges_it() {
     }
 }
 
-sweep!(a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds);
+sweep!(
+    #[ignore = "slow"]
+    a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds
+);
 fn a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds(extent: Extent) {
     for id in extent.lessons().map(|it| it.id) {
         let lab = Lab::open_story(Some(id));
@@ -244,6 +254,7 @@ fn a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds(ex
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_translation_gets_the_same_chapters_and_questions_and_keeps_its_words_at_theirs() {
     let lab = Lab::open_story(Some("leader-dies"));
     let files = lab.files_to_copy().expect("it has files");
@@ -310,6 +321,7 @@ fn a_split_waits_for_a_fact_where_it_can_and_takes_the_button_along() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_preview_follows_the_cursor_in_any_order_and_leads_back_to_its_line() {
     for text in [EXAMPLE, MIXED] {
         let draft = read(text);
@@ -391,6 +403,7 @@ fn the_preview_ends_before_a_bad_command_and_leaves_out_a_bad_question() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_state_of_typing_brings_the_editor_down() {
     let mut draft = Draft::default();
     for (end, _) in MIXED.char_indices() {
@@ -484,7 +497,10 @@ fn final_facts(lab: &Lab) -> Vec<TrueFact> {
     facts::true_facts(&played.after(branch.timeline.len()).expect("it was played"))
 }
 
-sweep!(each_action_of_a_random_run_gets_a_chapter_in_words_and_waits_for_facts);
+sweep!(
+    #[ignore = "slow"]
+    each_action_of_a_random_run_gets_a_chapter_in_words_and_waits_for_facts
+);
 fn each_action_of_a_random_run_gets_a_chapter_in_words_and_waits_for_facts(extent: Extent) {
     let (mut for_facts, mut others) = (0, 0);
     for seed in 1..=extent.seeds(200) {
@@ -584,6 +600,7 @@ fn a_restore_made_by_hand_waits_for_its_backup_and_gets_a_task_that_needs_the_re
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_inserted_task_can_be_solved_and_is_checked_again_after_a_change() {
     let only_words = "# T\n```zab\nuntil quiet\n```\n## A\nWords.";
     for (lesson, goal) in [

@@ -72,6 +72,7 @@ locks|锁 = lock-by-hand fencing
 leader fails|  What happens when the LEADER dies? |ｌｅａｄｅｒ\u{3000}ｃｒａｓｈ|Leader 挂了怎么办？|主节点宕机 = leader-dies";
 
 #[test]
+#[ignore = "slow"]
 fn what_learners_and_operators_type_has_its_lesson_among_the_first_three() {
     let bundled = bundled();
     let mut wrong = Vec::new();
@@ -256,6 +257,7 @@ fn the_cards_alone_find_titles_and_terms() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_text_can_be_a_query_and_a_long_one_has_few_terms() {
     let index = small_index();
     let ids = [
@@ -278,6 +280,7 @@ fn any_text_can_be_a_query_and_a_long_one_has_few_terms() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_scanned_chapters_are_those_of_the_parsed_lessons() {
     for scenario in SCENARIOS
         .iter()
@@ -376,6 +379,7 @@ fn terms_in_one_sentence_rank_higher_and_scattered_ones_do_not_fit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn one_typo_is_forgiven_and_the_glossary_is_found() {
     let bundled = bundled();
     for (typed, meant) in [

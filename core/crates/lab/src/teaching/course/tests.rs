@@ -131,6 +131,7 @@ fn the_problems_of_all_files_come_at_once_with_their_lines() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_unit_keeps_its_limits() {
     let names: Vec<String> = (0..=LESSONS_MAX).map(|n| format!("{n}.md")).collect();
     let with = |count: usize, text: &str| {

@@ -150,6 +150,7 @@ fn in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbe
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_numberings_that_tell_the_same_story_and_can_be_solved_are_given_out() {
     let original = lesson(EXAMPLE);
     let variants = Variants::of(&original);
@@ -189,6 +190,7 @@ fn a_text_that_names_a_winner_without_an_expect_is_not_given_out_with_a_wrong_on
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_link_carries_the_variants_and_no_solution() {
     let mut files = lesson(
         &EXAMPLE
@@ -575,6 +577,7 @@ fn a_spreadsheet_reads_names_as_text() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_bundled_lesson_that_asks_for_variants_has_some() {
     for scenario in SCENARIOS
         .iter()

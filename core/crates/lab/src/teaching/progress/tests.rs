@@ -79,6 +79,7 @@ fn a_finished_lesson_opens_unlocked_and_can_ask_one_question_again() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_results_of_a_course_survive_the_migration() {
     let cards = Lab::gallery();
     for group in Group::all().filter(|group| group.is_course()) {

@@ -71,7 +71,10 @@ fn restarted(lab: &mut Lab, server: u8) -> Option<Zxid> {
     panic!("S{server} neither starts nor refuses");
 }
 
-sweep!(every_file_of_every_scenario_is_named_byte_by_byte_at_every_beat);
+sweep!(
+    #[ignore = "slow"]
+    every_file_of_every_scenario_is_named_byte_by_byte_at_every_beat
+);
 fn every_file_of_every_scenario_is_named_byte_by_byte_at_every_beat(extent: Extent) {
     for id in extent.lessons().map(|it| it.id) {
         let mut lab = Lab::open(Some(id));
@@ -169,7 +172,10 @@ fn a_flipped_bit_changes_the_verdict_and_what_recovery_would_do() {
     assert_eq!(restarted(&mut lab, 1), None, "and it does");
 }
 
-sweep!(what_recovery_would_do_is_what_it_does);
+sweep!(
+    #[ignore = "slow"]
+    what_recovery_would_do_is_what_it_does
+);
 fn what_recovery_would_do_is_what_it_does(extent: Extent) {
     let mut told = [0, 0];
     for id in extent.lessons().map(|it| it.id) {

@@ -132,7 +132,10 @@ fn each_offer(found: &Inspection) -> impl Iterator<Item = &Offer> {
     found.offers.iter().flat_map(|group| &group.all)
 }
 
-sweep!(everything_can_be_looked_at_and_says_what_the_bench_says);
+sweep!(
+    #[ignore = "slow"]
+    everything_can_be_looked_at_and_says_what_the_bench_says
+);
 fn everything_can_be_looked_at_and_says_what_the_bench_says(extent: Extent) {
     for id in extent.lessons().map(|it| it.id) {
         let mut lab = Lab::open(Some(id));
@@ -179,7 +182,10 @@ fn everything_can_be_looked_at_and_says_what_the_bench_says(extent: Extent) {
     }
 }
 
-sweep!(what_is_offered_can_be_done_and_what_is_refused_cannot);
+sweep!(
+    #[ignore = "slow"]
+    what_is_offered_can_be_done_and_what_is_refused_cannot
+);
 fn what_is_offered_can_be_done_and_what_is_refused_cannot(extent: Extent) {
     for id in extent.lessons().map(|it| it.id) {
         let mut lab = Lab::open(Some(id));

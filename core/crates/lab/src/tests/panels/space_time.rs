@@ -71,7 +71,10 @@ fn columns_are_in_order_and_stand_where_the_index_says(extent: Extent) {
     }
 }
 
-sweep!(a_tile_is_the_same_wherever_the_making_began);
+sweep!(
+    #[ignore = "slow"]
+    a_tile_is_the_same_wherever_the_making_began
+);
 fn a_tile_is_the_same_wherever_the_making_began(extent: Extent) {
     for id in [
         "leader-power-loss",
@@ -316,6 +319,7 @@ fn long_run(writes: usize) -> Lab {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_window_of_a_long_run_is_small_and_costs_slices() {
     let mut lab = long_run(720);
     let total = lab.transport().total;
@@ -338,6 +342,7 @@ fn a_window_of_a_long_run_is_small_and_costs_slices() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_edit_keeps_the_tiles_before_it_and_no_others() {
     let tiles = |lab: &mut Lab| lab.space_time(lab.run().shown(), 0..u64::MAX, None).tiles;
     for at in 90..130 {

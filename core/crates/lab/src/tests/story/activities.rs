@@ -86,7 +86,10 @@ fn random_action(lab: &mut Lab, dice: &mut Dice) -> Option<Action> {
     })
 }
 
-sweep!(leaving_a_detour_returns_to_the_same_moment_with_the_same_answers);
+sweep!(
+    #[ignore = "slow"]
+    leaving_a_detour_returns_to_the_same_moment_with_the_same_answers
+);
 fn leaving_a_detour_returns_to_the_same_moment_with_the_same_answers(extent: Extent) {
     let (recording, mut visited) = (recorded_crash(), BTreeSet::new());
     let lessons = [

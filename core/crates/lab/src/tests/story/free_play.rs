@@ -145,6 +145,7 @@ fn two_empty_disks_take_everything_with_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn who_starts_first_decides_what_a_backup_costs() {
     for (order, wanted) in [([1, 2, 3], WON), ([1, 3, 2], "The write is done.")] {
         let mut lab = free("backup", "no-effect", "crash, restore");

@@ -7,6 +7,7 @@ const SCRIPT: &str = include_str!("../../../../../../static/lesson-template/scen
 const TEXTS: &str = include_str!("../../../../../../static/lesson-template/scenario.toml");
 
 #[test]
+#[ignore = "slow"]
 fn our_lessons_are_right_and_so_is_what_a_new_one_begins_with() {
     assert_eq!(check_lesson(SCRIPT, TEXTS), []);
     let mut count = 0;

@@ -104,6 +104,7 @@ fn a_map_opens_on_the_pressed_server_or_on_the_readers_fault() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_cell_plays_as_its_script_and_leaves_nothing_behind() {
     let (mut lab, before) = (opened(), at_copies());
     let mut dice = Dice::new(7, rng::Subject::Generator);
@@ -133,6 +134,7 @@ fn any_cell_plays_as_its_script_and_leaves_nothing_behind() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_switch_keeps_the_selection_and_an_address_brings_both_back() {
     let mut lab = opened();
     select(&mut lab, "s1-s2-s3", "fsync-s3");
@@ -228,6 +230,7 @@ fn a_map_fills_in_slices_and_can_be_stopped() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_shows_the_failure_that_it_finds() {
     let mut lab = opened();
     lab.dispatch(Action::Map(MapAction::Search { watch: false }));
@@ -259,7 +262,10 @@ fn a_sandbox_maps_its_election_until_it_has_a_write() {
     assert_eq!(lab.saved(), own);
 }
 
-sweep!(every_course_lesson_has_a_map_at_its_first_and_last_chapter);
+sweep!(
+    #[ignore = "slow"]
+    every_course_lesson_has_a_map_at_its_first_and_last_chapter
+);
 fn every_course_lesson_has_a_map_at_its_first_and_last_chapter(extent: Extent) {
     let mut wrong = Vec::new();
     for id in Lab::lessons()
@@ -350,6 +356,7 @@ fn the_map_of_an_own_run_says_what_it_covers_and_selects_the_crash_whoever_is_pr
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_map_with_one_outcome_leads_with_the_reason() {
     let mut lab = Lab::open_story(Some("two-leaders"));
     let third = lab.run().branch().whole().beat_names()[2].clone();

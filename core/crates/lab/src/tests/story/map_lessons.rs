@@ -118,6 +118,7 @@ fn a_create_without_an_ok_may_exist_and_the_safe_retry_always_leaves_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_handout_has_the_maps_unless_they_answer_an_open_question() {
     let lab = Lab::open_story(Some("every-moment"));
     assert_eq!(Handout::of(&lab, true).maps, []);

@@ -81,6 +81,7 @@ fn the_first_lesson_names_each_part_of_the_mechanism_in_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn going_back_and_following_a_link_show_what_going_forward_showed() {
     for id in ["leader-dies", "all-must-agree", "tail-truncated"] {
         let mut lab = Lab::open_story(Some(id));

@@ -68,7 +68,10 @@ fn assert_true_answer(lab: &Lab, place: &str) {
     assert!(!answer.head.zh.is_empty(), "{place}");
 }
 
-sweep!(any_action_at_any_move_adds_only_itself_replays_and_is_answered);
+sweep!(
+    #[ignore = "slow"]
+    any_action_at_any_move_adds_only_itself_replays_and_is_answered
+);
 fn any_action_at_any_move_adds_only_itself_replays_and_is_answered(extent: Extent) {
     let mut tried = 0;
     for lesson in extent.lessons() {

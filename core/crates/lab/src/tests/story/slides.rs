@@ -4,7 +4,10 @@ use super::*;
 use crate::sweep::Extent;
 use crate::{Given, sweep};
 
-sweep!(a_slide_asks_and_then_answers_every_question_in_both_directions);
+sweep!(
+    #[ignore = "slow"]
+    a_slide_asks_and_then_answers_every_question_in_both_directions
+);
 fn a_slide_asks_and_then_answers_every_question_in_both_directions(extent: Extent) {
     for lesson in extent.lessons() {
         let mut lab = Lab::open_story(Some(lesson.id));

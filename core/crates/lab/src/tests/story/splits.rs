@@ -94,6 +94,7 @@ fn a_client_of_the_minority_gets_no_ok_however_the_split_came_about() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn after_random_cuts_exactly_the_cut_links_are_marked_and_no_client_spans_a_split() {
     let (mut signs, mut splits) = (0, 0);
     for seed in 0..8 {

@@ -41,7 +41,10 @@ fn press(lab: &mut Lab, word: &str) -> Result<(), String> {
     }
 }
 
-sweep!(what_a_lesson_suggests_can_be_done_on_its_stage);
+sweep!(
+    #[ignore = "slow"]
+    what_a_lesson_suggests_can_be_done_on_its_stage
+);
 fn what_a_lesson_suggests_can_be_done_on_its_stage(extent: Extent) {
     let mut problems = Vec::new();
     for id in extent.lessons().map(|it| it.id) {

@@ -61,6 +61,7 @@ fn an_overruled_write_that_is_still_on_a_disk_is_not_said_to_be_nowhere() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn line_and_consequence_agree_when_two_wiped_servers_begin_anew() {
     let script = "a create /p\nuntil quiet\ncrash 1 power\ncrash 2 power\ncrash 3 power\nwipe 1\nwipe 2\nrestart 1\nrestart 2\nrun 3s\nrestart 3\nrun 3s";
     let mut lab = touched(&format!("{READY}{script}"));

@@ -144,6 +144,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_reply_makes_a_task_fail(line in line(), replies in prop::collection::vec(reply(), 0..20)) {
         let mut shell = Shell::new();
         let Some(ShellAction::Task(mut task)) = shell.enter(&line, true).run else {

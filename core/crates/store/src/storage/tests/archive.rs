@@ -303,6 +303,7 @@ mod native {
 
     proptest! {
         #[test]
+        #[ignore = "slow"]
         fn any_files_come_back(
             files in btree_map("[a-z/.]{1,120}", vec(any::<u8>(), 0..2_000), 1..8),
             piece in 1_usize..3_000,

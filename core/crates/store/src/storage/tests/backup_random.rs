@@ -541,6 +541,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(300))]
 
     #[test]
+    #[ignore = "slow"]
     fn a_verdict_holds_when_it_is_tried(
         acts in vec(act(), 20..160),
         finish in any::<bool>(),

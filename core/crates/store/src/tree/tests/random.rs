@@ -172,6 +172,7 @@ proptest! {
     #![proptest_config(config())]
 
     #[test]
+    #[ignore = "slow"]
     fn what_is_prepared_is_what_happens(acts in acts()) {
         let leader = run(&acts);
         assert_books(&leader.db);
@@ -179,6 +180,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn applying_any_suffix_again_changes_nothing(acts in acts(), cut in 0..100usize) {
         let leader = run(&acts);
         let mut again = leader.db.clone();
@@ -218,6 +220,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_failed_multi_leaves_no_trace(acts in acts(), next in request()) {
         let mut with = run(&acts);
         for request in [create("/z"), create_as("/a/s", CreateMode::PersistentSequential)] {
@@ -237,6 +240,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn two_servers_agree_even_to_the_numbers_of_lists(acts in acts()) {
         let leader = run(&acts);
         let mut other = Database::new();

@@ -64,6 +64,7 @@ fn script_chapters_question_and_task_come_through() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn signs_that_mean_something_in_markdown_stay_text() {
     const PIECES: [&str; 22] = [
         "a", "中", " ", "*", "_", "`", "\\", "[", "]", "(x)", "<b>", "&amp;", "#", ">", "-", "1.",

@@ -108,6 +108,7 @@ fn only_image_data_is_taken_from_the_text_itself() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn images_up_to_the_limit_travel_with_links_saved_runs_and_homework() {
     let text = include_str!("../../../../../../../static/examples/homework.md").replacen(
         "\n### ",

@@ -39,6 +39,7 @@ fn a_wrong_fold_or_key_says_what_to_write() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_listed_lesson_ends_with_a_remember_and_those_of_a_course_have_a_key() {
     let mut wrong = Vec::new();
     for scenario in SCENARIOS {

@@ -42,6 +42,7 @@ What are snapshots and transaction logs for?|数据是怎么持久化的 = stora
 How do I add a node to a running cluster?|集群支持动态添加机器吗？ = growing";
 
 #[test]
+#[ignore = "slow"]
 fn a_question_in_other_words_finds_its_answer() {
     let (index, mut wrong) = (bundled(), Vec::new());
     let mut check = |query: &str, wanted: Option<&str>| {
