@@ -368,7 +368,8 @@ fn the_grades_replace_an_earlier_table_but_never_a_hand_in() {
         ("a.txt", hand_in),
         ("damaged", "answers: B C"),
         ("empty.TXT", ""),
-        ("Li_4101_assignsubmission_file_work.csv", hand_in),
+        ("renamed.csv", hand_in),
+        ("Li_4101_assignsubmission_file_work.csv", "B,C"),
     ] {
         write(name, text);
         let (code, said) = grade(name);

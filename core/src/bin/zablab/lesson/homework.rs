@@ -11,7 +11,9 @@ use zablab_core::base::{Lang, Text};
 use zablab_core::lab::homework::platform::{
     Submission, ZIP_BYTES_MAX, is_from_platform, is_hidden, is_zip, unzip, zip_too_large,
 };
-use zablab_core::lab::homework::{Gradebook, HAND_IN_BYTES_MAX, Homework, Mark, Row, Variants};
+use zablab_core::lab::homework::{
+    Gradebook, HAND_IN_BYTES_MAX, HandIn, Homework, Mark, Row, Variants,
+};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 
 use super::file::{LessonPaths, is_markdown, start_of};
@@ -173,11 +175,11 @@ fn may_hold_grades(path: &Path) -> bool {
         path.extension()
             .is_some_and(|ending| ending.eq_ignore_ascii_case(wanted))
     };
-    let is_earlier_table = start_of(path, 64)
-        .is_ok_and(|start| String::from_utf8_lossy(&start).contains("Name,Variant,Points,"));
+    let content = start_of(path, HAND_IN_BYTES_MAX).unwrap_or_default();
+    let is_earlier_table = content.starts_with("\u{feff}Name,Variant,Points,".as_bytes());
     let is_placeholder = file.len() == 0 && !has_ending("txt");
-    let is_upload = is_from_platform(&path.to_string_lossy());
-    is_earlier_table || !is_upload && (has_ending("csv") || is_placeholder)
+    let is_hand_in = HandIn::read(&content).is_ok() || is_from_platform(&path.to_string_lossy());
+    is_earlier_table || !is_hand_in && (has_ending("csv") || is_placeholder)
 }
 
 fn homework(named: &Path) -> Result<Homework, CliError> {
