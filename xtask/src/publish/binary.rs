@@ -57,6 +57,7 @@ pub(crate) fn build(sh: &Shell) -> Result<PathBuf> {
     cmd!(sh, "rustup target add {target}").run()?;
     let out = places::root().join("target");
     shell::cargo(sh, "build --release --package=zablab-core --bin=zablab")
+        .env("CARGO_PROFILE_RELEASE_LTO", "true")
         .args(["--target", &target])
         .env("CARGO_TARGET_DIR", &out)
         .env("RUSTFLAGS", flags)
