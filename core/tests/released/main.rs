@@ -438,7 +438,6 @@ fn lesson_folders_become_markdown_with_the_same_script_and_right_answers() {
 /// The lesson link and the student's submission (`hand-in-1.txt`) were saved from the web page. The student's name must still
 /// select the same lesson variant and practice questions.
 #[test]
-#[ignore = "slow"]
 fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link() {
     let folder = released::folder().join("homework");
     let link = fs::read_to_string(folder.join("link.txt")).expect("it is committed");

@@ -18,6 +18,7 @@ fn released_links_open_at_a_later_moment_without_complaint() {
     let links: Vec<String> = releases.flat_map(|it| it.lines("links.txt")).collect();
     in_browser(async |site, browser| {
         for link in links {
+            println!("{link}");
             let page = browser.blank(&View::default()).await;
             page.go(&(site.page() + &link)).await;
             page.wait_ready().await;

@@ -81,7 +81,7 @@ fn a_terminal_gets_a_bar() {
     data_dir(&home, 1);
     let zablab = program().display();
     let line = format!(
-        "{zablab} backup full --from {} --to {} >/dev/null",
+        "'{zablab}' backup full --from '{}' --to '{}' >/dev/null",
         home.display(),
         vault.display()
     );

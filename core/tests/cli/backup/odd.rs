@@ -3,12 +3,34 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{NODES, add_log, backup, data_dir, killed, state, text, told};
+use super::{NODES, add_log, backup, data_dir, state, text, told};
 use crate::datadirs::scratch;
+use crate::program::program;
+
+/// Starts a backup that is slow, waits until it is copying into `folder`, does something meanwhile,
+/// and kills it. A fixed delay would be too short on a busy machine.
+fn interrupt(options: &[&str], folder: &Path, meanwhile: impl FnOnce()) {
+    let mut command = Command::new(program());
+    command.arg("backup").args(options).args(["--rate", "40K"]);
+    let mut child = command.stdout(Stdio::null()).spawn().expect("it starts");
+    // The first file is the manifest.
+    let is_copying = || fs::read_dir(folder).is_ok_and(|files| files.count() > 1);
+    while !is_copying() && child.try_wait().expect("it is ours").is_none() {
+        std::thread::sleep(Duration::from_millis(5));
+    }
+    meanwhile();
+    child.kill().expect("it is ours");
+    assert_eq!(
+        child.wait().expect("it ends").code(),
+        None,
+        "it should take long"
+    );
+}
 
 /// Edits the manifest of a backup.
 fn tamper(vault: &Path, id: &str, change: impl FnOnce(&mut Value)) {
@@ -201,7 +223,6 @@ fn one_bad_manifest_does_not_take_the_others_with_it() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn the_newest_is_the_one_that_was_whole_last_and_sources_are_not_mixed() {
     let room = scratch("newest");
     let (home, vault) = (room.join("home"), room.join("vault"));
@@ -210,11 +231,8 @@ fn the_newest_is_the_one_that_was_whole_last_and_sources_are_not_mixed() {
     full(&home, &vault, "b1");
     add_log(&home.join("version-2"), NODES / 4);
     let more = ["incremental", "--from", h, "--to", v];
-    let slow = [&more[..], &["--as", "i1", "--rate", "40K"]].concat();
-    assert!(
-        !killed(&slow, Duration::from_millis(700)),
-        "it should take long"
-    );
+    let named = [&more[..], &["--as", "i1"]].concat();
+    interrupt(&named, &vault.join("i1.taking"), || {});
     full(&home, &vault, "b2");
     add_log(&home.join("version-2"), NODES / 2);
     let resumed = backup(&more);
@@ -253,11 +271,8 @@ fn another_backup_is_not_what_was_interrupted_and_what_was_given_up_goes() {
     data_dir(&home, 1);
     let (h, v) = (text(&home), text(&vault));
     let words = ["full", "--from", h, "--to", v];
-    let wrong = [&words[..], &["--order", "log-first", "--rate", "40K"]].concat();
-    assert!(
-        !killed(&wrong, Duration::from_millis(700)),
-        "it should take long"
-    );
+    let wrong = [&words[..], &["--order", "log-first"]].concat();
+    interrupt(&wrong, &vault.join("full-1.taking"), || {});
     let done = told(&[&words[..], &["--as", "full-1"]].concat());
     assert_eq!(done.code, 2);
     assert!(done.err.contains("begun as another backup"), "{}", done.err);
@@ -281,21 +296,14 @@ fn another_backup_is_not_what_was_interrupted_and_what_was_given_up_goes() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn a_backup_that_is_being_taken_is_not_called_interrupted() {
     let room = scratch("busy");
     let (home, vault) = (room.join("home"), room.join("vault"));
     data_dir(&home, 1);
     let (h, v) = (text(&home), text(&vault));
     full(&home, &vault, "b1");
-    let slow = [
-        "full", "--from", h, "--to", v, "--as", "b2", "--rate", "100K",
-    ];
-    std::thread::scope(|scope| {
-        let taking = scope.spawn(|| killed(&slow, Duration::from_secs(3)));
-        while !vault.join("b2.taking").exists() {
-            std::thread::sleep(Duration::from_millis(5));
-        }
+    let second = ["full", "--from", h, "--to", v, "--as", "b2"];
+    interrupt(&second, &vault.join("b2.taking"), || {
         let list = told(&["list", v]);
         assert!(list.out.contains("being taken"), "{}", list.out);
         let done = told(&["verify", "--vault", v]);
@@ -306,7 +314,6 @@ fn a_backup_that_is_being_taken_is_not_called_interrupted() {
             done.out
         );
         assert_eq!(told(&["full", "--from", h, "--to", v]).code, 2);
-        assert!(!taking.join().expect("it ends"), "it should take long");
     });
     assert!(told(&["list", v]).out.contains("interrupted at"));
     assert_eq!(told(&["verify", "--vault", v]).code, 1);

@@ -90,8 +90,8 @@ fn a_vault_that_is_a_file_or_inside_of_the_source_is_refused() {
 #[test]
 fn a_vault_that_may_only_be_read_is_verified_and_not_written_to() {
     // Use the system's temporary directory, because the user `nobody` may have no access to the build folder.
-    let room = std::env::temp_dir().join(format!("zablab-read-only-{}", std::process::id()));
-    fs::create_dir(&room).expect("the folder of temporary files can be written to");
+    let temporary = tempfile::tempdir().expect("there is a folder for temporary files");
+    let room = temporary.path().to_owned();
     fs::set_permissions(&room, fs::Permissions::from_mode(0o777)).expect("ours");
     let (home, vault, sealed) = (room.join("home"), room.join("vault"), room.join("sealed"));
     data_dir(&home, 1);
@@ -142,7 +142,6 @@ fn a_vault_that_may_only_be_read_is_verified_and_not_written_to() {
     for dir in [&vault, &vault.join("full-1"), &sealed] {
         fs::set_permissions(dir, fs::Permissions::from_mode(0o755)).expect("ours");
     }
-    fs::remove_dir_all(&room).expect("ours");
 }
 
 #[test]

@@ -55,7 +55,12 @@ impl Socket {
     pub fn rest(mut self) -> String {
         let mut bytes = Vec::new();
         if let Err(error) = self.0.read_to_end(&mut bytes) {
-            assert_eq!(error.kind(), ErrorKind::ConnectionReset);
+            // Windows may call it an abort if the other side had input left to read.
+            let is_aborted = cfg!(windows) && error.kind() == ErrorKind::ConnectionAborted;
+            assert!(
+                error.kind() == ErrorKind::ConnectionReset || is_aborted,
+                "{error}"
+            );
         }
         String::from_utf8_lossy(&bytes).into_owned()
     }

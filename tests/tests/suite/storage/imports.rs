@@ -554,9 +554,11 @@ fn a_run_with_disks_comes_back_over_a_reload_when_its_disks_were_kept() {
     assert_eq!(lost.frame(), before);
 }
 
-/// Runs the machine's own tar.
-fn tar(args: &[&str]) {
+/// Runs the machine's own tar, and returns what it prints.
+fn tar(args: &[&str]) -> String {
     let done = Shell::new("tar")
+        // Otherwise macOS adds a hidden file for each one that has extended attributes.
+        .env("COPYFILE_DISABLE", "1")
         .args(args)
         .output()
         .expect("tar can be run");
@@ -565,14 +567,18 @@ fn tar(args: &[&str]) {
         "{}",
         String::from_utf8_lossy(&done.stderr)
     );
+    String::from_utf8_lossy(&done.stdout).into_owned()
 }
 
 #[test]
 fn the_machines_own_tar_and_ours_read_each_other() {
-    let dir = std::env::temp_dir().join(format!("zablab-archive-{}", std::process::id()));
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let dir = dir.path();
     let (out, archive) = (dir.join("out"), dir.join("a.tar"));
     fs::create_dir_all(&out).expect("a directory of our own");
-    let long = format!("disks/{}log.1", "deep/".repeat(40));
+    // On Windows, the whole path must stay below 260 characters.
+    let depth = if cfg!(windows) { 25 } else { 40 };
+    let long = format!("disks/{}log.1", "deep/".repeat(depth));
     let files = [
         ("myid", &b"2\n"[..]),
         ("version-2/empty", b""),
@@ -592,7 +598,8 @@ fn the_machines_own_tar_and_ours_read_each_other() {
         let found = fs::read(format!("{out}/{path}")).expect("tar made the file");
         assert!(found == bytes, "{path} differs");
     }
-    for format in ["gnu", "pax", "ustar", "v7"] {
+    let is_bsd = tar(&["--version"]).contains("bsdtar");
+    for format in [if is_bsd { "gnutar" } else { "gnu" }, "pax", "ustar", "v7"] {
         // The v7 format cannot store a name of more than 100 bytes.
         let what = if format == "v7" { "version-2" } else { "." };
         tar(&["-cf", &archive, "--format", format, "-C", &out, what]);
@@ -605,5 +612,4 @@ fn the_machines_own_tar_and_ours_read_each_other() {
         let wanted = wanted.map(|(p, b)| ((*p).to_owned(), b.to_vec()));
         assert!(found == wanted.collect(), "{format}: {:?}", found.keys());
     }
-    fs::remove_dir_all(&dir).expect("it is ours");
 }
