@@ -77,8 +77,9 @@ pub(super) fn native_tests<'a>(sh: &'a Shell, request: &Request) -> Cmd<'a> {
         true => &["--tests", "--", "--ignored"][..],
         false => &["--", "--include-ignored"],
     };
+    let runs_all_sweeps = request.all && request.filter.is_none();
     quick_native_tests(sh)
-        .args(request.all.then_some("--profile=sweep"))
+        .args(runs_all_sweeps.then_some("--profile=sweep"))
         .args(selection)
         .args(["--skip", REAL_SERVERS, "--skip", REAL_CLIENTS])
         .args(request.skip_whole_sweeps())
@@ -124,8 +125,12 @@ pub(super) fn wasm_tests<'a>(sh: &'a Shell, tools: &Toolbox, request: &Request) 
 }
 
 /// Some page tests start `zablab`, which Cargo builds only for the tests of its own package.
+pub(super) fn build_program(sh: &Shell) -> Result<()> {
+    run_logged(cargo(sh, "test --no-run --test=cli"))
+}
+
 pub(super) fn build_page_tests(sh: &Shell) -> Result<()> {
-    run_logged(cargo(sh, "test --no-run --test=cli --test=page"))
+    run_logged(cargo(sh, "test --no-run --test=page"))
 }
 
 pub(super) fn page_tests<'a>(

@@ -122,7 +122,7 @@ impl TestRun {
         if let Some(page) = &page {
             if wants(Part::Page) {
                 steps.step("page tests", |sh| {
-                    commands::build_page_tests(sh)?;
+                    commands::build_program(sh)?;
                     totals.run(commands::page_tests(sh, page, kazoo.as_deref(), request))
                 });
             }
