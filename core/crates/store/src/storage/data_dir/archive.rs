@@ -304,6 +304,8 @@ impl Unpacking {
                 self.now = skip(size.saturating_add(padding(size)));
                 Ok(())
             }
+            // In the v7 format, BSD's tar marks a folder only by the slash after its name.
+            0 if size == 0 && self.name.is_none() && path_of(header).ends_with('/') => Ok(()),
             0 | b'0' | b'7' | b'S' => self
                 .file(header, size, see)
                 .ok_or(bad(ArchiveFault::Sparse)),

@@ -67,6 +67,18 @@ fn what_is_written_is_read_again_however_its_bytes_come() {
 }
 
 #[test]
+fn a_folder_of_the_v7_format_is_no_file() {
+    let mut folder = vec![0; 512];
+    folder[..10].copy_from_slice(b"version-2/");
+    folder[124] = b'0';
+    folder[148..156].fill(b' ');
+    let sum: u32 = folder.iter().copied().map(u32::from).sum();
+    folder[148..155].copy_from_slice(format!("{sum:06o}\0").as_bytes());
+    let bytes = [folder, written(&files(), 1 << 20)].concat();
+    assert_eq!(read(&bytes, 4_096), Ok(files()));
+}
+
+#[test]
 fn damage_is_told_with_its_place() {
     let bytes = written(&files(), 1 << 20);
     let bad = |bytes: &[u8]| read(bytes, 4_096).expect_err("it is damaged");
