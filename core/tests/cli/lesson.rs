@@ -88,8 +88,8 @@ fn a_unit_is_checked_with_each_of_its_lessons() {
     assert_eq!(status, Some(1), "{said}");
     for line in [
         "week/unit.md:5: error: absent.md",
-        "week/a.md: right",
-        "week/d.md:4: ",
+        &format!("week{MAIN_SEPARATOR}a.md: right"),
+        &format!("week{MAIN_SEPARATOR}d.md:4: "),
     ] {
         assert!(said.contains(line), "{said}");
     }

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::io::Read;
 use std::path::Path;
 use std::process::Command as Shell;
 use std::sync::Arc;
 
+use flate2::read::GzDecoder;
 use zablab_core::lab::{
     Action, Command, CrashKind, Download, ImportView, Lab, NoticeKind, Profile, ServerId, Unread,
     WorkKind,
@@ -37,19 +39,15 @@ fn finish(lab: &mut Lab) {
     while lab.work(500) {}
 }
 
-/// The bytes of a recorded archive, unpacked by the machine's own gzip.
+/// The tar file inside a recorded `.tar.gz`.
 fn recorded(name: &str) -> Vec<u8> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("datadirs")
         .join(name);
-    let done = Shell::new("gzip").arg("-dc").arg(file).output();
-    let done = done.expect("gzip can be run");
-    assert!(
-        done.status.success(),
-        "{}",
-        String::from_utf8_lossy(&done.stderr)
-    );
-    done.stdout
+    let mut gzip = GzDecoder::new(fs::File::open(file).expect("it is committed"));
+    let mut bytes = Vec::new();
+    gzip.read_to_end(&mut bytes).expect("it is whole");
+    bytes
 }
 
 /// Files of a tar archive, by path.
