@@ -100,7 +100,8 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
         let before = page.value(&inside(1, "step")).await;
         page.value(
             "frames.z1.dispatchEvent(new frames.z1.MessageEvent('message', \
-            { data: { zablab: { at: 'beat:copies' } }, source: frames.z0 }))",
+            { data: frames.z1.structuredClone({ zablab: { at: 'beat:copies' } }), \
+            source: frames.z0 }))",
         )
         .await;
         page.value("frames.z1.postMessage({ zablab: { at: 7, step: 'x', lang: {} } }, '*')")
@@ -166,8 +167,8 @@ fn a_moment_that_is_asked_for_while_a_script_loads_is_shown_afterwards() {
         for (request, wanted) in [
             ("frames.z0.location.hash = 'at=5000'", "5000"),
             (
-                "for (const zablab of [{ at: '5000' }, { step: 1 }]) frames.z0.dispatchEvent(
-                    new frames.z0.MessageEvent('message', { data: { zablab }, source: window }))",
+                "for (const zablab of [{ at: '5000' }, { step: 1 }])
+                    frames.z0.postMessage({ zablab }, '*')",
                 "5001",
             ),
         ] {
@@ -184,7 +185,8 @@ fn a_moment_that_is_asked_for_while_a_script_loads_is_shown_afterwards() {
             .await;
             page.wait_until(&format!("!frames.z0.{}", of("progress", "work")))
                 .await;
-            assert_eq!(page.value(&inside(0, "step")).await, wanted, "{request}");
+            page.wait_until(&format!("{} === '{wanted}'", inside(0, "step")))
+                .await;
         }
     });
 }
