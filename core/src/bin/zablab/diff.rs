@@ -6,12 +6,11 @@ use serde::Serialize;
 use serde_json::Value;
 use zablab_core::storage::RecoverOptions;
 use zablab_core::tree::{DataTree, Database};
-use zablab_core::view::{findings, next_step, text};
 
 use crate::args::DiffOptions;
 use crate::output::tree_json::{self, NodeJson};
 use crate::output::{self, CliError};
-use crate::recover as verdict;
+use crate::recover::{self as verdict, repair};
 use crate::server_files::layout::{self, ServerDirs};
 
 /// The maximum number of differences that are listed.
@@ -95,20 +94,16 @@ fn load(
     let (found, recovery) = layout::recovered(place, &rules)?;
     let place = &place.name;
     notes.extend(found.notes.iter().map(|note| format!("{place}: {note}")));
-    let refused = |why| {
-        let words = findings::refusal_phrase(why).english(text::Notation::Hex);
-        let next = next_step::after_recovery(&recovery, None).map_or(String::new(), |next| next.en);
-        CliError::Input(format!(
-            "{place}: does not start: {words}\nwhat to do: {next}"
-        ))
-    };
     if let Some(why) = &found.dir.misplaced {
         return Err(CliError::Input(format!("{place}: does not start: {why}")));
     }
-    match &recovery.outcome {
-        Err(why) => Err(refused(why)),
-        Ok(_) => Ok(verdict::served(&recovery, rules.extended_types).expect("it starts")),
+    if let Some(why) = repair::cause(&found.dir, &rules, &recovery) {
+        let next = repair::advice(&found.dir, &rules, &recovery).words;
+        return Err(CliError::Input(format!(
+            "{place}: does not start: {why}\nwhat to do: {next}"
+        )));
     }
+    Ok(verdict::served(&recovery, rules.extended_types).expect("it starts"))
 }
 
 /// Goes through both trees at once, in the order of their paths.

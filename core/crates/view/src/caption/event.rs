@@ -454,7 +454,7 @@ fn halted(server: ServerId, reason: &HaltReason) -> Phrase {
             server, zxid = z(*to)
         ),
         HaltReason::Poison(zxid) => phrase!(
-            "{server} stops itself: no server can apply {zxid}.", "{server} 自行停止：任何服务器都无法应用 {zxid}。";
+            "{server} stops itself: it cannot apply {zxid}.", "{server} 自行停止：无法应用 {zxid}。";
             server, zxid = z(*zxid)
         ),
         HaltReason::NotAMember => phrase!(
@@ -475,10 +475,7 @@ pub(crate) fn halt_reason(reason: &HaltReason) -> Text {
         }
         HaltReason::UnmatchedCommit { .. } => text!("a COMMIT that does not fit", "COMMIT 对不上"),
         HaltReason::TruncFailed(_) => text!("its log cannot be cut", "日志无法截断"),
-        HaltReason::Poison(_) => text!(
-            "a transaction that no server can apply",
-            "遇到无法应用的事务"
-        ),
+        HaltReason::Poison(_) => text!("a transaction that it cannot apply", "遇到无法应用的事务"),
         HaltReason::NotAMember => text!("it is not in its member list", "不在自己的成员列表中"),
         HaltReason::DiskRefuses => text!("its disk takes no write", "磁盘拒绝写入"),
     }

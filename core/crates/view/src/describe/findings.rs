@@ -130,7 +130,7 @@ pub fn refusal_phrase(why: &StartRefusal) -> Phrase {
             phrase!("writes are in the wrong order: {m}", "写入顺序错误：{m}"; m = misplaced(m))
         }
         StartRefusal::Poison(zxid) => {
-            phrase!("no server can apply {zxid}", "没有服务器能应用 {zxid}"; zxid = zxid.on_page())
+            phrase!("this release cannot apply {zxid}", "此版本无法应用 {zxid}"; zxid = zxid.on_page())
         }
         StartRefusal::Damaged(why) => {
             phrase!("a record is damaged: {why}", "有一条记录损坏：{why}"; why = stop_phrase(why))

@@ -3,6 +3,9 @@
 //! For each reason to refuse the data or the epoch files, one sentence names the repair that loses the least data, and says when
 //! that repair applies.
 //!
+//! Nothing is tried here, because each trial is a whole recovery. `zablab recover` tries repairs,
+//! and uses these sentences only where it finds none.
+//!
 //! The reason for the refusal is described by `findings`.
 
 use zablab_store::base::Text;
@@ -33,10 +36,7 @@ pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Opt
 /// Advice for files that recovery refuses.
 fn after(why: &StartRefusal) -> Text {
     match why {
-        StartRefusal::NoSnapshot => text!(
-            "if the logs go back to the first write, start once with snapshot.trust.empty=true",
-            "如果日志从第一次写入开始都在，用 snapshot.trust.empty=true 启动一次"
-        ),
+        StartRefusal::NoSnapshot => trust_logs(),
         StartRefusal::Corrupt(corrupt) if let Some(next) = longer(corrupt) => next,
         StartRefusal::Corrupt(Corrupt {
             file: Some(file),
@@ -46,12 +46,26 @@ fn after(why: &StartRefusal) -> Text {
             "{file} holds no transaction: if it is the newest log, move it away and start again",
             "{file} 里没有事务：如果它是最新的日志，把它移走再启动"; file
         ),
-        _ => other_data(),
+        _ => text!(
+            "run zablab recover on these files to look for a small repair. Failing that, {other}",
+            "对这些文件运行 zablab recover，查找改动最小的修复办法。找不到时，{other}";
+            other = other_data()
+        ),
     }
 }
 
+/// Advice for logs without a snapshot.
+#[doc(hidden)]
+pub fn trust_logs() -> Text {
+    text!(
+        "if the logs go back to the first write, start once with snapshot.trust.empty=true",
+        "如果日志从第一次写入开始都在，用 snapshot.trust.empty=true 启动一次"
+    )
+}
+
 /// Advice for when no simple repair applies: replace the server's data with the leader's or with a backup.
-fn other_data() -> Text {
+#[doc(hidden)]
+pub fn other_data() -> Text {
     text!(
         "if most members are well, move version-2 away and start: the leader sends its data. If not, restore a backup",
         "如果多数成员正常，把 version-2 移走再启动，Leader 会发来数据；否则从备份恢复"
@@ -70,7 +84,8 @@ fn longer(corrupt: &Corrupt) -> Option<Text> {
 }
 
 /// Advice for epoch files that do not match the data.
-fn after_epochs(why: &EpochRefusal) -> Text {
+#[doc(hidden)]
+pub fn after_epochs(why: &EpochRefusal) -> Text {
     match why {
         EpochRefusal::CurrentBehindLog { .. } => text!(
             "if this data is meant to be here, move acceptedEpoch and currentEpoch away and start again",

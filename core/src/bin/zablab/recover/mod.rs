@@ -3,10 +3,12 @@
 mod access;
 mod earlier;
 mod other_release;
+pub mod repair;
 
 use std::fmt::Write;
 
 use serde::Serialize;
+use zablab_core::model::Zxid;
 use zablab_core::protocol::{Config, Profile, Switch};
 use zablab_core::storage::epochs::{self, EpochRefusal};
 use zablab_core::storage::{Finding, RecoverOptions, Recovery};
@@ -108,13 +110,15 @@ pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
         None => served(&recovery, rules.extended_types),
     };
     notes.extend(deleted(&recovery, served.as_ref()));
-    let mut verdict = verdict(&dir, &notes, &recovery, served.as_ref(), options);
+    let mut verdict = verdict(&dir, &rules, &notes, &recovery, served.as_ref(), options);
     verdict.not_exact = not_exact;
     if options.until.is_none() {
-        let epochs = odd_epochs(&dir, &recovery, options.setup.profile());
+        let profile = options.setup.profile();
+        let last = served.as_ref().map(|db| db.last_zxid);
+        let epochs = last.and_then(|last| odd_epochs(&dir, last, profile));
         let odd = epochs.as_ref().map(findings::epochs);
         let mend = "make myid and the lines server.N agree".to_owned();
-        verdict.next = next(&dir, &recovery, epochs.as_ref());
+        verdict.next = next(&dir, &rules, &recovery, profile);
         verdict.next = verdict.next.or(stranger.as_ref().map(|_| mend));
         verdict.member_error = odd.map(|why| why.en).or(stranger);
         verdict = verdict.refused(&faults);
@@ -170,20 +174,35 @@ fn not_judged(place: &ServerDirs) -> Vec<String> {
 }
 
 /// Why the epoch files keep a member of an ensemble from starting. A standalone server does not use them.
-fn odd_epochs(dir: &DataDir, recovery: &Recovery, release: Profile) -> Option<EpochRefusal> {
-    let last = recovery.outcome.as_ref().ok()?.last_zxid;
+fn odd_epochs(dir: &DataDir, last: Zxid, release: Profile) -> Option<EpochRefusal> {
     let resume = release.switches().on(Switch::ResumeSync);
     epochs::read(&dir.files, last, resume).err()
 }
 
-fn next(dir: &DataDir, recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Option<String> {
+fn next(
+    dir: &DataDir,
+    rules: &RecoverOptions,
+    recovery: &Recovery,
+    release: Profile,
+) -> Option<String> {
     if let Some(misplaced) = &dir.misplaced {
         return Some(match misplaced.one_place {
             true => "give both directories the same name, or make them two".to_owned(),
             false => format!("move {} to the other directory", misplaced.name),
         });
     }
-    next_step::after_recovery(recovery, epochs).map(|next| next.en)
+    let epochs = |last| odd_epochs(dir, last, release);
+    if let Ok(db) = &recovery.outcome {
+        return next_step::after_recovery(recovery, epochs(db.last_zxid).as_ref()).map(|it| it.en);
+    }
+    let repair::Advice { words, zxid } = repair::advice(dir, rules, recovery);
+    Some(match zxid.and_then(epochs) {
+        Some(why) => {
+            let more = next_step::after_epochs(&why).en;
+            format!("{words}. A member of an ensemble needs one more step: {more}")
+        }
+        None => words,
+    })
 }
 
 /// The recovery rules of a release.
@@ -241,6 +260,7 @@ fn lost(before: &Database, after: &Database) -> Option<String> {
 
 fn verdict<'a>(
     dir: &DataDir,
+    rules: &RecoverOptions,
     notes: &[String],
     recovery: &Recovery,
     served: Option<&'a Database>,
@@ -248,12 +268,7 @@ fn verdict<'a>(
 ) -> RecoveryJson<'a> {
     let report = &recovery.report;
     let misplaced = dir.misplaced.as_ref().map(ToString::to_string);
-    let refused = recovery
-        .outcome
-        .as_ref()
-        .err()
-        .map(|why| findings::refusal_phrase(why).english(text::Notation::Hex));
-    let error = misplaced.or(refused);
+    let error = misplaced.or_else(|| repair::cause(dir, rules, recovery));
     let db = served.filter(|_| error.is_none());
     RecoveryJson {
         started: db.is_some(),
@@ -297,13 +312,17 @@ fn verdict<'a>(
 
 /// The number of digest mismatches that a server would log.
 pub fn mismatches(report: &[Finding]) -> usize {
-    let is_one = |finding: &&Finding| {
-        matches!(
-            finding,
-            Finding::DigestMismatch { .. } | Finding::SnapshotDigestDiffers { .. }
-        )
-    };
-    report.iter().filter(is_one).count()
+    report.iter().filter_map(mismatch).count()
+}
+
+/// The zxid of a finding that a server logs as a digest mismatch.
+pub fn mismatch(finding: &Finding) -> Option<Zxid> {
+    match finding {
+        Finding::DigestMismatch { zxid, .. } | Finding::SnapshotDigestDiffers { zxid, .. } => {
+            Some(*zxid)
+        }
+        _ => None,
+    }
 }
 
 fn in_one_line(finding: &Finding) -> String {

@@ -52,7 +52,7 @@ pub enum LoadMode {
 }
 
 /// The files of one server.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct DataDir {
     /// The snapshots, logs and epoch files, and the `initialize` marker file.
     pub files: BTreeMap<FileName, Content>,
@@ -71,6 +71,7 @@ pub struct DataDir {
 }
 
 /// A file in the wrong directory: a log in the snapshot directory, or a snapshot in the log directory.
+#[derive(Clone)]
 pub struct MisplacedFile {
     pub name: String,
     /// A description of the directory that the file must not be in, for the error message.
@@ -178,7 +179,7 @@ impl DataDir {
 
     /// Prepares a start from the newest snapshot, and loads the logs after it. Some ZooKeeper releases accept a snapshot that still
     /// has its temporary name, so this covers both the newest snapshot including temporary ones and the newest excluding them.
-    fn fill_needed(&mut self) -> Result<(), CliError> {
+    pub fn fill_needed(&mut self) -> Result<(), CliError> {
         let newest = [true, false].map(|tmp| whole_snapshots(&self.files, tmp).into_iter().next());
         let oldest = newest.iter().flatten().map(|(zxid, _)| *zxid).min();
         for (_, name) in newest.into_iter().flatten() {
