@@ -4,12 +4,14 @@
 //! Without `--order` all servers start at once. With it, the first servers start one right after the other until they form a
 //! quorum. Each later one starts when those before it are serving.
 
+mod alarms;
 mod disks;
 mod history;
 mod lost;
 mod members;
 mod missing;
 mod numbers;
+mod stays_out;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -32,11 +34,13 @@ use zablab_core::world::host::DownReason;
 use zablab_core::world::step::{Actor, Outcome, Step};
 use zablab_core::world::{Command, Host};
 
+use self::alarms::DigestAlarms;
 use self::disks::BootDisk;
 use self::history::History;
 use self::lost::{LostZnodes, StateBeforeBoot};
 use self::members::MemberLists;
 use self::missing::Replica;
+use self::stays_out::Obstacles;
 use crate::args::BootOptions;
 use crate::output::tree_json::{self, NodeJson};
 use crate::output::{self, CliError};
@@ -78,6 +82,10 @@ struct BootedServer {
     errors: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     notes: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<&'static str>,
+    #[serde(skip)]
+    alarms: DigestAlarms,
 }
 
 /// The simulated ensemble, and what has been observed of its start.
@@ -86,6 +94,7 @@ struct BootRun {
     servers: BTreeMap<ServerId, BootedServer>,
     members: MemberLists,
     before: Vec<StateBeforeBoot>,
+    obstacles: Obstacles,
 }
 
 /// Returns true if every server would start and serve the same tree, with no digest mismatch and without losing a
@@ -175,6 +184,7 @@ impl BootRun {
             servers: BTreeMap::new(),
             members,
             before: Vec::new(),
+            obstacles: Obstacles::default(),
         };
         for BootDisk {
             number,
@@ -273,15 +283,19 @@ impl BootRun {
         })
     }
 
-    /// Records how learners are synchronized, and why a server halts.
+    /// Records synchronizations, digest mismatches, and why a server halts or stays out.
     fn note(&mut self, step: &Step) {
         let Actor::Server(leader) = step.actor else {
             return;
         };
+        if let Some(server) = self.servers.get_mut(&leader) {
+            server.alarms.note(self.timeline.world().host(leader), step);
+        }
         for outcome in &step.outcomes {
             let Outcome::Effect(Effect::Decide(decision)) = outcome else {
                 continue;
             };
+            self.obstacles.note(leader, decision);
             if let Decision::PlannedSync {
                 learner,
                 peer,
@@ -298,14 +312,21 @@ impl BootRun {
         }
         let down = self.timeline.world().host(leader).down.clone();
         if let Some(DownReason::Halted(reason)) = down {
-            let mut wording = text::Wording::new(text::Notation::Hex);
-            wording.myids = self.members.numbers.all();
-            let words = Caption::Halted(leader, reason).phrase().worded(&wording).en;
+            let words = Caption::Halted(leader, reason)
+                .phrase()
+                .worded(&self.wording())
+                .en;
             let errors = &mut self.server(leader).errors;
             if errors.last() != Some(&words) {
                 errors.push(words);
             }
         }
+    }
+
+    fn wording(&self) -> text::Wording<'_> {
+        let mut wording = text::Wording::new(text::Notation::Hex);
+        wording.myids = self.members.numbers.all();
+        wording
     }
 
     fn server(&mut self, id: ServerId) -> &mut BootedServer {
@@ -346,13 +367,16 @@ impl BootRun {
         for host in &hosts {
             let serving = serves(host);
             let process = host.process.as_ref().filter(|_| serving);
-            let found = host
-                .recovery
-                .as_deref()
-                .map_or(0, |r| recover::mismatches(r));
+            let (absence, next) = match serving {
+                true => (Vec::new(), None),
+                false => self.obstacles.in_words(host, &self.wording()),
+            };
             let server = self.server(host.id);
+            server.notes.extend(server.alarms.in_words());
+            server.notes.extend(absence);
+            server.next = next;
             server.epoch_after = epochs(&host.disk);
-            server.digest_mismatches = process.map(|_| found.to_string());
+            server.digest_mismatches = process.map(|_| server.alarms.zxids.len().to_string());
             server.mode = process.map(|peer| match peer.role() {
                 Role::Leading => "leader",
                 Role::Observing => "observer",
@@ -484,6 +508,7 @@ fn in_words(booted: &Booted) -> String {
         {
             words.push_str(&format!("  {line}\n"));
         }
+        words.extend(server.next.map(|it| format!("  what to do: {it}\n")));
     }
     words.push_str(if booted.trees_equal {
         "the trees are equal\n"
