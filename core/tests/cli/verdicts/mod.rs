@@ -10,6 +10,8 @@ mod losses;
 pub mod members;
 mod numbers;
 mod past;
+mod rehearsals;
+mod repairs;
 pub mod restores;
 pub mod starts;
 mod transcripts;
