@@ -12,12 +12,15 @@ use crate::packages::{Missing, apt_get, root_on_debian};
 use crate::places;
 
 /// ZooKeeper's jars, a logger for them, and Python for the scripts that drive the servers. The lessons' samples need a JDK and kazoo.
-const PACKAGES: [&str; 5] = [
+/// Their shell recipes need `nc` and `curl`.
+const PACKAGES: [&str; 7] = [
     "libzookeeper-java",
     "libslf4j-java",
     "default-jdk-headless",
     "python3",
     "python3-kazoo",
+    "netcat-openbsd",
+    "curl",
 ];
 /// Where Debian puts the jars.
 const JARS: [&str; 2] = [
@@ -39,7 +42,8 @@ pub(crate) fn ready(sh: &Shell) -> Result<()> {
     let how = if places::on_path("apt-get").is_some() {
         format!("sudo apt-get install {}", PACKAGES.join(" "))
     } else {
-        "a JDK, Python 3 with kazoo, and ZK_CLASSPATH=<the jars of a ZooKeeper release>".to_owned()
+        "a JDK, Python 3 with kazoo, nc, curl, and ZK_CLASSPATH=<the jars of a ZooKeeper release>"
+            .to_owned()
     };
     bail!(Missing(format!(
         "a real ZooKeeper to compare with. Install it with\n  {how}"
@@ -49,7 +53,7 @@ pub(crate) fn ready(sh: &Shell) -> Result<()> {
 fn is_here() -> bool {
     let given = std::env::var_os("ZK_CLASSPATH").is_some();
     let jars = given || JARS.iter().all(|jar| Path::new(jar).is_file());
-    let programs = ["java", "javac", "python3"];
+    let programs = ["java", "javac", "python3", "nc", "curl"];
     jars && programs.iter().all(|name| places::on_path(name).is_some()) && has_kazoo()
 }
 

@@ -12,6 +12,7 @@ mod differential;
 mod live;
 mod membership;
 mod mid_write;
+mod recipes;
 mod restores;
 mod samples;
 

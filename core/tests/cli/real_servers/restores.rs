@@ -4,10 +4,12 @@
 
 use std::slice;
 
-use super::verify;
+use serde_json::json;
+
+use super::{run_oracle, verify};
 use crate::oracle::backups::backed_up_and_restored;
 use crate::oracle::damage::Homes;
-use crate::program::differences;
+use crate::program::{differences, program};
 use crate::verdicts::restores::{follow_advice, with_old_log};
 use crate::verdicts::run;
 
@@ -41,5 +43,32 @@ fn a_real_server_has_the_same_tree_after_a_backup_and_a_restore() {
             [""; 0],
             "{name}"
         );
+    }
+}
+
+#[test]
+#[ignore = "starts real servers: cargo xtask test oracle"]
+fn the_oldest_backup_gets_a_new_epoch_and_reaches_a_left_out_member_that_starts_last() {
+    let seen = run_oracle("backups/left_out.py", [program()]);
+    let seen = seen.unwrap_or_else(|why| panic!("{why}"));
+    for (moment, follower_serves, sync, on_left_out) in [
+        ("after a write", true, "snap", "restored"),
+        // A follower that got an empty DIFF stays at the backup's zxid until the first write.
+        ("before any write", false, "snap", "restored"),
+        // TRUNC leaves the later snapshot in place. No epoch prevents this, which is why the
+        // recipes set every member's old data aside before any starts.
+        ("first", true, "trunc", "abandoned"),
+    ] {
+        let expected = json!({
+            "old client is served by":
+                {"follower": follower_serves, "leader": true, "all, after a write": true},
+            "epoch is new": true,
+            "zxids used twice": [],
+            "zk3 is synchronized by": sync,
+            "/db": ["restored", "restored", on_left_out],
+            "/db after a restart of zk3": ["restored", "restored", on_left_out],
+            "/new": ["confirmed", "confirmed", "confirmed"],
+        });
+        assert_eq!(seen[moment], expected, "zk3 starts {moment}");
     }
 }

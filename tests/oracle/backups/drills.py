@@ -1,0 +1,235 @@
+"""For each lesson: the situation in which its recipe is followed, and what must hold afterwards."""
+import shutil
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from ensemble import ALL, Ensemble, wait_for
+from files import names
+from reader import Reader
+from server import free_ports, release
+from wire import OP, Wire, body, i32
+
+
+def start_with_snap(zk: Ensemble) -> None:
+    """Starts zk1 last, so that its newest snapshot comes by SNAP. In 3.8.0 it has no digest."""
+    zk.start(2, 3)
+    zk.write(2, '/db', 'db-a')
+    zk.start(1)
+    assert 'snap' in zk.synced_by(1), zk.synced_by(1)
+    zk.write(1, '/limit', '100')
+
+
+def expect_in_copy(reader: Reader, folder: Path, values: dict[str, str]) -> None:
+    said = reader.runs(f'zablab recover {folder} --check --path /')
+    for path, value in values.items():
+        assert f'{path} "{value}"' in said, said
+
+
+def expect_in_vault(reader: Reader, values: dict[str, str]) -> None:
+    folder = reader.shared / 'trial/data'
+    reader.runs(f'zablab backup restore --vault {reader.path("VAULT")} --to {folder}')
+    expect_in_copy(reader, folder, values)
+    shutil.rmtree(folder)
+
+
+def next_second() -> None:
+    """The recipes name their folders by the second, and a test is quicker than any reader."""
+    now = int(time.time())
+    wait_for('the next second', lambda: int(time.time()) > now)
+
+
+def recover(zk: Ensemble, reader: Reader, step: int, **values: str) -> None:
+    """Follows a recipe that restores all members, and checks what every such recipe owes."""
+    highest = max(map(zk.epoch, ALL))
+    old = {n: zk.files(n).stat().st_ino for n in ALL if zk.files(n).exists()}
+    next_second()
+    said = reader.follows(step, **values)
+    verbs, epochs = zip(*reader.terminal.actions)
+    assert verbs == ('stop',) * 3 + ('start',) * 3, verbs
+    assert min(epochs[3]) > highest, f'the first start met the epochs {epochs[3]}'
+    for n, folder in old.items():
+        aside = [it.stat().st_ino for it in zk.files(n).parent.glob('aside-*')]
+        assert folder in aside, f'the old data of zk{n} was not set aside'
+    known = values.get('VALUE', reader.recipe.variables['VALUE'])
+    assert said.splitlines().count(known) == 3, f'{known} was not read everywhere:\n{said}'
+    # The schedule's next increment needs the full backup with which the recipe ends.
+    zk.write(1, '/mode', 'live')
+    reader.backs_up('incremental')
+
+
+def where_a_write_lives(zk: Ensemble, reader: Reader) -> None:
+    start_with_snap(zk)
+    log, snapshot = (names(zk.files(1), kind)[-1] for kind in ('log', 'snapshot'))
+    said = reader.follows(0, LOG=log, SNAPSHOT=snapshot)
+    assert '/limit' in said and '/db' in said, said
+
+
+def automatic_recovery(zk: Ensemble, reader: Reader) -> None:
+    start_with_snap(zk)
+    zk.stop(1)
+    zk.write(2, '/limit', '200')
+    assert 'Mode: follower' in reader.follows(0)
+    zk.expect({'/db': 'db-a', '/limit': '200'})
+
+
+def cold_and_hot_backup(zk: Ensemble, reader: Reader) -> None:
+    can_stream = tuple(map(int, release().split('.'))) >= (3, 9)
+    port, = free_ports(1)
+    if can_stream:
+        zk.members[1].options = {'admin.rateLimiterIntervalInMS': '0'}
+        with open(zk.members[1].config, 'a') as config:
+            config.write('admin.enableServer=true\nadmin.serverAddress=127.0.0.1\n'
+                         f'admin.serverPort={port}\n')
+    reader.values['ADMIN'] = f'http://127.0.0.1:{port}'
+    start_with_snap(zk)
+    reader.follows(0)
+    cold = reader.shared / 'cold'
+    reader.runs(f'mkdir {cold}; tar -xzf {reader.path("ARCHIVE")} -C {cold}')
+    expect_in_copy(reader, cold, {'/db': 'db-a', '/limit': '100'})
+    zk.write(1, '/limit', '200')
+    reader.follows(1)
+    expect_in_vault(reader, {'/db': 'db-a', '/limit': '200'})
+    if can_stream:
+        # The lesson warns that any password passes until the root is restricted.
+        reader.follows(3, LOGIN='any:thing')
+        reader.path('FILE').unlink()
+    reader.follows(2)
+    with zk.client(1) as wire:
+        acl = wire.call('getACL', path='/')['acl']
+    assert [scheme for _, scheme, _ in acl] == ['digest'], acl
+    if can_stream:
+        assert '403' in reader.is_stopped_at(3, LOGIN='any:thing')
+        reader.follows(3)
+        assert '/limit' in reader.runs(f'zkSnapShotToolkit.sh {reader.path("FILE")}')
+    else:
+        reader.skips(3, 'the streamed snapshot needs release 3.9 in ZK_CLASSPATH')
+
+
+def full_and_incremental(zk: Ensemble, reader: Reader) -> None:
+    """Between the backups, the leader logs a write alone, misses two, and returns by SNAP."""
+    start_with_snap(zk)
+    old = zk.leader()
+    others = [n for n in ALL if n != old]
+    reader.follows(0, on=old)
+    reader.follows(2, on=old)
+    wire = Wire(zk.members[old].port, 'client', timeout=600000)
+    for n in others:
+        zk.freeze(n)
+    wire.send(i32(1) + i32(OP['create']) + body('create', {'path': '/uncommitted'}))
+    wait_for('the lone write', lambda: b'/uncommitted' in b''.join(zk.logged(old).values()))
+    zk.stop(*ALL)
+    wire.drop()
+    zk.start(*others)
+    zk.write(others[0], '/db', 'db-b')
+    zk.write(others[0], '/routes', 'eu')
+    zk.start(old)
+    assert 'snap' in zk.synced_by(old), zk.synced_by(old)
+    zk.write(old, '/limit', '200')
+    reader.follows(1, on=old)
+    reader.follows(3, on=old)
+    confirmed = {'/db': 'db-b', '/routes': 'eu', '/limit': '200'}
+    expect_in_vault(reader, confirmed)
+    zk.stop(*ALL)
+    for n in others:
+        shutil.rmtree(zk.files(n))
+        shutil.copytree(reader.path('COPY'), zk.files(n))
+    zk.start(*others)
+    zk.expect({**confirmed, '/uncommitted': None}, on=tuple(others))
+
+
+def crash_during_backup(zk: Ensemble, reader: Reader) -> None:
+    start_with_snap(zk)
+    # At this size and rate, the backup cannot finish before it is killed.
+    zk.write(1, '/large', 'x' * 500_000)
+    vault = reader.path('VAULT')
+    slow = ['backup', 'full', '--from', str(zk.files(1).parent), '--to', str(vault), '--rate', '1K']
+    with subprocess.Popen([reader.terminal.tools / 'zablab', *slow]) as backup:
+        try:
+            wait_for('the first file of the backup', lambda: any(vault.rglob('snapshot.*')))
+        finally:
+            backup.kill()
+    zk.stop(1)
+    assert 'loads snapshot.' in reader.follows(0)
+    reader.follows(1)
+    expect_in_vault(reader, {'/db': 'db-a', '/limit': '100'})
+
+
+def backup_policy(zk: Ensemble, reader: Reader) -> None:
+    start_with_snap(zk)
+    for day in range(1, 10):
+        zk.write(1, '/day', str(day))
+        for jobs in range(3):
+            reader.follows(jobs)
+    kept = sorted(it.name for it in reader.path('VAULT').glob('full-*'))
+    assert len(kept) == 7 and 'full-1' not in kept, kept
+    expect_in_vault(reader, {'/db': 'db-a', '/day': '9'})
+    # The hourly job must also save a write that reached zk1 only by SNAP.
+    zk.stop(1)
+    shutil.rmtree(zk.files(1))
+    zk.write(2, '/db', 'db-b')
+    zk.start(1)
+    zk.write(1, '/day', '10')
+    reader.follows(1)
+    expect_in_vault(reader, {'/db': 'db-b', '/day': '10'})
+
+
+def manual_recovery(zk: Ensemble, reader: Reader) -> None:
+    start_with_snap(zk)
+    zk.stop(1)
+    reader.runs(f'tar -czf {reader.path("ARCHIVE")} -C data version-2')
+    zk.start(1)
+    for mistake in ({'ARCHIVE': 'missing.tgz'}, {'VALUE': 'db-b'}, {'EPOCH': '1'}):
+        next_second()
+        assert 'FAILED' in reader.is_stopped_at(0, **mistake)
+    for drill in (1, 2, 3):
+        zk.write(1, '/db', 'test')
+        zk.write(1, '/limit', None)
+        if drill == 3:
+            zk.stop(2)
+            shutil.rmtree(zk.files(2))
+        recover(zk, reader, 0, EPOCH=str(1000 * drill))
+        zk.expect({'/db': 'db-a', '/limit': '100'})
+
+
+def undo_a_delete(zk: Ensemble, reader: Reader) -> None:
+    start_with_snap(zk)
+    reader.backs_up('full')
+    for drill in (1, 2, 3):
+        routes = f'eu,us-{drill}'
+        zk.write(1, '/routes', routes)
+        delete = zk.write(1, '/routes', None)
+        zk.write(1, '/limit', '200')
+        assert hex(delete) in reader.follows(0)
+        if drill == 1:
+            # The first point is not in the vault, and the second is one write too late.
+            for zxid in (delete + 1000, delete):
+                next_second()
+                assert 'FAILED' in reader.is_stopped_at(1, ZXID=hex(zxid), VALUE=routes)
+        recover(zk, reader, 1, ZXID=hex(delete - 1), VALUE=routes)
+        zk.expect({'/routes': routes, '/limit': '100'})
+
+
+def replace_a_machine(zk: Ensemble, reader: Reader) -> None:
+    start_with_snap(zk)
+    zk.stop(1, 3)
+    shutil.rmtree(zk.files(1).parent)
+    reader.is_stopped_at(0)
+    zk.start(3)
+    reader.follows(0)
+    assert zk.members[1].mode() == 'follower'
+    zk.expect({'/db': 'db-a', '/limit': '100'})
+
+
+DRILLS: dict[str, Callable[[Ensemble, Reader], None]] = {
+    'where-a-write-lives': where_a_write_lives,
+    'automatic-recovery': automatic_recovery,
+    'cold-and-hot-backup': cold_and_hot_backup,
+    'full-and-incremental': full_and_incremental,
+    'crash-during-backup': crash_during_backup,
+    'backup-policy': backup_policy,
+    'manual-recovery': manual_recovery,
+    'undo-a-delete': undo_a_delete,
+    'replace-a-machine': replace_a_machine,
+}
