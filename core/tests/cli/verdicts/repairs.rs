@@ -178,6 +178,24 @@ fn a_compressed_log_is_unpacked_but_never_over_another_file() {
 }
 
 #[test]
+fn of_two_copies_of_a_log_the_better_one_stays() {
+    // An interrupted gunzip leaves an empty log, or only its header.
+    for len in [0, 16] {
+        let (home, log) = orders();
+        let plain = read(&log);
+        gzip(&log);
+        put(&log, &plain[..len]);
+        advises(
+            &home,
+            &[
+                "move log.1 out of version-2, then unpack log.1.gz",
+                "at 0x4",
+            ],
+        );
+    }
+}
+
+#[test]
 fn a_repair_that_loses_writes_comes_after_the_leader_and_a_backup() {
     let (home, log) = orders();
     let mut bytes = read(&log);
@@ -220,7 +238,10 @@ fn a_skipped_snapshot_is_moved_away_too_because_it_leaves_traces() {
     bytes[10] ^= 1;
     put(&log.with_file_name("snapshot.2"), bytes);
     gzip(&log);
-    advises(&home, &["gunzip, then move snapshot.2 out", KEEPS_ALL]);
+    advises(
+        &home,
+        &["move snapshot.2 out of version-2, then unpack", KEEPS_ALL],
+    );
 }
 
 /// Writes a history with several epochs, logs and fuzzy snapshots.

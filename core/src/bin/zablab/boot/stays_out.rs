@@ -79,10 +79,11 @@ impl Obstacles {
         if matches!(current, Some(Ok(it)) if it > *offered) && peer.ensemble().is_voter(host.id) {
             notes.push("its data can win the next election, and replace that of the others".into());
             let next = "to keep its data, start it first. To keep that of the others, move its \
-                        version-2 away before any server starts";
+                        version-2 away before any server starts, also that in dataLogDir";
             return (notes, Some(next));
         }
-        let next = "if the others have the right data, move its version-2 away and start it";
+        let next = "if the others have the right data, move its version-2 away, also that in \
+                    dataLogDir, and start it";
         (notes, Some(next))
     }
 }

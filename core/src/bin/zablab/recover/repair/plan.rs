@@ -79,7 +79,7 @@ impl Repaired {
         match step {
             Step::Unpack(first) => {
                 for file in self.logs_after(&first).into_iter().chain([first]) {
-                    if is_gzipped(&self.dir.files[&file]) && !has_twin(&self.dir, &file) {
+                    if is_gzipped(&self.dir.files[&file]) && twin(&self.dir, &file).is_none() {
                         let room = CONTENT_MAX.saturating_sub(self.bytes());
                         let plain = gunzip(&self.dir.files[&file], room)?;
                         self.dir.files.insert(file.clone(), plain);
@@ -176,6 +176,9 @@ impl fmt::Display for Plan {
             (!names.is_empty()).then(|| names.join(" and "))
         };
         let mut steps = Vec::new();
+        // Moving comes first, because an unpacked log may take the name of a moved one.
+        // Another name is not enough, because a server also reads `log.1.bak`.
+        steps.extend(list(&self.moved).map(|it| format!("move {it} out of version-2")));
         steps.extend(list(&self.unpacked).map(|it| format!("unpack {it} with gunzip")));
         for (file, len) in &self.cut {
             let plain = file
@@ -183,8 +186,6 @@ impl fmt::Display for Plan {
                 .filter(|_| self.unpacked.contains(file));
             steps.push(format!("truncate {} to {len} bytes", plain.unwrap_or(file)));
         }
-        // Another name is not enough, because a server also reads `log.1.bak`.
-        steps.extend(list(&self.moved).map(|it| format!("move {it} out of version-2")));
         steps.extend(self.max_buffer.map(|it| format!("set jute.maxbuffer={it}")));
         if self.upgrades {
             steps.push(format!("use ZooKeeper {}", NEWEST.name()));
@@ -200,12 +201,12 @@ pub fn is_gzipped(content: &Content) -> bool {
     content.read(0..2) == [0x1f, 0x8b]
 }
 
-/// Whether another log has the same zxid in its name. Unpacking could overwrite that one.
-pub fn has_twin(dir: &DataDir, file: &FileName) -> bool {
+/// Another log with the same zxid in its name. Unpacking could overwrite that one.
+pub fn twin<'a>(dir: &'a DataDir, file: &FileName) -> Option<&'a FileName> {
     let zxid = zxid_in_name(file, "log");
     dir.files
         .keys()
-        .any(|it| it != file && zxid_in_name(it, "log") == zxid)
+        .find(|it| *it != file && zxid_in_name(it, "log") == zxid)
 }
 
 /// Returns `None` if the file is damaged, or holds more than `room` bytes.

@@ -7,7 +7,7 @@ use zablab_core::tree::is_poison;
 
 use super::cause::{loaded_snapshot, may_be_packed, record_of};
 use super::loss::Loss;
-use super::plan::{Repaired, Step, has_twin, is_gzipped};
+use super::plan::{Repaired, Step, is_gzipped, twin};
 use crate::exactness::{self, Exactness};
 use crate::recover;
 use crate::server_files::layout;
@@ -89,10 +89,16 @@ pub fn next_steps(files: &Repaired, recovery: &Recovery) -> Vec<Step> {
                     .map(Step::MoveSnapshot),
             );
         }
-        StartRefusal::Corrupt(corrupt) => steps.extend(match &corrupt.file {
-            Some(file) if file.starts_with("log.") => for_log(files, file, corrupt),
-            file => file.clone().map(Step::MoveSnapshot),
-        }),
+        StartRefusal::Corrupt(corrupt) => match &corrupt.file {
+            Some(file) if file.starts_with("log.") => {
+                steps.extend(for_log(files, file, corrupt));
+                // Either of two copies of a log may be the better one.
+                if let Some(twin) = twin(&files.dir, file) {
+                    steps.extend([file, twin].map(|it| Step::Cut(it.clone(), 0)));
+                }
+            }
+            file => steps.extend(file.clone().map(Step::MoveSnapshot)),
+        },
         StartRefusal::Damaged(stop) => steps.push(Step::Cut(stop.file.clone(), stop.offset)),
         StartRefusal::Disorder(it) => steps.push(Step::Cut(it.file.clone(), it.offset)),
         StartRefusal::Gap(it) => steps.push(Step::EndAt(it.file.clone(), it.offset)),
@@ -119,7 +125,7 @@ fn skipped_snapshot(recovery: &Recovery) -> Option<&Corrupt> {
 fn for_log(files: &Repaired, file: &FileName, corrupt: &Corrupt) -> Option<Step> {
     let content = &files.dir.files[file];
     let Ok(mut log) = LogFile::open(file.clone(), content.clone()) else {
-        if may_be_packed(file, content) && !has_twin(&files.dir, file) {
+        if may_be_packed(file, content) && twin(&files.dir, file).is_none() {
             return is_gzipped(content).then(|| Step::Unpack(file.clone()));
         }
         return Some(Step::Cut(file.clone(), 0));
