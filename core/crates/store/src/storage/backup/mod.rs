@@ -36,7 +36,7 @@
 //!   chain     from a backup to its base; its files put together
 //!   verify    can it be restored, and to where: what a trial recovery says (trial)
 //!   restore   a stopped server's files, at any point           whole  a manifest for copied files
-//!   words     error messages, in both languages
+//!   words     error messages, in both languages                writing  the restored files
 //! ```
 
 mod chain;
@@ -52,6 +52,7 @@ mod trial;
 mod verify;
 mod whole;
 mod words;
+mod writing;
 
 pub use chain::{Assembling, Link, Links, chain_of};
 pub use copying::Sum;
@@ -64,6 +65,8 @@ pub use source::{Digester, Source, SourceFault, Store};
 pub use taking::{CannotResume, CopyResult, Stopped, Taking};
 pub use trial::rules as trial_options;
 pub use verify::{NotRestorable, RestorableRange, TrialResult, Verifying, Warning};
+#[doc(hidden)]
+pub use {trial::reached as trial_outcome, writing::RestoreWriter};
 
 /// An alias of [`TrialResult`], kept because an earlier release used this name.
 pub use TrialResult as Verdict;

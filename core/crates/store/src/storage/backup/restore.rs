@@ -13,18 +13,13 @@ use super::chain::Links;
 use super::source::{Source, SourceFault, Store};
 use super::trial;
 use super::verify::{NotRestorable, TrialResult, Verifying};
+use super::writing::RestoreWriter;
 use crate::model::{Epoch, Zxid};
 use crate::storage::content::Content;
-use crate::storage::epochs::EpochFile;
-use crate::storage::op::{FileName, FileOp};
+use crate::storage::op::FileName;
 use crate::storage::recovery::Recovering;
 use crate::storage::scan::{self, LastLog, LogScan};
-use crate::storage::snapshot::{SnapshotPolicy, SnapshotWriter};
 use crate::tree::Database;
-
-/// Converts the byte budget of [`Restoring::advance`] into work: this many znodes are written to the snapshot per kilobyte
-/// of budget.
-const NODES_PER_KB: u64 = 4;
 
 /// The point to restore to. History is ordered by zxid; a time is only used to find a zxid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -104,8 +99,7 @@ enum RestorePhase {
     Verifying,
     Seeking(Box<Seeking>),
     Replaying(Zxid, Box<Recovering>),
-    Writing(Box<Writing>),
-    Epochs(Box<Database>),
+    Writing(Box<RestoreWriter>),
     Done(Box<Database>),
 }
 
@@ -113,14 +107,6 @@ enum RestorePhase {
 struct Seeking {
     log: LogScan,
     last: Zxid,
-}
-
-struct Writing {
-    db: Database,
-    writer: SnapshotWriter,
-    /// The file operations that have not been applied to the store yet.
-    ops: Vec<FileOp>,
-    whole: bool,
 }
 
 impl<S: Source> Restoring<S> {
@@ -166,17 +152,10 @@ impl<S: Source> Restoring<S> {
             },
             RestorePhase::Seeking(seeking) => self.seek(seeking, bytes)?,
             RestorePhase::Replaying(until, work) => self.replay(until, work, bytes)?,
-            RestorePhase::Writing(work) => write(work, store, bytes)?,
-            RestorePhase::Epochs(db) => {
-                let epoch = self.epoch();
-                for file in [EpochFile::Accepted, EpochFile::Current] {
-                    let name = FileName::from(file.name());
-                    store.create(&name)?;
-                    store.write(&name, 0, epoch.to_string().as_bytes())?;
-                    store.finish(&name)?;
-                }
-                RestorePhase::Done(db)
-            }
+            RestorePhase::Writing(mut work) => match work.advance(store, bytes)? {
+                true => RestorePhase::Done(Box::new(work.db)),
+                false => RestorePhase::Writing(work),
+            },
             RestorePhase::Done(db) => RestorePhase::Done(db),
         };
         Ok(matches!(self.stage, RestorePhase::Done(_)))
@@ -189,7 +168,7 @@ impl<S: Source> Restoring<S> {
             RestorePhase::Verifying => 0,
             RestorePhase::Seeking(seeking) => seeking.log.bytes_done(),
             RestorePhase::Replaying(_, work) => work.progress().done,
-            RestorePhase::Writing(_) | RestorePhase::Epochs(_) | RestorePhase::Done(_) => all / 2,
+            RestorePhase::Writing(_) | RestorePhase::Done(_) => all / 2,
         };
         (done + again.min(all / 2), all + all / 2)
     }
@@ -315,48 +294,12 @@ impl<S: Source> Restoring<S> {
         range.map(|range| (range.first, range.last)).ok_or(nothing)
     }
 
-    fn begin_writing(&mut self, mut db: Database) -> RestorePhase {
-        if self.keep == KeepSessions::NoSessions {
-            let before = db.tree.len();
-            db.sessions = Default::default();
-            db.drop_orphan_ephemerals();
-            self.dropped = before - db.tree.len();
-        }
-        let (mut writer, ops) = SnapshotWriter::begin(&db, SnapshotPolicy::IN_PLACE);
-        writer.tree_only = self.verifying.real_server && self.lacks_digest;
-        RestorePhase::Writing(Box::new(Writing {
-            db,
-            writer,
-            ops,
-            whole: false,
-        }))
+    fn begin_writing(&mut self, db: Database) -> RestorePhase {
+        let tree_only = self.verifying.real_server && self.lacks_digest;
+        let work = RestoreWriter::new(db, self.keep, self.epoch(), tree_only);
+        self.dropped = work.dropped;
+        RestorePhase::Writing(Box::new(work))
     }
-}
-
-fn write(
-    mut work: Box<Writing>,
-    store: &mut impl Store,
-    bytes: u64,
-) -> Result<RestorePhase, NotThere> {
-    for op in std::mem::take(&mut work.ops) {
-        match op {
-            FileOp::Create { name } => store.create(&name)?,
-            FileOp::Write {
-                name,
-                offset,
-                bytes,
-            } => store.write(&name, offset, &bytes)?,
-            FileOp::SetLen { .. } | FileOp::Rename { .. } | FileOp::Unlink { .. } => {}
-        }
-    }
-    if work.whole {
-        store.finish(work.writer.name())?;
-        return Ok(RestorePhase::Epochs(Box::new(work.db)));
-    }
-    let nodes = usize::try_from(bytes / 1024 * NODES_PER_KB).unwrap_or(usize::MAX);
-    let (ops, whole) = work.writer.step(&work.db, nodes.max(1));
-    (work.ops, work.whole) = (ops, whole);
-    Ok(RestorePhase::Writing(work))
 }
 
 impl From<SourceFault> for NotThere {

@@ -31,10 +31,7 @@ pub fn rules(until: Option<Zxid>) -> RecoverOptions {
 
 /// Returns the recovered database. Fails if recovery refused the files, or if the tree's digest differs from the one logged
 /// with the last transaction and `digests_count` is set.
-pub(super) fn reached(
-    recovery: &Recovery,
-    digests_count: bool,
-) -> Result<&Database, NotRestorable> {
+pub fn reached(recovery: &Recovery, digests_count: bool) -> Result<&Database, NotRestorable> {
     let db = recovery
         .outcome
         .as_ref()
