@@ -33,6 +33,7 @@ mod program_932e9f6c;
 mod program_c084987e;
 mod progress;
 mod sandboxes;
+mod vaults;
 
 use std::fs::{self, File};
 use std::io::Read;

@@ -20,6 +20,7 @@ mod exactness;
 mod explore;
 mod export;
 mod figure;
+mod fsync;
 mod inspect;
 mod lesson;
 mod live;

@@ -4,12 +4,17 @@
 //!   interrupted backup must be marked incomplete, and running the command again must complete it.
 //! - `sources` tests different kinds of data directories, `vaults` tests unusable vaults, `bar` tests the progress bar, and
 //!   `odd` tests foreign files in a vault.
+//! - `choosing` and `pruning` test vaults with several chains, and `weeks` a vault's whole life.
 #![cfg(unix)]
 
 mod bar;
+mod choosing;
+mod nights;
 mod odd;
+mod pruning;
 mod sources;
 mod vaults;
+mod weeks;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -115,9 +120,36 @@ fn backup(options: &[&str]) -> Value {
 /// What a command printed, and its exit code.
 #[derive(Debug)]
 struct Told {
+    command: String,
     code: i32,
     out: String,
     err: String,
+}
+
+impl Told {
+    #[track_caller]
+    fn is(&self, code: i32, says: &[&str]) -> &Self {
+        let all = format!("{}{}", self.out, self.err);
+        assert_eq!(self.code, code, "{}: {all}", self.command);
+        for words in says {
+            assert!(
+                all.contains(words),
+                "{}: no {words:?} in {all}",
+                self.command
+            );
+        }
+        self
+    }
+
+    fn json(&self) -> Value {
+        serde_json::from_str(&self.out).unwrap_or_else(|_| panic!("no JSON: {self:?}"))
+    }
+}
+
+fn told_in(room: &Path, line: &str) -> Told {
+    let mut command = Command::new(program());
+    command.current_dir(room);
+    told_by(command, &line.split_whitespace().collect::<Vec<_>>())
 }
 
 fn told(options: &[&str]) -> Told {
@@ -128,6 +160,7 @@ fn told_by(mut program: Command, options: &[&str]) -> Told {
     let done = program.arg("backup").args(options).output();
     let done = done.expect("it starts");
     Told {
+        command: format!("{program:?}"),
         code: done.status.code().expect("nobody killed it"),
         out: String::from_utf8_lossy(&done.stdout).into_owned(),
         err: String::from_utf8_lossy(&done.stderr).into_owned(),
@@ -157,6 +190,15 @@ fn time_of(options: &[&str]) -> Duration {
     let start = Instant::now();
     backup(options);
     start.elapsed()
+}
+
+/// Edits the manifest of a backup.
+fn tamper(vault: &Path, id: &str, change: impl FnOnce(&mut Value)) {
+    let path = vault.join(id).join("manifest.json");
+    let told_there = fs::read_to_string(&path).expect("there");
+    let mut manifest: Value = serde_json::from_str(&told_there).expect("a manifest");
+    change(&mut manifest);
+    fs::write(&path, manifest.to_string()).expect("written");
 }
 
 fn text(path: &Path) -> &str {
@@ -375,7 +417,7 @@ fn increments_go_on_and_a_cut_log_breaks_the_chain() {
     let answer = backup(&words);
     assert_eq!(
         (&answer["zxid"], &answer["epoch"]),
-        (&"0x7d0".into(), &1.into())
+        (&"0x7d0".into(), &1_000.into())
     );
     let there = zablab("recover", &[restored], &["--no-tree"]).expect("a verdict");
     assert_eq!(there["zxid"], "0x7d0");

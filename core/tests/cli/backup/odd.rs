@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{NODES, add_log, backup, data_dir, state, text, told};
+use super::{NODES, add_log, backup, data_dir, state, tamper, text, told};
 use crate::datadirs::scratch;
 use crate::program::program;
 
@@ -30,15 +30,6 @@ fn interrupt(options: &[&str], folder: &Path, meanwhile: impl FnOnce()) {
         None,
         "it should take long"
     );
-}
-
-/// Edits the manifest of a backup.
-fn tamper(vault: &Path, id: &str, change: impl FnOnce(&mut Value)) {
-    let path = vault.join(id).join("manifest.json");
-    let told_there = fs::read_to_string(&path).expect("there");
-    let mut manifest: Value = serde_json::from_str(&told_there).expect("a manifest");
-    change(&mut manifest);
-    fs::write(&path, manifest.to_string()).expect("written");
 }
 
 fn full(from: &Path, vault: &Path, id: &str) {
@@ -304,6 +295,8 @@ fn a_backup_that_is_being_taken_is_not_called_interrupted() {
     full(&home, &vault, "b1");
     let second = ["full", "--from", h, "--to", v, "--as", "b2"];
     interrupt(&second, &vault.join("b2.taking"), || {
+        // Windows lets nobody else read a locked file, so its content must not matter.
+        fs::write(vault.join(".lock"), "").expect("written");
         let list = told(&["list", v]);
         assert!(list.out.contains("being taken"), "{}", list.out);
         let done = told(&["verify", "--vault", v]);

@@ -101,6 +101,7 @@ fn only_the_wrong_digests_of_healthy_servers_are_tolerated() {
         run(&home, "backup verify --vault vault --until 0x4").is(code, &[]);
         run(&home, "backup restore --vault vault --to point --until 0x4").is(code, &[]);
         assert_eq!(home.join("point").exists(), code == 0);
+        run(&home, "backup prune vault --keep 1").is(code, &[]);
         let end = run(&home, "backup restore --vault vault --to end");
         assert_eq!(
             end.is(0, &["is at 0x4"]).told.contains("not exact"),
@@ -262,14 +263,42 @@ fn compare_moment(home: &Path, until: usize, seed: u64) -> usize {
         0,
         "seed {seed}"
     );
-    match run(
-        home,
-        &format!("backup restore --vault vault --to out{until} --until {until:#x}"),
-    )
-    .code
-    {
+    let line = format!("backup restore --vault vault --to out{until} --until {until:#x}");
+    let restored = run(home, &line);
+    let recovered = code_of(format!("recover purged --json --until {until:#x}"));
+    match restored.code {
         0 => assert_eq!(code_of(format!("recover out{until} --json")), 0),
-        code => assert_eq!(code, 1, "seed {seed}"),
+        code => assert!(
+            code == 1 && recovered != 0,
+            "seed {seed}: {}",
+            restored.told
+        ),
     }
-    code_of(format!("recover purged --json --until {until:#x}"))
+    run(
+        home,
+        &format!("backup verify --vault vault --until {until:#x}"),
+    )
+    .is(restored.code, &[]);
+    recovered
+}
+
+#[test]
+fn every_point_after_a_received_snapshot_without_a_digest_is_restored() {
+    let home = scratch("received");
+    let past = Past::default()
+        .create(1, "/a", "")
+        .set(2, "/a", "x")
+        .delete(3, "/a")
+        .create(4, "/b", "");
+    let files = digested(past.clone(), &past, &[0; 4]).write(&home.join("data"), 1);
+    let whole = snapshot::whole(&past.state(1));
+    put(&files.join("snapshot.1"), &whole[..whole.len() - SECTIONS]);
+    run(&home, "backup full --from data --to vault").is(0, &[]);
+    run(&home, "backup verify --vault vault").is(0, &["0x1..0x4"]);
+    for until in 1..=4 {
+        let line =
+            format!("backup restore --vault vault --to out{until} --until {until:#x} --json");
+        let digest = past.state(until).tree.digest().to_string();
+        assert_eq!(run(&home, &line).is(0, &[]).json()["digest"], digest);
+    }
 }

@@ -36,8 +36,11 @@ pub enum BackupVerb {
     /// Make a data directory for a server from a backup
     #[command(after_help = MEMORY)]
     Restore(RestoreOptions),
-    /// List the backups in a vault
+    /// List the backups in a vault, and the times and zxids that they cover
     List(ListOptions),
+    /// Verify the newest backups, and delete the older ones
+    #[command(after_help = MEMORY)]
+    Prune(PruneOptions),
 }
 
 impl BackupVerb {
@@ -60,7 +63,7 @@ impl BackupVerb {
             Self::Restore(options) if options.until.is_some() && options.before.is_some() => {
                 Err("--until or --before? Not both")
             }
-            Self::List(_) if follows("bare_vault", "vault") => {
+            Self::List(_) | Self::Prune(_) if follows("bare_vault", "vault") => {
                 Err("two vaults are named; give VAULT or --vault VAULT")
             }
             _ => Ok(()),
@@ -137,7 +140,7 @@ impl VerifyOptions {
 
 #[derive(Debug, Args)]
 pub struct RestoreOptions {
-    /// The backup to restore (default: the newest)
+    /// The backup to restore (default: the newest that has the point)
     #[arg(value_name = "ID")]
     bare_id: Option<String>,
     #[arg(long, hide = true)]
@@ -163,7 +166,7 @@ pub struct RestoreOptions {
     /// Leave out sessions and their ephemeral znodes
     #[arg(long)]
     drop_sessions: bool,
-    /// The number for both epoch files: above that of every member, and the same for all
+    /// The new epoch: above every member's, the same for all (default: the vault's highest + 1000)
     #[arg(long, value_name = "N", value_parser = values::epoch)]
     pub epoch: Option<Epoch>,
     /// Show a progress bar even if standard error is not a terminal
@@ -196,21 +199,45 @@ impl RestoreOptions {
 }
 
 #[derive(Debug, Args)]
-pub struct ListOptions {
+pub struct NamedVault {
     /// The folder with the backups
     #[arg(value_name = "VAULT", required_unless_present = "vault")]
     bare_vault: Option<PathBuf>,
     /// The same as VAULT
     #[arg(long)]
     vault: Option<PathBuf>,
+}
+
+impl NamedVault {
+    pub fn path(&self) -> &Path {
+        let vault = self.vault.as_ref().or(self.bare_vault.as_ref());
+        vault.expect("clap requires one of them")
+    }
+}
+
+#[derive(Debug, Args)]
+pub struct ListOptions {
+    #[command(flatten)]
+    pub vault: NamedVault,
     /// Print nothing but JSON on standard output
     #[arg(long)]
     pub json: bool,
 }
 
-impl ListOptions {
-    pub fn vault(&self) -> &Path {
-        let vault = self.vault.as_ref().or(self.bare_vault.as_ref());
-        vault.expect("clap requires one of them")
-    }
+#[derive(Debug, Args)]
+pub struct PruneOptions {
+    #[command(flatten)]
+    pub vault: NamedVault,
+    /// Keep this many good full backups of each data directory, with their increments
+    #[arg(long, value_name = "N", value_parser = values::kept_backups)]
+    pub keep: usize,
+    /// Verify, and say what would be deleted, but change nothing
+    #[arg(long)]
+    pub dry_run: bool,
+    /// Show a progress bar even if standard error is not a terminal
+    #[arg(long)]
+    pub progress: bool,
+    /// Print nothing but JSON on standard output
+    #[arg(long)]
+    pub json: bool,
 }

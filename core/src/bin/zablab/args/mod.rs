@@ -19,7 +19,9 @@ use clap::error::ErrorKind;
 use clap::{Arg, ArgMatches, Command, CommandFactory, FromArgMatches, Parser, ValueHint};
 use clap_complete::Shell;
 
-pub use self::backup::{BackupVerb, ListOptions, RestoreOptions, TakeOptions, VerifyOptions};
+pub use self::backup::{
+    BackupVerb, ListOptions, PruneOptions, RestoreOptions, TakeOptions, VerifyOptions,
+};
 pub use self::disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, RecoverArgs};
 pub use self::explore::ExploreOptions;
 pub use self::figure::{FigureKind, FigureOptions};

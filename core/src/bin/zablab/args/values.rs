@@ -104,6 +104,11 @@ pub fn epoch(word: &str) -> Parsed<Epoch> {
     epoch.ok_or("expected an epoch, a number from 0 to 2147483646")
 }
 
+pub fn kept_backups(word: &str) -> Parsed<usize> {
+    let count = word.parse().ok().filter(|count| *count > 0);
+    count.ok_or("expected a number of full backups, at least 1")
+}
+
 pub fn znode(word: &str) -> Parsed<String> {
     let below = word.strip_prefix('/');
     let below = below.ok_or("expected the path of a znode like /app")?;

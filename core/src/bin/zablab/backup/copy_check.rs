@@ -6,7 +6,7 @@ use std::io::{self, BufReader, Read};
 use std::path::Path;
 
 use zablab_core::model::Zxid;
-use zablab_core::storage::backup::{FilePart, Manifest, NotRestorable, trial_options};
+use zablab_core::storage::backup::{FilePart, Manifest, NotRestorable, Source, trial_options};
 use zablab_core::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
 use zablab_core::storage::scan::zxid_in_name;
 use zablab_core::storage::{Corrupt, FileName, decode_txn, snapshot};
@@ -80,6 +80,21 @@ pub fn check(
         history.check_skipped(base.zxid)?;
     }
     history.is_complete_before(Zxid(i64::MAX))
+}
+
+/// Whether the server still has the snapshot that an interrupted backup has copied into `dir`. If
+/// not, it may have been wiped or restored since, and its log would continue another history.
+pub fn is_still_there(snapshot: &FileName, dir: &Path, source: &SourceDir) -> bool {
+    // The checksums are at the end of a snapshot.
+    const END: u64 = 128;
+    let end = |files: &SourceDir| {
+        let len = files.len(snapshot).ok()?;
+        Some((
+            len,
+            files.read(snapshot, len.saturating_sub(END), END).ok()?,
+        ))
+    };
+    end(source).is_some_and(|it| Some(it) == end(&SourceDir::of_backup(dir.to_owned())))
 }
 
 /// The sequence of transactions that a restore would replay.

@@ -1,31 +1,44 @@
-//! `zablab backup`: takes, verifies and restores backups of real ZooKeeper data directories.
+//! `zablab backup`: takes, verifies, restores and prunes backups of real ZooKeeper data directories.
 //!
 //! The diagram shows where each subcommand writes, first under a temporary name and then under the final one. The module that
 //! implements it is in parentheses. `DIR` is a data directory, and `VAULT` is the directory that holds the backups.
 //!
 //! ```text
 //!   full, incremental   DIR ──► VAULT/ID.taking ──► VAULT/ID                    (take)
-//!   verify, list        only read VAULT                                         (judge)
+//!   verify, list        only read VAULT                                         (verify, list)
 //!   restore             VAULT ──► DIR/version-2.restoring ──► DIR/version-2     (restore)
+//!   prune               VAULT/ID ──► VAULT/_pruning, which is deleted           (prune)
 //! ```
 //!
 //! The directory being backed up is never written to, and its server may be running. An interrupted command leaves nothing under
 //! the final name. If it is run again, a backup resumes, but a restore starts from the beginning.
 
 mod bar;
+mod chain;
+mod choose;
 mod copy_check;
+mod epoch;
 mod failures;
-mod judge;
+mod fork;
+mod json_file;
+mod list;
 mod manifest_file;
+mod moments;
 mod places;
-mod point_check;
+mod prune;
+mod pruned;
+mod rebuild;
+mod removal;
 mod restore;
+mod restore_report;
+mod retention;
 mod snapshot_check;
 mod source_dir;
 mod store_dir;
 mod take;
 mod target;
 mod vault;
+mod verify;
 
 use zablab_core::storage::backup::{BackupExtent, CopyOrder};
 
@@ -45,8 +58,9 @@ pub fn run(verb: &BackupVerb) -> Result<bool, CliError> {
             CopyOrder::SnapshotFirst,
             parent.as_deref(),
         ),
-        BackupVerb::Verify(options) => judge::verify(options),
+        BackupVerb::Verify(options) => verify::verify(options),
         BackupVerb::Restore(options) => restore::restore(options),
-        BackupVerb::List(options) => judge::list(options),
+        BackupVerb::List(options) => list::list(options),
+        BackupVerb::Prune(options) => prune::prune(options),
     }
 }

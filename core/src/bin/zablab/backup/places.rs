@@ -131,3 +131,32 @@ pub fn to_be(path: &Path) -> Result<PathBuf, CliError> {
     };
     Ok(real(known)?.join(rest))
 }
+
+/// Changes the owner of the restored files to the owner of the directory `to`, so that the server can use them even if root ran
+/// the restore. A failure is ignored here; the report then tells the user to change the owner.
+#[cfg(unix)]
+pub fn give_to_owner(staging: &Path, to: &Path) {
+    use std::os::unix::fs::{MetadataExt, chown};
+    let (Ok(owner), Ok(files)) = (fs::metadata(to), fs::read_dir(staging)) else {
+        return;
+    };
+    let all = files.flatten().map(|file| file.path());
+    for path in all.chain([staging.to_path_buf()]) {
+        let _ = chown(path, Some(owner.uid()), Some(owner.gid()));
+    }
+}
+
+#[cfg(not(unix))]
+pub fn give_to_owner(_staging: &Path, _to: &Path) {}
+
+#[cfg(unix)]
+pub fn is_of_one_owner(to: &Path) -> bool {
+    use std::os::unix::fs::MetadataExt;
+    let owner = |path: &Path| fs::metadata(path).map(|about| about.uid()).ok();
+    owner(to) == owner(&to.join("version-2"))
+}
+
+#[cfg(not(unix))]
+pub fn is_of_one_owner(_to: &Path) -> bool {
+    true
+}

@@ -26,6 +26,7 @@ pub struct SourceDir {
     implied: BTreeMap<FileName, Content>,
     /// The file that was read last, kept open for the next read.
     open: RefCell<Option<(FileName, File)>>,
+    keeps_open: bool,
 }
 
 impl SourceDir {
@@ -38,6 +39,15 @@ impl SourceDir {
             skipped: Vec::new(),
             implied: BTreeMap::new(),
             open,
+            keeps_open: true,
+        }
+    }
+
+    /// Keeps no file open, because a chain can have more backups than a process may open files.
+    pub fn of_backup(dir: PathBuf) -> Self {
+        Self {
+            keeps_open: false,
+            ..Self::new(dir.clone(), dir)
         }
     }
 
@@ -125,6 +135,9 @@ impl Source for SourceDir {
         let held = to.len();
         to.reserve(usize::try_from(len).unwrap_or(usize::MAX));
         let read = file.take(len).read_to_end(to);
+        if !self.keeps_open {
+            *open = None;
+        }
         read.map(drop).map_err(|e| {
             to.truncate(held);
             bad(e)

@@ -26,6 +26,7 @@ use super::failures::failed;
 use super::manifest_file::{self, MANIFEST};
 use super::places::create_file;
 use super::source_dir::listed;
+use crate::fsync::fsync;
 
 /// The capacity of the queues to the digester and the writer.
 const WAITING: usize = 8;
@@ -303,7 +304,7 @@ impl FileInProgress {
 fn force_all(files: &Receiver<Force>, dir: &Path) -> Result<(), SourceFault> {
     while let Ok(next) = files.recv() {
         match next {
-            Force::File(path, file) => file.sync_all().map_err(|e| stuck(&path, &e))?,
+            Force::File(path, file) => fsync(&file).map_err(|e| stuck(&path, &e))?,
             Force::Note(manifest) => {
                 sync_dir(dir)?;
                 manifest_file::write(dir, &manifest)?;
@@ -326,7 +327,7 @@ fn stuck(path: &Path, error: &std::io::Error) -> SourceFault {
 
 /// Syncs a directory, which makes its entries durable. Only Unix supports that, so errors are ignored elsewhere.
 pub fn sync_dir(dir: &Path) -> Result<(), SourceFault> {
-    let synced = File::open(dir).and_then(|dir| dir.sync_all());
+    let synced = File::open(dir).and_then(|dir| fsync(&dir));
     match cfg!(unix) {
         true => synced.map_err(|e| failed(dir, &e)),
         false => Ok(()),

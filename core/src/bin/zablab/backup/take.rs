@@ -13,8 +13,10 @@ use zablab_core::storage::backup::{
 
 use super::PIECE;
 use super::bar::CopyProgress;
+use super::chain::{self, Chain};
 use super::copy_check::{self, CopyFault};
 use super::failures::{ends_at, refused, words, words_at};
+use super::fork;
 use super::places::apart;
 use super::source_dir::SourceDir;
 use super::store_dir::StoreDir;
@@ -41,6 +43,8 @@ struct BackupJson<'a> {
     /// What to do about it, unless `why` says so.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<&'a str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
     backup: &'a Manifest,
 }
 
@@ -87,6 +91,8 @@ pub fn run(
     )?;
     let manifest = work.complete(&mut source, options)?;
     let whole = manifest.is_whole();
+    let warnings = warnings(&vault, &manifest);
+    warnings.iter().for_each(|it| eprintln!("warning: {it}"));
     let why = match &manifest.state {
         ManifestState::Broken(why) => Some(why.to_string()),
         ManifestState::Whole | ManifestState::Taking { .. } => {
@@ -106,6 +112,7 @@ pub fn run(
             bytes: manifest.bytes(),
             why,
             next,
+            warnings,
             backup: &manifest,
         })?;
     } else {
@@ -119,6 +126,28 @@ pub fn run(
         }
     }
     Ok(restorable)
+}
+
+/// `vault` was read before the backup `new` was completed.
+fn warnings(vault: &VaultDir, new: &Manifest) -> Vec<String> {
+    let mut all = Vec::from_iter(vault.pruned().err().cloned());
+    if new.is_whole()
+        && let Some(before) = newest(vault, &new.source)
+    {
+        all.extend(fork::went_back(vault, &before, &Chain::to(vault, new)));
+    }
+    all
+}
+
+/// The chain up to the newest whole backup of a data directory.
+fn newest<'a>(vault: &'a VaultDir, source: &str) -> Option<Chain<'a>> {
+    // With `--parent`, a chain can continue in another directory.
+    let own = chain::all(vault).into_iter().filter_map(|mut chain| {
+        let last = chain.links.iter().rposition(|it| it.source == source)?;
+        chain.links.truncate(last + 1);
+        Some(chain)
+    });
+    own.max_by_key(Chain::taken_ms)
 }
 
 /// Advice for a backup that was given up, if its reason has none.
@@ -219,8 +248,8 @@ fn begin(
             Some(&parent.id),
         ),
     };
-    let dir = vault.begin(&taking.manifest(now_ms()))?;
     vault.tell_busy(&id)?;
+    let dir = vault.begin(&taking.manifest(now_ms()))?;
     let store = StoreDir::digesting(dir);
     Ok((RunningBackup { taking, store }, false))
 }
@@ -243,7 +272,7 @@ fn parent<'a>(
 ) -> Result<&'a Manifest, CliError> {
     let found = match id {
         Some(id) => vault.get(id).filter(|backup| backup.is_whole()),
-        None => vault.newest(source),
+        None => newest(vault, source).map(|chain| chain.tip()),
     };
     let found = found.ok_or_else(|| match id {
         Some(id) => refused(&format!("there is no whole backup {id} to go on from")),
@@ -270,6 +299,16 @@ impl RunningBackup {
     ) -> Result<Manifest, CliError> {
         // The backup need not reach a snapshot that the server writes from now on.
         let names = source.names().map_err(|e| words(&e))?;
+        let so_far = self.taking.manifest(now_ms());
+        if let Some(base) = &so_far.snapshot
+            && !copy_check::is_still_there(&base.file, self.store.dir(), source)
+        {
+            eprintln!(
+                "the server no longer has this {}, so the backup begins again",
+                base.file
+            );
+            self.start_again(so_far)?;
+        }
         loop {
             self.copy(source, options)?;
             self.store.settle().map_err(|e| words_at(&options.to, &e))?;

@@ -4,15 +4,17 @@
 //!   VAULT/  .lock  b1/  manifest.json  snapshot.0  log.1      whole
 //!                  b2.taking/  manifest.json  log.1           being taken, interrupted, or given up
 //!                  b3.beginning/  manifest.json               not begun: it becomes b3.taking
+//!           .busy  _pruning/                                  being deleted
+//!                  _pruned.json                               what is known of deleted backups
 //! ```
 //! A backup is renamed to its final name once all its files are on disk. A process that changes the vault holds the
-//! lock, and writes the name of its backup into the lock file. A complete backup that was interrupted just before the
+//! lock, and writes the name of its backup into `.busy`. A complete backup that was interrupted just before the
 //! rename is renamed when the vault is next opened for writing.
 //!
 //! Only files that this program created are ever removed. A directory with an unreadable manifest is reported and left
 //! alone, and does not affect the other backups.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fs::{self, File, TryLockError};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -26,8 +28,9 @@ use zablab_core::storage::backup::{
 
 use super::failures::{ends_at, failed, refused, words};
 use super::manifest_file::{self, MANIFEST, UNFINISHED};
-use super::places::{is_there, make_dirs, open_lock};
-use super::source_dir::SourceDir;
+use super::places::{create_file, is_there, make_dirs, open_lock};
+use super::pruned::Pruned;
+use super::source_dir::{SourceDir, listed};
 use super::store_dir::sync_dir;
 use crate::output::CliError;
 use crate::server_files::data_dir::CONTENT_MAX;
@@ -35,6 +38,9 @@ use crate::server_files::data_dir::CONTENT_MAX;
 const TAKING: &str = ".taking";
 const BEGINNING: &str = ".beginning";
 const LOCK: &str = ".lock";
+/// The name is not in the lock file, because Windows lets nobody else read a locked file.
+const BUSY: &str = ".busy";
+pub const PRUNING: &str = "_pruning";
 const NAME_MAX: usize = 64;
 /// How many times a process that wants to change the vault tries to get its lock. Retrying helps because a process that only
 /// reads the vault holds the lock just for a moment.
@@ -45,7 +51,10 @@ pub struct VaultDir {
     dir: PathBuf,
     /// The backups, sorted by start time.
     backups: Vec<StoredBackup>,
+    /// The position of each backup in `backups`.
+    index: BTreeMap<BackupId, usize>,
     unreadable: Vec<UnreadableBackup>,
+    pruned: Result<Pruned, String>,
     /// The backup that another process is taking right now.
     busy: Option<String>,
     lock: Option<File>,
@@ -57,7 +66,7 @@ struct StoredBackup {
     dir: PathBuf,
 }
 
-/// A directory that has a manifest but cannot be used as a backup.
+/// A backup whose manifest is missing or cannot be used.
 #[derive(Serialize)]
 pub struct UnreadableBackup {
     pub name: String,
@@ -92,7 +101,8 @@ impl VaultDir {
         drop(tries);
         match held {
             Some(Ok(())) => {
-                lock.set_len(0).map_err(|e| ends_at(&path, &e))?;
+                // The name of an earlier backup may still be there.
+                let _ = fs::remove_file(dir.join(BUSY));
                 let mut vault = Self::open(dir)?;
                 vault.lock = Some(lock);
                 vault.name_what_is_whole()?;
@@ -101,7 +111,7 @@ impl VaultDir {
             Some(Err(TryLockError::Error(e))) => Err(ends_at(&path, &e)),
             Some(Err(TryLockError::WouldBlock)) | None => Err(ends_at(
                 dir,
-                &"another backup is being taken into this vault",
+                &"another backup is being taken into this vault, or it is being pruned",
             )),
         }
     }
@@ -110,7 +120,9 @@ impl VaultDir {
         let mut vault = Self {
             dir: dir.to_path_buf(),
             backups: Vec::new(),
+            index: BTreeMap::new(),
             unreadable: Vec::new(),
+            pruned: Ok(Pruned::default()),
             busy: None,
             lock: None,
         };
@@ -128,16 +140,20 @@ impl VaultDir {
         }
         let order = |kept: &StoredBackup| (kept.manifest.started_ms, kept.manifest.id.clone());
         vault.backups.sort_by_key(order);
+        vault.index = vault.backups().map(|it| it.id.clone()).zip(0..).collect();
+        // This is read last, so that it has the backups that were pruned meanwhile.
+        vault.pruned = Pruned::read(dir);
         Ok(vault)
     }
 
     fn look_at(&mut self, dir: PathBuf) {
         let name = dir.file_name().unwrap_or_default().to_string_lossy();
         let name = name.into_owned();
-        if name.ends_with(BEGINNING) {
+        if name.ends_with(BEGINNING) || name == PRUNING {
             return;
         }
         let why = match manifest_file::read(&dir) {
+            Ok(None) if looks_like_a_backup(&name, &dir) => format!("{MANIFEST} is missing"),
             Ok(None) => return,
             Ok(Some(manifest)) if name.strip_suffix(TAKING).unwrap_or(&name) != &*manifest.id => {
                 format!("it belongs to backup {}", manifest.id)
@@ -145,7 +161,10 @@ impl VaultDir {
             Ok(Some(manifest)) if self.get(&manifest.id).is_some() => {
                 format!("there is a backup {} already", manifest.id)
             }
-            Ok(Some(manifest)) => return self.backups.push(StoredBackup { manifest, dir }),
+            Ok(Some(manifest)) => {
+                self.index.insert(manifest.id.clone(), self.backups.len());
+                return self.backups.push(StoredBackup { manifest, dir });
+            }
             Err(why) => format!("{MANIFEST}: {why}"),
         };
         self.unreadable.push(UnreadableBackup { name, why });
@@ -188,30 +207,31 @@ impl VaultDir {
     }
 
     fn kept(&self, id: &str) -> Option<&StoredBackup> {
-        self.backups.iter().find(|kept| &*kept.manifest.id == id)
+        self.index.get(id).map(|at| &self.backups[*at])
     }
 
-    /// The newest complete backup of the data directory `source`.
-    pub fn newest(&self, source: &str) -> Option<&Manifest> {
-        let whole = self
-            .backups()
-            .filter(|b| b.is_whole() && b.source == source);
-        let when = |backup: &&Manifest| (backup.taken_ms, backup.zxid(), backup.id.clone());
-        let mut newest = whole.clone().max_by_key(when)?;
-        // The clock may have been set back, so a backup counts as newer than its parent whatever its time is.
-        for _ in 0..self.backups.len() {
-            let after = whole
-                .clone()
-                .filter(|b| b.parent.as_ref() == Some(&newest.id));
-            newest = after.max_by_key(when).unwrap_or(newest);
+    pub fn dir(&self) -> &Path {
+        &self.dir
+    }
+
+    pub fn dir_of(&self, id: &str) -> PathBuf {
+        self.kept(id)
+            .map_or_else(|| self.dir.join(id), |kept| kept.dir.clone())
+    }
+
+    pub fn pruned(&self) -> Result<&Pruned, &String> {
+        self.pruned.as_ref()
+    }
+
+    fn was_pruned(&self, id: &str) -> bool {
+        self.pruned().is_ok_and(|it| it.names.contains(id))
+    }
+
+    pub fn refuse_if_empty(&self) -> Result<(), CliError> {
+        match self.backups.is_empty() && self.unreadable.is_empty() {
+            true => Err(refused("this vault is empty")),
+            false => Ok(()),
         }
-        Some(newest)
-    }
-
-    /// The data directories of which the vault has a complete backup.
-    pub fn sources(&self) -> BTreeSet<&str> {
-        let whole = self.backups().filter(|backup| backup.is_whole());
-        whole.map(|backup| &*backup.source).collect()
     }
 
     /// The latest interrupted backup with this kind, copy order and source, and with this parent if one is given.
@@ -235,7 +255,9 @@ impl VaultDir {
             BackupExtent::Full => "full",
             BackupExtent::Incremental => "inc",
         };
-        let mut names = (self.backups.len() + 1..).map(|n| format!("{word}-{n}"));
+        let taken = self.backups.len() + self.pruned().map_or(0, |it| it.names.len());
+        let names = (taken + 1..).map(|n| format!("{word}-{n}"));
+        let mut names = names.filter(|name| !self.was_pruned(name));
         let free = |name: &String| {
             let ends = ["", TAKING, BEGINNING].iter();
             !ends
@@ -268,6 +290,11 @@ impl VaultDir {
     pub fn begin(&mut self, manifest: &Manifest) -> Result<PathBuf, CliError> {
         let id = &*manifest.id;
         check_name(id)?;
+        if self.was_pruned(id) {
+            return Err(refused(&format!(
+                "{id} was pruned, and a name is used only once: choose another"
+            )));
+        }
         let (taking, beginning) = (
             self.taking_dir(id),
             self.dir.join(format!("{id}{BEGINNING}")),
@@ -293,13 +320,11 @@ impl VaultDir {
         Ok(taking)
     }
 
-    /// Writes the name of the current backup into the lock file, for readers of the vault.
-    pub fn tell_busy(&mut self, id: &str) -> Result<(), CliError> {
-        let told = self
-            .lock
-            .as_mut()
-            .map_or(Ok(()), |lock| lock.write_all(id.as_bytes()));
-        told.map_err(|e| ends_at(&self.dir.join(LOCK), &e))
+    /// Tells readers of the vault which backup is being taken.
+    pub fn tell_busy(&self, id: &str) -> Result<(), CliError> {
+        let path = self.dir.join(BUSY);
+        let told = create_file(&path).and_then(|mut file| file.write_all(id.as_bytes()));
+        told.map_err(|e| ends_at(&path, &e))
     }
 
     /// Renames a complete backup to its final name.
@@ -313,10 +338,7 @@ impl VaultDir {
     pub fn links(&self, id: &BackupId) -> Result<Links<SourceDir>, NotRestorable> {
         let chain = chain_of(id, |id| self.get(id).cloned())?.into_iter();
         let link = |manifest: Manifest| {
-            let dir = self
-                .kept(&manifest.id)
-                .map_or_else(PathBuf::new, |kept| kept.dir.clone());
-            let files = SourceDir::new(dir.clone(), dir);
+            let files = SourceDir::of_backup(self.dir_of(&manifest.id));
             Link { manifest, files }
         };
         Ok(chain.map(link).collect())
@@ -337,6 +359,7 @@ impl VaultDir {
         let unreadable = unreadable.find(|one| one.name == id);
         self.get(id).ok_or_else(|| match unreadable {
             Some(one) => refused(&format!("{id} cannot be read: {}", one.why)),
+            None if self.was_pruned(id) => refused(&format!("the backup {id} was pruned")),
             None => refused(&format!("there is no backup {id} in this vault")),
         })
     }
@@ -353,12 +376,18 @@ impl VaultDir {
     }
 }
 
+/// The name must be one of ours, because users may keep plain copies of a server in a vault.
+fn looks_like_a_backup(name: &str, dir: &Path) -> bool {
+    let number = name.strip_prefix("full-").or(name.strip_prefix("inc-"));
+    number.is_some_and(|it| it.parse::<u64>().is_ok())
+        && listed(dir, manifest_file::is_plain).is_ok_and(|files| !files.is_empty())
+}
+
 /// The name of the backup that another process is taking into this vault, if any.
 fn busy(dir: &Path) -> Option<String> {
-    let path = dir.join(LOCK);
-    let lock = File::open(&path).ok()?;
+    let lock = File::open(dir.join(LOCK)).ok()?;
     match lock.try_lock_shared() {
-        Err(TryLockError::WouldBlock) => fs::read_to_string(&path).ok(),
+        Err(TryLockError::WouldBlock) => fs::read_to_string(dir.join(BUSY)).ok(),
         Ok(()) | Err(TryLockError::Error(_)) => None,
     }
 }

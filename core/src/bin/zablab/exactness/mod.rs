@@ -11,7 +11,7 @@ use std::fmt;
 
 use zablab_core::model::Zxid;
 use zablab_core::storage::{Finding, LastLog, LogScan, ReadFiles, Recovery, scan};
-use zablab_core::tree::{Database, Znode, path};
+use zablab_core::tree::{Database, TreeRules, Znode, path};
 
 use self::digests::LoggedDigests;
 use self::later::LaterWrites;
@@ -116,11 +116,32 @@ impl<'a> Start<'a> {
     }
 }
 
-/// Judges a recovery from `files`. `snapshots` are the zxids of the snapshots that the server is known to have begun.
+/// Judges a recovery from `files`. `snapshots` are zxids at which the server had finished all
+/// earlier snapshots, such as those at which it began another.
 pub fn judge(files: &impl ReadFiles, recovery: &Recovery, snapshots: &[Zxid]) -> Exactness {
     let db = recovery.outcome.as_ref().map_err(|_| Doubt::NoTree);
     db.and_then(|db| examine(files, db, &Start::of(&recovery.report), snapshots))
         .unwrap_or_else(Exactness::Doubtful)
+}
+
+/// Recovers and judges by `rules`. If a digest contradicts that tree, it also tries the rules of
+/// 3.8.0, because after a downgrade the history continues from what 3.8.0 made of the newer log.
+pub fn by_fitting_rules<E>(
+    rules: TreeRules,
+    mut attempt: impl FnMut(TreeRules) -> Result<(Recovery, Exactness), E>,
+) -> Result<(Recovery, Exactness), E> {
+    let first = attempt(rules)?;
+    if let (_, Exactness::Doubtful(Doubt::Digest(_))) = first {
+        let second = attempt(TreeRules {
+            multi_keeps_create2: false,
+            multi_is_whole: false,
+            ..rules
+        })?;
+        if let (_, Exactness::Proven) = second {
+            return Ok(second);
+        }
+    }
+    Ok(first)
 }
 
 fn examine(

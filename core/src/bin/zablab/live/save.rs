@@ -4,6 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use crate::fsync::fsync;
 use crate::output::CliError;
 
 pub struct SaveFile {
@@ -33,7 +34,7 @@ impl SaveFile {
     }
 
     pub fn finish(self) -> Result<(), CliError> {
-        let done = self.file.and_then(|file| file.sync_all());
+        let done = self.file.and_then(|file| fsync(&file));
         done.map_err(|e| CliError::Input(incomplete(&self.path, &e)))
     }
 }

@@ -6,11 +6,10 @@
 use zablab_core::model::Zxid;
 use zablab_core::storage::purge::whole_snapshots;
 use zablab_core::storage::{FileName, Finding, RecoverOptions, Recovery, StartRefusal, snapshot};
-use zablab_core::tree::TreeRules;
 use zablab_core::view::{findings, text};
 
 use super::other_release;
-use crate::exactness::{self, Doubt, Exactness};
+use crate::exactness::{self, Exactness};
 use crate::output::CliError;
 use crate::server_files::data_dir::DataDir;
 use crate::server_files::layout::{self, ServerDirs, ServerFolder};
@@ -98,33 +97,19 @@ struct Attempt {
 
 impl Attempt {
     fn of(dir: &mut DataDir, rules: &RecoverOptions, snapshots: &[Zxid]) -> Result<Self, CliError> {
-        let mut by = |tree: TreeRules| {
-            let recovery = layout::recovery(
-                dir,
-                &RecoverOptions {
-                    rules: tree,
-                    ..*rules
-                },
-            )?;
+        let (recovery, exactness) = exactness::by_fitting_rules(rules.rules, |tree| {
+            let options = RecoverOptions {
+                rules: tree,
+                ..*rules
+            };
+            let recovery = layout::recovery(dir, &options)?;
             let exactness = exactness::judge(&*dir, &recovery, snapshots);
-            Ok::<_, CliError>(Self {
-                recovery,
-                exactness,
-            })
-        };
-        let first = by(rules.rules)?;
-        if matches!(first.exactness, Exactness::Doubtful(Doubt::Digest(_))) {
-            // After a downgrade, the history continues from what 3.8.0 made of the newer log.
-            let second = by(TreeRules {
-                multi_keeps_create2: false,
-                multi_is_whole: false,
-                ..rules.rules
-            })?;
-            if matches!(second.exactness, Exactness::Proven) {
-                return Ok(second);
-            }
-        }
-        Ok(first)
+            Ok::<_, CliError>((recovery, exactness))
+        })?;
+        Ok(Self {
+            recovery,
+            exactness,
+        })
     }
 
     /// The snapshot that was loaded, and why an older one may be better.

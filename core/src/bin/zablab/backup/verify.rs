@@ -1,16 +1,13 @@
-//! `backup verify`, which tries a restore in memory and prints which zxids each backup can reach, and `backup list`, which prints
-//! the backups without checking them.
+//! `backup verify`: tries a restore in memory, and prints which zxids each backup can reach.
 
 use serde::Serialize;
-use zablab_core::model::Zxid;
-use zablab_core::storage::backup::{BackupId, Manifest, ManifestState, TrialResult, Verifying};
+use zablab_core::storage::backup::{BackupId, Manifest, TrialResult, Warning};
 
-use super::PIECE;
-use super::bar::CopyProgress;
+use super::chain::Chain;
 use super::failures::refused;
-use super::point_check;
+use super::rebuild::{self, Refusal, Trial};
 use super::vault::{UnreadableBackup, VaultDir};
-use crate::args::{ListOptions, VerifyOptions};
+use crate::args::VerifyOptions;
 use crate::output::{self, CliError};
 
 #[derive(Serialize)]
@@ -33,12 +30,6 @@ struct JudgedAll {
     taking: Vec<BackupId>,
 }
 
-#[derive(Serialize)]
-struct BackupListJson<'a> {
-    backups: Vec<&'a Manifest>,
-    unreadable: &'a [UnreadableBackup],
-}
-
 /// Verifies the named backup or, if none is named, all backups except one that is being taken right now. Returns true if
 /// each of them can be restored, and can reach `--until` if that is given.
 pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
@@ -55,17 +46,15 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
         Ok::<(), CliError>(())
     };
     if let Some(id) = options.id() {
-        let id = vault.known(id)?.id.clone();
-        if let Some(why) = vault.too_long(&id) {
+        let backup = vault.known(id)?;
+        if let Some(why) = vault.too_long(&backup.id) {
             return Err(refused(&why));
         }
-        tell(judged(&vault, id, options))?;
+        tell(judged(&vault, backup, options))?;
     } else {
-        if vault.backups().next().is_none() && vault.unreadable().is_empty() {
-            return Err(refused("this vault is empty"));
-        }
+        vault.refuse_if_empty()?;
         for backup in vault.backups().filter(|backup| !vault.is_busy(backup)) {
-            tell(judged(&vault, backup.id.clone(), options))?;
+            tell(judged(&vault, backup, options))?;
         }
         for UnreadableBackup { name, why } in vault.unreadable() {
             tell(VerifiedBackup::refused(
@@ -86,34 +75,34 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
     Ok(all.backups.iter().all(|judged| judged.restorable))
 }
 
-fn judged(vault: &VaultDir, id: BackupId, options: &VerifyOptions) -> VerifiedBackup {
-    if let Some(why) = vault.too_long(&id) {
-        return VerifiedBackup::refused(id, why);
-    }
-    let mut bar = CopyProgress::new(options.progress, 0);
-    let links = match vault.links(&id) {
-        Ok(links) => links,
+fn judged(vault: &VaultDir, backup: &Manifest, options: &VerifyOptions) -> VerifiedBackup {
+    let (id, chain) = (backup.id.clone(), Chain::to(vault, backup));
+    let trial = match Trial::of(vault, &chain, options.progress) {
+        Ok(trial) => trial,
         Err(why) => return VerifiedBackup::refused(id, why.to_string()),
     };
-    let full_ends = links[0].manifest.zxid();
-    let mut work = Verifying::new(links).of_real_server();
-    while !work.advance(PIECE) {
-        bar.tell(work.progress(), &id);
+    let (mut verdict, files) = (trial.verdict.clone(), trial.files.clone());
+    // Each tree is freed before the next one is built.
+    let end = trial.end(&chain).map(|it| it.warning);
+    let at = |zxid| rebuild::until(&files, &chain, zxid).map(|it| it.warning);
+    let Ok(range) = &mut verdict.restorable else {
+        return VerifiedBackup::of(id, &verdict);
+    };
+    // The trial trusts only the end if the snapshot has no digest, but the log may show more.
+    let lacks_digest = |it: &Warning| matches!(it, Warning::NoDigest { .. });
+    if verdict.warnings.iter().any(lacks_digest) && at(chain.first()).is_ok() {
+        range.first = chain.first();
+        verdict.warnings.retain(|it| !lacks_digest(it));
     }
-    let verdict = work.verdict().expect("it has said so").clone();
-    if verdict.restorable.is_ok() {
-        bar.end(work.progress(), &id);
-    }
-    let files = work.files().clone();
-    // The next check may build a tree of its own, so this one is freed first.
-    drop(work);
-    let mut judged = VerifiedBackup::of(id, &verdict, options.until);
-    if judged.restorable {
-        match point_check::check(&files, &verdict, full_ends, options.until) {
-            Ok(warning) => judged.warnings.extend(warning),
-            Err(why) => (judged.restorable, judged.why) = (false, Some(why)),
+    let mut judged = VerifiedBackup::of(id, &verdict);
+    match (options.until.map_or(end, at), options.until) {
+        (Ok(warning), _) => judged.warnings.extend(warning),
+        (Err(Refusal::TooEarly { .. } | Refusal::Outside(_)), Some(until)) => {
+            judged.why = Some(format!("{until:#x} is not among its points"));
         }
+        (Err(why), _) => judged.why = Some(why.to_string()),
     }
+    judged.restorable = judged.why.is_none();
     judged
 }
 
@@ -133,14 +122,9 @@ impl VerifiedBackup {
         }
     }
 
-    fn of(id: BackupId, verdict: &TrialResult, until: Option<Zxid>) -> Self {
+    fn of(id: BackupId, verdict: &TrialResult) -> Self {
         let range = verdict.restorable.as_ref().ok();
-        let outside = range.zip(until).and_then(|(range, until)| {
-            let outside = until < range.first || until > range.last;
-            outside.then(|| format!("{:#x} is not among its points", until.0))
-        });
         let why = verdict.restorable.as_ref().err().map(ToString::to_string);
-        let why = why.or(outside);
         Self {
             id,
             restorable: why.is_none(),
@@ -171,40 +155,4 @@ fn in_words(judged: &VerifiedBackup) -> String {
         words.push_str(&format!("  warning: {warning}\n"));
     }
     words
-}
-
-/// Lists the backups. It checks nothing, so it always returns true.
-pub fn list(options: &ListOptions) -> Result<bool, CliError> {
-    let vault = VaultDir::read(options.vault())?;
-    if options.json {
-        output::print_json(&BackupListJson {
-            backups: vault.backups().collect(),
-            unreadable: vault.unreadable(),
-        })?;
-        return Ok(true);
-    }
-    let mut words = String::new();
-    for backup in vault.backups() {
-        let parent = backup.parent.as_ref();
-        let kind = parent.map_or("full".to_owned(), |parent| format!("after {parent}"));
-        let state = match &backup.state {
-            ManifestState::Whole => "whole".to_owned(),
-            ManifestState::Taking { .. } if vault.is_busy(backup) => "being taken".to_owned(),
-            ManifestState::Taking { done, all } => format!("interrupted at {done} of {all} bytes"),
-            ManifestState::Broken(why) => format!("given up. {why}"),
-        };
-        let log = backup.log().map_or("-".to_owned(), |log| {
-            format!("{:#x}..{:#x}", log.first.0, log.last.0)
-        });
-        words.push_str(&format!(
-            "{:<12} {kind:<20} {log:<28} {:>12} bytes  {state}\n",
-            backup.id,
-            backup.bytes()
-        ));
-    }
-    for UnreadableBackup { name, why } in vault.unreadable() {
-        words.push_str(&format!("{name:<12} not readable: {why}\n"));
-    }
-    output::print(&words)?;
-    Ok(true)
 }

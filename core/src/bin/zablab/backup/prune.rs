@@ -1,0 +1,127 @@
+//! `backup prune`: deletes the backups that [`Plan`] does not keep, and says why the others stay.
+
+use serde::Serialize;
+use zablab_core::storage::backup::Manifest;
+
+use super::failures::{refused, words_at};
+use super::retention::{BackupSet, Plan};
+use super::vault::{UnreadableBackup, VaultDir};
+use super::{epoch, removal};
+use crate::args::PruneOptions;
+use crate::output::{self, CliError};
+
+#[derive(Serialize)]
+struct PruneJson<'a> {
+    dry_run: bool,
+    removed: Vec<&'a str>,
+    bytes: u64,
+    kept: Vec<KeptSet<'a>>,
+    unreadable: &'a [UnreadableBackup],
+}
+
+#[derive(Serialize)]
+struct KeptSet<'a> {
+    backups: Vec<&'a str>,
+    verified: Option<bool>,
+    why: &'a [String],
+}
+
+/// Returns false if a backup that should stay failed its verification.
+pub fn prune(options: &PruneOptions) -> Result<bool, CliError> {
+    // The vault is read first, so that no lock file is left in a directory that is no vault.
+    let mut vault = VaultDir::read(options.vault.path())?;
+    vault.refuse_if_empty()?;
+    if !options.dry_run {
+        vault = VaultDir::change(options.vault.path())?;
+    }
+    let before = vault.pruned().map_err(|why| {
+        refused(&format!(
+            "{why}; get it back from a copy of the vault, or move it away"
+        ))
+    })?;
+    let plan = Plan::of(&vault, options);
+    let going = plan.sets.iter().filter(|set| set.reasons.is_empty());
+    let going: Vec<&Manifest> = going.flat_map(|set| set.backups.clone()).collect();
+    if !options.dry_run {
+        removal::finish(&vault)?;
+    }
+    if !options.dry_run && !going.is_empty() {
+        let mut pruned = before.clone();
+        pruned.epoch = epoch::highest(&vault).0;
+        pruned.names.extend(going.iter().map(|it| it.id.clone()));
+        pruned
+            .went_back_after
+            .extend(plan.went_back_after.iter().cloned());
+        pruned
+            .write(vault.dir())
+            .map_err(|e| words_at(vault.dir(), &e))?;
+        // An increment goes before its parent, so that every remaining chain is whole.
+        for backup in going.iter().rev() {
+            removal::remove(&vault, &backup.id)?;
+        }
+    }
+    tell(options, &vault, &plan, &going)?;
+    Ok(plan.sets.iter().all(|set| set.verified != Some(false)))
+}
+
+fn tell(
+    options: &PruneOptions,
+    vault: &VaultDir,
+    plan: &Plan,
+    going: &[&Manifest],
+) -> Result<(), CliError> {
+    let bytes = going
+        .iter()
+        .map(|it| it.bytes())
+        .fold(0, u64::saturating_add);
+    if options.json {
+        let kept = plan.sets.iter().filter(|set| !set.reasons.is_empty());
+        let kept = kept.map(|set| KeptSet {
+            backups: ids(&set.backups),
+            verified: set.verified,
+            why: &set.reasons,
+        });
+        return output::print_json(&PruneJson {
+            dry_run: options.dry_run,
+            removed: ids(going),
+            bytes,
+            kept: kept.collect(),
+            unreadable: vault.unreadable(),
+        });
+    }
+    let (kept, removed, freed) = match options.dry_run {
+        true => ("would keep", "would remove", "would free"),
+        false => ("kept", "removed", "freed"),
+    };
+    let mut text = String::new();
+    for set in &plan.sets {
+        text += &match set.reasons.is_empty() {
+            true => format!("{removed} {}\n", name(set)),
+            false => format!("{kept} {}: {}\n", name(set), set.reasons.join("; ")),
+        };
+    }
+    for UnreadableBackup { name, why } in vault.unreadable() {
+        text += &format!("{kept} {name}: it cannot be read: {why}\n");
+    }
+    output::print(&format!("{text}{freed} {bytes} bytes\n"))
+}
+
+fn ids<'a>(backups: &[&'a Manifest]) -> Vec<&'a str> {
+    backups.iter().map(|it| &*it.id).collect()
+}
+
+fn name(set: &BackupSet) -> String {
+    let names = set.backups.iter().map(|it| match it.is_whole() {
+        true => it.id.to_string(),
+        false => format!("{} (incomplete)", it.id),
+    });
+    match &names.collect::<Vec<_>>()[..] {
+        [root, .., last] if set.backups.len() > 4 => {
+            format!(
+                "{root} and {} increments up to {last}",
+                set.backups.len() - 1
+            )
+        }
+        few => few.join(", "),
+    }
+}

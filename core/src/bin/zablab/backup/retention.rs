@@ -1,0 +1,167 @@
+//! Decides what `backup prune` keeps. A full backup and all its increments form a set, which stays
+//! or goes as a whole.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use zablab_core::storage::backup::{BackupId, Manifest, RestorePoint};
+
+use super::chain::{self, Chain};
+use super::rebuild::{self, Refusal};
+use super::vault::VaultDir;
+use super::{fork, manifest_file, removal};
+use crate::args::PruneOptions;
+
+pub struct BackupSet<'a> {
+    /// Each backup comes after its parent.
+    pub backups: Vec<&'a Manifest>,
+    /// Why the set stays. Without a reason, it goes.
+    pub reasons: Vec<String>,
+    /// Whether all its chains can be restored, once that has been tried.
+    pub verified: Option<bool>,
+    chains: Vec<Chain<'a>>,
+}
+
+pub struct Plan<'a> {
+    /// Oldest first.
+    pub sets: Vec<BackupSet<'a>>,
+    pub went_back_after: BTreeSet<BackupId>,
+    /// The position in `sets` for each backup.
+    set_of: BTreeMap<&'a str, usize>,
+    vault: &'a VaultDir,
+    progress: bool,
+}
+
+impl<'a> Plan<'a> {
+    pub fn of(vault: &'a VaultDir, options: &PruneOptions) -> Self {
+        let mut plan = Self {
+            sets: sets(vault),
+            went_back_after: BTreeSet::new(),
+            set_of: BTreeMap::new(),
+            vault,
+            progress: options.progress,
+        };
+        for (at, set) in plan.sets.iter().enumerate() {
+            plan.set_of
+                .extend(set.backups.iter().map(|it| (&*it.id, at)));
+        }
+        let mut chains = chain::all(vault);
+        // Backups whose parents form a circle are in no set, and so they stay.
+        chains.retain(|it| plan.set_of.contains_key(&**it.id()));
+        for chain in &chains {
+            plan.sets[plan.set_of[&**chain.id()]]
+                .chains
+                .push(chain.clone());
+        }
+        for source in BTreeSet::from_iter(vault.backups().map(|it| &it.source)) {
+            plan.keep_newest(&chains, source, options.keep);
+        }
+        for chains in chain::by_source(&chains) {
+            plan.keep_earlier_histories(&chains);
+        }
+        plan.keep_unclear();
+        plan
+    }
+
+    fn keep_newest(&mut self, chains: &[Chain], source: &str, mut wanted: usize) {
+        // With `--parent`, a chain can continue in another directory. It then counts for both.
+        let own = chains
+            .iter()
+            .filter(|it| it.links.iter().any(|link| link.source == source));
+        let sets: Vec<usize> = own.map(|it| self.set_of[&**it.id()]).collect();
+        for &at in BTreeSet::from_iter(&sets).into_iter().rev() {
+            if wanted > 0 && self.keep_and_verify(at) {
+                wanted -= 1;
+            }
+        }
+        // An older set has the newest writes if its increment was resumed, or given `--parent`.
+        if let Some(&at) = sets.last().filter(|at| self.sets[**at].verified.is_none()) {
+            self.keep_and_verify(at);
+            self.sets[at]
+                .reasons
+                .push("it has the newest backup".to_owned());
+        }
+    }
+
+    fn keep_earlier_histories(&mut self, chains: &[Chain]) {
+        for (end, pair) in chains.windows(2).enumerate() {
+            let Some(how) = fork::went_back(self.vault, &pair[0], &pair[1]) else {
+                continue;
+            };
+            self.went_back_after.insert(pair[0].id().clone());
+            for chain in chains[..=end].iter().rev() {
+                let at = self.set_of[&**chain.id()];
+                let is_good = self.keep_and_verify(at);
+                self.sets[at].reasons.push(how.clone());
+                if is_good {
+                    break;
+                }
+            }
+        }
+    }
+
+    /// A set that fails stays too, because its earlier points may still be restorable.
+    fn keep_and_verify(&mut self, at: usize) -> bool {
+        let set = &mut self.sets[at];
+        *set.verified.get_or_insert_with(|| {
+            let failure = set.chains.iter().find_map(|chain| {
+                match rebuild::at(self.vault, chain, RestorePoint::End, self.progress) {
+                    Ok(end) => end.warning.map(|why| format!("not counted: {why}")),
+                    Err(Refusal::TooLarge(why)) => Some(format!("not counted: {why}")),
+                    Err(why) => Some(format!("broken, so not counted: {why}")),
+                }
+            });
+            let is_good = failure.is_none();
+            set.reasons.push(failure.unwrap_or("verified".to_owned()));
+            is_good
+        })
+    }
+
+    fn keep_unclear(&mut self) {
+        for set in self.sets.iter_mut().filter(|it| it.reasons.is_empty()) {
+            let root = set.backups[0];
+            let foreign = |it: &&Manifest| removal::own_files(&self.vault.dir_of(&it.id), it).err();
+            set.reasons.extend(match &root.parent {
+                Some(parent) => Some(format!("it needs {parent}, which is missing")),
+                None if !root.is_whole() => {
+                    Some("the next full backup resumes or replaces it".to_owned())
+                }
+                None => set.backups.iter().find_map(foreign),
+            });
+        }
+        for backup in self.vault.unreadable() {
+            let parent = manifest_file::parent(&self.vault.dir().join(&backup.name));
+            if let Some(&at) = parent.and_then(|it| self.set_of.get(&*it)) {
+                self.sets[at]
+                    .reasons
+                    .push(format!("{} needs it", backup.name));
+            }
+        }
+    }
+}
+
+fn sets(vault: &VaultDir) -> Vec<BackupSet<'_>> {
+    let mut children: BTreeMap<Option<&str>, Vec<&Manifest>> = BTreeMap::new();
+    for backup in vault.backups() {
+        let parent = backup
+            .parent
+            .as_deref()
+            .filter(|it| vault.get(it).is_some());
+        children.entry(parent).or_default().push(backup);
+    }
+    let mut roots = children.remove(&None).unwrap_or_default();
+    roots.sort_by_key(|it| (it.taken_ms, it.zxid()));
+    let sets = roots.into_iter().map(|root| {
+        let (mut backups, mut at) = (vec![root], 0);
+        while let Some(&parent) = backups.get(at) {
+            backups.extend(children.remove(&Some(&*parent.id)).unwrap_or_default());
+            at += 1;
+        }
+        BackupSet {
+            backups,
+            reasons: Vec::new(),
+            verified: None,
+            chains: Vec::new(),
+        }
+    });
+    sets.collect()
+}
