@@ -142,6 +142,37 @@ fn a_backup_is_not_resumed_with_the_log_of_another_history() {
 }
 
 #[test]
+fn a_pruned_time_does_not_fall_back_to_the_history_before_a_restore() {
+    let room = vault_of(&[("full", MONDAY)]);
+    let january = json!(1_767_225_700_000_i64);
+    tamper(&room.join("vault"), "full-1", |it| {
+        (it["started_ms"], it["taken_ms"]) = (january.clone(), january);
+    });
+    back_up(
+        &room,
+        "full",
+        &[&START.replace("servers=3", "clock=2026-03-01T00:00:00Z")],
+    );
+    restore(&room, "--before 2026-02-01T00:00Z").is(1, &["no backup covers", "name full-1"]);
+    restore(&room, "--before 2026-01-01T00:01Z").is(0, &["from full-1", "given up"]);
+}
+
+#[test]
+fn the_attempt_on_a_wiped_directory_is_cleared_and_a_vault_is_not_taken_for_stray_data() {
+    let room = vault_of(&[("full", MONDAY)]);
+    fs::remove_dir_all(room.join("data/version-2")).expect("ours");
+    told_in(&room, "full --from data --to vault").is(1, &[]);
+    told_in(&room, "verify --vault vault").is(1, &["failed: full-2"]);
+    back_up(&room, "full", MONDAY).is(0, &[]);
+    told_in(&room, "verify --vault vault").is(0, &[]);
+    assert!(
+        run(&room, "inspect vault")
+            .told
+            .contains("full-1 is a backup")
+    );
+}
+
+#[test]
 fn two_sources_give_a_candidate_each() {
     let room = vault_of(&[("full", MONDAY), ("full", TUESDAY)]);
     copy(&room, "full-1", "other", |it| {

@@ -102,7 +102,7 @@ impl<'a> Search<'a> {
         let last = earlier.last();
         let gap = later.map_or(String::new(), |it| {
             let (id, first) = (&it.root().id, it.first());
-            format!(" {id} begins at {first:#x}, and no backup covers the gap.")
+            format!(" {id} begins at {first:#x}, and no backup in this vault covers the gap.")
         });
         let why = format!("{}{gap}", NotThere::Behind { last });
         Ok(self.choice(earlier.clone(), Err(why)))
@@ -123,8 +123,8 @@ impl<'a> Search<'a> {
             if !chain.reaches(ms) && self.is_too_short(chains, chain, ms) {
                 let (id, end) = (chain.id(), described(chain, chain.last()));
                 let why = format!(
-                    "It ends at {end}, and no backup restores the later writes up to {}. \
-                     To do without them, name {id}.",
+                    "It ends at {end}, and no backup covers the time from then to {}. Try the \
+                     vault of another member or, to restore that end, name {id}.",
                     utc(ms)
                 );
                 return Ok(self.choice(chain.clone(), Err(why)));
@@ -142,23 +142,36 @@ impl<'a> Search<'a> {
         Ok(self.too_early(oldest.unwrap_or(&chains[0])))
     }
 
-    /// Whether newer backups show that a chain which ends before a time is not the data of then.
+    /// Whether a chain that ends before a time may lack writes of then, although the vault goes on
+    /// after it. Beyond the newest backup nothing is known, so there a restore only warns.
     fn is_too_short(&self, chains: &[Chain], chain: &Chain, ms: i64) -> bool {
         let (last, last_ms) = (chain.last(), chain.latest_ms(chain.last()));
         let is_missing = |it: Write| it.ms < ms && (it.zxid > last || it.ms > last_ms);
         let mut newer = chains.iter().skip_while(|it| it.id() != chain.id()).skip(1);
-        if self
-            .failed
-            .iter()
-            .any(|(it, _)| it.last_needed_before(ms) != last)
+        let mut failed = self.failed.iter().map(|(it, _)| it);
+        if failed.any(|it| it.last_needed_before(ms) != last)
             || newer.clone().flat_map(Chain::writes).any(is_missing)
         {
             return true;
         }
+        let Some(next) = newer.find(|it| it.last() != last) else {
+            return false;
+        };
+        if next.first() == last || next.time_of(last.next()).is_some() {
+            return false;
+        }
         // The first log of a full backup is older than its snapshot, and may cover the time.
-        let next = newer.find(|it| it.logs().any(|log| log.first_ms < ms && ms <= log.last_ms));
-        let tried = next.map(|it| rebuild::at(self.vault, it, self.point, false));
-        matches!(tried, Some(Err(Refusal::TooEarly { found: Some(it), .. })) if is_missing(it))
+        if next.writes().any(|it| it.ms < ms)
+            && let Err(Refusal::TooEarly {
+                around: [Some(before), after],
+                ..
+            }) = rebuild::at(self.vault, next, self.point, false)
+        {
+            // A log that jumps past the snapshot lacks the writes that came by SNAP.
+            let is_next = |it: Write| it.zxid.follows(last) && it.zxid <= next.first();
+            return before.zxid != last || !after.is_some_and(is_next);
+        }
+        chain.tip().started_ms < ms
     }
 
     /// If the chain is damaged, this tries it without the increments that the point does not need.

@@ -178,7 +178,7 @@ impl History<'_> {
                 && (!zxid.is_epoch_start() || (last < summary.last_write && summary.last_write < next))
             {
                 return Err(CopyFault::History(format!(
-                    "{name} has writes after {last:#x} that are in no log. Take a full backup, of another server if this was one."
+                    "{name} has writes after {last:#x} that are in no log. Take a full backup. If that fails too, back up another server."
                 )));
             }
         }

@@ -127,8 +127,22 @@ pub fn concerning(vault: &VaultDir, chains: &[Chain], chain: &Chain, zxid: Zxid)
         .unwrap_or(chain);
     let next = later.clone().find(|it| it.taken_ms() > own.taken_ms());
     let unlocated = next.filter(|next| Fork::between(own, next).is_none());
-    let since = later.filter_map(|it| Fork::between(chain, it).filter(|it| zxid > it.after));
-    let before = earlier.filter_map(|it| Fork::between(it, chain).filter(|it| zxid >= it.after));
-    let located = since.chain(before).next().map(|fork| fork.in_words());
-    located.or_else(|| went_back(vault, own, unlocated?))
+    let mut since = later.filter_map(|it| Fork::between(chain, it).filter(|it| zxid > it.after));
+    let mut before =
+        earlier.filter_map(|it| Fork::between(it, chain).filter(|it| zxid >= it.after));
+    if let Some(fork) = since.next() {
+        return Some(format!(
+            "this point has writes that were given up when {}",
+            fork.in_words()
+        ));
+    }
+    if let Some(how) = unlocated.and_then(|next| went_back(vault, own, next)) {
+        return Some(format!(
+            "this point may have writes that were given up when {how}"
+        ));
+    }
+    Some(format!(
+        "this backup is from after {}",
+        before.next()?.in_words()
+    ))
 }

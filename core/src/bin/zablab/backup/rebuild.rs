@@ -35,10 +35,10 @@ pub struct Rebuilt {
 pub enum Refusal {
     Damaged(NotRestorable),
     TooLarge(String),
-    /// The point precedes `first`. For a time, `found` is the last logged write before it.
+    /// The point precedes `first`. For a time, `around` has the logged writes before and after it.
     TooEarly {
         first: Zxid,
-        found: Option<Write>,
+        around: [Option<Write>; 2],
     },
     Outside(NotThere),
     InexactPoint(Doubt),
@@ -163,7 +163,10 @@ pub fn until(files: &Files, chain: &Chain, zxid: Zxid) -> Result<Rebuilt, Refusa
     }
     // If the log ends before the first point, the recovery below gives the better reason.
     if zxid < first && first <= last {
-        return Err(Refusal::TooEarly { first, found: None });
+        return Err(Refusal::TooEarly {
+            first,
+            around: [None; 2],
+        });
     }
     // A log that was copied after the snapshot has every write that the snapshot may contain.
     let logs_first = chain.root().way == Way::Copy(CopyOrder::LogsFirst);
@@ -202,7 +205,7 @@ fn last_before(files: &Files, chain: &Chain, ms: i64) -> Result<Zxid, Refusal> {
     for write in logged(files, Zxid::ZERO) {
         let write = write?;
         if write.ms >= ms {
-            next = Some(write.zxid);
+            next = Some(write);
             break;
         }
         found = Some(write);
@@ -212,9 +215,12 @@ fn last_before(files: &Files, chain: &Chain, ms: i64) -> Result<Zxid, Refusal> {
         Some(write) if write.zxid >= first => Ok(write.zxid),
         // The writes of a received or restored snapshot are in no log. All that is known of their
         // times is that they precede the backup.
-        _ if chain.root().taken_ms < ms && next.is_none_or(|it| it > first) => Ok(first),
+        _ if chain.root().taken_ms < ms && next.is_none_or(|it| it.zxid > first) => Ok(first),
         None if next.is_none() => Err(Refusal::Outside(NotThere::NoTime)),
-        _ => Err(Refusal::TooEarly { first, found }),
+        _ => Err(Refusal::TooEarly {
+            first,
+            around: [found, next],
+        }),
     }
 }
 

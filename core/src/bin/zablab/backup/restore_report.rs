@@ -179,7 +179,7 @@ impl Report<'_> {
         let afterwards = [
             "restart the clients that have seen later writes: a server that runs alone refuses \
              them, and an ensemble lets them in with what they remember of writes that are gone",
-            "take a full backup afterwards; until then, a second restore needs a higher --epoch",
+            "take a full backup into each vault; until then, a second restore needs --epoch",
         ];
         steps.extend(afterwards.map(str::to_owned));
         steps

@@ -415,7 +415,8 @@ fn tell_of_logs(source: &SourceDir, snapshots: &Path, logs: &Path) -> Result<(),
     if !names.iter().any(|name| name.starts_with("log.")) {
         let dir = logs.display();
         eprintln!(
-            "no log lies in {dir}: if the server keeps it elsewhere, name that with --log-dir"
+            "no log lies in {dir}. That is normal until a new or restored server writes; if it \
+             keeps its log elsewhere, name that with --log-dir"
         );
     }
     let left_out = |found: &fs::DirEntry| found.file_name().to_string_lossy().starts_with("log.");
@@ -435,11 +436,12 @@ fn in_words(manifest: &Manifest, resumed: bool, why: Option<&str>) -> String {
     match why {
         Some(why) => format!("{id}{again} was given up. {why}\n"),
         None => {
-            let log = manifest
-                .log()
-                .map_or("no new transaction".to_owned(), |log| {
-                    format!("transactions {:#x}..{:#x}", log.first.0, log.last.0)
-                });
+            let base = manifest.snapshot.as_ref().map(|it| it.zxid);
+            let log = match (manifest.log().filter(|it| Some(it.last) >= base), base) {
+                (Some(log), _) => format!("transactions {:#x}..{:#x}", log.first, log.last),
+                (None, Some(zxid)) => format!("the snapshot of {zxid:#x}"),
+                (None, None) => "no new transaction".to_owned(),
+            };
             let (files, bytes) = (manifest.files.len(), manifest.bytes());
             format!("{id}{again}: {files} files, {bytes} bytes, {log}\n")
         }

@@ -271,8 +271,10 @@ impl VaultDir {
     pub fn clear(&mut self, source: &str) -> Result<(), CliError> {
         let given_up = |kept: &StoredBackup| {
             let broken = matches!(kept.manifest.state, ManifestState::Broken(_));
+            // While a wiped server has no `version-2`, its data directory is the source.
+            let of = Path::new(&kept.manifest.source);
             broken
-                && kept.manifest.source == source
+                && (of == Path::new(source) || of.join("version-2") == Path::new(source))
                 && kept.dir == self.taking_dir(&kept.manifest.id)
         };
         for kept in self.backups.iter().filter(|kept| given_up(kept)) {

@@ -71,6 +71,11 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
     } else {
         let taking = all.taking.iter().map(|id| format!("{id}: being taken\n"));
         output::print(&taking.collect::<String>())?;
+        let failed = all.backups.iter().filter(|it| !it.restorable);
+        let failed: Vec<&str> = failed.map(|it| &*it.id).collect();
+        if !failed.is_empty() && all.backups.len() > 1 {
+            output::print(&format!("failed: {}\n", failed.join(", ")))?;
+        }
     }
     Ok(all.backups.iter().all(|judged| judged.restorable))
 }

@@ -62,6 +62,13 @@ fn note(folder: &Path) -> Option<String> {
         1..=NAMED => names.join(", "),
         count => format!("{} and {} more", names[..NAMED].join(", "), count - NAMED),
     };
+    // Copying these files back would skip the increments and the new epoch.
+    if folder.join("manifest.json").is_file() {
+        return Some(format!(
+            "{} is a backup: name that folder to read it, or use zablab backup restore",
+            folder.display()
+        ));
+    }
     Some(format!(
         "there is data in {}, where the server does not look: {files}; to start from it, stop the \
          server, set its present files aside, and put these into its version-2",

@@ -178,18 +178,17 @@ sweep!(
 fn many_weeks_give_only_exact_restores_and_true_refusals(extent: Extent) {
     let mut tally = Tally::new();
     (0..extent.seeds(extent.pick(200, 500))).for_each(|seed| live_through(seed, &mut tally));
-    for what in [
+    let common = [
         "SNAP",
-        "TRUNC",
         "pruned",
         "began from a backup",
         "began empty",
         "exact",
-        "fell back",
-        "ends early",
         "refused",
-        "ambiguous",
-    ] {
+    ];
+    // The moment of a kill changes the rest of a week, so a sample may miss the rare cases.
+    let rare = extent.pick(&[][..], &["TRUNC", "fell back", "ends early", "ambiguous"]);
+    for what in common.iter().chain(rare) {
         assert!(tally.contains_key(what), "no {what} in {tally:?}");
     }
     println!("{tally:?}");
