@@ -5,6 +5,7 @@ in a server's order.
 """
 import os
 import re
+import shutil
 import struct
 import subprocess
 import sys
@@ -24,7 +25,17 @@ CHILDREN = 1_000
 VALUE_BYTES = 100
 # The heap of `zkServer.sh`, with the compilers and the collector that the other tests turn off for a quick start.
 JVM = ('-Xmx1000m', '-XX:TieredStopAtLevel=4', '-XX:-UseSerialGC', '-XX:+UseG1GC')
-COMMANDS = ('recover DIR', 'recover DIR --json', 'inspect DIR', 'inspect DIR --path /app-7/node-7', 'diff DIR DIR')
+COMMANDS = (
+    'zablab recover DIR',
+    'zablab recover DIR --json',
+    'zablab inspect DIR',
+    'zablab inspect DIR --path /app-7/node-7',
+    'zablab diff DIR DIR',
+    'cp -r DIR COPY && sync',
+    'zablab backup full --from DIR --to VAULT',
+    'zablab backup restore --vault VAULT --to NEW',
+)
+OUTPUTS = ('COPY', 'VAULT', 'NEW')
 
 
 class Cost(NamedTuple):
@@ -83,23 +94,33 @@ def load_in_server(home: Path) -> Cost:
         server.stop()
 
 
-def run(command: str, home: Path) -> Cost:
-    words = [str(home) if word == 'DIR' else word for word in command.split()]
-    began = time.perf_counter()
-    with subprocess.Popen([sys.argv[1], *words], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+def run(command: str, folder: Path) -> Cost:
+    line = command.replace('zablab', 'exec "$0"')
+    words = ['sh', '-c', line, os.path.abspath(sys.argv[1])]
+    # A command that syncs must not pay for what others have written.
+    os.sync()
+    began, null = time.perf_counter(), subprocess.DEVNULL
+    with subprocess.Popen(words, cwd=folder, stdout=null, stderr=null) as process:
         _, status, usage = os.wait4(process.pid, 0)
     if status != 0:
-        sys.exit(f'`zablab {command}` failed')
+        sys.exit(f'`{command}` failed')
     return Cost(time.perf_counter() - began, usage.ru_maxrss / 1024)
+
+
+def one_round(home: Path) -> list[Cost]:
+    costs = [load_in_server(home), *(run(command, home.parent) for command in COMMANDS)]
+    for name in OUTPUTS:
+        shutil.rmtree(home.parent / name)
+    return costs
 
 
 def measure(znodes: int) -> list[Cost]:
     with tempfile.TemporaryDirectory() as folder:
-        home = Path(folder) / 'data'
+        home = Path(folder) / 'DIR'
         write_snapshot(home, znodes)
         load_in_server(home)
         # Each round runs everything once, so that a slow spell of the machine affects all of them alike.
-        rounds = [[load_in_server(home), *(run(command, home) for command in COMMANDS)] for _ in range(ROUNDS)]
+        rounds = [one_round(home) for _ in range(ROUNDS)]
         return [median_low(costs) for costs in zip(*rounds)]
 
 
@@ -108,7 +129,7 @@ def main() -> None:
     os.environ['ZK_CLASSPATH'] = classpath()
     print('| In one run |', *(f'{size:,} znodes |' for size in SIZES))
     print('| --- |' + ' --- |' * len(SIZES), flush=True)
-    names = [f'ZooKeeper {release()}, from its launch until the data is loaded', *(f'`zablab {it}`' for it in COMMANDS)]
+    names = [f'ZooKeeper {release()}, from its launch until the data is loaded', *(f'`{it}`' for it in COMMANDS)]
     for name, *costs in zip(names, *map(measure, SIZES)):
         print(f'| {name} |', *(f'{cost} |' for cost in costs))
 
