@@ -173,6 +173,19 @@ fn the_attempt_on_a_wiped_directory_is_cleared_and_a_vault_is_not_taken_for_stra
 }
 
 #[test]
+fn a_snapshot_without_a_log_conflicts_only_if_its_data_differs() {
+    for (value, code) in [("paid", 0), ("open", 2)] {
+        let other = vault_of(&[("full", &[START, &ORDERS.replace("paid", value)])]);
+        restore(&other, "--until 1.3").is(0, &[]);
+        let room = vault_of(&[("full", MONDAY)]);
+        fs::remove_dir_all(room.join("data")).expect("ours");
+        fs::rename(other.join("out"), room.join("data")).expect("ours");
+        told_in(&room, "full --from data --to vault").is(0, &[]);
+        restore(&room, "--until 1.3").is(code, &["full-1", "full-2"]);
+    }
+}
+
+#[test]
 fn two_sources_give_a_candidate_each() {
     let room = vault_of(&[("full", MONDAY), ("full", TUESDAY)]);
     copy(&room, "full-1", "other", |it| {

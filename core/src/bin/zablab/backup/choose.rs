@@ -81,6 +81,7 @@ impl<'a> Search<'a> {
             }
             match self.load(chain, zxid) {
                 Ok((chain, data)) if data.db.last_zxid == zxid => {
+                    self.check_snapshot(candidates, &chain, &data)?;
                     return Ok(self.choice(chain, Ok(data)));
                 }
                 Ok(found) => lower = lower.or(Some(found)),
@@ -106,6 +107,28 @@ impl<'a> Search<'a> {
         });
         let why = format!("{}{gap}", NotThere::Behind { last });
         Ok(self.choice(earlier.clone(), Err(why)))
+    }
+
+    /// After a directory went back, a snapshot without a log may be a restored point of the older
+    /// history, or a new history that has reached the same zxid. Only the data can tell.
+    fn check_snapshot(
+        &self,
+        candidates: &[&Chain],
+        chain: &Chain,
+        data: &Rebuilt,
+    ) -> Result<(), CliError> {
+        let mut older = candidates
+            .iter()
+            .filter(|it| it.taken_ms() < chain.taken_ms());
+        if data.last_ms.is_none()
+            && let Some(older) = older.find(|it| Fork::between(it, chain).is_some())
+            && let Ok(Rebuilt { db, .. }) = rebuild::at(self.vault, older, self.point, false)
+            && db.last_zxid == data.db.last_zxid
+            && db.tree.digest() != data.db.tree.digest()
+        {
+            return Err(conflict(&[chain, older]));
+        }
+        Ok(())
     }
 
     fn before(
@@ -275,11 +298,15 @@ fn one_history(candidates: &[&Chain], point: RestorePoint) -> Result<(), CliErro
     if histories.len() < 2 {
         return Ok(());
     }
-    let each = histories.iter().rev();
+    Err(conflict(&histories))
+}
+
+fn conflict(newest_first: &[&Chain]) -> CliError {
+    let each = newest_first.iter().rev();
     let each = each.map(|it| format!("{}, taken {}", it.id(), utc(it.tip().taken_ms)));
-    Err(refused(&format!(
+    refused(&format!(
         "which backup? The directory went back, so these have conflicting histories at that \
          point: {}. Name one of them",
         each.collect::<Vec<_>>().join("; ")
-    )))
+    ))
 }
