@@ -122,6 +122,12 @@ async fn leader(page: &Page) -> String {
 
 /// Focuses a control directly, instead of pressing Tab until it is reached.
 async fn focus(page: &Page, kind: &str, id: &str) {
+    // A popover's box is invisible until it is placed, and then takes the focus itself.
+    page.wait_until(&format!(
+        "{}?.closest('[data-kind=box]')?.contains(document.activeElement) ?? true",
+        of(kind, id)
+    ))
+    .await;
     let focus = format!(
         "(e => {{ e.focus(); return document.activeElement === e; }})({})",
         of(kind, id)
