@@ -6,7 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from ensemble import ALL, Ensemble, wait_for
-from files import names
+from files import names, number
 from reader import Reader
 from server import free_ports, release
 from wire import OP, Wire, body, i32
@@ -19,6 +19,20 @@ def start_with_snap(zk: Ensemble) -> None:
     zk.start(1)
     assert 'snap' in zk.synced_by(1), zk.synced_by(1)
     zk.write(1, '/limit', '100')
+
+
+def has_admin_snapshots() -> bool:
+    return tuple(map(int, release().split('.'))) >= (3, 9)
+
+
+def enable_admin_server(zk: Ensemble, n: int) -> str:
+    """Returns the address that the member's AdminServer has from its next start."""
+    port, = free_ports(1)
+    zk.members[n].options = {'admin.rateLimiterIntervalInMS': '0'}
+    with open(zk.members[n].config, 'a') as config:
+        config.write('admin.enableServer=true\nadmin.serverAddress=127.0.0.1\n'
+                     f'admin.serverPort={port}\n')
+    return f'http://127.0.0.1:{port}'
 
 
 def expect_in_copy(reader: Reader, folder: Path, values: dict[str, str]) -> None:
@@ -75,14 +89,8 @@ def automatic_recovery(zk: Ensemble, reader: Reader) -> None:
 
 
 def cold_and_hot_backup(zk: Ensemble, reader: Reader) -> None:
-    can_stream = tuple(map(int, release().split('.'))) >= (3, 9)
-    port, = free_ports(1)
-    if can_stream:
-        zk.members[1].options = {'admin.rateLimiterIntervalInMS': '0'}
-        with open(zk.members[1].config, 'a') as config:
-            config.write('admin.enableServer=true\nadmin.serverAddress=127.0.0.1\n'
-                         f'admin.serverPort={port}\n')
-    reader.values['ADMIN'] = f'http://127.0.0.1:{port}'
+    can_stream = has_admin_snapshots()
+    reader.values['ADMIN'] = enable_admin_server(zk, 1) if can_stream else ''
     start_with_snap(zk)
     reader.follows(0)
     cold = reader.shared / 'cold'
@@ -222,6 +230,70 @@ def replace_a_machine(zk: Ensemble, reader: Reader) -> None:
     zk.expect({'/db': 'db-a', '/limit': '100'})
 
 
+def write_until_snapshots(zk: Ensemble, count: int) -> None:
+    def has_enough() -> bool:
+        zk.write(1, '/limit', '100')
+        return len(names(zk.files(1), 'snapshot')) >= count
+    wait_for(f'{count} snapshots on zk1', has_enough)
+
+
+def data_directory(zk: Ensemble, reader: Reader) -> None:
+    # Other tests preallocate less than this default, which is in KB.
+    zk.members[1].options = {'snapCount': '10', 'preAllocSize': '65536'}
+    zk.start(1, 2)
+    with zk.client(1) as wire:
+        wire.call('create', path='/limit', data=b'100')
+        for value in range(200, 210):
+            wire.call('setData', path='/limit', data=str(value).encode())
+    said = reader.follows(0)
+    assert 'ZKLG' in said and f' {16 + 64 * 2**20} ' in said, said
+    # The offsets are those of the lesson, so a `set` takes 78 bytes.
+    for record in ('183 0x100000003', '261 0x100000004', '339 0x100000005'):
+        assert record in said, said
+    second = number(names(zk.files(1), 'log')[1])
+    assert hex(second - 1) in said and hex(second) not in said, said
+
+
+def purge(zk: Ensemble, reader: Reader) -> None:
+    zk.members[1].options = {'snapCount': '4'}
+    reader.values['CONFIG'] = zk.members[1].config
+    zk.start(*ALL)
+    zk.write(1, '/db', 'db-a')
+    for step in (0, 1):
+        write_until_snapshots(zk, 6)
+        oldest = [zk.files(1) / names(zk.files(1), kind)[0] for kind in ('log', 'snapshot')]
+        reader.follows(step)
+        wait_for('the purge', lambda: not any(it.exists() for it in oldest))
+    last = zk.write(1, '/limit', '200')
+    zk.stop(1)
+    first = number(names(zk.files(1), 'snapshot')[0]) + 1
+    assert set(range(first, last + 1)) <= set(zk.logged(1)), 'the oldest snapshot lacks its logs'
+    expect_in_copy(reader, zk.files(1).parent, {'/db': 'db-a', '/limit': '200'})
+
+
+def streamed_restore(zk: Ensemble, reader: Reader) -> None:
+    if not has_admin_snapshots():
+        reader.skips(0, 'the restore of a streamed snapshot needs release 3.9 in ZK_CLASSPATH')
+        return
+    admins = [enable_admin_server(zk, n) for n in ALL]
+    reader.values |= {'ADMINS': ' '.join(admins), 'LOGIN': 'admin:drill'}
+    start_with_snap(zk)
+    reader.runs('zkCli.sh <<END\naddauth digest admin:drill\nsetAcl / auth::cdrwa\nEND')
+    reader.runs(f'curl -f -H "Authorization: digest admin:drill" -o {reader.path("FILE")} '
+                f'{admins[0]}/commands/snapshot?streaming=true')
+    zk.write(1, '/db', 'test')
+    for mistake in ({'FILE': 'missing'}, {'VALUE': 'db-b'}, {'LOGIN': 'admin:typo'}):
+        assert 'FAILED' in reader.is_stopped_at(0, **mistake)
+        assert not any(zk.root.glob('zk*/data/aside-*')), f'files were moved with {mistake}'
+    zk.expect({'/db': 'test'})
+    highest = max(map(zk.epoch, ALL))
+    reader.follows(0)
+    assert zk.write(1, '/mode', 'live') >> 32 > highest
+    zk.stop(*ALL)
+    zk.start(*ALL)
+    zk.expect({'/db': 'db-a', '/limit': '100', '/mode': 'live'})
+
+
 DRILLS: dict[str, Callable[[Ensemble, Reader], None]] = {
     'where-a-write-lives': where_a_write_lives,
     'automatic-recovery': automatic_recovery,
@@ -232,4 +304,7 @@ DRILLS: dict[str, Callable[[Ensemble, Reader], None]] = {
     'manual-recovery': manual_recovery,
     'undo-a-delete': undo_a_delete,
     'replace-a-machine': replace_a_machine,
+    'data-directory': data_directory,
+    'purge': purge,
+    'streamed-restore': streamed_restore,
 }

@@ -47,6 +47,7 @@ class Terminal:
                            'read code < "$MACHINES/replies"; exit $code',
             'zkCli.sh': 'port=$(cat "$MACHINES/$MACHINE/port-2181")\n'
                         f'{java}.ZooKeeperMain -server 127.0.0.1:$port "$@"',
+            'zkCleanup.sh': f'{java}.server.PurgeTxnLog "$MACHINES/$MACHINE/data" "$@"',
             'zkTxnLogToolkit.sh': f'{java}.server.persistence.TxnLogToolkit "$@"',
             'zkSnapShotToolkit.sh': f'{java}.server.SnapshotFormatter "$@"',
         }

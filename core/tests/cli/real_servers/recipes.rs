@@ -46,7 +46,7 @@ fn both_languages_have_the_same_commands() {
             compared += 1;
         }
     }
-    assert!(compared >= 18, "only {compared} blocks");
+    assert!(compared >= 21, "only {compared} blocks");
 }
 
 /// A server that closes the connection with a newline unread resets it, and `nc` may then print
@@ -67,7 +67,7 @@ fn every_recipe_does_what_its_lesson_says() {
     let cards = Lab::gallery();
     let course = cards.iter().filter(|it| it.group == Group::Persistence);
     let ids: Vec<&str> = course.map(|it| it.id.as_str()).collect();
-    assert!(ids.len() >= 9, "only {ids:?}");
+    assert!(ids.len() >= 12, "only {ids:?}");
     let failures = side_by_side(&ids, |id| {
         let mut args: Vec<OsString> = vec![program().into(), id.into()];
         args.extend(blocks(id, "md").into_iter().map(OsString::from));

@@ -140,7 +140,7 @@ fn a_course_opens_as_a_unit_whose_link_opens_it_again() {
         page.press("open-unit", "persistence").await;
         let shown = list(&page).await;
         assert!(
-            shown.contains("what is ZabLab") && shown.contains("0 of 9 finished"),
+            shown.contains("what is ZabLab") && shown.contains("0 of 12 finished"),
             "{shown}"
         );
         page.press("part", "8").await;
@@ -151,7 +151,7 @@ fn a_course_opens_as_a_unit_whose_link_opens_it_again() {
         let link = share_text(&page, "link").await;
         let page = browser.blank(&still_view()).await;
         page.go(&link).await;
-        assert!(list(&page).await.contains("0 of 9 finished"));
+        assert!(list(&page).await.contains("0 of 12 finished"));
         assert_sound(&page, &site).await;
     });
 }

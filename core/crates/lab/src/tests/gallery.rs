@@ -32,7 +32,7 @@ fn complaints(text: &Text, most: [usize; 2]) -> Vec<String> {
     }
     if text
         .en
-        .contains(|c: char| !c.is_ascii() && !"·–“”’→".contains(c))
+        .contains(|c: char| !c.is_ascii() && !"·–“”‘’→".contains(c))
     {
         wrong.push(format!("a sign that is not English: {}", text.en));
     }

@@ -113,7 +113,7 @@ mod tests {
             ("access-control", Some("one-write"), Some(Group::Zab)),
             ("election", Some("election-rounds"), None),
             (
-                "replace-a-machine",
+                "streamed-restore",
                 Some("grow-to-five"),
                 Some(Group::Operations),
             ),
