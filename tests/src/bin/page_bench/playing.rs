@@ -61,7 +61,11 @@ pub(crate) async fn frames(bench: &Bench) -> Vec<Figure> {
     tokio::time::sleep(Duration::from_secs(bench.wish.seconds)).await;
     let seen = page.value("window.zablabFrames").await;
     let [between, longest] = ["between", "longest"].map(|it| seen[it].as_f64().unwrap_or(f64::MAX));
-    let [stage_five, stage_nine] = [stage(bench, 5).await, stage(bench, 9).await];
+    let [stage_five, stage_nine] = [
+        stage(bench, 5, ELECTION).await,
+        stage(bench, 9, ELECTION).await,
+    ];
+    let restore = stage(bench, 5, RESTORE).await;
     vec![
         Figure::new("playing, 5 servers: main thread for each frame", five, "ms").within(2.0, 1.0),
         Figure::new("  of that our code", script, "ms"),
@@ -80,6 +84,12 @@ pub(crate) async fn frames(bench: &Bench) -> Vec<Figure> {
             "ms",
         )
         .within(4.0, 2.0),
+        Figure::new("the stage, 5 servers: a frame of a restore", restore, "ms"),
+        Figure::new(
+            "  against a frame of the election",
+            restore / stage_five,
+            "times",
+        ),
     ]
 }
 
@@ -96,12 +106,16 @@ const KEEP_MOVING: &str = "(seconds => new Promise(done => {
     requestAnimationFrame(frame);
 }))";
 
-/// Measures the main-thread milliseconds per animation frame of the stage, during an election and a write. The pauses for reading
+/// The scripts that the stage plays from the beat `off`, as they are written in an address.
+const ELECTION: &str = "beat+off~until+leader~client+a+server=1~run+300ms~a+create+/x~run+300ms";
+const RESTORE: &str = "until+quiet~client+a~a+create+/x~a+create+/y~until+quiet~snapshot+1~run+1s~\
+    a+create+/z~a+delete+/x~a+delete+/y~until+quiet~backup+full+from=1+as=b~run+1s~\
+    beat+off~restore+b+to=1,2,3,4,5+until=1.5~until+leader";
+
+/// Measures the main-thread milliseconds per animation frame of the stage. The pauses for reading
 /// captions are skipped, because they cost nothing and would lower the average.
-async fn stage(bench: &Bench, servers: u32) -> f64 {
-    let script = format!(
-        "zablab+1~ensemble+servers={servers}+seed=3~beat+off~until+leader~client+a+server=1~run+300ms~a+create+/x~run+300ms~beat+written"
-    );
+async fn stage(bench: &Bench, servers: u32, story: &str) -> f64 {
+    let script = format!("zablab+1~ensemble+servers={servers}+seed=3~{story}~beat+end");
     let mut runs = Vec::new();
     for _ in 0..RUNS {
         let page = bench
