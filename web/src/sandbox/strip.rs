@@ -100,7 +100,7 @@ pub(crate) fn strip(strip: &WriteStrip, lang: Lang, width: u32) -> Html {
         (
             "undone",
             &strip.undone,
-            text!("{n} undone", "{n} 次被撤销"; n = strip.undone.total),
+            text!("{n} given up", "{n} 次已放弃"; n = strip.undone.total),
         ),
         (
             "lost",

@@ -118,12 +118,12 @@ impl Phrase {
         Self::of(Part::Client(id.to_owned()))
     }
 
-    /// `backup b1`, or with a lesson's names `Sunday`.
+    /// `backup b1`, or with a lesson's names `the backup ‘Sunday’`.
     pub fn backup(id: &str) -> Self {
         Self::of(Part::Backup(id.to_owned()))
     }
 
-    /// `b1`, or with a lesson's names `Sunday`.
+    /// `b1`, or with a lesson's names `‘Sunday’`.
     pub fn backup_name(id: &str) -> Self {
         Self::of(Part::BackupName(id.to_owned()))
     }
@@ -296,7 +296,17 @@ impl PhraseWriter<'_> {
                 }
             },
             Part::Backup(id) | Part::BackupName(id) => match named(wording.backups, id) {
-                Some(name) => self.noun(&say!(lang, "{name}", "“{name}”"; name)),
+                // A name in lower case, such as "yesterday's backup", is a description already.
+                Some(name) if name.en.starts_with(|it: char| it.is_ascii_lowercase()) => {
+                    self.noun(&say!(lang, "{name}", "“{name}”"; name));
+                }
+                Some(name) => {
+                    let has_noun = name.get(lang).contains(lang.pick("backup", "备份"));
+                    if matches!(part, Part::Backup(_)) && !has_noun {
+                        self.noun(lang.pick("the backup ", "备份"));
+                    }
+                    self.words(&say!(lang, "‘{name}’", "“{name}”"; name));
+                }
                 None if matches!(part, Part::BackupName(_)) => self.data(id),
                 None => {
                     self.noun(lang.pick("backup ", "备份"));

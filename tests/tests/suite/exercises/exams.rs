@@ -14,7 +14,7 @@ use zablab_tests::{Extent, sweep};
 const FACTS: &str = "a b c d e x B S ACK ACKEPOCH OK accepted applied catching committed create \
     damaged disk empty epoch follower full gone has in incremental is leader log memory new no not \
     observer of older on power requests session setData slow snapshot starting to unknown up \
-    vault waiting writes yet";
+    vault waiting writes yet deleted records the";
 /// The classes that need no legend: text, colours, and shapes that the picture itself names.
 const PLAIN: &str = "text hue fill pen server coronet memory disk boundary cabinet pill flow \
     exception twig";
@@ -216,16 +216,32 @@ impl Student<'_> {
         (format!("Up to {}", named(end)), reason)
     }
 
-    /// The numbers in `up to e1·4` or in `B1 + e1·5–7`, or none if the backup is not there.
+    /// The numbers in a tab's `up to e1·4` or `B1 + e1·5–7`, or none if the backup is not there. For
+    /// the open chain, the same numbers are read from a band's records and the band below it.
     fn card(&self, backup: u32) -> Vec<u32> {
-        let mut lines = self
-            .marks("backup", &format!("B{backup}"))
+        let name = format!("B{backup}");
+        let Some(own) = self.marks("backup", &name).pop() else {
+            return Vec::new();
+        };
+        if let [tab] = texts(own)[..] {
+            return numbers(tab).split_off(1);
+        }
+        let boxes = self.marks("backup-entry", &name).into_iter();
+        let counters: Vec<u32> = boxes
+            .flat_map(|it| numbers(texts(it)[0]).split_off(1))
+            .collect();
+        let bands = self
+            .marks("backup", "")
             .into_iter()
-            .flat_map(texts);
-        lines
-            .rfind(|line| line.contains('·'))
-            .map(numbers)
-            .unwrap_or_default()
+            .filter(|it| texts(it).is_empty());
+        let below = bands.take_while(|it| it.key != own.key).last();
+        match (below, &counters[..]) {
+            (None, [.., last]) => vec![1, *last],
+            (Some(below), [first, .., last]) => {
+                vec![numbers(attribute(below, "data-id"))[0], 1, *first, *last]
+            }
+            _ => Vec::new(),
+        }
     }
 
     fn chain(&self, backup: u32) -> Option<String> {

@@ -12,5 +12,6 @@ mod stage_clients;
 mod stage_members;
 mod stage_pictures;
 mod stage_summaries;
+mod stage_vault;
 mod standalone;
 mod writes;

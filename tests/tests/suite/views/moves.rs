@@ -115,10 +115,11 @@ pub(super) fn keep_the_rules(
         return Err(format!("the positions do not rise: {pair:?}"));
     }
     // A move (one animation with a caption) may describe only the simulation steps that it contains. The exceptions are
-    // moves that lead up to a step, such as the moment before a fault: they describe a step of the next move. A recovery may
+    // moves that lead up to a step, such as the moment before a fault: they describe a step of the next move. A recovery or restore may
     // have several such moves in a row.
     for (at, part) in moves.iter().enumerate() {
-        let is_of_recovery = |it: &&Move| matches!(it.kind, MoveKind::Recovery(_));
+        let is_of_recovery =
+            |it: &&Move| matches!(it.kind, MoveKind::Recovery(_) | MoveKind::Restore(_));
         let whole = match part.kind {
             MoveKind::Silence | MoveKind::BeforeFault => moves.get(at + 1),
             _ => moves[at..].iter().find(|it| !is_of_recovery(it)),

@@ -62,14 +62,30 @@ fn backups_show_the_values_that_a_chapter_speaks_of_and_go_by_their_names() {
     };
     let seen = chapters(lab(), LOW_LAPTOP);
     assert!(seen[0].says("vault/sun", "/limit: 100"));
-    assert!(seen[0].says("vault/mon", "+ /limit: 200") && seen[0].says("vault/mon", "80 B"));
-    assert!(seen[0].says("vault/tue", "Monday + e1·6"));
-    assert!(seen[1].says("vault/tue", "✕ needs Monday"));
-    assert!(!seen[1].says("vault/tue", "+ /mode: paused"));
-    assert!(chapters(lab(), LOW_PHONE)[1].says("vault/tue", "✕ unusable"));
-    let refusal = "A trial restore of Tuesday fails. It rests on Monday, which is gone.";
+    assert!(
+        seen[0].says("vault/mon/record/e1·5", "/limit: 200")
+            && seen[0].says("vault/mon", "Monday  80 B")
+    );
+    assert!(
+        seen[0].says("vault/tue/record/e1·6", "/mode: paused")
+            && seen[0].says("vault/tue", "incremental")
+    );
+    assert!(seen[1].says("vault/mon/hole", "e1·5 missing"));
+    assert!(seen[1].says("rebuild", "no tree: ‘Monday’ is missing"));
+    assert!(
+        seen[1]
+            .states("backup-entry")
+            .contains(&"tue/e1·6 unused".to_owned())
+    );
+    let low = &chapters(lab(), LOW_PHONE)[1];
+    assert!(
+        low.says("vault/mon/hole", "e1·5 missing")
+            && low.states("backup").contains(&"tue unusable".to_owned())
+    );
+    let refusal =
+        "A trial restore of the backup ‘Tuesday’ fails. It rests on ‘Monday’, which is gone.";
     assert_eq!(seen[1].line, refusal);
-    at(&moves_of(lab()), "Sunday is complete");
+    at(&moves_of(lab()), "The backup ‘Sunday’ is complete");
 }
 
 #[test]
@@ -81,10 +97,20 @@ fn a_backup_that_a_chapter_shows_says_how_far_its_snapshot_and_its_log_reach() {
         &[["show: b", script, "One."], ["show: c", streamed, "Two."]],
     );
     let seen = chapters(lab, LAPTOP);
-    assert!(
-        seen[0].says("vault/b", "snapshot up to e1·4") && seen[0].says("vault/b", "log up to e1·5")
+    assert_eq!(seen[0].states("backup-snapshot"), ["b/e1·4 whole"]);
+    assert_eq!(
+        seen[0].states("backup-entry"),
+        ["b/e1·4 stored", "b/e1·5 stored"]
     );
-    assert!(seen[1].says("vault/b", "up to e1·5") && seen[1].says("vault/c", "no log"));
+    assert!(
+        seen[0].says("vault/b/snapshot", "/limit: 100")
+            && seen[1].says("vault/c/snapshot", "/limit: 200")
+    );
+    assert!(
+        seen[1].says("vault/b/tab", "b: full, up to e1·5")
+            && seen[1].says("vault/c", "streamed, no log")
+    );
+    assert!(seen[1].states("backup-entry").is_empty());
 }
 
 #[test]
@@ -168,18 +194,23 @@ fn a_backup_copied_onto_all_servers_is_a_restore_and_onto_two_a_loss() {
             ["", before, "Wrong."],
             ["", &copy, "Copied."],
             ["", &start, "See `/db`."],
-            ["", "run 10ms", "See `/db`."],
+            ["show: aside", "run 10ms", "See `/db`."],
         ];
         chapters(lesson("", &all), LAPTOP)
     };
     let seen = after(3);
     assert_eq!(seen[1].states("transfer").len(), 3);
-    assert!(seen[1].says("S1/record/e2·1", "undone") && seen[1].says("client0", "OK, then undone"));
+    assert!(seen[1].says("given-up", "given up") && seen[1].says("client0", "given up"));
+    assert!(
+        seen[1]
+            .states("entry")
+            .contains(&"S1/e2·1 trunc".to_owned())
+    );
     assert!(seen[2].says("restore", "All disks were set back to e1·4 by hand"));
     assert!(seen[3].states("cause").is_empty());
     // After the restore, the servers reuse epoch number 2. The backup `aside` was taken when that number was first used, and
     // must still show the data of that time.
-    assert!(seen[3].says("vault/aside", "/db: test") && seen[3].says("vault/old", "/db: db-a"));
+    assert!(seen[3].says("vault/aside", "/db: test") && seen[2].says("vault/old", "/db: db-a"));
     assert_eq!(after(2)[3].states("cause"), ["cause broken"]);
 }
 
@@ -213,4 +244,81 @@ fn the_course_on_backups_shows_a_refused_client_and_keeps_its_ways_short() {
             assert!(moves <= 12, "{id}");
         }
     }
+}
+
+#[test]
+fn a_write_during_a_copy_is_outside_the_backup_until_the_log_travels() {
+    let script = "snapshot 1\nrun 1s\nbackup full from=1 as=b rate=1K\nrun 1200ms\n\
+        a set /db \"db-b\"\nuntil backup b whole";
+    let moves = moves_of(lesson("name b: Sunday", &[["", script, "See `/db`."]]));
+    let written = at(&moves, "proposes e1·5");
+    assert!(written.says("not-backed-up", "not copied yet"));
+    assert!(written.says("vault/b/snapshot", "/db: db-a"));
+    let copied = at(&moves, "copies log.");
+    assert!(copied.says("vault/b/record/e1·5", "/db: db-b"));
+    assert!(copied.states("not-backed-up").is_empty());
+}
+
+#[test]
+fn a_restore_replays_beside_the_servers_and_shows_their_data_before_any_ballot() {
+    let restore = "restore tue to=1,2,3 until=1.5\nuntil leader\nuntil session a connected";
+    // Without names for the backups, the lesson shows other elections vote by vote.
+    let moves = moves_of(lesson("", &[["", CHAIN, "Saved."], ["", restore, "Back."]]));
+    assert!(at(&moves, "begins with an empty tree").says("vault/sun", "empty snapshot"));
+    let last = at(&moves, "Here it stops, before e1·6 (setData /mode)");
+    assert!(last.says("rebuild/znode", "/limit: 200") && last.says("rebuild", "was 100"));
+    assert!(last.says("rebuild/znode", "/mode: live") && last.says("S1/znode", "/mode: paused"));
+    assert!(at(&moves, "is saved as").says("rebuild/snapshot", "/mode: live"));
+    assert_eq!(at(&moves, "beside the old ones").states("staged").len(), 3);
+    let swapped = at(&moves, "change to the restored files");
+    assert!(
+        swapped.says("S2/raised-epoch", "epoch e1 → e2")
+            && swapped.says("S2/record/e1·6", "/mode: paused")
+    );
+    let after: Vec<&Seen> = moves
+        .iter()
+        .skip_while(|it| !it.line.contains("load the new"))
+        .collect();
+    assert!(after[0].says("S3/znode", "/mode: live") && after[0].states("ballot").is_empty());
+    assert!(
+        after.len() <= 4,
+        "{:?}",
+        after.iter().map(|it| &it.line).collect::<Vec<_>>()
+    );
+}
+
+#[test]
+fn data_that_a_question_hides_is_covered() {
+    let seen = &chapters(Lab::open_story(Some("undo-a-delete")), LAPTOP)[0];
+    assert!(seen.says("S1/cover", "data hidden"));
+    assert!(seen.states("znode").is_empty() && !seen.says("", "/routes: eu,us"));
+}
+
+#[test]
+fn faults_before_the_first_chapter_leave_a_true_hole_and_no_sign_of_a_flipped_bit() {
+    let lesson = format!(
+        "# Faults\n```zab\nuntil quiet\nclient a\na create /limit\na create /mode\nuntil quiet\n\
+         {CHAIN}\nvault delete mon\nvault flip tue file=log.100000001 offset=20 bit=0\n```\n\
+         ## First\nA gap.\n"
+    );
+    let files = LessonFiles {
+        lesson,
+        translation: None,
+    };
+    let mut lab =
+        Lab::open_lesson(Lesson::read(files).expect("it is valid").into()).expect("it runs");
+    lab.ask_questions(true);
+    let seen = seen_in(&lab, LAPTOP);
+    assert_eq!(
+        seen.states("backup"),
+        ["sun whole", "mon deleted", "tue unusable"]
+    );
+    assert!(seen.says("vault/mon/hole", "e1·4 missing") && seen.says("vault/tue", "/mode: paused"));
+}
+
+#[test]
+fn a_rule_that_finds_nothing_new_leaves_no_hole() {
+    let script = "backup policy from=1 full=9s incremental=1s as=b\nrun 1500ms";
+    let moves = moves_of(lesson("", &[["", script, "Idle."]]));
+    assert_eq!(at(&moves, "nothing new").states("backup"), ["b-1 whole"]);
 }

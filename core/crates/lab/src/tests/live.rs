@@ -427,7 +427,7 @@ fn the_strip_marks_a_restore_and_the_writes_that_it_undid() {
     assert_eq!(after.marks[0].label.en, "restore");
     assert_eq!(
         consequence(&lab),
-        format!("The restore undid {undone} confirmed writes.")
+        format!("The restore gave up {undone} confirmed writes.")
     );
     assert_eq!(strip(&followed(&lab)), after);
     lab.dispatch(Action::Undo);

@@ -419,8 +419,8 @@ pub fn unjudged(why: Unjudged) -> Text {
             "有客户端读取过只读模式的服务器"
         ),
         Unjudged::Restored => text!(
-            "a restore has undone writes on purpose",
-            "恢复备份时有意撤销了写入"
+            "a restore has given up writes on purpose",
+            "恢复备份时有意放弃了写入"
         ),
     }
 }

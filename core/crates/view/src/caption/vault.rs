@@ -338,22 +338,22 @@ fn restored(d: &Declared, epoch: i64) -> Phrase {
     )
 }
 
-/// The sentence for the confirmed writes that a restore loses.
+/// The sentence for the confirmed writes that a restore gives up.
 fn price(lost: &[Zxid]) -> Phrase {
     match lost {
         [] => phrase!(
-            "No write that a client got OK for is lost.",
-            "已返回成功的写入没有丢失。"
+            "No write that a client got OK for is given up.",
+            "没有放弃任何已返回成功的写入。"
         ),
         [one] => {
             let one = z(*one);
-            phrase!("Lost, although a client got OK: {one}.", "丢失已返回成功的写入 {one}。"; one)
+            phrase!("Given up, although a client got OK: {one}.", "放弃已返回成功的写入 {one}。"; one)
         }
         [first, .., last] => {
             let (first, last, count) = (z(*first), z(*last), lost.len());
             phrase!(
-                "Lost, although clients got OK: {count} writes, {first} to {last}.",
-                "丢失 {count} 次已返回成功的写入，从 {first} 到 {last}。";
+                "Given up, although clients got OK: {count} writes, {first} to {last}.",
+                "放弃 {count} 次已返回成功的写入，从 {first} 到 {last}。";
                 count, first, last
             )
         }

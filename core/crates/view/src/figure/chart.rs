@@ -254,7 +254,7 @@ impl<'a> Chart<'a> {
                 (x, vault)
             };
             self.arrow(ends, DeliveryState::Arrives, y, "hue-copy");
-            let names = transfer_words(transfer, shot.scene(), &shot.outline.story, self.lang);
+            let names = transfer_words(transfer, &shot.outline, self.lang);
             let name = bold(m.small).fitting(vault - x - m.tag - 3.5 * HEAD, &names);
             if !name.is_empty() {
                 let width = bold(m.small).width(&name) + m.tag;

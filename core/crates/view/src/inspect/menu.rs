@@ -9,11 +9,13 @@ use crate::inspect::target::Target;
 use crate::members::machines;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{Command, End};
-use zablab_store::base::{ServerId, Text};
+use zablab_store::base::{Order, ServerId, Text};
 
 /// The maximum number of backups in the restore submenu of the vault. To restore an older backup, the user opens that backup's
 /// own menu.
 const RESTORES: usize = 4;
+/// The number of newest backups whose own menus the vault lists. Each costs a trial of its restore.
+const LISTED: usize = 12;
 
 /// A menu or a submenu.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -306,7 +308,29 @@ impl Stock<'_> {
             "这是 ZabLab 的流程，ZooKeeper 没有这条命令，要全部停机，再给每台拷贝同样的文件。"
         );
         rows.extend(page.entry("restore", MenuIcon::Restore, effect));
+        rows.extend(self.backups(look, names));
         rows
+    }
+
+    /// The menus of the single backups, which can be too small to press, or share a row.
+    fn backups(&mut self, look: &InspectContext<'_>, names: BackupNames) -> Option<MenuItem> {
+        let mut all: Vec<_> = look.world.vault().iter().collect();
+        all.order_by_key(|(_, it)| it.begun_at);
+        let pages = all.iter().rev().take(LISTED).filter_map(|(name, _)| {
+            let mut page = MenuPage::of(
+                &Target::Backup(name.to_string()),
+                look,
+                names,
+                &mut *self.judge,
+            )?;
+            page.title = backup_name(names, name);
+            page.entry(&format!("backup-{name}"), MenuIcon::Backup, Text::default())
+        });
+        MenuPage::new(text!("Choose a backup", "选择一份备份"), pages.collect()).entry(
+            "backups",
+            MenuIcon::Backup,
+            Text::default(),
+        )
     }
 }
 

@@ -347,12 +347,15 @@ fn confirmed(world: &World) -> impl Iterator<Item = (Zxid, &Request)> {
 pub fn undone(declared: &Declared, world: &World) -> Text {
     let lost = confirmed(world).filter(|(zxid, _)| declared.lost.contains(zxid));
     match declared.lost.len() {
-        0 => text!("No write with an OK is lost.", "已返回成功的写入都还在。"),
+        0 => text!(
+            "No write with an OK is given up.",
+            "已返回成功的写入都还在。"
+        ),
         1..=NAMED => {
             let writes = Text::list(lost.map(|(_, it)| caption::request(it)));
-            text!("Undone: {writes}.", "被撤销的写入：{writes}。"; writes)
+            text!("Given up: {writes}.", "放弃的写入：{writes}。"; writes)
         }
-        all => text!("Undone: {all} writes that had an OK.", "被撤销的写入共 {all} 条。"; all),
+        all => text!("Given up: {all} writes that had an OK.", "放弃的写入共 {all} 条。"; all),
     }
 }
 

@@ -66,11 +66,11 @@ fn recent_loss(log: &LiveLog, steps: u64) -> Option<Text> {
         ) {
             (0, 0) => return None,
             (0, 1) => text!(
-                "The restore undid 1 confirmed write.",
-                "恢复备份撤销了 1 次已确认的写入。"
+                "The restore gave up 1 confirmed write.",
+                "恢复备份时放弃了 1 次已确认的写入。"
             ),
             (0, n) => {
-                text!("The restore undid {n} confirmed writes.", "恢复备份撤销了 {n} 次已确认的写入。"; n)
+                text!("The restore gave up {n} confirmed writes.", "恢复备份时放弃了 {n} 次已确认的写入。"; n)
             }
             (1, _) => text!("1 confirmed write is lost.", "1 次已确认的写入丢了。"),
             (n, _) => text!("{n} confirmed writes are lost.", "{n} 次已确认的写入丢了。"; n),

@@ -6,9 +6,9 @@
 
 use std::ops::Range;
 
+use super::classifying::{decided, expired, interruption, interrupts};
 use super::committed::Committed;
 use super::folding::WAY_MAX;
-use super::subject::{decided, expired, interruption, interrupts};
 use super::{Move, MoveKind, MovePosition, line};
 use crate::caption::{self, Caption, SubjectNames};
 use crate::text::znode::owner_of;

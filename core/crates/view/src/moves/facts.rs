@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
+use super::classifying::decisions;
 use super::lists::{ListChange, ListsInStep};
-use super::subject::decisions;
 use crate::caption;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::state::Role;
@@ -65,6 +65,12 @@ pub(super) struct MoveFacts {
     pub(super) committers: Vec<End>,
     /// The successor that a leader designates when a reconfiguration removes that leader from the voters.
     pub(super) successor: Option<ServerId>,
+    /// Whether a restore of all servers has ended since the last other fault and the last chapter.
+    pub(super) follows_restore: bool,
+    /// The servers that refuse a client, because it has seen a later zxid than they have.
+    pub(super) refusers: Vec<End>,
+    /// In a move of an incremental backup, the last zxid of its parent.
+    pub(super) parent_end: Option<Zxid>,
     /// The first and last record that is proposed, fsynced or applied.
     records: Option<(Zxid, Zxid)>,
     /// Whether any of the `records` only opens or closes a session. `has_data` is true if any of them does something else.
@@ -188,6 +194,7 @@ impl MoveFacts {
             Decision::Elected { leader, .. } | Decision::JoinedEstablished { leader, .. } => {
                 self.elected = Some(*leader)
             }
+            Decision::RefusedStaleServer { .. } => note(&mut self.refusers, step.actor.end()),
             Decision::NamedSuccessor { successor } => self.successor = Some(*successor),
             Decision::Established { epoch, .. } => self.established = Some(*epoch),
             Decision::WentLooking { why } | Decision::DroppedLearner { why, .. } => {
@@ -239,6 +246,7 @@ impl MoveFacts {
             (&mut self.connected, &later.connected),
             (&mut self.proposers, &later.proposers),
             (&mut self.committers, &later.committers),
+            (&mut self.refusers, &later.refusers),
         ] {
             more.iter().for_each(|end| note(ends, Some(*end)));
         }

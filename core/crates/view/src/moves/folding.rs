@@ -9,9 +9,10 @@
 
 use std::mem::discriminant;
 
+use super::classifying::decided;
 use super::facts::MoveWrites;
 use super::grouping::OpenMove;
-use super::subject::{FoldableActivity, MoveSubject, decided};
+use super::subject::{FoldableActivity, MoveSubject};
 use zablab_store::model::Zxid;
 
 /// If there are more moves than this between two points at which playback stops (such as chapters), less detail is shown, because
@@ -125,7 +126,11 @@ impl Focus {
                 Treatment::Shown
             };
         };
+        // The election after a restore is routine, unless a lesson has chosen its own focus.
+        let is_routine = draft.facts.follows_restore && !self.is_strict && self.writes.is_none();
         let is_shown = match topic {
+            FoldableActivity::Election | FoldableActivity::CatchUp if is_routine => false,
+            FoldableActivity::Refusal => self.is_strict,
             FoldableActivity::Election => self.elections,
             FoldableActivity::CatchUp => {
                 self.catch_ups && (self.preparations || !draft.facts.is_of_first_epoch())

@@ -7,15 +7,17 @@ use std::collections::VecDeque;
 
 use litemap::LiteMap;
 
+use super::classifying::{self, StepDisplay, Subjects};
 use super::facts::MoveFacts;
 use super::folding::{self, Focus, WAY_MAX};
 use super::lists::ListsInStep;
 use super::recovery::{self, RecoveryMove};
-use super::subject::{self, FoldableActivity, MoveSubject, StepDisplay, Subjects};
+use super::restore::{BackupReplay, vault_events};
+use super::subject::{FoldableActivity, MoveSubject};
 use super::{Move, MoveKind, MovePosition, line, together};
 use zablab_sim::history::classify;
 use zablab_sim::protocol::Effect;
-use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
+use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, VaultEvent, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 use zablab_store::phrase::Phrase;
@@ -23,6 +25,8 @@ use zablab_store::phrase::Phrase;
 /// The number of extra moves, beyond `WAY_MAX`, that are allowed between two playback stops (such as chapters) in order to
 /// show recoveries stage by stage. A recovery that does not fit is shown as one move, unless the `Focus` is strict.
 const RECOVERY_ROOM: usize = 6;
+/// A trial restore is told in fewer moves if more than this many would lead to a chapter.
+const WAY_WITH_TRIALS: usize = 12;
 
 /// Builds the moves of a run, one step at a time.
 #[derive(Clone, Debug)]
@@ -48,6 +52,8 @@ pub(super) struct Grouping<'a> {
     closed_by: LiteMap<ClientId, CausingStep>,
     /// For each step in which a server starts, the stages of its recovery, such as loading a snapshot.
     recoveries: LiteMap<StepId, Vec<RecoveryMove>>,
+    replays: LiteMap<StepId, BackupReplay>,
+    follows_restore: bool,
 }
 
 /// A move whose steps are still being collected.
@@ -118,14 +124,35 @@ impl OpenMove {
         if let (MoveSubject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
             self.subject = MoveSubject::EndOfRecovery(*zxid);
         }
-        let part = |it: RecoveryMove| Self {
+        let part = |it: RecoveryMove| self.part(MoveKind::Recovery(it.what), it.line);
+        parts.into_iter().map(part).collect()
+    }
+
+    /// A move that shows an early stage of this move's step.
+    fn part(&self, kind: MoveKind, line: Phrase) -> Self {
+        Self {
             steps: Vec::new(),
-            kind: MoveKind::Recovery(it.what),
-            subject: MoveSubject::PartOfRecovery(it.line),
+            kind,
+            subject: MoveSubject::PartOfRecovery(line),
             stop: None,
             ..self.clone()
+        }
+    }
+
+    /// The moves of a replay, to be played before `self`. A trial gets at most `room` of them.
+    fn replay(&self, replay: &BackupReplay, focus: &Focus, room: usize) -> Vec<Self> {
+        let parts = match () {
+            () if focus.is_strict => replay.parts(usize::MAX),
+            () if !replay.is_trial() => replay.parts(recovery::SINGLY),
+            () => {
+                let mut choices = (0..=recovery::SINGLY).map(|singly| replay.parts(singly));
+                choices.rfind(|it| it.len() <= room).unwrap_or_default()
+            }
         };
-        parts.into_iter().map(part).collect()
+        parts
+            .into_iter()
+            .map(|(what, line)| self.part(MoveKind::Restore(what), line))
+            .collect()
     }
 
     /// Whether the move `next` describes the same event on the same servers as this move, only for another write.
@@ -178,6 +205,8 @@ impl<'a> Grouping<'a> {
             places: LiteMap::new(),
             closed_by: LiteMap::new(),
             recoveries: LiteMap::new(),
+            replays: LiteMap::new(),
+            follows_restore: false,
         }
     }
 
@@ -207,7 +236,7 @@ impl<'a> Grouping<'a> {
         };
         let reading = self.subjects.read(step, lists, world, self.focus);
         if let (StepDisplay::Interrupts(_), Some(subject)) =
-            (&reading, subject::opening(step, world))
+            (&reading, classifying::opening(step, world))
         {
             let place = self.open(subject, MoveKind::BeforeFault, step.at);
             let earlier = self.take_all();
@@ -221,6 +250,8 @@ impl<'a> Grouping<'a> {
             StepDisplay::Interrupts(subject) => {
                 let place = self.open(subject, MoveKind::Fault, step.at);
                 self.floor = place + 1;
+                self.follows_restore =
+                    vault_events(step).any(|it| matches!(it, VaultEvent::Restored { .. }));
                 (self.take_all(), place)
             }
             StepDisplay::Shows(subject) => {
@@ -257,6 +288,20 @@ impl<'a> Grouping<'a> {
         }
     }
 
+    /// Stores what the sentences about a backup need from the vault. `world` must be the state
+    /// right after the step, because the backup may be deleted later.
+    pub(super) fn note_vault(&mut self, step: &Step, world: &World) {
+        if let Some(replay) = BackupReplay::of(step, world) {
+            self.replays.insert(step.id, replay);
+        }
+        let backup = vault_events(step).find_map(|it| world.vault().get(it.backup()));
+        if let Some((backup, draft)) = backup.zip(self.drafts.last_mut())
+            && draft.told == [step.id]
+        {
+            draft.facts.parent_end = backup.manifest.follows_zxid;
+        }
+    }
+
     /// Marks a point at which playback stops, such as a chapter. All waiting steps go into the last move, and later steps may
     /// only join new moves. If there has been no move since the previous stop, an idle move is added, so that every stop ends a
     /// move.
@@ -277,6 +322,7 @@ impl<'a> Grouping<'a> {
         self.put(rest, last);
         self.drafts[last].stop = Some(steps);
         self.floor = last + 1;
+        self.follows_restore = false;
         self.stop = (steps, Some(self.now));
     }
 
@@ -310,6 +356,7 @@ impl<'a> Grouping<'a> {
                     folded = together::with_short_backups(folded);
                 }
                 let mut room = (WAY_MAX + RECOVERY_ROOM).saturating_sub(folded.len());
+                let mut room_for_trials = WAY_WITH_TRIALS.saturating_sub(folded.len());
                 for mut draft in folded {
                     let is_folded = matches!(draft.subject, MoveSubject::Folded(_));
                     let kind = if is_folded {
@@ -332,6 +379,13 @@ impl<'a> Grouping<'a> {
                     {
                         room = room.saturating_sub(parts.len());
                         drafts.extend(draft.split(parts));
+                    }
+                    if let [step] = draft.told[..]
+                        && let Some(replay) = self.replays.remove(&step)
+                    {
+                        let parts = draft.replay(&replay, self.focus, room_for_trials);
+                        room_for_trials = room_for_trials.saturating_sub(parts.len());
+                        drafts.extend(parts);
                     }
                     drafts.push(OpenMove { kind, ..draft });
                 }
@@ -356,6 +410,8 @@ impl<'a> Grouping<'a> {
     }
 
     fn open(&mut self, subject: MoveSubject, kind: MoveKind, at: Instant) -> usize {
+        let mut facts = MoveFacts::default();
+        facts.follows_restore = self.follows_restore;
         self.drafts.push(OpenMove {
             at,
             steps: Vec::new(),
@@ -365,7 +421,7 @@ impl<'a> Grouping<'a> {
             write: None,
             is_first: self.drafts.len() == self.floor,
             stop: None,
-            facts: MoveFacts::default(),
+            facts,
         });
         self.drafts.len() - 1
     }

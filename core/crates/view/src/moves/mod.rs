@@ -6,7 +6,7 @@
 //!
 //! Moves are built by four modules, in this order:
 //!
-//! - `subject` classifies each step by its kind of event. Steps of the same kind can share a move.
+//! - `classifying` gives each step its kind of event. Steps of the same kind can share a move.
 //! - `grouping` assigns each step to a move, so that no step is shown before its causes.
 //! - `folding` merges the moves that the [`Focus`] does not show in detail.
 //! - `line` writes the sentence for each move.
@@ -20,6 +20,7 @@
 //! log in the next. A [`MovePosition`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
 //! next step.
 
+mod classifying;
 pub(crate) mod client_side;
 pub(crate) mod committed;
 mod facts;
@@ -29,17 +30,19 @@ mod line;
 mod lists;
 pub(crate) mod notation;
 pub(crate) mod recovery;
+pub(crate) mod restore;
 mod subject;
 mod together;
 
 use std::ops::Range;
 
+pub(crate) use classifying::{decisions, dropped, expired};
 #[doc(hidden)]
 pub use client_side::news_for_clients;
 pub use folding::Focus;
 pub(crate) use grouping::acts;
 pub use recovery::RecoveryPart;
-pub(crate) use subject::{decisions, dropped, expired};
+pub use restore::RestorePart;
 
 use crate::text::TextLine;
 use grouping::Grouping;
@@ -85,13 +88,18 @@ pub enum MoveKind {
     Recovery(RecoveryPart),
     /// The move summarizes several moves that the [`Focus`] does not show in detail.
     Folded,
+    /// The move shows one stage of a restore or a trial restore, which is a single step too.
+    Restore(RestorePart),
 }
 
 impl MoveKind {
     /// Whether the move shows an early stage of a simulation step, such as a timeout counting down. A later move completes that
     /// step.
     pub const fn is_part(self) -> bool {
-        matches!(self, Self::Silence | Self::BeforeFault | Self::Recovery(_))
+        matches!(
+            self,
+            Self::Silence | Self::BeforeFault | Self::Recovery(_) | Self::Restore(_)
+        )
     }
 }
 
@@ -150,6 +158,7 @@ pub(crate) fn with_phrases(
             }
             grouping.add(&step, lists.as_ref(), world);
             grouping.note_recovery(&step, walk.world());
+            grouping.note_vault(&step, walk.world());
         } else if step.id.0 >= first {
             grouping.skip(&step, lists.as_ref(), world);
         }

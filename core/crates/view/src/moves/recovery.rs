@@ -22,10 +22,10 @@ use zablab_store::tree::{DataTree, Database};
 
 /// The number of log records at the end of a recovery that are replayed in one move each, because each has its own row in
 /// the picture.
-const SINGLY: usize = 3;
+pub(crate) const SINGLY: usize = 3;
 /// A recovery with more znodes or records than this is not split, to avoid repeating a large
 /// recovery just to draw it.
-const SIZE_MAX: u64 = 10_000;
+pub(super) const SIZE_MAX: u64 = 10_000;
 
 /// What a server does in one move of its recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -125,7 +125,7 @@ impl RecoveryMoves<'_> {
             true => phrase!("an older snapshot", "更早的快照"),
             false => phrase!("its newest snapshot", "最新的快照"),
         };
-        let line = match zxid.counter() == 0 && zxid.epoch().0 <= 1 {
+        let line = match precedes_all_writes(zxid) {
             true => phrase!(
                 "{s} loads {which}, {file}. It is from before the first write, so the tree is still empty.",
                 "{s} 加载{which} {file}。它早于第一条事务，所以数据树还是空的。";
@@ -189,6 +189,11 @@ impl RecoveryMoves<'_> {
         };
         self.add(RecoveryPart::DropsTail(self.database.last_zxid), line);
     }
+}
+
+/// Whether a snapshot with this zxid in its name is that of an empty tree.
+pub(crate) const fn precedes_all_writes(zxid: Zxid) -> bool {
+    zxid.counter() == 0 && zxid.epoch().0 <= 1
 }
 
 const fn is_skip(finding: &Finding) -> bool {

@@ -34,6 +34,28 @@ impl ZxidRanges {
         Some(self.0.last()?.1)
     }
 
+    /// The zxids above `floor`.
+    pub(crate) fn after(&self, floor: Zxid) -> Self {
+        let later = self.0.iter().filter(|it| it.1 > floor);
+        Self(
+            later
+                .map(|it| (it.0.max(Zxid(floor.0 + 1)), it.1))
+                .collect(),
+        )
+    }
+
+    /// The single zxids, newest first.
+    pub(crate) fn descending(&self) -> impl Iterator<Item = Zxid> {
+        self.0
+            .iter()
+            .rev()
+            .flat_map(|it| (it.0.0..=it.1.0).rev().map(Zxid))
+    }
+
+    pub(crate) fn count(&self) -> u64 {
+        self.0.iter().map(|it| it.1.0.abs_diff(it.0.0) + 1).sum()
+    }
+
     pub(crate) fn contains(&self, (first, last): (Zxid, Zxid)) -> bool {
         self.0.iter().any(|it| it.0 <= first && last <= it.1)
     }

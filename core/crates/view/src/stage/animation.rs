@@ -16,7 +16,7 @@ use super::layout::plan::StagePlan;
 use super::marks::{self, Entrance};
 use super::shot::Shot;
 use super::svg::{Label, Picture};
-use super::timing::{CHANGE, FILE, LEAD, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
+use super::timing::{CHANGE, HANDOVER, LEAD, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
 use super::wires::{self, Wire};
 use crate::Lang;
 use zablab_sim::world::End;
@@ -42,12 +42,12 @@ impl Animation {
         let (outline, overlay) = (&*shot.outline, &shot.overlay);
         let plan = StagePlan::new(outline, shot.needs(), size, lang);
         let columns = StageColumns::of(&plan, &shot.after, outline);
-        let drawn = |columns: &StageColumns, scene: &Scene| {
-            drawn(marks::of(&plan, columns, scene, (outline, overlay)), &plan)
+        let drawn = |plan: &StagePlan, columns: &StageColumns, scene: &Scene| {
+            drawn(marks::of(plan, columns, scene, (outline, overlay)), plan)
         };
         let (timing, after) = (
             Timing::of(&shot.after, outline),
-            drawn(&columns, &shot.after),
+            drawn(&plan, &columns, &shot.after),
         );
         let labels: Vec<Label> = after.iter().flat_map(|it| it.labels.clone()).collect();
         let wires = wires::of(
@@ -70,11 +70,23 @@ impl Animation {
             animation.wires.iter_mut().for_each(Wire::hurry);
             return animation;
         }
-        let old = StageColumns::of(&plan, &shot.before, outline);
+        let old_plan = Some(StagePlan::new(
+            outline,
+            shot.needs_of(&shot.before),
+            size,
+            lang,
+        ));
+        let is_resized = |it: &StagePlan| {
+            it.side != plan.side
+                && it.zoom == plan.zoom
+                && shot.needs_of(&shot.before).vault != shot.needs().vault
+        };
+        let old_plan = old_plan.filter(is_resized).unwrap_or_else(|| plan.clone());
+        let old = StageColumns::of(&old_plan, &shot.before, outline);
         let widened = old.widened_like(&animation.columns);
-        let before = drawn(&widened, &shot.before);
+        let before = drawn(&plan, &widened, &shot.before);
         if widened != old {
-            animation.pan = paired(drawn(&old, &shot.before), before.clone());
+            animation.pan = paired(drawn(&old_plan, &old, &shot.before), before.clone());
             animation.pan.iter_mut().for_each(|it| it.length = PAN);
         }
         let mut changes = paired(before, after);
@@ -205,10 +217,11 @@ impl Animation {
             // Two kinds of label change without waiting for the event that causes the change: one on a server that is
             // fsyncing, since it announces the fsync, and one that disappears.
             let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
-            let awaits_files = !scene.transfers.is_empty() && mark.entrance != Entrance::Travels
-                // An element that disappears from below the disks goes at once, because the file transfer's arrow needs its
-                // space.
-                && (change.to.is_some() || mark.area.y < self.plan.disk_bottom);
+            let departure = |turn: f32| LEAD + timing.carrying.1 * turn;
+            let awaits_files = scene
+                .transfers
+                .iter()
+                .any(|it| it.is_back() && mark.owner == Some(End::Server(it.server)));
             let cause = cause
                 .or(awaits_files.then_some(timing.arrived))
                 .or(forces.then_some(timing.forced))
@@ -235,7 +248,10 @@ impl Animation {
             }
             change.source = mark.source.filter(|_| is_new).or(change.source);
             (change.start, change.length) = match mark.entrance {
-                Entrance::Travels if is_new => (LEAD, FILE),
+                Entrance::Carried(_, turn) if is_new => (departure(turn), timing.carrying.0),
+                Entrance::Delivered(turn) if change.to.is_some() => {
+                    (departure(turn) + timing.carrying.0 - HANDOVER, HANDOVER)
+                }
                 _ if is_new && mark.source.is_some() => (start, LOSS),
                 _ if change.falls() && forces => (timing.forced - CHANGE, CHANGE),
                 _ if change.is_thrown() => (start, LOSS),

@@ -9,6 +9,7 @@ use super::layout::geometry::{Area, Coarse, Fine, mix, point, within};
 use super::layout::plan::StagePlan;
 use super::marks::{Entrance, Mark};
 use super::svg::{Label, SvgGroup};
+use super::timing::HANDOVER;
 use zablab_store::base::Order;
 
 /// A mark (a drawn element of the picture) with its rendered SVG.
@@ -35,7 +36,10 @@ pub(crate) struct MarkChange {
 pub(crate) fn drawn(marks: Vec<Mark>, plan: &StagePlan) -> Vec<RenderedMark> {
     let (mut all, mut optional) = (Vec::new(), Vec::new());
     for mark in marks {
-        let canvas = mark.shape.draw(mark.area, mark.level, &plan.metrics);
+        let mut canvas = mark.shape.draw(mark.area, mark.level, &plan.metrics);
+        if mark.is_travelling() {
+            canvas.labels.clear();
+        }
         let list = if mark.is_optional {
             &mut optional
         } else {
@@ -63,7 +67,10 @@ pub(crate) fn drawn(marks: Vec<Mark>, plan: &StagePlan) -> Vec<RenderedMark> {
 /// Matches each drawn element in `before` with the one in `after` that has the same key. Returns their transitions in painting
 /// order, without start times yet.
 pub(crate) fn paired(before: Vec<RenderedMark>, after: Vec<RenderedMark>) -> Vec<MarkChange> {
-    let mut before: Vec<Option<RenderedMark>> = before.into_iter().map(Some).collect();
+    let mut before: Vec<Option<RenderedMark>> = before
+        .into_iter()
+        .map(|it| Some(it).filter(|it| !it.mark.is_travelling()))
+        .collect();
     let change = |from: Option<RenderedMark>, to: Option<RenderedMark>| MarkChange {
         from,
         to,
@@ -188,6 +195,18 @@ impl MarkChange {
             ease_out(share)
         };
         match (&self.from, &self.to) {
+            (_, Some(to)) if let Entrance::Carried(track, _) = to.mark.entrance => {
+                if 0.0 < share && share < 1.0 && !is_pan {
+                    let (own, elapsed) = (to.mark.area, ms - self.start);
+                    let center = track.at(elapsed / (self.length - HANDOVER));
+                    let mut place = Area::around(center, own.width, own.height);
+                    place.x = within(place.x, 0.0, plan.width - own.width);
+                    groups.push(
+                        to.group_in(place, 1.0, plan)
+                            .faded(elapsed.min(self.length - elapsed) / HANDOVER),
+                    );
+                }
+            }
             (_, to) if share >= 1.0 => groups.extend(to.as_ref().map(RenderedMark::group)),
             (from, _) if share <= 0.0 => groups.extend(from.as_ref().map(RenderedMark::group)),
             (Some(from), None) => groups.push(from.group().faded(1.0 - share * 1.6)),

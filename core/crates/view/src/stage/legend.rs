@@ -1,7 +1,7 @@
 //! The legend of an exam: a sample of each mark that its pictures do not explain in words.
 
 use super::animation::Animation;
-use super::draw::{RecordBox, Shape, SnapshotShape, TextBox, ZnodeShape};
+use super::draw::{CopyBox, RecordBox, Shape, SnapshotShape, TextBox, ZnodeShape};
 use super::facts::state::RecordLook;
 use super::layout::geometry::{Area, area, point};
 use super::marks::Mark;
@@ -25,6 +25,8 @@ enum Meaning {
     Snapshot,
     DamagedSnapshot,
     Backup,
+    BackedUpRecord,
+    DeletedBackup,
     Znode,
     UndecidedZnode,
     Client,
@@ -49,6 +51,8 @@ impl Meaning {
             Self::Snapshot => lang.pick("snapshot up to here", "到此处为止的快照"),
             Self::DamagedSnapshot => lang.pick("damaged snapshot", "损坏的快照"),
             Self::Backup => lang.pick("backup", "备份"),
+            Self::BackedUpRecord => lang.pick("records in a backup", "备份中的记录"),
+            Self::DeletedBackup => lang.pick("lost backup", "丢失的备份"),
             Self::Znode => lang.pick("znode in memory", "内存中的 znode"),
             Self::UndecidedZnode => lang.pick("znode, no commit seen", "znode，未见提交"),
             Self::Client => lang.pick("client", "客户端"),
@@ -77,7 +81,9 @@ impl Meaning {
             Shape::Slot(None) => Self::Missing,
             Shape::Snapshot(file) if file.class == "snapshot-damaged" => Self::DamagedSnapshot,
             Shape::Snapshot(_) => Self::Snapshot,
-            Shape::Card(card) if card.class == "card-copy" => Self::Backup,
+            Shape::Card(card) if card.class == "card-band" => Self::Backup,
+            Shape::Card(card) if card.class == "card-deleted" => Self::DeletedBackup,
+            Shape::Copy(_) => Self::BackedUpRecord,
             Shape::Node(znode) if znode.is_undecided => Self::UndecidedZnode,
             Shape::Node(_) => Self::Znode,
             Shape::Bubble(..) => Self::Client,
@@ -150,6 +156,11 @@ fn sample(shape: Shape) -> (Shape, Area) {
             number: String::new(),
             words: String::new(),
             ..record
+        }),
+        Shape::Copy(copy) => Shape::Copy(CopyBox {
+            number: String::new(),
+            words: String::new(),
+            ..copy
         }),
         Shape::Snapshot(file) => Shape::Snapshot(SnapshotShape {
             fuzzy: 0.0,

@@ -45,6 +45,7 @@ mod table;
 pub(crate) mod tag;
 mod targets;
 mod timing;
+mod vault_table;
 mod wires;
 mod words;
 

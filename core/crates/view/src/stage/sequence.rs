@@ -128,6 +128,9 @@ impl Stage {
                 .unwrap_or_default(),
         }];
         let mut replay = StageReplay::new(timeline, notes, &story);
+        if let Some(before) = before {
+            replay.vault = Arc::clone(&before.after.state.vault);
+        }
         let earlier = before.filter(|_| is_animated).map(|it| &it.after.state);
         let found = replay.leap(earlier, world, told, logs);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);

@@ -110,7 +110,7 @@ impl Shot {
                 backup.status = BackupStatus::Complete;
             }
         }
-        (outline.has_counts, outline.stresses_epochs) = (false, false);
+        (outline.has_counts, outline.has_hints) = (false, false);
         let after = Arc::new(scene);
         let mut shot = Self {
             line: Text::default(),
@@ -184,7 +184,11 @@ impl Shot {
     }
 
     pub(crate) fn needs(&self) -> Needs {
-        let needs = self.outline.needs_of(&self.after);
+        self.needs_of(&self.after)
+    }
+
+    pub(crate) fn needs_of(&self, scene: &Scene) -> Needs {
+        let needs = self.outline.needs_of(scene);
         if self.is_interactive {
             needs.with_targets()
         } else {

@@ -157,9 +157,6 @@ impl Default for Story {
     }
 }
 
-/// The maximum number of records that `mentioned_records` returns. The newest are kept.
-const MENTIONED_MAX: usize = 64;
-
 impl Story {
     /// The word in a chapter's `show` setting that labels servers and votes with their election rounds, in the whole lesson.
     pub const ROUNDS: &str = "rounds";
@@ -193,19 +190,6 @@ impl Story {
     pub(crate) fn backup_name(&self, id: &str) -> Option<&Text> {
         let named = self.backups.iter().find(|(it, _)| it == id);
         named.map(|(_, name)| name)
-    }
-
-    /// The newest writes to znodes that the chapters mention, in ascending order.
-    pub(crate) fn mentioned_records(&self, timeline: &Timeline) -> Vec<Arc<Record>> {
-        let paths = || self.mentions.iter().flat_map(|(_, paths)| paths);
-        let is_mentioned = |record: &&Arc<Record>| {
-            let written = record.txn.body.paths();
-            paths().any(|it| written.contains(&&**it))
-        };
-        let all = timeline.monitor().seen().map(|(record, _)| record);
-        let mut records: Vec<Arc<Record>> = all.filter(is_mentioned).cloned().collect();
-        records.drain(..records.len().saturating_sub(MENTIONED_MAX));
-        records
     }
 
     /// All log records of the writes in `self.writes`, from anywhere in the run.

@@ -1,8 +1,9 @@
 //! The picture in words: a table with a row for each server, client and backup.
 
 use super::layout::rows::{ROWS_MAX, Rows};
-use super::marks::{Pile, backup_words, client_status, restore_words, role_words, store_words};
+use super::marks::{Pile, client_status, role_words, store_words};
 use super::shot::Shot;
+use super::vault_table;
 use super::words;
 use crate::Lang;
 
@@ -11,7 +12,7 @@ use crate::Lang;
 pub struct Table {
     /// The column headers.
     pub head: Vec<String>,
-    /// Servers from left to right, then clients, sites, backups, files and the store.
+    /// Servers from left to right, then clients, sites, files, the store and backups.
     pub rows: Vec<Vec<String>>,
 }
 
@@ -78,6 +79,11 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
                 .disk_fault
                 .map(|it| words::disk_fault(it, lang)[0].to_owned()),
         );
+        disk.extend(
+            activity
+                .raised_from
+                .map(|old| format!("epoch e{old} → e{}", server.current)),
+        );
         memory.extend((server.refusal.as_ref()).map(|it| words::refusal(it, lang).0[0].to_owned()));
         for (list, name) in server
             .lists
@@ -132,11 +138,6 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
             );
         }
     }
-    for backup in &scene.state.vault.backups {
-        let said = backup_words(backup, &outline.story, outline.zxids(), lang);
-        let lines = [said.range, said.status].map(|it| it.into_iter().next());
-        add(&said.title[0], lines.into_iter().flatten().collect());
-    }
     if let Some((server, _)) = outline.listed {
         let said = scene.listing.iter().map(|it| {
             let detail = it
@@ -150,15 +151,11 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
             said.collect(),
         );
     }
-    if let Some(restore) = &scene.restore {
-        let mut said = restore_words(restore, shot.overlay.asks, outline.zxids(), lang);
-        said.truncate(1);
-        add(lang.pick("Restore", "恢复"), said);
-    }
     if let Some(store) = &scene.state.store {
         let lines = store_words(store, scene, outline.zxids(), lang).into_iter();
         let said = lines.map(|it| format!("{} {}", it.who[0], it.result[1]));
         add(lang.pick("Store", "存储"), said.collect());
     }
+    table.rows.extend(vault_table::rows(shot, &rows, lang));
     table
 }

@@ -3,6 +3,7 @@
 use super::animation::Animation;
 use super::draw::Shape;
 use super::layout::geometry::{Area, area, point, within};
+use super::layout::vault::VaultColumns;
 use super::marks::Mark;
 use crate::{Lang, Target};
 use zablab_sim::world::End;
@@ -83,7 +84,19 @@ impl Animation {
             ("backup", _) if *state != "deleted" => {
                 let name = say!(lang, "backup {id}", "备份 {id}"; id);
                 let target = Target::Backup(id.clone());
-                (target, format!("backup-{id}"), name, own, None)
+                // Only the label of a band is the backup's, so that the vault itself is easy to press.
+                let x = if own.y < self.plan.log_bottom {
+                    VaultColumns::of(&self.plan).names.0
+                } else {
+                    own.x
+                };
+                (
+                    target,
+                    format!("backup-{id}"),
+                    name,
+                    area(x, own.y, own.right() - x, own.height),
+                    None,
+                )
             }
             _ => return None,
         };

@@ -6,6 +6,8 @@ use super::facts::scene::{Counted, DiskActivity};
 use super::facts::state::{DiskCondition, RecordLook, ShownRole};
 use crate::moves::RecoveryPart;
 use crate::moves::notation::{numbered_member_list, numbers, short_member_list};
+use crate::moves::recovery::precedes_all_writes;
+use crate::servers::ranges::ZxidRanges;
 use crate::{Text, caption};
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::{Packet, state};
@@ -26,6 +28,31 @@ pub(crate) fn range((first, last): (Zxid, Zxid)) -> Phrase {
         false => last.on_page().phrase(),
     };
     phrase!("{first}–{last}", "{first}–{last}"; first = first.on_page(), last)
+}
+
+/// The label of a box of records. The shortest forms name only the last record.
+pub(crate) fn ranges(all: &ZxidRanges, zxids: Notation) -> Vec<String> {
+    // A range may run on into the next epoch, but not across records that are missing.
+    let parts = all.all().chunk_by(|_, next| next.0.counter() == 1);
+    let parts: Vec<(Zxid, Zxid)> = parts.map(|it| (it[0].0, it[it.len() - 1].1)).collect();
+    let Some(&(first, last)) = parts.last() else {
+        return vec![String::new()];
+    };
+    let written: Vec<String> = parts.iter().map(|it| range(*it).english(zxids)).collect();
+    let mut texts = vec![written.join(", ")];
+    if let [_, .., newest] = &written[..] {
+        texts.push(format!("…, {newest}"));
+    } else if first != last {
+        texts.push(format!("…{}", zxids.of(last)));
+        // Counters alone are ambiguous after the first epoch.
+        if first.epoch() == last.epoch() && last.epoch().0 <= 1 {
+            texts.push(format!("{}–{}", first.counter(), last.counter()));
+        }
+    }
+    texts.push(zxids.of(last));
+    texts.extend((first != last).then(|| format!("..{}", last.counter())));
+    texts.push(last.counter().to_string());
+    texts
 }
 
 /// The name of a message and its detail, such as an epoch. Ranges of zxids are not included, because the caller adds them when it
@@ -91,6 +118,11 @@ pub(crate) fn message(payload: &Payload) -> (Text, Phrase) {
     (wire(), about)
 }
 
+/// Stands for a value that would give an answer away.
+pub(crate) const fn hidden(lang: Lang) -> &'static str {
+    lang.pick("hidden", "已遮住")
+}
+
 pub(crate) fn round(round: u64, lang: Lang) -> String {
     say!(lang, "round {round}", "第 {round} 轮"; round)
 }
@@ -148,8 +180,8 @@ pub(crate) const fn look(
         ),
         RecordLook::Unreachable => (lang.pick("out of reach", "读不到"), ""),
         RecordLook::Undone => (
-            lang.pick("undone by the restore", "因恢复备份而撤销"),
-            lang.pick("undone", "已撤销"),
+            lang.pick("given up by the restore", "恢复备份时已放弃"),
+            lang.pick("given up", "已放弃"),
         ),
         RecordLook::Stray => (
             lang.pick("only in this tree", "只在这棵树里"),
@@ -326,7 +358,7 @@ pub(crate) const fn disk_work(work: DiskActivity, lang: Lang) -> Option<[&'stati
 
 pub(crate) fn snapshot(file: &SnapshotFile, zxids: Notation, lang: Lang) -> [String; 3] {
     let word = lang.pick("snapshot", "快照");
-    let is_empty = file.zxid.counter() == 0 && file.zxid.epoch().0 <= 1;
+    let is_empty = precedes_all_writes(file.zxid);
     let name = match is_empty {
         true => lang.pick("empty snapshot", "空快照").to_owned(),
         false => format!("{word} {}", zxids.of(file.zxid)),
@@ -337,10 +369,17 @@ pub(crate) fn snapshot(file: &SnapshotFile, zxids: Notation, lang: Lang) -> [Str
         SnapshotState::Damaged => lang.pick("damaged", "已损坏"),
         _ if file.fuzzy_to.is_some() => lang.pick("fuzzy", "模糊"),
         SnapshotState::Unforced => lang.pick("not forced", "未落盘"),
-        SnapshotState::Whole => return [String::new(), name, word.to_owned()],
+        SnapshotState::Whole => {
+            let short = if is_empty {
+                lang.pick("empty", "空")
+            } else {
+                word
+            };
+            return [String::new(), name, short.to_owned()];
+        }
     };
     let short = match file.state {
-        SnapshotState::Unfinished | SnapshotState::Damaged => state,
+        SnapshotState::Unfinished | SnapshotState::Damaged | SnapshotState::Whole => state,
         _ => word,
     };
     [

@@ -123,8 +123,16 @@ impl<'a> Writes<'a> {
         let others = holder.queued.keys().copied().chain(self.recall().all_cut());
         let zxids: BTreeSet<Zxid> = logged.chain(others).gather();
         let entry = |zxid: &Zxid| {
-            let txn = self.own_txn(holder, *zxid)?;
-            let place = self.place_of(holder, &txn);
+            let placed = |txn| (self.place_of(holder, &txn), txn);
+            let own = placed(self.own_txn(holder, *zxid)?);
+            // After an admin restore, the tree and the log can have different writes under one zxid.
+            let mut rivals = self.with_zxid(*zxid).map(|it| placed(self.txn(it)));
+            let (place, txn) = match own.0.record {
+                InLog::No if !holder.queued.contains_key(zxid) => {
+                    rivals.find(|it| it.0.record == InLog::Whole).unwrap_or(own)
+                }
+                _ => own,
+            };
             let is_here = match place.record {
                 InLog::Damaged(_) => true,
                 InLog::Purged => holder.queued.contains_key(zxid),

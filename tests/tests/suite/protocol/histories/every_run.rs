@@ -49,7 +49,7 @@ fn after_a_joint_restore_the_run_says_that_it_is_not_judged() {
         .checks()
         .last()
         .and_then(|check| check.saw.as_deref());
-    let wanted = "WriteLinear is not judged: a restore has undone writes on purpose";
+    let wanted = "WriteLinear is not judged: a restore has given up writes on purpose";
     assert_eq!(saw, Some(wanted));
 }
 

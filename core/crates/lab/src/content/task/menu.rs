@@ -118,6 +118,9 @@ impl MenuFilter<'_> {
                 menu.items.extend(item);
             }
         }
+        // Its entries do not name their backups, so they must stay on their own pages.
+        let mut backups = Vec::from_iter(take(&mut menu.items, "backups"));
+        self.retain(&mut backups);
         let more = take(&mut menu.items, "more");
         rows.append(&mut menu.items);
         self.retain(&mut rows);
@@ -145,6 +148,7 @@ impl MenuFilter<'_> {
             rows.push(MenuItem::Page(more));
         }
         menu.items = opened_out(rows);
+        menu.items.append(&mut backups);
         if menu.items.is_empty() {
             menu.about = text!(
                 "The task allows nothing here now.",

@@ -107,7 +107,7 @@ fn a_restore_names_the_undone_write_and_the_refused_client() {
     let said = press(&mut lab, &Target::Vault, "restore-jointly-sunday");
     assert_eq!(
         consequence(&lab),
-        "The restore is finished. Undone: setData /limit."
+        "The restore is finished. Given up: setData /limit."
     );
     assert!(
         said.contains("of Sunday") && said.contains("refuses such a client"),

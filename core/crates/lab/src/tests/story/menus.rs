@@ -111,7 +111,7 @@ fn a_deleted_znode_comes_back_from_a_full_and_an_incremental_backup() {
     watch(&mut lab);
     assert_eq!(
         success(&lab),
-        "The restore is finished. Undone: delete /key2. /key2 is back. The servers serve the data of b2, up to e1·3."
+        "The restore is finished. Given up: delete /key2. /key2 is back. The servers serve the data of b2, up to e1·3."
     );
     assert!((1..=3).all(|id| lab.znode(ServerId(id), "/key2").is_some()));
     assert!(lab.breaches().is_empty());
@@ -128,6 +128,14 @@ fn a_backup_that_holds_the_deletion_can_be_restored_to_just_before_it() {
     press(&mut lab, "S2/key1", &["set"]);
     press(&mut lab, "S1/key1", &["delete"]);
     back_up(&mut lab, "incremental");
+    choose(
+        &mut lab,
+        &Target::Vault,
+        &["backups", "backup-b1", "verify"],
+    );
+    watch(&mut lab);
+    let vault = lab.run().world().expect("a moment").vault();
+    assert!(vault.get("b1").is_some_and(|it| it.judged.is_some()));
     choose(&mut lab, &Target::Vault, &["restore", "restore-before-b2"]);
     watch(&mut lab);
     assert!(success(&lab).contains("/key1 is back"));

@@ -216,7 +216,7 @@ fn a_chinese_name_of_a_backup_has_no_spaces_around_it() {
     };
     assert_eq!(
         content::lesson::task::words::past_action(&copy, guide),
-        text!("Copy Sunday to S1", "把“周日”复制到 S1")
+        text!("Copy ‘Sunday’ to S1", "把“周日”复制到 S1")
     );
 }
 

@@ -450,7 +450,8 @@ impl World {
     }
 
     /// Reassembles the files of a backup and its ancestors, as they were in the server's `version-2` directory.
-    fn put_together(&self, name: &str) -> Result<BTreeMap<FileName, Content>, Refusal> {
+    #[doc(hidden)]
+    pub fn put_together(&self, name: &str) -> Result<BTreeMap<FileName, Content>, Refusal> {
         let refused = |why| Refusal::NotRestorable {
             name: name.to_owned(),
             why: NotThere::Backup(why),

@@ -265,6 +265,12 @@ impl JointRestore {
         &self.declared.servers[..self.staged]
     }
 
+    /// The snapshot and the epoch files that every server gets, and the epoch in the latter.
+    #[doc(hidden)]
+    pub const fn output(&self) -> (&BTreeMap<FileName, Content>, Epoch) {
+        (&self.files, self.epoch)
+    }
+
     /// The current transfer and its destination.
     pub fn transfer(&self) -> Option<(ServerId, Transfer)> {
         Some((*self.declared.servers.get(self.staged)?, self.transfer?))

@@ -3,9 +3,10 @@
 use super::{LineContext, SubjectNames, span, them};
 use crate::Text;
 use crate::caption::{self, Caption};
+use crate::moves::classifying::decided;
 use crate::moves::lists::ListChange;
 use crate::moves::notation::short_member_list;
-use crate::moves::subject::{FoldableActivity, MoveSubject, decided};
+use crate::moves::subject::{FoldableActivity, MoveSubject};
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::world::{Command, End, Outcome, SiteChange};

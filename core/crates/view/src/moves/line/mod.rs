@@ -4,8 +4,9 @@
 mod members;
 mod storage;
 
+use super::classifying::{decisions, dropped};
 use super::facts::MoveFacts;
-use super::subject::{FoldableActivity, MoveSubject, decisions, dropped};
+use super::subject::{FoldableActivity, MoveSubject};
 use crate::Text;
 use crate::caption::decision::{self, Deciders};
 use crate::caption::{self, Caption, NAMED_MAX, SubjectNames, z};
@@ -27,10 +28,10 @@ pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts, world: &World) -> Phr
     let text = line.of_members(subject);
     let text = text.or_else(|| line.of_clients(subject));
     let text = text.or_else(|| line.of_writes(subject));
+    let text = text.or_else(|| line.of_recoveries(subject));
     let text = text.or_else(|| line.of_decision(subject));
     let text = text.or_else(|| line.of_first_start(subject));
     let text = text.or_else(|| line.of_epochs(subject));
-    let text = text.or_else(|| line.of_recoveries(subject));
     let text = text.or_else(|| match subject {
         MoveSubject::Alone(Caption::Vault(event)) => line.of_backups(event),
         MoveSubject::Alone(_) => line.of_stream(),
@@ -355,6 +356,7 @@ impl LineContext<'_> {
             FoldableActivity::Write | FoldableActivity::Session => self.folded_sessions(),
             FoldableActivity::Election => self.folded_election(),
             FoldableActivity::CatchUp => self.folded_catch_up(),
+            FoldableActivity::Refusal => self.folded_refusals(),
             FoldableActivity::Repetition => phrase!(
                 "The same happens again and again, for {time}.", "同样的事反复发生，持续了 {time}。";
                 time = time(self.facts.until.since(self.facts.first.as_ref()?.at))

@@ -15,6 +15,13 @@ impl LineContext<'_> {
         let actors = &self.actors;
         Some(match subject {
             MoveSubject::PartOfRecovery(line) => line.clone(),
+            MoveSubject::Recovered {
+                zxid, replayed: 0, ..
+            } if self.facts.follows_restore => phrase!(
+                "{who} the new snapshot, which holds the restored data up to {zxid}.",
+                "{who} 加载新的快照，恢复出的数据到 {zxid} 为止。";
+                who = actors.with("loads", "load"), zxid = z(*zxid)
+            ),
             MoveSubject::EndOfRecovery(zxid) => phrase!(
                 "Nothing more is in the log, so the recovery of {s} is complete. Its data reaches {zxid}.",
                 "事务日志里没有更多记录，所以 {s} 恢复完毕，数据到 {zxid} 为止。";
@@ -22,6 +29,19 @@ impl LineContext<'_> {
             ),
             _ => return None,
         })
+    }
+
+    pub(super) fn folded_refusals(&self) -> Phrase {
+        let refusal = phrase!(
+            "{who} clients that have seen later zxids.",
+            "客户端见过更新的 zxid，所以被 {who} 拒绝。";
+            who = SubjectNames::of(&self.facts.refusers, self.world).with("refuses", "refuse")
+        );
+        phrase!(
+            "{refusal} Until the first write, only the leader accepts them: its zxid has the new epoch.",
+            "{refusal}第一次写入之前，只有 Leader 会接受它们，因为它的 zxid 属于新的 epoch。";
+            refusal
+        )
     }
 
     pub(super) fn of_several(&self, what: &SharedEvent, servers: &[ServerId]) -> Phrase {
@@ -88,9 +108,10 @@ impl LineContext<'_> {
                 ..
             } => match parent {
                 Some(parent) => phrase!(
-                    "{backup} begins. It is incremental: it takes only what {server} has logged since {parent}.",
-                    "{backup}开始。这是增量备份，只复制 {server} 在{parent}之后记下的日志。";
-                    backup = Phrase::backup(backup), server, parent = Phrase::backup(parent)
+                    "{backup} is incremental. It continues {parent}, which ends with {end}.",
+                    "{backup}是增量备份，接在 {parent} 之后，后者到 {end} 为止。";
+                    backup = Phrase::backup(backup), parent = Phrase::backup_name(parent),
+                    end = z(self.facts.parent_end?)
                 ),
                 None => phrase!(
                     "{backup} begins. It is a full one: a snapshot of {server}, and the log that continues it.",
@@ -99,14 +120,21 @@ impl LineContext<'_> {
                 ),
             },
             VaultEvent::Verified { backup, verdict } => verified(backup, verdict),
+            VaultEvent::Copying { backup, server, .. } if let Some(end) = self.facts.parent_end => {
+                phrase!(
+                    "Only the records after {end} travel from {server} to {backup}, oldest first.",
+                    "只有 {end} 之后的记录从 {server} 复制到{backup}，先旧后新。";
+                    end = z(end), server, backup = Phrase::backup(backup)
+                )
+            }
             VaultEvent::Copying {
                 backup,
                 server,
                 file,
                 ..
             } if file.starts_with("log.") => phrase!(
-                "{backup} copies {file} from {server}, because the newest writes are only in the log.",
-                "最新的写入只在事务日志里，所以{backup}从 {server} 复制 {file}。";
+                "{backup} copies {file} from {server}, as far as it reaches now, because a restore replays the log.",
+                "恢复时要重放事务日志，所以{backup}从 {server} 复制 {file}，复制到它此刻的末尾。";
                 backup = Phrase::backup(backup), file, server
             ),
             VaultEvent::Copying {
@@ -154,14 +182,13 @@ impl LineContext<'_> {
                 }
             ),
             VaultEvent::Restored { declared, epoch } if !declared.drop_sessions => phrase!(
-                "All servers change to the restored files at once. Their new epoch, e{epoch}, keeps any zxid from being used twice.",
-                "所有服务器同时换用恢复出的文件。它们使用新的 epoch e{epoch}，所以不会重复使用任何 zxid。";
-                epoch
+                "All servers change to the restored files at once. Their data now ends at {zxid}, and their epoch rises to e{epoch}.",
+                "所有服务器同时换用恢复出的文件。数据到 {zxid} 为止，epoch 升为 e{epoch}。";
+                zxid = z(declared.zxid), epoch
             ),
-            VaultEvent::Staged { backup, .. } => phrase!(
-                "The files of {backup} are copied beside the old ones and checked. Nothing is replaced yet.",
-                "{backup}的文件先复制到旧文件旁边并通过校验，此时还没有替换任何文件。";
-                backup = Phrase::backup(backup)
+            VaultEvent::Staged { .. } => phrase!(
+                "The new files are copied beside the old ones and checked. Nothing is replaced yet.",
+                "新文件先复制到旧文件旁边并通过校验，此时还没有替换任何文件。"
             ),
             _ => return None,
         })
@@ -178,7 +205,8 @@ fn verified(backup: &str, verdict: &TrialResult) -> Phrase {
             );
         }
         Err(NotRestorable::ParentLost { parent, .. }) => phrase!(
-            "It rests on {parent}, which is gone.", "它依赖的{parent}已经不在了。"; parent = Phrase::backup(parent)
+            "It rests on {parent}, which is gone.", "它依赖的 {parent} 已经不在了。";
+            parent = Phrase::backup_name(parent)
         ),
         Err(NotRestorable::ChecksumWrong { backup, file }) => phrase!(
             "{file} in {backup} has changed since it was copied.",

@@ -25,6 +25,7 @@ pub enum StageIcon {
     File,
     Eye,
     Chain,
+    Empty,
 }
 
 impl StageIcon {
@@ -56,6 +57,7 @@ impl StageIcon {
                 r#"<path d="M-11 0Q0-12 11 0 0 12-11 0Z" class="pen"/><path d="M0-3.5a3.5 3.5 0 1 0 .1 0" class="fill-hue"/>"#
             }
             Self::Chain => r#"<path d="M-4-7a4 4 0 0 1 8 0V7a4 4 0 0 1-8 0ZM0-4V4" class="pill"/>"#,
+            Self::Empty => r#"<path d="M0-8a8 8 0 1 0 .1 0M-10 10 10-10" class="pen"/>"#,
             Self::Pause => r#"<path d="M-6-6h4V6h-4ZM2-6h4V6H2Z" class="fill-hue"/>"#,
         }
     }

@@ -1,19 +1,21 @@
 //! Turns each shape of the stage into SVG that fills a given bounding box. It does not read the simulation's state.
 
 mod client_view;
+mod copy;
 pub(crate) mod icon;
 mod machine;
 mod record;
 mod storage;
 
 pub(crate) use client_view::{Trail, ZnodeCard};
+pub(crate) use copy::{CopyBox, CopyLook};
 pub(crate) use icon::StageIcon;
 pub(crate) use machine::ServerToken;
 pub(crate) use record::RecordBox;
-pub(crate) use storage::{SnapshotShape, TextBox, TransferArrow};
+pub(crate) use storage::{SnapshotShape, TextBox};
 
 use super::facts::members::SiteFaults;
-use super::layout::geometry::{Area, Coarse, Fine, Point, Route, area, point};
+use super::layout::geometry::{Area, Coarse, Fine, Point, Route, Track, area, point};
 use super::layout::plan::Metrics;
 use super::layout::width::{Font, bold, regular};
 use super::svg::{Canvas, TextAnchor};
@@ -55,7 +57,11 @@ pub(crate) enum Shape {
     /// A box with a title at the top. It is used for the backup vault, the external store and the list of files.
     Cabinet(Words),
     Card(TextBox),
-    Transfer(TransferArrow),
+    Copy(CopyBox),
+    /// An arrow with the given colour class. It ignores its box.
+    Arrow(Track, &'static str),
+    /// A bracket that is as high as its box, and open towards the side on which the box extends.
+    Brace,
     /// A straight line with the given CSS class.
     Line(&'static str),
     /// An outline around another mark, with the given CSS class.
@@ -232,7 +238,17 @@ impl Shape {
             Self::Snapshot(snapshot) => snapshot.draw(c, place, m),
             Self::Cabinet(name) => storage::cabinet(c, place, name, m),
             Self::Card(card) => card.draw(c, place, m),
-            Self::Transfer(transfer) => transfer.draw(c, place, level, m),
+            Self::Copy(copy) => copy.draw(c, place, m),
+            Self::Arrow(track, hue) => copy::arrow(c, track, hue),
+            Self::Brace => c.line(
+                &[
+                    top_right,
+                    top_left,
+                    point(place.x, place.bottom()),
+                    point(place.right(), place.bottom()),
+                ],
+                "bracket",
+            ),
             Self::Line(class) => {
                 let end = point(
                     place.x + place.width * level,

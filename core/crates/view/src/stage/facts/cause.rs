@@ -10,7 +10,7 @@
 //!
 //! The highlight is hidden while a question is open, and ends when all committed writes are safe again.
 
-use super::vault;
+use super::restore;
 use crate::moves::notation::short_member_list;
 use crate::{Text, panels::guarantee};
 use zablab_sim::check::assumption::{BrokenAssumption, Damage, DamageKind};
@@ -36,7 +36,7 @@ impl BreachCause {
     /// The causes of the broken guarantees, in the order in which the guarantees break.
     pub(crate) fn all(timeline: &Timeline) -> Vec<Self> {
         let mut violations: Vec<_> = timeline.monitor().verdicts().violations().collect();
-        let by_hand = vault::restores_by_hand(timeline);
+        let by_hand = restore::restores_by_hand(timeline);
         violations.retain(|it| {
             let copy = it.assumption.as_ref().and_then(damage);
             !copy.is_some_and(|copy| by_hand.iter().any(|steps| steps.contains(&copy.at.0)))

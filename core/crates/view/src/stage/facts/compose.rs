@@ -4,13 +4,14 @@
 use std::sync::Arc;
 
 use super::aftermath::Aftermath;
+use super::chain::{self, BackupUse, OpenChain};
 use super::listing;
 use super::people::Person;
 use super::replay::MoveFindings;
 use super::scene::{Activity, CaptionedSteps, Scene};
 use super::sends::{MoveInput, Traffic};
 use super::state::{ClientFacts, RecordLook, Server, ServerWrite, ShownRole, State};
-use super::vault;
+use super::transfer::VaultTransfer;
 use super::znodes;
 use super::znodes::ZNODES;
 use crate::moves::{Move, MoveKind, RecoveryPart};
@@ -35,6 +36,7 @@ pub(crate) fn scenes(
     let mut scenes: Vec<Arc<Scene>> = Vec::new();
     let mut requests_at_start = Vec::new();
     let mut aftermath = Aftermath::default();
+    let mut uses = Vec::new();
     for (index, mut found) in found.into_iter().enumerate() {
         let it = index.checked_sub(1).map(|at| &moves[at]);
         let (kind, before) = (
@@ -105,8 +107,14 @@ pub(crate) fn scenes(
                 MoveKind::Recovery(RecoveryPart::Replays(first, last)) => vec![first, last],
                 _ => found.told.iter().flat_map(touched).collect(),
             },
-            transfers: vault::transfers(&found.told),
-            restore: found.restore.clone().or(state.vault.restore.clone()),
+            transfers: VaultTransfer::all(&found.told, &before.state.vault, &state.vault),
+            rebuild: found.rebuild.take().map(|it| it.with_paths(&paths)),
+            chain: OpenChain::default(),
+            restore: found
+                .restore
+                .clone()
+                .or(found.coming_restore.take())
+                .or(state.vault.restore.clone()),
             listing: match story.lists_files_of {
                 Some(_) => listing::in_scene(&state, &before, story),
                 None => Vec::new(),
@@ -125,8 +133,11 @@ pub(crate) fn scenes(
             restore.outage = restore.outage.or(found.outage);
         }
         aftermath.note(&mut scene, &found);
+        scene.show_restored_trees(told);
+        uses.push(found.told.iter().find_map(BackupUse::of));
         scenes.push(Arc::new(scene));
     }
+    chain::open(&mut scenes, &uses, story);
     scenes
 }
 

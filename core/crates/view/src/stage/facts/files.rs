@@ -102,6 +102,21 @@ impl DiskFiles {
     }
 }
 
+impl SnapshotFile {
+    /// Reads a snapshot that is on no server's disk. Damage is not reported, because an operator
+    /// learns of it only from a verification.
+    pub(crate) fn copied(name: &FileName, content: &Content, config: &Config) -> Self {
+        let (zxid, decoded) = (snapshot::zxid_of(name), decode(name, content, config));
+        Self {
+            name: name.clone(),
+            zxid,
+            fuzzy_to: decoded.digest_at.and_then(|to| fuzzy_end(zxid, to)),
+            state: SnapshotState::Whole,
+            tree: decoded.tree,
+        }
+    }
+}
+
 impl FileCache {
     pub(crate) fn snapshot(
         &mut self,

@@ -2,8 +2,10 @@
 
 pub(crate) mod aftermath;
 pub(crate) mod cause;
+pub(crate) mod chain;
 pub(crate) mod client_side;
 pub(crate) mod compose;
+pub(crate) mod contents;
 pub(crate) mod files;
 pub(crate) mod lingering;
 pub(crate) mod listing;
@@ -12,8 +14,10 @@ pub(crate) mod members;
 pub(crate) mod people;
 pub(crate) mod reader;
 pub(crate) mod replay;
+pub(crate) mod restore;
 pub(crate) mod scene;
 pub(crate) mod sends;
 pub(crate) mod state;
+pub(crate) mod transfer;
 pub(crate) mod vault;
 pub(crate) mod znodes;

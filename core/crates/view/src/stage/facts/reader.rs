@@ -43,8 +43,6 @@ pub(crate) struct StateBuilder<'a> {
     pub(crate) snapshots: Option<&'a mut FileCache>,
     /// The writes that the lesson is about. They stay in a server's list of records even when only a snapshot contains them.
     pub(crate) named: &'a [Arc<Record>],
-    /// The log records of all writes to the znodes that the lesson's text mentions.
-    pub(crate) mentioned: &'a [Arc<Record>],
     /// The server whose files the picture lists by name, if any.
     pub(crate) listed: Option<ServerId>,
 }
@@ -158,7 +156,7 @@ impl StateBuilder<'_> {
     }
 
     /// The state of all servers and clients.
-    pub(crate) fn state(&mut self) -> State {
+    pub(crate) fn state(&mut self, vault: Arc<VaultFacts>) -> State {
         let world = self.world;
         let mut clients = vec![None; world.clients().len()];
         for client in clients::listed(world) {
@@ -173,10 +171,7 @@ impl StateBuilder<'_> {
             one_way_cuts: (world.cuts().flat_map(|(a, b)| [(a, b), (b, a)]))
                 .filter(|(from, to)| !world.is_cut_from(*to, *from))
                 .collect(),
-            vault: match world.vault().iter().next().is_some() || world.vault().cut {
-                true => Arc::new(VaultFacts::of(&self.writes, self.named, self.mentioned)),
-                false => Arc::default(),
-            },
+            vault,
             store: store(world),
             half_decides: quorum::half_decides(world),
         }

@@ -8,17 +8,21 @@ use litemap::LiteMap;
 
 use super::files::FileCache;
 use super::reader::{self, StateBuilder};
+use super::restore::{self, Rebuild, Restore};
 use super::sends::Traffic;
 use super::state::{ClientFacts, RecordLook, Server, ServerWrite, State};
-use super::vault::{self, Restore};
+use super::vault::VaultFacts;
 use super::znodes;
-use crate::moves::{Move, MoveKind, MovePosition, acts, recovery};
+use crate::moves::{Move, MoveKind, MovePosition, RestorePart, acts, recovery};
 use crate::servers::log_index::LogIndex;
 use crate::stage::story::Story;
 use crate::writes::{Notes, Writes};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::{ClientPacket, Effect};
-use zablab_sim::world::{Actor, Cause, ExternalStore, Message, Outcome, Payload, Step, World};
+use zablab_sim::world::vault::{VaultFault, VaultOrder};
+use zablab_sim::world::{
+    Actor, Cause, Command, ExternalStore, Message, Outcome, Payload, Step, World,
+};
 use zablab_store::base::{Duration, Order, ServerId, StepId};
 use zablab_store::model::Record;
 use zablab_store::tree::DataTree;
@@ -42,6 +46,9 @@ pub(crate) struct MoveFindings {
     pub(crate) store: Option<ExternalStore>,
     /// The restore that the move completes, if any.
     pub(crate) restore: Option<Restore>,
+    /// The restore whose replay the move shows. The state does not have it yet.
+    pub(crate) coming_restore: Option<Restore>,
+    pub(crate) rebuild: Option<Rebuild>,
     /// The length of the outage (the time without a successful write) around the run's last restore. `None` until it is over.
     pub(crate) outage: Option<Duration>,
 }
@@ -53,7 +60,8 @@ pub(crate) struct StageReplay<'a> {
     logs: LogIndex,
     snapshots: Option<FileCache>,
     named: Vec<Arc<Record>>,
-    mentioned: Vec<Arc<Record>>,
+    /// The most recently read state of the vault.
+    pub(crate) vault: Arc<VaultFacts>,
     listed: Option<ServerId>,
     /// The most recently read state of each server.
     last: LiteMap<ServerId, Arc<Server>>,
@@ -68,7 +76,7 @@ impl<'a> StageReplay<'a> {
             logs: LogIndex::default(),
             snapshots: (!story.is_bare || story.shows_snapshots).then(FileCache::default),
             named: story.records(timeline),
-            mentioned: story.mentioned_records(timeline),
+            vault: Arc::default(),
             listed: story.lists_files_of,
             last: LiteMap::new(),
             traffic: Traffic::default(),
@@ -102,13 +110,18 @@ impl<'a> StageReplay<'a> {
         // The state of a server or client is read only once per move, after its last step. A step is the last one if no later
         // step of the move has the same actor.
         let actor_of = |step: &StepId| timeline.index(step.0).map(|it| it.actor);
-        let by_hand = vault::restores_by_hand(timeline);
-        let outage = vault::outage(timeline);
+        let by_hand = restore::restores_by_hand(timeline);
+        let outage = restore::outage(timeline);
+        let earlier_vault = self.vault_before(span.start);
+        self.vault = Arc::clone(&earlier_vault);
         let mut walk = timeline.walk(span.start);
         while walk.at() < span.start && walk.next(timeline).is_some() {}
         loop {
             for index in wholes.remove(&walk.at()).unwrap_or_default() {
                 self.read_all(walk.world(), &mut found[index]);
+                if let (0, Some(state)) = (index, &mut found[index].whole) {
+                    state.vault.keep_deleted(&earlier_vault, false);
+                }
                 let over = outage.filter(|(end, _)| *end <= walk.world().now());
                 found[index].outage = over.map(|(_, length)| length);
             }
@@ -151,6 +164,12 @@ impl<'a> StageReplay<'a> {
                 }
             }
             if is_told {
+                note_rebuild(
+                    &step,
+                    walk.world(),
+                    &moves[first - 1..index - 1],
+                    &mut found[first..=index],
+                );
                 found[index].told.push(step);
             }
         }
@@ -190,6 +209,32 @@ impl<'a> StageReplay<'a> {
         ]
     }
 
+    /// The backups as they were before the deletions and flipped bits that precede `start`, since
+    /// the vault itself no longer tells what they held.
+    fn vault_before(&self, start: u64) -> Arc<VaultFacts> {
+        let (timeline, monitor) = (self.timeline, self.timeline.monitor());
+        let mut known = Arc::<VaultFacts>::default();
+        for it in timeline
+            .recording()
+            .commands
+            .iter()
+            .take_while(|it| it.at_step < start)
+        {
+            if let Command::Vault(VaultOrder::Fault(
+                VaultFault::Delete(_) | VaultFault::Flip { .. },
+            )) = &*it.command
+            {
+                let mut walk = timeline.walk(it.at_step);
+                while walk.at() < it.at_step && walk.next(timeline).is_some() {}
+                let writes = Writes::at(walk.world(), monitor, self.notes);
+                let mut vault = Arc::new(VaultFacts::of(&writes, monitor, &known));
+                vault.keep_deleted(&known, false);
+                known = vault;
+            }
+        }
+        known
+    }
+
     fn reader<'b>(&'b mut self, world: &'b World) -> StateBuilder<'b> {
         StateBuilder {
             world,
@@ -197,13 +242,19 @@ impl<'a> StageReplay<'a> {
             logs: &mut self.logs,
             snapshots: self.snapshots.as_mut(),
             named: &self.named,
-            mentioned: &self.mentioned,
             listed: self.listed,
         }
     }
 
     fn read_all(&mut self, world: &World, found: &mut MoveFindings) {
-        let state = self.reader(world).state();
+        let monitor = self.timeline.monitor();
+        let vault = VaultFacts::of(
+            &Writes::at(world, monitor, self.notes),
+            monitor,
+            &self.vault,
+        );
+        let state = self.reader(world).state(Arc::new(vault));
+        self.vault = Arc::clone(&state.vault);
         for server in &state.servers {
             self.note_losses(world, server, found);
         }
@@ -245,6 +296,29 @@ impl<'a> StageReplay<'a> {
                 found.gone.push((server.id, had.clone()));
             }
         }
+    }
+}
+
+/// If the step restores or verifies a backup, adds the trees to the findings of its early `parts`
+/// and of its own move.
+fn note_rebuild(step: &Step, world: &World, parts: &[Move], found: &mut [MoveFindings]) {
+    let parts = parts.iter().filter_map(|it| match it.kind {
+        MoveKind::Restore(part) => Some(part),
+        _ => None,
+    });
+    let parts: Vec<RestorePart> = parts.collect();
+    let trees = Rebuild::all(step, world, &parts);
+    let restore = trees
+        .first()
+        .filter(|it| !it.is_trial)
+        .and_then(|_| Restore::running(world));
+    for (found, rebuild) in found.iter_mut().zip(trees) {
+        if let Some(mut restore) = restore.clone() {
+            restore.output.take_if(|_| rebuild.reads());
+            found.coming_restore = Some(restore);
+            found.paths.extend(rebuild.paths.iter().rev().cloned());
+        }
+        found.rebuild = Some(rebuild);
     }
 }
 

@@ -2,23 +2,26 @@
 
 use std::sync::Arc;
 
+use super::chain::OpenChain;
 use super::client_side::ClientScene;
 use super::listing::ListedFile;
 use super::members::Lists;
 use super::people::Person;
+use super::restore::{Rebuild, Restore};
 use super::sends::{DeliveryState, Send};
 use super::state::{RecordLook, Server, ServerWrite, ShownRole, State};
-use super::vault::{Restore, VaultTransfer};
+use super::transfer::VaultTransfer;
 use super::znodes::{self, ZnodeFacts};
 use crate::Lang;
 use crate::moves::{self, MoveKind, RecoveryPart, decisions};
+use crate::servers::ranges::ZxidRanges;
 use crate::stage::words;
 use crate::writes::WriteId;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::protocol::zab::state;
 use zablab_sim::protocol::{Config, Decision};
-use zablab_sim::world::{Actor, Cause, End, Payload, Step, World};
+use zablab_sim::world::{Actor, Cause, Command, DiskFault, End, Payload, Step, World};
 use zablab_store::base::{ClientId, Order, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 
@@ -53,6 +56,8 @@ pub struct Scene {
     /// The files of the server whose disk the lesson lists, including those deleted since playback last stopped.
     pub(crate) listing: Vec<ListedFile>,
     pub(crate) transfers: Vec<VaultTransfer>,
+    pub(crate) chain: OpenChain,
+    pub(crate) rebuild: Option<Rebuild>,
     /// A restore that is in progress. A finished restore stays here until playback has stopped at a scene that has a leader.
     pub(crate) restore: Option<Restore>,
     /// `None` if no part of the run is shown in the client's view.
@@ -68,6 +73,9 @@ pub(crate) struct Activity {
     /// The records that the move removed. They stay in the picture until the next move, or while
     /// they are highlighted.
     pub(crate) gone: Vec<ServerWrite>,
+    /// The records that a restore gave up, even if they are too old to be among those, or the disk
+    /// had lost them before.
+    pub(crate) older_given_up: ZxidRanges,
     /// If the move truncates the server's log, the last zxid that is kept.
     pub(crate) cut: Option<Zxid>,
     /// How the server has caught up with its leader since playback last stopped: `DIFF`, `TRUNC` or `SNAP`. It is `None` if the
@@ -80,6 +88,8 @@ pub(crate) struct Activity {
     /// For a leader, the clients whose sessions it expires in this move or the next.
     pub(crate) expires: Vec<ClientId>,
     pub(crate) disk_work: Option<DiskActivity>,
+    /// If a restore or an operator raises the epoch on the disk, the epoch before.
+    pub(crate) raised_from: Option<Epoch>,
 }
 
 /// What a server does with the files of its disk.
@@ -159,6 +169,23 @@ impl Scene {
         log
     }
 
+    /// Lets the servers that start after a restore show their trees instead of their first votes.
+    pub(crate) fn show_restored_trees(&mut self, told: CaptionedSteps<'_>) {
+        let Some(restore) = &self.restore else { return };
+        for (server, activity) in self.state.servers.iter().zip(&mut self.activities) {
+            let starts =
+                |it: &Step| matches!(it.cause, Cause::Boot) && it.actor == Actor::Server(server.id);
+            if activity.disk_work.is_none()
+                && server.tree.is_some()
+                && told.steps.iter().any(starts)
+            {
+                activity.counts.clear();
+                activity.disk_work = (server.snapshot == Some(restore.point))
+                    .then_some(DiskActivity::Recovers(RecoveryPart::LoadsSnapshot));
+            }
+        }
+    }
+
     /// Copies from the scene `before` what must stay visible because the lesson's next text may refer to it: lost writes that are
     /// highlighted, deleted backups, a restore and the writes that it undid, and how each server caught up with its leader.
     pub(crate) fn keep_from(&mut self, before: &Self) {
@@ -173,11 +200,11 @@ impl Scene {
                 .map(|it| it.zxid)
                 .or(earlier.copied().flatten())
         };
-        self.state.vault.keep_contents(&before.state.vault);
-        (self.state.vault).keep_deleted(&before.state.vault, before.is_stop);
+        (self.state.vault).keep_deleted(&before.state.vault, before.is_stop || self.is_first);
         let leads = |it: &Arc<Server>| it.role == ShownRole::Leader;
         let is_seen = before.is_stop && before.state.servers.iter().any(leads);
         let done = before.restore.clone().filter(|it| it.is_done && !is_seen);
+        let has_just_ended = self.restore.as_ref().is_some_and(|it| it.is_done);
         self.restore = self.restore.take().or(done);
         self.named_zxids = self.named.iter().enumerate().map(zxid).collect();
         for ((server, now), earlier) in self
@@ -188,13 +215,33 @@ impl Scene {
             .zip(&before.activities)
         {
             let stays = |it: &&ServerWrite| {
-                let is_back = server.records.iter().any(|held| held.id == it.id);
+                let point = self
+                    .restore
+                    .as_ref()
+                    .filter(|it| it.is_done)
+                    .map(|it| it.point);
+                let is_back = server.records.iter().any(|held| held.id == it.id)
+                    || Some(it.zxid) <= point && server.in_snapshot.contains((it.zxid, it.zxid));
                 let is_undone = it.look == RecordLook::Undone && self.restore.is_some();
                 (self.highlighted.contains(&it.id) || is_undone)
                     && !is_back
                     && (it.is_durable || server.role.is_down())
             };
             now.gone.extend(earlier.gone.iter().filter(stays).cloned());
+            if let Some(restore) = self.restore.as_ref().filter(|it| it.is_done) {
+                let old = before.state.server(server.id).filter(|_| has_just_ended);
+                now.older_given_up = old
+                    .map_or(&earlier.older_given_up, |it| &it.older_zxids)
+                    .after(restore.point);
+                for zxid in restore
+                    .given_up
+                    .iter()
+                    .flat_map(|it| &**it)
+                    .filter(|_| has_just_ended)
+                {
+                    now.older_given_up.add((*zxid, *zxid));
+                }
+            }
             now.cut = now
                 .cut
                 .or(earlier.cut.filter(|_| server.role == ShownRole::Joining));
@@ -261,7 +308,19 @@ impl Activity {
         let expires = own.iter().flat_map(|step| moves::expired(step, world));
         let expires: Vec<ClientId> = expires.collect();
         let forces = |step: &&Step| matches!(&step.cause, Cause::Synced { records, .. } if !records.is_empty());
+        let sets_epoch = |step: &Step| match &step.cause {
+            Cause::Command(it) => matches!(
+                **it,
+                Command::Disk {
+                    fault: DiskFault::Epoch(_),
+                    ..
+                }
+            ),
+            _ => told.restores,
+        };
+        let is_raised = after.current > before.current && told.steps.iter().any(sets_epoch);
         Self {
+            raised_from: is_raised.then_some(before.current),
             counts: counts(
                 (before, earlier),
                 after,
@@ -276,6 +335,7 @@ impl Activity {
                 .filter(|_| told.kind == MoveKind::Plain),
             znodes: znodes::in_memory(had, after, paths),
             gone,
+            older_given_up: ZxidRanges::default(),
             cut,
             caught_up_by: None,
             forces: is_plain && own.iter().any(forces),

@@ -277,7 +277,9 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
     let in_phase = |phase: usize| move |it: &Arc<Message>| (Arc::clone(it), phase);
     match input.kind {
         MoveKind::Plain | MoveKind::BeforeFault => all.map(in_phase(0)).collect(),
-        MoveKind::Fault | MoveKind::Silence | MoveKind::Recovery(_) => Vec::new(),
+        MoveKind::Fault | MoveKind::Silence | MoveKind::Recovery(_) | MoveKind::Restore(_) => {
+            Vec::new()
+        }
         MoveKind::Folded => {
             let has_history = of("proposal").next().is_some();
             let mut words = OUTCOMES

@@ -9,7 +9,7 @@ use super::state::{RecordLook, Server, ShownRole};
 use zablab_store::base::{ClientId, SessionId};
 
 use zablab_store::model::{Record, TxnBody};
-use zablab_store::tree::{DataTree, NodeOwner};
+use zablab_store::tree::{DataTree, Database, NodeOwner};
 
 /// The maximum number of znodes shown in a tree.
 pub(crate) const ZNODES: usize = 5;
@@ -79,8 +79,49 @@ pub(crate) fn in_memory(
     let Some(tree) = server.tree.as_ref().filter(|_| used.is_empty()) else {
         return used;
     };
-    let other = tree.iter_children("/").find(|name| &***name != "zookeeper");
-    Vec::from_iter(other.and_then(|name| changed(had, server, &Arc::from(format!("/{name}")))))
+    Vec::from_iter(
+        top_level(tree)
+            .next()
+            .and_then(|path| changed(had, server, &path)),
+    )
+}
+
+/// The znodes to list for a snapshot: those of `paths`, and then others from the top level.
+pub(crate) fn in_snapshot(tree: Option<&DataTree>, paths: &[Arc<str>]) -> Vec<ZnodeFacts> {
+    let Some(tree) = tree else { return Vec::new() };
+    let is_listed = |top: &str| paths.iter().any(|it| it.split('/').nth(1) == top.get(1..));
+    let all = paths
+        .iter()
+        .cloned()
+        .chain(top_level(tree).filter(|it| !is_listed(it)));
+    all.filter_map(|it| ZnodeFacts::of(tree, &it))
+        .take(ZNODES)
+        .collect()
+}
+
+/// How many znodes a tree has besides these, their ancestors, and those that every tree has.
+pub(crate) fn count_others<'a>(
+    tree: &DataTree,
+    shown: impl Iterator<Item = &'a ZnodeFacts>,
+) -> usize {
+    let mut known: Vec<&str> = Vec::new();
+    for znode in shown.filter(|it| !it.is_gone) {
+        let mut path = &*znode.path;
+        while path != "/" && !known.contains(&path) {
+            known.push(path);
+            path = split(path).0;
+        }
+    }
+    tree.len()
+        .saturating_sub(Database::new().tree.len() + known.len())
+}
+
+/// The paths of the root's children, without `/zookeeper`.
+pub(crate) fn top_level(tree: &DataTree) -> impl Iterator<Item = Arc<str>> {
+    let names = tree
+        .iter_children("/")
+        .filter(|name| &***name != "zookeeper");
+    names.map(|name| Arc::from(format!("/{name}")))
 }
 
 fn changed(had: Option<&DataTree>, server: &Server, path: &Arc<str>) -> Option<ZnodeFacts> {

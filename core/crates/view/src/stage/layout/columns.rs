@@ -22,10 +22,14 @@ use zablab_store::base::{ClientId, Order, ServerId};
 
 /// The minimum width of a column that shows a comparison of votes.
 const BALLOTS: f32 = 120.0;
+/// The width at which a column shows short paths with their values.
+const VALUES: f32 = 128.0;
 /// The fraction of the total width that a server's column gets when it is widened to show the server's files.
 const OPENED: f32 = 0.58;
 /// The minimum width to which a column is squeezed to make room for another.
 const SQUEEZED: f32 = 19.0;
+/// The width that the other columns keep beside the source of a backup.
+const BESIDE_SOURCE: f32 = 48.0;
 
 /// The horizontal positions of servers and clients.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -69,6 +73,8 @@ pub(crate) enum Want {
     NextCount,
     Ballots,
     Files,
+    /// The server shows the values that all servers have, for which the vault leaves little room.
+    Values,
 }
 
 /// The servers that need more than an even share of the width. The result must not depend on the picture size, because the
@@ -79,6 +85,7 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     // one that is decided by server id.
     let mut servers: Vec<_> = scene.servers().collect();
     servers.order_by_key(|(_, it)| it.comparison.is_some_and(|it| it.by == Criterion::Id));
+    let sample = sample(scene, outline).filter(|_| opened.is_none());
     let wants = servers.into_iter().filter_map(|(server, it)| {
         let leads =
             outline.has_counts && matches!(server.role, ShownRole::Leader | ShownRole::Elected);
@@ -87,7 +94,9 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
             () if it.comparison.is_some() && !outline.story.is_bare => {
                 Some((server.id, Want::Ballots))
             }
+            () if sample == Some(server.id) => Some((server.id, Want::Values)),
             () if server.ballot.is_some() => None,
+            () if it.counts.is_empty() && (scene.chain.is_subject || sample.is_some()) => None,
             () if (scene.is_stop || scene.is_first)
                 && it.counts.is_empty()
                 && outline.order.len() > 3 =>
@@ -101,8 +110,31 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     opened.into_iter().chain(wants).collect()
 }
 
+/// The server that stands for all, if the scene is about data on which they agree.
+fn sample(scene: &Scene, outline: &Outline) -> Option<ServerId> {
+    let is_mentioned =
+        (scene.is_stop || scene.is_first) && !outline.story.mentioned_at(scene.steps).is_empty();
+    let is_of_data = is_mentioned || scene.restore.as_ref().is_some_and(|it| it.is_done);
+    let mut digests = scene
+        .state
+        .in_service()
+        .map(|it| it.tree.as_ref().map(|it| it.digest()));
+    let first = digests.next()??;
+    let agree = digests.all(|it| it == Some(first))
+        && scene.activities.iter().all(|it| it.counts.is_empty());
+    let is_shown = |id: &&ServerId| outline.story.points_at(scene.steps, &id.to_string());
+    outline
+        .order
+        .iter()
+        .find(is_shown)
+        .or(outline.order.first())
+        .copied()
+        .filter(|_| outline.has_vault && !scene.chain.is_subject && is_of_data && agree)
+}
+
 /// The server whose column is widened to show its file names and the content of its snapshot, if any. A server is chosen if
-/// it is the only one whose snapshot the lesson points at. Failing that, it must be the only one that works on its files, or
+/// it is the only one whose snapshot the lesson points at. Next comes the source of a backup.
+/// Failing that, it must be the only one that works on its files, or
 /// that refuses to start, or that has an unusual snapshot, in this order.
 pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
     let only = |matters: &dyn Fn(&Server, &Activity) -> bool| {
@@ -124,6 +156,7 @@ pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
         (scene.is_stop || scene.is_first) && words.any(|it| it.starts_with(&snapshot))
     };
     only(&|server, _| is_pointed_at(server))
+        .or(scene.chain.source)
         .or_else(|| only(&|server, it| it.disk_work.is_some() || server.files.writing().is_some()))
         .or_else(|| {
             only(&|server, _| {
@@ -192,7 +225,12 @@ impl StageColumns {
                     for_count.min(left_over - (SQUEEZED + 1.0) * others)
                 }
                 Want::Count | Want::NextCount => for_count,
+                Want::Values => VALUES,
                 Want::Ballots => BALLOTS * m.either(1.4, 1.0),
+                // The source of a backup must leave the other logs readable.
+                Want::Files if scene.chain.source == Some(id) && count > 1 => {
+                    (room - others * BESIDE_SOURCE).min(room * 0.55)
+                }
                 Want::Files => (room - others * m.either(120.0, 44.0))
                     .min(room * if count > 1 { OPENED } else { 1.0 })
                     .min(m.either(620.0, 400.0)),

@@ -8,5 +8,7 @@ pub(crate) mod needs;
 pub(crate) mod outline;
 pub(crate) mod plan;
 pub(crate) mod rows;
+pub(crate) mod vault;
+pub(crate) mod vault_rows;
 pub(crate) mod width;
 pub(crate) mod wrap;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::bundles::lanes_needed;
 use super::columns::opened;
-use super::needs::Needs;
+use super::needs::{Needs, VaultRole};
 use super::rows::{ROWS_MAX, Rows};
 use crate::Lang;
 use crate::stage::facts::cause::BreachCause;
@@ -58,15 +58,17 @@ pub(crate) struct Outline {
     chapters: Vec<(u64, Needs)>,
     pub(crate) has_snapshots: bool,
     pub(crate) has_epochs: bool,
-    /// Whether the newest epoch stands out while some server is not in it.
-    pub(crate) stresses_epochs: bool,
+    /// Whether the newest epoch stands out, and a hole in the vault says what is missing.
+    pub(crate) has_hints: bool,
     pub(crate) has_counts: bool,
     pub(crate) has_comparisons: bool,
     pub(crate) has_disk_faults: bool,
     /// Whether any scene widens a server to show its files by name.
     pub(crate) has_files: bool,
-    /// The largest number of backups in any scene, or `None` if the vault is not drawn.
-    pub(crate) backups: Option<usize>,
+    pub(crate) has_vault: bool,
+    /// Whether a snapshot in the vault has znodes to list.
+    pub(crate) has_saved_tree: bool,
+    pub(crate) has_partitions: bool,
     pub(crate) has_store: bool,
     /// The server whose files are listed, and the largest number of files in any scene.
     pub(crate) listed: Option<(ServerId, usize)>,
@@ -135,11 +137,17 @@ impl Outline {
         let activities = || scenes.iter().flat_map(|it| &it.activities);
         let counts = || activities().flat_map(|it| &it.counts);
         let recovers = activities().any(|it| it.disk_work == Some(DiskActivity::EndsRecovery));
-        let backups = states().map(|it| it.vault.backups.len()).max();
-        let backups = backups.filter(|it| *it > 0 || story.shows_vault);
+        let has_vault = story.shows_vault || states().any(|it| !it.vault.backups.is_empty());
+        let has_saved_tree = scenes
+            .iter()
+            .flat_map(|it| it.chained().next())
+            .any(|it| it.contents.snapshot_end > Zxid::ZERO);
+        let moves_snapshot = scenes
+            .iter()
+            .any(|it| it.chain.source.is_some() || it.rebuild.is_some());
         let has_store = states().any(|it| it.store.is_some());
         let files = scenes.iter().map(|it| it.listing.len()).max();
-        let files = files.filter(|it| *it > 0 && backups.is_none() && !has_store);
+        let files = files.filter(|it| *it > 0 && !has_vault && !has_store);
         let mut causes = BreachCause::all(timeline);
         causes.retain(|it| !story.is_bare && it.steps <= span.end);
         let mut outline = Self {
@@ -168,6 +176,7 @@ impl Outline {
                 .map(|it| lanes_needed(&it.sends, &order))
                 .fold(1, usize::max),
             has_snapshots: story.shows_snapshots
+                || (has_saved_tree || moves_snapshot) && !story.is_bare
                 || recovers
                 || commands.any(is_of_snapshots)
                 || servers().any(|it| it.rests_on_snapshot()),
@@ -176,24 +185,30 @@ impl Outline {
                     && story.focus.catch_ups
                     && sends()
                         .any(|it| it.word == "leaderinfo" && it.course == DeliveryState::Arrives),
-            stresses_epochs: true,
+            has_hints: true,
             has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
             has_comparisons: activities().any(|it| it.comparison.is_some()),
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
             has_files: false,
-            backups,
+            has_saved_tree,
+            has_partitions: parted.is_some(),
+            has_vault,
             has_store,
             listed: story.lists_files_of.zip(files),
             has_expiry: activities().any(|it| !it.expires.is_empty()),
-            has_footer: backups.is_some() || !causes.is_empty(),
+            has_footer: has_vault || !causes.is_empty(),
             causes,
             has_far_clients: false,
             only_epoch: first_epoch.filter(|first| epochs.all(|it| it == *first)),
             order,
             story,
         };
-        outline.only_epoch.take_if(|_| outline.has_epochs);
-        outline.has_files = scenes.iter().any(|it| opened(it, &outline).is_some());
+        outline
+            .only_epoch
+            .take_if(|_| outline.has_epochs || activities().any(|it| it.raised_from.is_some()));
+        outline.has_files = scenes
+            .iter()
+            .any(|it| it.chain.source.is_none() && opened(it, &outline).is_some());
         let is_far = |(id, is_right): &(ClientId, bool)| {
             let nearest = if *is_right {
                 outline.order.last()
@@ -220,12 +235,15 @@ impl Outline {
 
     /// Whether the vault, the external store or a list of files stands at the right edge.
     pub(crate) const fn has_panel(&self) -> bool {
-        self.backups.is_some() || self.has_store || self.listed.is_some()
+        self.has_vault || self.has_store || self.listed.is_some()
     }
 
     pub(crate) fn needs_of(&self, scene: &Scene) -> Needs {
         let chapter = self.chapters.iter().find(|(end, _)| scene.steps <= *end);
-        chapter.map(|(_, needs)| *needs).unwrap_or_default()
+        Needs {
+            vault: VaultRole::of(scene),
+            ..chapter.map(|(_, needs)| *needs).unwrap_or_default()
+        }
     }
 
     /// The index in `sites` of the site in which a machine stands.
@@ -252,8 +270,9 @@ impl Outline {
         self.has_files |= other.has_files;
         self.has_footer |= other.has_footer;
         self.has_store |= other.has_store;
-        self.backups = self.backups.max(other.backups);
-        let has_room = self.backups.is_none() && !self.has_store;
+        self.has_vault |= other.has_vault;
+        self.has_saved_tree |= other.has_saved_tree;
+        let has_room = !self.has_vault && !self.has_store;
         self.listed = self.listed.max(other.listed).filter(|_| has_room);
         self.has_far_clients |= other.has_far_clients;
         for ((_, own), (_, other)) in self.chapters.iter_mut().zip(&other.chapters) {

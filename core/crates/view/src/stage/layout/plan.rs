@@ -23,8 +23,9 @@
 //! stay fixed only during that chapter.
 
 use super::geometry::{Area, area, within};
-use super::needs::{InMemory, Needs, OPTIONAL};
+use super::needs::{InMemory, Needs, OPTIONAL, VAULT_ROWS};
 use super::outline::Outline;
+use super::vault;
 use zablab_store::base::Lang;
 
 /// The sizes of one design.
@@ -108,6 +109,11 @@ pub(crate) const WIDTH_MIN: f32 = 320.0;
 /// The width that each server must keep if clients stand beside the servers of a narrow picture, and of any other.
 const BESIDE_CLIENTS: (f32, f32) = (76.0, 44.0);
 
+/// The size at which a large picture with a vault is drawn, before it is scaled up.
+const WITH_VAULT: (f32, f32) = (976.0, 480.0);
+/// The extra height with which the lowest row lets a snapshot list three znodes.
+const BASE_MAX: f32 = 43.0;
+
 /// The positions of everything that does not move during a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct StagePlan {
@@ -135,6 +141,10 @@ pub(crate) struct StagePlan {
     pub(crate) client_lane: usize,
     pub(crate) rows: usize,
     pub(crate) row: f32,
+    /// How much higher than the others the lowest row is.
+    base: f32,
+    /// Whether there is a line below the logs, for epochs, file names and the vault's tabs.
+    pub(crate) has_disk_line: bool,
     pub(crate) memory_top: f32,
     pub(crate) disk_top: f32,
     pub(crate) log_bottom: f32,
@@ -168,6 +178,9 @@ impl StagePlan {
         lang: Lang,
     ) -> Self {
         let (design, drawn) = match () {
+            () if width >= 1_000.0 && height >= 540.0 && outline.has_vault => {
+                (TIGHT, (696.0, 316.0))
+            }
             () if width >= 1_000.0 && height >= 540.0 => (ROOMY, (1_220.0, 600.0)),
             () if width < height * 1.35 && height >= 270.0 => (UPRIGHT, (374.0, 400.0)),
             () => (TIGHT, (696.0, 316.0)),
@@ -176,12 +189,17 @@ impl StagePlan {
             .min(height / drawn.1)
             .max(1.0)
             .min(width / WIDTH_MIN);
-        if design == TIGHT && (outline.backups.is_some() || outline.has_files) {
+        if design == TIGHT && outline.has_vault {
+            let filling = (width / WITH_VAULT.0).min(height / WITH_VAULT.1);
+            zoom = zoom.min(ZOOM_WITH_FILES.max(filling));
+        } else if design == TIGHT && outline.has_files {
             zoom = zoom.min(ZOOM_WITH_FILES);
         }
         let least = least_zoom(width);
         let all = Needs {
             rows: outline.least_rows,
+            vault_rows: needs.vault_rows,
+            vault: needs.vault,
             ..Needs::default()
         }
         .with_optional(0);
@@ -194,10 +212,20 @@ impl StagePlan {
             if height < drawn.1 && width < drawn.0 && plan.rows < needs.rows.min(outline.rows) {
                 break;
             }
+            if plan.rows < needs.vault_rows && height < drawn.1 * ZOOM_MIN && zoom <= 1.0 {
+                break;
+            }
             if lacking <= 0.0 {
                 return plan;
             }
             zoom = shrunk(zoom, lacking);
+        }
+        for rows in (needs.rows + 1..=needs.vault_rows).rev() {
+            let parts = (0..=OPTIONAL).map(|it| Needs { rows, ..needs }.with_optional(it));
+            let mut plans = parts.map(|parts| at(COMPACT, parts, least));
+            if let Some((plan, _)) = plans.find(|(_, lacking)| *lacking <= 0.0) {
+                return plan;
+            }
         }
         let (mut zoom, mut dropped) = (least, 0);
         loop {
@@ -256,9 +284,9 @@ impl StagePlan {
         let (is_upright, is_compact) = (design == UPRIGHT, design == COMPACT);
         let m = adjusted(design, outline, width, lang);
         let servers = outline.order.len() as f32;
-        let side = match outline.backups.is_some() || outline.has_store {
+        let side = match outline.has_vault || outline.has_store {
             true if width < 500.0 => 88.0,
-            true if width >= 800.0 && outline.backups.is_some() => m.either(204.0, 160.0),
+            true if width >= 800.0 && outline.has_vault => m.either(204.0, 160.0),
             true => m.either(204.0, 126.0),
             false if outline.listed.is_none() => 0.0,
             false if width < 500.0 => 108.0,
@@ -273,6 +301,7 @@ impl StagePlan {
         let has_right = outline.clients.iter().any(|(_, is_right)| *is_right);
         // A compact picture is too low for a client above the panel at the right edge.
         let fit_beside = !(is_upright || is_compact && has_right && side > 0.0)
+            && (parts.vault_rows == 0 || width >= 500.0)
             && wings <= 2.0
             && width - (m.wing * wings).max(m.wing + side) >= servers * column;
         let has_clients = wings > 0.0 && (parts.clients || fit_beside);
@@ -280,7 +309,7 @@ impl StagePlan {
         let has_right = has_right && stand_beside;
         let left = match () {
             () if stand_beside => m.wing,
-            () if is_compact && width < 500.0 => 6.0,
+            () if (is_compact || parts.vault_rows > 0) && width < 500.0 => 6.0,
             () if is_upright || width < 500.0 => 18.0,
             () => m.wing * 0.8,
         };
@@ -289,6 +318,21 @@ impl StagePlan {
             m.either(16.0, 5.0)
         } else {
             m.either(12.0, 4.0)
+        };
+        let side = match outline.has_vault {
+            true => {
+                // The store stands above the vault, beside a client.
+                let closed = side
+                    + if outline.has_store && has_right {
+                        m.wing
+                    } else {
+                        0.0
+                    };
+                vault::width(parts.vault, outline, (width, left), &m)
+                    .unwrap_or(0.0)
+                    .max(closed)
+            }
+            false => side,
         };
         let right = if has_right { m.wing } else { edge };
         let right = right.max(side + if side > 0.0 { m.gap.min(24.0) } else { 0.0 });
@@ -305,7 +349,10 @@ impl StagePlan {
         } else {
             0.0
         });
-        let epochs = if outline.has_epochs || outline.has_files {
+        let has_disk_line = outline.has_epochs
+            || outline.has_files
+            || outline.has_vault && (!is_compact || parts.vault_rows > 0);
+        let epochs = if has_disk_line {
             m.small + m.either(10.0, 5.0)
         } else {
             0.0
@@ -356,11 +403,19 @@ impl StagePlan {
         if lanes > 1 && free(lanes + own_lane) < memory + rows as f32 * (m.row.0 + 10.0) {
             own_lane = 0;
         }
+        let prefers_rows =
+            parts.vault_rows > 0 || outline.has_vault && !outline.story.focus.elections;
+        if prefers_rows && free(lanes + own_lane) < memory + rows as f32 * m.row.0 + BASE_MAX {
+            (lanes, own_lane) = (lanes.min(1), 0);
+        }
         while free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
             match () {
+                () if parts.vault_rows > 0 && rows <= VAULT_ROWS && memory > least_memory => {
+                    memory = least_memory
+                }
                 () if rows > 4 => rows -= 1,
                 () if lanes + own_lane > 2 => own_lane = 0,
-                () if rows > 3 => rows -= 1,
+                () if rows > parts.rows.max(3) => rows -= 1,
                 () if memory > least_memory
                     && !outline.has_comparisons
                     && !outline.has_joint_counts =>
@@ -377,11 +432,16 @@ impl StagePlan {
         }
         let free = free(lanes + own_lane);
         let lacking = memory + rows as f32 * m.row.0 - free;
+        let base = match outline.has_saved_tree {
+            true => within(memory - m.memory.0 - lacking, 0.0, BASE_MAX),
+            false => 0.0,
+        };
+        let free = free - base;
         let row = within((free - m.memory.1 * 0.9) / rows as f32, m.row.0, m.row.1);
         let memory = (free - row * rows as f32).min(m.memory.1);
         let spare = (free - row * rows as f32 - memory) / 2.0;
         let memory_top = spare + above + (lanes + own_lane) as f32 * m.lane;
-        let log_bottom = memory_top + memory + neck + row * rows as f32;
+        let log_bottom = memory_top + memory + neck + base + row * rows as f32;
         let disk_bottom = log_bottom + epochs + m.pad * 0.3;
         let plan = Self {
             metrics: m,
@@ -410,6 +470,8 @@ impl StagePlan {
             },
             rows,
             row,
+            base,
+            has_disk_line,
             memory_top,
             disk_top: memory_top + memory,
             log_bottom,
@@ -446,6 +508,11 @@ impl StagePlan {
     /// Whether the memory boxes have room for more than the role.
     pub(crate) fn shows_memory(&self) -> bool {
         self.disk_top - self.memory_top + 0.1 >= compact_memory(InMemory::Line)
+    }
+
+    /// The y of the center of the line below the logs.
+    pub(crate) fn disk_line_y(&self) -> f32 {
+        (self.log_bottom + self.disk_bottom) / 2.0 + self.metrics.rim * 0.3
     }
 
     /// The y of the center of the footer, the strip below the disks that shows file transfers and labels.
@@ -502,7 +569,18 @@ impl StagePlan {
 
     /// The y of the upper edge of the record in a log row. Rows are counted from the bottom, starting at 0.
     pub(crate) fn row_y(&self, row: usize) -> f32 {
-        self.log_bottom - self.row * (row + 1) as f32 + self.record_height().1 / 2.0
+        self.level(row as f32 + 1.0) + self.record_height().1 / 2.0
+    }
+
+    /// The y that this many rows reach, counted from the bottom.
+    pub(crate) fn level(&self, rows: f32) -> f32 {
+        self.log_bottom - self.row * rows - self.base * rows.min(1.0)
+    }
+
+    /// The place of a box that fills the rows from `first` to `last` in a column.
+    pub(crate) fn in_rows(&self, (first, last): (usize, usize), x: f32, width: f32) -> Area {
+        let bottom = self.level(first as f32) - self.record_height().1 / 2.0;
+        area(x, self.row_y(last), width, bottom - self.row_y(last))
     }
 
     /// The upper edge and height of the records that are not fsynced yet, which float above the
@@ -532,6 +610,9 @@ fn adjusted(mut m: Metrics, outline: &Outline, width: f32, lang: Lang) -> Metric
     if lang == Lang::Zh {
         (m.font, m.small) = (m.font.max(13.0), m.small.max(13.0));
     }
+    if outline.has_vault {
+        (m.row, m.memory.1, m.gap) = ((20.0, 28.0), 130.0, 10.0);
+    }
     if outline.story.is_bare {
         (m.memory, m.row.1) = match m.is_roomy {
             true => ((150.0, 170.0), 68.0),
@@ -541,6 +622,7 @@ fn adjusted(mut m: Metrics, outline: &Outline, width: f32, lang: Lang) -> Metric
     match outline.order.len() {
         6.. => (m.gap, m.pad) = (m.either(10.0, 3.0), m.either(8.0, 3.0)),
         4.. if width < 500.0 => (m.gap, m.pad) = (5.0, 4.0),
+        _ if width < 500.0 && outline.has_vault => (m.gap, m.pad, m.wing) = (6.0, 4.0, 84.0),
         _ if width < 500.0 => (m.gap, m.pad, m.wing) = (9.0, 5.0, 84.0),
         4.. => m.gap /= 2.0,
         _ => {}

@@ -12,6 +12,7 @@
 //! drawn taller.
 
 use super::outline::Outline;
+use super::vault_rows;
 use crate::servers::ranges::ZxidRanges;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
@@ -30,6 +31,8 @@ const UNUSUAL: u32 = 60;
 const TOUCHED: u32 = 50;
 const NEW: u32 = 30;
 const NEW_SESSION: u32 = 15;
+/// An old record that no snapshot holds, and that a backup will therefore have to carry.
+const ONLY_LOGGED: u32 = 4;
 /// The extra cost of merging two rows if their records are not on the same set of servers.
 const BOUNDARY: u32 = 80;
 
@@ -39,6 +42,8 @@ pub(crate) struct Rows {
     /// Every zxid that some server has, ascending, with its position in the log (height).
     heights: Vec<(Zxid, usize)>,
     rows: Vec<LayoutRow>,
+    /// Those of the zxids that belong to the open chain of backups.
+    chain: Vec<Zxid>,
     /// The row of each write that the lesson is about, or `None` if the write has no row.
     pub(crate) named: Vec<Option<usize>>,
     /// Whether some log lacks a write that the lesson is about, but has records before and after that write.
@@ -56,6 +61,8 @@ struct LayoutRow {
     holders: (u32, u32),
     /// Whether this row holds the last write of a snapshot, or the last write that a restore keeps.
     ends_snapshot: bool,
+    /// What it costs the vault if this row is merged with the one above.
+    vault_cost: u32,
 }
 
 impl Rows {
@@ -64,8 +71,11 @@ impl Rows {
             .servers()
             .map(|(server, it)| scene.log(server, it))
             .collect();
+        let ends = vault_rows::row_ends(scene);
+        let chain: Vec<Zxid> = ends.iter().map(|(zxid, _)| *zxid).collect();
         let mut rows = Self {
-            heights: heights(scene, &logs, outline),
+            heights: heights(scene, &logs, &chain, outline),
+            chain,
             rows: Vec::new(),
             named: Vec::new(),
             has_gap: false,
@@ -86,6 +96,11 @@ impl Rows {
         if let Some(height) = (scene.restore.as_ref()).and_then(|it| rows.height_of(it.point)) {
             rows.rows[height].ends_snapshot = true;
         }
+        for (zxid, cost) in ends {
+            if let Some(height) = rows.height_of(zxid) {
+                rows.rows[height].vault_cost = cost;
+            }
+        }
         let named = rows.place_named(scene, outline);
         rows.has_gap = named.iter().flatten().any(|it| rows.is_skipped(*it));
         rows.join(most);
@@ -100,6 +115,26 @@ impl Rows {
     /// The row of `zxid`. If no server has that zxid, the row of the newest earlier zxid that some server has.
     pub(crate) fn row_of(&self, zxid: Zxid) -> Option<usize> {
         Some(self.row_at(self.height_of(zxid)?))
+    }
+
+    /// The row that holds a zxid of the open chain of backups, even if no server has it.
+    pub(crate) fn row_in_chain(&self, zxid: Zxid) -> usize {
+        let known = self.heights.iter().map(|(it, _)| *it);
+        let mut next = known
+            .filter(|it| *it >= zxid && (it.epoch() == zxid.epoch() || self.chain.contains(it)));
+        next.next().and_then(|it| self.row_of(it)).unwrap_or(0)
+    }
+
+    /// The zxids of `ranges` in each row that has any, from the bottom.
+    pub(crate) fn split(&self, ranges: &ZxidRanges) -> Vec<(usize, ZxidRanges)> {
+        let mut rows: Vec<(usize, ZxidRanges)> = Vec::new();
+        for (row, range) in self.pieces(ranges) {
+            match rows.iter_mut().find(|(it, _)| *it == row) {
+                Some((_, zxids)) => zxids.add(range),
+                None => rows.push_mut((row, ZxidRanges::default())).1.add(range),
+            }
+        }
+        rows
     }
 
     /// The number of rows that the records up to `zxid` fill. If the last of these rows also has later records, it counts as
@@ -171,6 +206,12 @@ impl Rows {
         if let Some(height) = snapshot.and_then(|it| self.height_of(it)) {
             self.rows[height].ends_snapshot = true;
         }
+        let saved = scene
+            .state
+            .servers
+            .iter()
+            .filter_map(|it| it.snapshot)
+            .max();
         for held in log {
             let Some(height) = self.height_of(held.zxid) else {
                 continue;
@@ -190,7 +231,15 @@ impl Rows {
                     UNUSUAL
                 }
                 look if look > RecordLook::InSnapshot => UNUSUAL,
-                _ if held.zxid <= outline.settled => 0,
+                _ if held.zxid <= outline.settled => {
+                    ONLY_LOGGED
+                        * u32::from(
+                            outline.has_vault
+                                && !outline.has_saved_tree
+                                && !is_session
+                                && Some(held.zxid) > saved,
+                        )
+                }
                 _ if is_session => NEW_SESSION,
                 _ if scene.touched.contains(&held.zxid) => TOUCHED,
                 _ => NEW,
@@ -242,11 +291,12 @@ impl Rows {
                 + pair[0].weight.min(pair[1].weight) / 8
                 + BOUNDARY * u32::from(is_boundary)
                 + TOUCHED * u32::from(pair[0].ends_snapshot)
+                + pair[0].vault_cost
         };
         while let Some((cost, at)) = self.rows.windows(2).map(cost).zip(0..).min()
             && (cost == 0 || self.rows.len() > most)
         {
-            self.hides_difference |= cost >= BOUNDARY;
+            self.hides_difference |= cost - self.rows[at].vault_cost >= BOUNDARY;
             let (lower, upper) = (self.rows.remove(at), &mut self.rows[at]);
             upper.holders.0 = lower.holders.0;
             // A merged range gets a lower weight than a single record, so that it is merged again
@@ -267,22 +317,32 @@ impl LayoutRow {
             weight: 0,
             holders: (0, 0),
             ends_snapshot: false,
+            vault_cost: 0,
         }
     }
 }
 
 /// Computes the log position (height) of each zxid. A record is placed above its predecessor in every log that has it, and above
-/// the earlier records of its epoch.
-fn heights(scene: &Scene, logs: &[Vec<&ServerWrite>], outline: &Outline) -> Vec<(Zxid, usize)> {
+/// the earlier records of its epoch. It is also above the earlier records in the vault, or else it
+/// would look backed up beside one that the servers have abandoned.
+fn heights(
+    scene: &Scene,
+    logs: &[Vec<&ServerWrite>],
+    chain: &[Zxid],
+    outline: &Outline,
+) -> Vec<(Zxid, usize)> {
     let mut links: Vec<(Zxid, Option<Zxid>)> = Vec::new();
-    for ((server, _), log) in scene.servers().zip(logs) {
+    for ((server, activity), log) in scene.servers().zip(logs) {
         let mut zxids: Vec<Zxid> = log.iter().map(|it| it.zxid).collect();
         let saved = server
             .in_snapshot
             .all()
             .iter()
             .filter(|_| outline.has_snapshots);
-        for (first, last) in saved.chain(server.older_zxids.all()) {
+        for (first, last) in saved
+            .chain(server.older_zxids.all())
+            .chain(activity.older_given_up.all())
+        {
             zxids.extend([first, last]);
         }
         // Where the log begins, or goes on after a gap, the part that only the snapshot holds ends.
@@ -299,6 +359,8 @@ fn heights(scene: &Scene, logs: &[Vec<&ServerWrite>], outline: &Outline) -> Vec<
         let before = |at: usize| Some(zxids[at.checked_sub(1)?]);
         links.extend((0..zxids.len()).map(|at| (zxids[at], before(at))));
     }
+    let below = [None].into_iter().chain(chain.iter().copied().map(Some));
+    links.extend(chain.iter().copied().zip(below));
     let named = outline.story.writes.iter().zip(&scene.named_zxids);
     let highlighted = named.filter(|(it, _)| it.highlighted.contains(&scene.steps));
     for zxid in highlighted.filter_map(|(_, zxid)| *zxid) {
@@ -318,8 +380,12 @@ fn heights(scene: &Scene, logs: &[Vec<&ServerWrite>], outline: &Outline) -> Vec<
     for same in links.chunk_by(|a, b| a.0 == b.0) {
         let zxid = same[0].0;
         let is_known = same.iter().any(|(_, before)| before.is_some());
-        let precedes =
-            |it: Zxid| !is_known || it.epoch() == zxid.epoch() || same.contains(&(zxid, Some(it)));
+        let precedes = |it: Zxid| {
+            !is_known
+                || it.epoch() == zxid.epoch()
+                || same.contains(&(zxid, Some(it)))
+                || chain.contains(&it)
+        };
         let below = heights.iter().filter(|(it, _)| precedes(*it));
         heights.push((zxid, below.map(|(_, height)| height + 1).max().unwrap_or(0)));
     }

@@ -43,7 +43,7 @@ impl Font {
         let table = if self.is_bold { &BOLD } else { &REGULAR };
         let hundredths = |c: char| match c {
             ' '..='~' => u32::from(table[c as usize - 32]),
-            '·' | '’' => 33,
+            '·' | '‘' | '’' => 33,
             '–' | '“' | '”' => 56,
             '\u{a0}'..='\u{52f}' => 80,
             // Chinese characters are square, and emoji are somewhat wider.

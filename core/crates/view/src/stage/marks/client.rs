@@ -15,8 +15,8 @@ pub(crate) fn client_status(person: &Person, overlay: &Overlay) -> (Vec<Phrase>,
     match person.has_lost && !overlay.asks {
         true if person.is_undone => (
             vec![
-                phrase!("OK, then undone", "成功，后被回滚"),
-                phrase!("undone", "已撤销"),
+                phrase!("OK, then given up", "成功，后被放弃"),
+                phrase!("given up", "已放弃"),
             ],
             StatusTone::Neutral,
         ),

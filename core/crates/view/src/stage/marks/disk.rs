@@ -34,26 +34,26 @@ const fn state_word(look: RecordLook) -> &'static str {
 impl MarkCollector<'_> {
     pub(super) fn disk(&mut self, column: &ServerColumn, server: &Server, activity: &Activity) {
         let (plan, m, owner) = (self.plan, self.plan.metrics, Some(End::Server(server.id)));
-        let inner = area(
+        let mut inner = area(
             column.x + m.pad,
             plan.log_bottom,
             column.width - 2.0 * m.pad,
             plan.record_height().0,
         );
-        let pillar = self.width_of_snapshots(column, server, inner.width);
+        let staged = self.staged_files(server, inner);
+        inner.width -= staged;
+        let mut pile = Pile::of(self.scene, (server, activity), &self.rows);
+        let restored = self.restored_snapshot(server, &pile);
+        let pillar = match restored {
+            Some(_) => 0.0,
+            None => self.width_of_snapshots(column, server, inner.width),
+        };
         let indent = if pillar > 0.0 {
             pillar + m.pad / 2.0
         } else {
             0.0
         };
-        let in_row = |row: usize| {
-            area(
-                inner.x + indent,
-                plan.row_y(row),
-                inner.width - indent,
-                inner.height,
-            )
-        };
+        let in_row = |row: usize| plan.in_rows((row, row), inner.x + indent, inner.width - indent);
         if pillar > 0.0 {
             self.snapshots(
                 column,
@@ -64,8 +64,9 @@ impl MarkCollector<'_> {
                 },
             );
         }
-        let mut pile = Pile::of(self.scene, (server, activity), &self.rows);
-        if self.outline.has_snapshots {
+        if let Some(file) = restored {
+            self.snapshot(server, file, inner);
+        } else if self.outline.has_snapshots {
             pile.rest_on_snapshot(server, &self.rows);
         }
         pile.limit_floating((inner.width / m.either(64.0, 44.0)) as usize);
@@ -116,12 +117,9 @@ impl MarkCollector<'_> {
                 .next()
                 .is_some_and(|it| !self.scene.highlighted.contains(&it.id))
             {
-                let band = area(
-                    column.x,
-                    plan.log_bottom - plan.row * (row + 1) as f32,
-                    column.width,
-                    plan.row,
-                );
+                let band = plan
+                    .in_rows((row, row), column.x, column.width)
+                    .inset(0.0, -plan.record_height().1 / 2.0);
                 self.add(
                     owner,
                     &format!("exception{row}"),
@@ -138,16 +136,28 @@ impl MarkCollector<'_> {
             );
         }
         if let Some(to) = activity.cut {
-            let y = plan.log_bottom - plan.row * self.rows.reach_of(to);
+            let y = plan.level(self.rows.reach_of(to));
             let line = area(column.x, y, column.width + 3.0, 0.0);
             self.add(owner, "cut", (Layer::Words, line), Shape::Cut)
                 .entrance = Entrance::Grows;
         }
         self.rim(column, server, activity);
-        if column.is_open {
+        if !plan.has_disk_line {
+            return;
+        }
+        if let Some(old) = activity.raised_from {
+            self.raised_epoch(column, old, server.current);
+        } else if column.is_open && staged == 0.0 {
             self.file_names(server, inner, indent);
-        } else if self.outline.has_epochs && server.disk_fault != Some(DiskCondition::Empty) {
-            self.epochs(column, server);
+        } else if (self.outline.has_epochs
+            || self
+                .scene
+                .restore
+                .as_ref()
+                .is_some_and(|it| it.given_up.is_some()))
+            && server.disk_fault != Some(DiskCondition::Empty)
+        {
+            self.epochs(column.x, column.width - staged, server);
         }
     }
 
@@ -210,6 +220,12 @@ impl MarkCollector<'_> {
                     .map(|it| format!("{label}{comma}{it}")),
             );
         }
+        // The margin and the footer say that writes are given up, so the box says which.
+        if let Some(record) = record.filter(|_| {
+            tells_state && stack.look == RecordLook::Undone && self.scene.restore.is_some()
+        }) {
+            texts.extend(words::operation(record, lang));
+        }
         let label = label.filter(|_| stack.look <= RecordLook::InSnapshot);
         texts.extend(label.map(str::to_owned));
         texts.extend(
@@ -230,7 +246,9 @@ impl MarkCollector<'_> {
         }
 
         let size = if place.width > 150.0 && !is_settled {
-            (place.height / 2.0).min(m.font * 1.4).max(m.font)
+            (place.height.min(self.plan.record_height().0) / 2.0)
+                .min(m.font * 1.4)
+                .max(m.font)
         } else {
             m.font
         };
@@ -315,10 +333,10 @@ impl MarkCollector<'_> {
         }
     }
 
-    fn epochs(&mut self, column: &ServerColumn, server: &Server) {
+    fn epochs(&mut self, x: f32, width: f32, server: &Server) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
         let newest = self.scene.state.servers.iter().map(|it| it.accepted).max();
-        let is_changing = self.outline.stresses_epochs
+        let is_changing = self.outline.has_hints
             && self.scene.state.servers.iter().any(|it| {
                 Some(it.current) != newest && it.disk_fault != Some(DiskCondition::Empty)
             });
@@ -336,18 +354,10 @@ impl MarkCollector<'_> {
             ],
         };
         let words = match is_changing && Some(accepted) == newest {
-            true => fitting(
-                bold(m.small),
-                column.width - 6.0,
-                &texts,
-                "hue-lead text-hue",
-            ),
-            false => fitting(regular(m.small), column.width - 6.0, &texts, "text-quiet"),
+            true => fitting(bold(m.small), width - 6.0, &texts, "hue-lead text-hue"),
+            false => fitting(regular(m.small), width - 6.0, &texts, "text-quiet"),
         };
-        let at = point(
-            column.middle(),
-            (plan.log_bottom + plan.disk_bottom) / 2.0 + m.rim * 0.3,
-        );
+        let at = point(x + width / 2.0, plan.disk_line_y());
         if let Some(mark) = self.label((Some(End::Server(server.id)), "epochs"), at, words) {
             mark.data = Some(("epoch", format!("{}/e{current}", server.id), ""));
         }

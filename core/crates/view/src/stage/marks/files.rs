@@ -2,11 +2,12 @@
 
 use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::moves::RecoveryPart;
-use crate::stage::draw::{Shape, SnapshotShape, TextBox, Words};
+use crate::moves::recovery::precedes_all_writes;
+use crate::stage::draw::{Shape, SnapshotShape, StageIcon, TextBox, Words};
 use crate::stage::facts::files::{SnapshotFile, SnapshotState};
 use crate::stage::facts::scene::DiskActivity;
 use crate::stage::facts::state::Server;
-use crate::stage::facts::znodes::{ZnodeFacts, split};
+use crate::stage::facts::znodes::{self, ZnodeFacts, split};
 use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
@@ -46,7 +47,7 @@ impl MarkCollector<'_> {
                 (room * 0.42).max((room - BESIDE_LIST).min(LISTS_FROM + 12.0))
             }
             true if has_one && room < 60.0 => (room * 0.3).min(8.0),
-            true if has_one || room > 100.0 => room * 0.22,
+            true if has_one || room > 100.0 && !self.outline.has_vault => room * 0.22,
             _ => 0.0,
         }
     }
@@ -81,26 +82,57 @@ impl MarkCollector<'_> {
         }
     }
 
-    fn snapshot(&mut self, server: &Server, file: &SnapshotFile, foot: Area) {
-        let (plan, m) = (self.plan, self.plan.metrics);
-        let between = plan.record_height().1;
-        let lists = foot.width >= LISTS_FROM;
-        let height_of = |reach: f32| {
-            let least = if lists {
-                TextBox::height(1, &m)
-            } else {
-                plan.row * 0.55
-            };
-            (plan.row * reach - between).max(least)
+    pub(super) fn snapshot(&mut self, server: &Server, file: &SnapshotFile, foot: Area) {
+        let place = self.snapshot_place(file, self.reach(server, file), foot);
+        let (key, id) = (
+            format!("snapshot{}", file.zxid),
+            format!("{}/{}", server.id, file.zxid.on_page()),
+        );
+        self.snapshot_box(
+            (Some(End::Server(server.id)), &key),
+            ("snapshot", id),
+            file,
+            place,
+        );
+    }
+
+    /// The box of a snapshot that is sure to fill `reach` rows of the column `foot`, and the fraction
+    /// of its height that is fuzzy.
+    pub(super) fn snapshot_place(
+        &self,
+        file: &SnapshotFile,
+        reach: f32,
+        foot: Area,
+    ) -> (Area, f32) {
+        let (plan, between) = (self.plan, self.plan.record_height().1);
+        let least = match foot.width >= LISTS_FROM {
+            true => TextBox::height(1, &plan.metrics),
+            false => plan.row * 0.55,
         };
-        let sure = height_of(self.reach(server, file));
+        let height_of = |reach: f32| (plan.log_bottom - plan.level(reach) - between).max(least);
+        let sure = height_of(reach);
         let height = (file.fuzzy_to).map_or(sure, |to| height_of(self.rows.reach_of(to)).max(sure));
-        let place = Area {
-            y: foot.y - between / 2.0 - height,
-            height,
-            ..foot
-        };
+        (
+            Area {
+                y: plan.log_bottom - between / 2.0 - height,
+                height,
+                ..foot
+            },
+            1.0 - sure / height,
+        )
+    }
+
+    pub(super) fn snapshot_box(
+        &mut self,
+        (owner, key): (Option<End>, &str),
+        (kind, id): (&'static str, String),
+        file: &SnapshotFile,
+        (place, fuzzy): (Area, f32),
+    ) {
+        let (plan, lists) = (self.plan, place.width >= LISTS_FROM);
+        let is_empty = precedes_all_writes(file.zxid) && file.state == SnapshotState::Whole;
         let (class, state) = match file.state {
+            SnapshotState::Whole if kind == "staged" => ("snapshot-open", "whole"),
             SnapshotState::Whole => ("", "whole"),
             SnapshotState::Writing => ("snapshot-open", "writing"),
             SnapshotState::Unforced => ("snapshot-open", "unforced"),
@@ -109,30 +141,34 @@ impl MarkCollector<'_> {
         };
         let shape = Shape::Snapshot(SnapshotShape {
             class,
-            fuzzy: 1.0 - sure / height,
-            word: (!lists).then(|| plan.lang.pick("snapshot", "快照")),
+            fuzzy,
+            word: (!lists && !is_empty).then(|| plan.lang.pick("snapshot", "快照")),
         });
-        let (owner, name) = (
-            Some(End::Server(server.id)),
-            format!("snapshot{}", file.zxid),
-        );
-        let mark = self.add(owner, &name, (Layer::Card, place), shape);
-        mark.entrance = Entrance::Arrives;
-        mark.data = Some((
-            "snapshot",
-            format!("{}/{}", server.id, file.zxid.on_page()),
-            state,
-        ));
+        let mark = self.add(owner, key, (Layer::Card, place), shape);
+        (mark.entrance, mark.data) = (Entrance::Arrives, Some((kind, id, state)));
         if lists {
-            self.snapshot_content(server, file, place);
+            self.snapshot_content((owner, key), file, place);
+        } else if is_empty && place.width > place.height {
+            let icon = Area::around(place.center(), place.height, place.height);
+            self.add(
+                owner,
+                &format!("{key}/empty"),
+                (Layer::Card, icon),
+                Shape::Icon(StageIcon::Empty, "hue-copy"),
+            );
         }
     }
 
     /// Lists a snapshot's content: its title at the bottom, and above it some znodes with their values in the file. The znodes
     /// are stacked in the order in which the snapshot copies them, so that existing lines stay in place while the snapshot is
     /// written.
-    fn snapshot_content(&mut self, server: &Server, file: &SnapshotFile, place: Area) {
-        let (m, owner) = (self.plan.metrics, Some(End::Server(server.id)));
+    fn snapshot_content(
+        &mut self,
+        (owner, key): (Option<End>, &str),
+        file: &SnapshotFile,
+        place: Area,
+    ) {
+        let m = self.plan.metrics;
         let line = TextBox::height(1, &m) - TextBox::height(0, &m);
         let (margin, room) = (
             TextBox::height(0, &m) / 2.0,
@@ -153,26 +189,61 @@ impl MarkCollector<'_> {
         };
         let is_readable = file.state != SnapshotState::Damaged && !self.overlay.is_quiet;
         let tree = file.tree.as_ref().filter(|_| is_readable);
-        let znodes = self.scene.paths.iter();
-        let mut znodes: Vec<ZnodeFacts> =
-            znodes.filter_map(|it| ZnodeFacts::of(tree?, it)).collect();
+        let mut znodes = znodes::in_snapshot(tree, &self.scene.paths);
         let lines = ((place.height - 2.0 * margin + 0.5) / line) as usize;
         // If space is short, omit the title of an intact snapshot to make room for the znodes that the chapter mentions.
         let mentioned = self.outline.story.mentioned_at(self.scene.steps);
         let spoken_of = znodes.iter().filter(|it| mentioned.contains(&it.path));
-        let has_title = file.state != SnapshotState::Whole || spoken_of.count() < lines;
+        let has_title = owner.is_none()
+            || self.scene.restore.is_some() && lines > 1
+            || file.state != SnapshotState::Whole
+            || spoken_of.count() < lines;
         if has_title {
             let title = fitting(bold(m.small), room, &titles, class);
-            let name = format!("snapshot{}/title", file.zxid);
+            let name = format!("{key}/title");
             self.label((owner, &name), at(0), left(title));
         }
         znodes.truncate(lines.saturating_sub(usize::from(has_title)));
         znodes.order_by_key(|it| (split(&it.path).0.to_owned(), it.path.clone()));
+        if self.overlay.is_quiet && lines > 1 {
+            let words = fitting(
+                regular(m.small),
+                room,
+                &[words::hidden(self.plan.lang)],
+                "text-quiet",
+            );
+            self.label((owner, &format!("{key}/hidden")), at(1), left(words));
+        }
+        if let Some(others @ 1..) = tree.map(|it| znodes::count_others(it, znodes.iter()))
+            && file.state != SnapshotState::Writing
+        {
+            let top = (znodes.len() + usize::from(has_title)).min(lines.saturating_sub(1));
+            let words = Words {
+                anchor: TextAnchor::End,
+                ..fitting(
+                    regular(m.small),
+                    room,
+                    &[format!("+{others}")],
+                    "text-quiet",
+                )
+            };
+            if let Some(mark) = self.label(
+                (owner, &format!("{key}/more")),
+                point(at(top).x + room, at(top).y),
+                words,
+            ) {
+                mark.is_optional = true;
+            }
+        }
+        // A tree that becomes a snapshot keeps its order.
+        if self.outline.has_vault {
+            znodes.reverse();
+        }
         for (nth, znode) in znodes.iter().enumerate() {
             let [with_path, with_name, _, name] = self.znode_texts(znode);
             let shortened = regular(m.small).shortened(room, &with_name);
             let words = fitting(regular(m.small), room, &[with_path, shortened, name], "");
-            let name = format!("snapshot{}/znode{}", file.zxid, znode.path);
+            let name = format!("{key}/znode{}", znode.path);
             self.label(
                 (owner, &name),
                 at(nth + usize::from(has_title)),
@@ -219,7 +290,7 @@ impl MarkCollector<'_> {
                 .row_of(*first)
                 .filter(|_| server.records.iter().any(|it| it.zxid == *first));
             if let Some(row) = row.filter(|it| *it > 0 && self.rows.is_single(*it)) {
-                let y = plan.log_bottom - plan.row * row as f32;
+                let y = plan.level(row as f32);
                 let line = area(inner.x + indent, y, inner.width - indent + m.pad, 0.0);
                 self.add(
                     owner,
@@ -313,7 +384,6 @@ impl MarkCollector<'_> {
         let shape = Shape::Card(TextBox {
             class: "card-bad",
             lines,
-            filled: None,
         });
         self.add(
             Some(End::Server(server.id)),

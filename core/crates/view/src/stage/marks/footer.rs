@@ -1,15 +1,11 @@
 //! Draws the footer, a strip below the disks. It shows the first of these that exists: file transfers, a restore, or the cause of
 //! a broken guarantee.
 
-use super::{Entrance, Layer, MarkCollector, restore_words};
-use crate::Lang;
-use crate::stage::draw::{Shape, TransferArrow};
+use super::{Layer, MarkCollector, restore_words, trial_words};
+use crate::stage::draw::Shape;
 use crate::stage::facts::cause::BreachCause;
-use crate::stage::facts::scene::Scene;
-use crate::stage::facts::vault::{self, Cargo};
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::width::bold;
-use crate::stage::story::Story;
 
 impl MarkCollector<'_> {
     /// Adds the footer, the strip below the disks. Returns false if it adds nothing, so that the caller can put a legend
@@ -22,7 +18,20 @@ impl MarkCollector<'_> {
         let cause = BreachCause::shown(&self.outline.causes, self.scene.steps);
         let (first, last) = self.columns.extent();
         if !self.scene.transfers.is_empty() && self.plan.has_footer {
-            self.transfers();
+            return true;
+        }
+        if let Some(trial) = self.scene.rebuild.as_ref().filter(|it| it.part.is_none()) {
+            let (state, hue) = match trial.failure {
+                Some(_) => ("failed", "hue-loss"),
+                None => ("passed", "hue-committed"),
+            };
+            let texts = trial_words(trial, self.outline, lang);
+            self.flag(
+                ("trial-restore", state),
+                self.plan.side_middle(),
+                &texts,
+                hue,
+            );
         } else if let Some(restore) = &self.scene.restore {
             let texts = restore_words(restore, overlay.asks, self.outline.zxids(), lang);
             let (hue, state) = match restore.is_done {
@@ -129,107 +138,4 @@ impl MarkCollector<'_> {
         let x = column.map_or((first + last) / 2.0, |it| it.middle());
         self.flag(("cause", "broken"), x, &texts, "hue-loss");
     }
-
-    /// Adds the file transfers. They share one lane and one label, which goes on the longest arrow.
-    fn transfers(&mut self) {
-        let (plan, m) = (self.plan, self.plan.metrics);
-        let vault = plan.side_middle();
-        let mut legs: Vec<(f32, &vault::VaultTransfer)> = Vec::new();
-        for column in &self.columns.servers {
-            let own = self
-                .scene
-                .transfers
-                .iter()
-                .find(|it| it.server == column.id);
-            legs.extend(own.map(|it| (column.middle(), it)));
-        }
-        let nearest = legs.last().map_or(0.0, |(x, _)| *x);
-        for (nth, (x, transfer)) in legs.into_iter().enumerate() {
-            let texts = if nth == 0 {
-                transfer_words(transfer, self.scene, &self.outline.story, plan.lang)
-            } else {
-                Vec::new()
-            };
-            let beside =
-                |room: f32| bold(m.small).fitting(room - TransferArrow::width("", &m), &texts);
-            // If the label does not fit on the arrow, place it to the left of the arrow.
-            let (text, rests_at) = match beside(vault - nearest - m.lane * 0.8) {
-                text if text.is_empty() => {
-                    let text = beside(x - m.lane * 0.4);
-                    let half = TransferArrow::width(&text, &m) / 2.0;
-                    (text, x - m.lane * 0.4 - half + 1.0)
-                }
-                text => (text, (nearest + vault) / 2.0),
-            };
-            let (from, to) = match transfer.is_back() {
-                true => (vault, x),
-                false => (x, vault),
-            };
-            let place = area(from, plan.foot + 2.0, to - from, 0.0);
-            let shape = Shape::Transfer(TransferArrow {
-                lane: plan.footer_y(),
-                text,
-                rests_at,
-            });
-            let key = format!("transfer{}/{}", self.scene.steps, transfer.server);
-            let mark = self.add(
-                None,
-                &key,
-                (if nth == 0 { Layer::Token } else { Layer::Words }, place),
-                shape,
-            );
-            mark.entrance = Entrance::Travels;
-            mark.data = Some((
-                "transfer",
-                format!("{}/{}", transfer.backup, transfer.server),
-                "",
-            ));
-        }
-    }
-}
-
-/// The label of a transfer in several forms, longest first.
-pub(crate) fn transfer_words(
-    transfer: &vault::VaultTransfer,
-    scene: &Scene,
-    story: &Story,
-    lang: Lang,
-) -> Vec<String> {
-    let snapshot = lang.pick("snapshot", "快照");
-    let texts = match &transfer.cargo {
-        Cargo::File(name) if name.starts_with("log.") => {
-            vec![&**name, lang.pick("log", "日志")]
-        }
-        Cargo::File(name) => vec![&**name, snapshot],
-        Cargo::AllFiles => vec![
-            lang.pick("all files", "全部文件"),
-            lang.pick("files", "文件"),
-        ],
-        Cargo::Tree => vec![lang.pick("tree from memory", "内存中的数据树"), snapshot],
-        Cargo::Back => return chain(&transfer.backup, scene, story, lang),
-    };
-    texts.into_iter().map(str::to_owned).collect()
-}
-
-/// The label for restoring the backup `name`, longest form first. For an incremental backup, the long form also lists the backups
-/// that it builds on, unless the lesson gives it a display name.
-fn chain(name: &str, scene: &Scene, story: &Story, lang: Lang) -> Vec<String> {
-    let backups = &scene.state.vault.backups;
-    let parent = |name: &&str| {
-        backups
-            .iter()
-            .find(|it| *it.name == **name)?
-            .parent
-            .as_deref()
-    };
-    let mut chain: Vec<&str> = std::iter::successors(Some(name), parent)
-        .take(backups.len().max(1))
-        .collect();
-    chain.reverse();
-    let mut texts = match story.backup_name(name) {
-        Some(called) => vec![called.get(lang).to_owned()],
-        None => vec![chain.join(" + "), name.to_owned()],
-    };
-    texts.push(lang.pick("backup", "备份").to_owned());
-    texts
 }

@@ -86,14 +86,6 @@ impl MarkCollector<'_> {
             vec![fitting(font, room, &texts, tone)]
         };
         lines.retain(|it| !it.text.is_empty());
-        let filled = None;
-        (
-            TextBox {
-                class,
-                lines,
-                filled,
-            },
-            state,
-        )
+        (TextBox { class, lines }, state)
     }
 }

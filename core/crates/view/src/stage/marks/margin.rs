@@ -4,6 +4,7 @@
 use super::{Entrance, Layer, MarkCollector, fitting};
 use crate::stage::draw::{Shape, Words};
 use crate::stage::layout::geometry::{Area, area, point, within};
+use crate::stage::layout::vault::VaultColumns;
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::{NamedWrite, Which};
 use crate::stage::svg::TextAnchor;
@@ -21,12 +22,13 @@ impl MarkCollector<'_> {
         };
         let between = plan.record_height().1;
         for (nth, row) in self.highlighted_rows().into_iter().enumerate() {
-            let band = area(
-                left,
-                plan.row_y(row) - between / 2.0,
-                last + m.either(10.0, 3.0) - left,
-                plan.row,
-            );
+            let right = match self.is_highlighted_in_vault(row) {
+                true => VaultColumns::of(plan).names.0 + 2.0,
+                false => last + m.either(10.0, 3.0),
+            };
+            let band = plan
+                .in_rows((row, row), left, right - left)
+                .inset(0.0, -between / 2.0);
             self.add(
                 None,
                 &format!("highlight{nth}"),
@@ -53,6 +55,16 @@ impl MarkCollector<'_> {
             true => self.upright_names(plan.has_legend && !has_footer),
             false => self.names(left, first - m.either(18.0, 8.0)),
         }
+    }
+
+    /// Whether the vault shows a highlighted write in this row.
+    fn is_highlighted_in_vault(&self, row: usize) -> bool {
+        let mut named = self.scene.named_zxids.iter().zip(&self.rows.named);
+        self.outline.has_vault
+            && VaultColumns::of(self.plan).is_open
+            && named.any(|(zxid, at)| {
+                *at == Some(row) && zxid.is_some_and(|it| self.scene.chain.zxids.contains((it, it)))
+            })
     }
 
     /// The label beside the row of a write, in several forms, longest first.
@@ -113,7 +125,7 @@ impl MarkCollector<'_> {
         heads
     }
 
-    fn side_label(&mut self, name: &str, (x, y): (f32, f32), words: Words) {
+    pub(super) fn side_label(&mut self, name: &str, (x, y): (f32, f32), words: Words) {
         if let Some(mark) = self.label(
             (None, name),
             point(x, y),
@@ -128,9 +140,16 @@ impl MarkCollector<'_> {
 
     fn names(&mut self, left: f32, x: f32) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
-        let middle = |row: usize| plan.row_y(row) + plan.record_height().0 / 2.0;
+        let middle = |row: usize| plan.in_rows((row, row), x, 0.0).center().y;
         let quiet = |text: &str| fitting(regular(m.small), x - left, &[text], "text-quiet");
         for (nth, (row, is_highlighted, texts)) in self.heads().into_iter().enumerate() {
+            // The bracket around the writes that are given up has its own label there.
+            if self
+                .area_of("given-up/brace")
+                .is_some_and(|it| (it.y..it.bottom()).contains(&middle(row)))
+            {
+                continue;
+            }
             let words = match is_highlighted {
                 true => fitting(bold(m.font), x - left - 4.0, &texts, ""),
                 false => fitting(regular(m.small), x - left, &texts, "text-quiet"),
@@ -187,7 +206,7 @@ impl MarkCollector<'_> {
                 plan.disk_bottom,
             ),
         ] {
-            if plan.is_compact {
+            if plan.is_compact || plan.left < m.small {
                 break;
             }
             let place = Area::around(point(m.small / 2.0 + 0.5, (top + bottom) / 2.0), 0.0, 0.0);

@@ -2,7 +2,7 @@
 //! [sessions](super::sessions), a leader's [quorum count](super::gauge), or the [tree](super::tree).
 
 use super::{Layer, MarkCollector, fitting};
-use crate::stage::draw::{Shape, VoteFields};
+use crate::stage::draw::{Shape, TextBox, VoteFields};
 use crate::stage::facts::scene::{Activity, Count, Counted, DiskActivity, VoteComparison};
 use crate::stage::facts::state::{Server, ShownRole};
 use crate::stage::layout::columns::ServerColumn;
@@ -96,11 +96,12 @@ impl MarkCollector<'_> {
             }
             _ if let Some(why) = &server.refusal => self.refusal(server, card, why),
             _ if self.shows_sessions(server, activity) => self.sessions(server, activity, card),
-            (_, []) if self.overlay.is_quiet => {}
+            (_, []) if self.overlay.is_quiet && server.tree.is_some() => self.cover(owner, card),
             (_, [])
                 if self.outline.story.shows_trees
                     && server.tree.is_some()
-                    && activity.znodes.is_empty() =>
+                    && activity.znodes.is_empty()
+                    && activity.raised_from.is_none() =>
             {
                 let texts = [
                     plan.lang.pick("the tree is empty", "数据树是空的"),
@@ -113,6 +114,33 @@ impl MarkCollector<'_> {
             (_, [count]) => self.count(server.id, card, count),
             (_, counts) => self.counts(server.id, card, counts),
         }
+    }
+
+    /// Covers a tree that would give an answer away. An empty memory would look like a loss.
+    pub(super) fn cover(&mut self, owner: Option<End>, card: Area) {
+        let (m, lang) = (self.plan.metrics, self.plan.lang);
+        let line =
+            |texts: &[&str]| fitting(regular(m.small), card.width - 4.0, texts, "text-quiet");
+        let mut lines = vec![
+            line(&[
+                lang.pick("data hidden", "数据已遮住"),
+                words::hidden(lang),
+                "?",
+            ]),
+            line(&[lang.pick("until you answer", "作答后显示")]),
+        ];
+        if lines[1].text.is_empty() || card.height < TextBox::height(2, &m) {
+            lines.pop();
+        }
+        self.add(
+            owner,
+            "cover",
+            (Layer::Card, card),
+            Shape::Card(TextBox {
+                class: "card-cover",
+                lines,
+            }),
+        );
     }
 
     /// Whether a column is wide enough for the three fields of a vote side by side. The picture for beginners omits the fields.

@@ -16,19 +16,25 @@ mod members;
 mod memory;
 mod pile;
 mod pointing;
+mod rebuild;
+mod restore;
 mod server;
 mod sessions;
 mod store;
+mod transfer;
 mod tree;
 mod vault;
+mod vault_records;
 
 pub(crate) use backup::backup_words;
 pub(crate) use client::client_status;
-pub(crate) use footer::transfer_words;
 pub(crate) use pile::Pile;
+pub(crate) use rebuild::{failure_words, rebuild_title, rebuilt_znodes};
+pub(crate) use restore::{restore_words, trial_words};
 pub(crate) use server::{role_words, server_state, server_token};
 pub(crate) use store::{store_names, store_state, store_words};
-pub(crate) use vault::restore_words;
+pub(crate) use transfer::transfer_words;
+pub(crate) use vault::not_backed_up_words;
 
 use std::rc::Rc;
 
@@ -36,7 +42,7 @@ use super::draw::{Shape, Words};
 use super::facts::scene::Scene;
 use super::layout::columns::StageColumns;
 use super::layout::cuts::single_cuts;
-use super::layout::geometry::{Area, Point};
+use super::layout::geometry::{Area, Point, Track};
 use super::layout::outline::Outline;
 use super::layout::plan::StagePlan;
 use super::layout::rows::Rows;
@@ -74,6 +80,10 @@ pub(crate) struct Mark {
 }
 
 impl Mark {
+    pub(crate) const fn is_travelling(&self) -> bool {
+        matches!(self.entrance, Entrance::Carried(..))
+    }
+
     pub(crate) fn new(key: &str, (layer, area): (Layer, Area), shape: Shape) -> Self {
         Self {
             key: key.into(),
@@ -98,6 +108,7 @@ impl Mark {
 pub(crate) enum Layer {
     Ground,
     Machine,
+    Band,
     Highlight,
     Exception,
     Outline,
@@ -109,7 +120,7 @@ pub(crate) enum Layer {
 }
 
 /// How a new mark appears.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Entrance {
     Fades,
     /// The element flies in from the server's name square if a message caused it to appear.
@@ -118,8 +129,13 @@ pub(crate) enum Entrance {
     Grows,
     /// The mark is a timeout ring or bar that starts full and shrinks to its `level`.
     RunsDown,
-    /// The mark is a file transfer. Other changes wait until the files have arrived.
+    /// The mark is an arrow of the client's view, which is drawn at an even speed.
     Travels,
+    /// The mark is a copy, which is seen only on its way. The number is its turn among the copies of
+    /// the move, from 0 for the first to 1 for the last.
+    Carried(Track, f32),
+    /// The mark appears or changes when the copy with this turn arrives.
+    Delivered(f32),
 }
 
 /// Collects the drawn elements ([`Mark`]s) of one picture.
@@ -166,11 +182,15 @@ pub(crate) fn of(
     sheet.sites();
     sheet.clients();
     sheet.cut_links();
-    if outline.has_store {
+    // A restore borrows the place of the store.
+    if outline.has_store && !sheet.shows_rebuild() {
         sheet.store();
     }
-    if let Some(most) = outline.backups {
-        sheet.vault(most);
+    if outline.has_vault {
+        sheet.vault();
+        sheet.rebuild();
+        sheet.restore_point();
+        sheet.transfers();
     }
     if let Some((server, most)) = outline.listed {
         sheet.listing(server, most);

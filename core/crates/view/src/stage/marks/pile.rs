@@ -47,6 +47,10 @@ impl<'a> Pile<'a> {
         for (row, range) in rows.pieces(&server.older_zxids) {
             pile.stack(row, true, look).add(range, look, None);
         }
+        for (row, range) in rows.pieces(&activity.older_given_up) {
+            pile.stack(row, true, RecordLook::Undone)
+                .add(range, RecordLook::Undone, None);
+        }
         for held in log {
             let row = rows.row_of(held.zxid).unwrap_or(0);
             pile.stack(row, held.is_durable, held.look).add_record(held);
@@ -148,27 +152,6 @@ impl<'a> Stack<'a> {
 
     /// The label for the box's zxid or range of zxids in several forms, longest first. The shortest name only the last record.
     pub(crate) fn number(&self, zxids: Notation) -> Vec<String> {
-        // A range may run on into the next epoch, but not across records that are missing.
-        let parts = self.zxids.all().chunk_by(|_, next| next.0.counter() == 1);
-        let parts: Vec<(Zxid, Zxid)> = parts.map(|it| (it[0].0, it[it.len() - 1].1)).collect();
-        let Some(&(first, last)) = parts.last() else {
-            return vec![String::new()];
-        };
-        let written: Vec<String> = parts
-            .iter()
-            .map(|it| words::range(*it).english(zxids))
-            .collect();
-        let mut texts = vec![written.join(", ")];
-        if let [_, .., newest] = &written[..] {
-            texts.push(format!("…, {newest}"));
-        } else if first != last {
-            texts.push(format!("…{}", zxids.of(last)));
-            // Counters alone are ambiguous after the first epoch.
-            if first.epoch() == last.epoch() && last.epoch().0 <= 1 {
-                texts.push(format!("{}–{}", first.counter(), last.counter()));
-            }
-        }
-        texts.extend([zxids.of(last), last.counter().to_string()]);
-        texts
+        words::ranges(&self.zxids, zxids)
     }
 }

@@ -39,11 +39,6 @@ impl MarkCollector<'_> {
             // get a frame.
             let is_card = matches!(mark.shape, Shape::Card(_));
             let (layer, reach, shape) = match is_card {
-                true if mark.key.starts_with("vault/") => (
-                    Layer::Card,
-                    self.plan.metrics.either(3.5, 2.0),
-                    Shape::Frame("bracket"),
-                ),
                 true => (Layer::Record, 0.0, Shape::Frame("bracket")),
                 false => (Layer::Highlight, reach, Shape::Highlight),
             };

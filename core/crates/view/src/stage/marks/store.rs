@@ -5,7 +5,7 @@ use super::{Layer, MarkCollector, fitting};
 use crate::Lang;
 use crate::stage::draw::{Shape, TextBox};
 use crate::stage::facts::scene::Scene;
-use crate::stage::layout::geometry::area;
+use crate::stage::layout::geometry::{Area, area};
 use crate::stage::layout::width::{bold, regular};
 use zablab_sim::world::ExternalStore;
 use zablab_store::phrase::Notation;
@@ -64,15 +64,31 @@ pub(crate) fn store_words(
 }
 
 impl MarkCollector<'_> {
+    /// The area of the panel at the right edge. It reaches from the top of the servers to the bottom of the disks, but
+    /// starts lower if a client is drawn on that side.
+    pub(super) fn side(&self) -> Area {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let has_client = plan.has_clients
+            && plan.clients_above.is_none()
+            && self.outline.clients.iter().any(|(_, is_right)| *is_right);
+        let top = match () {
+            () if has_client => plan.memory_top + m.either(92.0, 56.0),
+            () if plan.lanes == 0 => plan.network_top(),
+            () => plan.memory_top,
+        };
+        let bottom = plan.disk_bottom + m.rim;
+        area(plan.width - plan.side - 1.0, top, plan.side, bottom - top)
+    }
+
     pub(super) fn store(&mut self) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let store = self.scene.state.store.clone().unwrap_or_default();
         let (lid, between) = (TextBox::height(1, &m) + 2.0, m.either(8.0, 4.0));
         let pitch = TextBox::height(2, &m) + between;
-        let mut side = self.side();
-        if self.outline.backups.is_some() {
-            side.height = side.height / 2.0 - between;
-        }
+        let side = match self.outline.has_vault {
+            true => self.above_vault().inset(0.0, 2.0),
+            false => self.side(),
+        };
         let fit = (((side.height - lid - between) / pitch) as usize).min(3);
         let height = lid + between + pitch * fit as f32;
         let place = area(side.x, side.bottom() - height, side.width, height);
@@ -107,7 +123,6 @@ impl MarkCollector<'_> {
                     fitting(bold(m.small), own.width - 4.0, &line.who, ""),
                     fitting(regular(m.small), own.width - 4.0, &line.result, tone),
                 ],
-                filled: None,
             };
             self.add(
                 None,

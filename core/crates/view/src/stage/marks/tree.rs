@@ -28,7 +28,16 @@ impl MarkCollector<'_> {
         if znodes.is_empty() {
             return;
         }
-        if card.width < m.either(64.0, 30.0) || card.height < height {
+        // Beside a vault in use, a tree with cut names would only distract.
+        let least = m.either(
+            64.0,
+            if self.scene.chain.is_subject {
+                44.0
+            } else {
+                30.0
+            },
+        );
+        if card.width < least || card.height < height {
             let size = card.width.min(card.height).min(26.0);
             let place = Area::around(card.center(), size, size);
             self.add(

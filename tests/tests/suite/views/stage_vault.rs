@@ -1,0 +1,378 @@
+//! Checks the vault and the restores that the stage draws for random runs. Records are looked up
+//! in the raw bytes of the backups, and trees are compared with restores by the engine.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::stage::{BOXES, can_be_read};
+use super::stage_pictures::attribute;
+use zablab_core::base::rng::Subject;
+use zablab_core::base::{Dice, Lang};
+use zablab_core::model::{Epoch, Zxid};
+use zablab_core::scenario::{Options, Progress, Runner, parse};
+use zablab_core::storage::backup::trial_options;
+use zablab_core::storage::recover;
+use zablab_core::tree::DataTree;
+use zablab_core::view::stage::{Overlay, Shot, Stage, Story, SvgGroup};
+use zablab_core::view::writes::Notes;
+use zablab_core::world::{Outcome, World};
+use zablab_tests::{Extent, sweep};
+
+const PATHS: [&str; 3] = ["/a", "/b", "/c"];
+
+#[test]
+fn the_vault_of_one_random_run_is_true_and_can_be_read() {
+    check(1, &mut Checked::default());
+}
+
+sweep!(
+    #[ignore = "slow"]
+    the_vault_of_random_runs_is_true_and_can_be_read
+);
+fn the_vault_of_random_runs_is_true_and_can_be_read(extent: Extent) {
+    let mut checked = Checked::default();
+    (1..=extent.seeds(200)).for_each(|seed| check(seed, &mut checked));
+    println!("{checked:?}");
+    assert!(
+        checked.records > 500 && checked.copies > 50 && checked.trees > 50,
+        "{checked:?}"
+    );
+}
+
+#[derive(Debug, Default)]
+struct Checked {
+    records: usize,
+    copies: usize,
+    trees: usize,
+}
+
+fn played(script: &str) -> Option<Runner> {
+    let program = parse(script).expect("it is valid");
+    let mut runner = Runner::new(Arc::new(program), Options::default());
+    (runner.finish_with(&mut ()) == Progress::Finished).then_some(runner)
+}
+
+/// An operator's random actions, without those that the engine refuses. Each value is unique.
+fn script(seed: u64) -> String {
+    let mut dice = Dice::new(seed, Subject::Generator);
+    let servers = *dice.pick(&[1, 3, 3, 3, 5, 7]);
+    let all: Vec<String> = (1..=servers).map(|it: u64| it.to_string()).collect();
+    let mut script = format!("zablab 1\nensemble servers={servers} seed={seed} pre-alloc=4K\n");
+    script += [
+        "until quiet\nclient a\n",
+        "until quiet\nclient a\nclient b\n",
+    ][seed as usize % 2];
+    script += "a create /a \"v0\"\nuntil quiet\nbackup full from=1 as=b0\nrun 100ms\n";
+    let mut backups = vec![0];
+    for n in 1..=28 {
+        let (server, path, to) = (dice.pick(&all), dice.pick(&PATHS), all.join(","));
+        let (any, newest) = (*dice.pick(&backups), backups[backups.len() - 1]);
+        let write = format!("a create {path} \"c{n}\"\na set {path} \"v{n}\"");
+        let action = match dice.below(26) {
+            0..=3 => write,
+            4 => format!("a delete {path}"),
+            5 => format!("snapshot {server}\n{write}"),
+            6..=9 => {
+                format!("{write}\nrun 50ms\nbackup incremental from=1 parent=b{newest} as=b{n}")
+            }
+            10 => format!("backup incremental from=1 parent=b{any} as=b{n} rate=1K"),
+            11 => format!(
+                "backup full from=1 as=b{n} rate=2K order={}",
+                dice.pick(&["log-first", "snapshot-first"])
+            ),
+            12 | 13 => format!(
+                "backup {} from={server} as=b{n}",
+                dice.pick(&["cold", "hot"])
+            ),
+            14 | 15 => format!("backup verify b{any}"),
+            16 => format!("vault delete b{any}"),
+            17 => format!("vault flip b{any} file=log.100000001 offset=40 bit=1"),
+            18 => format!("crash {server} power\nrun 300ms\nrestart {server}\nuntil leader"),
+            19 => format!("crash {server} process\ncopy b{any} to={server}\nrestart {server}"),
+            20 => format!("backup {} b{newest}", dice.pick(&["stop", "resume"])),
+            21 => format!("restore b{any} to={to}\nrun 3s"),
+            22 => format!("admin-restore b{newest} to={server}"),
+            _ => format!(
+                "restore b{newest} to={to} until=1.{}\nrun 3s",
+                dice.between(2, 12)
+            ),
+        };
+        let longer = format!(
+            "{script}{action}\nrun {}ms\nbeat n{n}\n",
+            dice.pick(&[60, 700])
+        );
+        if played(&longer).is_some() {
+            script = longer;
+            backups.extend(action.contains(" as=").then_some(n));
+        }
+    }
+    script
+}
+
+fn check(seed: u64, checked: &mut Checked) {
+    let script = script(seed);
+    let runner = played(&script).expect("every action was accepted");
+    let timeline = runner.timeline();
+    let stops: Vec<u64> = timeline
+        .recording()
+        .beats
+        .iter()
+        .map(|it| it.at_step)
+        .collect();
+    let stage = Stage::of(
+        timeline,
+        &Notes::of(timeline),
+        0..timeline.len(),
+        &stops,
+        Story::default(),
+    );
+    let (mut walk, mut logs, mut used) = (timeline.walk(0), CopiedLogs::default(), Arc::from(""));
+    for moves in 1..=stage.moves().len() {
+        while walk.at() < stage.scene(moves).steps
+            && let Some(step) = walk.next(timeline)
+        {
+            for outcome in &step.outcomes {
+                if let Outcome::Vault(event) = outcome {
+                    logs.note(walk.world());
+                    used = Arc::clone(event.backup());
+                }
+            }
+        }
+        let (shot, lang) = (
+            stage.shot(moves, Overlay::default()),
+            [Lang::En, Lang::Zh][moves % 2],
+        );
+        let result = BOXES
+            .iter()
+            .try_for_each(|size| can_be_read(&shot, *size, lang))
+            .and_then(|()| later_records_are_above_the_restore_point(&shot))
+            .and_then(|()| logs.hold_what_is_drawn(&shot, checked))
+            .and_then(|()| tree_is_the_engines(&shot, walk.world(), &used, checked));
+        if let Err(why) = result {
+            panic!(
+                "seed {seed}, move {moves}, {:?}: {why}\n{script}",
+                shot.line.en
+            );
+        }
+    }
+}
+
+fn of_kind<'a>(groups: &'a [SvgGroup], kind: &str) -> impl Iterator<Item = &'a SvgGroup> {
+    groups
+        .iter()
+        .filter(move |it| attribute(it, "data-kind") == kind)
+}
+
+fn texts(group: &SvgGroup) -> Vec<&str> {
+    let pieces = group
+        .content
+        .split("</text>")
+        .filter_map(|it| it.rsplit('>').next());
+    pieces.filter(|it| !it.is_empty()).collect()
+}
+
+fn zxid(text: &str) -> Option<Zxid> {
+    let (epoch, counter) = text.strip_prefix('e')?.split_once('·')?;
+    Some(Zxid::new(Epoch(epoch.parse().ok()?), counter.parse().ok()?))
+}
+
+/// The zxids in a label such as `e1·2–5, e3·1`. Of a range across epochs, only the ends are known.
+fn zxids(label: &str) -> Vec<Zxid> {
+    let range = |text: &str| {
+        let (first, last) = text.split_once('–').unwrap_or((text, text));
+        let first = zxid(first).expect("a range begins with a zxid");
+        match last.parse() {
+            Ok(last) => (first.counter()..=last)
+                .map(|it| Zxid::new(first.epoch(), it))
+                .collect(),
+            Err(_) => vec![first, zxid(last).expect("a range ends with a zxid")],
+        }
+    };
+    label.split(", ").flat_map(range).collect()
+}
+
+/// The bytes of each backup's logs as they were copied, before any bit flipped, and its parent.
+#[derive(Default)]
+struct CopiedLogs(BTreeMap<String, (Vec<u8>, Option<Arc<str>>)>);
+
+impl CopiedLogs {
+    fn note(&mut self, world: &World) {
+        for (name, backup) in world.vault().iter() {
+            let logs = backup
+                .files
+                .iter()
+                .filter(|(file, _)| file.starts_with("log."));
+            let bytes: Vec<u8> = logs.flat_map(|(_, it)| it.to_vec()).collect();
+            let (known, parent) = self.0.entry(name.to_string()).or_default();
+            known.truncate(bytes.len());
+            known.extend(&bytes[known.len()..]);
+            parent.clone_from(&backup.manifest.parent);
+        }
+    }
+
+    /// The bytes from a zxid to the end of its record, whose length stands 16 bytes earlier.
+    fn record(&self, backup: &str, zxid: Zxid) -> Option<&[u8]> {
+        let bytes = &self.0.get(backup)?.0;
+        let mut found =
+            (16..bytes.len()).filter(|at| bytes[*at..].starts_with(&zxid.0.to_be_bytes()));
+        found.find_map(|at| {
+            let length = u32::from_be_bytes(*bytes[at - 16..].first_chunk()?) as usize;
+            bytes
+                .get(at..=at + length - 12)
+                .filter(|it| it.ends_with(b"B"))
+        })
+    }
+
+    fn is_in_chain(&self, backup: &str, zxid: Zxid) -> bool {
+        let mut chain = std::iter::successors(Some(backup), |it| self.0.get(*it)?.1.as_deref());
+        chain.any(|it| self.record(it, zxid).is_some())
+    }
+
+    fn hold_what_is_drawn(&self, shot: &Shot, checked: &mut Checked) -> Result<(), String> {
+        let animation = shot.animation(1220, 600, Lang::En);
+        let (groups, table) = (animation.at(u32::MAX).groups, shot.table(Lang::En));
+        for group in of_kind(&groups, "backup-entry") {
+            let (backup, last) = attribute(group, "data-id")
+                .split_once('/')
+                .expect("two parts");
+            let bytes = zxid(last)
+                .and_then(|it| self.record(backup, it))
+                .ok_or(format!("{backup} lacks {last}"))?;
+            let all = attribute(group, "data-zxids");
+            if !zxids(all).iter().all(|it| self.is_in_chain(backup, *it)) {
+                return Err(format!("the chain of {backup} lacks some of {all}"));
+            }
+            if let [_, what] = texts(group)[..]
+                && let Some((path, value)) = what.split_once(": ")
+            {
+                let has = |text: &str| bytes.windows(text.len()).any(|it| it == text.as_bytes());
+                let is_told = table
+                    .rows
+                    .iter()
+                    .any(|it| it[0] == backup && it[3].contains(what));
+                if !(has(path) && has(value) && is_told) {
+                    return Err(format!(
+                        "{last} in {backup} is not {what}, or not in {table:?}"
+                    ));
+                }
+            }
+            checked.records += 1;
+        }
+        let Some(transfer) = of_kind(&groups, "transfer").next() else {
+            return Ok(());
+        };
+        let (backup, _) = attribute(transfer, "data-id")
+            .split_once('/')
+            .expect("two parts");
+        let is_increment = shot.line.en.starts_with("Only the records");
+        let frames = (0..animation.duration_ms()).step_by(1_000);
+        for copy in frames
+            .flat_map(|ms| animation.at(ms).groups)
+            .filter(|it| it.key.starts_with("copy"))
+        {
+            for zxid in texts(&copy)
+                .first()
+                .filter(|it| it.starts_with('e') && it.contains('·'))
+                .map(|it| zxids(it))
+                .unwrap_or_default()
+            {
+                if self.record(backup, zxid).is_none()
+                    && (is_increment || !self.is_in_chain(backup, zxid))
+                {
+                    return Err(format!("{zxid} travels, but is not in {backup}"));
+                }
+                checked.copies += 1;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The tree that a server would recover from a backup if its log ended at `until`, or `None` if
+/// that lies in the fuzzy part of the snapshot.
+fn recovered(world: &World, backup: &str, until: Zxid) -> Option<DataTree> {
+    let files = world.put_together(backup).ok()?;
+    Some(
+        recover(&files, &trial_options(Some(until)))
+            .outcome
+            .ok()?
+            .tree,
+    )
+}
+
+fn tree_is_the_engines(
+    shot: &Shot,
+    world: &World,
+    backup: &str,
+    checked: &mut Checked,
+) -> Result<(), String> {
+    let groups = shot.animation(1220, 600, Lang::En).at(u32::MAX).groups;
+    let Some(at) = of_kind(&groups, "restore-tree")
+        .chain(of_kind(&groups, "restore-snapshot"))
+        .next()
+    else {
+        return Ok(());
+    };
+    let is_written = attribute(at, "data-kind") == "restore-snapshot";
+    let backup = world
+        .restoring()
+        .filter(|_| is_written)
+        .map_or(backup, |it| &it.declared().backup);
+    let until = zxid(attribute(at, "data-id")).unwrap_or_default();
+    let Some(tree) = recovered(world, backup, until).filter(|_| !shot.line.en.contains("fails"))
+    else {
+        return Ok(());
+    };
+    let line = |path: &&str| {
+        Some(format!(
+            "{path}: {}",
+            String::from_utf8_lossy(tree.node(path)?.data.as_deref()?)
+        ))
+    };
+    let expected: Vec<String> = PATHS.iter().filter_map(line).collect();
+    let is_znode = |it: &&SvgGroup| {
+        it.key.starts_with("rebuild/")
+            && it.key.contains("/znode/")
+            && attribute(it, "data-state") != "deleted"
+    };
+    let mut drawn: Vec<&str> = groups.iter().filter(is_znode).flat_map(texts).collect();
+    drawn.sort_unstable();
+    let rows = shot.table(Lang::En).rows;
+    let told = rows
+        .iter()
+        .find(|it| it[0] == "Restore")
+        .map(|it| it.concat())
+        .unwrap_or_default();
+    checked.trees += 1;
+    match drawn == expected
+        && expected
+            .iter()
+            .all(|it| told.contains(&it.replace(':', "")))
+    {
+        true => Ok(()),
+        false => Err(format!(
+            "at {until}, {expected:?} is drawn as {drawn:?} and told as {told}"
+        )),
+    }
+}
+
+fn later_records_are_above_the_restore_point(shot: &Shot) -> Result<(), String> {
+    let groups = shot.animation(1220, 600, Lang::En).at(u32::MAX).groups;
+    let Some(line) = of_kind(&groups, "restore-point").next() else {
+        return Ok(());
+    };
+    // The y of `<rect x="…" y="…"`, or of `<path d="M… …L`.
+    let y = |group: &SvgGroup| -> f32 {
+        let mut numbers = group
+            .content
+            .split(|it: char| !it.is_ascii_digit() && it != '.')
+            .filter_map(|it| it.parse().ok());
+        numbers.nth(1).expect("a shape has a place")
+    };
+    let point = zxid(attribute(line, "data-id"));
+    let mut records = of_kind(&groups, "entry").chain(of_kind(&groups, "backup-entry"));
+    match records.find(|it| zxids(attribute(it, "data-zxids")).pop() > point && y(it) > y(line)) {
+        Some(below) => Err(format!("{} is below the line at {point:?}", below.key)),
+        None => Ok(()),
+    }
+}
