@@ -216,8 +216,8 @@ impl Student<'_> {
         (format!("Up to {}", named(end)), reason)
     }
 
-    /// The numbers in a tab's `up to e1·4` or `B1 + e1·5–7`, or none if the backup is not there. For
-    /// the open chain, the same numbers are read from a band's records and the band below it.
+    /// The numbers in a tab's `up to e1·4` or `B1 + e1·5–7`, or none if the backup is not there.
+    /// For the open chain, the same numbers are read from a band's records and the band below it.
     fn card(&self, backup: u32) -> Vec<u32> {
         let name = format!("B{backup}");
         let Some(own) = self.marks("backup", &name).pop() else {

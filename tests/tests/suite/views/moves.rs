@@ -114,9 +114,10 @@ pub(super) fn keep_the_rules(
     if let Some(pair) = moves.windows(2).find(|it| it[0].position >= it[1].position) {
         return Err(format!("the positions do not rise: {pair:?}"));
     }
-    // A move (one animation with a caption) may describe only the simulation steps that it contains. The exceptions are
-    // moves that lead up to a step, such as the moment before a fault: they describe a step of the next move. A recovery or restore may
-    // have several such moves in a row.
+    // A move (one animation with a caption) may describe only the simulation steps that it
+    // contains. The exceptions are moves that lead up to a step, such as the moment before a fault:
+    // they describe a step of the next move. A recovery or restore may have several such moves in a
+    // row.
     for (at, part) in moves.iter().enumerate() {
         let is_of_recovery =
             |it: &&Move| matches!(it.kind, MoveKind::Recovery(_) | MoveKind::Restore(_));
@@ -197,6 +198,7 @@ fn has_a_short_line(it: &Move, steps: &[Step]) -> Result<(), String> {
     let is_of_backups = it
         .steps
         .iter()
+        .chain(&it.told)
         .map(|step| &steps[step.0 as usize])
         .any(|step| {
             let is_order =

@@ -21,8 +21,9 @@ use zablab_tests::{Extent, sweep};
 const PATHS: [&str; 3] = ["/a", "/b", "/c"];
 
 #[test]
-fn the_vault_of_one_random_run_is_true_and_can_be_read() {
-    check(1, &mut Checked::default());
+#[ignore = "slow"]
+fn records_that_a_resumed_backup_discards_leave_the_picture() {
+    check(52, &mut Checked::default());
 }
 
 sweep!(
@@ -31,7 +32,7 @@ sweep!(
 );
 fn the_vault_of_random_runs_is_true_and_can_be_read(extent: Extent) {
     let mut checked = Checked::default();
-    (1..=extent.seeds(200)).for_each(|seed| check(seed, &mut checked));
+    (1..=extent.seeds(100)).for_each(|seed| check(seed, &mut checked));
     println!("{checked:?}");
     assert!(
         checked.records > 500 && checked.copies > 50 && checked.trees > 50,

@@ -109,15 +109,23 @@ impl BackupReplay {
                 line = *line, next = described(next)
             );
         }
-        parts.extend(self.epoch.map(|epoch| {
-            let what = match self.drops_sessions { true => phrase!("sessions, ephemeral znodes or a log", "会话、临时节点和日志"), false => phrase!("a log", "日志") }; let line = phrase!(
-                "The tree is saved as {file}, without {what}. With it goes a new epoch, e{epoch}, so no zxid is used twice.",
-                "数据树保存为 {file}，不带{what}。同时写下新的 epoch e{epoch}，这样 zxid 就不会重复。";
-                file = snapshot::file_name(self.point()), epoch, what
-            );
-            (RestorePart::WritesSnapshot, line)
-        }));
+        parts.extend(
+            self.epoch
+                .map(|it| (RestorePart::WritesSnapshot, self.saves(it))),
+        );
         parts
+    }
+
+    fn saves(&self, epoch: Epoch) -> Phrase {
+        let what = match self.drops_sessions {
+            true => phrase!("sessions, ephemeral znodes or log", "会话、临时节点和日志"),
+            false => phrase!("a log", "日志"),
+        };
+        phrase!(
+            "The tree is saved as {file}, without {what}. With it goes a new epoch, e{epoch}, so no zxid is used twice.",
+            "数据树保存为 {file}，不带{what}。同时写下新的 epoch e{epoch}，这样 zxid 就不会重复。";
+            file = snapshot::file_name(self.point()), what, epoch
+        )
     }
 
     fn loads(&self) -> Phrase {

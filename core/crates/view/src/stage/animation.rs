@@ -70,18 +70,13 @@ impl Animation {
             animation.wires.iter_mut().for_each(Wire::hurry);
             return animation;
         }
-        let old_plan = Some(StagePlan::new(
-            outline,
-            shot.needs_of(&shot.before),
-            size,
-            lang,
-        ));
-        let is_resized = |it: &StagePlan| {
-            it.side != plan.side
-                && it.zoom == plan.zoom
-                && shot.needs_of(&shot.before).vault != shot.needs().vault
-        };
-        let old_plan = old_plan.filter(is_resized).unwrap_or_else(|| plan.clone());
+        // The vault opens or closes together with the columns.
+        let needs = shot.needs_of(&shot.before);
+        let old_plan =
+            (needs.vault != shot.needs().vault).then(|| StagePlan::new(outline, needs, size, lang));
+        let old_plan = old_plan
+            .filter(|it| it.side != plan.side && it.zoom == plan.zoom)
+            .unwrap_or_else(|| plan.clone());
         let old = StageColumns::of(&old_plan, &shot.before, outline);
         let widened = old.widened_like(&animation.columns);
         let before = drawn(&plan, &widened, &shot.before);

@@ -84,7 +84,8 @@ impl Animation {
             ("backup", _) if *state != "deleted" => {
                 let name = say!(lang, "backup {id}", "备份 {id}"; id);
                 let target = Target::Backup(id.clone());
-                // Only the label of a band is the backup's, so that the vault itself is easy to press.
+                // Only the label of a band is the backup's, so that the vault itself is easy to
+                // press.
                 let x = if own.y < self.plan.log_bottom {
                     VaultColumns::of(&self.plan).names.0
                 } else {

@@ -125,7 +125,8 @@ impl<'a> Writes<'a> {
         let entry = |zxid: &Zxid| {
             let placed = |txn| (self.place_of(holder, &txn), txn);
             let own = placed(self.own_txn(holder, *zxid)?);
-            // After an admin restore, the tree and the log can have different writes under one zxid.
+            // After an admin restore, the tree and the log can have different writes under one
+            // zxid.
             let mut rivals = self.with_zxid(*zxid).map(|it| placed(self.txn(it)));
             let (place, txn) = match own.0.record {
                 InLog::No if !holder.queued.contains_key(zxid) => {

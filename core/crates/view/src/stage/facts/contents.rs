@@ -69,12 +69,13 @@ impl BackupContents {
             }
         }
         // The manifest still knows the records that are beyond the limit or cannot be read.
-        for log in backup
+        // Right after a resumption, it also lists a file that has been discarded.
+        let parts = backup
             .manifest
             .files
             .iter()
-            .filter_map(|it| it.records.as_ref())
-        {
+            .filter(|it| length(&it.name).is_some());
+        for log in parts.filter_map(|it| it.records.as_ref()) {
             let last = log.last.zxid;
             if !self.zxids.contains((last, last)) {
                 Arc::make_mut(self)

@@ -194,8 +194,9 @@ fn fill(paths: &mut Vec<Arc<str>>, mut more: impl Iterator<Item = Arc<str>>) {
     }
 }
 
-/// The step range of each manual restore. In a manual restore, the same backup is copied to every server, and no server is
-/// restarted or wiped between its own copy and the last one. The writes that this removes count as discarded on purpose.
+/// The step range of each manual restore. In a manual restore, the same backup is copied to every
+/// server, and no server is restarted or wiped between its own copy and the last one. The writes
+/// that this removes count as discarded on purpose.
 pub(crate) fn restores_by_hand(timeline: &Timeline) -> Vec<RangeInclusive<u64>> {
     let servers = timeline
         .world()
@@ -223,7 +224,8 @@ pub(crate) fn restores_by_hand(timeline: &Timeline) -> Vec<RangeInclusive<u64>> 
     all
 }
 
-/// The time at which writes succeed again after the run's last restore, and the length of the outage.
+/// The time at which writes succeed again after the run's last restore, and the length of the
+/// outage.
 pub(crate) fn outage(timeline: &Timeline) -> Option<(Instant, Duration)> {
     timeline.world().vault().iter().next()?;
     let cost = timeline.monitor().disaster_cost()?;

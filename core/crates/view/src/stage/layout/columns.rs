@@ -132,10 +132,10 @@ fn sample(scene: &Scene, outline: &Outline) -> Option<ServerId> {
         .filter(|_| outline.has_vault && !scene.chain.is_subject && is_of_data && agree)
 }
 
-/// The server whose column is widened to show its file names and the content of its snapshot, if any. A server is chosen if
-/// it is the only one whose snapshot the lesson points at. Next comes the source of a backup.
-/// Failing that, it must be the only one that works on its files, or
-/// that refuses to start, or that has an unusual snapshot, in this order.
+/// The server whose column is widened to show its file names and the content of its snapshot, if
+/// any. That is the only one whose snapshot the lesson points at, or else the source of a backup.
+/// Failing that, it must be the only one that works on its files, or that refuses to start, or that
+/// has an unusual snapshot, in this order.
 pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
     let only = |matters: &dyn Fn(&Server, &Activity) -> bool| {
         let mut all = scene.servers().filter(|(server, it)| matters(server, it));

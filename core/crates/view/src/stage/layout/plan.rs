@@ -178,6 +178,7 @@ impl StagePlan {
         lang: Lang,
     ) -> Self {
         let (design, drawn) = match () {
+            // The roomy design has no room for the records of a vault.
             () if width >= 1_000.0 && height >= 540.0 && outline.has_vault => {
                 (TIGHT, (696.0, 316.0))
             }
@@ -220,6 +221,7 @@ impl StagePlan {
             }
             zoom = shrunk(zoom, lacking);
         }
+        // A chapter about the vault gives up optional parts before it gives up rows.
         for rows in (needs.rows + 1..=needs.vault_rows).rev() {
             let parts = (0..=OPTIONAL).map(|it| Needs { rows, ..needs }.with_optional(it));
             let mut plans = parts.map(|parts| at(COMPACT, parts, least));
@@ -286,7 +288,7 @@ impl StagePlan {
         let servers = outline.order.len() as f32;
         let side = match outline.has_vault || outline.has_store {
             true if width < 500.0 => 88.0,
-            true if width >= 800.0 && outline.has_vault => m.either(204.0, 160.0),
+            true if width >= 800.0 && outline.has_vault => 160.0,
             true => m.either(204.0, 126.0),
             false if outline.listed.is_none() => 0.0,
             false if width < 500.0 => 108.0,
@@ -410,7 +412,7 @@ impl StagePlan {
         }
         while free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
             match () {
-                () if parts.vault_rows > 0 && rows <= VAULT_ROWS && memory > least_memory => {
+                () if parts.vault_rows > 0 && rows <= VAULT_ROWS + 1 && memory > least_memory => {
                     memory = least_memory
                 }
                 () if rows > 4 => rows -= 1,

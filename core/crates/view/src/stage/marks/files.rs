@@ -96,8 +96,8 @@ impl MarkCollector<'_> {
         );
     }
 
-    /// The box of a snapshot that is sure to fill `reach` rows of the column `foot`, and the fraction
-    /// of its height that is fuzzy.
+    /// The box of a snapshot that is sure to fill `reach` rows of the column `foot`, and the
+    /// fraction of its height that is fuzzy.
     pub(super) fn snapshot_place(
         &self,
         file: &SnapshotFile,
@@ -190,6 +190,7 @@ impl MarkCollector<'_> {
         let is_readable = file.state != SnapshotState::Damaged && !self.overlay.is_quiet;
         let tree = file.tree.as_ref().filter(|_| is_readable);
         let mut znodes = znodes::in_snapshot(tree, &self.scene.paths);
+        znodes.retain(|it| self.outline.has_vault || self.scene.paths.contains(&it.path));
         let lines = ((place.height - 2.0 * margin + 0.5) / line) as usize;
         // If space is short, omit the title of an intact snapshot to make room for the znodes that the chapter mentions.
         let mentioned = self.outline.story.mentioned_at(self.scene.steps);

@@ -131,8 +131,8 @@ pub(crate) enum Entrance {
     RunsDown,
     /// The mark is an arrow of the client's view, which is drawn at an even speed.
     Travels,
-    /// The mark is a copy, which is seen only on its way. The number is its turn among the copies of
-    /// the move, from 0 for the first to 1 for the last.
+    /// The mark is a copy, which is seen only on its way. The number is its turn among the copies
+    /// of the move, from 0 for the first to 1 for the last.
     Carried(Track, f32),
     /// The mark appears or changes when the copy with this turn arrives.
     Delivered(f32),

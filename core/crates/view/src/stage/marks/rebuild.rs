@@ -199,7 +199,7 @@ impl<'a> MarkCollector<'a> {
         paths.order();
         let vault = VaultColumns::of(self.plan);
         let x = if vault.is_open {
-            vault.records.0.min(card.center().x)
+            (vault.records.0 + 10.0).min(card.center().x)
         } else {
             card.x
         };
@@ -295,7 +295,18 @@ impl<'a> MarkCollector<'a> {
             return;
         };
         mark.entrance = Entrance::Delivered(0.0);
-        let x = riser_x(&VaultColumns::of(self.plan));
+        let vault = VaultColumns::of(self.plan);
+        // Beside a snapshot, the arrow keeps to the gap so that it crosses no text.
+        let snapshot = self
+            .scene
+            .chained()
+            .next()
+            .and_then(|it| self.area_of(&snapshot_key(it)));
+        let x = if snapshot.is_some_and(|it| it.y < source.y) {
+            vault.records.0 - 1.5
+        } else {
+            riser_x(&vault)
+        };
         let arrow = Shape::Arrow(
             Track::beside(source, x, point(place.x - 1.0, place.center().y)),
             "hue-copy",

@@ -16,8 +16,9 @@ use zablab_sim::world::End;
 use zablab_store::model::Epoch;
 use zablab_store::phrase::Notation;
 
-/// The progress of a restore and the writes that it discards, in several forms, longest first. The discarded writes are omitted
-/// while the lesson is asking a question (`asks`), since they could reveal the answer.
+/// The progress of a restore and the writes that it discards, in several forms, longest first. The
+/// discarded writes are omitted while the lesson is asking a question (`asks`), since they could
+/// reveal the answer.
 pub(crate) fn restore_words(
     restore: &Restore,
     asks: bool,

@@ -64,8 +64,8 @@ pub(crate) fn store_words(
 }
 
 impl MarkCollector<'_> {
-    /// The area of the panel at the right edge. It reaches from the top of the servers to the bottom of the disks, but
-    /// starts lower if a client is drawn on that side.
+    /// The area of the panel at the right edge. It reaches from the top of the servers to the
+    /// bottom of the disks, but starts lower if a client is drawn on that side.
     pub(super) fn side(&self) -> Area {
         let (plan, m) = (self.plan, self.plan.metrics);
         let has_client = plan.has_clients
