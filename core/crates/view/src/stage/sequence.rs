@@ -141,6 +141,11 @@ impl Stage {
             &story,
             &writes,
         );
+        // Each of these pictures stands alone, so columns that followed the vault would flicker.
+        for scene in &mut scenes {
+            let chain = &mut Arc::make_mut(scene).chain;
+            (chain.is_subject, chain.source) = (false, None);
+        }
         if layouts.has_clients() {
             let earlier = before.and_then(|it| it.after.client_side.as_ref());
             let side = ClientScene::live(timeline, world, earlier, layouts.lock.as_deref());
