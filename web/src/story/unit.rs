@@ -124,6 +124,8 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
         html! {
             <li>
                 <a
+                    // With a target, a row below the fold is not taken for a broken skip link.
+                    id={format!("part={}", at + 1)}
                     href={props.unit.link_to(at)}
                     class={classes!("scn", "lsrow", score.is_complete().then_some("done"), is_next.then_some("next"), is_shown.then_some("on"))}
                     {onclick}
