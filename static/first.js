@@ -24,7 +24,7 @@
     read: say(innerWidth < 640 ? 'Read on' : 'Read the whole lesson', '阅读全文'),
   };
 
-  // These lines follow web/src/browser/place.rs. In doubt, they name no chapter.
+  // These lines follow `UrlSettings::read` of the lab. In doubt, they name no chapter.
   const { first, lessons } = JSON.parse(document.getElementById('first-lessons').textContent);
   const hasAny = (keys, names) => names.some(name => keys.has(name));
   const [ui, at, isFramed] = [query.get('ui'), asked('at'), parent !== window];

@@ -1,12 +1,13 @@
 //! The context shared by all components: the language, the layout and the callbacks for actions.
 
 use std::rc::Rc;
+
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 use zablab_lab::progress::Progress;
 use zablab_lab::{Action, ServerId};
 use zablab_view::{Lang, Target};
 
-use crate::browser::place::Ui;
 use crate::gallery::Destination;
 use crate::story::LessonContext;
 use crate::upload::Picked;

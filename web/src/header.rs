@@ -2,12 +2,12 @@
 
 use web_sys::{Element, Node};
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 use zablab_view::{Lang, Text};
 
 use crate::app::StoryRequest;
 use crate::browser::focus::{find_all, focus};
 use crate::browser::listen::listen;
-use crate::browser::place::Ui;
 use crate::context::{PageContext, use_page_context};
 use crate::editor::{EditorRequest, Start, edit_button};
 use crate::exam::{self, ExamButton};

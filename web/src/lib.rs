@@ -105,10 +105,7 @@ fn mount() {
             let _ = failed.map(|it| gloo_utils::window().dispatch_event(&it));
             return;
         }
-        let lesson = match lesson_source::is_in_address() {
-            true => lesson_source::from_address().await,
-            false => None,
-        };
+        let lesson = lesson_source::from_address(browser::address::current()).await;
         let renderer = yew::Renderer::<App>::with_props(app::Props { lesson });
         MOUNTED.set(Some(renderer.render()));
     });

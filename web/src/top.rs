@@ -1,10 +1,10 @@
 //! The bar at the top: name, lesson, invariants, language and theme.
 
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 use zablab_view::Text;
 use zablab_view::frame::InvariantView;
 
-use crate::browser::place::Ui;
 use crate::context::{Layout, use_page_context};
 use crate::editor::edit_button;
 use crate::gallery::title_button;

@@ -3,13 +3,13 @@
 //! These are the names of buttons, panels and states. Texts that describe a run (captions, verdicts and messages) come
 //! from `zablab_view`. A text that lacks one of the languages does not compile.
 
+use zablab_lab::navigation::Complaint;
 use zablab_lab::{LINK_MAX, ServerId, Work, WorkKind};
 use zablab_view::Lang;
 use zablab_view::frame::{Cell, CellState, EnsembleView, Phase, Power, Role, ServerRow, Zx};
-pub(crate) use zablab_view::space_time::labels::label_width;
 use zablab_view::strip::CellSplit;
 
-use crate::browser::place::Complaint;
+pub(crate) use zablab_view::space_time::labels::label_width;
 
 macro_rules! words {
     ($($variant:ident: $en:literal, $zh:literal;)*) => {

@@ -69,6 +69,32 @@ fn pictures_are_stills_unless_the_site_is_named() {
 }
 
 #[test]
+fn links_between_the_lessons_of_a_unit_reach_their_chapters() {
+    let dir = examples();
+    let write = |name: &str, text: &str| fs::write(dir.path().join(name), text).expect(name);
+    fs::create_dir(dir.path().join("more")).expect("it is new");
+    let lesson = fs::read_to_string(dir.path().join("two-disks.md")).expect("it was copied");
+    write(
+        "more/b.md",
+        &format!("{lesson}\n[Back](../two-disks.md#at=beat:healed)\n"),
+    );
+    write(
+        "unit.md",
+        "# U\n\n[On](./more/b.md#at=beat:healed)\n\n1. [A](two-disks.md)\n2. [B](more/b.md)\n",
+    );
+    for (option, ending) in [("", "html"), (" --markdown", "md")] {
+        let cover = render(
+            &dir,
+            &format!("unit.md{option}"),
+            &format!("index.{ending}"),
+        );
+        assert!(cover.contains(&format!("02-b.{ending}#ch-healed")));
+        let second = read(&dir, &format!("02-b.{ending}"));
+        assert!(second.contains(&format!("01-two-disks.{ending}#ch-healed")));
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn a_unit_has_a_cover_and_each_lesson_leads_to_the_next() {
     let dir = examples();

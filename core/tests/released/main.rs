@@ -9,6 +9,7 @@
     reason = "only the engine is deterministic"
 )]
 
+mod addresses;
 mod book;
 mod deprecated;
 mod explored;

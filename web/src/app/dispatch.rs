@@ -6,6 +6,7 @@ use std::ops::ControlFlow;
 use yew::html::Scope;
 use yew::prelude::*;
 use zablab_lab::map::MapAction;
+use zablab_lab::navigation::{Event, Key, Overlay, Ui};
 use zablab_lab::{Action, Activity, Given};
 use zablab_view::Target;
 
@@ -20,9 +21,7 @@ use super::teachers_lesson::TeachersLesson;
 use super::unit_state::UnitEffect;
 use super::{App, Msg, StoryRequest, keyboard};
 use crate::browser::host::HostRequest;
-use crate::browser::overlay::Overlay;
-use crate::browser::place::{self, Ui};
-use crate::browser::saved_run;
+use crate::browser::{document, storage};
 use crate::context::Layout;
 use crate::help::shortcuts::Shortcut;
 use crate::lesson_source::bundled;
@@ -35,14 +34,16 @@ use crate::{editor, homework, practice};
 impl App {
     /// Handles a message. Returns true if the page must be rendered again.
     pub(super) fn dispatch(&mut self, link: &Scope<Self>, msg: Msg) -> bool {
-        self.visits.has_acted |= matches!(msg, Msg::Act(_) | Msg::Story(_));
+        if matches!(msg, Msg::Act(_) | Msg::Story(_)) {
+            self.tell_history(Event::Pressed);
+        }
         let session = &mut self.session;
         match msg {
             Msg::Act(action) => self.act(action),
             Msg::Stepped => {
                 session.lab.borrow_mut().rest_when_quiet();
                 self.story.stepped(&session.lab.borrow());
-                self.keep_edits();
+                self.note_progress();
                 self.looks.follow_invariants(&self.session.lab.borrow());
             }
             Msg::Seen => {
@@ -54,19 +55,26 @@ impl App {
             Msg::Resized => session.fit_room(),
             Msg::Read(chapter) => {
                 if self.read_chapter.replace(chapter) != self.read_chapter {
-                    self.follow_place();
+                    self.report_place();
                 }
                 return false;
             }
             Msg::Stored => self.record.refresh(),
-            Msg::Search(query) => self.visits.show_overlay(Some(Overlay::Search(query))),
-            Msg::Lang => session.place.toggle_lang(),
-            Msg::Theme => session.place.toggle_theme(),
+            Msg::Search(query) => {
+                self.tell_history(Event::ChangeOverlay(Some(Overlay::Search(query))));
+            }
+            Msg::Lang => {
+                session.place.lang = session.place.lang.other();
+                self.prefer(Key::Lang, self.session.place.lang.tag());
+            }
+            Msg::Theme => {
+                let is_system_dark = document::matches("(prefers-color-scheme: dark)");
+                session.place.theme = session.place.theme.toggled(is_system_dark);
+                self.prefer(Key::Theme, self.session.place.theme.word());
+            }
             Msg::Picture(picture) => {
-                session.place.choose_picture(picture);
-                // Save the run again, because its storage key contains the URL's query string, which the choice of picture
-                // may have changed.
-                self.save_run();
+                session.place.picture = picture;
+                self.prefer(Key::Picture, picture.word());
                 self.session.fit_room();
             }
             Msg::Select(server) => self.looks.select(server),
@@ -91,13 +99,13 @@ impl App {
             Msg::Practice(request) => self.on_practice(request),
             Msg::Homework(request) => self.on_homework(request),
             Msg::Host(asked) => self.on_host(link, asked),
-            Msg::Visit(destination) => self.visit(link, destination),
-            Msg::Moved => self.follow_history(link),
+            Msg::Visit(destination) => self.visit(destination),
+            Msg::Moved(address, entry) => self.follow_browser(address, entry),
             Msg::Fetched(id, has_come) => self.open_fetched(id, has_come),
             Msg::Lesson(outcome) => self.open_brought_lesson(outcome),
             Msg::Leaves => {
                 // Do not overwrite a saved run that is still being restored.
-                if !session.lab.borrow().is_importing() && !self.visits.is_reloading() {
+                if !session.lab.borrow().is_importing() {
                     self.save_run();
                 }
                 return false;
@@ -126,7 +134,10 @@ impl App {
                 });
             }
             Msg::ConnectCopied(is_copied) => self.live.is_copied = is_copied,
-            Msg::Brought => self.begin_work(),
+            Msg::Brought => {
+                self.awaits_disks = false;
+                self.begin_work();
+            }
         }
         true
     }
@@ -153,11 +164,7 @@ impl App {
             _ => {}
         }
         let opens = matches!(action, Action::Open(_) | Action::Load(_));
-        let changes_address = matches!(action, Action::ShowConsoles(_));
         self.session.dispatch(action);
-        if changes_address {
-            self.write_address();
-        }
         self.begin_work();
         if opens && self.session.room.layout != Layout::Widescreen {
             let fine = self.session.lab.borrow().notice().is_none();
@@ -166,10 +173,10 @@ impl App {
         }
     }
 
-    /// Starts the simulator's pending work, saves the reader's edits, and updates the selected server and the visible panel.
+    /// Starts the simulator's pending work, records the reader's progress, and updates the selected server and the visible panel.
     pub(super) fn begin_work(&mut self) {
         self.session.begin_work();
-        self.keep_edits();
+        self.note_progress();
         let lab = self.session.lab.borrow();
         self.looks.follow_story(&lab);
         self.looks.follow_invariants(&lab);
@@ -182,24 +189,13 @@ impl App {
         self.begin_work();
     }
 
-    /// Records the reader's progress. If the run was edited, also saves it and updates the URL.
-    fn keep_edits(&mut self) {
+    /// Records the reader's progress.
+    fn note_progress(&mut self) {
         let lab = self.session.lab.borrow();
         if !self.frame.is_slide() {
             self.unit.note(&lab);
         }
         self.homework.note(&lab);
-        if self.autosave.is_outdated(&lab) {
-            drop(lab);
-            self.write_address();
-            let lab = self.session.lab.borrow();
-            let saved = self.origin(&lab).saved();
-            self.autosave.save(&lab, saved.as_deref());
-        }
-    }
-
-    pub(super) fn save_run(&self) {
-        saved_run::write(self.origin(&self.session.lab.borrow()).saved().as_deref());
     }
 
     /// Opens the inspector on an item such as a server or a message, or closes it for `None`.
@@ -234,7 +230,7 @@ impl App {
     /// removes the keyboard focus. Returns true if the page must be rendered again.
     fn on_escape(&mut self) -> bool {
         if matches!(self.session.lab.borrow().activity(), Activity::Map(_)) {
-            self.visits.has_acted = true;
+            self.tell_history(Event::Pressed);
             self.act(Action::Map(MapAction::Close));
             return true;
         }
@@ -296,18 +292,16 @@ impl App {
                     self.go_to(format!("beat:{chapter}"));
                 }
                 self.show_view(ui);
-                place::remember("view", ui.view());
-                self.write_address();
+                storage::remember("view", ui.view());
                 if self.session.shows_stage() {
                     // Remember whether the user sees the stage or the server table. Otherwise a reload of the full view could
                     // fall back to the table.
-                    place::remember("picture", self.session.place.picture.word());
+                    storage::remember("picture", self.session.place.picture.word());
                 }
             }
             StoryEffect::GoHome => self.go_home(),
             StoryEffect::ShowTask => {
                 self.show_view(Ui::Story);
-                self.write_address();
                 return self.play(request);
             }
             StoryEffect::Play => return self.on_unit(request) || self.play(request),
@@ -431,7 +425,7 @@ impl App {
             self.dispatch(link, HostFrame::step(self.session.place.ui, asked.step > 0));
         }
         let (lang, theme) = (asked.lang.as_deref(), asked.theme.as_deref());
-        self.session.place.look_like(lang, theme);
+        self.session.look_like(lang, theme);
     }
 
     /// Opens dropped or picked files as homework submissions, as a lesson or as server disks, depending on what they are.

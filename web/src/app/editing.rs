@@ -6,13 +6,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_lab::editor::PreviewBlock;
+use zablab_lab::navigation::Ui;
 use zablab_view::Lang;
 
 use super::screen::RenderState;
 use super::session::{PageSession, WindowSize};
 use crate::browser::focus::focus_on;
 use crate::browser::host;
-use crate::browser::place::Ui;
 use crate::context::PageContext;
 use crate::editor::storage::{self, Stored};
 use crate::editor::{self, Editor, EditorOpener, EditorRequest, Start};

@@ -1,6 +1,7 @@
 //! Support for running inside another site's `<iframe>`: reports the state to that host page, and handles requests to step or
 //! reset.
 
+use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, Lab, StoryView};
 
 use super::homework::HomeworkState;
@@ -8,7 +9,6 @@ use super::session::PageSession;
 use super::unit_state::UnitState;
 use super::{Msg, StoryRequest};
 use crate::browser::host::{self, Reported};
-use crate::browser::place::Ui;
 use crate::browser::projector;
 use crate::story;
 

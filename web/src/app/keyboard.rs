@@ -1,9 +1,9 @@
 //! Translates key presses into messages. The key bindings are in [`crate::help::shortcuts`].
 
-use web_sys::{Element, HtmlElement, KeyboardEvent};
-
 use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 use zablab_lab::{
     Action, Command, CrashKind, Direction, Lab, MarkKind, ServerId, Tool, Transport, Unit,
 };
@@ -14,7 +14,6 @@ use super::session::PageSession;
 use super::story_state::open_answers;
 use super::{Msg, StoryRequest};
 use crate::browser::focus::focus_on;
-use crate::browser::place::Ui;
 use crate::help::shortcuts::{self, Shortcut};
 use crate::motion::is_still;
 use crate::top;

@@ -1,10 +1,10 @@
 //! Keeps the URL and the keyboard in step with the failure map.
 
 use zablab_lab::map::{CHAPTERS_MAP, MapAction};
+use zablab_lab::navigation::{Address, Key};
 use zablab_lab::{Activity, Lab};
 
 use crate::browser::focus::focus_on;
-use crate::browser::place;
 use crate::motion::is_still;
 
 #[derive(Default)]
@@ -15,9 +15,10 @@ pub(super) struct MapState {
 }
 
 impl MapState {
-    /// This must precede whatever opens the URL's run, because that rewrites the URL.
-    pub(super) fn read_address(&mut self) {
-        self.awaited = place::named_map().map(|it| (place::hash(), it == CHAPTERS_MAP));
+    pub(super) fn read_address(&mut self, address: &Address) {
+        self.awaited = address
+            .get(Key::Map)
+            .map(|map| (address.fragment(), map == CHAPTERS_MAP));
     }
 
     /// The action that shows the URL's map, once the lab is ready for it. A link opens no map that the menu would not offer.

@@ -2,13 +2,13 @@
 
 use yew::html::Scope;
 use yew::prelude::*;
+use zablab_lab::navigation::{Address, Entry, ServerDisplay};
 use zablab_lab::run_file::RunFileInput;
 use zablab_lab::{Action, ServerId};
 use zablab_view::Target;
 
 use super::{App, StoryRequest};
 use crate::browser::host::HostRequest;
-use crate::browser::place::ServerDisplay;
 use crate::gallery::Destination;
 use crate::lesson_source::LoadResult;
 use crate::panels::Panel;
@@ -52,7 +52,7 @@ pub enum Msg {
     /// Navigates to the lesson list or to one of its entries.
     Visit(Destination),
     /// The URL fragment changed, or the browser went back or forward.
-    Moved,
+    Moved(Address, Option<Entry>),
     /// The page is being unloaded (`pagehide`), possibly for a reload.
     Leaves,
     /// The reader dismissed the page's notice.
@@ -112,6 +112,7 @@ pub(super) struct Callbacks {
     pub(super) copy_connect: Callback<MouseEvent>,
     pub(super) brought: Callback<()>,
     pub(super) fetched: Callback<(String, bool)>,
+    pub(super) lesson: Callback<Option<LoadResult>>,
     pub(super) editor: Callback<editor::EditorRequest>,
     pub(super) practice: Callback<practice::PracticeRequest>,
     pub(super) homework: Callback<homework::HomeworkRequest>,
@@ -142,6 +143,7 @@ impl Callbacks {
             copy_connect: link.callback(|_| Msg::CopyConnect),
             brought: link.callback(|()| Msg::Brought),
             fetched: link.callback(|(id, has_come)| Msg::Fetched(id, has_come)),
+            lesson: link.batch_callback(|read: Option<LoadResult>| read.map(Msg::Lesson)),
             editor: link.callback(Msg::Editor),
             practice: link.callback(Msg::Practice),
             homework: link.callback(Msg::Homework),

@@ -14,14 +14,13 @@
 //! one: it returns an effect, and [`App`] carries that out. [`dispatch`] routes the messages, and [`navigation`] switches
 //! from one lesson to another.
 
-mod address;
 mod bundled_lesson;
 mod dispatch;
 mod editing;
 mod framed;
+mod history;
 mod homework;
 mod keyboard;
-mod layout_address;
 mod live_state;
 mod looks;
 mod map_state;
@@ -36,25 +35,25 @@ mod session;
 mod story_state;
 mod teachers_lesson;
 mod unit_state;
-mod visits;
+
+use std::rc::Rc;
 
 use gloo_events::EventListener;
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_lab::{Action, Activity, Lab, ScreenKind, Series, StoryView, Surroundings};
+use zablab_lab::navigation::{Address, Event, History, LabOptions, Ui};
+use zablab_lab::{Action, Activity, Lab, ScreenKind, Series, Shared, StoryView, Surroundings};
 
 use self::bundled_lesson::AwaitedLesson;
 use self::editing::Editing;
 use self::framed::HostFrame;
+use self::history::SavedVisit;
 use self::homework::HomeworkState;
 use self::keyboard::Keyboard;
-use self::layout_address::LayoutAddress;
 use self::live_state::LiveState;
 use self::looks::Looks;
 use self::map_state::MapState;
 use self::messages::Callbacks;
-pub use self::messages::Msg;
 use self::navigation::Wanted;
 use self::postponed::Postponed;
 use self::practising::Practising;
@@ -62,26 +61,24 @@ use self::record::ReaderRecord;
 use self::reload::{Autosave, RecoveryLink, RunOwner};
 use self::screen::{FullView, RenderState, story_view};
 use self::session::PageSession;
-pub(crate) use self::session::Time;
-pub use self::story_state::StoryRequest;
 use self::story_state::StoryState;
-pub(crate) use self::story_state::action_for;
 use self::teachers_lesson::TeachersLesson;
 use self::unit_state::UnitState;
-use self::visits::Visits;
 use crate::browser::listen::listeners;
-use crate::browser::place::{self, Ui, UrlSettings};
-use crate::browser::{host, saved_run, scheduler};
+use crate::browser::{self, address, document, host, saved_run, scheduler};
 use crate::context::PageContext;
 use crate::figure::{Figures, Scoring};
-use crate::gallery::overlay_title;
+use crate::gallery::{Gallery, overlay_title};
 use crate::lesson_source::{LoadResult, bundled};
 use crate::motion::is_still;
 use crate::panels::Panel;
 use crate::server_table::Definitions;
-use crate::share::link;
 use crate::story::Controls;
-use crate::upload;
+
+pub use self::messages::Msg;
+pub(crate) use self::session::Time;
+pub use self::story_state::StoryRequest;
+pub(crate) use self::story_state::action_for;
 
 #[derive(Default, PartialEq, Properties)]
 pub struct Props {
@@ -95,18 +92,23 @@ pub struct App {
     story: StoryState,
     map: MapState,
     live: LiveState,
-    layout: LayoutAddress,
+    /// The options that the address names, until its lesson has been loaded.
+    awaited_options: Option<LabOptions>,
     looks: Looks,
     keyboard: Keyboard,
-    visits: Visits,
-    /// The part of the address that named the reader's place when that was last looked at.
-    addressed: Option<String>,
+    history: History<SavedVisit>,
+    /// The query with which the page was loaded. The history removes an exam from the address bar.
+    first_query: Address,
+    /// How often the lesson list was requested. Each request resets the list's state.
+    list_requests: u32,
     wanted: Option<Wanted>,
     postponed: Vec<Postponed>,
     /// The chapter to which the reader has scrolled an article. The lab follows when they play.
     read_chapter: Option<String>,
     record: ReaderRecord,
     awaited: AwaitedLesson,
+    /// Whether the disks of a saved run are still being read from the browser's cache.
+    awaits_disks: bool,
     lesson: TeachersLesson,
     unit: UnitState,
     homework: HomeworkState,
@@ -127,32 +129,30 @@ impl Component for App {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        place::move_search_to_fragment();
-        let (mut place, complaints) = UrlSettings::read();
-        place.show();
+        let address = address::current();
+        let (mut place, complaints) = address::settings(&address, &bundled::library());
+        document::show_looks(&place);
+        let (entry, now_ms) = (browser::history::entry(), js_sys::Date::now() as u64);
+        let (history, effect) =
+            History::start(address::in_bar(), entry, address::embedding(), now_ms);
+        browser::history::perform(&effect);
         let scenario = place.scenario.as_deref();
         let mut lab = Lab::open_in(bundled::library(), scenario, place.ui.view() == "story");
-        if place::named_view().is_some_and(|ui| ui != Ui::Read) && place.at.is_none() {
+        if Ui::named_by(&address).is_some_and(|ui| ui != Ui::Read) && place.at.is_none() {
             place.at = lab.start_without_questions();
         }
         let lesson = ctx.props().lesson.clone();
-        let carried = link::carried(place.scenario.clone()).filter(|_| lesson.is_none());
-        let saved = Autosave::read(lesson.as_ref(), carried.is_some());
+        let carried = Shared::action(&address.fragment(), place.scenario.clone())
+            .filter(|_| lesson.is_none());
+        let saved = Autosave::read(&address, lesson.as_ref(), carried.is_some());
         let comes_back = saved.is_some();
         // A run with imported disks can only be restored after the disks have been loaded.
         let disks = saved.as_deref().and_then(saved_run::place_of_disks);
         if let Some(saved) = saved.as_ref().filter(|_| disks.is_none()) {
             lab.dispatch(Action::Restore(saved.clone()));
         }
-        if place::wants_consoles() {
-            lab.dispatch(match lab.is_sandbox() {
-                true => Action::ShowConsoles(true),
-                false => Action::ShowConsolesEverywhere,
-            });
-        }
-        if place::wants_beside() {
-            lab.dispatch(Action::Beside(true));
-        }
+        let options = LabOptions::named_by(&address);
+        options.apply_at_start(&mut lab);
         let on_step = ctx.link().callback(|()| Msg::Stepped);
         let on_sight = ctx.link().callback(|()| Msg::Seen);
         let mut app = Self {
@@ -161,16 +161,18 @@ impl Component for App {
             story: StoryState::remembered(),
             map: MapState::default(),
             live: LiveState::default(),
-            layout: LayoutAddress::read(),
+            awaited_options: Some(options),
             looks: Looks::default(),
             keyboard: Keyboard::default(),
-            visits: Visits::at_start(),
-            addressed: None,
+            list_requests: history.overlay().is_some().into(),
+            history,
+            first_query: address.query(),
             wanted: None,
             postponed: Vec::new(),
             read_chapter: None,
             record: ReaderRecord::read(),
             awaited: AwaitedLesson::default(),
+            awaits_disks: false,
             lesson: TeachersLesson::new(lesson.clone().and_then(Result::ok)),
             unit: UnitState::default(),
             homework: HomeworkState::default(),
@@ -182,7 +184,7 @@ impl Component for App {
             callbacks: Callbacks::new(ctx.link()),
             _listeners: listeners(ctx.link()),
         };
-        app.read_wanted();
+        app.read_wanted(&address);
         if let Some(home) = app.lesson.home() {
             app.unit.open(home.unit.clone());
         }
@@ -191,7 +193,7 @@ impl Component for App {
         } else if let Some(carried) = carried.filter(|_| !comes_back) {
             app.follow_link(carried);
         } else if let Some(saved) = saved.filter(|_| disks.is_some()) {
-            upload::bring_back(&app.session.lab, saved, app.callbacks.brought.clone());
+            app.restore_with_disks(saved);
         } else if comes_back {
             app.begin_work();
         } else if let Some(at) = app.session.place.at.clone() {
@@ -200,11 +202,11 @@ impl Component for App {
         if app.lesson.home().is_some() {
             app.finish_first_work();
         }
-        app.open_named_practice();
+        app.open_named_practice(&address);
         if let Some(draft) = Editing::draft_before_reload() {
             app.open_editor(draft);
         }
-        app.follow_live_address();
+        app.follow_live_address(&address);
         app.follow_lab();
 
         app
@@ -246,11 +248,20 @@ impl Component for App {
                 <Figures lab={self.session.handle(|_| ())} scoring={self.scoring(&lab)}>
                     { self.main_view(&screen) }
                 </Figures>
-                { self.visits.list(&screen) }
+                if self.list_requests > 0 {
+                    <Gallery
+                        key={self.list_requests}
+                        overlay={self.history.overlay().cloned()}
+                        on_search={&self.callbacks.search}
+                        shown={lab.scenario()}
+                        on_lang={&self.callbacks.lang}
+                        on_theme={&self.callbacks.theme}
+                    />
+                }
                 { self.homework.grading(&screen) }
                 { self.unit.sheet(&lab, &self.record.progress, &self.callbacks.story) }
                 { self.lesson.problem_sheet() }
-                <crate::exam::LinkedExam />
+                <crate::exam::LinkedExam query={self.first_query.clone()} />
             </ContextProvider<PageContext>>
         }
     }
@@ -281,7 +292,7 @@ impl Component for App {
             .assigned()
             .is_none_or(|it| it.work().is_some());
         let overlay = self
-            .visits
+            .history
             .overlay()
             .map(|overlay| overlay_title(overlay, place.lang));
         show_title(overlay.or(has_title.then(|| story.title.get(place.lang))));
@@ -297,7 +308,10 @@ impl Component for App {
 impl App {
     /// Brings the address and the record up to date, and the lab with what they hold for it.
     fn follow_lab(&mut self) {
-        self.layout.follow(&mut self.session.lab.borrow_mut());
+        let is_loaded = self.session.lab.borrow().working().is_none();
+        if let Some(options) = self.awaited_options.take_if(|_| is_loaded) {
+            options.apply_when_loaded(&mut self.session.lab.borrow_mut());
+        }
         self.show_wanted();
         self.editing.show_block(&mut self.session);
         let lab = self.session.lab.borrow();
@@ -306,18 +320,18 @@ impl App {
         drop(lab);
         if self.session.place.ui == Ui::Read && !can_be_read {
             self.show_view(Ui::Story);
-            self.write_address();
+            self.tell_history(Event::Edited);
         }
         let mut lab = self.session.lab.borrow_mut();
         if lab.working().is_none() && self.is_recorded(&lab) {
-            self.record.follow(&mut lab, self.visits.has_acted);
+            self.record.follow(&mut lab, true);
         }
         if lab.is_mapping() {
             self.session.time.set_running(true);
         }
         drop(lab);
         self.follow_map();
-        self.follow_place();
+        self.report_place();
     }
 
     fn has_article(&self, lab: &Lab) -> bool {

@@ -1,32 +1,27 @@
-//! Switches the page from one lesson to another: closes what belongs to the old lesson, opens the new one, and updates the
-//! URL and the browser's history.
+//! Switches the page from one lesson to another: closes what belongs to the old lesson, and opens
+//! the new one.
 
 use std::rc::Rc;
 use std::sync::Arc;
 
 use wasm_bindgen_futures::spawn_local;
-use yew::html::Scope;
 use zablab_lab::homework::Homework;
 use zablab_lab::lesson::Lesson;
+use zablab_lab::navigation::{Address, Complaint, Event, Key, LabOptions, Overlay, Ui};
 use zablab_lab::search::PageTool;
-use zablab_lab::{Action, Activity, Lab};
+use zablab_lab::share_link::Unreadable;
+use zablab_lab::{Action, Activity, Group, Lab, Shared};
 
+use super::App;
 use super::framed::HostFrame;
-use super::layout_address::LayoutAddress;
 use super::postponed::Postponed;
 use super::practising::Practising;
-use super::visits::{Current, HistoryMove, Left, Visits};
-use super::{App, Msg};
-use crate::browser::overlay::Overlay;
-use crate::browser::place::{self, Complaint, Ui};
-use crate::browser::saved_run;
+use crate::browser::{address, saved_run};
 use crate::editor::storage::Stored;
 use crate::gallery::Destination;
 use crate::homework::Assigned;
 use crate::lesson_source::{self, LoadResult, bundled};
 use crate::practice::PracticeState;
-use crate::share::link;
-use crate::upload;
 
 /// What to show of a lesson, once it has been fetched and played.
 pub(super) enum Wanted {
@@ -37,7 +32,7 @@ pub(super) enum Wanted {
 }
 
 impl App {
-    pub(super) fn visit(&mut self, link: &Scope<Self>, destination: Destination) {
+    pub(super) fn visit(&mut self, destination: Destination) {
         self.wanted = None;
         match destination {
             Destination::Tool(tool) => {
@@ -51,7 +46,19 @@ impl App {
             Destination::List => self.open_overlay(Overlay::List),
             Destination::Search => self.open_overlay(Overlay::Search(String::new())),
             Destination::Glossary(term) => self.open_overlay(Overlay::Glossary(term)),
-            Destination::BehindList => self.visits.close_overlay(),
+            Destination::BehindList => {
+                self.tell_history(Event::CloseOverlay);
+            }
+            Destination::Within(place) if let Some(overlay) = place.overlay() => {
+                self.open_overlay(overlay)
+            }
+            Destination::Within(place) => {
+                // Back would close the editor, and homework has no saved visits.
+                if !self.editing.is_open() && !self.homework.is_open() {
+                    self.begin_visit();
+                }
+                self.follow_fragment(place);
+            }
             Destination::Lesson(id) => self.act(Action::Open(id)),
             Destination::Practice(kind) => {
                 self.begin_visit();
@@ -66,7 +73,7 @@ impl App {
                 self.act(Action::Load(script));
             }
             Destination::Course(group) => {
-                open_when_read(link, lesson_source::from_course(group, String::new()))
+                self.open_when_read(lesson_source::from_course(group, String::new()))
             }
         }
     }
@@ -75,8 +82,9 @@ impl App {
         // Pause, because the reader cannot follow a lesson that keeps playing behind the lesson list.
         self.act(Action::Pause);
         self.record.refresh();
-        self.follow_place();
-        self.visits.open_overlay(overlay);
+        self.report_place();
+        self.list_requests += u32::from(self.history.overlay().is_none());
+        self.tell_history(Event::OpenOverlay(overlay));
     }
 
     pub(super) fn show_view(&mut self, ui: Ui) {
@@ -90,7 +98,7 @@ impl App {
         if ui == Ui::Read {
             self.record.end_review();
             self.session.dispatch(Action::Hold);
-            self.leave_detours(0);
+            self.session.change(|lab| lab.leave_detours(0));
         }
         if ui == Ui::Present {
             self.record.withdraw(&mut self.session.lab.borrow_mut());
@@ -113,12 +121,12 @@ impl App {
         }
     }
 
-    /// This must precede whatever opens the URL's run, because that rewrites the URL.
-    pub(super) fn read_wanted(&mut self) {
-        self.map.read_address();
-        self.wanted = place::wants_task()
+    pub(super) fn read_wanted(&mut self, address: &Address) {
+        self.map.read_address(address);
+        self.wanted = address
+            .is_on(Key::Task)
             .then_some(Wanted::Task)
-            .or(place::wants_review().then_some(Wanted::Review));
+            .or(address.is_on(Key::Review).then_some(Wanted::Review));
     }
 
     pub(super) fn show_wanted(&mut self) {
@@ -144,7 +152,7 @@ impl App {
             }
         }
         self.begin_work();
-        self.write_address();
+        self.tell_history(Event::Edited);
     }
 
     pub(super) fn start_again(&mut self) {
@@ -182,13 +190,13 @@ impl App {
     }
 
     /// Opens the run encoded in the URL, or reports that it cannot be decoded.
-    pub(super) fn follow_link(&mut self, carried: Result<Action, ()>) {
+    pub(super) fn follow_link(&mut self, carried: Result<Action, Unreadable>) {
         match carried {
             Ok(action) => {
                 self.act(action);
                 self.session.notices.note_link();
             }
-            Err(()) => self.session.notices.complain(Complaint::Carried),
+            Err(Unreadable) => self.session.notices.complain(Complaint::Carried),
         }
     }
 
@@ -197,7 +205,10 @@ impl App {
         if let Some(home) = self.lesson.home().cloned() {
             return self.open_lesson(Ok(home));
         }
-        if let Some(carried) = link::carried(self.session.place.scenario.clone()) {
+        if let Some(carried) = Shared::action(
+            &address::current().fragment(),
+            self.session.place.scenario.clone(),
+        ) {
             return self.follow_link(carried);
         }
         HostFrame::reopen_scenario(&self.session);
@@ -212,10 +223,7 @@ impl App {
     pub(super) fn leave_lesson(&mut self) {
         self.awaited.cancel();
         self.forget_postponed_moment();
-        // Back returns to the lab's position, which has not followed the scrolling of an article.
-        if let Some(chapter) = self.read_chapter.take() {
-            self.session.dispatch(Action::Go(format!("beat:{chapter}")));
-        }
+        self.read_chapter = None;
         self.record.end_review();
         self.homework.close();
         let mut lab = self.session.lab.borrow_mut();
@@ -224,13 +232,13 @@ impl App {
     }
 
     /// Follows the running ensemble that the URL names. Returns false if it names none.
-    pub(super) fn follow_live_address(&mut self) -> bool {
-        let Some(token) = place::live_token() else {
+    pub(super) fn follow_live_address(&mut self, address: &Address) -> bool {
+        let Some(token) = address.get(Key::Live) else {
             return false;
         };
         if !self.live.follows(&token) {
             self.make_way_for_run_file();
-            self.layout = LayoutAddress::read();
+            self.awaited_options = Some(LabOptions::named_by(address));
             let on_input = self.callbacks.run_file.clone();
             self.live
                 .connect(&mut self.session.lab.borrow_mut(), token, on_input);
@@ -241,7 +249,8 @@ impl App {
     pub(super) fn open_run_file(&mut self, name: String, text: String) {
         self.begin_visit();
         self.make_way_for_run_file();
-        self.write_address();
+        // The address of a run file is that of the lesson behind it, without a token.
+        self.report_place();
         self.live
             .open_file(&mut self.session.lab.borrow_mut(), name, text);
         self.begin_work();
@@ -256,17 +265,14 @@ impl App {
         }
     }
 
-    pub(super) fn begin_visit(&mut self) {
-        self.story.forget_choice();
-        self.save_run();
-        self.with_current_visit(Visits::begin);
-    }
-
     /// Prepares to open a bundled lesson: leaves the current lesson and adds an entry to the browser's history.
     pub(super) fn begin_visit_of(&mut self, id: &str) {
-        let starts_in_story = self.visits.starts_in_story(id, self.session.place.ui);
-        self.leave_lesson();
+        // A lesson from the list leaves the full view, unless it is for free experiments.
+        let is_sandbox = bundled::card(id).is_some_and(|card| card.group == Group::Sandbox);
+        let starts_in_story =
+            self.history.overlay().is_some() && self.session.place.ui == Ui::Full && !is_sandbox;
         self.begin_visit();
+        self.leave_lesson();
         // The record brings back what the reader has answered, but not what a link has passed over.
         if self.is_recorded(&self.session.lab.borrow())
             && self.session.lab.borrow().scenario().as_deref() == Some(id)
@@ -278,74 +284,27 @@ impl App {
         }
     }
 
-    pub(super) fn with_current_visit<T>(
-        &mut self,
-        then: impl FnOnce(&mut Visits, Current) -> T,
-    ) -> T {
-        let lab = self.session.lab.borrow();
-        let current = Current {
-            lab: &lab,
-            unit: self.unit.shown(&lab),
-            ui: self.session.place.ui,
-            is_homework: self.homework.is_open(),
-        };
-        then(&mut self.visits, current)
-    }
-
-    /// Handles Back, Forward or a new URL fragment.
-    pub(super) fn follow_history(&mut self, link: &Scope<Self>) {
-        self.forget_postponed_moment();
-        match self.with_current_visit(Visits::follow_history) {
-            _ if self.follow_live_address() => {}
-            HistoryMove::Fragment => self.follow_fragment(link),
-            HistoryMove::Return(left) => self.return_to(left),
-            HistoryMove::Leave(depth) => {
-                self.leave_detours(depth);
-                if place::named_view() == Some(Ui::Read) {
-                    self.show_view(Ui::Read);
-                }
-                self.begin_work();
-                self.write_address();
-            }
-            HistoryMove::Done => self.write_address(),
-        }
-    }
-
-    fn leave_detours(&mut self, depth: u8) {
-        let deeper = self
-            .session
-            .lab
-            .borrow()
-            .detour_depth()
-            .saturating_sub(depth);
-        for _ in 0..deeper {
-            self.session
-                .change(|lab| lab.leaving().map(|action| lab.dispatch(action)));
-        }
-    }
-
-    fn follow_fragment(&mut self, link: &Scope<Self>) {
-        self.editing.close();
+    pub(super) fn follow_fragment(&mut self, address: Address) {
         self.session.notices.clear_complaints();
-        // Read language and theme first, because the calls below may rewrite the URL.
-        self.session.place.follow_looks();
-        self.read_wanted();
-        let fragment = place::hash();
-        if self.unit.is_meant_by(&fragment) {
-            if let Some(at) = self.unit.part_named_by(&fragment) {
+        let [lang, theme] = [Key::HostLang, Key::HostTheme].map(|key| address.get(key));
+        self.session.look_like(lang.as_deref(), theme.as_deref());
+        self.read_wanted(&address);
+        let fragment = address.fragment();
+        if self.unit.is_meant_by(&address) {
+            if let Some(at) = self.unit.part_named_by(&address) {
                 return self.open_unit_part(at, &fragment);
             }
-        } else if lesson_source::is_unit_in_fragment() {
-            return open_when_read(link, lesson_source::from_address());
+        } else if lesson_source::carries_unit(&address) {
+            return self.open_when_read(lesson_source::from_address(address));
         }
         let lab = self.session.lab.borrow();
-        let (lesson, scenario) = (self.lesson.of_new_fragment(&lab), lab.scenario());
+        let (lesson, scenario) = (self.lesson.of_new_fragment(&address, &lab), lab.scenario());
         drop(lab);
         if let Some(lesson) = lesson {
             self.open_brought_lesson(lesson);
-        } else if let Some(carried) = link::carried(scenario) {
+        } else if let Some(carried) = Shared::action(&fragment, scenario) {
             self.follow_link(carried);
-        } else if let Some(at) = place::read_at() {
+        } else if let Some(at) = address.at() {
             self.follow_moment(at);
         }
     }
@@ -363,31 +322,6 @@ impl App {
         self.session.lab.borrow_mut().dispatch(Action::Pause);
         self.session.place.at = Some(at.clone());
         self.go_to(at);
-        self.addressed = None;
-        if self.origin(&self.session.lab.borrow()).is_teachers() {
-            // Following the link has overwritten the URL fragment, which held the encoded teacher's lesson. Write the
-            // lesson back into the URL.
-            self.write_address();
-        }
-    }
-
-    fn return_to(&mut self, left: Left) {
-        self.layout = LayoutAddress::read();
-        self.read_wanted();
-        self.editing.close();
-        self.leave_lesson();
-        self.story.forget_choice();
-        self.unit.open(left.unit);
-        self.show_view(left.ui);
-        if self.open_named_practice() {
-            return;
-        }
-        match saved_run::place_of_disks(&left.run) {
-            Some(_) => {
-                upload::bring_back(&self.session.lab, left.run, self.callbacks.brought.clone())
-            }
-            None => self.act(Action::Restore(left.run)),
-        }
     }
 
     pub(super) fn open_fetched(&mut self, id: String, has_come: bool) {
@@ -398,7 +332,7 @@ impl App {
             self.act(Action::Open(id));
         } else {
             self.wanted = None;
-            self.visits.show_overlay(None);
+            self.tell_history(Event::ChangeOverlay(None));
             self.session.notices.complain(Complaint::NotFetched);
         }
     }
@@ -484,8 +418,8 @@ impl App {
     }
 
     /// Opens the practice question that the URL names. Returns false if it names none.
-    pub(super) fn open_named_practice(&mut self) -> bool {
-        let Some((practice, complaint)) = Practising::named_in_address() else {
+    pub(super) fn open_named_practice(&mut self, address: &Address) -> bool {
+        let Some((practice, complaint)) = Practising::named_by(address) else {
             return false;
         };
         self.open_practice(practice);
@@ -500,7 +434,6 @@ impl App {
         self.leave_lesson();
         self.practice.open(practice, &self.session);
         self.finish_first_work();
-        self.write_address();
     }
 
     pub(super) fn open_editor(&mut self, draft: Stored) {
@@ -508,11 +441,10 @@ impl App {
         self.show_view(Ui::Story);
         // Close any open unit. A draft that was copied from one must still be shared as a single lesson.
         self.unit.close();
-        self.write_address();
     }
-}
 
-fn open_when_read(link: &Scope<App>, reading: impl Future<Output = Option<LoadResult>> + 'static) {
-    let open = link.batch_callback(|it: Option<LoadResult>| it.map(Msg::Lesson));
-    spawn_local(async move { open.emit(reading.await) });
+    fn open_when_read(&self, reading: impl Future<Output = Option<LoadResult>> + 'static) {
+        let open = self.callbacks.lesson.clone();
+        spawn_local(async move { open.emit(reading.await) });
+    }
 }

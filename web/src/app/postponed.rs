@@ -37,11 +37,7 @@ impl App {
         }
         for request in mem::take(&mut self.postponed) {
             match request {
-                Postponed::Moment(at) => {
-                    self.follow_moment(at);
-                    // The end of the script has replaced the address that named this moment.
-                    self.write_address();
-                }
+                Postponed::Moment(at) => self.follow_moment(at),
                 Postponed::Host(asked) => self.on_host(link, asked),
             }
         }

@@ -3,16 +3,16 @@
 use std::ops::ControlFlow;
 
 use yew::prelude::*;
+use zablab_lab::navigation::{Address, Complaint, Key, Ui};
 use zablab_lab::{Action, Lab};
 
 use super::StoryRequest;
 use super::screen::RenderState;
 use super::session::PageSession;
-use crate::browser::place::{self, Complaint, Ui};
 use crate::browser::saved_run;
 use crate::help::shortcuts::Shortcut;
 use crate::practice::{PracticeRequest, PracticeState, PracticeView};
-use crate::story::{self};
+use crate::story;
 
 #[derive(Default)]
 pub(super) struct Practising {
@@ -30,8 +30,8 @@ pub(super) enum PracticeEffect {
 impl Practising {
     /// The practice question that the URL names, if any. An invalid name gives a random question and a message for the
     /// reader.
-    pub(super) fn named_in_address() -> Option<(PracticeState, Option<Complaint>)> {
-        Some(match PracticeState::named(&place::named_practice()?) {
+    pub(super) fn named_by(address: &Address) -> Option<(PracticeState, Option<Complaint>)> {
+        Some(match PracticeState::named(&address.get(Key::Practice)?) {
             Ok(practice) => (practice, None),
             Err(why) => (PracticeState::any(None), Some(Complaint::Practice(why))),
         })

@@ -3,14 +3,14 @@
 
 use std::cell::Cell;
 
+use zablab_lab::navigation::{ADDRESS_MAX, Address, Content, Key, UrlSettings};
 use zablab_lab::{Lab, StoryView};
 use zablab_view::Lang;
 
 use super::teachers_lesson::TeachersLesson;
-use crate::browser::place::{self, UrlContent, UrlSettings};
-use crate::browser::{host, saved_run};
+use crate::browser::{address, host, saved_run};
 use crate::homework::Assigned;
-use crate::lesson_source::{self, LoadResult};
+use crate::lesson_source::{self, LoadResult, bundled};
 use crate::practice::PracticeState;
 use crate::share::link::{self, LinkOptions};
 use crate::story::{InUnit, LessonContext, LessonTexts};
@@ -46,31 +46,33 @@ impl RunOwner<'_> {
 
     /// The content that the URL must name, so that a reload shows it again. `practice` is the practice question on screen,
     /// if any.
-    pub(super) fn shown(&self, practice: Option<&PracticeState>) -> UrlContent {
+    pub(super) fn shown(&self, practice: Option<&PracticeState>) -> Content {
+        if self.lab.has_run_file() {
+            return Content::RunFile;
+        }
         if let Some(practice) = practice {
-            return UrlContent::Practice(practice.name());
+            return Content::Practice(practice.name());
         }
         if let Some(assigned) = self.homework {
-            return UrlContent::CarriedLesson(assigned.fragment().to_owned());
+            return Content::Carried(assigned.fragment().to_owned());
         }
         if let Some(InUnit { unit, .. }) = &self.unit {
             if let Some(group) = unit.built_in {
-                return UrlContent::Course(group);
+                return Content::Course(group);
             }
             return match self.lesson.served().and_then(|home| home.unit.as_ref()) == Some(unit) {
-                true => UrlContent::ServedLesson,
-                false => UrlContent::CarriedLesson(unit.fragment.clone()),
+                true => Content::Served,
+                false => Content::Carried(unit.fragment.clone()),
             };
         }
         let Some(lesson) = self.lab.lesson().filter(|it| !it.is_bundled()) else {
-            return self
-                .lab
-                .scenario()
-                .map_or(UrlContent::Script, UrlContent::Scenario);
+            return self.lab.scenario().map_or(Content::Script, |id| {
+                Content::scenario(id, &bundled::library().cards())
+            });
         };
         match self.lesson.shows_served_lesson(self.lab) {
-            true => UrlContent::ServedLesson,
-            false => UrlContent::CarriedLesson(link::lesson_fragment(lesson)),
+            true => Content::Served,
+            false => Content::Carried(link::lesson_fragment(lesson)),
         }
     }
 
@@ -83,9 +85,9 @@ impl RunOwner<'_> {
     ) -> LessonContext {
         let address = match &self.unit {
             Some(it) => it.unit.address_of(Some(it.at)),
-            None if self.lesson.shows_served_lesson(self.lab) => {
-                place::lesson_files().and_then(|it| lesson_source::resolved(&it.0, None))
-            }
+            None if self.lesson.shows_served_lesson(self.lab) => address::query()
+                .get(Key::LessonFile)
+                .and_then(|file| lesson_source::resolved(&file, None)),
             None => None,
         };
         LessonContext {
@@ -128,18 +130,22 @@ impl Autosave {
 
     /// Returns the saved run to restore at startup, unless the URL asks for something else. `lesson` is the teacher's lesson
     /// that the URL names, and `has_run_in_address` says whether the URL contains a run of its own.
-    pub(super) fn read(lesson: Option<&LoadResult>, has_run_in_address: bool) -> Option<String> {
+    pub(super) fn read(
+        address: &Address,
+        lesson: Option<&LoadResult>,
+        has_run_in_address: bool,
+    ) -> Option<String> {
         // Ignore a run that was saved from an older version of the lesson, because restoring it would hide the author's
         // later changes.
         let is_current = |saved: &String| match lesson {
             Some(Ok(found)) => found.has_saved_run(saved),
             Some(Err(_)) => false,
             // The page itself has written the run beside a map. The saved one also has its branches and answers.
-            None => !has_run_in_address || place::named_map().is_some(),
+            None => !has_run_in_address || address.has(Key::Map),
         };
         let saved = saved_run::read().filter(is_current);
         // A practice question is rebuilt from its name alone, so it is unanswered after a reload.
-        saved.filter(|_| place::named_practice().is_none())
+        saved.filter(|_| !address.has(Key::Practice))
     }
 
     pub(super) fn is_outdated(&self, lab: &Lab) -> bool {
@@ -200,7 +206,7 @@ impl RecoveryLink {
         };
         let link = Some(link::address(lab, origin.unit.as_ref(), wanted));
         Some(
-            link.filter(|it| it.len() <= place::ADDRESS_MAX)
+            link.filter(|it| it.len() <= ADDRESS_MAX)
                 .unwrap_or_default(),
         )
     }

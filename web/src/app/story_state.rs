@@ -5,10 +5,11 @@ use std::cell::Cell;
 
 use yew::Callback;
 use zablab_lab::map::MapAction;
+use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, Activity, Button, Direction, Given, Lab, ScreenKind, StoryView};
 
 use crate::browser::focus::focus_on;
-use crate::browser::place::{self, Ui};
+use crate::browser::storage;
 use crate::motion::{grow, is_still};
 use crate::story::{Controls, scroll_text};
 use crate::widgets::progress::now_ms;
@@ -151,7 +152,7 @@ pub(super) enum StoryEffect {
 impl StoryState {
     pub(super) fn remembered() -> Self {
         Self {
-            timeline: place::remembered("more").as_deref() == Some("timeline"),
+            timeline: storage::remembered("more").as_deref() == Some("timeline"),
             ..Self::default()
         }
     }
@@ -187,7 +188,7 @@ impl StoryState {
 
     fn show_timeline(&mut self, shown: bool) {
         self.timeline = shown;
-        place::remember("more", if shown { "timeline" } else { "nothing" });
+        storage::remember("more", if shown { "timeline" } else { "nothing" });
     }
 
     /// Called after the clock has advanced. Records when playback stops by itself.

@@ -3,9 +3,10 @@
 
 use yew::prelude::*;
 use zablab_lab::Lab;
+use zablab_lab::navigation::{Address, Key};
 
 use super::Msg;
-use crate::browser::place;
+use crate::browser::address;
 use crate::homework::{self, HomeworkRequest};
 use crate::lesson_source::{self, LoadProblems, LoadResult, LoadedLesson, ProblemSheet};
 use crate::upload::Picked;
@@ -67,7 +68,7 @@ impl TeachersLesson {
 
     /// The lesson that was fetched from a server, as long as the URL still names it.
     pub(super) fn served(&self) -> Option<&LoadedLesson> {
-        let is_named = || place::lesson_files().is_some();
+        let is_named = || address::query().has(Key::LessonFile);
         self.home
             .as_ref()
             .filter(|home| home.is_served && is_named())
@@ -75,14 +76,14 @@ impl TeachersLesson {
 
     /// The lesson to open after the URL fragment has changed. `None` if the fragment brings no new lesson, for example
     /// because it only names another position in the current one.
-    pub(super) fn of_new_fragment(&self, lab: &Lab) -> Option<LoadResult> {
-        if lesson_source::is_unit_in_fragment() {
+    pub(super) fn of_new_fragment(&self, address: &Address, lab: &Lab) -> Option<LoadResult> {
+        if lesson_source::carries_unit(address) {
             return None;
         }
-        let fragment = place::hash();
-        let has_run = fragment.contains("run=");
-        let is_moment = place::read_at().is_some() && !has_run;
-        match lesson_source::from_fragment() {
+        let fragment = address.fragment();
+        let has_run = address.has(Key::Run);
+        let is_moment = address.at().is_some() && !has_run;
+        match lesson_source::from_fragment(address) {
             Some(Ok(it)) if is_moment && Some(it.lesson.files()) == lab.lesson_files() => None,
             None if has_run => {
                 let served = self.served()?.clone();

@@ -7,10 +7,11 @@ use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_lab::course::{UnitRecord, lessons_of};
 use zablab_lab::lesson::Lesson;
+use zablab_lab::navigation::{Address, Key};
 use zablab_lab::progress::Progress;
 
 use super::StoryRequest;
-use crate::browser::{host, place, progress};
+use crate::browser::{host, progress};
 use crate::lesson_source::{LoadedUnit, bundled};
 use crate::story::{InUnit, UnitSheet};
 
@@ -83,16 +84,17 @@ impl UnitState {
     }
 
     /// Whether a URL fragment refers to the open unit: the fragment either contains this unit or contains no lesson at all.
-    pub(super) fn is_meant_by(&self, fragment: &str) -> bool {
-        let is_meant =
-            |it: &UnitProgress| !place::carries_lesson() || fragment.ends_with(&it.unit.fragment);
+    pub(super) fn is_meant_by(&self, address: &Address) -> bool {
+        let is_meant = |it: &UnitProgress| {
+            !address.has(Key::Lesson) || address.fragment().ends_with(&it.unit.fragment)
+        };
         self.last.as_ref().is_some_and(is_meant)
     }
 
     /// The index of the unit's lesson that `part=` in a URL fragment names, if it has that key.
-    pub(super) fn part_named_by(&self, fragment: &str) -> Option<usize> {
-        let part = self.last.as_ref()?.unit.course.part_in(fragment);
-        part.filter(|_| fragment.contains("part="))
+    pub(super) fn part_named_by(&self, address: &Address) -> Option<usize> {
+        let part = self.last.as_ref()?.unit.course.part_in(&address.fragment());
+        part.filter(|_| address.has(Key::Part))
     }
 
     pub(super) const fn show_list(&mut self) {

@@ -5,19 +5,20 @@ mod links;
 mod reading;
 mod tree;
 
+use links::PageLinks;
 use yew::Html;
 use zablab_book::article::{Article, Options, unit_cover};
 use zablab_book::tree::{Element, element};
 use zablab_lab::Lab;
+use zablab_lab::navigation::UnitFile;
 use zablab_view::Lang;
 
-use crate::browser::host;
-use crate::browser::styles;
+use crate::browser::{host, styles};
 use crate::figure::Scoring;
 use crate::lesson_source::bundled;
 use crate::story::LessonContext;
+
 pub(crate) use figure::LiveFigure;
-use links::PageLinks;
 pub(crate) use reading::Reading;
 pub(crate) use tree::in_player;
 
@@ -91,7 +92,10 @@ impl Handout<'_> {
         let (lang, cards) = (self.lang, bundled::library().cards());
         let links = |part, file| PageLinks {
             address: has_links.then_some(self.address),
-            part,
+            unit_file: self.lesson.unit.as_ref().map(|shown| UnitFile {
+                part,
+                ..shown.file()
+            }),
             file,
             lang,
         };

@@ -2,21 +2,22 @@
 
 use std::rc::Rc;
 
-use web_sys::{Element, FocusOptions, HtmlElement, Url, UrlSearchParams};
+use web_sys::{Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
-use zablab_book::article::{Article, Options};
+use zablab_book::article::{Article, Links, Options};
+use zablab_lab::navigation::{Address, Key, Ui};
 use zablab_view::Lang;
 
 use super::{LiveFigure, PageLinks, tree};
 use crate::app::StoryRequest;
 use crate::browser::focus::find_all;
 use crate::browser::listen::listen;
-use crate::browser::place::Ui;
 use crate::context::{PageContext, set_to, use_page_context};
 use crate::gallery::{Destination, in_this_tab};
 use crate::lab_handle::LabHandle;
 use crate::lesson_source::bundled;
 use crate::share::link::{self, LinkOptions};
+use crate::story::InUnit;
 use crate::widgets::progress::in_next_frame;
 
 /// The reader is at the last chapter that begins above this line, in pixels from the window's top.
@@ -60,19 +61,16 @@ pub(crate) fn Reading(props: &Props) -> Html {
     let article = use_memo(shown.clone(), |(lab, is_scored)| {
         lab.ask(|lab| Article::of(lab, *is_scored))
     });
-    let rendered: Rc<Html> = use_memo((shown, lang), |_| {
+    let address = use_memo((props.lab.clone(), lang), |_| {
         let wanted = LinkOptions {
             begin: true,
             lang: Some(lang),
             ..LinkOptions::default()
         };
-        let address = props.lab.ask(|lab| link::address(lab, unit, wanted));
-        let links = &PageLinks {
-            address: Some(&address),
-            part: unit.map(|unit| unit.at),
-            file: context.lesson.address.clone(),
-            lang,
-        };
+        props.lab.ask(|lab| link::address(lab, unit, wanted))
+    });
+    let rendered: Rc<Html> = use_memo((shown, lang), |_| {
+        let links = &links(&address, &context);
         let cards = bundled::library().cards();
         tree::in_article(&article.render(&Options {
             lang,
@@ -92,7 +90,7 @@ pub(crate) fn Reading(props: &Props) -> Html {
             .target_dyn_into::<Element>()
             .filter(|target| target.is_connected());
         if let Some(follow) =
-            target.and_then(|target| meaning_of_press(&target, &context, &own, &setter))
+            target.and_then(|target| meaning_of_press(&target, &address, &context, &own, &setter))
         {
             in_this_tab(follow).emit(event);
         }
@@ -111,6 +109,15 @@ pub(crate) fn Reading(props: &Props) -> Html {
                 <p class="reading-unit">{ unit.button(lang, &props.on_story) }</p>
             }
         </main>
+    }
+}
+
+fn links<'a>(address: &'a str, context: &'a PageContext) -> PageLinks<'a> {
+    PageLinks {
+        address: Some(address),
+        unit_file: context.lesson.unit.as_ref().map(InUnit::file),
+        file: context.lesson.address.clone(),
+        lang: context.lang,
     }
 }
 
@@ -143,6 +150,7 @@ fn scroll_to_and_follow(number: usize, on_chapter: Callback<String>) -> gloo_eve
 /// What a press in the article does, or `None` if that is left to the browser.
 fn meaning_of_press(
     target: &Element,
+    address: &str,
     context: &PageContext,
     props: &Props,
     alive: &UseStateSetter<Option<Alive>>,
@@ -164,22 +172,29 @@ fn meaning_of_press(
         let element = gloo_utils::document().get_element_by_id(id)?;
         return Some(Callback::from(move |_| element.scroll_into_view()));
     }
-    let url = Url::new(&href).ok()?;
-    let keys = UrlSearchParams::new_with_str(&url.hash().replacen('#', "", 1)).ok()?;
-    let chapter = keys
-        .get("at")
-        .and_then(|at| Some(at.strip_prefix("beat:")?.to_owned()));
-    let query = url.search_params();
-    Some(match (&*query.get("ui")?, query.get("s"), chapter) {
-        ("read", Some(lesson), Some(chapter)) => {
-            context.visit(Destination::Chapter { lesson, chapter })
+    // Only a link that the article has made for this page is followed without loading it again.
+    let (links, named) = (links(address, context), Address::parse(&href));
+    let is_pressed = |made: Option<String>| made.as_ref() == Some(&href);
+    let part = links
+        .unit_file
+        .and_then(|file| file.unit.part_in(&named.fragment()));
+    Some(match (named.get(Key::Scenario), part, named.chapter()) {
+        (_, _, Some(chapter)) if is_pressed(links.play(&chapter)) => {
+            callback!([props.on_chapter, props.on_story], move |_| {
+                on_chapter.emit(chapter.clone());
+                on_story.emit(StoryRequest::View(Ui::Story));
+            })
         }
-        ("read", Some(lesson), None) => context.visit(Destination::Lesson(lesson)),
-        ("story", _, Some(chapter)) => callback!([props.on_chapter, props.on_story], move |_| {
-            on_chapter.emit(chapter.clone());
-            on_story.emit(StoryRequest::View(Ui::Story));
-        }),
-        ("story", _, None) => props.on_story.reform(|_| StoryRequest::FreePlay),
+        _ if is_pressed(links.task()) => props.on_story.reform(|_| StoryRequest::FreePlay),
+        (Some(id), _, chapter)
+            if bundled::card(&id).is_some()
+                && is_pressed(links.lesson(&id, chapter.as_deref())) =>
+        {
+            context.visit(Destination::bundled(id, chapter))
+        }
+        (_, Some(index), chapter) if is_pressed(links.part(index, chapter.as_deref())) => {
+            context.visit(Destination::Within(named))
+        }
         _ => return None,
     })
 }

@@ -6,7 +6,7 @@ use web_sys::{DragEvent, Event, EventTarget, KeyboardEvent, MessageEvent};
 use yew::html::Scope;
 
 use crate::app::{App, Msg};
-use crate::browser::{host, scheduler};
+use crate::browser::{address, history, host, scheduler};
 use crate::upload::Picked;
 
 /// Listens to an event until the returned value is dropped. The listener may call `prevent_default`.
@@ -48,6 +48,7 @@ pub(crate) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
         })
     };
     let (key, host) = (link.callback(Msg::Key), link.callback(Msg::Host));
+    let moved = link.callback(|()| Msg::Moved(address::in_bar(), history::entry()));
     let leave = link.callback(|()| Msg::Leaves);
     vec![
         listen(&document, "keydown", move |event: &KeyboardEvent| {
@@ -61,7 +62,11 @@ pub(crate) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
         send("storage", || Msg::Stored),
         send("resize", || Msg::Resized),
         // Unlike `hashchange`, `popstate` also fires when the user follows a link to the fragment that the URL already has.
-        send("popstate", || Msg::Moved),
+        listen(&window, "popstate", move |_: &Event| {
+            moved.emit(());
+            // A message that waits could be overtaken by the next move.
+            scheduler::flush();
+        }),
         listen(&window, "pagehide", move |_: &Event| {
             leave.emit(());
             // No timer fires after this event, so a message that waits for one would never save the run.

@@ -2,19 +2,20 @@
 
 use zablab_lab::progress::Progress;
 
-use super::{host, place};
+use super::host;
+use crate::browser::storage;
 use crate::lesson_source::bundled;
 
 const KEY: &str = "progress";
 
 /// A frame has no record, because its host decides what its answers count for.
 fn stored() -> Option<Progress> {
-    match place::remembered(KEY) {
+    match storage::remembered(KEY) {
         _ if host::window().is_some() => None,
         Some(text) => Progress::read(&text),
         None => Some(Progress::migrated(
             &bundled::library().cards(),
-            place::remembered,
+            storage::remembered,
         )),
     }
 }
@@ -27,6 +28,6 @@ pub(crate) fn read() -> Progress {
 pub(crate) fn change(change: impl FnOnce(&mut Progress)) {
     if let Some(mut progress) = stored() {
         change(&mut progress);
-        place::remember(KEY, &progress.to_string());
+        storage::remember(KEY, &progress.to_string());
     }
 }

@@ -15,8 +15,9 @@ use js_sys::{Array, Reflect};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::CssStyleSheet;
+use zablab_lab::navigation::Key;
 
-use crate::browser::place;
+use crate::browser::address;
 
 /// The zoom factor.
 const LARGER: f64 = 1.4;
@@ -46,7 +47,7 @@ extern "C" {
 
 /// Enlarges the page if the URL asks for it. If the browser cannot do that, the page keeps its normal size.
 pub(crate) fn set_up() {
-    if place::wants_projector() {
+    if address::query().is(Key::Density, "projector") {
         ZOOM.set(enlarge().ok());
     }
 }

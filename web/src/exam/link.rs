@@ -1,14 +1,14 @@
 //! The link to an exam, such as `?exam=4711&questions=6&variants=2&level=rising&kinds=commit,sync`.
 
 use zablab_lab::exam::ExamPlan;
+use zablab_lab::navigation::{Address, Key, Role};
 use zablab_lab::practice::{LEVELS, PracticeKind};
 use zablab_view::Lang;
 
 use super::words;
-use crate::browser::place;
+use crate::browser::address::absolute;
 use crate::practice::new_seed;
 
-const KEYS: [&str; 6] = ["exam", "questions", "variants", "level", "kinds", "title"];
 const RISING: &str = "rising";
 pub(super) const TITLE_MAX: usize = 120;
 /// How much of a wrong value an error repeats.
@@ -39,27 +39,23 @@ impl Settings {
         }
     }
 
-    /// Reads the exam that the address names, and removes it from there: a browser may print the
-    /// address on every sheet, and it leads to the key.
-    pub(super) fn take_from_address(lang: Lang) -> Option<Self> {
-        place::value("exam")?;
-        let mut settings = Self::usual();
-        for key in KEYS {
-            if let Some(value) = place::value(key)
+    pub(super) fn named_by(address: &Address, lang: Lang) -> Option<Self> {
+        let mut settings = address.has(Key::Exam).then(Self::usual)?;
+        for key in Role::Exam.keys() {
+            if let Some(value) = address.get(key)
                 && let Err(allowed) = settings.set(key, &value, lang)
             {
                 let quoted: String = value.chars().take(QUOTED_MAX).collect();
                 settings
                     .problems
-                    .push(words::bad_value(lang, key, &quoted, &allowed));
+                    .push(words::bad_value(lang, key.name(), &quoted, &allowed));
             }
-            place::set_value(key, None);
         }
         Some(settings)
     }
 
     /// The error says which values are allowed.
-    fn set(&mut self, key: &str, value: &str, lang: Lang) -> Result<(), String> {
+    fn set(&mut self, key: Key, value: &str, lang: Lang) -> Result<(), String> {
         let up_to = |most: usize| {
             let count = value
                 .parse::<usize>()
@@ -69,16 +65,16 @@ impl Settings {
         };
         let plan = &mut self.plan;
         match key {
-            "exam" => plan.seed = value.parse().map_err(|_| words::range(lang, 0, u32::MAX))?,
-            "questions" => plan.questions = up_to(ExamPlan::QUESTIONS_MAX)?,
-            "variants" => plan.variants = up_to(ExamPlan::VARIANTS_MAX)?,
-            "level" if value == RISING => plan.level = None,
-            "level" => {
+            Key::Exam => plan.seed = value.parse().map_err(|_| words::range(lang, 0, u32::MAX))?,
+            Key::Questions => plan.questions = up_to(ExamPlan::QUESTIONS_MAX)?,
+            Key::Variants => plan.variants = up_to(ExamPlan::VARIANTS_MAX)?,
+            Key::Level if value == RISING => plan.level = None,
+            Key::Level => {
                 let level =
                     up_to(LEVELS.into()).map_err(|range| words::either(lang, RISING, &range))?;
                 plan.level = Some(level as u8);
             }
-            "kinds" => {
+            Key::Kinds => {
                 let named: Option<Vec<_>> = value.split(',').map(PracticeKind::from_name).collect();
                 let named =
                     named.ok_or_else(|| words::some_of(lang, &names(&PracticeKind::ALL)))?;
@@ -96,19 +92,17 @@ fn names(kinds: &[PracticeKind]) -> String {
 }
 
 pub(super) fn address(plan: &ExamPlan, title: &str, lang: Lang) -> String {
-    let values = [
-        plan.seed.to_string(),
-        plan.questions.to_string(),
-        plan.variants.to_string(),
-        plan.level
-            .map_or_else(|| RISING.to_owned(), |level| level.to_string()),
-        names(&plan.kinds),
-        js_sys::encode_uri_component(title).into(),
-    ];
-    let given = KEYS
-        .iter()
-        .zip(values)
-        .filter(|(_, value)| !value.is_empty());
-    let pairs: Vec<String> = given.map(|(key, value)| format!("{key}={value}")).collect();
-    place::link(Some(pairs.join("&")), Some(lang), false, "")
+    let level = plan
+        .level
+        .map_or_else(|| RISING.to_owned(), |level| level.to_string());
+    absolute(
+        Address::default()
+            .with(Key::Exam, &*plan.seed.to_string())
+            .with(Key::Questions, &*plan.questions.to_string())
+            .with(Key::Variants, &*plan.variants.to_string())
+            .with(Key::Level, &*level)
+            .with(Key::Kinds, &*names(&plan.kinds))
+            .with(Key::Title, Some(title).filter(|title| !title.is_empty()))
+            .with_lang(lang),
+    )
 }

@@ -8,12 +8,12 @@ use gloo_timers::callback::Timeout;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::exam::{Exam, ExamPlan};
+use zablab_lab::navigation::Address;
 use zablab_lab::practice::{LEVELS, PracticeKind};
 use zablab_view::Lang;
 
 use self::link::Settings;
 use self::pages::Printed;
-pub(crate) use self::words::Word;
 use crate::browser::styles;
 use crate::context::{set_to, use_page_context};
 use crate::figure::print_pages;
@@ -21,6 +21,8 @@ use crate::share::link::copy;
 use crate::widgets::picker::Picker;
 use crate::widgets::progress::now_ms;
 use crate::widgets::sheet::{Sheet, use_sheet};
+
+pub(crate) use self::words::Word;
 
 const SLICE_MS: f64 = 30.0;
 
@@ -67,11 +69,16 @@ pub(crate) fn button_for_scripts() -> Html {
     }
 }
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct LinkedProps {
+    pub(crate) query: Address,
+}
+
 /// Opens the form if the page was loaded from the link to an exam.
 #[component]
-pub(crate) fn LinkedExam() -> Html {
+pub(crate) fn LinkedExam(props: &LinkedProps) -> Html {
     let lang = use_page_context().lang;
-    let linked = use_memo((), |()| Settings::take_from_address(lang));
+    let linked = use_memo((), |()| Settings::named_by(&props.query, lang));
     let node = use_sheet(u32::from(linked.is_some()));
     html! {
         if linked.is_some() {

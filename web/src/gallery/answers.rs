@@ -6,7 +6,7 @@ use zablab_lab::CommonQuestion;
 use zablab_view::Lang;
 
 use super::{Destination, LinkTo};
-use crate::browser::place::in_book;
+use crate::browser::document::in_book;
 use crate::lesson_source::bundled;
 use crate::story::formatted;
 

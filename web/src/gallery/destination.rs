@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 use zablab_lab::Group;
+use zablab_lab::navigation::{Address, Key, Overlay, Role};
 use zablab_lab::practice::PracticeKind;
 use zablab_lab::search::PageTool;
 
-use crate::browser::overlay::Overlay;
-use crate::browser::place;
+use crate::browser::address;
 use crate::context::{Layout, use_page_context};
 
 /// Where the reader wants to go.
@@ -36,34 +36,50 @@ pub enum Destination {
     Task(String),
     /// The next question that the reader has missed.
     Review,
+    /// The place in the open lesson or unit that this fragment names.
+    Within(Address),
 }
 
 impl Destination {
     pub(crate) fn href(&self) -> String {
-        let kept = place::kept_keys();
-        let in_story = |id: &str, fragment: &str| format!("?s={id}{kept}&ui=story#{fragment}");
-        match self {
-            Self::BehindList => String::new(),
-            Self::List => format!("#{}", Overlay::List.key()),
-            Self::Search => format!("#{}", Overlay::Search(String::new()).key()),
-            Self::Glossary(term) => format!("#{}", Overlay::Glossary(term.clone()).key()),
-            Self::Review => format!("?ui=story{kept}#review=on"),
-            Self::Lesson(id) => format!("?s={id}{kept}"),
-            Self::Chapter { lesson, chapter } => in_story(lesson, &format!("at=beat:{chapter}")),
-            Self::Task(lesson) => in_story(lesson, "task=on"),
-            Self::Course(group) => format!("?course={}{kept}", group.id()),
-            Self::Practice(kind) => format!(
-                "?practice={}{kept}",
-                kind.unwrap_or(PracticeKind::Survival).name()
-            ),
-            Self::Script(script) => format!(
-                "?ui=story{kept}#at=beat:ready&run={}",
-                js_sys::encode_uri_component(script)
-            ),
-            Self::Tool(tool @ PageTool::Console) => {
-                format!("?s={}{kept}&consoles=on", tool.opening().0)
+        let kept = || Address::default().with_all(Role::Preference, &address::query());
+        let named = |key, value: &str| {
+            Address::default()
+                .with(key, value)
+                .with_all(Role::Preference, &address::query())
+        };
+        let in_story = |id: &str| named(Key::Scenario, id).with(Key::Ui, "story");
+        let covered = |overlay| Address::default().with_overlay(Some(&overlay));
+        let address = match self {
+            Self::BehindList => Address::default(),
+            Self::List => covered(Overlay::List),
+            Self::Search => covered(Overlay::Search(String::new())),
+            Self::Glossary(term) => covered(Overlay::Glossary(term.clone())),
+            Self::Review => kept().with(Key::Ui, "story").with(Key::Review, "on"),
+            Self::Lesson(id) => named(Key::Scenario, id),
+            Self::Chapter { lesson, chapter } => in_story(lesson).with_chapter(chapter.as_str()),
+            Self::Task(lesson) => in_story(lesson).with(Key::Task, "on"),
+            Self::Course(group) => named(Key::Course, group.id()),
+            Self::Practice(kind) => {
+                named(Key::Practice, kind.unwrap_or(PracticeKind::Survival).name())
             }
-            Self::Tool(tool) => in_story(tool.opening().0, "map=write"),
+            Self::Script(script) => kept()
+                .with(Key::Ui, "story")
+                .with_chapter("ready")
+                .with(Key::Run, script.as_str()),
+            Self::Tool(tool @ PageTool::Console) => {
+                named(Key::Scenario, tool.opening().0).with(Key::Consoles, "on")
+            }
+            Self::Tool(tool) => in_story(tool.opening().0).with(Key::Map, "write"),
+            Self::Within(place) => address::current().with_fragment_of(place),
+        };
+        address.to_string()
+    }
+
+    pub(crate) fn bundled(lesson: String, chapter: Option<String>) -> Self {
+        match chapter {
+            Some(chapter) => Self::Chapter { lesson, chapter },
+            None => Self::Lesson(lesson),
         }
     }
 }

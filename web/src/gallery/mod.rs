@@ -18,16 +18,19 @@ mod sandbox;
 mod shelves;
 mod teaching;
 
+use courses::Courses;
+use gallery_words::Word;
+use sandbox::Sandbox;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_book::site::catalogue::questions_title;
+use zablab_lab::navigation::Overlay;
 use zablab_lab::practice::is_sought;
 use zablab_lab::search::PageTool;
 use zablab_view::{Lang, Text};
 
 use crate::browser::focus::{find_all, focus, focus_on};
 use crate::browser::listen::is_composing;
-use crate::browser::overlay::Overlay;
 use crate::browser::styles;
 use crate::context::{Layout, PageContext, use_page_context};
 use crate::header::{Header, Word as HeaderWord};
@@ -35,12 +38,10 @@ use crate::lesson_source::bundled;
 use crate::widgets::icon::Icon;
 use crate::widgets::sheet::{Sheet, use_controlled_sheet};
 use crate::words::Word as PageWord;
-use courses::Courses;
+
 pub use destination::Destination;
 pub(crate) use destination::{LinkTo, in_this_tab};
-use gallery_words::Word;
 pub(crate) use resume::resume_line;
-use sandbox::Sandbox;
 
 /// From this window width in pixels, the lesson list has three columns. `static/styles/features/list.css` has the same number.
 const THREE_COLUMNS: u32 = 1000;

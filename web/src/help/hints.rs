@@ -4,10 +4,10 @@
 //! particular moment of a run, or once they have been closed. Without local storage they appear again on the next visit.
 
 use yew::prelude::*;
+use zablab_lab::navigation::{Role, Ui};
 use zablab_view::Lang;
 
-use crate::browser::host;
-use crate::browser::place::{self, Ui};
+use crate::browser::{address, host, storage};
 use crate::context::{Layout, use_page_context};
 use crate::widgets::icon::{Icon, icon_button};
 
@@ -52,7 +52,7 @@ pub(crate) fn Hints() -> Html {
     let go = |to: Option<usize>| {
         callback!([at], move |_: MouseEvent| {
             if to.is_none() {
-                place::remember(KEY, SEEN);
+                storage::remember(KEY, SEEN);
             }
             at.set(to);
         })
@@ -88,6 +88,9 @@ pub(crate) fn Hints() -> Html {
 /// The index of the first hint, or `None` if no hints should be shown.
 fn first() -> Option<usize> {
     let framed = host::window().is_some();
-    let seen = place::remembered(KEY).is_some();
-    (!framed && !seen && !place::names_a_moment()).then_some(0)
+    let seen = storage::remembered(KEY).is_some();
+    // A reader who has followed a link to something wants to see that.
+    let here = address::current();
+    let is_linked = here.at().is_some() || here.has_any(Role::Content);
+    (!framed && !seen && !is_linked).then_some(0)
 }

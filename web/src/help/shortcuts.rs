@@ -4,10 +4,10 @@
 //! the help. Each view has its own table.
 
 use zablab_lab::Direction;
+use zablab_lab::navigation::Ui;
 use zablab_view::Lang;
 
 use crate::app::StoryRequest;
-use crate::browser::place::Ui;
 
 /// The action that a key triggers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,9 +11,8 @@ use zablab_lab::homework::{GradeRow, Gradebook, Homework, Student, Work};
 use zablab_view::{Lang, Text};
 
 use super::Word;
-use crate::browser::download;
 use crate::browser::host::HomeworkStatus;
-use crate::browser::place;
+use crate::browser::{download, storage};
 use crate::share::dialog::file_name;
 
 const PLACE_HEAD: &str = "zablab-homework";
@@ -113,7 +112,7 @@ impl Assigned {
     pub(crate) fn begin(&mut self, name: &str, record: Option<&str>) {
         let work = Student::named(name).and_then(|student| {
             let kept = record.map(str::to_owned);
-            let kept = kept.or_else(|| place::remembered(&self.key(&student)));
+            let kept = kept.or_else(|| storage::remembered(&self.key(&student)));
             Work::begin(&self.homework, student, &kept.unwrap_or_default())
         });
         self.typed = (name.to_owned(), work.as_ref().err().cloned());
@@ -160,7 +159,7 @@ impl Assigned {
             return;
         };
         if !self.is_hosted() {
-            place::remember(&self.key(work.student()), &work.hand_in().to_string());
+            storage::remember(&self.key(work.student()), &work.hand_in().to_string());
         }
         self.work = Some(Rc::new(work));
         self.score();

@@ -11,8 +11,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::Response;
 use zablab_lab::{Card, Library, USUAL_SCENARIO};
 
-use crate::browser::place::UrlSettings;
-use crate::browser::saved_run;
+use crate::browser::{address, saved_run};
 
 /// The id of the HTML element that holds all lessons when the page has been saved as a single file.
 pub(crate) const SAVED_LESSONS: &str = "zablab-lessons";
@@ -47,7 +46,7 @@ pub(crate) async fn load_for_address() -> bool {
     {
         load(id).await;
     }
-    let asked = UrlSettings::read()
+    let asked = address::settings(&address::current(), &library())
         .0
         .scenario
         .filter(|it| card(it).is_some());

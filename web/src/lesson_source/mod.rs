@@ -23,16 +23,17 @@ use web_sys::File;
 use zablab_lab::course::{CourseFiles, as_unit, is_unit, lessons_of};
 use zablab_lab::homework::Homework;
 use zablab_lab::lesson::{FILE_BYTES_MAX, Lesson, LessonFiles, is_markdown, text_of, too_large};
+use zablab_lab::navigation::{Address, Key};
 use zablab_lab::{Group, Order};
 use zablab_view::Text;
+
+use self::unit::UnitLocation;
 
 pub(crate) use self::images::{addresses_for, image_among, image_bytes, is_image};
 pub use self::problems::LoadProblems;
 pub(crate) use self::problems::ProblemSheet;
-pub(crate) use self::served::{escaped_path, resolved};
+pub(crate) use self::served::{beside_lesson, resolved};
 pub(crate) use self::unit::LoadedUnit;
-use self::unit::UnitLocation;
-use crate::browser::place;
 
 /// The maximum number of simulation steps to spend on checking a lesson file, because the check blocks the page. It is enough to run a
 /// lesson of 2,000 steps with every seed that the check tries.
@@ -74,14 +75,9 @@ impl LoadedLesson {
 /// The result of loading a lesson: the lesson, or all the problems that prevent it from opening.
 pub type LoadResult = Result<LoadedLesson, LoadProblems>;
 
-/// Whether the URL names or contains a lesson.
-pub(crate) fn is_in_address() -> bool {
-    place::carries_lesson() || place::lesson_files().is_some() || place::named_course().is_some()
-}
-
 /// Loads the lesson that the URL names or contains, if there is one.
-pub(crate) async fn from_address() -> Option<LoadResult> {
-    let fragment = place::hash();
+pub(crate) async fn from_address(address: Address) -> Option<LoadResult> {
+    let fragment = address.fragment();
     if let Some(carried) = CourseFiles::from_fragment(&fragment) {
         return Some(match carried {
             Ok(files) => {
@@ -96,13 +92,16 @@ pub(crate) async fn from_address() -> Option<LoadResult> {
             Err(why) => Err(LoadProblems::one(why).of_unit()),
         });
     }
-    if let Some(carried) = from_fragment() {
+    if let Some(carried) = from_fragment(&address) {
         return Some(carried);
     }
-    if let Some(course) = place::named_course() {
+    if let Some(course) = address.course() {
         return from_course(course, fragment).await;
     }
-    let (lesson, translation) = place::lesson_files()?;
+    let (lesson, translation) = (
+        address.get(Key::LessonFile)?,
+        address.get(Key::TranslationFile),
+    );
     let names: Vec<&str> = [&lesson]
         .into_iter()
         .chain(&translation)
@@ -143,13 +142,13 @@ async fn from_site(names: &[&str], fragment: String) -> LoadResult {
 }
 
 /// Whether the URL fragment contains a unit. Only [`from_address`] can load a unit.
-pub(crate) fn is_unit_in_fragment() -> bool {
-    CourseFiles::from_fragment(&place::hash()).is_some()
+pub(crate) fn carries_unit(address: &Address) -> bool {
+    CourseFiles::from_fragment(&address.fragment()).is_some()
 }
 
 /// Parses the lesson in the URL fragment, if there is one.
-pub(crate) fn from_fragment() -> Option<LoadResult> {
-    let fragment = place::hash();
+pub(crate) fn from_fragment(address: &Address) -> Option<LoadResult> {
+    let fragment = address.fragment();
     let files = LessonFiles::from_fragment(&fragment)?.map_err(LoadProblems::one);
     let lesson = files.and_then(|files| read(files, &CARRIED));
     Some(lesson.and_then(|lesson| {

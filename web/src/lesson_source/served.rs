@@ -33,13 +33,19 @@ pub(crate) fn resolved(address: &str, base: Option<&str>) -> Option<String> {
     url.ok().map(|it| it.href())
 }
 
+/// Resolves an author's link against the URL of the lesson's file, if the lesson has one.
+pub(crate) fn beside_lesson(written: &str, file: Option<&str>) -> String {
+    file.and_then(|file| resolved(written, Some(file)))
+        .unwrap_or_else(|| written.to_owned())
+}
+
 /// Resolves `path` relative to the folder of the file at `address`.
 pub(super) fn beside(address: &str, path: &str) -> String {
     resolved(&escaped_path(path), Some(address)).unwrap_or_default()
 }
 
 /// Percent-encodes a path, keeping its slashes.
-pub(crate) fn escaped_path(path: &str) -> String {
+fn escaped_path(path: &str) -> String {
     String::from(js_sys::encode_uri_component(path)).replace("%2F", "/")
 }
 

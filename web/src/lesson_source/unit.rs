@@ -6,14 +6,14 @@ use std::sync::Arc;
 
 use web_sys::File;
 use yew::AttrValue;
-use zablab_lab::Gather;
 use zablab_lab::course::{self, Course, CourseFiles, LinkTarget, UnitRecord, is_unit, normalized};
 use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translation_names};
-use zablab_lab::{Group, LESSON_LINK_MAX};
+use zablab_lab::navigation::Address;
+use zablab_lab::{Gather, Group, LESSON_LINK_MAX};
 use zablab_view::{Lang, Text};
 
 use super::{CHECKED_STEPS, LoadProblems, LoadResult, LoadedLesson, image_among, served};
-use crate::browser::{host, place, progress};
+use crate::browser::{host, progress, storage};
 use crate::lesson_source::bundled;
 
 /// A unit that was loaded successfully.
@@ -45,11 +45,11 @@ impl LoadedUnit {
         if self.is_recorded() {
             return Some(progress::read().of_course(&self.course));
         }
-        place::remembered(&self.key()).map(|text| UnitRecord::read(&self.course, &text))
+        storage::remembered(&self.key()).map(|text| UnitRecord::read(&self.course, &text))
     }
 
     pub(crate) fn remember(&self, record: &UnitRecord) {
-        place::remember(&self.key(), &record.text());
+        storage::remember(&self.key(), &record.text());
     }
 
     /// The address of the lesson with this index, relative to that of any other in the unit.
@@ -57,10 +57,11 @@ impl LoadedUnit {
         let is_carried = self.address.is_none()
             && self.built_in.is_none()
             && self.fragment.len() <= LESSON_LINK_MAX;
-        place::joined(&[
-            &format!("#part={}", part + 1),
-            if is_carried { &self.fragment } else { "" },
-        ])
+        let carried = if is_carried { &self.fragment } else { "" };
+        Address::default()
+            .with_fragment(carried)
+            .with_part(Some(part))
+            .to_string()
     }
 
     /// The storage key. It stays the same when the teacher corrects or adds a lesson.

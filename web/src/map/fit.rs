@@ -1,8 +1,8 @@
 //! Chooses the form of a map's headings from the width of its grid.
 
 use zablab_lab::explore::MapView;
+use zablab_lab::navigation::Ui;
 
-use crate::browser::place::Ui;
 use crate::context::window_size;
 use crate::story::SizeClass;
 

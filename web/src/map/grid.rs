@@ -7,13 +7,12 @@ use yew::prelude::*;
 use zablab_lab::Action;
 use zablab_lab::explore::{MapCell, MapColumn, MapRow, MapView, figure};
 use zablab_lab::map::{MapAction, ShownMap, cell_keys};
+use zablab_lab::navigation::Ui;
 use zablab_view::Lang;
 
 use super::fit::{Fit, is_hall};
 use super::marks::{corners_in_words, marks};
 use super::words::{self, Word};
-
-use crate::browser::place::Ui;
 use crate::browser::projector::own_box;
 use crate::context::use_page_context;
 use crate::motion::SizeObserver;

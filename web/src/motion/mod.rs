@@ -16,5 +16,5 @@ pub(crate) use wait_line::WaitLine;
 
 /// Whether the reader prefers reduced motion.
 pub(crate) fn is_still() -> bool {
-    crate::browser::place::matches("(prefers-reduced-motion: reduce)")
+    crate::browser::document::matches("(prefers-reduced-motion: reduce)")
 }

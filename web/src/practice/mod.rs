@@ -11,7 +11,8 @@ use zablab_lab::lesson::Lesson;
 use zablab_lab::practice::{Case, PracticeKind, Streak};
 use zablab_view::Text;
 
-use crate::browser::place;
+use crate::browser::storage;
+
 pub(crate) use view::PracticeView;
 
 /// A request from the practice view.
@@ -49,7 +50,7 @@ impl PracticeState {
 
     /// A new random question of this kind, or of the kind that was practised last.
     pub(crate) fn any(kind: Option<PracticeKind>) -> Self {
-        let kind = kind.or_else(|| PracticeKind::from_name(&place::remembered("practice")?));
+        let kind = kind.or_else(|| PracticeKind::from_name(&storage::remembered("practice")?));
         let kind = kind.unwrap_or(PracticeKind::Election);
         let level = remembered_streak(kind).next_level();
         Self::of(Case::new(kind, level, new_seed()))
@@ -99,8 +100,8 @@ impl PracticeState {
         self.chosen = Some(at);
         self.streak.note(at == self.case.right());
         let kind = self.case.kind();
-        place::remember("practice", kind.name());
-        place::remember(&streak_key(kind), &self.streak.saved());
+        storage::remember("practice", kind.name());
+        storage::remember(&streak_key(kind), &self.streak.saved());
     }
 }
 
@@ -109,7 +110,7 @@ fn streak_key(kind: PracticeKind) -> String {
 }
 
 fn remembered_streak(kind: PracticeKind) -> Streak {
-    let saved = place::remembered(&streak_key(kind));
+    let saved = storage::remembered(&streak_key(kind));
     saved
         .and_then(|it| Streak::from_saved(&it))
         .unwrap_or_default()

@@ -9,13 +9,14 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, Url};
 use yew::prelude::*;
 use zablab_lab::homework::Homework;
+use zablab_lab::navigation::Address;
 use zablab_lab::{LESSON_LINK_MAX, LINK_MAX};
 use zablab_view::{Lang, Text};
 
 use crate::book::Handout;
-use crate::browser::download;
+use crate::browser::address::absolute;
 use crate::browser::focus::focus_on;
-use crate::browser::place;
+use crate::browser::{download, storage};
 use crate::context::{set_to, use_page_context};
 use crate::figure::{Chooser, Scoring, print_handout};
 use crate::homework;
@@ -138,7 +139,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     let homework = use_state(|| None::<Result<Rc<(Homework, String)>, Text>>);
     let hand_ins = use_node_ref();
     let scoring = use_context::<Scoring>().unwrap_or(Scoring::Lesson);
-    let site = use_state(|| place::remembered("site"));
+    let site = use_state(|| storage::remembered("site"));
     let was_teachers = use_mut_ref(|| false);
     // Leave the picture chooser when the dialog closes, so that no animation keeps playing or recording.
     use_effect_with((node.clone(), is_picture.setter()), |(node, is_picture)| {
@@ -201,7 +202,11 @@ pub(crate) fn Share(props: &Props) -> Html {
         .get(lang);
     let address = |wanted: LinkOptions| {
         let here = match &*homework {
-            Some(Ok(it)) => place::link(None, wanted.lang, false, &it.1),
+            Some(Ok(it)) => absolute(
+                Address::default()
+                    .with_lang(wanted.lang)
+                    .with_fragment(&it.1),
+            ),
             _ => props.lab.ask(|lab| link::address(lab, unit, wanted)),
         };
         on_site(here, site.as_deref())
@@ -464,8 +469,7 @@ fn on_site(address: String, site: Option<&str>) -> String {
     let Some(site) = site.filter(|_| !address.is_empty() && !is_on_web()) else {
         return address;
     };
-    let asked = address.find(['?', '#']).map_or("", |at| &address[at..]);
-    format!("{site}{asked}")
+    Address::parse(&address).on_page(site).to_string()
 }
 
 /// The form that asks for the site where students find ZabLab, and remembers it. The browser validates the URL.
@@ -476,7 +480,7 @@ fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
         let typed = field.map(|it| it.unchecked_into::<HtmlInputElement>().value());
         if let Ok(url) = Url::new(&typed.unwrap_or_default()) {
             let page = url.origin() + &url.pathname();
-            place::remember("site", &page);
+            storage::remember("site", &page);
             site.set(Some(page));
         }
     });

@@ -1,4 +1,4 @@
-//! Builds and parses links to a run, and copies them to the clipboard.
+//! Builds links to a run, and copies them to the clipboard.
 //!
 //! A link to an unchanged bundled lesson needs only the lesson's id and a moment. An edited run is encoded in the link, as long
 //! as the link stays short enough for the programs that pass it on. A teacher's lesson or unit is encoded too, unless the page's
@@ -9,11 +9,11 @@ use std::sync::Arc;
 
 use wasm_bindgen_futures::JsFuture;
 use zablab_lab::lesson::Lesson;
-use zablab_lab::{Action, LESSON_LINK_MAX, LINK_MAX, Lab, Shared};
+use zablab_lab::navigation::{Address, Key, LabOptions, Role, Ui, exact_moment};
+use zablab_lab::{LESSON_LINK_MAX, LINK_MAX, Lab};
 use zablab_view::Lang;
 
-use crate::browser::place;
-use crate::lesson_source::escaped_path;
+use crate::browser::address::{absolute, query};
 use crate::story::InUnit;
 
 thread_local! {
@@ -62,39 +62,23 @@ pub(crate) fn is_teachers(lab: &Lab, unit: Option<&InUnit>) -> bool {
 /// The URL at the bottom of a printed page. It names only the scenario and the moment, because nobody would type in a URL
 /// that encodes a whole run.
 pub(crate) fn printed(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> String {
-    let shown = lab
-        .scenario()
-        .map(|id| format!("s={id}"))
-        .or_else(served_lesson);
-    let unit = unit.filter(|_| lab.scenario().is_none());
-    place::link(
-        shown,
-        Some(lang),
-        false,
-        &in_part(unit, place::moment(&lab.anchor())),
+    let keys = match lab.scenario() {
+        Some(id) => Address::default().with(Key::Scenario, &*id),
+        None => served_lesson()
+            .unwrap_or_default()
+            .with_part(unit.map(|unit| unit.at)),
+    };
+    absolute(
+        keys.with_lang(lang)
+            .with(Key::At, &*lab.anchor().to_string()),
     )
 }
 
-/// Prefixes `moment` with the number of the open lesson, if that lesson is part of a unit.
-pub(crate) fn in_part(unit: Option<&InUnit>, moment: String) -> String {
-    match unit {
-        Some(unit) => format!("part={}&{moment}", unit.at + 1),
-        None => moment,
-    }
-}
-
-/// The part of the query that names the open practice question, or the open lesson if it was fetched by `?lesson=`.
-fn served_lesson() -> Option<String> {
-    if let Some(case) = place::named_practice() {
-        return Some(format!("practice={case}"));
-    }
-    let (lesson, translation) = place::lesson_files()?;
-    let translation = translation.map(|name| format!("&translation={}", escaped_path(&name)));
-    Some(format!(
-        "lesson={}{}",
-        escaped_path(&lesson),
-        translation.unwrap_or_default()
-    ))
+/// The keys that name the open practice question, or the open lesson if it was fetched.
+fn served_lesson() -> Option<Address> {
+    let query = query();
+    (query.has(Key::Practice) || query.has(Key::LessonFile))
+        .then(|| Address::default().with_all(Role::Content, &query))
 }
 
 /// Options for building a link.
@@ -116,52 +100,26 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
     if lab.has_disks() {
         return String::new();
     }
-    let mut hash = match wanted.begin {
-        true if unit.is_some() => String::new(),
-        true => lab.fragment_from_beginning(),
-        false => fragment(lab, unit),
+    let none = Address::default;
+    let moment = match wanted.begin {
+        true if unit.is_some() => none(),
+        true => none().with_fragment(&lab.fragment_from_beginning()),
+        false => exact_moment(lab).with_part(unit.map(|unit| unit.at)),
     };
-    // If a second run with the bug fixed is shown beside this one, the link shows it too.
-    let beside = match lab.compares() {
-        Some(true) => "&beside=on",
-        _ => "",
-    };
-    let mut shown = lab.scenario().map(|id| format!("s={id}{beside}"));
-    if let Some(course) = unit.and_then(|shown| shown.unit.built_in) {
-        shown = Some(format!("course={}", course.id()));
-    } else if is_teachers(lab, unit) {
-        shown = served_lesson().filter(|_| !wanted.offline);
-        if shown.is_none() {
-            let between = if hash.is_empty() { "" } else { "&" };
-            let carried = unit.map(|it| it.unit.fragment.clone());
-            let carried = carried.or_else(|| lab.lesson().map(lesson_fragment));
-            hash = format!("{hash}{between}{}", carried.unwrap_or_default());
+    let content = match (unit.map(|shown| &shown.unit), lab.lesson()) {
+        (Some(unit), _) if let Some(course) = unit.built_in => {
+            none().with(Key::Course, course.id())
         }
-    }
-    if let Some(layout) = lab.chosen_layout() {
-        let before = shown.map(|it| it + "&").unwrap_or_default();
-        shown = Some(format!("{before}layout={}", layout.word()));
-    }
-    if lab.wants_consoles() == Some(true) {
-        shown = Some(shown.map(|it| it + "&").unwrap_or_default() + "consoles=on");
-    }
-    place::link(shown, wanted.lang, wanted.embed, &hash)
-}
-
-/// The keys of a URL fragment that name the open map, the moment, and the run if it was edited.
-pub(crate) fn fragment(lab: &Lab, unit: Option<&InUnit>) -> String {
-    let moment = match lab.saved() {
-        Some(_) => lab.shared().fragment(),
-        None => place::moment(&lab.anchor()),
+        _ if !is_teachers(lab, unit) => none().with(Key::Scenario, lab.scenario().as_deref()),
+        _ if let Some(served) = served_lesson().filter(|_| !wanted.offline) => served,
+        (Some(unit), _) => none().with_fragment(&unit.fragment),
+        (None, lesson) => none().with_fragment(&lesson.map(lesson_fragment).unwrap_or_default()),
     };
-    let map = lab.map_fragment().map(|it| it + "&");
-    in_part(unit, map.unwrap_or_default() + &moment)
-}
-
-/// The action that opens the run encoded in the URL, if there is one, or an error if it cannot be decoded.
-pub(crate) fn carried(scenario: Option<String>) -> Option<Result<Action, ()>> {
-    let hash = place::hash();
-    Some(Shared::action(&hash, scenario)?.map_err(|_| ()))
+    let keys = LabOptions::of(lab).written_into(moment.with_all(Role::Content, &content));
+    absolute(
+        keys.with_lang(wanted.lang)
+            .with(Key::Ui, wanted.embed.then_some(Ui::Embed.word())),
+    )
 }
 
 /// Copies a text to the clipboard.

@@ -14,6 +14,7 @@ use flate2::Compression;
 use flate2::write::DeflateEncoder;
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
+use zablab_lab::navigation::Key;
 
 use crate::share::single::{Saved, escaped};
 
@@ -49,19 +50,19 @@ pub(crate) fn package(saved: &Saved, page: &str) -> Result<Vec<u8>, Box<dyn Erro
 
 /// The id of the bundled scenario that the saved URL names in `?s=`. It is empty for a script or for a lesson that a teacher
 /// wrote.
-fn scenario(saved: &Saved) -> &str {
-    let id = saved.asked().strip_prefix("?s=").unwrap_or_default();
-    id.split(['&', '#']).next().unwrap_or_default()
+fn scenario(saved: &Saved) -> String {
+    saved.asked().get(Key::Scenario).unwrap_or_default()
 }
 
 /// The package's identifier. It depends only on the language and on the URL's query and fragment, not on the host. A
 /// learning platform can therefore tell an update from a different package.
 fn identifier(saved: &Saved) -> String {
-    let name = match scenario(saved) {
+    let id = scenario(saved);
+    let name = match id.as_str() {
         "" => "script",
         id => id,
     };
-    let sum = crc32fast::hash(saved.asked().as_bytes());
+    let sum = crc32fast::hash(saved.asked().to_string().as_bytes());
     format!("zablab-{name}-{}-{sum:08x}", saved.lang.tag())
 }
 

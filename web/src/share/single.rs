@@ -5,13 +5,14 @@
 //!   saved file    the same parts are read from its own elements            ├──► one text, offered as a file
 //!   what to show  `?s=…&lang=…#at=…` in <meta name="zablab">               ─┘
 //! ```
-//! [`crate::browser::place`] falls back to the `<meta>` element for what the URL does not say.
+//! [`crate::browser::address`] falls back to the `<meta>` element for what the URL does not say.
 
 use js_sys::{ArrayBuffer, Uint8Array};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
+use zablab_lab::navigation::Address;
 use zablab_view::Lang;
 
 use crate::browser::download::gzip;
@@ -63,9 +64,8 @@ pub(crate) struct Saved {
 
 impl Saved {
     /// The query and fragment of the URL.
-    pub(crate) fn asked(&self) -> &str {
-        let address = &self.address;
-        address.find(['?', '#']).map_or("", |at| &address[at..])
+    pub(crate) fn asked(&self) -> Address {
+        Address::parse(&self.address).on_page("")
     }
 
     /// The HTML that is shown before the page starts, or if it cannot run.
@@ -128,7 +128,7 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, CopyError> {
          <script type=\"module\" id=\"zablab-code\">{code}{START}{RECOVERY}{BOOT}</script>\n</head>\n\
          <body>{body}<script>{TOO_OLD}</script></body>\n</html>\n",
         saved.lang.tag(),
-        escaped(saved.asked()),
+        escaped(&saved.asked().to_string()),
         escaped(&saved.title),
     ))
 }

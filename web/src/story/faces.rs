@@ -1,13 +1,13 @@
 //! The label, the icon, the attributes and the effect of each [`Button`].
 
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 use zablab_lab::task::TaskAction;
 use zablab_lab::{Action, Activity, Button, Direction, Lab, ScreenKind};
 
-use super::Controls;
-use super::story_words::{self as say, Word};
+use super::story_words::Word;
+use super::{Controls, story_words as say};
 use crate::app::StoryRequest;
-use crate::browser::place::Ui;
 use crate::context::PageContext;
 use crate::gallery::Destination;
 use crate::widgets::icon::Icon;

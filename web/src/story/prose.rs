@@ -3,14 +3,15 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::lesson::{Element, Node};
+use zablab_lab::navigation::{Address, AuthorLink, Key};
 
+use super::InUnit;
 use super::story_words::Word;
 use super::terms::with_issues;
 use crate::book::in_player;
 use crate::context::{set_to, use_page_context};
-use crate::gallery::Destination;
-use crate::lesson_source::bundled;
-use crate::lesson_source::resolved;
+use crate::gallery::{Destination, in_this_tab};
+use crate::lesson_source::{beside_lesson, bundled};
 use crate::share::link;
 
 /// About this many bytes fill a line below the stage.
@@ -67,29 +68,40 @@ pub(crate) struct LinkProps {
     pub(crate) children: Html,
 }
 
-/// A link in a lesson. A relative URL is resolved against the lesson's file, except that `?s=…` and `#at=…` refer to
-/// ZabLab itself.
+/// A link in a lesson. One that would leave a frame, a homework or the editor opens a new tab.
 #[component]
 pub(crate) fn Link(props: &LinkProps) -> Html {
     let context = use_page_context();
-    let inside = props.children.clone();
-    if let Some(card) = props.href.strip_prefix("?s=").and_then(bundled::card) {
-        let href = format!("{}&lang={}", props.href, context.lang.tag());
-        let target = (!context.lesson.opens_lessons).then_some("_blank");
-        let onclick = callback!([context.go], move |event: MouseEvent| {
-            let wants_window = event.ctrl_key() || event.meta_key() || event.shift_key();
-            if target.is_none() && !wants_window {
-                event.prevent_default();
-                go.emit(Destination::Lesson(card.id.clone()));
-            }
-        });
-        return html! { <a {href} {target} rel="noopener" {onclick}>{ inside }</a> };
+    let (lesson, inside) = (&context.lesson, props.children.clone());
+    let in_new_tab = |href: String| {
+        html! { <a {href} target="_blank" rel="noopener noreferrer">{ inside.clone() }</a> }
+    };
+    let destination = match AuthorLink::resolve(&props.href, lesson.unit.as_ref().map(InUnit::file))
+    {
+        AuthorLink::Moment(place) => Destination::Within(place),
+        AuthorLink::Part { index, chapter } => Destination::Within(
+            Address::default()
+                .with_part(Some(index))
+                .with_chapter(chapter.as_deref()),
+        ),
+        AuthorLink::Bundled { id, chapter } if bundled::card(&id).is_some() => {
+            Destination::bundled(id, chapter)
+        }
+        AuthorLink::Bundled { .. } | AuthorLink::Page(_) => {
+            return in_new_tab(props.href.to_string());
+        }
+        AuthorLink::Elsewhere => {
+            return in_new_tab(beside_lesson(&props.href, lesson.address.as_deref()));
+        }
+    };
+    let href = Address::parse(&destination.href())
+        .with_lang(context.lang)
+        .to_string();
+    let stays = matches!(&destination, Destination::Within(place) if place.overlay().is_none() && !place.has(Key::Run));
+    if !stays && !lesson.opens_lessons {
+        return in_new_tab(href);
     }
-    let file = context.lesson.address;
-    let file = file.filter(|_| !props.href.starts_with(['?', '#']));
-    let whole = file.and_then(|it| resolved(&props.href, Some(&it)));
-    let href = whole.map_or_else(|| props.href.clone(), AttrValue::from);
-    html! { <a {href} target="_blank" rel="noopener noreferrer">{ inside }</a> }
+    html! { <a {href} onclick={in_this_tab(context.visit(destination))}>{ inside }</a> }
 }
 
 #[derive(PartialEq, Properties)]

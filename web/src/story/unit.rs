@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 use zablab_lab::course::{Score, UnitEntry, UnitRecord};
+use zablab_lab::navigation::UnitFile;
 use zablab_view::Lang;
 
 use super::LessonContext;
@@ -47,6 +48,13 @@ pub(crate) struct InUnit {
 }
 
 impl InUnit {
+    pub(crate) fn file(&self) -> UnitFile<'_> {
+        UnitFile {
+            unit: &self.unit.course,
+            part: Some(self.at),
+        }
+    }
+
     pub(crate) fn next(&self) -> Option<&UnitEntry> {
         self.unit.course.parts.get(self.at + 1)
     }

@@ -7,7 +7,7 @@ use zablab_lab::Consequence;
 use zablab_view::Lang;
 
 use super::terms::with_issues;
-use crate::browser::place;
+use crate::browser::storage;
 use crate::widgets::icon::Icon;
 use crate::widgets::progress::in_next_frame;
 
@@ -37,7 +37,7 @@ pub(super) fn link(lang: Lang) -> Html {
         >
             <span>
                 { Word::WhatIf.get(lang) }
-                if place::remembered(KNOWS).is_none() {
+                if storage::remembered(KNOWS).is_none() {
                     <span class="how">{ Word::PressServer.get(lang) }</span>
                 }
             </span>
@@ -65,7 +65,7 @@ pub(super) fn map_link(lang: Lang, onclick: Callback<MouseEvent>) -> Html {
 }
 
 pub(crate) fn note_first_use() {
-    place::remember(KNOWS, "yes");
+    storage::remember(KNOWS, "yes");
 }
 
 /// Presses the leader on the stage, or without a leader the first server.

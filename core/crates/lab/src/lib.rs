@@ -25,15 +25,16 @@
 //! A folder uses only those below it. A *feature* is a part of the lab, and not a Cargo feature.
 //!
 //! ```text
-//!   teaching  units, homework, practice and exams
-//!   lab       owns the player and the features, routes actions, and lists a screen's buttons
-//!   features  the console, the map, run files, panels, disks, the editor and the search
-//!   share     links and saved runs
-//!   playing   the player, what the reader is doing, and what the buttons do
-//!   run       branches, the position and undo
-//!   content   lessons, their tasks, the glossary and the library
-//!   explore   the failure map of a script
-//!   base      anchors, notices and other small types
+//!   navigation  the address of the page, its history, and the links in a lesson
+//!   teaching    units, homework, practice and exams
+//!   lab         owns the player and the features, routes actions, and lists a screen's buttons
+//!   features    the console, the map, run files, panels, disks, the editor and the search
+//!   share       links and saved runs
+//!   playing     the player, what the reader is doing, and what the buttons do
+//!   run         branches, the position and undo
+//!   content     lessons, their tasks, the glossary and the library
+//!   explore     the failure map of a script
+//!   base        anchors, notices and other small types
 //! ```
 
 #[macro_use]
@@ -45,6 +46,8 @@ mod content;
 pub mod explore;
 mod features;
 mod lab;
+#[doc(hidden)]
+pub mod navigation;
 mod playing;
 mod run;
 mod share;

@@ -104,6 +104,31 @@ fn back_closes_each_detour_and_forward_opens_it_again() {
 }
 
 #[test]
+fn after_back_the_page_agrees_with_its_address() {
+    in_browser(async |site, browser| {
+        let page = open(&browser, &site, "s=leader-dies&lang=en", "").await;
+        page.value("location.hash = 'at=beat:new-leader'").await;
+        shows(
+            &page,
+            "?s=leader-dies&lang=en#at=beat:new-leader",
+            "[data-chapter='5/6']",
+        )
+        .await;
+        page.value("history.back()").await;
+        shows(&page, "?s=leader-dies&lang=en", "[data-chapter='1/6']").await;
+
+        page.open_menu("S2").await;
+        page.press("verb", "crash-power").await;
+        page.press("tool", "lang").await;
+        let chinese = "?s=leader-dies&lang=zh-CN";
+        shows(&page, chinese, "[lang=zh-CN] .stopbar .own").await;
+        page.value("history.back()").await;
+        shows(&page, chinese, "[lang=zh-CN] .stops").await;
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
 fn the_search_and_the_glossary_have_addresses_and_their_links_open_in_a_new_tab() {
     in_browser(async |site, browser| {
         let page = open(&browser, &site, "", "").await;

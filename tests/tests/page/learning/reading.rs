@@ -74,3 +74,27 @@ fn a_teachers_lesson_is_read_whole_but_in_a_unit_only_up_to_its_open_question() 
         assert_eq!(page.count("#ch-no-answer, #task").await, 0);
     });
 }
+
+#[test]
+fn an_authors_links_reach_their_chapters_in_the_player_and_in_read() {
+    in_browser(async |site, browser| {
+        let source = include_str!("../../../../static/examples/two-disks.md");
+        let elsewhere = site.page() + "?s=leader-dies&ui=story#at=beat:copies";
+        let lesson = carried(&format!(
+            "{source}\n[Back](#at=beat:two-disks) or [on]({elsewhere})\n"
+        ));
+        let (view, end) = (
+            without_motion(View::default()),
+            format!("at=beat:healed&{lesson}"),
+        );
+        let page = browser.open(&site.page(), "", &end, &view).await;
+        page.click(".prose a[href*='beat:two-disks']").await;
+        page.wait_until("location.hash.startsWith('#at=beat:two-disks&lesson=')")
+            .await;
+        page.press("view", "read").await;
+        page.click(".book a[href*='s=leader-dies']").await;
+        page.wait_until("document.title.startsWith('The leader dies')")
+            .await;
+        assert_eq!(page.root("data-chapter").await.as_deref(), Some("2/6"));
+    });
+}

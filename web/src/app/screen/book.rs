@@ -2,10 +2,11 @@
 
 use yew::prelude::*;
 use zablab_lab::Lab;
+use zablab_lab::navigation::Key;
 
 use super::RenderState;
 use crate::book::{LiveFigure, Reading};
-use crate::browser::place;
+use crate::browser::address;
 
 impl RenderState<'_> {
     pub(in crate::app) fn article(&self, is_scored: bool) -> Html {
@@ -33,7 +34,7 @@ impl RenderState<'_> {
                 <LiveFigure
                     key={self.lab.version()}
                     lab={self.session.handle(Lab::version)}
-                    replays={place::wants_replay()}
+                    replays={address::current().is_on(Key::Replay)}
                     {is_scored}
                 />
             }

@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
+use zablab_lab::navigation::{ServerDisplay, Ui};
 use zablab_lab::{Beside, Lab, Transport};
 use zablab_view::frame::{EnsembleView, Frame};
 use zablab_view::{Lang, Target};
@@ -13,7 +14,6 @@ use zablab_view::{Lang, Target};
 use super::{RenderState, lens};
 use crate::app::StoryRequest;
 use crate::app::looks::Looks;
-use crate::browser::place::{ServerDisplay, Ui};
 use crate::console::ConsolePanel;
 use crate::context::{Layout, PageContext};
 use crate::help::hints::Hints;

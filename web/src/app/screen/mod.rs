@@ -7,14 +7,12 @@ mod story;
 use std::sync::Arc;
 
 use yew::prelude::*;
+use zablab_lab::navigation::{ADDRESS_MAX, Ui};
 use zablab_lab::{Lab, StoryView};
 use zablab_view::frame::{Frame, Zx};
 
-pub(super) use self::full::FullView;
-pub(super) use self::story::story_view;
 use super::messages::Callbacks;
 use super::session::PageSession;
-use crate::browser::place::{self, Ui};
 use crate::context::PageContext;
 use crate::header::{Header, ShownRun};
 use crate::lab_handle::LabHandle;
@@ -22,6 +20,9 @@ use crate::panels::Panel;
 use crate::share::link::{self, LinkOptions};
 use crate::space_time::{DiagramHandle, SpaceTimeView};
 use crate::story::{Controls, SizeClass};
+
+pub(super) use self::full::FullView;
+pub(super) use self::story::story_view;
 
 /// The state of the page that the views read during one render.
 pub(super) struct RenderState<'a> {
@@ -94,7 +95,7 @@ impl RenderState<'_> {
         };
         let unit = self.context.lesson.unit.as_ref();
         let address = (self.context.ui == Ui::Embed).then(|| link::address(self.lab, unit, wanted));
-        address.filter(|it| it.len() <= place::ADDRESS_MAX)
+        address.filter(|it| it.len() <= ADDRESS_MAX)
     }
 
     /// The handle to the simulator that makes the objects on the stage clickable, or `None` if they should not be.

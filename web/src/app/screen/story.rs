@@ -1,13 +1,13 @@
 //! Lays out the story view: on its own, in an `<iframe>`, in a lecture or as the editor's preview.
 
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 use zablab_lab::{Button, Lab};
 
 use super::RenderState;
 use crate::app::editing::Editing;
 use crate::app::homework::HomeworkState;
 use crate::app::story_state::StoryState;
-use crate::browser::place::Ui;
 use crate::console::{self, ConsoleRow};
 use crate::gallery::resume_line;
 use crate::lesson_source::bundled;

@@ -10,16 +10,18 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
+use zablab_lab::navigation::{Complaint, ServerDisplay, Ui, UrlSettings};
 use zablab_lab::{Action, Lab};
 use zablab_view::inspect::Operation;
 
 use self::notices::Notices;
-pub(crate) use self::time::Time;
-use crate::browser::place::{Complaint, ServerDisplay, Ui, UrlSettings};
+use crate::browser::document;
 use crate::context::{Layout, window_size};
 use crate::lab_handle::LabHandle;
 use crate::motion::is_still;
 use crate::widgets::progress::{self, now_ms};
+
+pub(crate) use self::time::Time;
 
 /// How long a render waits for a lesson's script, in milliseconds. After that the page shows a progress bar.
 const FIRST_WAIT_MS: f64 = 3_000.0;
@@ -91,6 +93,12 @@ impl PageSession {
             && self.place.ui == Ui::Embed
             && lab.task().is_none()
             && lab.map().or(lab.map_behind()).is_none()
+    }
+
+    /// Applies a language or a theme that the host asks for, without storing it.
+    pub(super) fn look_like(&mut self, lang: Option<&str>, theme: Option<&str>) {
+        self.place.look_like(lang, theme);
+        document::show_looks(&self.place);
     }
 
     /// Updates the layout after the window size or the view has changed.

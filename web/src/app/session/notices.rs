@@ -2,10 +2,10 @@
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+use zablab_lab::navigation::Complaint;
 use zablab_lab::{Action, Lab, NoticeKind};
 use zablab_view::Lang;
 
-use crate::browser::place::Complaint;
 use crate::share::link;
 use crate::story::InUnit;
 use crate::widgets::progress::progress;

@@ -1,6 +1,7 @@
 //! What every part of an article is written with: its two languages, and its links.
 
 use zablab_lab::lesson::{self, FormulaLines};
+use zablab_lab::navigation::{Address, AuthorLink, UnitFile};
 use zablab_lab::{Card, Group};
 use zablab_view::{Lang, Text};
 
@@ -20,7 +21,27 @@ pub trait Links {
     fn revision(&self, _course: Group) -> Option<String> {
         None
     }
-    /// Any other address that the author has written.
+    /// The file of a unit that is being rendered.
+    fn unit_file(&self) -> Option<UnitFile<'_>> {
+        None
+    }
+
+    /// The unit's lesson with this index, at a chapter or else at its top.
+    fn part(&self, _index: usize, _chapter: Option<&str>) -> Option<String> {
+        None
+    }
+
+    /// The player, at the place in this lesson that the fragment names.
+    fn moment(&self, _place: &Address) -> Option<String> {
+        None
+    }
+
+    /// The page, with these keys.
+    fn page(&self, _keys: Address) -> Option<String> {
+        None
+    }
+
+    /// Another site, or a file beside the author's.
     fn other(&self, address: &str) -> Option<String> {
         Some(address.to_owned())
     }
@@ -100,13 +121,13 @@ impl Writer<'_> {
     }
 
     fn address(&self, written: &str) -> Option<String> {
-        let is_id = |id: &str| !id.contains(['&', '#']);
-        let bundled = written.strip_prefix("?s=").and_then(|rest| {
-            let (id, chapter) = rest.split_once("#at=beat:").unzip();
-            let id = id.unwrap_or(rest);
-            (is_id(id) && chapter.is_none_or(is_id)).then(|| self.links.lesson(id, chapter))
-        });
-        bundled.unwrap_or_else(|| self.links.other(written))
+        match AuthorLink::resolve(written, self.links.unit_file()) {
+            AuthorLink::Moment(place) => self.links.moment(&place),
+            AuthorLink::Part { index, chapter } => self.links.part(index, chapter.as_deref()),
+            AuthorLink::Bundled { id, chapter } => self.links.lesson(&id, chapter.as_deref()),
+            AuthorLink::Page(keys) => self.links.page(keys),
+            AuthorLink::Elsewhere => self.links.other(written),
+        }
     }
 }
 

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use zablab_lab::LESSON_LINK_MAX;
 use zablab_lab::course::{Course, LinkTarget};
 use zablab_lab::lesson::{Lesson, LessonImages};
+use zablab_lab::navigation::{Address, Key, UnitFile};
 use zablab_view::Lang;
 
 use crate::article::{Article, Options, unit_cover};
@@ -60,7 +61,7 @@ pub enum ExportError {
 impl Export {
     /// `source` is the id of a bundled lesson, or the path of a teacher's.
     pub fn lesson(&self, source: &str, lesson: &Arc<Lesson>) -> Result<Exported, ExportError> {
-        let article = self.article(source, lesson, Vec::new())?;
+        let article = self.article(source, lesson, self.links(None, &[]))?;
         Ok(self.exported(&stem(source), lesson.title().get(self.lang), vec![article]))
     }
 
@@ -71,12 +72,9 @@ impl Export {
         };
         let name = |at: usize| format!("{:02}-{}", at + 1, stem(source(at)));
         let file = |at: usize| self.file_name(&name(at));
-        let as_linked = |at: usize| match &unit.parts[at].target {
-            LinkTarget::File(path) => (path.clone(), file(at)),
-            LinkTarget::BuiltIn(id) => (format!("?s={id}"), file(at)),
-        };
-        let links = self.links((0..unit.parts.len()).map(as_linked).collect());
-        let cover = unit_cover(unit, &self.options(&links), &|at| Some(file(at)));
+        let files: Vec<String> = (0..unit.parts.len()).map(file).collect();
+        let links = |part| self.links(Some(UnitFile { unit, part }), &files);
+        let cover = unit_cover(unit, &self.options(&links(None)), &|at| Some(file(at)));
         let title = unit.title.get(self.lang);
         let mut all = vec![self.exported("index", title, vec![cover])];
         let way = |file: String, label: String| {
@@ -89,7 +87,7 @@ impl Export {
                 .with("aria-label", title)
                 .child(way(self.file_name("index"), format!("↑ {title}")))
                 .children(next.map(|next| way(file(at + 1), format!("{next} →"))));
-            let article = self.article(source(at), &part.lesson, links.files.clone())?;
+            let article = self.article(source(at), &part.lesson, links(Some(at)))?;
             all.push(self.exported(&name(at), part.title.get(self.lang), vec![article, ways]));
         }
         Ok(all)
@@ -99,27 +97,28 @@ impl Export {
         &self,
         source: &str,
         lesson: &Arc<Lesson>,
-        files: Vec<(String, String)>,
+        mut links: FileLinks,
     ) -> Result<Element, ExportError> {
-        let mut links = self.links(files);
         if lesson.is_bundled() {
-            links.query = format!("s={source}&");
+            links.content.set(Key::Scenario, Some(source));
         } else if self.site.is_some() {
             let too_long = || ExportError::TooLongForLink(source.to_owned());
-            links.fragment = format!("&{}", fragment(lesson).ok_or_else(too_long)?);
+            links.content =
+                Address::default().with_fragment(&fragment(lesson).ok_or_else(too_long)?);
         }
         let article = Article::of_lesson(lesson, None);
         let article = article.ok_or_else(|| ExportError::DoesNotRun(source.to_owned()))?;
         Ok(article.render(&self.options(&links)))
     }
 
-    fn links(&self, files: Vec<(String, String)>) -> FileLinks<'_> {
+    fn links<'a>(&'a self, unit_file: Option<UnitFile<'a>>, parts: &'a [String]) -> FileLinks<'a> {
         FileLinks {
             page: self.site.as_ref().map(SiteAddress::page),
             lang: self.lang,
-            query: String::new(),
-            fragment: String::new(),
-            files,
+            content: Address::default(),
+            articles: &[],
+            unit_file,
+            parts,
         }
     }
 

@@ -2,7 +2,8 @@
 
 use std::str::FromStr;
 
-use zablab_lab::Group;
+use zablab_lab::navigation::{Address, Key, UnitFile};
+use zablab_lab::{Card, Group};
 use zablab_view::Lang;
 
 use crate::article::Links;
@@ -47,71 +48,64 @@ pub(super) const fn folder(lang: Lang) -> &'static str {
     lang.pick("en", "zh")
 }
 
-pub(super) fn in_page(query: &str, lang: Lang) -> String {
-    format!("{PAGE}?{query}&lang={}", lang.tag())
+pub(super) fn in_page(keys: &str, lang: Lang) -> String {
+    Address::parse(keys)
+        .on_page(PAGE)
+        .with_lang(lang)
+        .to_string()
 }
 
 pub(crate) struct FileLinks<'a> {
     /// Without the page's address, the pictures are stills.
     pub(crate) page: Option<&'a str>,
     pub(crate) lang: Lang,
-    /// `s=ID&` for a bundled lesson.
-    pub(crate) query: String,
-    /// `&lesson=…` for a teacher's.
-    pub(crate) fragment: String,
-    /// The lessons that lie beside this one: how an author links to each, and its file.
-    pub(crate) files: Vec<(String, String)>,
+    /// The keys that name this lesson.
+    pub(crate) content: Address,
+    /// The bundled lessons whose articles lie beside this one.
+    pub(crate) articles: &'a [&'a Card],
+    pub(crate) unit_file: Option<UnitFile<'a>>,
+    /// The names of the files to which the unit's lessons are written.
+    pub(crate) parts: &'a [String],
 }
 
 impl FileLinks<'_> {
-    fn in_view(&self, view: &str, place: &str) -> Option<String> {
-        let Self {
-            query, fragment, ..
-        } = self;
-        let (page, lang) = (self.page?, self.lang.tag());
-        Some(format!(
-            "{page}?{query}ui={view}&lang={lang}#{place}{fragment}"
-        ))
+    fn in_view(&self, view: &str, keys: Address) -> Option<String> {
+        self.page(keys.with(Key::Ui, view).with_lang(self.lang))
     }
+}
 
-    fn file(&self, address: &str) -> Option<&str> {
-        let (_, file) = self.files.iter().find(|(written, _)| written == address)?;
-        Some(file)
-    }
+fn in_file(file: &str, chapter: Option<&str>) -> String {
+    chapter.map_or_else(|| file.to_owned(), |id| format!("{file}#ch-{id}"))
 }
 
 impl Links for FileLinks<'_> {
     fn play(&self, chapter: &str) -> Option<String> {
-        self.in_view("story", &format!("at=beat:{chapter}"))
+        self.in_view("story", self.content.clone().with_chapter(chapter))
     }
 
     fn frame(&self, chapter: &str) -> Option<String> {
-        self.in_view("figure", &format!("at=beat:{chapter}"))
+        self.in_view("figure", self.content.clone().with_chapter(chapter))
     }
 
     fn task(&self) -> Option<String> {
-        self.in_view("story", "task=on")
+        self.in_view("story", self.content.clone().with(Key::Task, "on"))
     }
 
     fn lesson(&self, id: &str, chapter: Option<&str>) -> Option<String> {
-        let place = |key| {
-            chapter
-                .map(|name| format!("#{key}{name}"))
-                .unwrap_or_default()
-        };
-        if let Some(file) = self.file(&format!("?s={id}")) {
-            return Some(format!("{file}{}", place("ch-")));
+        if self.articles.iter().any(|card| card.id == id) {
+            return Some(in_file(&format!("{id}.html"), chapter));
         }
         let view = if super::catalogue::has_article(id) {
             "read"
         } else {
             "story"
         };
-        let (page, lang) = (self.page?, self.lang.tag());
-        Some(format!(
-            "{page}?s={id}&ui={view}&lang={lang}{}",
-            place("at=beat:")
-        ))
+        self.in_view(
+            view,
+            Address::default()
+                .with(Key::Scenario, id)
+                .with_chapter(chapter),
+        )
     }
 
     fn revision(&self, course: Group) -> Option<String> {
@@ -119,14 +113,21 @@ impl Links for FileLinks<'_> {
         (self.page == Some(PAGE)).then(|| format!("{name}.html"))
     }
 
-    fn other(&self, address: &str) -> Option<String> {
-        if let Some(place) = address.strip_prefix('#') {
-            self.in_view("story", place)
-        } else if address.starts_with('?') {
-            Some(format!("{}{address}", self.page?))
-        } else {
-            let file = self.file(address.trim_start_matches("./"));
-            Some(file.unwrap_or(address).to_owned())
-        }
+    fn unit_file(&self) -> Option<UnitFile<'_>> {
+        self.unit_file
+    }
+
+    fn part(&self, index: usize, chapter: Option<&str>) -> Option<String> {
+        Some(in_file(self.parts.get(index)?, chapter))
+    }
+
+    /// Without a player, a chapter can still be reached in the article itself.
+    fn moment(&self, place: &Address) -> Option<String> {
+        self.in_view("story", self.content.with_fragment_of(place))
+            .or_else(|| Some(in_file("", Some(&place.chapter()?))))
+    }
+
+    fn page(&self, keys: Address) -> Option<String> {
+        Some(keys.on_page(self.page?).to_string())
     }
 }

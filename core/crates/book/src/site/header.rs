@@ -49,9 +49,9 @@ pub(super) fn header(document: &Document, has_manual: bool) -> Element {
 /// These links are in the bar of a wide window, and in the menu of a narrow one.
 fn places(lang: Lang) -> [Element; 3] {
     [
-        link(in_page("s=sandbox-3", lang)).child(lang.pick("Sandbox", "沙盒")),
+        link(in_page("?s=sandbox-3", lang)).child(lang.pick("Sandbox", "沙盒")),
         link("glossary.html").child(lang.pick("Glossary", "术语表")),
-        link(in_page("ui=story", lang) + "#search=")
+        link(in_page("?ui=story#search=", lang))
             .child(icon(FIND))
             .child(lang.pick("Search", "搜索")),
     ]
@@ -59,7 +59,7 @@ fn places(lang: Lang) -> [Element; 3] {
 
 /// A link to this lesson in the page. The script adds the chapter that is being read.
 fn in_view(document: &Document, view: &str) -> Element {
-    let query = format!("s={}&ui={view}", document.name);
+    let query = format!("?s={}&ui={view}", document.name);
     link(in_page(&query, document.lang)).with("data-chapter-key", "at=beat:")
 }
 
@@ -86,10 +86,9 @@ fn menu(document: &Document, has_manual: bool) -> Element {
     let entries = element("div")
         .children(places(lang).map(|place| place.class("if-narrow")))
         .child(link("questions.html").child(questions_title(lang)))
-        .child(link(in_page("practice=survival", lang)).child(lang.pick("Practice", "练习")))
+        .child(link(in_page("?practice=survival", lang)).child(lang.pick("Practice", "练习")))
         .child(
-            link(in_page("ui=story", lang) + "#lessons")
-                .child(lang.pick("Your progress", "学习进度")),
+            link(in_page("?ui=story#lessons", lang)).child(lang.pick("Your progress", "学习进度")),
         )
         .children(document.is_lesson.then_some(lecture))
         .child(theme.child(lang.pick("Light or dark", "明暗主题")))

@@ -18,14 +18,16 @@ mod revision;
 #[cfg(test)]
 mod tests;
 
+use zablab_lab::navigation::{Address, Key};
 use zablab_lab::{Card, Library};
 use zablab_view::Lang;
 
-pub use self::addresses::SiteAddress;
 use self::addresses::{FileLinks, PAGE, folder};
 use self::document::{Document, SCRIPT, STYLES};
 use crate::article::{Article, Options};
 use crate::tree::{Element, element};
+
+pub use self::addresses::SiteAddress;
 
 const LANGS: [Lang; 2] = [Lang::En, Lang::Zh];
 const SITE_STYLE: &str = include_str!("../../../../../static/styles/book/site.css");
@@ -98,13 +100,13 @@ impl Book<'_> {
     }
 
     fn links(&self, id: &str, lang: Lang) -> FileLinks<'_> {
-        let file = |card: &&Card| (format!("?s={}", card.id), format!("{}.html", card.id));
         FileLinks {
             page: Some(PAGE),
             lang,
-            query: format!("s={id}&"),
-            fragment: String::new(),
-            files: self.articles.iter().map(file).collect(),
+            content: Address::default().with(Key::Scenario, id),
+            articles: &self.articles,
+            unit_file: None,
+            parts: &[],
         }
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::playing::controls::places;
 use zablab_store::base::Text;
 
 use super::Lab;
@@ -20,6 +21,21 @@ impl Lab {
                 Activity::Map(_) | Activity::MapRun(_) => 1,
                 _ => 0,
             }
+    }
+
+    pub fn leave_detours(&mut self, depth: u8) {
+        for _ in depth..self.detour_depth() {
+            if let Some(action) = self.leaving() {
+                self.dispatch(action);
+            }
+        }
+    }
+
+    /// Goes to the chapter at which the lesson opens if a link names no moment.
+    pub fn go_to_opening(&mut self) {
+        self.dispatch(Action::Pause);
+        places::go_to_opening(&mut self.player);
+        self.settle();
     }
 
     /// The number and the id of the lesson's chapter that the reader has reached, or has left for

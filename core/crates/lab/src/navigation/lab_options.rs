@@ -1,0 +1,67 @@
+//! The keys of an address that are settings of the lab. The address bar and shared links both get
+//! them from here.
+
+use zablab_view::stage::StageLayout;
+
+use super::address::Address;
+use super::key::Key;
+use crate::features::action::Action;
+use crate::lab::Lab;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LabOptions {
+    is_beside: bool,
+    layout: Option<StageLayout>,
+    has_consoles: bool,
+}
+
+impl LabOptions {
+    pub fn of(lab: &Lab) -> Self {
+        Self {
+            is_beside: lab.compares() == Some(true),
+            layout: lab.chosen_layout(),
+            has_consoles: lab.wants_consoles() == Some(true),
+        }
+    }
+
+    pub fn named_by(address: &Address) -> Self {
+        Self {
+            is_beside: address.is_on(Key::Beside),
+            layout: address
+                .get(Key::Layout)
+                .and_then(|word| StageLayout::named(&word)),
+            has_consoles: address.is_on(Key::Consoles),
+        }
+    }
+
+    pub fn written_into(self, address: Address) -> Address {
+        let Self {
+            is_beside,
+            layout,
+            has_consoles,
+        } = self;
+        address
+            .with(Key::Beside, is_beside.then_some("on"))
+            .with(Key::Layout, layout.map(StageLayout::word))
+            .with(Key::Consoles, has_consoles.then_some("on"))
+    }
+
+    pub fn apply_at_start(self, lab: &mut Lab) {
+        if self.has_consoles {
+            lab.dispatch(match lab.is_sandbox() {
+                true => Action::ShowConsoles(true),
+                false => Action::ShowConsolesEverywhere,
+            });
+        }
+        if self.is_beside {
+            lab.dispatch(Action::Beside(true));
+        }
+    }
+
+    /// Applies what opening a lesson would reset.
+    pub fn apply_when_loaded(self, lab: &mut Lab) {
+        if let Some(layout) = self.layout {
+            lab.dispatch(Action::Layout(layout));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! Tests of addresses, and of the history in a simulated browser.
+
+mod addresses;
+mod history;
+mod tab;
