@@ -9,6 +9,7 @@ mod palette;
 mod pixels;
 mod print;
 mod saving;
+mod video_length;
 
 use yew::prelude::*;
 

@@ -3,13 +3,14 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use js_sys::Uint8Array;
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::spawn_local;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 use zablab_view::Lang;
 use zablab_view::figure::{Film, Svg};
 
-use super::{gif_file, pixels};
+use super::{gif_file, pixels, video_length};
 use crate::browser::download;
 use crate::browser::focus::focus_on;
 use crate::context::use_page_context;
@@ -19,6 +20,7 @@ crate::words::words! {
     Saved: "Saved", "已保存";
     Drawing: "Making the GIF. Keep this tab in front.", "正在生成 GIF，请不要切换标签页。";
     Recording: "Recording. Keep this tab in front.", "正在录制，请不要切换标签页。";
+    TooShort: "Not saved: the video came out too short. Close other programs and try again, or save a GIF.", "未保存：录出的视频不完整。请关闭其他程序后重试，或改存为 GIF。";
     Cancel: "Cancel", "取消";
     Cancelled: "Cancelled", "已取消";
 }
@@ -87,6 +89,17 @@ enum SaveState {
     Failed(String),
 }
 
+enum SaveError {
+    Browser,
+    TooShort,
+}
+
+impl From<JsValue> for SaveError {
+    fn from(_: JsValue) -> Self {
+        Self::Browser
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) figure: Option<Rc<RenderedFigure>>,
@@ -129,7 +142,10 @@ pub(super) fn SaveButtons(props: &Props) -> Html {
                 let mut goes_on = |percent| report(SaveState::Working { format, percent });
                 report(match save(&figure, format, &name, &mut goes_on).await {
                     Ok(()) => SaveState::Ended(Word::Saved),
-                    Err(_) => SaveState::Failed(download::not_saved(lang, &name)),
+                    Err(SaveError::TooShort) => {
+                        SaveState::Failed(Word::TooShort.get(lang).to_owned())
+                    }
+                    Err(SaveError::Browser) => SaveState::Failed(download::not_saved(lang, &name)),
                 });
             });
         });
@@ -193,8 +209,8 @@ async fn save(
     format: FileFormat,
     name: &str,
     goes_on: &mut dyn FnMut(u32) -> bool,
-) -> Result<(), JsValue> {
-    match (format, &figure.film) {
+) -> Result<(), SaveError> {
+    let saved = match (format, &figure.film) {
         (FileFormat::Svg, _) => download::save_bytes(name, figure.svg.text.as_bytes()),
         (_, None) => download::save(&pixels::png(&figure.svg).await?, name),
         (FileFormat::Gif, Some(film)) => {
@@ -203,8 +219,15 @@ async fn save(
         }
         (_, Some(film)) => {
             let media_type = format.video_type().ok_or(JsValue::NULL)?;
-            let video = pixels::video(film, media_type, goes_on).await?;
-            video.map_or(Ok(()), |video| download::save(&video, name))
+            let Some(video) = pixels::video(film, media_type, goes_on).await? else {
+                return Ok(());
+            };
+            let bytes = Uint8Array::new(&JsFuture::from(video.array_buffer()).await?).to_vec();
+            if video_length::is_too_short(&bytes, film.duration_ms()) {
+                return Err(SaveError::TooShort);
+            }
+            download::save(&video, name)
         }
-    }
+    };
+    Ok(saved?)
 }

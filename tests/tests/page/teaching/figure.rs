@@ -34,6 +34,14 @@ const DIFFERENCE: &str = "async (...addresses) => {
     window.difference = a.reduce((most, value, at) => Math.max(most, Math.abs(value - b[at])), 0);
 }";
 
+/// Keeps what a recorder delivers in `window.recorded`. A `window.substitute` takes its place.
+const WATCH_RECORDER: &str = "(() => {
+    const { get } = Object.getOwnPropertyDescriptor(BlobEvent.prototype, 'data');
+    Object.defineProperty(BlobEvent.prototype, 'data', {
+        get() { return window.recorded = window.substitute ?? get.call(this) }
+    });
+})()";
+
 async fn open_chooser(page: &Page) {
     page.value(KEEP).await;
     page.value("window.names = new Set(), void (HTMLAnchorElement.prototype.click = function () { names.add(this.download) })")
@@ -46,6 +54,25 @@ async fn saved(page: &Page, format: &str) -> Vec<u8> {
     page.value("delete window.saved").await;
     page.press("figure-save", format).await;
     kept(page).await
+}
+
+/// Returns the recording and whether it was saved. On a busy machine the encoder really does fall
+/// behind, so either outcome is right as long as the status line tells it.
+async fn recorded(page: &Page, format: &str) -> (Vec<u8>, bool) {
+    page.value("delete window.saved, delete window.recorded, names.clear()")
+        .await;
+    page.press("figure-save", format).await;
+    page.wait_until("!!window.recorded && !document.querySelector('.save-state progress')")
+        .await;
+    let said = page.text(".save-state [role=status]").await;
+    let is_saved = page.value("names.size").await == 1;
+    if is_saved {
+        assert_eq!(said, "Saved");
+    } else {
+        assert!(said.contains("too short"), "{said}");
+        page.value("URL.createObjectURL(recorded)").await;
+    }
+    (kept(page).await, is_saved)
 }
 
 /// Renders an SVG with `rsvg-convert`. Returns `None` if that program is missing, except in CI, where it is required.
@@ -110,6 +137,28 @@ fn a_picture_is_that_of_the_library_and_looks_the_same_in_rsvg() {
 }
 
 #[test]
+fn a_video_is_saved_only_if_it_is_long_enough() {
+    in_browser(async |site, browser| {
+        let view = View::default();
+        let page = browser.open(&site.page(), "s=leader-dies", "", &view).await;
+        open_chooser(&page).await;
+        page.press("figure-choice", "animation").await;
+        choose(&page, "figure-to", "0").await;
+        page.value(WATCH_RECORDER).await;
+        for (ms, is_saved) in [(100_u16, false), (30_000, true)] {
+            // This WebM has an empty header, and one frame at the given time.
+            let video = [&b"\x1a\x45\xdf\xa3\x80\xa3\x83\x81"[..], &ms.to_be_bytes()].concat();
+            page.value(&format!(
+                "window.substitute = new Blob([new Uint8Array({video:?})])"
+            ))
+            .await;
+            assert_eq!(recorded(&page, "webm").await, (video, is_saved));
+        }
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
 fn an_animation_plays_by_itself_and_is_recorded_as_a_video() {
     in_browser(async |site, browser| {
         let view = View::default();
@@ -118,14 +167,15 @@ fn an_animation_plays_by_itself_and_is_recorded_as_a_video() {
         page.press("figure-choice", "animation").await;
         choose(&page, "figure-to", "0").await;
         let svg = BASE64.encode(&saved(&page, "svg").await);
-        let video = saved(&page, "webm").await;
+        page.value(WATCH_RECORDER).await;
+        let (video, _) = recorded(&page, "webm").await;
         assert!(video.len() > 10_000 && video[..64].windows(4).any(|it| it == b"webm"));
         if page
             .value("MediaRecorder.isTypeSupported('video/mp4')")
             .await
             == true
         {
-            let video = saved(&page, "mp4").await;
+            let (video, _) = recorded(&page, "mp4").await;
             assert!(video.len() > 10_000 && video[4..8] == *b"ftyp");
         } else {
             assert_eq!(page.count("[data-id=mp4]").await, 0);
