@@ -1,6 +1,7 @@
 //! `zablab explore --program --json` prints what a grading script reads.
 //!
-//! The explored program is this test binary, running only [`subject`], so that no Python is needed.
+//! The explored program is this test binary, running only [`fixture_subject`], so that no Python is
+//! needed.
 
 use std::env;
 use std::io::{Read, Write};
@@ -16,7 +17,8 @@ use crate::{list, text};
 
 /// Does what `programs/create.py` of the archive did, but only while it is being explored.
 #[test]
-fn subject() {
+#[ignore = "other tests start it"]
+fn fixture_subject() {
     let (Ok(connect), Ok(_)) = (env::var("ZABLAB_CONNECT"), env::var("RELEASED_SUBJECT")) else {
         return;
     };
@@ -37,7 +39,7 @@ fn the_map_of_a_program_keeps_its_fields_requests_and_cells() {
         let output = Command::new(env!("CARGO_BIN_EXE_zablab"))
             .args(["explore", "--json", "--program"])
             .arg(env::current_exe().expect("it is running"))
-            .args(["--exact", "explored::subject"])
+            .args(["--ignored", "--exact", "explored::fixture_subject"])
             .env("RELEASED_SUBJECT", "yes")
             .env("RUST_BACKTRACE", "0")
             .current_dir(release.root())

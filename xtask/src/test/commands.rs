@@ -18,6 +18,8 @@ use crate::{browser, places};
 /// The modules of the tests that need Java or kazoo. They are ignored like the long sweeps, but have steps of their own.
 const REAL_SERVERS: &str = "real_servers::";
 const REAL_CLIENTS: &str = "real_clients::";
+/// These are programs that other tests start. By themselves they check nothing.
+const FIXTURES: &str = "::fixture_";
 /// The tests that run as wasm: the page's unit tests, and the check that the simulator computes the same digests in wasm
 /// as in a native build. One command runs both, so the simulator is built only once.
 const WASM_TESTS: &str = "--package=zablab-web --package=zablab-tests --lib --test=wasm";
@@ -82,6 +84,7 @@ pub(super) fn native_tests<'a>(sh: &'a Shell, request: &Request) -> Cmd<'a> {
         .args(runs_all_sweeps.then_some("--profile=sweep"))
         .args(selection)
         .args(["--skip", REAL_SERVERS, "--skip", REAL_CLIENTS])
+        .args(["--skip", FIXTURES])
         .args(request.skip_whole_sweeps())
         .args(&request.filter)
 }

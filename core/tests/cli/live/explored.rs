@@ -1,4 +1,6 @@
-//! `zablab explore --program`. The explored program is this test binary, running only [`subject`].
+//! `zablab explore --program`.
+//!
+//! The explored program is this test binary, running only [`fixture_subject`].
 
 use std::io::{Read, Write};
 use std::process::{Command, Output};
@@ -11,11 +13,17 @@ use zablab_tests::frames::{close, create, get};
 use super::client::Socket;
 use crate::program::program;
 
-const SUBJECT: [&str; 3] = ["--exact", "live::explored::subject", "--nocapture"];
+const SUBJECT: [&str; 4] = [
+    "--ignored",
+    "--exact",
+    "live::explored::fixture_subject",
+    "--nocapture",
+];
 
 /// Does nothing unless it is being explored.
 #[test]
-fn subject() {
+#[ignore = "other tests start it"]
+fn fixture_subject() {
     let (Ok(connect), Ok(kind)) = (env::var("ZABLAB_CONNECT"), env::var("SUBJECT")) else {
         return;
     };
