@@ -282,6 +282,36 @@ fn the_folders_that_the_rules_name_are_read() {
     assert!(engine.iter().any(|file| file.path.starts_with(CHECKS)));
 }
 
+#[test]
+fn no_verb_writes_a_file_by_itself() {
+    // A vault and a restore order their own fsyncs, and the benchmark only makes scratch files.
+    let exempt = ["output", "backup", "bench"];
+    let calls = [
+        "fs::write",
+        "fs::copy",
+        "fs::rename",
+        "File::create",
+        "File::options",
+        "OpenOptions",
+    ];
+    let (mut allowed, mut wrong) = (0, Vec::new());
+    for file in files() {
+        let [module, ..] = file.module_below("core/src/bin/zablab")[..] else {
+            continue;
+        };
+        let code = code_of(&file.text);
+        let code = without_inline_tests(&code);
+        for call in calls.iter().filter(|call| code.contains(**call)) {
+            match exempt.contains(&module) {
+                true => allowed += 1,
+                false => wrong.push(format!("{}: use a Target, not {call}", file.path)),
+            }
+        }
+    }
+    assert!(allowed > 0, "the command line was not read");
+    none(&wrong);
+}
+
 fn none(wrong: &[String]) {
     assert!(
         wrong.is_empty(),

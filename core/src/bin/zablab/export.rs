@@ -15,6 +15,7 @@ use zablab_core::storage::{Content, Disk, FileName, ReadFiles};
 
 use crate::args::ExportOptions;
 use crate::boot;
+use crate::output::file::Target;
 use crate::output::{self, CliError};
 
 /// The number of bytes that are written at a time.
@@ -91,18 +92,16 @@ pub fn write(
     }
     let inner = out.join("version-2");
     fs::create_dir_all(&inner).map_err(|e| bad(&inner, &e))?;
-    let id = out.join("myid");
-    fs::write(&id, format!("{}\n", server.0)).map_err(|e| bad(&id, &e))?;
+    let target = |path: &Path| Target::unused(path, "name another folder");
+    target(&out.join("myid"))?.write(format!("{}\n", server.0))?;
     for (name, content) in files {
-        let path = inner.join(&**name);
-        write_file(&path, content).map_err(|e| bad(&path, &e))?;
+        target(&inner.join(&**name))?.write_with(|file| write_sparse(file, content))?;
     }
     Ok(())
 }
 
 /// Skips runs of zeros, so that they become holes on a file system with sparse files.
-fn write_file(path: &Path, content: &Content) -> std::io::Result<()> {
-    let mut file = File::create_new(path)?;
+fn write_sparse(file: &mut File, content: &Content) -> std::io::Result<()> {
     let end = content.data_end();
     let mut at = 0;
     while at < end {

@@ -1,6 +1,5 @@
 //! `zablab figure`: saves the stage as an SVG file.
 
-use std::fs;
 use std::path::Path;
 
 use serde::Serialize;
@@ -14,6 +13,7 @@ use zablab_core::view::figure::{Figure, Style};
 use crate::args::{FigureKind, FigureOptions};
 use crate::lesson::bundled;
 use crate::lesson::file::{LessonPaths, is_markdown};
+use crate::output::file::Target;
 use crate::output::{self, CliError};
 
 pub const STYLE: &str = concat!(
@@ -31,6 +31,8 @@ struct FigureJson {
 
 /// Returns true if the expectations of the script held. The figure is written in either case.
 pub fn run(options: &FigureOptions) -> Result<bool, CliError> {
+    let inputs = std::slice::from_ref(&options.source);
+    let target = Target::named(&options.out, inputs, "name another file after --out")?;
     let (mut lab, title, held) = open(&options.source)?;
     let wrong =
         |option: &str, why: &str| CliError::Input(format!("zablab figure: {option}: {why}"));
@@ -67,7 +69,7 @@ pub fn run(options: &FigureOptions) -> Result<bool, CliError> {
     let still = "Only the second of the two runs moves there. Let the figure begin earlier.";
     let svg = svg.ok_or_else(|| wrong("--from", still))?;
     let out = options.out.display().to_string();
-    fs::write(&options.out, &svg.text).map_err(|e| CliError::Input(format!("{out}: {e}")))?;
+    target.write(&svg.text)?;
     let (width, height) = svg.size;
     match options.json {
         true => output::print_json(&FigureJson {

@@ -13,6 +13,7 @@ use serde::Serialize;
 use zablab_core::scenario::swarm::{self, Failure, Tally};
 
 use crate::args::SwarmOptions;
+use crate::output::file::Target;
 use crate::output::{self, CliError};
 
 #[derive(Serialize)]
@@ -55,6 +56,10 @@ fn name_seed_on_panic(class: char) {
 
 /// True when no seed failed.
 pub fn run(options: &SwarmOptions) -> Result<bool, CliError> {
+    if let Some(dir) = &options.save {
+        // The first failure may take hours, which is too late to learn that it cannot be saved.
+        script_file(dir, options.class.letter(), options.seeds.start)?;
+    }
     name_seed_on_panic(options.class.letter());
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let begun = Instant::now();
@@ -151,7 +156,9 @@ fn report(options: &SwarmOptions, bad: &Failure) -> Result<(), CliError> {
         false => output::print(&told(bad))?,
     }
     let dir = options.save.as_deref().filter(|_| !bad.script.is_empty());
-    dir.map_or(Ok(()), |dir| save(dir, bad))
+    dir.map_or(Ok(()), |dir| {
+        script_file(dir, bad.class.letter(), bad.seed)?.write(&bad.script)
+    })
 }
 
 fn told(bad: &Failure) -> String {
@@ -162,8 +169,7 @@ fn told(bad: &Failure) -> String {
     text
 }
 
-fn save(dir: &Path, bad: &Failure) -> Result<(), CliError> {
-    let path = dir.join(format!("seed_{}_{}.zab", bad.class.letter(), bad.seed));
-    let written = std::fs::create_dir_all(dir).and_then(|()| std::fs::write(&path, &bad.script));
-    written.map_err(|e| CliError::Input(format!("{}: {e}", path.display())))
+fn script_file(dir: &Path, class: char, seed: u64) -> Result<Target, CliError> {
+    let path = dir.join(format!("seed_{class}_{seed}.zab"));
+    Target::chosen(&path, &[], "name another folder after --save")
 }

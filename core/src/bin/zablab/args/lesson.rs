@@ -72,7 +72,7 @@ pub struct RenderOptions {
     /// The folder to write into
     #[arg(long, value_name = "DIR")]
     pub out: PathBuf,
-    /// en or zh-CN (default: the lesson's own language)
+    /// en or zh-CN (default: the language of the named file)
     #[arg(long, value_parser = values::lang)]
     pub lang: Option<Lang>,
     /// Where ZabLab is served; without it, the pictures are stills

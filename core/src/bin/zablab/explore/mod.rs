@@ -25,6 +25,7 @@ use crate::boot;
 use crate::figure::STYLE;
 use crate::lesson::bundled;
 use crate::lesson::file::{LessonPaths, is_markdown};
+use crate::output::file::Target;
 use crate::output::{self, CliError};
 
 /// The number of runs that are handed to the cores at once. It is fixed, so that no result depends on the number of cores.
@@ -32,8 +33,16 @@ const BATCH: usize = 128;
 
 /// Returns true if no run broke a guarantee, or with `--program`, if every cell holds.
 pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
+    let target = |out| {
+        Target::named(
+            out,
+            options.path.as_slice(),
+            "name another file after --out",
+        )
+    };
+    let out = options.out.as_deref().map(target).transpose()?;
     let (Some(given), []) = (&options.path, &*options.program) else {
-        return program::run(options);
+        return program::run(options, out.as_ref());
     };
     let (mut path, mut lesson) = (given.clone(), None);
     if path.is_dir() {
@@ -57,7 +66,7 @@ pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
             print_search(&explorer, wording, options)
         }),
         None => lesson.with_notation(Notation::Script, |wording| {
-            print_map(&explorer, wording, options)
+            print_map(&explorer, wording, options, out.as_ref())
         }),
     }
 }
@@ -127,6 +136,7 @@ fn print_map(
     explorer: &Explorer,
     wording: &Wording<'_>,
     options: &ExploreOptions,
+    out: Option<&Target>,
 ) -> Result<bool, CliError> {
     let map = explorer.view(wording).expect("it ended without an error");
     let (compared, lang) = (explorer.compared(), options.lang);
@@ -135,9 +145,9 @@ fn print_map(
         .as_ref()
         .map(|it| find_cell(&map, it))
         .transpose()?;
-    if let Some(out) = &options.out {
+    if let Some(out) = out {
         let svg = figure::svg(&map, compared, lang, Style::of(STYLE));
-        std::fs::write(out, svg.text).map_err(|error| wrong(out, &error.to_string()))?;
+        out.write(svg.text)?;
     }
     let replay = |place: Place<'_>| {
         let run = explorer.run(&place.row.key, place.event, wording);

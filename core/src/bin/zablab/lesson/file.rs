@@ -5,7 +5,7 @@ use std::future::ready;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use zablab_core::base::Text;
+use zablab_core::base::{Lang, Text};
 use zablab_core::lab::course::without_waiting;
 use zablab_core::lab::lesson::{
     self, FILE_BYTES_MAX, IMAGES_BYTES_MAX, ImageFailures, Lesson, LessonFiles, LessonProblem,
@@ -63,6 +63,24 @@ impl LessonPaths {
     /// The lesson's main file, which contains the script, as opposed to its translation.
     pub fn lesson(&self) -> &Path {
         &self.lesson
+    }
+
+    /// The language in the name of `path`, if that is the translation.
+    pub fn translation_lang(&self, path: &Path) -> Option<Lang> {
+        let stem = self
+            .translation
+            .as_ref()
+            .filter(|it| *it == path)?
+            .with_extension("");
+        Some(if stem.extension()? == "zh" {
+            Lang::Zh
+        } else {
+            Lang::En
+        })
+    }
+
+    pub fn into_paths(self) -> impl Iterator<Item = PathBuf> {
+        [self.lesson].into_iter().chain(self.translation)
     }
 
     /// The texts of both files.

@@ -11,13 +11,13 @@ use zablab_core::base::{Lang, Text};
 use zablab_core::lab::homework::platform::{
     Submission, ZIP_BYTES_MAX, is_from_platform, is_hidden, is_zip, unzip, zip_too_large,
 };
-use zablab_core::lab::homework::{
-    Gradebook, HAND_IN_BYTES_MAX, HandIn, Homework, Mark, Row, Variants,
-};
+use zablab_core::lab::homework::{Gradebook, HAND_IN_BYTES_MAX, Homework, Mark, Row, Variants};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 
 use super::file::{LessonPaths, is_markdown, start_of};
 use crate::args::GradeOptions;
+use crate::output::destination::Destination;
+use crate::output::file::Target;
 use crate::output::{self, CliError};
 
 /// How many folders deep hand-ins are searched for, since learning platforms make a folder for each student. The limit also ends a
@@ -112,13 +112,6 @@ impl<'a> Graded<'a> {
 
 /// Grades the hand-ins. A file that cannot be graded does not fail the command, but gets a row that says why.
 pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(), CliError> {
-    if let Some(path) = csv.filter(|path| !may_hold_grades(path)) {
-        return Err(CliError::Input(format!(
-            "{}: --csv would replace this file, which is no table of grades; \
-             name the table after it, as in --csv grades.csv",
-            path.display()
-        )));
-    }
     let mut book = Gradebook::new(homework(&options.lesson)?);
     let mut files = Vec::new();
     for path in &options.hand_ins {
@@ -129,6 +122,7 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
         is_from_platform(&file.to_string_lossy())
             || !is_markdown(file) && file.extension().is_none_or(|ending| ending != "csv")
     });
+    let csv = csv.map(|path| csv_target(path, &files)).transpose()?;
     if files.is_empty() {
         let place = options.hand_ins[0].display();
         return Err(CliError::Input(format!(
@@ -149,9 +143,8 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
             book.add(&path, bytes.as_deref().map_err(Text::clone));
         }
     }
-    if let Some(path) = csv {
-        let written = fs::write(path, book.csv(Lang::En));
-        written.map_err(|error| CliError::Input(format!("{}: {error}", path.display())))?;
+    if let Some(csv) = csv {
+        csv.write(book.csv(Lang::En))?;
     }
     let (rows, out_of) = (book.rows(), book.homework().points_max());
     match json {
@@ -165,21 +158,31 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
     }
 }
 
-/// Whether the grades may be written to `path`. If `--csv` is mistaken for a switch, as in
-/// `--csv hand-ins/*.txt`, that is a student's file, which may be damaged or even empty.
-fn may_hold_grades(path: &Path) -> bool {
-    let Some(file) = fs::metadata(path).ok().filter(fs::Metadata::is_file) else {
-        return true;
+/// If `--csv` is mistaken for a switch, as in `--csv hand-ins/*.txt`, then `path` is a student's
+/// file. That may be damaged or even empty, so its content alone does not protect it.
+fn csv_target(path: &Path, hand_ins: &[PathBuf]) -> Result<Target, CliError> {
+    const ADVICE: &str = "name the table after --csv, as in --csv grades.csv";
+    const HEAD: &[u8] = "\u{feff}Name,Variant,Points,".as_bytes();
+    let start = match Destination::of(path) {
+        Ok(Destination::Existing(file)) => start_of(&file, HEAD.len()),
+        _ => return Target::named(path, &[], ADVICE),
     };
+    if start.as_ref().is_ok_and(|start| start.starts_with(HEAD)) {
+        // An earlier table is no input, even if it lies among the hand-ins.
+        return Target::named(path, &[], ADVICE);
+    }
     let has_ending = |wanted| {
         path.extension()
             .is_some_and(|ending| ending.eq_ignore_ascii_case(wanted))
     };
-    let content = start_of(path, HAND_IN_BYTES_MAX).unwrap_or_default();
-    let is_earlier_table = content.starts_with("\u{feff}Name,Variant,Points,".as_bytes());
-    let is_placeholder = file.len() == 0 && !has_ending("txt");
-    let is_hand_in = HandIn::read(&content).is_ok() || is_from_platform(&path.to_string_lossy());
-    is_earlier_table || !is_hand_in && (has_ending("csv") || is_placeholder)
+    let is_placeholder = start.is_ok_and(|start| start.is_empty()) && !has_ending("txt");
+    if is_from_platform(&path.to_string_lossy()) || !(has_ending("csv") || is_placeholder) {
+        return Err(CliError::Input(format!(
+            "{}: --csv would replace this file, which is no table of grades; {ADVICE}",
+            path.display()
+        )));
+    }
+    Target::named(path, hand_ins, ADVICE)
 }
 
 fn homework(named: &Path) -> Result<Homework, CliError> {

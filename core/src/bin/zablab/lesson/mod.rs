@@ -1,15 +1,17 @@
 //! `zablab lesson`: lists and checks lessons, begins a new one, grades students' homework files,
 //! renders articles, and converts a lesson folder to Markdown.
 
+mod article_files;
 pub mod bundled;
 pub mod file;
 mod homework;
+mod origin;
 mod render;
 mod unit;
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{ErrorKind, Write};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
@@ -22,10 +24,11 @@ use zablab_core::scenario::decode;
 use self::file::{LessonPaths, is_markdown};
 use self::homework::VariantReport;
 use crate::args::{LessonOptions, LessonVerb};
+use crate::output::file::{Target, write_together};
 use crate::output::{self, CliError};
 
-const SCRIPT: &str = "scenario.zab";
-const TEXTS: &str = "scenario.toml";
+pub const SCRIPT: &str = "scenario.zab";
+pub const TEXTS: &str = "scenario.toml";
 /// The template of a new lesson folder: a small working lesson with a comment on each part.
 const NEW: [(&str, &str); 2] = [
     (
@@ -155,25 +158,12 @@ fn check(lessons: &[PathBuf], json: bool) -> Result<bool, CliError> {
     Ok(right)
 }
 
-fn already_there(path: &Path) -> CliError {
-    CliError::Input(format!(
-        "{}: is there already; nothing was written",
-        path.display()
-    ))
-}
-
-fn write_new(path: &Path, text: &str) -> Result<(), CliError> {
-    let folder = fs::create_dir_all(path.parent().unwrap_or(Path::new("")));
-    let file = folder.and_then(|()| fs::File::create_new(path));
-    let written = file.and_then(|mut it| it.write_all(text.as_bytes()));
-    written.map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => already_there(path),
-        _ => CliError::Input(format!("{}: {error}", path.display())),
-    })
+fn unused(path: &Path) -> Result<Target, CliError> {
+    Target::unused(path, "choose another name")
 }
 
 fn begin_markdown(path: &Path) -> Result<(), CliError> {
-    write_new(path, EXAMPLE)?;
+    unused(path)?.write(EXAMPLE)?;
     let name = path.display();
     output::print(&format!(
         "{name} is a small lesson that works. Change it, drop it on the page, and check it with\n  zablab lesson check {name}\n"
@@ -238,11 +228,10 @@ fn convert(dir: &Path, file: Option<&Path>) -> Result<(), CliError> {
     };
     let ending = lesson.extension().unwrap_or_default().display();
     let translation = lesson.with_extension(format!("zh.{ending}"));
-    if let Some(taken) = [&lesson, &translation].into_iter().find(|it| it.exists()) {
-        return Err(already_there(taken));
-    }
-    write_new(&lesson, &files.lesson)?;
-    write_new(&translation, &files.translation.unwrap_or_default())?;
+    write_together(&[
+        (unused(&lesson)?, files.lesson),
+        (unused(&translation)?, files.translation.unwrap_or_default()),
+    ])?;
     let (lesson, translation) = (lesson.display(), translation.display());
     output::print(&format!(
         "Wrote {lesson} and {translation}. Check them with\n  zablab lesson check {lesson}\n"
@@ -260,16 +249,8 @@ fn beside(dir: &Path) -> Result<PathBuf, CliError> {
 }
 
 fn begin(dir: &Path) -> Result<(), CliError> {
-    let failed = |error: std::io::Error| CliError::Input(format!("{}: {error}", dir.display()));
-    fs::create_dir_all(dir).map_err(failed)?;
-    for (name, _) in NEW {
-        if dir.join(name).exists() {
-            return Err(already_there(&dir.join(name)));
-        }
-    }
-    for (name, text) in NEW {
-        fs::write(dir.join(name), text).map_err(failed)?;
-    }
+    let [script, texts] = NEW.map(|(name, text)| unused(&dir.join(name)).map(|file| (file, text)));
+    write_together(&[script?, texts?])?;
     let dir = dir.display();
     output::print(&format!(
         "{dir} is a small lesson that works. Change its two files, and look with\n  zablab lesson check {dir}\n"

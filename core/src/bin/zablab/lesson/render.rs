@@ -1,84 +1,78 @@
 //! `zablab lesson render`: writes a lesson or a unit as articles.
 
-use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use zablab_book::export::{Export, ExportError, Exported, is_generated};
-use zablab_book::site::OutputFile;
+use zablab_book::export::{Export, ExportError, Exported};
 use zablab_core::base::Lang;
-use zablab_core::lab::course::is_unit;
+use zablab_core::lab::course::{LinkTarget, is_unit};
 
 use super::file::{LessonPaths, is_markdown};
-use super::{bundled, unit};
+use super::origin::Origin;
+use super::{article_files, bundled, unit};
 use crate::args::RenderOptions;
 use crate::output::{self, CliError};
 
 pub fn run(options: &RenderOptions, json: bool) -> Result<(), CliError> {
-    let all = render(options)?;
-    let documents: Vec<_> = all
+    let (articles, origin, inputs) = render(options)?;
+    let names: Vec<_> = articles
         .iter()
-        .map(|one| options.out.join(&one.document.path))
+        .map(|one| options.out.join(&one.document.path).display().to_string())
         .collect();
-    // With `--markdown --out .`, the article would have the name of its own lesson.
-    let is_foreign = |path: &Path| {
-        path.exists() && !fs::read_to_string(path).is_ok_and(|text| is_generated(&text))
-    };
-    if let Some(path) = documents.iter().find(|path| is_foreign(path)) {
-        return Err(CliError::Input(format!(
-            "{}: is there already, and is no rendered article; nothing was written. \
-             Choose another folder with --out",
-            path.display()
-        )));
-    }
-    for Exported { document, pictures } in &all {
-        pictures
-            .iter()
-            .chain([document])
-            .try_for_each(|file| write(&options.out, file))?;
-    }
-    let names: Vec<_> = documents
-        .iter()
-        .map(|path| path.display().to_string())
-        .collect();
+    article_files::write(&options.out, articles, &origin, &inputs)?;
     if json {
         return output::print_json(&names);
     }
     output::print(&(names.join("\n") + "\n"))
 }
 
-fn render(options: &RenderOptions) -> Result<Vec<Exported>, CliError> {
+/// Returns the articles, their origin, and the files that were read.
+fn render(options: &RenderOptions) -> Result<(Vec<Exported>, Origin, Vec<PathBuf>), CliError> {
     let export = |own: Option<Lang>| Export {
         lang: options.lang.or(own).unwrap_or_default(),
         site: options.site.clone(),
         is_markdown: options.markdown,
     };
-    let (source, lesson) = if let Some(scenario) = bundled::find(&options.lesson)? {
-        (scenario.id.to_owned(), scenario.lesson())
-    } else if is_markdown(&options.lesson) {
-        let paths = LessonPaths::of(&options.lesson);
-        expect_right(&options.lesson)?;
-        let files = paths.files()?;
-        if is_unit(&files.lesson)
-            && let Some(unit) = unit::read(&paths, files, None).course
-        {
-            return export(unit.lang).unit(&unit).map_err(explained);
-        }
-        (paths.lesson().display().to_string(), paths.read()?)
-    } else {
+    if let Some(scenario) = bundled::find(&options.lesson)? {
+        let lesson = Arc::new(scenario.lesson());
+        let export = export(lesson.lang());
+        let article = export.lesson(scenario.id, &lesson).map_err(explained)?;
+        let origin = Origin::of_bundled(scenario.id, export.lang);
+        return Ok((vec![article], origin, Vec::new()));
+    }
+    if !is_markdown(&options.lesson) {
         return Err(CliError::Input(format!(
             "{}: name a lesson or a unit that ends in .md; \
              `zablab lesson convert` makes one from a lesson folder",
             options.lesson.display()
         )));
-    };
-    let exported = export(lesson.lang()).lesson(&source, &Arc::new(lesson));
-    Ok(vec![exported.map_err(explained)?])
+    }
+    let paths = LessonPaths::of(&options.lesson);
+    let inputs = expect_right(&options.lesson)?;
+    let named_lang = paths.translation_lang(&options.lesson);
+    let (file, out, files) = (paths.lesson(), &options.out, paths.files()?);
+    if is_unit(&files.lesson)
+        && let Some(unit) = unit::read(&paths, files, None).course
+    {
+        let export = export(unit.lang.or(named_lang));
+        let parts = unit.parts.iter().map(|part| match &part.target {
+            LinkTarget::File(name) | LinkTarget::BuiltIn(name) => name.as_str(),
+        });
+        let parts: String = parts.collect();
+        let origin = Origin::of_file(file, out, &unit.title.en, &parts, export.lang);
+        return Ok((export.unit(&unit).map_err(explained)?, origin, inputs));
+    }
+    let lesson = Arc::new(paths.read()?);
+    let export = export(lesson.lang().or(named_lang));
+    let article = export.lesson(&file.to_string_lossy(), &lesson);
+    let origin = Origin::of_file(file, out, &lesson.title().en, lesson.script(), export.lang);
+    Ok((vec![article.map_err(explained)?], origin, inputs))
 }
 
 /// An article must not tell what does not happen, so whatever fails `lesson check` stops it.
-fn expect_right(file: &Path) -> Result<(), CliError> {
-    let mut flaws = Vec::new();
+/// Returns the files that were checked.
+fn expect_right(file: &Path) -> Result<Vec<PathBuf>, CliError> {
+    let (mut flaws, mut files) = (Vec::new(), Vec::new());
     for (paths, report) in unit::check(LessonPaths::of(file))? {
         let problems = report
             .problems
@@ -89,9 +83,10 @@ fn expect_right(file: &Path) -> Result<(), CliError> {
         } else {
             flaws.extend(problems);
         }
+        files.extend(paths.into_paths());
     }
     if flaws.is_empty() {
-        return Ok(());
+        return Ok(files);
     }
     Err(CliError::Input(flaws.join("\n") + "\nNothing was written."))
 }
@@ -105,11 +100,4 @@ fn explained(error: ExportError) -> CliError {
             format!("{lesson}: is too long for a link; split it, or leave out --site")
         }
     })
-}
-
-fn write(folder: &Path, file: &OutputFile) -> Result<(), CliError> {
-    let path = folder.join(&file.path);
-    fs::create_dir_all(path.with_file_name(""))
-        .and_then(|()| fs::write(&path, &file.content))
-        .map_err(|error| CliError::Input(format!("{}: {error}", path.display())))
 }

@@ -146,7 +146,7 @@ async fn serve(
         page.append(&beginning);
     }
     // This is the last step that can fail, so a failed start leaves an existing file alone.
-    let create = |path| SaveFile::create(path, options.script.as_deref(), &beginning);
+    let create = |path| SaveFile::begin(path, options.script.as_slice(), &beginning);
     let save = options.save.as_deref().map(create).transpose()?;
 
     if options.json {

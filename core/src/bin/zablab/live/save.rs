@@ -1,11 +1,12 @@
 //! The file of `--save`. It grows with the run, so even a killed process leaves what had happened until then.
 
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use crate::fsync::fsync;
 use crate::output::CliError;
+use crate::output::file::Target;
 
 pub struct SaveFile {
     path: PathBuf,
@@ -13,12 +14,11 @@ pub struct SaveFile {
 }
 
 impl SaveFile {
-    /// Replaces an existing file only once `beginning` has been written, and never replaces the `script`.
-    pub fn create(path: &Path, script: Option<&Path>, beginning: &str) -> Result<Self, CliError> {
-        let file = replace(path, script, beginning).map_err(|e| {
-            let path = path.display();
-            CliError::Input(format!("{path}: {e}; name another file after --save"))
-        })?;
+    /// Replaces an existing file only once `beginning` has been written, and never replaces an input.
+    pub fn begin(path: &Path, inputs: &[PathBuf], beginning: &str) -> Result<Self, CliError> {
+        let target = Target::named(path, inputs, "name another file after --save")?;
+        // The file will contain credentials.
+        let file = target.begin_private(beginning)?;
         Ok(Self {
             path: path.to_owned(),
             file: Ok(file),
@@ -42,30 +42,4 @@ impl SaveFile {
 fn incomplete(path: &Path, error: &io::Error) -> String {
     let path = path.display();
     format!("{path}: {error}; the file has only the beginning of the run")
-}
-
-fn replace(path: &Path, script: Option<&Path>, beginning: &str) -> io::Result<File> {
-    let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    if script.is_some_and(|it| fs::canonicalize(it).is_ok_and(|it| it == target)) {
-        return Err(io::Error::other("this is the script"));
-    }
-    match fs::symlink_metadata(&target) {
-        Ok(old) if !old.is_file() => return Err(io::Error::other("this is not a regular file")),
-        Ok(old) if old.permissions().readonly() => {
-            return Err(io::Error::other("this file is read-only"));
-        }
-        _ => {}
-    }
-    let draft = target.with_file_name(format!(".zablab-{}.tmp", std::process::id()));
-    let mut options = File::options();
-    // The file will contain credentials.
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let mut file = options.write(true).create_new(true).open(&draft)?;
-    let written = file.write_all(beginning.as_bytes());
-    let placed = written.and_then(|()| fs::rename(&draft, &target));
-    if placed.is_err() {
-        let _ = fs::remove_file(&draft);
-    }
-    placed.map(|()| file)
 }

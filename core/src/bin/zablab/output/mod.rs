@@ -1,6 +1,9 @@
 //! Printing to standard output, reading scripts, and the error type of all commands.
 
+pub mod destination;
+pub mod file;
 pub mod progress;
+mod protected;
 pub mod tree_json;
 pub mod values;
 

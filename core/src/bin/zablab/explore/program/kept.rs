@@ -11,7 +11,9 @@ use zablab_core::text;
 
 use super::run::Run;
 use crate::output::CliError;
+use crate::output::file::Target;
 
+const ADVICE: &str = "name another folder with --keep";
 const DEFAULT_PARENT: &str = "zablab-runs";
 
 pub struct Keeper {
@@ -61,7 +63,7 @@ impl Keeper {
         let folder = folder.as_ref().map_err(|error| unwritable(parent, error))?;
         let write = |extension: &str, bytes: &[u8]| -> Result<String, CliError> {
             let path = folder.join(name).with_extension(extension);
-            fs::write(&path, bytes).map_err(|error| unwritable(&path, &error))?;
+            Target::unused(&path, ADVICE)?.write(bytes)?;
             Ok(path.display().to_string())
         };
         Ok(Kept {
@@ -89,5 +91,5 @@ fn new_folder(parent: &Path, name: &str) -> io::Result<PathBuf> {
 
 fn unwritable(path: &Path, error: &io::Error) -> CliError {
     let path = path.display();
-    CliError::Input(format!("{path}: {error}; name another folder with --keep"))
+    CliError::Input(format!("{path}: {error}; {ADVICE}"))
 }

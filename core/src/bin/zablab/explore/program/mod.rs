@@ -23,6 +23,7 @@ use super::progress_bar;
 use crate::args::ExploreOptions;
 use crate::live::SetUp;
 use crate::output::CliError;
+use crate::output::file::Target;
 
 const RUNS_MAX: usize = 300;
 const FIRST_TIMEOUT: Duration = Duration::from_secs(60);
@@ -37,9 +38,8 @@ struct Mapper<'a> {
 }
 
 /// Returns true if every cell holds.
-pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
+pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliError> {
     let rows = rows(options)?;
-    check_out(options)?;
     let mapper = Mapper {
         options,
         set_up: SetUp::read(options.path.as_deref())?.under(options.profile),
@@ -59,7 +59,7 @@ pub fn run(options: &ExploreOptions) -> Result<bool, CliError> {
         cells: &cells,
         timeout,
     };
-    match report.print() {
+    match report.print(out) {
         // A reader that has seen enough must not turn a failure into a success.
         Ok(()) | Err(CliError::Closed) => {
             Ok(cells.iter().all(|cell| cell.verdict == Verdict::Holds))
@@ -217,16 +217,6 @@ fn places(rows: &[Row], first: &Run, options: &ExploreOptions) -> Result<Vec<Pla
 }
 
 /// The runs can take minutes, so a mistyped folder is reported before them.
-fn check_out(options: &ExploreOptions) -> Result<(), CliError> {
-    match &options.out {
-        Some(out) if out.is_dir() || !out.with_file_name(".").is_dir() => Err(super::wrong(
-            out,
-            "this cannot be written; name a file in an existing folder after --out",
-        )),
-        _ => Ok(()),
-    }
-}
-
 fn refusal(why: &str) -> CliError {
     CliError::Input(format!("zablab explore: {why}"))
 }

@@ -13,8 +13,9 @@ use zablab_core::view::figure::Style;
 use super::cell::{Cell, Verdict, described};
 use super::{shortened, tell, written};
 use crate::args::ExploreOptions;
-use crate::explore::{table, wrong};
+use crate::explore::table;
 use crate::figure::STYLE;
+use crate::output::file::Target;
 use crate::output::{self, CliError};
 
 const PATH_LENGTH_MAX: usize = 22;
@@ -65,7 +66,7 @@ struct CellJson<'a> {
 }
 
 impl Report<'_> {
-    pub fn print(&self) -> Result<(), CliError> {
+    pub fn print(&self, out: Option<&Target>) -> Result<(), CliError> {
         let (map, lang) = (self.view(), self.options.lang);
         let warning = self.warning();
         let printed = if self.options.json {
@@ -83,10 +84,10 @@ impl Report<'_> {
         if let Some(warning) = &warning {
             tell(warning, lang);
         }
-        if let Some(out) = &self.options.out {
+        if let Some(out) = out {
             let title = figure::title(&map, None);
             let svg = figure::labelled_svg(&map, title, LABELS, lang, Style::of(STYLE));
-            std::fs::write(out, svg.text).map_err(|error| wrong(out, &error.to_string()))?;
+            out.write(svg.text)?;
         }
         printed
     }

@@ -1,0 +1,197 @@
+//! Writes the output files of all verbs. Only a vault and a restore have their own way.
+//!
+//! A verb asks for a [`Target`] before it starts to work, so that a refusal comes at once. The
+//! content goes into a draft beside the target, which is renamed when it is whole.
+
+use std::fmt::Display;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+use tempfile::{NamedTempFile, TempPath};
+
+use super::destination::Destination;
+use super::{CliError, protected};
+use crate::fsync::fsync;
+
+/// A path that may be written.
+pub struct Target {
+    path: PathBuf,
+    destination: Destination,
+    /// The next step, with which every error ends.
+    advice: &'static str,
+    is_private: bool,
+}
+
+impl Target {
+    /// A file whose name the verb chooses. Its folder is made when it is written.
+    pub fn chosen(path: &Path, inputs: &[PathBuf], advice: &'static str) -> Result<Self, CliError> {
+        let target = Self {
+            path: path.to_owned(),
+            destination: Destination::of(path).map_err(|error| failure(path, error, advice))?,
+            advice,
+            is_private: false,
+        };
+        target.check(inputs).map_err(|error| target.error(error))?;
+        Ok(target)
+    }
+
+    /// A file that the user names. A missing folder is taken for a typing mistake.
+    pub fn named(path: &Path, inputs: &[PathBuf], advice: &'static str) -> Result<Self, CliError> {
+        let target = Self::chosen(path, inputs, advice)?;
+        match &target.destination {
+            Destination::New(file) if !folder_of(file).is_dir() => {
+                Err(target.error("this is not in an existing folder"))
+            }
+            _ => Ok(target),
+        }
+    }
+
+    /// A file that must not exist yet.
+    pub fn unused(path: &Path, advice: &'static str) -> Result<Self, CliError> {
+        match path.symlink_metadata() {
+            Ok(_) => Err(failure(
+                path,
+                "is there already; nothing was written",
+                advice,
+            )),
+            Err(_) => Self::chosen(path, &[], advice),
+        }
+    }
+
+    pub fn write(&self, content: impl AsRef<[u8]>) -> Result<(), CliError> {
+        self.write_with(|file| file.write_all(content.as_ref()))
+            .map(drop)
+    }
+
+    pub fn write_with(
+        &self,
+        fill: impl FnOnce(&mut File) -> io::Result<()>,
+    ) -> Result<File, CliError> {
+        let (file, draft) = self.fill_draft(fill).map_err(|error| self.error(error))?;
+        self.rename(draft).map(|()| file)
+    }
+
+    /// Begins a regular file that only its owner can read, and returns it so that it can grow.
+    pub fn begin_private(mut self, beginning: &str) -> Result<File, CliError> {
+        if self.destination.file().is_none() {
+            return Err(self.error("this is not a regular file"));
+        }
+        self.is_private = true;
+        self.write_with(|file| file.write_all(beginning.as_bytes()))
+    }
+
+    fn check(&self, inputs: &[PathBuf]) -> io::Result<()> {
+        match &self.destination {
+            Destination::Existing(file) => {
+                if let Some(reason) = protected::reason(file, inputs) {
+                    return Err(io::Error::other(reason));
+                }
+                // A rename asks only for the permissions of the folder.
+                if file.metadata()?.permissions().readonly() {
+                    return Err(io::Error::other("this file is read-only"));
+                }
+                File::options().write(true).open(file).map(drop)
+            }
+            Destination::New(file) if folder_of(file).is_dir() => self.empty_draft(file).map(drop),
+            _ => Ok(()),
+        }
+    }
+
+    /// There is no draft if the content had to go straight to the target.
+    fn fill_draft(
+        &self,
+        fill: impl FnOnce(&mut File) -> io::Result<()>,
+    ) -> io::Result<(File, Option<TempPath>)> {
+        let (mut file, draft) = match self.destination.file().map(|file| self.empty_draft(file)) {
+            Some(Ok(draft)) => {
+                let (file, path) = draft.into_parts();
+                (file, Some(path))
+            }
+            Some(Err(error)) if !self.falls_back(&error) => return Err(error),
+            _ => (self.destination.open()?, None),
+        };
+        fill(&mut file)?;
+        if matches!(self.destination, Destination::Existing(_)) {
+            // Some volumes report only now that they are full.
+            fsync(&file)?;
+        }
+        Ok((file, draft))
+    }
+
+    fn empty_draft(&self, file: &Path) -> io::Result<NamedTempFile> {
+        fs::create_dir_all(folder_of(file))?;
+        let mut options = File::options();
+        options.write(true).create_new(true);
+        #[cfg(unix)]
+        if self.is_private || file.exists() {
+            std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+        }
+        let draft = tempfile::Builder::new()
+            .prefix(".zablab-")
+            .make_in(folder_of(file), |path| options.open(path))?;
+        #[cfg(unix)]
+        if let (Ok(old), false) = (file.metadata(), self.is_private) {
+            use std::os::unix::fs::{MetadataExt, fchown};
+            // Only root may give a file away, and some volumes have no permissions at all.
+            let _ = fchown(&draft, None, Some(old.gid()));
+            let _ = fchown(&draft, Some(old.uid()), None);
+            let _ = draft.as_file().set_permissions(old.permissions());
+        }
+        Ok(draft)
+    }
+
+    fn rename(&self, draft: Option<TempPath>) -> Result<(), CliError> {
+        let (Some(draft), Some(file)) = (draft, self.destination.file()) else {
+            return Ok(());
+        };
+        let renamed = draft.persist(file).or_else(|failed| {
+            if !self.falls_back(&failed.error) {
+                return Err(failed.error);
+            }
+            io::copy(
+                &mut File::open(&failed.path)?,
+                &mut self.destination.open()?,
+            )
+            .map(drop)
+        });
+        renamed.map_err(|error| self.error(error))
+    }
+
+    /// A writable file can only be written in place if its folder is read-only, or if it is
+    /// mounted into a container by itself.
+    fn falls_back(&self, error: &io::Error) -> bool {
+        use ErrorKind::{PermissionDenied, ReadOnlyFilesystem, ResourceBusy};
+        !self.is_private
+            && matches!(self.destination, Destination::Existing(_))
+            && matches!(
+                error.kind(),
+                PermissionDenied | ReadOnlyFilesystem | ResourceBusy
+            )
+    }
+
+    fn error(&self, reason: impl Display) -> CliError {
+        failure(&self.path, reason, self.advice)
+    }
+}
+
+/// Renames no draft until all are whole, so that a full disk leaves no mixture of old and new.
+pub fn write_together(files: &[(Target, impl AsRef<[u8]>)]) -> Result<(), CliError> {
+    let mut drafts = Vec::new();
+    for (target, content) in files {
+        let filled = target.fill_draft(|file| file.write_all(content.as_ref()));
+        let (_, draft) = filled.map_err(|error| target.error(error))?;
+        drafts.push((target, draft));
+    }
+    drafts
+        .into_iter()
+        .try_for_each(|(target, draft)| target.rename(draft))
+}
+
+fn folder_of(file: &Path) -> &Path {
+    file.parent().unwrap_or(file)
+}
+
+fn failure(path: &Path, reason: impl Display, advice: &str) -> CliError {
+    CliError::Input(format!("{}: {reason}; {advice}", path.display()))
+}

@@ -1,0 +1,32 @@
+//! The files that no output replaces: inputs, hand-ins and lessons.
+
+use std::path::{Path, PathBuf};
+
+use same_file::is_same_file;
+use zablab_book::export::mark::is_generated;
+use zablab_core::lab::homework::{HAND_IN_BYTES_MAX, HandIn};
+
+use crate::lesson::file::{is_markdown, start_of};
+use crate::lesson::{SCRIPT, TEXTS};
+
+/// Why the regular file `file` must stay, if it must.
+pub(super) fn reason(file: &Path, inputs: &[PathBuf]) -> Option<&'static str> {
+    // The comparison opens the input, which would wait for ever if that is a pipe.
+    let is_it = |input: &PathBuf| input.is_file() && is_same_file(input, file).unwrap_or(false);
+    if inputs.iter().any(is_it) {
+        Some("this is the script or another input of this command")
+    } else if start_of(file, HAND_IN_BYTES_MAX).is_ok_and(|start| HandIn::read(&start).is_ok()) {
+        Some("this is a hand-in")
+    } else {
+        may_be_lesson(file).then_some("this may be a lesson")
+    }
+}
+
+/// A translation or an unfinished lesson cannot be told from other Markdown that somebody wrote.
+fn may_be_lesson(file: &Path) -> bool {
+    if is_markdown(file) {
+        return !std::fs::read_to_string(file)
+            .is_ok_and(|text| text.is_empty() || is_generated(&text));
+    }
+    file.ends_with(SCRIPT) || file.ends_with(TEXTS)
+}
