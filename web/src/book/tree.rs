@@ -27,6 +27,7 @@ fn all(nodes: &[Node], place: Place) -> Html {
         Node::Text(text) => text.into(),
         Node::Element(element) => converted(element, place),
         Node::Svg(markup) => Html::from_html_unchecked(markup.clone().into()),
+        Node::Stage(_) => Html::from_html_unchecked(node.to_string().into()),
     };
     nodes.iter().map(one).collect()
 }

@@ -39,7 +39,10 @@ pub(super) fn is_long(nodes: &[Node]) -> bool {
 fn lines(blocks: &[Node]) -> usize {
     let of = |block: &Node| match block {
         Node::CodeBlock(_) | Node::Element(Element::Table, _) => LINES_BELOW_STAGE + 1,
-        Node::Element(Element::List(_) | Element::Quote, inside) => lines(inside),
+        Node::Element(
+            Element::List(_) | Element::Quote | Element::Language(_) | Element::Footnote(_),
+            inside,
+        ) => lines(inside),
         _ => length(std::slice::from_ref(block)).div_ceil(LINE),
     };
     blocks.iter().map(of).sum()

@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use zablab_lab::Slugs;
 use zablab_lab::glossary::TERMS;
 use zablab_lab::lesson::{self, Element as Kind, Image, MathNode};
 
-use crate::tree::{Element, Node, Widget, element};
+use crate::tree::{Element, Node, Role, Widget, element};
 
 /// A term is `span.tw` with its punctuation around an element with [`Widget::Term`]. Code is
 /// `div.code-block` with [`Widget::Code`].
@@ -37,7 +38,7 @@ pub fn formatted(nodes: &[lesson::Node]) -> Vec<Node> {
                 text => element("span").child(text),
             },
             lesson::Node::Code(code) => element("code").child(code.as_str()),
-            lesson::Node::CodeBlock(code) => code_block(code.trim_end()),
+            lesson::Node::CodeBlock(code) => code_block(code.trim_end(), None),
             lesson::Node::Server(name) => element("span").class("sref").child(name.as_str()),
             lesson::Node::Break => element("br"),
             lesson::Node::Element(kind, inside) => around(kind, inside),
@@ -103,13 +104,34 @@ fn closing_signs(node: Option<&lesson::Node>) -> &str {
 fn around(kind: &Kind, nodes: &[lesson::Node]) -> Element {
     let outer = match kind {
         Kind::Link(address) => {
-            let link = element("a")
-                .with("href", address)
-                .widget(Widget::Link(address.clone()));
+            let link = match Slugs::in_link(address) {
+                Some(slug) => element("span").role(Role::HeadingLink(slug)),
+                None => element("a")
+                    .with("href", address)
+                    .widget(Widget::Link(address.clone())),
+            };
             return link.children(nodes.iter().flat_map(in_link));
         }
         Kind::Table => return element("table").child(element("tbody").children(formatted(nodes))),
         Kind::HeadRow => return element("tr").children(nodes.iter().map(head_cell)),
+        Kind::Heading { level, id } => {
+            // The first two levels belong to the title and the chapters.
+            let tag = ["h3", "h4", "h5", "h6"][usize::from(*level).clamp(3, 6) - 3];
+            let heading = element(tag).class("subheading").children(formatted(nodes));
+            let words = heading.text();
+            return heading.heading(&words, id.as_deref());
+        }
+        Kind::Language(name) => match nodes {
+            [lesson::Node::CodeBlock(code)] => return code_block(code, Some(name)),
+            _ => element("div"),
+        },
+        Kind::Footnote(label) => element("div")
+            .class("footnote")
+            .role(Role::Footnote(label.clone())),
+        Kind::FootnoteMark(label) => element("span")
+            .class("footnote-mark")
+            .role(Role::FootnoteLink(label.clone())),
+        Kind::Struck => element("del"),
         Kind::Takeaway => element("p").class("takeaway"),
         Kind::List(Some(first)) => element("ol").with("start", first.to_string()),
         Kind::List(None) => element("ul"),
@@ -151,7 +173,7 @@ fn image(image: &Image) -> Element {
 }
 
 /// Each line is an element, so that the rest of a wrapped line can be indented.
-fn code_block(code: &str) -> Element {
+fn code_block(code: &str, language: Option<&str>) -> Element {
     let line = |line: &str| {
         let span = element("span").child(line);
         if line.starts_with("# ") {
@@ -160,9 +182,15 @@ fn code_block(code: &str) -> Element {
             span
         }
     };
+    let mut lines = element("pre");
+    if let Some(name) = language {
+        lines = lines
+            .class(format!("language-{name}"))
+            .role(Role::Code(name.to_owned()));
+    }
     element("div")
         .class("code-block")
-        .child(element("pre").children(code.split_inclusive('\n').map(line)))
+        .child(lines.children(code.split_inclusive('\n').map(line)))
         .widget(Widget::Code(code.to_owned()))
 }
 

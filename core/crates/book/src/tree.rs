@@ -12,6 +12,17 @@ pub enum Node {
     Element(Element),
     /// An `<svg>` from the views, which escape every text that they draw.
     Svg(String),
+    Stage(Stage),
+}
+
+/// A picture of the stage, which an export can also save as a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stage {
+    pub(crate) width: u32,
+    pub(crate) height: u32,
+    pub(crate) description: String,
+    /// The markup inside its `<svg>`.
+    pub(crate) body: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,6 +31,36 @@ pub struct Element {
     pub attributes: Vec<(&'static str, String)>,
     pub children: Vec<Node>,
     pub widget: Option<Widget>,
+    pub(crate) role: Option<Role>,
+}
+
+/// What an element means, where its tag does not say that.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// It repeats another part, or makes sense only with the style sheet.
+    Decoration,
+    /// A word or two that introduce the next block.
+    Label,
+    Question,
+    /// The text between a question and its answers.
+    Context,
+    /// The words of the answer with this letter.
+    Answer(char),
+    /// The reply to the answer with this letter, or else to all of them.
+    Reply(Option<char>),
+    /// Code in this language.
+    Code(String),
+    /// One of the author's headings, with its words as they wrote them and its `{#id}`.
+    Heading {
+        words: String,
+        id: Option<String>,
+    },
+    /// The footnote with this label.
+    Footnote(String),
+    /// The words of a link to the heading with this slug. Only an article makes them a link.
+    HeadingLink(String),
+    /// The same for the footnote with this label.
+    FootnoteLink(String),
 }
 
 /// What the page makes of an element. A file has the element as it is.
@@ -43,6 +84,7 @@ pub const fn element(tag: &'static str) -> Element {
         attributes: Vec::new(),
         children: Vec::new(),
         widget: None,
+        role: None,
     }
 }
 
@@ -68,6 +110,45 @@ impl Element {
     pub fn widget(mut self, widget: Widget) -> Self {
         self.widget = Some(widget);
         self
+    }
+
+    pub(crate) fn role(mut self, role: Role) -> Self {
+        self.role = Some(role);
+        self
+    }
+
+    pub(crate) fn heading(self, words: &str, id: Option<&str>) -> Self {
+        self.role(Role::Heading {
+            words: words.to_owned(),
+            id: id.map(str::to_owned),
+        })
+    }
+
+    /// Visits this element and all inside it, in the order of the document.
+    pub(crate) fn visit(&mut self, visitor: &mut dyn FnMut(&mut Self)) {
+        visitor(self);
+        for child in &mut self.children {
+            if let Node::Element(inner) = child {
+                inner.visit(visitor);
+            }
+        }
+    }
+
+    /// The words inside it, with each formula as plain text.
+    pub(crate) fn text(&self) -> String {
+        let of = |node: &Node| match node {
+            Node::Text(text) => text.replace('\r', "\n"),
+            Node::Element(inner) if inner.tag == "br" => " ".to_owned(),
+            Node::Element(inner) => inner
+                .attribute("alttext")
+                .map_or_else(|| inner.text(), str::to_owned),
+            Node::Svg(_) | Node::Stage(_) => String::new(),
+        };
+        self.children.iter().map(of).collect()
+    }
+
+    pub(crate) fn heading_level(&self) -> Option<usize> {
+        self.tag.strip_prefix('h')?.parse().ok()
     }
 
     pub fn attribute(&self, name: &str) -> Option<&str> {
@@ -100,6 +181,13 @@ impl Display for Node {
             Self::Text(text) => out.write_str(&escaped(text)),
             Self::Element(element) => element.fmt(out),
             Self::Svg(markup) => out.write_str(markup),
+            Self::Stage(stage) => element("svg")
+                .class("stage")
+                .with("viewBox", format!("0 0 {} {}", stage.width, stage.height))
+                .with("role", "img")
+                .with("aria-label", &stage.description)
+                .child(Self::Svg(stage.body.clone()))
+                .fmt(out),
         }
     }
 }

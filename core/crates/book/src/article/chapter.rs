@@ -9,10 +9,11 @@ use zablab_view::stage::StageLayout;
 use super::closing::{exercise_button, explanation, remember};
 use super::content::{Article, Chapter, Picture, add_terms, is_wide};
 use super::map::map;
+use super::numbering::are_numbered;
 use super::question::question;
 use super::stage::{NARROW, Painter, WIDE};
 use super::writer::{Writer, div, symbol};
-use crate::tree::{Element, Widget, element};
+use crate::tree::{Element, Role, Widget, element};
 
 /// The texts of a lesson with fewer bytes, about a hundred words, do not tell its story alone.
 const TERSE: usize = 560;
@@ -28,6 +29,7 @@ struct Sections<'a> {
     is_for_beginners: bool,
     /// The chapters of an unlisted lesson are named in lower case.
     has_labels: bool,
+    is_numbered_by_author: bool,
 }
 
 pub(super) fn sections(article: &Article, writer: &Writer, card: Option<&Card>) -> Vec<Element> {
@@ -35,11 +37,14 @@ pub(super) fn sections(article: &Article, writer: &Writer, card: Option<&Card>) 
     let lengths = chapters
         .iter()
         .map(|chapter| length(chapter.prose.get(Lang::En)));
+    let names = chapters.iter().map(|chapter| chapter.name.get(writer.lang));
+    let names: Vec<&str> = names.filter(|name| !name.is_empty()).collect();
     let mut sections = Sections {
         article,
         writer,
         painters: [WIDE, NARROW].map(|width| Painter::new(chapters, width, writer.lang)),
         is_terse: lengths.sum::<usize>() < TERSE,
+        is_numbered_by_author: are_numbered(&names),
         has_labels: card.is_some_and(|card| !card.is_listed()),
         is_for_beginners: card.is_some_and(|card| card.group == Group::Start),
     };
@@ -71,10 +76,11 @@ impl Sections<'_> {
             needs_moves || is_chart == Some(true),
         ));
         if let Some(asked) = &chapter.question {
-            let reads_map = matches!(chapter.picture, Some(Picture::Map { .. }));
-            more.push(question(writer, asked, reads_map));
+            more.push(question(writer, chapter, asked));
             more.extend((!asked.hint.is_empty()).then(|| writer.hint(&asked.hint)));
             more.extend(predicted_map(writer, chapter));
+            let after = writer.prose(chapter.after.get(lang));
+            more.extend((!after.is_empty()).then(|| div("book-prose").children(after)));
         } else if is_chart != Some(true) {
             more.splice(0..0, term_notes(told));
         }
@@ -113,18 +119,27 @@ impl Sections<'_> {
     }
 
     fn heading(&self, at: usize) -> Option<Element> {
-        let name = Some(&self.article.chapters[at].name).filter(|name| !name.is_empty())?;
-        let number = element("span")
-            .class("chapter-number")
-            .child((at + 1).to_string())
-            .child(element("span").child(". "));
+        let chapters = &self.article.chapters;
+        let Chapter { id, name, .. } = Some(&chapters[at]).filter(|it| !it.name.is_empty())?;
+        let mut number = element("span").class("chapter-number");
+        if !self.is_numbered_by_author {
+            let named = chapters[..=at].iter().filter(|it| !it.name.is_empty());
+            number = number
+                .child(named.count().to_string())
+                .child(element("span").child(". "));
+        }
+        let lesson = self.article.lesson.as_ref();
+        let heading = match lesson.and_then(|lesson| lesson.article_text().opening.as_ref()) {
+            Some(opening) if opening == id => element("h2"),
+            _ => element("h2").heading(name.get(self.writer.lang), Some(id)),
+        };
         let words = element("span").class(if self.has_labels {
             "chapter-name is-label"
         } else {
             "chapter-name"
         });
         Some(
-            element("h2")
+            heading
                 .child(number)
                 .child(words.children(self.writer.line(name))),
         )
@@ -237,7 +252,7 @@ impl Sections<'_> {
         };
         let is_wanted = self.is_for_beginners && chapter.question.is_none();
         (is_wanted && moment.shot.layout() == StageLayout::Servers).then(|| {
-            div("chapter-key").children([
+            div("chapter-key").role(Role::Decoration).children([
                 entry(
                     "volatile",
                     "a write that is only in memory",
@@ -272,7 +287,8 @@ fn length(nodes: &[Block]) -> usize {
 fn term_notes(blocks: &[Block]) -> Option<Element> {
     let mut lines = Vec::new();
     add_terms(blocks, &mut lines);
-    (lines.len() <= 2).then(|| filled("chapter-terms", lines.into_iter().map(explanation)))?
+    let notes = filled("chapter-terms", lines.iter().copied().map(explanation))?;
+    (lines.len() <= 2).then(|| notes.role(Role::Decoration))
 }
 
 /// A single move needs no list, because it is the figure's caption.

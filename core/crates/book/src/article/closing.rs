@@ -9,13 +9,18 @@ use zablab_view::Lang;
 use super::content::{Exercise, is_wide};
 use super::writer::{Writer, div};
 use crate::prose::term_id;
-use crate::tree::{Element, element};
+use crate::tree::{Element, Role, element};
 
 /// `blocks` are the point and what follows it in its chapter.
 pub(crate) fn remember(writer: &Writer, blocks: &[Block]) -> Option<Element> {
     let (point, rest) = blocks.split_at_checked(1)?;
     let has_label = matches!(point, [Block::Element(Kind::Takeaway, _)]);
-    let label = (!has_label).then(|| writer.word("p", "Remember", "记住").class("book-kicker"));
+    let label = (!has_label).then(|| {
+        writer
+            .word("p", "Remember", "记住")
+            .class("book-kicker")
+            .role(Role::Label)
+    });
     let point = div("book-point book-prose").children(writer.prose(point));
     let class = if rest.iter().any(is_wide) {
         "chapter-text book-columns"
@@ -46,7 +51,11 @@ pub(super) fn task(writer: &Writer, exercise: &Exercise, is_bundled: bool) -> El
     if let Some(from) = &exercise.from {
         rules = say!(lang, "Start from the chapter “{name}”. ", "从“{name}”一章开始。"; name = from.get(lang));
     }
-    let mut heading = writer.word("h2", "Your turn", "轮到你了");
+    let mut heading = if is_bundled || exercise.heading.is_empty() {
+        writer.word("h2", "Your turn", "轮到你了")
+    } else {
+        element("h2").children(writer.line(&exercise.heading))
+    };
     let (mut goals, mut hint) = (element("div"), None);
     if let Some(task) = &exercise.task {
         heading = element("h2")
@@ -73,6 +82,7 @@ pub(super) fn task(writer: &Writer, exercise: &Exercise, is_bundled: bool) -> El
     let actions = div("book-actions")
         .children(button)
         .children(hint.map(|hint| writer.hint(hint)));
+    let heading = heading.heading(exercise.heading.get(lang), None);
     let text = div("book-prose").children(writer.prose(exercise.prose.get(lang)));
     element("section")
         .class("book-task book-columns")

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use zablab_lab::lesson::{Element, Lesson, Node, Prose};
-use zablab_lab::{ClientConsole, ConsoleLine, Handout, Lab, Question, StoryView};
+use zablab_lab::{ClientConsole, ConsoleLine, Handout, Lab, QuestionText, StoryView};
 use zablab_view::figure::FigureMoment;
 use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
@@ -29,6 +29,14 @@ impl Article {
 
     fn collect(handout: Handout, lesson: Option<&Arc<Lesson>>, title: Text) -> Self {
         let mut chapters = chapters(&handout);
+        // A run of the reader's own has none of the lesson's chapters.
+        let told = lesson.filter(|_| chapters.iter().any(|chapter| !chapter.id.is_empty()));
+        let text = told.map(|lesson| lesson.article_text());
+        for (id, around) in text.iter().flat_map(|text| &text.questions) {
+            if let Some(chapter) = chapters.iter_mut().find(|chapter| chapter.id == *id) {
+                restore_order(chapter, around);
+            }
+        }
         if handout.awaits_answer {
             withhold_replies(&mut chapters);
         }
@@ -36,26 +44,16 @@ impl Article {
         if let Some((last, ending)) = chapters.last_mut().zip(ending) {
             finish(last, ending);
         }
-        // The chapter "Start" has the text below the title as its own.
-        let is_new = |summary: &&Text| {
-            handout.chapters.first().is_some_and(|(first, _)| {
-                !first.name.is_empty()
-                    && !first
-                        .moment
-                        .text
-                        .get(Lang::En)
-                        .starts_with(summary.get(Lang::En))
-            })
-        };
-        let summary = lesson.map(|lesson| lesson.summary()).filter(is_new);
         Self {
             lesson: lesson.cloned(),
             title,
-            introduction: summary.map(plain).unwrap_or_default(),
+            introduction: text
+                .map(|text| formatted(&text.introduction))
+                .unwrap_or_default(),
             chapters,
             awaits_answer: handout.awaits_answer,
             corrections_note: ending.and_then(|ending| ending.corrections_note.clone()),
-            exercise: exercise(&handout),
+            exercise: told.and_then(|lesson| exercise(&handout, lesson)),
             id: handout.lesson_id,
         }
     }
@@ -63,6 +61,28 @@ impl Article {
 
 fn plain(text: &Text) -> Blocks {
     Blocks::of(&Prose::default(), text)
+}
+
+fn formatted(prose: &Prose) -> Blocks {
+    Blocks::of(prose, &Text::default())
+}
+
+/// Puts the texts around a question back where the author wrote them.
+fn restore_order(chapter: &mut Chapter, text: &QuestionText) {
+    match &text.chapter {
+        Some(prose) => chapter.prose = formatted(prose),
+        None => (chapter.name, chapter.prose) = Default::default(),
+    }
+    chapter.context = text.context.clone();
+    chapter.explanation = text.explanation.clone();
+    chapter.after = text.after.clone();
+    let answers = chapter
+        .question
+        .iter_mut()
+        .flat_map(|question| &mut question.answers);
+    for (answer, reply) in answers.zip(&text.replies) {
+        (answer.why, answer.reply) = (Text::default(), reply.clone());
+    }
 }
 
 fn chapters(handout: &Handout) -> Vec<Chapter> {
@@ -103,6 +123,9 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
             point: [None; 2],
             button: details.button.clone(),
             question: question.cloned(),
+            context: Prose::default(),
+            explanation: Prose::default(),
+            after: Prose::default(),
             picture,
             predicted_map: predicted_map.map(|(_, title, map)| (title.clone(), map.clone())),
             moves: moves[earlier_moves..].to_vec(),
@@ -154,15 +177,19 @@ fn withhold_replies(chapters: &mut [Chapter]) {
     };
     open.button = Text::default();
     let passed: Vec<String> = earlier.iter().map(|chapter| chapter.id.clone()).collect();
-    let closed = earlier
-        .iter_mut()
-        .filter_map(|chapter| chapter.question.as_mut());
-    let waiting =
-        closed.filter(|question| !question.then.is_empty() && !passed.contains(&question.then));
-    waiting.chain(&mut open.question).for_each(remove_replies);
+    let waiting = earlier.iter_mut().filter(|chapter| {
+        let question = chapter.question.as_ref();
+        question
+            .is_some_and(|question| !question.then.is_empty() && !passed.contains(&question.then))
+    });
+    waiting.chain([open]).for_each(remove_replies);
 }
 
-fn remove_replies(question: &mut Question) {
+fn remove_replies(chapter: &mut Chapter) {
+    let Some(question) = &mut chapter.question else {
+        return;
+    };
+    (chapter.explanation, chapter.after) = Default::default();
     question.joins.clear();
     (question.head, question.joined) = Default::default();
     for answer in &mut question.answers {
@@ -229,12 +256,14 @@ fn split_at_remember(blocks: &mut Vec<Node>) -> Option<()> {
     Some(())
 }
 
-fn exercise(handout: &Handout) -> Option<Exercise> {
+fn exercise(handout: &Handout, lesson: &Lesson) -> Option<Exercise> {
     let ending = handout.ending.as_ref()?;
+    let (heading, prose) = &lesson.article_text().task;
     Some(Exercise {
+        heading: heading.clone(),
         prose: match &handout.task {
-            Some(task) => Blocks::of(task.prose(), &Text::default()),
-            None => plain(ending.challenge.as_ref()?),
+            None if lesson.is_bundled() || heading.is_empty() => plain(ending.challenge.as_ref()?),
+            _ => formatted(prose),
         },
         task: handout.task.clone(),
         from: ending.back_to.clone(),

@@ -31,7 +31,8 @@ pub struct Article {
 pub(crate) struct Blocks(pub(crate) [Vec<Node>; 2]);
 
 pub(crate) struct Chapter {
-    /// The id and the name are empty for the present moment of a run without chapters.
+    /// The id and the name are empty for the present moment of a run without chapters. The name
+    /// is also empty for a further question of the same chapter.
     pub(crate) id: String,
     pub(crate) name: Text,
     /// The author's whole text, or else the engine's sentence.
@@ -45,6 +46,12 @@ pub(crate) struct Chapter {
     pub(crate) button: Text,
     /// If it is scored and open, it has no replies, no right answer and no bracket.
     pub(crate) question: Option<Question>,
+    /// The text between the question and its answers.
+    pub(crate) context: Prose,
+    /// What every reply goes on to say. It is withheld with the replies, and so is `after`.
+    pub(crate) explanation: Prose,
+    /// The sections that follow the question.
+    pub(crate) after: Prose,
     /// `None` if nothing has happened since the previous picture.
     pub(crate) picture: Option<Picture>,
     /// The map that the question predicts, with its title. It is folded away like the replies.
@@ -71,6 +78,8 @@ pub(crate) enum Picture {
 pub(crate) struct Exercise {
     /// `None` if the lesson only invites the reader to experiment.
     pub(crate) task: Option<Arc<Task>>,
+    /// Its heading in the author's file.
+    pub(crate) heading: Text,
     /// The task's text, or that invitation.
     pub(crate) prose: Blocks,
     /// The name of the chapter at which it starts, unless that is the last one.
@@ -125,6 +134,9 @@ impl Article {
             {
                 add_terms(answer.reply.get(lang), &mut lines);
             }
+            for prose in [&chapter.context, &chapter.explanation, &chapter.after] {
+                add_terms(prose.get(lang), &mut lines);
+            }
         }
         if let Some(exercise) = &self.exercise {
             add_terms(exercise.prose.get(lang), &mut lines);
@@ -147,6 +159,9 @@ pub(super) fn add_terms(nodes: &[Node], lines: &mut Vec<&'static str>) {
 pub(crate) fn is_wide(block: &Node) -> bool {
     match block {
         Node::Element(Element::Paragraph, inside) => matches!(inside[..], [Node::Image(_)]),
-        _ => matches!(block, Node::CodeBlock(_) | Node::Element(Element::Table, _)),
+        _ => matches!(
+            block,
+            Node::CodeBlock(_) | Node::Element(Element::Language(_) | Element::Table, _)
+        ),
     }
 }

@@ -5,7 +5,9 @@ mod chapter;
 pub(crate) mod closing;
 mod collect;
 pub(crate) mod content;
+mod inner_links;
 pub(crate) mod map;
+mod numbering;
 mod question;
 pub(crate) mod stage;
 #[cfg(test)]
@@ -38,8 +40,12 @@ impl Article {
             .find(|card| Some(&card.id) == self.id.as_ref());
         let header = element("header")
             .children(card.map(|card| self.place(&writer, options.cards, card)))
-            .child(element("h1").children(writer.line(&self.title)))
-            .child(div("book-lede").children(writer.prose(self.introduction.get(lang))));
+            .child(
+                element("h1")
+                    .heading(self.title.get(lang), None)
+                    .children(writer.line(&self.title)),
+            )
+            .child(div("book-lede book-prose").children(writer.prose(self.introduction.get(lang))));
         let awaited = self.awaits_answer.then_some(lang.pick(
             "This question counts for your score. Answer it in the lesson to read on.",
             "这道题计入成绩。在课程中作答后，才能继续阅读。",
@@ -47,7 +53,7 @@ impl Article {
         let note = awaited.or(self.corrections_note.as_ref().map(|note| note.get(lang)));
         let task = |exercise| closing::task(&writer, exercise, self.id.is_some());
         let onward = card.filter(|_| !self.awaits_answer);
-        element("article")
+        let article = element("article")
             .class("book")
             .with("lang", writer.text_tag)
             .child(header)
@@ -55,7 +61,8 @@ impl Article {
             .children(note.map(|note| writer.note(note)))
             .children(self.exercise.as_ref().map(task))
             .children(closing::terms(&writer, self.terms(lang)))
-            .children(onward.and_then(|card| closing::neighbours(&writer, options.cards, card)))
+            .children(onward.and_then(|card| closing::neighbours(&writer, options.cards, card)));
+        inner_links::connected(article)
     }
 
     /// "Start here · Lesson 1 of 6 · 4 minutes"
@@ -118,16 +125,18 @@ pub fn unit_cover(
         div("book-prose").children(writer.prose(prose.get(lang)))
     });
     let entries = unit.parts.iter().enumerate().map(entry);
-    element("article")
+    let title = unit.title.get(lang);
+    let cover = element("article")
         .class("book book-cover")
         .with("lang", writer.text_tag)
-        .child(element("header").child(element("h1").child(unit.title.get(lang))))
+        .child(element("header").child(element("h1").heading(title, None).child(title)))
         .children([
             above,
             element("ol").class("book-contents").children(entries),
             below,
         ])
-        .children(closing::terms(&writer, terms))
+        .children(closing::terms(&writer, terms));
+    inner_links::connected(cover)
 }
 
 /// The patterns that the pictures refer to. A document needs them once.

@@ -1,13 +1,14 @@
 //! A question whose replies are folded, so that answering needs no script and records nothing.
 
+use zablab_lab::lesson::Prose;
 use zablab_lab::{Choice, Question};
 
-use super::content::Blocks;
+use super::content::{Blocks, Chapter, Picture};
 use super::writer::{Writer, div};
-use crate::tree::{Element, element};
+use crate::tree::{Element, Role, element};
 
-pub(super) fn question(writer: &Writer, question: &Question, reads_map: bool) -> Element {
-    let kicker = if reads_map {
+pub(super) fn question(writer: &Writer, chapter: &Chapter, question: &Question) -> Element {
+    let kicker = if matches!(chapter.picture, Some(Picture::Map { .. })) {
         writer.word("p", "Read the map", "看图作答")
     } else {
         writer.word("p", "Predict", "猜一猜")
@@ -16,7 +17,11 @@ pub(super) fn question(writer: &Writer, question: &Question, reads_map: bool) ->
     let answer = |(letter, answer): (char, &Choice)| {
         let label = element(if has_replies { "summary" } else { "p" })
             .child(element("b").child(letter.to_string()))
-            .child(element("span").children(writer.line(&answer.text)));
+            .child(
+                element("span")
+                    .role(Role::Answer(letter))
+                    .children(writer.line(&answer.text)),
+            );
         if !has_replies {
             return div("book-answer").child(label);
         }
@@ -28,12 +33,28 @@ pub(super) fn question(writer: &Writer, question: &Question, reads_map: bool) ->
             })
             .with("name", format!("answer-{}", question.at))
             .child(label)
-            .child(reply(writer, question, answer))
+            .child(reply(writer, question, answer).role(Role::Reply(Some(letter))))
     };
+    let text = |class, prose: &Prose, role| {
+        let blocks = prose.get(writer.lang);
+        (!blocks.is_empty()).then(|| div(class).role(role).children(writer.prose(blocks)))
+    };
+    let stem = element("h3").heading(question.stem.get(writer.lang), None);
     div("book-question")
+        .role(Role::Question)
         .child(kicker.class("book-kicker"))
-        .child(element("h3").children(writer.line(&question.stem)))
+        .child(stem.children(writer.line(&question.stem)))
+        .children(text(
+            "book-context book-prose",
+            &chapter.context,
+            Role::Context,
+        ))
         .children(('A'..).zip(&question.answers).map(answer))
+        .children(text(
+            "book-explanation book-prose",
+            &chapter.explanation,
+            Role::Reply(None),
+        ))
 }
 
 fn reply(writer: &Writer, question: &Question, answer: &Choice) -> Element {

@@ -9,7 +9,7 @@ use zablab_view::stage::{Animation, Shot, StageLayout, SvgGroup};
 
 use super::content::{Chapter, Picture};
 use super::writer::div;
-use crate::tree::{Element, Node, element};
+use crate::tree::{Element, Node, Role, Stage, element};
 
 pub(crate) const WIDE: u32 = 696;
 pub(crate) const NARROW: u32 = 358;
@@ -59,11 +59,11 @@ impl Painter {
     }
 
     pub(crate) fn paint(&mut self, chapter: &Chapter, moment: &FigureMoment) -> Painting {
-        let mut whole = div(if self.width == WIDE {
-            "at-wide"
+        let mut whole = if self.width == WIDE {
+            div("at-wide")
         } else {
-            "at-narrow"
-        });
+            div("at-narrow").role(Role::Decoration)
+        };
         let Some((names, other)) = &moment.beside else {
             let stage = self.laid_out(&moment.shot);
             let chart = self.chart(chapter, &moment.shot, &stage);
@@ -141,12 +141,12 @@ impl Painter {
             None => ink.markup(&groups),
         };
         self.previous[side] = groups;
-        let svg = element("svg")
-            .class("stage")
-            .with("viewBox", format!("0 0 {width} {height}"))
-            .with("role", "img")
-            .with("aria-label", description(shot, self.lang));
-        Node::Svg(svg.child(Node::Svg(inside)).to_string())
+        Node::Stage(Stage {
+            width,
+            height,
+            description: description(shot, self.lang),
+            body: inside,
+        })
     }
 
     /// The picture while a reply is open, if the question has a bracket.

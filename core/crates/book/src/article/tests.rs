@@ -39,6 +39,8 @@ explained-at: three
 - [ ] No
   > SECRET too.
 
+SECRET for both.
+
 ## Two {#two}
 
 ```zab
@@ -60,6 +62,10 @@ bracket-text: SECRET bracket
   > SECRET reply about a snapshot.
 - [ ] There
   > SECRET reply.
+
+SECRET explanation.
+
+### SECRET section
 
 ## SECRET name {#three}
 

@@ -1,12 +1,10 @@
-//! Writes an article's tree as CommonMark with tables, and without any HTML.
+//! Writes an article's tree as CommonMark with tables and strike-through, and without any HTML.
 
 use super::pictures::Pictures;
-use crate::tree::{Element, Node, Widget};
+use crate::tree::{Element, Node, Role, Stage, Widget};
 
-/// These parts repeat others, or make sense only with the article's style sheet.
-const LEFT_OUT: [&str; 3] = ["at-narrow", "chapter-key", "chapter-terms"];
-const INLINE: [&str; 11] = [
-    "a", "b", "br", "code", "em", "img", "math", "s", "small", "span", "strong",
+const INLINE: [&str; 12] = [
+    "a", "b", "br", "code", "del", "em", "img", "math", "s", "small", "span", "strong",
 ];
 
 pub(super) fn of(article: &Element, pictures: &mut Pictures) -> String {
@@ -44,13 +42,13 @@ impl Markdown<'_> {
 
     fn block(&mut self, block: &Element) -> String {
         let inside = &block.children;
+        if let Some(level) = block.heading_level() {
+            return format!("{} {}", "#".repeat(level), self.one_line(inside));
+        }
         match block.tag {
-            _ if LEFT_OUT.iter().any(|class| has_class(block, class)) => String::new(),
-            _ if has_class(block, "book-question") => self.question(block),
-            _ if has_class(block, "book-kicker") => emphasised(&self.line(inside), "**"),
-            "h1" => format!("# {}", self.one_line(inside)),
-            "h2" => format!("## {}", self.one_line(inside)),
-            "h3" => format!("### {}", self.one_line(inside)),
+            _ if block.role == Some(Role::Decoration) => String::new(),
+            _ if block.role == Some(Role::Question) => self.question(block),
+            _ if block.role == Some(Role::Label) => emphasised(&self.line(inside), "**"),
             "summary" => emphasised(&self.line(inside), "**"),
             "figure" => {
                 let mut parts = elements(block).flat_map(elements);
@@ -68,9 +66,13 @@ impl Markdown<'_> {
             "ol" | "ul" => self.list(block),
             "table" => self.table(block),
             "pre" => {
-                let code = plain(block);
+                let code = block.text();
                 let fence = fence(&code, 3);
-                format!("{fence}\n{}\n{fence}", code.trim_end())
+                let language = match &block.role {
+                    Some(Role::Code(name)) => name,
+                    _ => "",
+                };
+                format!("{fence}{language}\n{}\n{fence}", code.trim_end())
             }
             _ => self.blocks(inside),
         }
@@ -78,25 +80,24 @@ impl Markdown<'_> {
 
     /// Markdown cannot fold, so the replies come after all the answers.
     fn question(&mut self, question: &Element) -> String {
-        let stem = elements(question).find(|part| part.tag == "h3");
-        let stem = stem.map(|stem| self.block(stem)).unwrap_or_default();
-        let (mut answers, mut replies) = (Vec::new(), Vec::new());
-        for answer in elements(question).filter(|part| has_class(part, "book-answer")) {
-            if let [Node::Element(label), reply @ ..] = &answer.children[..]
-                && let [Node::Element(letter), words @ ..] = &label.children[..]
-            {
-                let letter = plain(letter);
-                answers.push(format!("- {letter}: {}", self.one_line(words)));
-                replies.extend(
-                    (!reply.is_empty()).then(|| format!("{letter}: {}", self.blocks(reply))),
-                );
+        let (mut parts, mut answers, mut replies) = (Vec::new(), Vec::new(), Vec::new());
+        for part in with_roles(question) {
+            match part.role {
+                Some(Role::Answer(letter)) => {
+                    answers.push(format!("- {letter}: {}", self.one_line(&part.children)))
+                }
+                Some(Role::Reply(Some(letter))) => {
+                    replies.push(format!("{letter}: {}", self.block(part)))
+                }
+                Some(Role::Reply(None)) => replies.push(self.block(part)),
+                _ => parts.push(self.block(part)),
             }
         }
-        paragraphs([
-            stem,
+        parts.extend([
             answers.join("\n"),
             indented(&paragraphs(replies), "> ", "> "),
-        ])
+        ]);
+        paragraphs(parts)
     }
 
     fn list(&mut self, list: &Element) -> String {
@@ -144,7 +145,8 @@ impl Markdown<'_> {
             let piece = match node {
                 Node::Text(text) => escaped(text),
                 Node::Element(inner) => self.inline(inner),
-                Node::Svg(svg) => self.stage(svg).unwrap_or_default(),
+                Node::Stage(stage) => self.stage(stage),
+                Node::Svg(_) => String::new(),
             };
             if needs_space(&line, &piece) {
                 line.push(' ');
@@ -154,13 +156,12 @@ impl Markdown<'_> {
         line
     }
 
-    fn stage(&mut self, svg: &str) -> Option<String> {
-        let (description, path) = self.pictures.stage(svg)?;
-        let image = image(&description, &path);
-        Some(match &self.player {
+    fn stage(&mut self, stage: &Stage) -> String {
+        let image = image(&stage.description, &self.pictures.stage(stage));
+        match &self.player {
             Some(address) => format!("[{image}]({address})"),
             None => image,
-        })
+        }
     }
 
     fn inline(&mut self, part: &Element) -> String {
@@ -176,11 +177,12 @@ impl Markdown<'_> {
             }
             "b" | "strong" => emphasised(&inside, "**"),
             "em" => emphasised(&inside, "*"),
+            "del" => emphasised(&inside, "~~"),
             "small" => format!(" {} ", inside.trim()),
             "br" => "\n".to_owned(),
             "math" => escaped(attribute("alttext")),
             "code" => {
-                let code = plain(part).replace(['\n', '\r'], " ");
+                let code = part.text().replace(['\n', '\r'], " ");
                 let (fence, space) = (fence(&code, 1), if code.contains('`') { " " } else { "" });
                 format!("{fence}{space}{code}{space}{fence}")
             }
@@ -200,18 +202,14 @@ fn elements(parent: &Element) -> impl Iterator<Item = &Element> {
     })
 }
 
-fn has_class(part: &Element, class: &str) -> bool {
-    part.attribute("class")
-        .is_some_and(|all| all.split(' ').any(|name| name == class))
-}
-
-fn plain(part: &Element) -> String {
-    let text = |node: &Node| match node {
-        Node::Text(text) => text.replace('\r', "\n"),
-        Node::Element(inner) => plain(inner),
-        Node::Svg(_) => String::new(),
-    };
-    part.children.iter().map(text).collect()
+/// The outermost elements inside `parent` that have a role.
+fn with_roles(parent: &Element) -> Vec<&Element> {
+    elements(parent)
+        .flat_map(|part| match part.role {
+            Some(_) => vec![part],
+            None => with_roles(part),
+        })
+        .collect()
 }
 
 fn paragraphs(parts: impl IntoIterator<Item = String>) -> String {
@@ -249,11 +247,24 @@ fn emphasised(text: &str, stars: &str) -> String {
 /// Whether two pieces would mean something else side by side. In Chinese, for example, the stars of
 /// `**记住：**` do not end the emphasis if a letter follows them.
 fn needs_space(before: &str, after: &str) -> bool {
-    let emphasis = before
-        .strip_suffix('*')
-        .map(|rest| rest.trim_end_matches('*'));
-    let ends_in_sign = emphasis.is_some_and(|words| !words.ends_with(char::is_alphanumeric));
+    const MARKS: [char; 2] = ['*', '~'];
+    let ends_in_sign = (before
+        .chars()
+        .next_back()
+        .filter(|mark| MARKS.contains(mark)))
+    .is_some_and(|mark| {
+        !before
+            .trim_end_matches(mark)
+            .ends_with(char::is_alphanumeric)
+    });
+    let begins_with_sign =
+        (after.chars().next().filter(|mark| MARKS.contains(mark))).is_some_and(|mark| {
+            !after
+                .trim_start_matches(mark)
+                .starts_with(char::is_alphanumeric)
+        });
     ends_in_sign && after.starts_with(char::is_alphanumeric)
+        || begins_with_sign && before.ends_with(char::is_alphanumeric)
         || before.ends_with('!') && after.starts_with('[')
         || before.ends_with('`') && after.starts_with('`')
 }

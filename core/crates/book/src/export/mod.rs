@@ -1,15 +1,16 @@
 //! A lesson or a unit as files for a teacher's own site: self-contained HTML, or plain Markdown.
 
+mod heading_links;
 pub mod mark;
 mod markdown;
 mod pictures;
 
 use std::sync::Arc;
 
-use zablab_lab::LESSON_LINK_MAX;
 use zablab_lab::course::{Course, LinkTarget};
 use zablab_lab::lesson::{Lesson, LessonImages};
 use zablab_lab::navigation::{Address, Key, UnitFile};
+use zablab_lab::{LESSON_LINK_MAX, without_comments};
 use zablab_view::Lang;
 
 use self::mark::{HTML_MARK, MARKDOWN_MARK};
@@ -54,7 +55,8 @@ impl Export {
     /// `source` is the id of a bundled lesson, or the path of a teacher's.
     pub fn lesson(&self, source: &str, lesson: &Arc<Lesson>) -> Result<Exported, ExportError> {
         let article = self.article(source, lesson, self.links(None, &[]))?;
-        Ok(self.exported(&stem(source), lesson.title().get(self.lang), vec![article]))
+        let document = (stem(source), lesson.title().get(self.lang), vec![article]);
+        Ok(self.linked(vec![document]).remove(0))
     }
 
     /// The cover as `index`, and then the lessons. Their numbers keep equal names apart.
@@ -68,7 +70,7 @@ impl Export {
         let links = |part| self.links(Some(UnitFile { unit, part }), &files);
         let cover = unit_cover(unit, &self.options(&links(None)), &|at| Some(file(at)));
         let title = unit.title.get(self.lang);
-        let mut all = vec![self.exported("index", title, vec![cover])];
+        let mut all = vec![("index".to_owned(), title, vec![cover])];
         let way = |file: String, label: String| {
             element("p").child(element("a").with("href", file).child(label))
         };
@@ -80,9 +82,9 @@ impl Export {
                 .child(way(self.file_name("index"), format!("↑ {title}")))
                 .children(next.map(|next| way(file(at + 1), format!("{next} →"))));
             let article = self.article(source(at), &part.lesson, links(Some(at)))?;
-            all.push(self.exported(&name(at), part.title.get(self.lang), vec![article, ways]));
+            all.push((name(at), part.title.get(self.lang), vec![article, ways]));
         }
-        Ok(all)
+        Ok(self.linked(all))
     }
 
     fn article(
@@ -127,6 +129,20 @@ impl Export {
         format!("{name}.{}", if self.is_markdown { "md" } else { "html" })
     }
 
+    /// Exports documents that may link to each other. Each is a name, a title and its parts.
+    fn linked(&self, mut documents: Vec<(String, &str, Vec<Element>)>) -> Vec<Exported> {
+        if self.is_markdown {
+            let files = documents
+                .iter_mut()
+                .map(|(name, _, parts)| (self.file_name(name), &mut parts[0]));
+            heading_links::redirect(files.collect());
+        }
+        documents
+            .into_iter()
+            .map(|(name, title, parts)| self.exported(&name, title, parts))
+            .collect()
+    }
+
     fn exported(&self, name: &str, title: &str, parts: Vec<Element>) -> Exported {
         let (text, pictures) = if self.is_markdown {
             let mut pictures = pictures::Pictures::new(name, title, self.lang);
@@ -147,10 +163,9 @@ impl Export {
 
 /// The lesson for a link. The stage needs no images, so they are left out if they do not fit.
 fn fragment(lesson: &Lesson) -> Option<String> {
-    let (texts, _) = LessonImages::split(lesson.files());
-    let mut fragments = [lesson.files(), &texts]
-        .into_iter()
-        .map(|files| files.fragment());
+    let files = without_comments(lesson.files());
+    let (texts, _) = LessonImages::split(&files);
+    let mut fragments = [&files, &texts].into_iter().map(|files| files.fragment());
     fragments.find(|fragment| fragment.len() <= LESSON_LINK_MAX)
 }
 

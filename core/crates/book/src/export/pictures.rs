@@ -6,6 +6,7 @@ use zablab_view::{Lang, Text};
 
 use crate::site::OutputFile;
 use crate::site::document::STYLES;
+use crate::tree::Stage;
 
 /// An article shows these marks only while a reply is unfolded.
 const UNANSWERED: &str = ".ink-answered { opacity: 0 }";
@@ -27,20 +28,11 @@ impl Pictures {
         }
     }
 
-    /// Saves a stage as a file that needs no style sheet, and returns its description and its path.
-    /// A symbol has no description, and is left out.
-    pub(super) fn stage(&mut self, svg: &str) -> Option<(String, String)> {
-        let (tag, body) = svg.strip_suffix("</svg>")?.split_once('>')?;
-        let value = |start: &str| tag.split_once(start)?.1.split('"').next();
-        let (width, height) = value(" viewBox=\"0 0 ")?.split_once(' ')?;
-        let description = value(" aria-label=\"")?
-            .replace("&quot;", "\"")
-            .replace("&lt;", "<")
-            .replace("&gt;", ">")
-            .replace("&amp;", "&");
-        let size = (width.parse().ok()?, height.parse().ok()?);
-        let file = self.figure.file(size, &description, body);
-        Some((description, self.add("svg", file.text.into_bytes())))
+    /// Saves a stage as a file that needs no style sheet, and returns its path.
+    pub(super) fn stage(&mut self, stage: &Stage) -> String {
+        let size = (stage.width as f32, stage.height as f32);
+        let file = self.figure.file(size, &stage.description, &stage.body);
+        self.add("svg", file.text.into_bytes())
     }
 
     /// Saves an image of the author's, and returns its path.

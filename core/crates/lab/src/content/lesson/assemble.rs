@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::article_text::ArticleText;
 use super::check::AnswerClaims;
 use super::guide::{Choice, Guide, Question};
 use super::markdown::is_chinese;
@@ -33,7 +34,8 @@ pub(super) struct Assembly {
     pub(super) script: LessonScript,
     pub(super) task_lines: TaskLines,
     claims: Vec<AnswerClaims>,
-    explained: Explained,
+    pub(super) article: ArticleText,
+    pub(super) explained: Explained,
     folds_why: bool,
     /// The ids that the author wrote. Generated ids must avoid them.
     reserved: BTreeSet<String>,
@@ -62,6 +64,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
         script: outline.top.script.clone(),
         task_lines: TaskLines::default(),
         claims: Vec::new(),
+        article: ArticleText::default(),
         explained: Explained::default(),
         folds_why: outline.top.settings.folds_why(&mut problems),
         reserved: ids.gather(),
@@ -88,6 +91,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
     let summary = assembly.text(top, |section| {
         plain(section.prose.get(..1).unwrap_or_default())
     });
+    let dead_links = assembly.dead_links((&outline, translation.as_ref()));
     let mut formula_lines = outline.formula_lines;
     translation
         .iter()
@@ -116,6 +120,8 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
             lang: translation.is_none().then_some(assembly.lang),
             lang_tags: tags(&language, translation.as_ref()),
             summary,
+            article: assembly.article,
+            dead_links,
             formula_lines,
             script: assembly.script,
             checks: outline.checks,
@@ -191,7 +197,10 @@ impl Assembly {
             .is_none_or(|(it, _)| it.script.has_commands());
         if is_watched || !outline.top.questions.is_empty() {
             let id = self.free_id(OPENING);
+            self.article.opening = Some(id.clone());
             self.add_chapter(top, id, text!("Start", "开始"), chapters.is_empty());
+        } else {
+            self.article.introduction = Prose::without_terms(self.both(top, |it| it.prose.clone()));
         }
         for (at, pair) in chapters.iter().enumerate() {
             let id = self.chapter_id(pair.0, at + 1);
@@ -220,7 +229,51 @@ impl Assembly {
             if let Some((line, _)) = task.0.map {
                 self.problems.warn(line, outline::misplaced_map());
             }
+            if at == 0
+                && chapters
+                    .last()
+                    .is_some_and(|(last, _)| last.line > task.0.line)
+            {
+                self.problems.warn(task.0.line, text!(
+                    "This task is shown after the last chapter. Move it to the end of the file.",
+                    "任务总是显示在最后一章之后，请把它移到文件末尾。"
+                ));
+            }
             self.add_task(task, at == 0);
+        }
+    }
+
+    fn dead_links(&self, (own, other): WithTranslation<LessonOutline>) -> Vec<LessonProblem> {
+        let mut problems = Problems::default();
+        for outline in std::iter::once(own).chain(other) {
+            for (line, slug) in &outline.unknown_links {
+                let names = [slug.as_str(), slug.trim_start_matches("ch-")];
+                if !names
+                    .iter()
+                    .any(|id| self.lesson.chapters.contains_key(*id))
+                {
+                    problems.warn(*line, text!(
+                        "No heading is called #{slug}. Write the heading's words in lower case, with hyphens for spaces.",
+                        "找不到 #{slug} 对应的标题。请照标题的文字来写，字母用小写，空格换成连字符。"; slug
+                    ));
+                }
+            }
+            problems.in_translation = true;
+        }
+        problems.all
+    }
+
+    pub(super) fn chapter_prose(
+        &self,
+        texts: [(Lang, Vec<Node>); 2],
+        is_last: bool,
+        explained: &mut Explained,
+    ) -> Prose {
+        let texts = texts.map(|(lang, nodes)| (lang, with_takeaway(&nodes, is_last)));
+        if self.folds_why {
+            Prose::folding_why(texts, explained)
+        } else {
+            Prose::new(texts, explained)
         }
     }
 
@@ -288,12 +341,14 @@ impl Assembly {
         {
             previous.next = button;
         }
-        let texts = self.both(pair, |section| with_takeaway(&section.prose, is_last));
-        let prose = if self.folds_why {
-            Prose::folding_why(texts, &mut self.explained)
-        } else {
-            Prose::new(texts, &mut self.explained)
-        };
+        let mut question_texts = self.question_texts(pair, is_last).into_iter();
+        let mut explained = std::mem::take(&mut self.explained);
+        let prose = self.chapter_prose(
+            self.both(pair, Section::played_prose),
+            is_last,
+            &mut explained,
+        );
+        self.explained = explained;
         let mut chapter = LessonChapter {
             name,
             caption: prose.plain(),
@@ -330,6 +385,9 @@ impl Assembly {
             }
             if let Some(question) = section.questions.get(at) {
                 self.add_question((question, pair.1.map(|it| &it.questions[at])), &id);
+                self.article
+                    .questions
+                    .extend(question_texts.next().map(|text| (id.clone(), text)));
             }
             self.previous = Some(id.clone());
         }
@@ -360,7 +418,8 @@ impl Assembly {
         let mut answers = Vec::new();
         for (at, answer) in question.answers.iter().enumerate() {
             let reply = |it: &outline::QuestionOutline| {
-                [&it.answers[at].reply[..], &it.explanation].concat()
+                // The player shows what follows a question once that is answered.
+                [&it.answers[at].reply[..], &it.explanation, &it.after].concat()
             };
             // The user sees the feedback for only one answer, so the feedback of each answer explains its glossary terms afresh.
             let reply = Prose::new(self.both(pair, reply), &mut self.explained.clone());

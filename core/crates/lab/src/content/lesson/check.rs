@@ -74,6 +74,7 @@ impl Lesson {
     pub(crate) fn check_with(&self, other_seeds: u64, steps: u64) -> Checked {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
+        problems.all.extend_from_slice(&self.source.dead_links);
         let holds = check(&self.source, other_seeds, steps, &mut problems)
             && super::map_block::check(self, steps, &mut problems)
             && super::task_block::check(self, &mut problems);

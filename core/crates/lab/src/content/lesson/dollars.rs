@@ -51,8 +51,8 @@ fn signs(text: &str, options: Options) -> Vec<Vec<Range<usize>>> {
                 }
             }
             // LaTeX can look like emphasis or HTML, as in `$a*b*c$` or `$a<b>c$`.
-            Event::Start(Tag::Emphasis | Tag::Strong)
-            | Event::End(TagEnd::Emphasis | TagEnd::Strong)
+            Event::Start(Tag::Emphasis | Tag::Strong | Tag::Strikethrough)
+            | Event::End(TagEnd::Emphasis | TagEnd::Strong | TagEnd::Strikethrough)
             | Event::InlineHtml(_)
             | Event::SoftBreak
             | Event::HardBreak

@@ -28,8 +28,8 @@ impl Introduction {
             has_script: sections.any(|it| it.script.has_commands()),
             lang: language.side,
             lang_tag: language.tag,
+            text: outline.top.played_prose(),
             title: outline.top.heading,
-            text: outline.top.prose,
         })
     }
 

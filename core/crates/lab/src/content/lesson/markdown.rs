@@ -2,22 +2,21 @@
 
 use std::sync::Arc;
 
-use pulldown_cmark::{BrokenLink, CodeBlockKind, CowStr, Event, LinkType, Options, Parser, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
-use super::dollars::with_literal_signs_escaped;
+use super::events::events;
 use super::images::{FileImages, not_carried};
 use super::problem::Problems;
 use super::prose::{Element, FormulaLines, Node, plain, push};
+use super::slugs::Slugs;
 use super::{Formula, Image};
-
-const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_TASKLISTS);
 
 /// The maximum nesting depth of formatting. Anything deeper is flattened, so that no file can overflow the stack.
 const DEPTH_MAX: usize = 12;
 
 pub(super) enum Block {
     /// A heading with its level, counted from 1, and its text.
-    Heading(usize, String),
+    Heading(u8, Vec<Node>),
     /// A fenced code block tagged `zab` (script), or `lesson`, `task` or `write` (settings): its info string in lower case, and
     /// its text.
     Fence(String, String),
@@ -52,49 +51,34 @@ pub(super) struct FileContext<'a> {
     pub(super) images: &'a FileImages,
     pub(super) formula_lines: &'a mut FormulaLines,
     pub(super) problems: &'a mut Problems,
-}
-
-/// The images were taken out of the text, so a reference such as `![Servers][image1]` has lost its definition.
-fn restored<'a>(link: BrokenLink<'a>, images: &FileImages) -> Option<(CowStr<'a>, CowStr<'a>)> {
-    let is_image = link.link_type == LinkType::Reference && images.get(&link.reference).is_some();
-    is_image.then(|| (link.reference, "".into()))
+    pub(super) headings: Slugs,
+    /// The links to headings, each with its line and the slug that it names.
+    pub(super) heading_links: Vec<(u32, String)>,
 }
 
 /// The addresses of the images that a text shows.
 pub(super) fn image_addresses(text: &str, images: &FileImages) -> Vec<String> {
-    if !text.contains("![") {
+    if !text.contains("![") && !text.contains('<') {
         return Vec::new();
     }
-    let text = with_plain_spelling(text);
-    let events =
-        Parser::new_with_broken_link_callback(&text, OPTIONS, Some(|it| restored(it, images)));
-    let address = |event| match event {
+    let events = events(&with_plain_spelling(text), images, &mut Problems::default());
+    let address = |(_, event)| match event {
         Event::Start(Tag::Image { dest_url, .. }) => Some(dest_url.into_string()),
         _ => None,
     };
-    events.filter_map(address).collect()
+    events.into_iter().filter_map(address).collect()
 }
 
 /// Parses a text whose lines end in `\n` into blocks, each with its line number.
 pub(super) fn blocks(text: &str, file: &mut FileContext) -> Vec<(u32, Block)> {
-    let with_formulas = with_literal_signs_escaped(text, OPTIONS);
-    let (text, options) = match &with_formulas {
-        Some(text) => (text.as_str(), OPTIONS | Options::ENABLE_MATH),
-        None => (text, OPTIONS),
-    };
-    let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
-    let line_of = |offset| ends.partition_point(|end| *end < offset) as u32 + 1;
     let (mut blocks, mut stack, mut too_deep) = (Vec::new(), Vec::<OpenElement>::new(), 0);
-    let images = file.images;
-    let events =
-        Parser::new_with_broken_link_callback(text, options, Some(|it| restored(it, images)));
-    for (event, range) in events.into_offset_iter() {
+    for (line, event) in events(text, file.images, file.problems) {
         let is_full = stack.len() == DEPTH_MAX;
         match (event, stack.last_mut()) {
             (Event::Start(_), _) if is_full => too_deep += 1,
             (Event::Start(tag), _) => stack.push(OpenElement {
                 tag,
-                line: line_of(range.start),
+                line,
                 nodes: Vec::new(),
                 tick: None,
                 items: Vec::new(),
@@ -118,25 +102,23 @@ pub(super) fn blocks(text: &str, file: &mut FileContext) -> Vec<(u32, Block)> {
                     item.tick = Some(tick);
                 }
             }
-            (Event::InlineHtml(html), _) if is_comment(&html) => {}
-            (Event::Text(it) | Event::Html(it) | Event::InlineHtml(it), Some(open)) => {
+            (Event::FootnoteReference(label), Some(open)) => {
+                let mark = vec![Node::Text(format!("[{label}]"))];
+                open.nodes.push(Node::Element(
+                    Element::FootnoteMark(label.to_lowercase()),
+                    mark,
+                ));
+            }
+            (Event::Text(it), Some(open)) => {
                 push(&mut open.nodes, Node::Text(it.into_string()));
             }
             (Event::Code(code), Some(open)) => open.nodes.push(Node::Code(code.into_string())),
             (Event::InlineMath(latex), Some(open)) => {
-                push(
-                    &mut open.nodes,
-                    formula(&latex, "$", line_of(range.start), file.problems),
-                );
+                push(&mut open.nodes, formula(&latex, "$", line, file.problems));
             }
             (Event::DisplayMath(latex), Some(open)) => {
-                push(
-                    &mut open.nodes,
-                    formula(&latex, "$$", line_of(range.start), file.problems),
-                );
+                push(&mut open.nodes, formula(&latex, "$$", line, file.problems));
             }
-            // Chinese has no spaces between words, so a wrapped line is joined to the next without one.
-            (Event::SoftBreak, _) if text[..range.start].trim_end().ends_with(is_chinese) => {}
             (Event::SoftBreak, Some(open)) => push(&mut open.nodes, Node::Text(" ".to_owned())),
             (Event::HardBreak, Some(open)) => open.nodes.push(Node::Break),
             _ => {}
@@ -148,14 +130,6 @@ pub(super) fn blocks(text: &str, file: &mut FileContext) -> Vec<(u32, Block)> {
 /// Whether this is a Chinese character or a full-width punctuation mark.
 pub(super) const fn is_chinese(sign: char) -> bool {
     matches!(sign, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}')
-}
-
-fn is_comment(html: &str) -> bool {
-    let inner = html.trim().strip_prefix("<!--");
-    inner.is_some_and(|it| {
-        it.split_once("-->")
-            .is_some_and(|(_, rest)| rest.is_empty())
-    })
 }
 
 /// Converts a formula, or keeps it as the author typed it, between its `signs`.
@@ -180,7 +154,7 @@ fn raw_text(nodes: Vec<Node>) -> String {
 }
 
 /// Returns the info string of a fenced code block that holds script or settings. Returns `None` for code that is only displayed.
-fn our_fence(tag: &Tag) -> Option<String> {
+pub(super) fn our_fence(tag: &Tag) -> Option<String> {
     let Tag::CodeBlock(CodeBlockKind::Fenced(info)) = tag else {
         return None;
     };
@@ -198,10 +172,10 @@ fn block(open: OpenElement, file: &mut FileContext) -> Option<Block> {
         return Some(Block::Fence(info, raw_text(open.nodes)));
     }
     match open.tag {
-        Tag::Heading { level, .. } => Some(Block::Heading(
-            level as usize,
-            one_line(&open.nodes, open.line, file),
-        )),
+        Tag::Heading { level, .. } => {
+            note_heading(&open.nodes, file);
+            Some(Block::Heading(level as u8, open.nodes))
+        }
         Tag::List(_) if open.items.iter().any(|(_, tick)| tick.is_some()) => {
             let items = open.items.into_iter().zip(open.nodes);
             let answers = items.map(|((line, tick), item)| {
@@ -219,15 +193,55 @@ fn block(open: OpenElement, file: &mut FileContext) -> Option<Block> {
     }
 }
 
-/// The plain text of a heading or an answer.
-fn one_line(nodes: &[Node], line: u32, file: &mut FileContext) -> String {
+fn note_heading(nodes: &[Node], file: &mut FileContext) {
+    let (words, id) = split_id(&plain(nodes));
+    file.headings.add(&words);
+    if let Some(id) = id.filter(|id| !file.headings.leads_somewhere(id)) {
+        file.headings.add(&id);
+    }
+}
+
+/// A heading that is neither a chapter nor a question keeps its formatting.
+pub(super) fn subheading(level: u8, mut nodes: Vec<Node>) -> Node {
+    let mut id = None;
+    if let Some(Node::Text(last)) = nodes.last_mut() {
+        (*last, id) = split_id(last.trim_end());
+    }
+    Node::Element(Element::Heading { level, id }, nodes)
+}
+
+/// Splits a trailing `{#id}` off a heading. Braces without `#` stay in it, as in `Quorum {S1, S2}`.
+pub(super) fn split_id(heading: &str) -> (String, Option<String>) {
+    let found = heading.strip_suffix('}').and_then(|it| it.rsplit_once('{'));
+    match found.and_then(|(words, id)| Some((words, id.trim().strip_prefix('#')?))) {
+        Some((words, id)) => (words.trim_end().to_owned(), Some(id.to_owned())),
+        None => (heading.to_owned(), None),
+    }
+}
+
+/// The plain text of a title, a chapter's heading, a question or an answer.
+pub(super) fn one_line(
+    nodes: &[Node],
+    line: u32,
+    formula_lines: &mut FormulaLines,
+    problems: &mut Problems,
+) -> String {
     if nodes.iter().any(|it| matches!(it, Node::Image(_))) {
-        file.problems.warn(line, text!(
+        problems.warn(line, text!(
             "A heading or an answer shows only the description of an image. Move the image into the text above it.",
             "标题和选项里只显示图片的说明文字，请把图片移到上方的正文中。"
         ));
     }
-    file.formula_lines.note(nodes)
+    if nodes
+        .iter()
+        .any(|it| matches!(it, Node::Element(Element::Struck, _)))
+    {
+        problems.warn(line, text!(
+            "This heading or answer cannot strike words through, and shows the tildes. Reword it.",
+            "这个标题或选项不支持删除线，波浪号会原样显示。请换一种写法。"
+        ));
+    }
+    formula_lines.note(nodes)
 }
 
 fn answer(line: u32, is_right: bool, item: Node, file: &mut FileContext) -> AnswerItem {
@@ -258,12 +272,12 @@ fn answer(line: u32, is_right: bool, item: Node, file: &mut FileContext) -> Answ
     };
     let mut words = Vec::new();
     take(item, &mut answer, &mut words);
-    answer.text = one_line(&words, line, file);
+    answer.text = one_line(&words, line, file.formula_lines, file.problems);
     answer
 }
 
 /// Converts an element to nodes. An unsupported element is replaced by its content.
-fn nodes(open: OpenElement, file: &mut FileContext) -> Vec<Node> {
+fn nodes(mut open: OpenElement, file: &mut FileContext) -> Vec<Node> {
     let problems = &mut *file.problems;
     if our_fence(&open.tag).is_some() {
         problems.warn(open.line, text!(
@@ -272,11 +286,38 @@ fn nodes(open: OpenElement, file: &mut FileContext) -> Vec<Node> {
         ));
     }
     let kind = match open.tag {
-        Tag::CodeBlock(_) => {
-            return vec![Node::CodeBlock(raw_text(open.nodes).trim_end().to_owned())];
+        Tag::CodeBlock(kind) => {
+            open.nodes = vec![Node::CodeBlock(raw_text(open.nodes).trim_end().to_owned())];
+            match language(&kind) {
+                Some(name) => Element::Language(name.to_owned()),
+                None => return open.nodes,
+            }
         }
-        Tag::HtmlBlock if is_comment(&plain(&open.nodes)) => return Vec::new(),
-        Tag::Paragraph | Tag::HtmlBlock | Tag::Heading { .. } => Element::Paragraph,
+        Tag::Paragraph => {
+            // Comments and tags leave spaces, which would hide a bold label or a lone image.
+            let is_blank =
+                |node: &Node| matches!(node, Node::Text(text) if text.trim_ascii().is_empty());
+            open.nodes.pop_if(|last| is_blank(last));
+            match open.nodes.first() {
+                None => return Vec::new(),
+                Some(first) if is_blank(first) => drop(open.nodes.remove(0)),
+                Some(_) => {}
+            }
+            Element::Paragraph
+        }
+        Tag::Heading { level, .. } => {
+            note_heading(&open.nodes, file);
+            return vec![subheading(level as u8, open.nodes)];
+        }
+        Tag::FootnoteDefinition(label) => {
+            let mark = Node::Text(format!("[{label}] "));
+            match open.nodes.first_mut() {
+                Some(Node::Element(Element::Paragraph, inside)) => inside.insert(0, mark),
+                _ => open.nodes.insert(0, mark),
+            }
+            Element::Footnote(label.to_lowercase())
+        }
+        Tag::Strikethrough => Element::Struck,
         Tag::Emphasis => Element::Emphasis,
         Tag::Strong => Element::Strong,
         Tag::BlockQuote(_) => Element::Quote,
@@ -286,7 +327,11 @@ fn nodes(open: OpenElement, file: &mut FileContext) -> Vec<Node> {
         Tag::TableHead => Element::HeadRow,
         Tag::TableRow => Element::Row,
         Tag::TableCell => Element::Cell,
-        Tag::Link { dest_url, .. } if is_safe(&dest_url) => Element::Link(dest_url.into_string()),
+        Tag::Link { dest_url, .. } if is_safe(&dest_url) => {
+            file.heading_links
+                .extend(Slugs::in_link(&dest_url).map(|slug| (open.line, slug)));
+            Element::Link(dest_url.into_string())
+        }
         Tag::Link { .. } => {
             problems.warn(open.line, text!(
                 "This link is shown as text. An address must be relative, or begin with http: or https:.",
@@ -310,6 +355,15 @@ fn nodes(open: OpenElement, file: &mut FileContext) -> Vec<Node> {
     vec![Node::Element(kind, open.nodes)]
 }
 
+/// The first word behind a fence, as in `python title="a.py"` or `{r}`.
+fn language<'a>(kind: &'a CodeBlockKind) -> Option<&'a str> {
+    let CodeBlockKind::Fenced(info) = kind else {
+        return None;
+    };
+    let mut words = info.split(|sign: char| !sign.is_alphanumeric() && !"+#-_.".contains(sign));
+    words.find(|word| !word.is_empty())
+}
+
 /// Whether a link is relative or uses `http` or `https`. Browsers ignore spaces and control characters within a scheme such as
 /// `javascript:`, so anything with a colon before the path is treated as having a scheme.
 fn is_safe(address: &str) -> bool {
@@ -331,7 +385,8 @@ pub(crate) fn escaped(text: &str) -> String {
             '_' => !is_in_word,
             '<' | '&' => !after.starts_with(' '),
             '#' => at == 0 || after.is_empty(),
-            '>' | '-' | '+' | '~' | '=' => at == 0,
+            '~' => at == 0 || before.ends_with('~') || after.starts_with('~'),
+            '>' | '-' | '+' | '=' => at == 0,
             '.' | ')' => at == digits && at > 0 && (after.is_empty() || after.starts_with(' ')),
             _ => false,
         };

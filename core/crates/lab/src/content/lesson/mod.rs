@@ -4,9 +4,12 @@
 //! translation, `NAME.zh.md`, into a [`Lesson`]. The lesson can then be played, and `check` verifies its `expect` lines. `folder`
 //! converts the older format (`scenario.zab` and `scenario.toml`) to Markdown.
 
+pub(crate) mod article_text;
 mod assemble;
 mod check;
+pub(crate) mod comments;
 mod dollars;
+pub(crate) mod events;
 mod file;
 #[cfg(feature = "embedded")]
 mod folder;
@@ -15,6 +18,7 @@ pub(crate) mod guide;
 mod head;
 #[cfg(feature = "embedded")]
 pub(crate) mod house_rules;
+mod html;
 mod images;
 mod introduction;
 mod map_block;
@@ -24,6 +28,7 @@ mod problem;
 mod prose;
 pub(crate) mod script;
 mod settings;
+pub(crate) mod slugs;
 pub(crate) mod task;
 mod task_block;
 #[cfg(test)]
@@ -148,6 +153,10 @@ struct LessonSource {
     /// The language tags of the texts that are shown with English and with Chinese controls.
     lang_tags: [String; 2],
     summary: Text,
+    article: article_text::ArticleText,
+    /// These are not among the warnings: homework rejects a variant that has a new warning,
+    /// and a variant renames the servers in headings.
+    dead_links: Vec<LessonProblem>,
     formula_lines: FormulaLines,
     script: script::LessonScript,
     /// The script lines from code blocks tagged `zab check`. They check the lesson, and are left out of the script that is
@@ -228,6 +237,11 @@ impl Lesson {
     #[doc(hidden)]
     pub const fn formula_lines(&self) -> &FormulaLines {
         &self.source.formula_lines
+    }
+
+    #[doc(hidden)]
+    pub const fn article_text(&self) -> &article_text::ArticleText {
+        &self.source.article
     }
 
     /// The first paragraph below the title, without formatting.

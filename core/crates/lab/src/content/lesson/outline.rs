@@ -2,11 +2,12 @@
 //! form.
 
 use super::images::{FileImages, images_too_large};
-use super::markdown::{self, AnswerItem, Block, FileContext};
+use super::markdown::{self, AnswerItem, Block, FileContext, one_line, split_id, subheading};
 use super::problem::Problems;
-use super::prose::{Element, FormulaLines, Node};
+use super::prose::{Element, FormulaLines, Node, plain};
 use super::script::LessonScript;
 use super::settings::{SettingScope, Settings};
+use super::slugs::Slugs;
 use super::{FILE_BYTES_MAX, IMAGES_BYTES_MAX, LESSON_BYTES_MAX};
 use zablab_store::base::Text;
 
@@ -21,6 +22,8 @@ pub(super) struct LessonOutline {
     pub(super) checks: LessonScript,
     pub(super) images: FileImages,
     pub(super) formula_lines: FormulaLines,
+    /// The links that name no heading of this file, each with its line and its slug.
+    pub(super) unknown_links: Vec<(u32, String)>,
 }
 
 /// A chapter or a task.
@@ -50,9 +53,13 @@ pub(super) struct QuestionOutline {
     pub(super) line: u32,
     pub(super) stem: String,
     pub(super) settings: Settings,
+    /// The text between the question and its answers.
+    pub(super) context: Vec<Node>,
     pub(super) answers: Vec<AnswerItem>,
     /// The text below the answers. It may give the answer away, so it is shown only with the feedback.
     pub(super) explanation: Vec<Node>,
+    /// The text from the heading or the footnote that ends the question.
+    pub(super) after: Vec<Node>,
 }
 
 impl LessonOutline {
@@ -85,8 +92,13 @@ impl LessonOutline {
             images: &outline.images,
             formula_lines: &mut outline.formula_lines,
             problems,
+            headings: Slugs::default(),
+            heading_links: Vec::new(),
         };
         let blocks = markdown::blocks(&text, file);
+        file.heading_links
+            .retain(|(_, slug)| !file.headings.leads_somewhere(slug));
+        outline.unknown_links = std::mem::take(&mut file.heading_links);
         for (asks, block) in answers_follow(&blocks).into_iter().zip(blocks) {
             outline.add(block, asks, problems);
         }
@@ -121,17 +133,20 @@ impl LessonOutline {
     /// Adds a Markdown block to the outline. If the block is a `###` or deeper heading, `asks` says whether answers follow
     /// it, which makes it a question.
     fn add(&mut self, (line, block): (u32, Block), asks: bool, problems: &mut Problems) {
-        if let Block::Heading(_, heading) = &block {
-            self.formula_lines.shorten(heading, &split_id(heading).0);
-        }
+        let mut words_and_id = |nodes: &[Node]| {
+            let whole = one_line(nodes, line, &mut self.formula_lines, problems);
+            let (words, id) = split_id(&whole);
+            self.formula_lines.shorten(&whole, &words);
+            (words, id)
+        };
         let is_top = self.sections.is_empty();
         let section = self.sections.last_mut().unwrap_or(&mut self.top);
         match block {
             Block::Heading(1, title) if is_top && section.line == 0 => {
-                (section.line, section.heading) = (line, split_id(&title).0);
+                (section.line, section.heading) = (line, words_and_id(&title).0);
             }
             Block::Heading(1 | 2, heading) => {
-                let (heading, id) = split_id(&heading);
+                let (heading, id) = words_and_id(&heading);
                 self.sections.push(Section {
                     line,
                     heading,
@@ -141,19 +156,17 @@ impl LessonOutline {
             }
             Block::Heading(_, stem) if asks => section.questions.push(QuestionOutline {
                 line,
-                stem: split_id(&stem).0,
+                stem: words_and_id(&stem).0,
                 ..QuestionOutline::default()
             }),
-            Block::Heading(_, heading) => {
-                if heading.ends_with(['?', '？']) {
+            Block::Heading(level, heading) => {
+                if plain(&heading).ends_with(['?', '？']) {
                     problems.warn(line, text!(
                         "This question has no answers, so it is only shown. List them as “- [ ] wrong” and “- [x] right”.",
                         "这个问题没有选项，只会显示为文字。请用“- [ ] 错误”“- [x] 正确”列出选项。"
                     ));
                 }
-                let with_formulas = self.formula_lines.get(&heading).map(<[Node]>::to_vec);
-                let bold = Node::Element(Element::Strong, with_formulas.unwrap_or_else(|| vec![Node::Text(heading)]));
-                section.add_prose(Node::Element(Element::Paragraph, vec![bold]));
+                section.add_prose(subheading(level, heading));
             }
             Block::Fence(info, text) => match (info.as_str(), section.questions.last_mut()) {
                 ("zab check", _) => self.checks.add_block(line, &text),
@@ -197,6 +210,12 @@ impl LessonOutline {
                     });
                 }
                 if let Some(question) = section.questions.last_mut() {
+                    if !question.explanation.is_empty() {
+                        problems.warn(line, text!(
+                            "These answers join those above, and the text between them is shown after all answers. Move that text, or begin a new question with ###.",
+                            "这些选项会并入上面的选项，夹在中间的文字会显示在全部选项之后。请移走这段文字，或用 ### 另起一个问题。"
+                        ));
+                    }
                     question.answers.extend(answers);
                 }
             }
@@ -206,13 +225,25 @@ impl LessonOutline {
 }
 
 impl Section {
+    /// The player has no room between a question and its answers, so that text joins the chapter's.
+    pub(super) fn played_prose(&self) -> Vec<Node> {
+        let contexts = self.questions.iter().flat_map(|question| &question.context);
+        self.prose.iter().chain(contexts).cloned().collect()
+    }
+
     fn add_prose(&mut self, node: Node) {
         let Some(question) = self.questions.last_mut() else {
             return self.prose.push(node);
         };
+        let has_ended = !question.after.is_empty()
+            || matches!(
+                node,
+                Node::Element(Element::Heading { .. } | Element::Footnote(_), _)
+            );
         let is_next_to_answer = question.explanation.is_empty();
         match (question.answers.last_mut(), node) {
-            (None, node) => self.prose.push(node),
+            (None, node) => question.context.push(node),
+            (Some(_), node) if has_ended => question.after.push(node),
             // The feedback for an answer is a block quote below it. If the author did not indent the quote, Markdown puts it
             // outside the list of answers, but it still belongs to the last answer.
             (Some(answer), Node::Element(Element::Quote, reply))
@@ -244,13 +275,4 @@ fn answers_follow(blocks: &[(u32, Block)]) -> Vec<bool> {
         }
     }
     all
-}
-
-/// Splits a trailing `{#id}` off a heading. Braces without `#` stay in the heading, as in `Quorum {S1, S2}`.
-fn split_id(heading: &str) -> (String, Option<String>) {
-    let found = heading.strip_suffix('}').and_then(|it| it.rsplit_once('{'));
-    match found.and_then(|(words, id)| Some((words, id.trim().strip_prefix('#')?))) {
-        Some((words, id)) => (words.trim_end().to_owned(), Some(id.to_owned())),
-        None => (heading.to_owned(), None),
-    }
 }

@@ -21,7 +21,7 @@ pub(super) type Explained = [BTreeSet<&'static str>; 2];
 /// A piece of formatted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Node {
-    /// Plain text. Any HTML that the author wrote ends up here too, and is shown literally.
+    /// Plain text. HTML that Markdown cannot express ends up here too, and is shown literally.
     Text(String),
     /// Code within a line.
     Code(String),
@@ -112,6 +112,19 @@ pub enum Element {
     HeadRow,
     Row,
     Cell,
+    /// A heading within a chapter, with its number of `#` signs and the author's `{#id}`.
+    Heading {
+        level: u8,
+        id: Option<String>,
+    },
+    /// Words that are struck through.
+    Struck,
+    /// Encloses one [`Node::CodeBlock`] whose fence names this language.
+    Language(String),
+    /// The blocks of the footnote with this label, where the author wrote them.
+    Footnote(String),
+    /// A reference to the footnote with this label.
+    FootnoteMark(String),
 }
 
 impl Prose {
@@ -127,6 +140,15 @@ impl Prose {
         };
         Self {
             shown: has_text.then(|| texts.map(marked)),
+            why: None,
+        }
+    }
+
+    /// Like [`Self::new`], but leaves the glossary's terms for the chapters to explain.
+    pub(super) fn without_terms(texts: [(Lang, Vec<Node>); 2]) -> Self {
+        let marked = |(_, nodes)| recognise(nodes, &[], &mut BTreeSet::new()).into();
+        Self {
+            shown: Some(texts.map(marked)),
             why: None,
         }
     }
@@ -169,7 +191,12 @@ impl Prose {
     /// The text without formatting, for screen readers and figure captions. Code blocks are left out unless there is nothing
     /// else.
     pub(super) fn plain(&self) -> Text {
-        let words = self.words_of(|it| !matches!(it, Node::CodeBlock(_)));
+        let words = self.words_of(|it| {
+            !matches!(
+                it,
+                Node::CodeBlock(_) | Node::Element(Element::Language(_), _)
+            )
+        });
         match words.is_empty() {
             true => self.words_of(|_| true),
             false => words,
@@ -183,7 +210,8 @@ impl Prose {
         let running = self.words_of(|it| {
             !matches!(
                 it,
-                Node::CodeBlock(_) | Node::Element(Element::Table | Element::Takeaway, _)
+                Node::CodeBlock(_)
+                    | Node::Element(Element::Language(_) | Element::Table | Element::Takeaway, _)
             )
         });
         let takeaway = self.words_of(|it| matches!(it, Node::Element(Element::Takeaway, _)));
@@ -250,8 +278,20 @@ fn pieces(nodes: &[Node]) -> Vec<Node> {
                 Node::Break => words(out, " "),
                 Node::Image(image) => words(out, image.description()),
                 Node::Formula(_) => out.push(node.clone()),
-                Node::Element(Element::Emphasis | Element::Strong | Element::Link(_), inner) => {
+                Node::Element(
+                    Element::Emphasis
+                    | Element::Strong
+                    | Element::Link(_)
+                    | Element::FootnoteMark(_),
+                    inner,
+                ) => {
                     write(inner, out);
+                }
+                // Without the tildes, the sentence would claim what its author has withdrawn.
+                Node::Element(Element::Struck, inner) => {
+                    words(out, "~~");
+                    write(inner, out);
+                    words(out, "~~");
                 }
                 Node::Element(_, inner) => {
                     words(out, " ");
@@ -285,7 +325,9 @@ fn recognise(
         match node {
             Node::Text(text) => split(&text, spellings, explained, &mut out),
             // Links are skipped, because a glossary term is rendered as a button, which HTML does not allow inside a link.
-            Node::Element(kind, inner) if !matches!(kind, Element::Link(_)) => {
+            Node::Element(kind, inner)
+                if !matches!(kind, Element::Link(_) | Element::FootnoteMark(_)) =>
+            {
                 out.push(Node::Element(kind, recognise(inner, spellings, explained)));
             }
             other => out.push(other),

@@ -55,6 +55,13 @@ impl Assembly {
             true => it.heading.clone(),
             false => plain(&it.prose),
         }));
+        self.article.task = (
+            self.text(pair, |it| it.heading.clone()),
+            Prose::new(
+                self.both(pair, Section::played_prose),
+                &mut Explained::default(),
+            ),
+        );
         let Some(keys) = &section.task else {
             return;
         };
@@ -84,10 +91,7 @@ impl Assembly {
         let [preamble, rest] = [before, after].map(|it| LessonScript { lines: it.to_vec() }.text());
         let mut task = Task {
             title: self.text(pair, |it| without_task_word(&it.heading)),
-            prose: Prose::new(
-                self.both(pair, |it| it.prose.clone()),
-                &mut Explained::default(),
-            ),
+            prose: self.article.task.1.clone(),
             from: beat_of(&lines[last].1)?.to_owned(),
             preamble,
             hints: self.guide.hints.clone(),

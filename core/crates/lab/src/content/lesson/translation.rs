@@ -70,7 +70,7 @@ pub(super) fn tags(own: &Language, translation: Option<&LessonOutline>) -> [Stri
 fn guessed(outline: &LessonOutline) -> Lang {
     let sections = std::iter::once(&outline.top).chain(&outline.sections);
     let words: String = sections
-        .map(|it| it.heading.clone() + &plain(&it.prose))
+        .map(|it| it.heading.clone() + &plain(&it.played_prose()))
         .collect();
     // The text counts as Chinese if more than one character in six is. The bar is low because Chinese lessons contain many
     // English terms, and Chinese words are short.

@@ -4,11 +4,12 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use zablab_script::scenario::parse;
 use zablab_sim::world::config::Config;
 
 use super::variant::Variant;
+use crate::content::lesson::events::OPTIONS;
 use crate::content::lesson::{FileImages, LessonFiles, with_plain_spelling};
 
 /// The options of the script language whose values are servers.
@@ -50,7 +51,7 @@ fn each_file(files: &LessonFiles, mut change: impl FnMut(&str) -> String) -> Les
 }
 
 fn events(text: &str) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
-    Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_TASKLISTS).into_offset_iter()
+    Parser::new_ext(text, OPTIONS).into_offset_iter()
 }
 
 /// Returns the info string of a code fence, normalized as the lesson parser does.
