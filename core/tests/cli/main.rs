@@ -8,6 +8,7 @@
 )]
 
 mod arguments;
+mod article_text;
 mod backup;
 mod datadirs;
 mod explore;
