@@ -285,3 +285,23 @@ fn a_slow_render_delays_neither_the_roots_attributes_nor_the_saved_position() {
         assert_eq!(page.value(press).await, "2/2 true");
     });
 }
+
+#[test]
+fn a_contents_link_scrolls_the_article_and_is_text_in_the_player() {
+    in_browser(async |site, browser| {
+        let filler = "Text.\n\n".repeat(40);
+        let lesson = carried(&format!(
+            "# Notes\n```zab\nuntil quiet\n```\n## One\n### Contents\n[Reads](#读)\n\
+             ## Two\n{filler}### 读\n{filler}"
+        ));
+        let page = browser.open(&site.page(), "", &lesson, &still_view()).await;
+        assert_eq!(page.text(".formatted .subheading").await, "Contents");
+        assert_eq!(page.count(".formatted .subheading + p a").await, 0);
+        let page = browser
+            .open(&site.page(), "ui=read", &lesson, &still_view())
+            .await;
+        page.click("#heading-contents + p a").await;
+        let top = "document.getElementById('heading-读').getBoundingClientRect().top";
+        page.wait_until(&format!("Math.abs({top}) < 200")).await;
+    });
+}
