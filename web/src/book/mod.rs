@@ -120,13 +120,14 @@ impl Handout<'_> {
             cards: &[],
         };
         let mut pages = vec![unit_cover(&unit.course, &cover, &|_| None)];
-        for (at, part) in unit.course.parts.iter().enumerate() {
-            let answered = match self.scoring {
-                Scoring::Unit(record) if self.is_scored() => Some(record.scores()[at].answered),
-                _ => None,
-            };
+        let record = match self.scoring {
+            Scoring::Unit(record) if self.is_scored() => Some(record),
+            _ => None,
+        };
+        let articles = Article::of_course(&unit.course, record);
+        for (at, article) in articles.into_iter().enumerate() {
             let links = &links(Some(at), unit.address_of(Some(at)));
-            let mut page = match Article::of_lesson(&part.lesson, answered) {
+            let mut page = match article {
                 Some(article) => article.render(&Options { links, ..cover }),
                 None => element("article")
                     .class("book")

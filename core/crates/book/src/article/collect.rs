@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use zablab_lab::course::{Course, UnitRecord};
 use zablab_lab::lesson::{Element, Lesson, Node, Prose};
 use zablab_lab::{ClientConsole, ConsoleLine, Handout, Lab, QuestionText, StoryView};
 use zablab_view::figure::FigureMoment;
@@ -18,6 +19,15 @@ impl Article {
     /// open question, without that question's replies.
     pub fn of(lab: &Lab, is_scored: bool) -> Self {
         Self::collect(Handout::of(lab, is_scored), lab.lesson(), lab.title())
+    }
+
+    /// One for each of [`Course::handouts`].
+    pub fn of_course(course: &Course, record: Option<&UnitRecord>) -> Vec<Option<Self>> {
+        let lessons = course.parts.iter().map(|part| &part.lesson);
+        let handouts = lessons.zip(course.handouts(record));
+        handouts
+            .map(|(lesson, it)| Some(Self::collect(it?, Some(lesson), lesson.title().clone())))
+            .collect()
     }
 
     /// Returns `None` if the script cannot be run. `answered` is the number of closed questions, if
