@@ -7,11 +7,12 @@ crate::words::words! {
     MakeLesson: "Make this a lesson", "做成课程";
     NewLesson: "Write a new lesson", "编写新课程";
     LastDraft: "Continue your draft", "继续编辑草稿";
-    Saved: "Draft saved in this browser", "草稿已保存在浏览器中";
+    Saved: "Saved in this browser, which may delete it", "已存入浏览器，但可能被清除";
     NotSaved: "This browser does not save your draft. Download it before you leave.", "浏览器无法保存草稿，请在离开前下载。";
     ReallyLeave: "This browser has not saved your draft. Leave it all the same?", "浏览器没有保存这份草稿，仍然要离开吗？";
     Drafts: "Drafts", "草稿";
-    AboutDrafts: "Drafts are only in this browser. Download a lesson to keep it.", "草稿只存在于这个浏览器中，如需长期保留，请下载。";
+    AboutDrafts: "Drafts are only in this browser, which may delete them. Download a lesson to keep it.",
+        "草稿只存在于这个浏览器中，可能被浏览器清除。如需长期保留，请下载。";
     OpenFile: "Open a file…", "打开文件……";
     IsOpen: "open now", "正在编辑";
     Untitled: "Untitled lesson", "未命名课程";

@@ -75,6 +75,7 @@ pub(crate) fn NameForm(props: &FormProps) -> Html {
                 <p class="refusal" role="alert">{ refusal.map(|it| it.get(lang)) }</p>
                 <p id="about-student">{ Word::AboutName.get(lang) }</p>
                 <p>{ Word::Rules.get(lang) }</p>
+                <p>{ Word::AboutStorage.get(lang) }</p>
             </form>
         </main>
     }

@@ -48,6 +48,7 @@ fn a_copy_is_edited_beside_its_preview_and_survives_a_reload_and_a_second_copy()
         put_cursor_behind(&page, "The other three elect S3.").await;
         wait_for_words(&page, ".tell", "What becomes of the write?").await;
         page.keys(" Quickly.").await;
+        wait_for_words(&page, ".editor-name", "may delete it").await;
         wait_for_words(&page, ".tell", "elect S3. Quickly.").await;
         let worded = text(&page).await;
 
