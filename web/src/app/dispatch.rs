@@ -43,7 +43,6 @@ impl App {
             Msg::Stepped => {
                 session.lab.borrow_mut().rest_when_quiet();
                 self.story.stepped(&session.lab.borrow());
-                self.note_progress();
                 self.looks.follow_invariants(&self.session.lab.borrow());
             }
             Msg::Seen => {
@@ -59,7 +58,10 @@ impl App {
                 }
                 return false;
             }
-            Msg::Stored => self.record.refresh(),
+            Msg::Stored => {
+                self.record.refresh();
+                self.unit.refresh();
+            }
             Msg::Search(query) => {
                 self.tell_history(Event::ChangeOverlay(Some(Overlay::Search(query))));
             }
@@ -152,9 +154,6 @@ impl App {
             }
             Action::Open(id) => self.begin_visit_of(id),
             Action::Load(_) => self.leave_lesson(),
-            Action::Give(given) if self.is_recorded(&self.session.lab.borrow()) => self
-                .record
-                .note_response(&self.session.lab.borrow(), *given),
             // The stage is locked during a scored question, and a map's run would unlock it.
             Action::Map(MapAction::Watch { .. }) if self.is_locked(&self.session.lab.borrow()) => {
                 return;
@@ -164,6 +163,7 @@ impl App {
             _ => {}
         }
         let opens = matches!(action, Action::Open(_) | Action::Load(_));
+        self.note_press(&action);
         self.session.dispatch(action);
         self.begin_work();
         if opens && self.session.room.layout != Layout::Widescreen {
@@ -173,10 +173,9 @@ impl App {
         }
     }
 
-    /// Starts the simulator's pending work, records the reader's progress, and updates the selected server and the visible panel.
+    /// Starts the simulator's pending work, and updates the selected server and the visible panel.
     pub(super) fn begin_work(&mut self) {
         self.session.begin_work();
-        self.note_progress();
         let lab = self.session.lab.borrow();
         self.looks.follow_story(&lab);
         self.looks.follow_invariants(&lab);
@@ -187,15 +186,6 @@ impl App {
     pub(super) fn finish_first_work(&mut self) {
         self.session.work_ahead();
         self.begin_work();
-    }
-
-    /// Records the reader's progress.
-    fn note_progress(&mut self) {
-        let lab = self.session.lab.borrow();
-        if !self.frame.is_slide() {
-            self.unit.note(&lab);
-        }
-        self.homework.note(&lab);
     }
 
     /// Opens the inspector on an item such as a server or a message, or closes it for `None`.
@@ -319,9 +309,18 @@ impl App {
 
     /// Passes a request to the open unit. Returns false if there is none or it does not handle the request.
     fn on_unit(&mut self, request: StoryRequest) -> bool {
-        let effect = self
-            .unit
-            .handle(request, &mut self.session.lab.borrow_mut());
+        // These buttons also finish a lesson that opens at its last chapter.
+        let counts = matches!(request, StoryRequest::NextLesson | StoryRequest::Part(_))
+            && self.unit.record(&self.session.lab.borrow()).is_some();
+        if counts && request == StoryRequest::NextLesson {
+            self.presses.count_place();
+            self.follow_answers();
+        }
+        let effect = self.unit.handle(
+            request,
+            &mut self.session.lab.borrow_mut(),
+            &mut self.record,
+        );
         match effect {
             None => return false,
             Some(UnitEffect::Render) => {}
@@ -330,9 +329,11 @@ impl App {
                 self.open_unit_part(at, "");
             }
             Some(UnitEffect::Reopen(at)) => {
-                self.record.refresh();
                 self.open_unit_part(at, "");
             }
+        }
+        if counts {
+            self.presses.count_place();
         }
         self.story.note_move();
         true
@@ -411,6 +412,7 @@ impl App {
             // The embedding page's message may also name a position to go to, which can only be looked up once the new lesson
             // has run.
             self.finish_first_work();
+            self.presses.count_place();
         }
         match (asked.at, asked.reveal) {
             (Some(at), Some(reveals)) if !self.homework.is_open() => {
@@ -418,7 +420,10 @@ impl App {
                 self.frame.show_slide(&mut self.session, &at, reveals);
                 self.begin_work();
             }
-            (Some(at), _) => self.go_to(at),
+            (Some(at), _) => {
+                self.go_to(at);
+                self.note_hosts_move();
+            }
             (None, _) => {}
         }
         for _ in 0..asked.step.unsigned_abs() {

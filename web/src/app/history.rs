@@ -155,6 +155,7 @@ impl App {
     }
 
     fn show_entry(&mut self, effect: PageEffect<SavedVisit>) {
+        self.presses.cancel();
         match effect {
             PageEffect::Follow(address) if self.follow_live_address(&address) => {}
             PageEffect::Follow(address) => {

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 use zablab_lab::Lab;
+use zablab_lab::answers::ReaderEvent;
 use zablab_view::Lang;
 
 use super::StoryRequest;
@@ -51,9 +52,10 @@ impl HomeworkState {
         self.assigned = None;
     }
 
-    /// Adds the student's latest progress to the work and saves it.
-    pub(super) fn note(&mut self, lab: &Lab) {
-        self.assigned.iter_mut().for_each(|it| it.note(lab));
+    pub(super) fn note(&mut self, lab: &Lab, event: ReaderEvent) {
+        if let Some(assigned) = &mut self.assigned {
+            assigned.note(lab, event);
+        }
     }
 
     pub(super) fn note_stored(&mut self, is_stored: bool) {
@@ -67,6 +69,8 @@ impl HomeworkState {
         request: HomeworkRequest,
         lang: Lang,
     ) -> Option<HomeworkEffect> {
+        // A hand-in must also hold what the student has done in another tab.
+        self.assigned.iter_mut().for_each(Assigned::refresh);
         match (request, &mut self.assigned) {
             (HomeworkRequest::Grade(files), _) => self.hand_ins = Some(Rc::new(files)),
             (HomeworkRequest::EndGrading, _) => self.hand_ins = None,

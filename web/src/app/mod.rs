@@ -41,6 +41,7 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
+use zablab_lab::answers::{Presses, ReaderRecord};
 use zablab_lab::navigation::{Address, Event, History, LabOptions, Ui};
 use zablab_lab::{Action, Activity, Lab, ScreenKind, Series, Shared, StoryView, Surroundings};
 
@@ -57,7 +58,6 @@ use self::messages::Callbacks;
 use self::navigation::Wanted;
 use self::postponed::Postponed;
 use self::practising::Practising;
-use self::record::ReaderRecord;
 use self::reload::{Autosave, RecoveryLink, RunOwner};
 use self::screen::{FullView, RenderState, story_view};
 use self::session::PageSession;
@@ -65,7 +65,7 @@ use self::story_state::StoryState;
 use self::teachers_lesson::TeachersLesson;
 use self::unit_state::UnitState;
 use crate::browser::listen::listeners;
-use crate::browser::{self, address, document, host, saved_run, scheduler};
+use crate::browser::{self, address, document, host, progress, saved_run, scheduler};
 use crate::context::PageContext;
 use crate::figure::{Figures, Scoring};
 use crate::gallery::{Gallery, overlay_title};
@@ -106,6 +106,7 @@ pub struct App {
     /// The chapter to which the reader has scrolled an article. The lab follows when they play.
     read_chapter: Option<String>,
     record: ReaderRecord,
+    presses: Presses,
     awaited: AwaitedLesson,
     /// Whether the disks of a saved run are still being read from the browser's cache.
     awaits_disks: bool,
@@ -170,7 +171,8 @@ impl Component for App {
             wanted: None,
             postponed: Vec::new(),
             read_chapter: None,
-            record: ReaderRecord::read(),
+            record: progress::read(&bundled::library().cards()),
+            presses: Presses::default(),
             awaited: AwaitedLesson::default(),
             awaits_disks: false,
             lesson: TeachersLesson::new(lesson.clone().and_then(Result::ok)),
@@ -259,8 +261,9 @@ impl Component for App {
                     />
                 }
                 { self.homework.grading(&screen) }
-                { self.unit.sheet(&lab, &self.record.progress, &self.callbacks.story) }
+                { self.unit.sheet(&lab, self.record.progress(), &self.callbacks.story) }
                 { self.lesson.problem_sheet() }
+                { self.unsaved_notice() }
                 <crate::exam::LinkedExam query={self.first_query.clone()} />
             </ContextProvider<PageContext>>
         }
@@ -322,10 +325,8 @@ impl App {
             self.show_view(Ui::Story);
             self.tell_history(Event::Edited);
         }
-        let mut lab = self.session.lab.borrow_mut();
-        if lab.working().is_none() && self.is_recorded(&lab) {
-            self.record.follow(&mut lab, true);
-        }
+        self.follow_answers();
+        let lab = self.session.lab.borrow();
         if lab.is_mapping() {
             self.session.time.set_running(true);
         }
@@ -365,7 +366,7 @@ impl App {
             ui: place.ui,
             width: room.width,
             still: is_still(),
-            progress: Rc::clone(&self.record.progress),
+            progress: Rc::clone(self.record.progress()),
             asks: lab.is_asking(),
             editor: editor.filter(|_| !self.homework.is_open()),
             act: self.callbacks.act.clone(),
@@ -403,7 +404,7 @@ impl App {
             (None, None) => Series::Library,
         };
         let (progress, id) = (
-            &self.record.progress,
+            self.record.progress(),
             lab.scenario()
                 .filter(|_| self.is_recorded(lab))
                 .unwrap_or_default(),

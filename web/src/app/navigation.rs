@@ -92,7 +92,7 @@ impl App {
         self.story.end_blank();
         self.read_chapter = None;
         if self.session.place.ui == Ui::Present {
-            self.record.end_lecture();
+            self.presses.cancel();
         }
         self.session.show_view(ui);
         if ui == Ui::Read {
@@ -111,7 +111,7 @@ impl App {
     }
 
     pub(super) fn open_review(&mut self) {
-        let next = self.record.progress.missed().find_map(bundled::card);
+        let next = self.record.progress().missed().find_map(bundled::card);
         match next {
             Some(card) => self.open_for(card.id, Wanted::Review),
             None => {
@@ -151,6 +151,7 @@ impl App {
                 }
             }
         }
+        self.presses.cancel();
         self.begin_work();
         self.tell_history(Event::Edited);
     }
@@ -159,8 +160,9 @@ impl App {
         let Some(id) = self.session.lab.borrow().scenario() else {
             return;
         };
-        self.record.change(|progress| progress.start_again(&id));
+        self.record.start_again(vec![id.clone()]);
         self.record.end_review();
+        self.presses.cancel();
         self.story.forget_choice();
         self.session.change(|lab| {
             lab.forget_answers();
@@ -183,6 +185,7 @@ impl App {
 
     /// Goes to a named moment of the run, such as `commit:1.3`. A notice is shown if there is no such moment.
     pub(super) fn go_to(&mut self, anchor: String) {
+        self.presses.cancel();
         self.read_chapter = None;
         self.session.time.catch_up();
         self.session.lab.borrow_mut().dispatch(Action::Go(anchor));
@@ -385,6 +388,7 @@ impl App {
     }
 
     fn begin_lesson(&mut self, lesson: Arc<Lesson>, fragment: &str) {
+        self.presses.cancel();
         self.leave_lesson();
         self.story.forget_choice();
         let opened = self

@@ -5,13 +5,15 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 use zablab_lab::Lab;
+use zablab_lab::answers::{ReaderEvent, ReaderRecord, UnitAnswers};
 use zablab_lab::course::{UnitRecord, lessons_of};
 use zablab_lab::lesson::Lesson;
 use zablab_lab::navigation::{Address, Key};
 use zablab_lab::progress::Progress;
+use zablab_view::Lang;
 
 use super::StoryRequest;
-use crate::browser::{host, progress};
+use crate::browser::host;
 use crate::lesson_source::{LoadedUnit, bundled};
 use crate::story::{InUnit, UnitSheet};
 
@@ -26,10 +28,7 @@ pub(super) struct UnitState {
 
 struct UnitProgress {
     unit: Rc<LoadedUnit>,
-    record: UnitRecord,
-    /// Whether the embedding page stores the student's progress. If so, the progress is kept out of local storage, because
-    /// several students may share one browser.
-    is_hosted: bool,
+    answers: UnitAnswers,
 }
 
 /// What the page has to do after a request that concerns the unit. Lessons are numbered from 0.
@@ -52,11 +51,9 @@ impl UnitState {
             .as_ref()
             .is_some_and(|it| Rc::ptr_eq(&it.unit, &unit))
         {
-            let fresh = || UnitRecord::read(&unit.course, "");
             self.last = Some(UnitProgress {
-                record: unit.remembered().unwrap_or_else(fresh),
+                answers: unit.answers(),
                 unit,
-                is_hosted: false,
             });
         }
     }
@@ -74,7 +71,7 @@ impl UnitState {
     /// The unit's own record, if it has one and the lab shows one of its lessons.
     pub(super) fn record(&self, lab: &Lab) -> Option<UnitRecord> {
         self.shown(lab).filter(|shown| !shown.unit.is_recorded())?;
-        Some(self.last.as_ref()?.record.clone())
+        Some(self.last.as_ref()?.answers.record().clone())
     }
 
     /// A lesson of the unit, numbered from 0.
@@ -101,29 +98,46 @@ impl UnitState {
         self.list_requests += 1;
     }
 
-    /// Adds the student's latest progress to the unit's progress record, and saves the record.
-    pub(super) fn note(&mut self, lab: &Lab) {
-        let Some(UnitProgress {
-            unit,
-            record,
-            is_hosted,
-        }) = &mut self.last
-        else {
-            return;
-        };
-        if unit.is_recorded() || !record.note(&unit.course, lab) || *is_hosted {
-            return;
+    /// A built-in course has no answers of its own, except in a frame.
+    fn scored(&mut self) -> Option<&mut UnitProgress> {
+        self.last.as_mut().filter(|it| !it.unit.is_recorded())
+    }
+
+    pub(super) fn note(&mut self, lab: &Lab, event: ReaderEvent) {
+        if let Some(UnitProgress { unit, answers }) = self.scored() {
+            answers.note(&unit.course, lab, event);
         }
-        // Another tab may have added to the record since it was read.
-        if let Some(mut newest) = unit.remembered() {
-            newest.note(&unit.course, lab);
-            *record = newest;
+    }
+
+    pub(super) fn ask_open_questions(&mut self, lab: &mut Lab) -> bool {
+        (self.scored()).is_some_and(|it| it.answers.ask_open_questions(&it.unit.course, lab))
+    }
+
+    pub(super) fn refresh(&mut self) {
+        if let Some(last) = self.scored() {
+            last.answers.refresh();
         }
-        unit.remember(record);
+    }
+
+    /// The name and the text of a file with the score, if the browser has not stored that.
+    pub(super) fn unsaved_file(&self, lang: Lang) -> Option<(String, String)> {
+        let last = self.last.as_ref().filter(|it| it.answers.is_unsaved())?;
+        let (course, record) = (&last.unit.course, last.answers.record());
+        let mut text = format!("{}\n\n", course.title.get(lang));
+        for (part, score) in course.parts.iter().zip(record.scores()) {
+            let title = part.title.get(lang);
+            text += &format!("{}/{} {title}\n", score.right, score.questions);
+        }
+        Some(("score.txt".to_owned(), text))
     }
 
     /// Handles a request that concerns the unit. Returns `None` for other requests, or if no unit is open.
-    pub(super) fn handle(&mut self, request: StoryRequest, lab: &mut Lab) -> Option<UnitEffect> {
+    pub(super) fn handle(
+        &mut self,
+        request: StoryRequest,
+        lab: &mut Lab,
+        reader: &mut ReaderRecord,
+    ) -> Option<UnitEffect> {
         let shown = self.shown(lab)?;
         Some(match request {
             StoryRequest::NextLesson if shown.next().is_some() => UnitEffect::Visit(shown.at + 1),
@@ -134,14 +148,14 @@ impl UnitState {
             StoryRequest::Part(at) if at == shown.at => UnitEffect::Reopen(at),
             StoryRequest::Part(at) => UnitEffect::Visit(at),
             StoryRequest::ClearAnswers => {
-                let UnitProgress { unit, record, .. } = self.last.as_mut()?;
-                *record = UnitRecord::read(&unit.course, "");
+                let UnitProgress { unit, answers } = self.last.as_mut()?;
                 match unit.built_in.filter(|_| unit.is_recorded()) {
-                    Some(group) => progress::change(|progress| {
-                        lessons_of(&bundled::library().cards(), group)
-                            .for_each(|card| progress.start_again(&card.id));
-                    }),
-                    None => unit.remember(record),
+                    Some(group) => {
+                        let cards = bundled::library().cards();
+                        let lessons = lessons_of(&cards, group).map(|card| card.id.clone());
+                        reader.start_again(lessons.collect());
+                    }
+                    None => answers.start_again(),
                 }
                 lab.forget_answers();
                 UnitEffect::Reopen(0)
@@ -164,18 +178,18 @@ impl UnitState {
         let Some(record) = record else {
             return at;
         };
-        (last.record, last.is_hosted) = (UnitRecord::read(&last.unit.course, record), true);
+        last.answers = UnitAnswers::hosted(&last.unit.course, record);
         lab.forget_answers();
-        at.or(last.record.next()).or(Some(0))
+        at.or(last.answers.record().next()).or(Some(0))
     }
 
     pub(super) fn for_host(&self, lab: &Lab) -> Option<host::UnitStatus> {
         let last = self.last.as_ref()?;
         Some(host::UnitStatus {
             part: self.shown(lab)?.at + 1,
-            score: last.record.score(),
-            record: last.record.text(),
-            is_hosted: last.is_hosted,
+            score: last.answers.record().score(),
+            record: last.answers.record().text(),
+            is_hosted: last.answers.is_hosted(),
         })
     }
 
@@ -189,7 +203,7 @@ impl UnitState {
             if last.unit.is_recorded() {
                 progress.of_course(&last.unit.course)
             } else {
-                last.record.clone()
+                last.answers.record().clone()
             }
         };
         html! {
@@ -198,7 +212,7 @@ impl UnitState {
                     unit={Rc::clone(&last.unit)}
                     shown={self.shown(lab).map(|it| it.at)}
                     record={record(last)}
-                    can_clear={!last.is_hosted}
+                    can_clear={!last.answers.is_hosted()}
                     calls={self.list_requests}
                     {on_story}
                 />

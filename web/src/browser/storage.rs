@@ -1,18 +1,28 @@
-//! Settings in local storage. In a sandboxed frame it throws, and the page works without it.
+//! Local storage. In a sandboxed frame it throws, and the page works without it.
 
-use web_sys::Storage;
+use zablab_lab::answers::Storage;
 
-/// A setting is not worth a warning, so it is dropped if the storage is full or forbidden.
-pub(crate) fn remember(key: &str, value: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(&format!("zablab.{key}"), value);
+pub(super) struct LocalStorage;
+
+impl Storage for LocalStorage {
+    fn read(&self, key: &str) -> Option<String> {
+        storage()?.get_item(&format!("zablab.{key}")).ok()?
+    }
+
+    fn write(&self, key: &str, text: &str) -> bool {
+        storage().is_some_and(|storage| storage.set_item(&format!("zablab.{key}"), text).is_ok())
     }
 }
 
-pub(crate) fn remembered(key: &str) -> Option<String> {
-    storage()?.get_item(&format!("zablab.{key}")).ok()?
+/// A setting is not worth a warning, so it is dropped if the storage is full or forbidden.
+pub(crate) fn remember(key: &str, value: &str) {
+    let _ = LocalStorage.write(key, value);
 }
 
-fn storage() -> Option<Storage> {
+pub(crate) fn remembered(key: &str) -> Option<String> {
+    LocalStorage.read(key)
+}
+
+fn storage() -> Option<web_sys::Storage> {
     gloo_utils::window().local_storage().ok()?
 }

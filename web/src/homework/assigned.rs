@@ -7,12 +7,13 @@
 use std::rc::Rc;
 
 use zablab_lab::Lab;
+use zablab_lab::answers::{HomeworkAnswers, ReaderEvent};
 use zablab_lab::homework::{GradeRow, Gradebook, Homework, Student, Work};
 use zablab_view::{Lang, Text};
 
 use super::Word;
 use crate::browser::host::HomeworkStatus;
-use crate::browser::{download, storage};
+use crate::browser::{download, progress};
 use crate::share::dialog::file_name;
 
 const PLACE_HEAD: &str = "zablab-homework";
@@ -20,7 +21,7 @@ const PLACE_HEAD: &str = "zablab-homework";
 pub(crate) struct Assigned {
     homework: Rc<Homework>,
     fragment: String,
-    work: Option<Rc<Work>>,
+    answers: Option<HomeworkAnswers>,
     /// The content of the name field and, if that name was rejected, the reason.
     typed: (String, Option<Text>),
     /// Set if the host page stores the work. The work is then kept out of local storage, because several students may share
@@ -62,7 +63,7 @@ impl Assigned {
         Self {
             fragment: homework.fragment(),
             homework,
-            work: None,
+            answers: None,
             typed: Default::default(),
             hosted: None,
             hand_ins: 0,
@@ -79,8 +80,8 @@ impl Assigned {
     }
 
     /// The student's work, or `None` while the page still asks for the student's name.
-    pub(crate) const fn work(&self) -> Option<&Rc<Work>> {
-        self.work.as_ref()
+    pub(crate) fn work(&self) -> Option<&Rc<Work>> {
+        self.answers.as_ref().map(HomeworkAnswers::work)
     }
 
     pub(crate) const fn typed(&self) -> &(String, Option<Text>) {
@@ -110,15 +111,13 @@ impl Assigned {
 
     /// Begins or resumes a student's work. `record` is the work that the host page has stored, if there is a host.
     pub(crate) fn begin(&mut self, name: &str, record: Option<&str>) {
-        let work = Student::named(name).and_then(|student| {
-            let kept = record.map(str::to_owned);
-            let kept = kept.or_else(|| storage::remembered(&self.key(&student)));
-            Work::begin(&self.homework, student, &kept.unwrap_or_default())
+        let answers = Student::named(name).and_then(|student| {
+            HomeworkAnswers::open(progress::storage(), &self.homework, student, record)
         });
-        self.typed = (name.to_owned(), work.as_ref().err().cloned());
-        self.work = work.ok().map(Rc::new);
+        self.typed = (name.to_owned(), answers.as_ref().err().cloned());
+        self.answers = answers.ok();
         (self.hand_ins, self.receipt) = (0, Receipt::default());
-        self.hosted = record.filter(|_| self.work.is_some()).map(|_| Hosted {
+        self.hosted = record.filter(|_| self.answers.is_some()).map(|_| Hosted {
             book: Gradebook::new((*self.homework).clone()),
             grade: GradeRow::default(),
             storage: HostStorage::Assumed,
@@ -127,7 +126,7 @@ impl Assigned {
     }
 
     pub(crate) fn ask_for_name(&mut self) {
-        self.work = None;
+        self.answers = None;
     }
 
     /// Resumes from the state that [`Self::place`] wrote. Returns the part (0 for the lesson, otherwise a practice
@@ -145,7 +144,7 @@ impl Assigned {
     /// Serializes the current part and chapter and the student's name, so that the browser tab can resume after a reload.
     /// Returns `None` before the name is entered, if the host page stores the work, or if no part of the homework is open.
     pub(crate) fn place(&self, lab: &Lab) -> Option<String> {
-        let work = self.work.as_ref().filter(|_| !self.is_hosted())?;
+        let work = self.work().filter(|_| !self.is_hosted())?;
         let (part, story) = (work.part_in(lab)?, lab.story_view());
         let chapter = story.chapters.get(story.number.wrapping_sub(1));
         let chapter = chapter.filter(|_| !story.own).map_or("", |it| &it.id);
@@ -153,16 +152,28 @@ impl Assigned {
         Some(format!("{}{part} {chapter}\n{name}", self.place_head()))
     }
 
-    /// Adds the student's latest progress to the work and saves it.
-    pub(crate) fn note(&mut self, lab: &Lab) {
-        let Some(work) = self.work.as_ref().and_then(|it| it.after(lab)) else {
-            return;
-        };
-        if !self.is_hosted() {
-            storage::remember(&self.key(work.student()), &work.hand_in().to_string());
+    pub(crate) fn note(&mut self, lab: &Lab, event: ReaderEvent) {
+        if let Some(answers) = &mut self.answers {
+            let before = Rc::clone(answers.work());
+            answers.note(lab, event);
+            if before.hand_in() != answers.work().hand_in() {
+                self.score();
+            }
         }
-        self.work = Some(Rc::new(work));
-        self.score();
+    }
+
+    pub(crate) fn ask_open_questions(&self, lab: &mut Lab) -> bool {
+        (self.answers.as_ref()).is_some_and(|it| it.ask_open_questions(lab))
+    }
+
+    pub(crate) fn refresh(&mut self) {
+        self.answers.iter_mut().for_each(HomeworkAnswers::refresh);
+    }
+
+    /// The name and the text of the hand-in, if the browser has not stored the work.
+    pub(crate) fn unsaved_file(&self) -> Option<(String, String)> {
+        let work = self.answers.as_ref().filter(|it| it.is_unsaved())?.work();
+        Some((name_of_file(work), work.hand_in().to_string()))
     }
 
     /// Hands the work in, but asks first if it is unfinished and goes to a platform, which may then close the attempt.
@@ -186,7 +197,7 @@ impl Assigned {
     }
 
     pub(crate) fn save_file(&self, lang: Lang) {
-        if let Some(work) = &self.work {
+        if let Some(work) = self.work() {
             download::offer_text(&name_of_file(work), &work.hand_in().to_string(), lang);
         }
     }
@@ -195,7 +206,7 @@ impl Assigned {
     /// part of the homework is open, and in a lesson whose hands-on task is still unsolved, because that task has its own
     /// button.
     pub(crate) fn onward(&self, lab: &Lab) -> Option<Word> {
-        let work = self.work.as_ref()?;
+        let work = self.work()?;
         let is_in_lesson = work.part_in(lab)? == 0;
         Some(match work.next_part(lab) {
             _ if is_in_lesson && work.progress().is_solved == Some(false) => return None,
@@ -211,7 +222,7 @@ impl Assigned {
             hosted: self
                 .hosted
                 .as_ref()
-                .zip(self.work.as_ref())
+                .zip(self.work())
                 .map(|(hosted, work)| (hosted.grade.clone(), work.hand_in().to_string())),
             points_max: self.homework.points_max(),
             hand_ins: self.hand_ins,
@@ -220,13 +231,9 @@ impl Assigned {
 
     /// Grades the work for a learning platform, with the same points that the teacher's table would show.
     fn score(&mut self) {
-        if let Some((hosted, work)) = self.hosted.as_mut().zip(self.work.as_ref()) {
-            hosted.grade = hosted.book.grade(work.hand_in());
+        if let Some((hosted, answers)) = self.hosted.as_mut().zip(self.answers.as_ref()) {
+            hosted.grade = hosted.book.grade(answers.work().hand_in());
         }
-    }
-
-    fn key(&self, student: &Student) -> String {
-        format!("homework.{:08x}.{}", self.homework.version(), student.key())
     }
 
     fn place_head(&self) -> String {

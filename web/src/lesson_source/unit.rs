@@ -6,14 +6,15 @@ use std::sync::Arc;
 
 use web_sys::File;
 use yew::AttrValue;
-use zablab_lab::course::{self, Course, CourseFiles, LinkTarget, UnitRecord, is_unit, normalized};
+use zablab_lab::answers::UnitAnswers;
+use zablab_lab::course::{self, Course, CourseFiles, LinkTarget, is_unit, normalized};
 use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translation_names};
 use zablab_lab::navigation::Address;
 use zablab_lab::{Gather, Group, LESSON_LINK_MAX};
 use zablab_view::{Lang, Text};
 
 use super::{CHECKED_STEPS, LoadProblems, LoadResult, LoadedLesson, image_among, served};
-use crate::browser::{host, progress, storage};
+use crate::browser::{host, progress};
 use crate::lesson_source::bundled;
 
 /// A unit that was loaded successfully.
@@ -40,16 +41,16 @@ impl LoadedUnit {
         self.built_in.is_some() && host::window().is_none()
     }
 
-    /// The reader's progress in this unit, if local storage has it.
-    pub(crate) fn remembered(&self) -> Option<UnitRecord> {
-        if self.is_recorded() {
-            return Some(progress::read().of_course(&self.course));
-        }
-        storage::remembered(&self.key()).map(|text| UnitRecord::read(&self.course, &text))
+    pub(crate) fn answers(&self) -> UnitAnswers {
+        UnitAnswers::open(progress::storage(), &self.course, self.address.as_deref())
     }
 
-    pub(crate) fn remember(&self, record: &UnitRecord) {
-        storage::remember(&self.key(), &record.text());
+    fn first_unfinished(&self) -> Option<usize> {
+        if self.is_recorded() {
+            let record = progress::read(&bundled::library().cards());
+            return record.progress().of_course(&self.course).next();
+        }
+        self.answers().record().next()
     }
 
     /// The address of the lesson with this index, relative to that of any other in the unit.
@@ -62,12 +63,6 @@ impl LoadedUnit {
             .with_fragment(carried)
             .with_part(Some(part))
             .to_string()
-    }
-
-    /// The storage key. It stays the same when the teacher corrects or adds a lesson.
-    fn key(&self) -> String {
-        let name = self.address.as_ref().unwrap_or(&self.course.title.en);
-        format!("unit.{name}")
     }
 
     /// The URL that the lesson with index `part` was fetched from or, if `part` is `None`, the URL of the unit's own file.
@@ -199,7 +194,7 @@ pub(super) async fn read(
         },
     };
     let part = unit.course.part_in(&fragment);
-    let part = part.or_else(|| unit.remembered()?.next()).unwrap_or(0);
+    let part = part.or_else(|| unit.first_unfinished()).unwrap_or(0);
     Ok(LoadedLesson {
         lesson: Arc::clone(&unit.course.parts[part].lesson),
         fragment,

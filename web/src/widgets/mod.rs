@@ -10,3 +10,4 @@ pub(crate) mod popover;
 pub(crate) mod progress;
 pub(crate) mod sheet;
 pub(crate) mod toast;
+pub(crate) mod unsaved;

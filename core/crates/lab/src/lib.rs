@@ -82,6 +82,8 @@ pub use playing::playback;
 pub use playing::transport;
 pub use run::breakpoints;
 pub use share::share_link;
+#[doc(hidden)]
+pub use teaching::answers;
 pub use teaching::course;
 pub use teaching::exam;
 pub use teaching::homework;

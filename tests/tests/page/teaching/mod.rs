@@ -10,6 +10,7 @@ mod framed;
 mod handout;
 mod homework;
 mod images_and_formulas;
+mod saved_answers;
 mod scorm;
 pub(crate) mod share;
 mod snippets;

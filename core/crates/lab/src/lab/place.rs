@@ -133,6 +133,43 @@ impl Lab {
         self.change_answers(given);
     }
 
+    /// Opens the questions of these chapters again, and goes back to the first of them if the
+    /// reader is past it. Returns false if they were all open.
+    pub(crate) fn return_to_questions(&mut self, mut chapters: Vec<&str>) -> bool {
+        let below = self.maps.player_below(&self.player);
+        let reader = &below.reader;
+        chapters.retain(|chapter| {
+            (reader.questions()).any(|it| it.at == *chapter && reader.given(it).is_some())
+        });
+        let names = below.run.branches()[0].whole().beat_names();
+        let Some(first) = names.iter().position(|it| chapters.contains(&it.as_str())) else {
+            return false;
+        };
+        let is_past = self
+            .reached_chapter()
+            .is_some_and(|(number, _)| number > first);
+        // A map keeps its own copy of the answers, so it is closed in any case.
+        self.maps.close(&mut self.player);
+        if is_past {
+            self.dispatch(self.leaving().unwrap_or(Action::Pause));
+            self.dispatch(Action::SeekBeat(names[first].clone()));
+        }
+        // The animations prepared so far may extend past those questions.
+        self.player.forget_stage();
+        let mut given = self.player.reader.progress().given.clone();
+        given.retain(|chapter, _| !chapters.contains(&chapter.as_str()));
+        self.change_answers(given);
+        true
+    }
+
+    pub(crate) fn replace_answer(&mut self, chapter: &str, answer: Given) {
+        if self.activity() == Activity::Lesson {
+            let mut given = self.player.reader.progress().given.clone();
+            given.insert(chapter.to_owned(), answer);
+            self.change_answers(given);
+        }
+    }
+
     fn change_answers(&mut self, given: BTreeMap<String, Given>) {
         if given != self.player.reader.progress().given {
             self.set_answers(given);

@@ -20,8 +20,8 @@ pub use listing::{is_unit, normalized};
 pub use reading::{FileReport, Reading, UnitSource, bundled, without_waiting};
 pub use record::{Score, UnitRecord};
 
-use crate::Handout;
 use crate::content::lesson::{Introduction, Lesson, LessonFiles, Prose};
+use crate::{Handout, Lab, Question};
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
@@ -59,6 +59,12 @@ pub struct UnitEntry {
     /// Where the link leads.
     pub target: LinkTarget,
     pub lesson: Arc<Lesson>,
+}
+
+impl UnitEntry {
+    pub(crate) fn questions(&self) -> impl Iterator<Item = &Question> {
+        self.lesson.guide.iter().flat_map(|it| &it.questions)
+    }
 }
 
 /// What a link in a teacher's list of lessons points to.
@@ -105,6 +111,11 @@ impl Course {
                 false => own.lang_tag.clone(),
             }
         })
+    }
+
+    pub(crate) fn part_shown(&self, lab: &Lab) -> Option<usize> {
+        // While a new script is loading, the lab still shows the previous lesson.
+        self.position(lab.lesson().filter(|_| lab.working().is_none())?)
     }
 
     /// Returns the index of a lesson in this unit.

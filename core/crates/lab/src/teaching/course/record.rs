@@ -22,6 +22,14 @@ struct LessonRecord {
     is_finished: bool,
 }
 
+impl LessonRecord {
+    /// What follows the key in a stored entry, if that belongs to this lesson.
+    fn signs_in<'a>(&self, entry: &'a str) -> Option<&'a str> {
+        let signs = entry.strip_prefix(&self.key)?.strip_prefix(':')?;
+        (signs.trim_end_matches('!').len() == self.results.len()).then_some(signs)
+    }
+}
+
 /// The result of a lesson or of a whole unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Score {
@@ -48,22 +56,33 @@ impl UnitRecord {
     /// Parses what [`Self::text`] wrote. A lesson's progress is reset if the text has no entry for it, or if its number of
     /// questions has changed.
     pub fn read(course: &Course, text: &str) -> Self {
-        let lesson = |part: &UnitEntry| {
-            let (key, count) = (key(&part.target), question_ids(part).count());
-            let mut kept = text.split(',').filter_map(|it| it.split_once(':'));
-            let kept = kept.find(|it| it.0 == key).map(|it| it.1);
-            let kept = kept.filter(|it| it.trim_end_matches('!').len() == count);
+        let unanswered = |part: &UnitEntry| LessonRecord {
+            key: key(&part.target),
+            results: vec![None; part.questions().count()],
+            is_finished: false,
+        };
+        Self(course.parts.iter().map(unanswered).collect()).with_results_of(text)
+    }
+
+    pub(crate) fn with_results_of(&self, text: &str) -> Self {
+        let lesson = |own: &LessonRecord| {
+            let kept = text.split(',').find_map(|entry| own.signs_in(entry));
             let result = |at: usize| match kept?.as_bytes()[at] {
                 b'-' => None,
                 sign => Some(sign == b'r'),
             };
             LessonRecord {
-                results: (0..count).map(result).collect(),
+                results: (0..own.results.len()).map(result).collect(),
                 is_finished: kept.is_some_and(|it| it.ends_with('!')),
-                key,
+                key: own.key.clone(),
             }
         };
-        Self(course.parts.iter().map(lesson).collect())
+        Self(self.0.iter().map(lesson).collect())
+    }
+
+    pub(crate) fn unknown_entries<'a>(&self, text: &'a str) -> impl Iterator<Item = &'a str> {
+        let entries = text.split(',').filter(|entry| entry.contains(':'));
+        entries.filter(|entry| self.0.iter().all(|own| own.signs_in(entry).is_none()))
     }
 
     /// Encodes the record as one line of text, which [`Self::read`] parses.
@@ -82,20 +101,31 @@ impl UnitRecord {
 
     /// Records the reader's progress in the lesson that `lab` currently shows. Returns true if the record has changed.
     pub fn note(&mut self, course: &Course, lab: &Lab) -> bool {
-        // While a new script is loading, the lab still shows the previous lesson.
-        let shown = lab.lesson().filter(|_| lab.working().is_none());
-        let Some(at) = shown.and_then(|it| course.position(it)) else {
+        let Some(part) = course.part_shown(lab) else {
             return false;
         };
-        let (record, results) = (&mut self.0[at], lab.results());
-        let before = record.clone();
-        for (id, first) in question_ids(&course.parts[at]).zip(&mut record.results) {
-            let given = results.iter().find(|it| it.0 == id);
-            *first = first.or(given.map(|it| it.1 == Some(true)));
+        let (before, results) = (self.0[part].clone(), lab.results());
+        for (index, question) in course.parts[part].questions().enumerate() {
+            if let Some((_, result)) = results.iter().find(|it| it.0 == question.at) {
+                self.answer(part, index, *result == Some(true));
+            }
         }
-        record.is_finished |=
+        self.0[part].is_finished |=
             lab.story_view().is_at_last_chapter() && !lab.has_postponed_questions();
-        *record != before
+        self.0[part] != before
+    }
+
+    pub(crate) fn results(&self, part: usize) -> &[Option<bool>] {
+        &self.0[part].results
+    }
+
+    pub(crate) fn answer(&mut self, part: usize, question: usize, is_right: bool) {
+        self.0[part].results[question].get_or_insert(is_right);
+    }
+
+    /// A lecture, or a tab that has missed a new start, can reach the end past open questions.
+    pub(crate) fn finish(&mut self, part: usize) {
+        self.0[part].is_finished |= self.results(part).iter().all(Option::is_some);
     }
 
     /// The result of each lesson, in the unit's order.
@@ -131,11 +161,6 @@ fn score(lessons: &[LessonRecord]) -> Score {
         finished: lessons.iter().filter(|it| it.is_finished).count(),
         lessons: lessons.len(),
     }
-}
-
-fn question_ids(part: &UnitEntry) -> impl Iterator<Item = &str> {
-    let questions = part.lesson.guide.iter().flat_map(|it| &it.questions);
-    questions.map(|it| it.at.as_str())
 }
 
 pub(crate) fn key(target: &LinkTarget) -> String {

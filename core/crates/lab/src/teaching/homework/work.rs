@@ -75,13 +75,15 @@ impl Assignment {
             },
             solved_with: None,
         };
-        if let Ok(kept) = HandIn::read(kept.as_bytes()) {
-            work.take_over(kept);
-        }
+        work.take_over(kept);
         Ok(work)
     }
 
-    fn take_over(&mut self, kept: HandIn) {
+    /// Adds the text of a saved hand-in. Its answers were saved first, so they count.
+    pub(crate) fn take_over(&mut self, kept: &str) {
+        let Ok(kept) = HandIn::read(kept.as_bytes()) else {
+            return;
+        };
         let own = &mut self.hand_in;
         if (kept.student.key(), kept.version, &kept.variant)
             != (own.student.key(), own.version, &own.variant)
@@ -92,15 +94,45 @@ impl Assignment {
             (&mut own.answers, kept.answers),
             (&mut own.practice, kept.practice),
         ] {
-            own.iter_mut().zip(kept).for_each(|(own, kept)| *own = kept);
+            own.iter_mut()
+                .zip(kept)
+                .for_each(|(own, kept)| *own = kept.or(*own));
         }
         let judged = Attempt::parse(&kept.actions).ok().and_then(|attempt| {
             let judge = Judge::new(&self.parts[0]).ok()?;
             judge.replay(&attempt).ok()
         });
         if let Some(outcome) = judged {
-            (own.actions, own.claims_solved) = (kept.actions, outcome.is_solved);
-            self.solved_with = outcome.is_solved.then_some(outcome.faults);
+            self.attempt(&kept.actions, outcome.is_solved.then_some(outcome.faults));
+        }
+    }
+
+    /// The chapter of each question of a part, with its first answer.
+    pub(crate) fn answers(&self, part: usize) -> impl Iterator<Item = (&str, Option<Given>)> {
+        let answers = match part {
+            0 => &self.hand_in.answers[..],
+            _ => &self.hand_in.practice[part - 1..part],
+        };
+        let chapters = questions(&self.parts[part]).iter().map(|it| it.at.as_str());
+        chapters.zip(answers.iter().copied())
+    }
+
+    pub(crate) fn answer(&mut self, part: usize, chapter: &str, given: Given) {
+        let index = self.answers(part).position(|it| it.0 == chapter);
+        let first = match (part, index) {
+            (_, None) => return,
+            (0, Some(index)) => &mut self.hand_in.answers[index],
+            _ => &mut self.hand_in.practice[part - 1],
+        };
+        first.get_or_insert(given);
+    }
+
+    /// Keeps the solution with the fewest faults, and the latest attempt until there is one.
+    pub(crate) fn attempt(&mut self, actions: &str, solved_with: Option<u32>) {
+        if (self.solved_with).is_none_or(|best| solved_with.is_some_and(|it| it < best)) {
+            actions.clone_into(&mut self.hand_in.actions);
+            self.hand_in.claims_solved = solved_with.is_some();
+            self.solved_with = solved_with;
         }
     }
 
@@ -158,13 +190,9 @@ impl Assignment {
             while lab.work(u64::MAX) {}
         };
         finish(lab, Action::OpenLesson(Arc::clone(lesson)));
-        let answers = match part {
-            0 => &self.hand_in.answers[..],
-            _ => &self.hand_in.practice[part - 1..part],
-        };
-        let given = questions(lesson).iter().zip(answers);
-        let given: Vec<_> = given
-            .filter_map(|(it, given)| Some((it.at.clone(), (*given)?)))
+        let given: Vec<_> = self
+            .answers(part)
+            .filter_map(|(chapter, given)| Some((chapter.to_owned(), given?)))
             .collect();
         let last = given.last().map(|it| it.0.clone());
         lab.set_answers(given.into_iter().gather());
@@ -183,23 +211,13 @@ impl Assignment {
     /// the first answer to each question, and the solution with the fewest faults.
     pub fn after(&self, lab: &Lab) -> Option<Self> {
         let (part, mut work) = (self.part_in(lab)?, self.clone());
-        let answers = match part {
-            0 => &mut work.hand_in.answers[..],
-            _ => &mut work.hand_in.practice[part - 1..part],
-        };
-        for (question, first) in questions(&self.parts[part]).iter().zip(answers) {
-            *first = first.or(lab.given(question));
+        for question in questions(&self.parts[part]) {
+            if let Some(given) = lab.given(question) {
+                work.answer(part, &question.at, given);
+            }
         }
         if let Some((attempt, task)) = lab.attempt().zip(lab.task()).filter(|_| part == 0) {
-            let solved_with = task.is_solved.then_some(task.faults);
-            if self
-                .solved_with
-                .is_none_or(|best| solved_with.is_some_and(|it| it < best))
-            {
-                work.hand_in.actions = attempt.to_string();
-                work.hand_in.claims_solved = solved_with.is_some();
-                work.solved_with = solved_with;
-            }
+            work.attempt(&attempt.to_string(), task.is_solved.then_some(task.faults));
         }
         (work.hand_in != self.hand_in).then_some(work)
     }

@@ -158,15 +158,13 @@ impl Progress {
         });
     }
 
-    /// The responses, by chapter, with which a lesson opens again. A finished one has no open
-    /// question, so that all its chapters can be reached.
+    /// The responses, by chapter, with which a lesson opens again.
     pub fn responses(&self, lesson: &Lesson) -> Vec<(String, Given)> {
-        let is_finished = lesson.id.as_ref().is_some_and(|id| self.is_finished(id));
         let response = |(question, recorded): (&Question, Option<usize>)| {
-            let choice = recorded.and_then(|at| self.answers[at].choice);
+            let choice = self.answers[recorded?].choice;
             let choice = choice.filter(|choice| *choice < question.answers.len());
             let given = choice.map_or(Given::Skipped, Given::Answer);
-            (is_finished || recorded.is_some()).then(|| (question.at.clone(), given))
+            Some((question.at.clone(), given))
         };
         self.questions(lesson).filter_map(response).collect()
     }

@@ -60,16 +60,13 @@ fn damage_costs_only_its_line_and_a_later_format_is_not_read() {
 }
 
 #[test]
-fn a_finished_lesson_opens_unlocked_and_can_ask_one_question_again() {
+fn a_finished_lesson_opens_up_to_its_unanswered_question_and_can_ask_one_question_again() {
     let progress = Progress::read(FORMAT_1).expect("it is format 1");
     let mut lab = Lab::open_story(Some("ephemerals"));
     lab.recall(progress.responses(&lesson("ephemerals")));
-    assert!(
-        lab.story_view()
-            .chapters
-            .iter()
-            .all(|chapter| chapter.step.is_some())
-    );
+    let chapters = lab.story_view().chapters;
+    let last_open = chapters.iter().rfind(|chapter| chapter.step.is_some());
+    assert_eq!(last_open.map(|chapter| &*chapter.id), Some("expired"));
     assert_eq!(lab.chosen_answers(), [("registered", 1)]);
     lab.dispatch(Action::Go("beat:java".to_owned()));
     assert_eq!(lab.anchor().to_string(), "beat:java");

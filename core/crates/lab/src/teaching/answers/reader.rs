@@ -1,0 +1,124 @@
+//! Notes what the reader does in their own progress, and opens a lesson with what that holds.
+
+use std::rc::Rc;
+
+use super::presses::ReaderEvent;
+use super::saved::{Record, Saved, Storage};
+use crate::teaching::progress::{LastPlace, Progress};
+use crate::{Action, Activity, Card, Lab};
+
+const KEY: &str = "progress";
+
+impl Record for Progress {
+    fn reread(&self, stored: &str) -> Option<Self> {
+        Self::read(stored)
+    }
+
+    fn replacing(&self, _: &str) -> String {
+        self.to_string()
+    }
+}
+
+pub struct ReaderRecord {
+    saved: Saved<Progress>,
+    /// The lab's edition when it was given the earlier responses.
+    recalled_at: Option<u64>,
+    /// The chapters whose questions those responses have closed.
+    recalled: Vec<String>,
+    /// The chapter whose missed question is being asked again.
+    reviewed: Option<String>,
+}
+
+impl ReaderRecord {
+    pub fn open(storage: Option<Rc<dyn Storage>>, cards: &[Card]) -> Self {
+        let migrated = (storage.as_ref())
+            .filter(|storage| storage.read(KEY).is_none())
+            .map(|storage| Progress::migrated(cards, |key| storage.read(key)));
+        Self {
+            saved: Saved::open(storage, KEY.to_owned(), migrated.unwrap_or_default()),
+            recalled_at: None,
+            recalled: Vec::new(),
+            reviewed: None,
+        }
+    }
+
+    pub const fn progress(&self) -> &Rc<Progress> {
+        self.saved.record()
+    }
+
+    pub const fn is_unsaved(&self) -> bool {
+        self.saved.is_unsaved()
+    }
+
+    pub fn refresh(&mut self) {
+        self.saved.refresh();
+    }
+
+    pub fn note(&mut self, lab: &Lab, event: ReaderEvent) {
+        let (Some(lesson), Some(id)) = (lab.lesson().cloned(), lab.scenario()) else {
+            return;
+        };
+        match event {
+            ReaderEvent::Answered { chapter, given } => {
+                self.saved
+                    .change(move |it| it.answer(&lesson, &chapter, given));
+            }
+            ReaderEvent::Reached { chapter, part } if !self.is_reviewing() => {
+                let place = LastPlace {
+                    lesson: id,
+                    chapter,
+                    part,
+                };
+                self.saved.change(move |it| it.reach(place.clone()));
+            }
+            ReaderEvent::Solved => self.saved.change(move |it| it.solve(&id)),
+            ReaderEvent::Reached { .. } | ReaderEvent::Attempted { .. } => {}
+        }
+    }
+
+    pub fn start_again(&mut self, lessons: Vec<String>) {
+        self.saved
+            .change(move |it| lessons.iter().for_each(|id| it.start_again(id)));
+    }
+
+    /// Closes the questions of a newly opened lesson that the reader has answered before.
+    pub fn recall(&mut self, lab: &mut Lab) {
+        if let (Some(lesson), None, Activity::Lesson) =
+            (lab.lesson(), lab.working(), lab.activity())
+            && self.recalled_at.replace(lab.edition()) != Some(lab.edition())
+        {
+            let mut responses = self.progress().responses(lesson);
+            responses.retain(|(chapter, _)| self.reviewed.as_ref() != Some(chapter));
+            self.recalled.extend(lab.recall(responses));
+        }
+    }
+
+    /// A lecturer's own answers from an earlier day must not be shown to the class.
+    pub fn withdraw(&mut self, lab: &mut Lab) {
+        self.recalled_at = None;
+        lab.ask_again(&std::mem::take(&mut self.recalled));
+    }
+
+    /// Shows the open lesson's next missed question. Returns false if it has none.
+    pub fn review(&mut self, lab: &mut Lab) -> bool {
+        let Some(lesson) = lab.lesson() else {
+            return false;
+        };
+        let current = lesson.clone();
+        self.saved.change(move |it| it.drop_outdated(&current));
+        self.reviewed = self.progress().next_missed(lesson).map(str::to_owned);
+        if let Some(chapter) = &self.reviewed {
+            lab.dispatch(Action::Go(format!("beat:{chapter}")));
+            lab.ask_again(std::slice::from_ref(chapter));
+        }
+        self.is_reviewing()
+    }
+
+    pub const fn is_reviewing(&self) -> bool {
+        self.reviewed.is_some()
+    }
+
+    pub fn end_review(&mut self) {
+        self.reviewed = None;
+    }
+}
