@@ -9,7 +9,7 @@ use zablab_lab::{Action, ServerId};
 use zablab_view::{Lang, Target};
 
 use crate::gallery::Destination;
-use crate::story::LessonContext;
+use crate::lesson_context::LessonContext;
 use crate::upload::Picked;
 use crate::words::Word;
 
@@ -61,7 +61,7 @@ pub(crate) struct PageContext {
     pub(crate) asks: bool,
     pub(crate) progress: Rc<Progress>,
     /// The entry point to the editor, if the page offers one.
-    pub(crate) editor: Option<crate::editor::EditorOpener>,
+    pub(crate) editor: Option<crate::requests::EditorOpener>,
     /// Sends an action to the simulator.
     pub(crate) act: Callback<Action>,
     /// Navigates to the lesson list or to one of its entries.

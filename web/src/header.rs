@@ -5,18 +5,17 @@ use yew::prelude::*;
 use zablab_lab::navigation::Ui;
 use zablab_view::{Lang, Text};
 
-use crate::app::StoryRequest;
 use crate::browser::focus::{find_all, focus};
 use crate::browser::listen::listen;
 use crate::context::{PageContext, use_page_context};
-use crate::editor::{EditorRequest, Start, edit_button};
+use crate::editor::edit_button;
 use crate::exam::{self, ExamButton};
 use crate::gallery::{Destination, LinkTo};
 use crate::help::Help;
 use crate::lab_handle::LabHandle;
+use crate::requests::{EditorRequest, Start, StoryRequest};
 use crate::share::dialog::Share;
-use crate::top::logo;
-use crate::widgets::icon::Icon;
+use crate::widgets::icon::{Icon, logo};
 use crate::words::Word as PageWord;
 
 crate::words::words! {

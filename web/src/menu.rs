@@ -6,8 +6,7 @@ use zablab_lab::{ServerId, ToolButton};
 use zablab_view::Lang;
 use zablab_view::inspect::{MenuIcon, MenuItem, Operation};
 
-use crate::task::fault_mark;
-use crate::widgets::icon::Icon;
+use crate::widgets::icon::{Icon, fault_mark};
 
 crate::words::words! {
     OneFault: "1 fault", "1 次故障";

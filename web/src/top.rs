@@ -13,7 +13,7 @@ use crate::invariants::invariants;
 use crate::lab_handle::LabHandle;
 use crate::share::dialog::Share;
 use crate::story::Word as StoryWord;
-use crate::widgets::icon::{Icon, icon_button};
+use crate::widgets::icon::{Icon, icon_button, logo};
 use crate::words::Word;
 
 #[derive(PartialEq, Properties)]
@@ -92,15 +92,5 @@ pub(crate) fn toggle_full_screen() {
     } else {
         // Some frames do not allow this, and then nothing happens.
         let _ = gloo_utils::document_element().request_fullscreen();
-    }
-}
-
-pub(crate) fn logo() -> Html {
-    html! {
-        <svg class="logo" width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">
-            <path class="l1" d="M-9-6H5M-9 0H9M-9 6H1" />
-            <rect class="l2" x="3" y="-9" width="6" height="6" rx="1" />
-            <rect class="l3" x="1" y="3" width="6" height="6" rx="1" />
-        </svg>
     }
 }

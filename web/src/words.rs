@@ -155,6 +155,7 @@ words! {
     DropHere: "Drop them here", "拖放到这里";
     DropWhat: "A lesson (.md), a version-2 directory, a .tar.gz of one, single files or a run file. Nothing is uploaded.",
         "课程文件（.md）、version-2 目录、它的 .tar.gz、单个文件或运行文件。不会上传任何内容。";
+    TryEveryMoment: "Try every moment", "试遍每个时刻";
     OpenLesson: "Open the lesson", "打开原课程";
     LinkCopied: "The link is copied.", "链接已复制。";
     LinkNotCopied: "The browser does not allow copying here. Copy the link yourself:", "浏览器不允许在这里复制，请手动复制链接：";

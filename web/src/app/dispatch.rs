@@ -19,7 +19,7 @@ use super::practising::PracticeEffect;
 use super::story_state::StoryEffect;
 use super::teachers_lesson::TeachersLesson;
 use super::unit_state::UnitEffect;
-use super::{App, Msg, StoryRequest, keyboard};
+use super::{App, Msg, keyboard};
 use crate::browser::host::HostRequest;
 use crate::browser::{document, storage};
 use crate::context::Layout;
@@ -27,9 +27,10 @@ use crate::help::shortcuts::Shortcut;
 use crate::lesson_source::bundled;
 use crate::motion::is_still;
 use crate::panels::Panel;
+use crate::requests::{EditorRequest, StoryRequest};
 use crate::share::link::copy;
 use crate::upload::{self, Picked};
-use crate::{editor, homework, practice};
+use crate::{homework, practice};
 
 impl App {
     /// Handles a message. Returns true if the page must be rendered again.
@@ -339,7 +340,7 @@ impl App {
         true
     }
 
-    fn on_editor(&mut self, request: editor::EditorRequest) {
+    fn on_editor(&mut self, request: EditorRequest) {
         match self.editing.handle(request, &mut self.session) {
             Some(EditorEffect::Open(draft)) => {
                 self.begin_visit();

@@ -15,7 +15,8 @@ use crate::browser::focus::focus_on;
 use crate::browser::host;
 use crate::context::PageContext;
 use crate::editor::storage::{self, Stored};
-use crate::editor::{self, Editor, EditorOpener, EditorRequest, Start};
+use crate::editor::{self, Editor};
+use crate::requests::{EditorOpener, EditorRequest, Start};
 use crate::story::SizeClass;
 use crate::widgets::progress::in_next_frame;
 

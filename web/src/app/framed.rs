@@ -4,12 +4,13 @@
 use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, Lab, StoryView};
 
+use super::Msg;
 use super::homework::HomeworkState;
 use super::session::PageSession;
 use super::unit_state::UnitState;
-use super::{Msg, StoryRequest};
 use crate::browser::host::{self, Reported};
 use crate::browser::projector;
+use crate::requests::StoryRequest;
 use crate::story;
 
 #[derive(Default)]

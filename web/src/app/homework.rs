@@ -9,11 +9,11 @@ use zablab_lab::Lab;
 use zablab_lab::answers::ReaderEvent;
 use zablab_view::Lang;
 
-use super::StoryRequest;
 use super::screen::RenderState;
 use super::session::PageSession;
 use crate::browser::focus::focus_on;
 use crate::homework::{Assigned, Bar, Grading, HomeworkRequest, NameForm};
+use crate::requests::StoryRequest;
 use crate::widgets::progress::in_next_frame;
 
 #[derive(Default)]

@@ -10,12 +10,13 @@ use zablab_lab::{
 use zablab_view::frame::Power;
 use zablab_view::inspect::Operation;
 
+use super::Msg;
 use super::session::PageSession;
 use super::story_state::open_answers;
-use super::{Msg, StoryRequest};
 use crate::browser::focus::focus_on;
 use crate::help::shortcuts::{self, Shortcut};
 use crate::motion::is_still;
+use crate::requests::StoryRequest;
 use crate::top;
 
 /// Counts how often each dialog was requested by its keyboard shortcut. A dialog's component opens when it sees its count

@@ -7,13 +7,14 @@ use zablab_lab::run_file::RunFileInput;
 use zablab_lab::{Action, ServerId};
 use zablab_view::Target;
 
-use super::{App, StoryRequest};
+use super::App;
 use crate::browser::host::HostRequest;
 use crate::gallery::Destination;
 use crate::lesson_source::LoadResult;
 use crate::panels::Panel;
+use crate::requests::{EditorRequest, StoryRequest};
 use crate::upload::Picked;
-use crate::{editor, homework, practice};
+use crate::{homework, practice};
 
 /// The messages of the root component.
 pub enum Msg {
@@ -80,7 +81,7 @@ pub enum Msg {
     /// A request from the host page.
     Host(HostRequest),
     /// A request to open the editor, or from the open editor.
-    Editor(editor::EditorRequest),
+    Editor(EditorRequest),
     /// A request from the practice view.
     Practice(practice::PracticeRequest),
     /// A request from the homework bar or the grading table.
@@ -113,7 +114,7 @@ pub(super) struct Callbacks {
     pub(super) brought: Callback<()>,
     pub(super) fetched: Callback<(String, bool)>,
     pub(super) lesson: Callback<Option<LoadResult>>,
-    pub(super) editor: Callback<editor::EditorRequest>,
+    pub(super) editor: Callback<EditorRequest>,
     pub(super) practice: Callback<practice::PracticeRequest>,
     pub(super) homework: Callback<homework::HomeworkRequest>,
     pub(super) story: Callback<StoryRequest>,

@@ -21,6 +21,7 @@ mod framed;
 mod history;
 mod homework;
 mod keyboard;
+mod listeners;
 mod live_state;
 mod looks;
 mod map_state;
@@ -43,7 +44,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::answers::{Presses, ReaderRecord};
 use zablab_lab::navigation::{Address, Event, History, LabOptions, Ui};
-use zablab_lab::{Action, Activity, Lab, ScreenKind, Series, Shared, StoryView, Surroundings};
+use zablab_lab::{Action, Activity, Lab, ScreenKind, Series, Shared, Surroundings};
 
 use self::bundled_lesson::AwaitedLesson;
 use self::editing::Editing;
@@ -51,6 +52,7 @@ use self::framed::HostFrame;
 use self::history::SavedVisit;
 use self::homework::HomeworkState;
 use self::keyboard::Keyboard;
+use self::listeners::listeners;
 use self::live_state::LiveState;
 use self::looks::Looks;
 use self::map_state::MapState;
@@ -64,8 +66,8 @@ use self::session::PageSession;
 use self::story_state::StoryState;
 use self::teachers_lesson::TeachersLesson;
 use self::unit_state::UnitState;
-use crate::browser::listen::listeners;
-use crate::browser::{self, address, document, host, progress, saved_run, scheduler};
+use crate::browser::document::{self, set_root_attribute, show_run_attributes, show_title};
+use crate::browser::{self, address, host, progress, saved_run, scheduler};
 use crate::context::PageContext;
 use crate::figure::{Figures, Scoring};
 use crate::gallery::{Gallery, overlay_title};
@@ -77,8 +79,6 @@ use crate::story::Controls;
 
 pub use self::messages::Msg;
 pub(crate) use self::session::Time;
-pub use self::story_state::StoryRequest;
-pub(crate) use self::story_state::action_for;
 
 #[derive(Default, PartialEq, Properties)]
 pub struct Props {
@@ -278,7 +278,7 @@ impl Component for App {
         self.session
             .time
             .show_wait(&lab, root.as_ref(), story.moves.hold_ms);
-        promise("data-view", self.session.place.ui.view());
+        set_root_attribute("data-view", self.session.place.ui.view());
         if !self.session.shows_figure() {
             show_run_attributes(&lab, &story);
         }
@@ -287,7 +287,7 @@ impl Component for App {
             .recovery
             .update(&self.origin(&lab), &story, place, is_editing)
         {
-            promise("data-link", &link);
+            set_root_attribute("data-link", &link);
         }
         // While a homework is asking for the student's name, its lesson is not open yet, so there is no title to show.
         let has_title = self
@@ -300,7 +300,7 @@ impl Component for App {
             .map(|overlay| overlay_title(overlay, place.lang));
         show_title(overlay.or(has_title.then(|| story.title.get(place.lang))));
         if first {
-            promise("data-ready", "true");
+            set_root_attribute("data-ready", "true");
         }
         self.frame.report(&lab, &story, &self.unit, &self.homework);
         self.story.drawn(&story, playing);
@@ -502,36 +502,5 @@ impl App {
             }
             .view(),
         }
-    }
-}
-
-pub(crate) fn show_run_attributes(lab: &Lab, story: &StoryView) {
-    let (frame, playing) = (lab.frame(), lab.is_playing());
-    promise("data-playback", if playing { "playing" } else { "paused" });
-    promise("data-step", &frame.step.to_string());
-    promise("data-move", &story.moves.count.to_string());
-    promise("data-digest", &frame.digest);
-
-    promise(
-        "data-chapter",
-        &format!("{}/{}", story.number, story.chapters.len()),
-    );
-}
-
-/// Names the lesson in the browser's tab, bookmarks and history.
-fn show_title(lesson: Option<&str>) {
-    let title = lesson.map_or_else(|| "ZabLab".to_owned(), |it| format!("{it} · ZabLab"));
-    let document = gloo_utils::document();
-    if document.title() != title {
-        document.set_title(&title);
-    }
-}
-
-/// Sets one of the `data-` attributes on the root element that tests and host pages rely on.
-fn promise(name: &str, value: &str) {
-    let root = gloo_utils::document_element();
-    if root.get_attribute(name).as_deref() != Some(value) {
-        // This cannot fail, because the attribute names are valid.
-        let _ = root.set_attribute(name, value);
     }
 }

@@ -6,12 +6,12 @@ use yew::prelude::*;
 use zablab_lab::navigation::{Address, Complaint, Key, Ui};
 use zablab_lab::{Action, Lab};
 
-use super::StoryRequest;
 use super::screen::RenderState;
 use super::session::PageSession;
 use crate::browser::saved_run;
 use crate::help::shortcuts::Shortcut;
 use crate::practice::{PracticeRequest, PracticeState, PracticeView};
+use crate::requests::StoryRequest;
 use crate::story;
 
 #[derive(Default)]

@@ -5,15 +5,15 @@ use std::cell::Cell;
 
 use zablab_lab::navigation::{ADDRESS_MAX, Address, Content, Key, UrlSettings};
 use zablab_lab::{Lab, StoryView};
-use zablab_view::Lang;
+use zablab_view::{Lang, Text};
 
 use super::teachers_lesson::TeachersLesson;
 use crate::browser::{address, host, saved_run};
 use crate::homework::Assigned;
-use crate::lesson_source::{self, LoadResult, bundled};
+use crate::lesson_context::{LessonContext, LessonTexts};
+use crate::lesson_source::{self, InUnit, LoadResult, bundled};
 use crate::practice::PracticeState;
 use crate::share::link::{self, LinkOptions};
-use crate::story::{InUnit, LessonContext, LessonTexts};
 
 /// What the run on screen belongs to, such as a lesson or a homework. This decides what is saved for a reload.
 pub(super) struct RunOwner<'a> {
@@ -106,7 +106,10 @@ impl RunOwner<'_> {
             offers_map,
 
             is_homework: self.homework.is_some(),
-            onward: self.homework.and_then(|it| it.onward(self.lab)),
+            onward: self
+                .homework
+                .and_then(|it| it.onward(self.lab))
+                .map(|word| Text::new(word.get(Lang::En), word.get(Lang::Zh))),
         }
     }
 }

@@ -8,8 +8,9 @@ use zablab_lab::navigation::{Address, Key};
 use super::Msg;
 use crate::browser::address;
 use crate::homework::{self, HomeworkRequest};
-use crate::lesson_source::{self, LoadProblems, LoadResult, LoadedLesson, ProblemSheet};
+use crate::lesson_source::{self, LoadProblems, LoadResult, LoadedLesson};
 use crate::upload::Picked;
+use crate::widgets::problem_sheet::ProblemSheet;
 
 /// What the page keeps about a teacher's lesson in addition to the simulator's state.
 #[derive(Default)]

@@ -12,10 +12,10 @@ use zablab_lab::navigation::{Address, Key};
 use zablab_lab::progress::Progress;
 use zablab_view::Lang;
 
-use super::StoryRequest;
 use crate::browser::host;
-use crate::lesson_source::{LoadedUnit, bundled};
-use crate::story::{InUnit, UnitSheet};
+use crate::lesson_source::{InUnit, LoadedUnit, bundled};
+use crate::requests::StoryRequest;
+use crate::story::UnitSheet;
 
 #[derive(Default)]
 pub(super) struct UnitState {

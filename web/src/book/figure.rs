@@ -9,12 +9,14 @@ use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::{Action, Given, Lab, ScreenKind, Surroundings};
 
-use crate::app::{StoryRequest, Time, action_for, show_run_attributes};
+use crate::app::Time;
+use crate::browser::document::show_run_attributes;
 use crate::browser::listen::listen;
 use crate::browser::{host, scheduler};
 use crate::context::{PageContext, use_page_context};
 use crate::lab_handle::LabHandle;
 use crate::motion::is_still;
+use crate::requests::{StoryRequest, action_for};
 use crate::share::link::{self, LinkOptions};
 use crate::story::{self, Controls, ScrollingText};
 

@@ -15,8 +15,8 @@ use zablab_view::Lang;
 
 use crate::browser::{host, styles};
 use crate::figure::Scoring;
+use crate::lesson_context::LessonContext;
 use crate::lesson_source::bundled;
-use crate::story::LessonContext;
 
 pub(crate) use figure::LiveFigure;
 pub(crate) use reading::Reading;

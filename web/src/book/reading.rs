@@ -9,15 +9,14 @@ use zablab_lab::navigation::{Address, Key, Ui};
 use zablab_view::Lang;
 
 use super::{LiveFigure, PageLinks, tree};
-use crate::app::StoryRequest;
 use crate::browser::focus::find_all;
 use crate::browser::listen::listen;
 use crate::context::{PageContext, set_to, use_page_context};
 use crate::gallery::{Destination, in_this_tab};
 use crate::lab_handle::LabHandle;
-use crate::lesson_source::bundled;
+use crate::lesson_source::{InUnit, bundled};
+use crate::requests::StoryRequest;
 use crate::share::link::{self, LinkOptions};
-use crate::story::InUnit;
 use crate::widgets::progress::in_next_frame;
 
 /// The reader is at the last chapter that begins above this line, in pixels from the window's top.

@@ -1,6 +1,7 @@
 //! What the document says about itself: its `<meta>` elements, its media and its root's attributes.
 
 use zablab_lab::navigation::{Theme, UrlSettings};
+use zablab_lab::{Lab, StoryView};
 use zablab_view::Lang;
 
 pub(super) fn meta(name: &str) -> Option<String> {
@@ -28,4 +29,35 @@ pub(crate) fn show_looks(settings: &UrlSettings) {
         Theme::Auto => root.remove_attribute("data-theme"),
         other => root.set_attribute("data-theme", other.word()),
     };
+}
+
+pub(crate) fn show_run_attributes(lab: &Lab, story: &StoryView) {
+    let (frame, playing) = (lab.frame(), lab.is_playing());
+    set_root_attribute("data-playback", if playing { "playing" } else { "paused" });
+    set_root_attribute("data-step", &frame.step.to_string());
+    set_root_attribute("data-move", &story.moves.count.to_string());
+    set_root_attribute("data-digest", &frame.digest);
+
+    set_root_attribute(
+        "data-chapter",
+        &format!("{}/{}", story.number, story.chapters.len()),
+    );
+}
+
+/// Names the lesson in the browser's tab, bookmarks and history.
+pub(crate) fn show_title(lesson: Option<&str>) {
+    let title = lesson.map_or_else(|| "ZabLab".to_owned(), |it| format!("{it} · ZabLab"));
+    let document = gloo_utils::document();
+    if document.title() != title {
+        document.set_title(&title);
+    }
+}
+
+/// Sets one of the `data-` attributes on the root element that tests and host pages rely on.
+pub(crate) fn set_root_attribute(name: &str, value: &str) {
+    let root = gloo_utils::document_element();
+    if root.get_attribute(name).as_deref() != Some(value) {
+        // This cannot fail, because the attribute names are valid.
+        let _ = root.set_attribute(name, value);
+    }
 }

@@ -79,3 +79,13 @@ pub(crate) fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
     Timeout::new(KEPT_MS, move || drop(Url::revoke_object_url(&address))).forget();
     Ok(())
 }
+
+/// A file name made from a title, with only letters, digits and hyphens.
+pub(crate) fn file_name(title: &str) -> String {
+    let words = title.split(|sign: char| !sign.is_alphanumeric());
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    match words.is_empty() {
+        true => "lesson".to_owned(),
+        false => words.join("-"),
+    }
+}

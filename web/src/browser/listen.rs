@@ -1,13 +1,8 @@
-//! Global event listeners: keys, window events, URL changes, host messages and dropped files.
+//! Listens to the browser's events.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{DragEvent, Event, EventTarget, KeyboardEvent, MessageEvent};
-use yew::html::Scope;
-
-use crate::app::{App, Msg};
-use crate::browser::{address, history, host, scheduler};
-use crate::upload::Picked;
+use web_sys::{EventTarget, KeyboardEvent};
 
 /// Listens to an event until the returned value is dropped. The listener may call `prevent_default`.
 pub(crate) fn listen<E: JsCast>(
@@ -25,62 +20,4 @@ pub(crate) fn listen<E: JsCast>(
 /// the final Enter, so that key can only be recognized by its key code, 229.
 pub(crate) fn is_composing(event: &KeyboardEvent) -> bool {
     event.is_composing() || event.key_code() == 229
-}
-
-/// Installs the global listeners, which send their messages to `link`.
-pub(crate) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
-    let (document, window) = (gloo_utils::document(), gloo_utils::window());
-    let send = |name, message: fn() -> Msg| {
-        let link = link.clone();
-        listen(&window, name, move |_: &Event| link.send_message(message()))
-    };
-    let drag = |name, handle: fn(&DragEvent) -> Option<Msg>| {
-        let link = link.clone();
-        listen(&document, name, move |event: &DragEvent| {
-            // Handle only dragged files, and leave other drags to the browser.
-            let types = event.data_transfer().map(|transfer| transfer.types());
-            if types.is_some_and(|types| types.includes(&"Files".into(), 0)) {
-                event.prevent_default();
-                if let Some(message) = handle(event) {
-                    link.send_message(message);
-                }
-            }
-        })
-    };
-    let (key, host) = (link.callback(Msg::Key), link.callback(Msg::Host));
-    let moved = link.callback(|()| Msg::Moved(address::in_bar(), history::entry()));
-    let leave = link.callback(|()| Msg::Leaves);
-    vec![
-        listen(&document, "keydown", move |event: &KeyboardEvent| {
-            key.emit(event.clone());
-        }),
-        listen(&window, "message", move |event: &MessageEvent| {
-            if let Some(asked) = host::read(event) {
-                host.emit(asked);
-            }
-        }),
-        send("storage", || Msg::Stored),
-        send("resize", || Msg::Resized),
-        // Unlike `hashchange`, `popstate` also fires when the user follows a link to the fragment that the URL already has.
-        listen(&window, "popstate", move |_: &Event| {
-            moved.emit(());
-            // A message that waits could be overtaken by the next move.
-            scheduler::flush();
-        }),
-        listen(&window, "pagehide", move |_: &Event| {
-            leave.emit(());
-            // No timer fires after this event, so a message that waits for one would never save the run.
-            scheduler::flush();
-        }),
-        send("visibilitychange", || Msg::Seen),
-        drag("dragover", |_| Some(Msg::Dragged(true))),
-        drag("dragleave", |event| {
-            // `dragleave` also fires when the drag moves from one element of the page to another.
-            let outside = event.related_target().is_none();
-            outside.then_some(Msg::Dragged(false))
-        }),
-        drag("drop", |event| {
-            Some(Msg::Take(Picked::dropped(&event.data_transfer()?)))
-        }),
-    ]
 }

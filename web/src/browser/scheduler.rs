@@ -14,3 +14,9 @@ pub(crate) fn flush() {
 pub(crate) fn flush_after_render() {
     wasm_bindgen_futures::spawn_local(async { flush() });
 }
+
+/// Milliseconds since the page was opened.
+pub(crate) fn now_ms() -> f64 {
+    let performance = gloo_utils::window().performance();
+    performance.map_or(f64::MAX, |performance| performance.now())
+}

@@ -2,19 +2,11 @@
 
 use yew::prelude::*;
 
+use super::storage;
 use super::words::Word;
-use super::{EditorRequest, Start, storage};
 use crate::context::{PageContext, use_page_context};
+use crate::requests::{EditorOpener, EditorRequest, Start};
 use crate::widgets::icon::{Icon, icon_button};
-
-/// What the buttons need to open the editor.
-#[derive(Clone, PartialEq)]
-pub(crate) struct EditorOpener {
-    pub(crate) ask: Callback<EditorRequest>,
-    /// True if the editor would open a copy of the lesson on screen, and false if it would make a new lesson from the user's
-    /// own run.
-    pub(crate) is_copy: bool,
-}
 
 impl EditorOpener {
     fn word(&self) -> Word {

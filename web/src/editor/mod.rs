@@ -15,7 +15,6 @@ mod view;
 mod words;
 
 use std::rc::Rc;
-use std::sync::Arc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -26,53 +25,25 @@ use zablab_lab::editor::{
     Draft, EXAMPLE, Edit, PreviewBlock, PreviewMoment, SuggestedFacts, end_of_line, image_address,
     line_at_offset,
 };
-use zablab_lab::lesson::{Lesson, LessonFiles, LessonImages, LessonProblem, is_same_file_name};
+use zablab_lab::lesson::{LessonFiles, LessonImages, LessonProblem, is_same_file_name};
 use zablab_view::{Lang, Text};
 
-pub(crate) use self::entry::{EditorOpener, WriteButtons, edit_button};
 use self::storage::Stored;
 use self::words::Word;
-use crate::browser::download;
-use crate::browser::styles;
+use crate::browser::scheduler::now_ms;
+use crate::browser::{download, styles};
 use crate::lab_handle::LabHandle;
 use crate::lesson_source::addresses_for;
+use crate::requests::EditorRequest;
 use crate::upload::Picked;
-use crate::widgets::progress::now_ms;
+
+pub(crate) use self::entry::{WriteButtons, edit_button};
 
 /// The text is parsed after a pause in typing of this length.
 const READ_AFTER_MS: u32 = 250;
 /// The lesson is checked after a pause in typing of this length. The pause is longer because a check blocks the page.
 const CHECK_AFTER_MS: u32 = 700;
 const SLICE_MS: f64 = 8.0;
-
-/// The lesson text that the editor opens with.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Start {
-    /// A copy of the lesson that is shown, or a new lesson made from the user's own run.
-    Shown,
-    /// The example from the manual.
-    Example,
-    /// The draft that was saved last.
-    LastDraft,
-}
-
-/// A request from the editor, or for opening it, that the app's root component handles.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum EditorRequest {
-    Open(Start),
-    /// Shows this moment of the lesson in the preview.
-    Preview {
-        lesson: Arc<Lesson>,
-        moment: PreviewMoment,
-        block: Option<PreviewBlock>,
-        /// The language of the file that is being edited, if there is a translation.
-        lang: Option<Lang>,
-        /// Whether to run the lesson's script to its end in one go instead of in time slices, because the author may be
-        /// about to share the lesson.
-        at_once: bool,
-    },
-    Close,
-}
 
 pub(crate) fn example() -> LessonFiles {
     LessonFiles {

@@ -13,9 +13,8 @@ use super::words::{self, Word};
 use super::{Editor, Insert, Msg};
 use crate::panels::pressing;
 use crate::share::dialog::Share;
-use crate::top::logo;
 use crate::upload::Picked;
-use crate::widgets::icon::{Icon, icon_button};
+use crate::widgets::icon::{Icon, icon_button, logo};
 use crate::words::Word as PageWord;
 
 impl Editor {

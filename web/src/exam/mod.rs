@@ -14,12 +14,12 @@ use zablab_view::Lang;
 
 use self::link::Settings;
 use self::pages::Printed;
+use crate::browser::scheduler::now_ms;
 use crate::browser::styles;
 use crate::context::{set_to, use_page_context};
 use crate::figure::print_pages;
 use crate::share::link::copy;
 use crate::widgets::picker::Picker;
-use crate::widgets::progress::now_ms;
 use crate::widgets::sheet::{Sheet, use_sheet};
 
 pub(crate) use self::words::Word;

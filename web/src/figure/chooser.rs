@@ -11,11 +11,11 @@ use zablab_view::{Lang, Text};
 
 use super::saving::{RenderedFigure, SaveButtons};
 use super::{FigureHandle, map, pixels};
+use crate::browser::download::file_name;
 use crate::browser::focus::focus_on;
 use crate::context::use_page_context;
-use crate::share::dialog::{choices, file_name};
 use crate::share::own_files;
-use crate::widgets::picker::Picker;
+use crate::widgets::picker::{Picker, choices};
 
 crate::words::words! {
     Shows: "Shows", "内容";

@@ -5,8 +5,7 @@ use zablab_lab::map::ShownMap;
 use zablab_view::Lang;
 use zablab_view::figure::{Style, Svg};
 
-use crate::browser::download;
-use crate::share::dialog::file_name;
+use crate::browser::download::{self, file_name};
 use crate::share::own_files;
 
 pub(super) fn svg(map: &ShownMap, lang: Lang) -> Option<Svg> {

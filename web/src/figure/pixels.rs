@@ -9,7 +9,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Element};
 use zablab_view::figure::{Film, Svg};
 
-use crate::widgets::progress::now_ms;
+use crate::browser::scheduler::now_ms;
 
 /// A PNG has twice the width and height of its figure, which gives 300 dpi at page width.
 const PNG_SCALE: u32 = 2;

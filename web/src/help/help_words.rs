@@ -4,6 +4,7 @@ use zablab_view::Lang;
 
 crate::words::words! {
     Help: "Help", "帮助";
+    Glossary: "Glossary", "术语表";
     Manual: "Manual", "使用手册";
     AboutManual: "for learners, teachers and operators", "写给学习者、教师和运维人员";
     Download: "Download ZabLab", "下载 ZabLab";

@@ -6,16 +6,16 @@ mod legend;
 mod links;
 pub(crate) mod shortcuts;
 
+use help_words::{ABOUT, STAGE, Word};
 use yew::prelude::*;
 
-pub(crate) use self::links::manual_page;
 use crate::context::{set_to, use_page_context};
 use crate::gallery::{Destination, LinkTo};
-use crate::header::Word as HeaderWord;
 use crate::help::shortcuts::keys;
 use crate::widgets::icon::Icon;
 use crate::widgets::sheet::{Sheet, close, use_sheet};
-use help_words::{ABOUT, STAGE, Word};
+
+pub(crate) use self::links::manual_page;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -37,7 +37,7 @@ pub(crate) fn Help(props: &Props) -> Html {
     let to = Destination::Glossary(String::new());
     let glossary = html! {
         <span onclick={callback!([node], move |_: MouseEvent| close(&node))}>
-            <LinkTo {to} kind="glossary" id="help">{ HeaderWord::Glossary.get(lang) }</LinkTo>
+            <LinkTo {to} kind="glossary" id="help">{ Word::Glossary.get(lang) }</LinkTo>
         </span>
     };
     let explained = |parts: &[[Word; 2]]| {

@@ -7,7 +7,7 @@ use zablab_lab::Direction;
 use zablab_lab::navigation::Ui;
 use zablab_view::Lang;
 
-use crate::app::StoryRequest;
+use crate::requests::StoryRequest;
 
 /// The action that a key triggers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

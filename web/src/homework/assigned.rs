@@ -12,9 +12,9 @@ use zablab_lab::homework::{GradeRow, Gradebook, Homework, Student, Work};
 use zablab_view::{Lang, Text};
 
 use super::Word;
+use crate::browser::download::{self, file_name};
 use crate::browser::host::HomeworkStatus;
-use crate::browser::{download, progress};
-use crate::share::dialog::file_name;
+use crate::browser::progress;
 
 const PLACE_HEAD: &str = "zablab-homework";
 

@@ -14,8 +14,7 @@ use super::{HomeworkRequest, adopt_style};
 use crate::browser::focus::focus_on;
 use crate::browser::host;
 use crate::context::use_page_context;
-use crate::top::logo;
-use crate::widgets::icon::{Icon, icon_button};
+use crate::widgets::icon::{Icon, icon_button, logo};
 use crate::widgets::sheet::{Sheet, close, use_sheet};
 use crate::words::Word as PageWord;
 

@@ -18,14 +18,12 @@ use super::files::{is_hidden, is_lesson, submissions_in};
 use super::table::Table;
 use super::words::{self, Word};
 use super::{HomeworkRequest, adopt_style};
-use crate::browser::download;
-use crate::lesson_source;
-use crate::lesson_source::bundled;
+use crate::browser::download::{self, file_name};
+use crate::browser::scheduler::now_ms;
+use crate::lesson_source::{self, bundled};
 use crate::panels::pressing;
-use crate::share::dialog::file_name;
 use crate::upload::Picked;
 use crate::widgets::icon::Icon;
-use crate::widgets::progress::now_ms;
 use crate::widgets::sheet::Sheet;
 
 /// Grading yields to the browser after this many milliseconds.

@@ -30,10 +30,11 @@ use zablab_view::Text;
 use self::unit::UnitLocation;
 
 pub(crate) use self::images::{addresses_for, image_among, image_bytes, is_image};
+pub(crate) use self::problems::LoadProblem;
 pub use self::problems::LoadProblems;
-pub(crate) use self::problems::ProblemSheet;
+
 pub(crate) use self::served::{beside_lesson, resolved};
-pub(crate) use self::unit::LoadedUnit;
+pub(crate) use self::unit::{InUnit, LoadedUnit};
 
 /// The maximum number of simulation steps to spend on checking a lesson file, because the check blocks the page. It is enough to run a
 /// lesson of 2,000 steps with every seed that the check tries.

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use web_sys::File;
 use yew::AttrValue;
 use zablab_lab::answers::UnitAnswers;
-use zablab_lab::course::{self, Course, CourseFiles, LinkTarget, is_unit, normalized};
+use zablab_lab::course::{self, Course, CourseFiles, LinkTarget, UnitEntry, is_unit, normalized};
 use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translation_names};
-use zablab_lab::navigation::Address;
+use zablab_lab::navigation::{Address, UnitFile};
 use zablab_lab::{Gather, Group, LESSON_LINK_MAX};
 use zablab_view::{Lang, Text};
 
@@ -248,4 +248,25 @@ pub(super) async fn among(files: &Brought, images: &[(String, File)]) -> Option<
         )
         .await,
     )
+}
+
+/// The unit that the open lesson belongs to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct InUnit {
+    pub(crate) unit: Rc<LoadedUnit>,
+    /// The index of the open lesson in the unit, from 0.
+    pub(crate) at: usize,
+}
+
+impl InUnit {
+    pub(crate) fn file(&self) -> UnitFile<'_> {
+        UnitFile {
+            unit: &self.unit.course,
+            part: Some(self.at),
+        }
+    }
+
+    pub(crate) fn next(&self) -> Option<&UnitEntry> {
+        self.unit.course.parts.get(self.at + 1)
+    }
 }

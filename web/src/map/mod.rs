@@ -97,7 +97,7 @@ impl MapScreen<'_> {
                     </>
                 }
             }
-            None => story::Word::TryEveryMoment.get(lang).into(),
+            None => crate::words::Word::TryEveryMoment.get(lang).into(),
         }
     }
 

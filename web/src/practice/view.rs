@@ -9,13 +9,13 @@ use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
 
 use super::servers::Servers;
-use super::words::{self as say, Word};
-use super::{PracticeRequest, PracticeState};
-use crate::app::StoryRequest;
+use super::words::Word;
+use super::{PracticeRequest, PracticeState, words as say};
 use crate::browser::focus::focus_on;
 use crate::browser::styles;
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::Destination;
+use crate::requests::StoryRequest;
 use crate::story::{Hint, ScrollingText, Word as StoryWord, open_whole, paragraph};
 use crate::widgets::icon::Icon;
 use crate::widgets::live_region::LiveRegion;

@@ -15,8 +15,9 @@ use zablab_view::{Lang, Text};
 
 use crate::book::Handout;
 use crate::browser::address::absolute;
+use crate::browser::download::{self, file_name};
 use crate::browser::focus::focus_on;
-use crate::browser::{download, storage};
+use crate::browser::storage;
 use crate::context::{set_to, use_page_context};
 use crate::figure::{Chooser, Scoring, print_handout};
 use crate::homework;
@@ -27,6 +28,7 @@ use crate::share::single::{self, Saved};
 use crate::share::{scorm, snippets};
 use crate::upload::Picked;
 use crate::widgets::icon::Icon;
+use crate::widgets::picker::choices;
 use crate::widgets::progress::in_next_frame;
 use crate::widgets::sheet::{self, Sheet, use_sheet};
 use crate::words::Word as PageWord;
@@ -516,34 +518,6 @@ fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
     }
 }
 
-/// A button in a row of choices: its id, its label, whether it is chosen, and what a press does.
-type ChoiceButton = (&'static str, &'static str, bool, Callback<MouseEvent>);
-
-/// A group of mutually exclusive buttons below a heading. `kind` is their `data-kind`.
-pub(crate) fn choices(head: &'static str, kind: &'static str, all: Vec<ChoiceButton>) -> Html {
-    let button = |(id, label, on, onclick): ChoiceButton| {
-        html! {
-            <button
-                type="button"
-                aria-pressed={on.to_string()}
-                {onclick}
-                data-kind={kind}
-                data-id={id}
-            >
-                { label }
-            </button>
-        }
-    };
-    html! {
-        <div>
-            <span>{ head }</span>
-            <div class="conf" role="group" aria-label={head}>
-                { for all.into_iter().map(button) }
-            </div>
-        </div>
-    }
-}
-
 type Done = UseStateSetter<Option<ButtonResult>>;
 
 /// A callback that copies a text. If the clipboard is not allowed, it selects the text instead.
@@ -589,14 +563,4 @@ async fn write(saved: &Saved, name: &str, zipped: bool) -> Result<(), CopyError>
         false => page.into_bytes(),
     };
     Ok(download::save_bytes(name, &bytes)?)
-}
-
-/// A file name made from a title, with only letters, digits and hyphens.
-pub(crate) fn file_name(title: &str) -> String {
-    let words = title.split(|sign: char| !sign.is_alphanumeric());
-    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    match words.is_empty() {
-        true => "lesson".to_owned(),
-        false => words.join("-"),
-    }
 }

@@ -14,7 +14,7 @@ use zablab_lab::{LESSON_LINK_MAX, LINK_MAX, Lab};
 use zablab_view::Lang;
 
 use crate::browser::address::{absolute, query};
-use crate::story::InUnit;
+use crate::lesson_source::InUnit;
 
 thread_local! {
     /// Links are built for each render, and compressing a lesson with images is far too slow for that.

@@ -185,7 +185,7 @@ pub(super) fn StageMenu(props: &Props) -> Html {
 
 /// The last entry of a server's menu. It looks like a submenu, because it leads to further choices.
 pub(super) fn map_entry() -> MenuItem {
-    let [en, zh] = [Lang::En, Lang::Zh].map(|it| crate::story::Word::TryEveryMoment.get(it));
+    let [en, zh] = [Lang::En, Lang::Zh].map(|it| crate::words::Word::TryEveryMoment.get(it));
     let mut page = MenuPage::new(Text::new(en, zh), Vec::new());
     page.id = MAP_ENTRY.to_owned();
     MenuItem::Page(page)

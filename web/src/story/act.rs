@@ -6,12 +6,12 @@ use zablab_lab::{Activity, Button, Buttons, Lab, ScreenKind, StoryView};
 use zablab_view::Text;
 
 use super::faces::{Face, main_id};
-use super::story_words::{self as say, Word};
-use super::{many, what_if};
-use crate::app::StoryRequest;
+use super::story_words::Word;
+use super::{many, story_words as say, what_if};
 use crate::context::{PageContext, set_to, toggle, use_page_context};
 use crate::gallery::in_this_tab;
 use crate::lab_handle::LabHandle;
+use crate::requests::StoryRequest;
 use crate::sandbox::{WriteForm, WriteLink};
 use crate::transport::speed;
 use crate::widgets::icon::Icon;
@@ -178,7 +178,7 @@ impl Controls {
             }
         };
         match self.buttons.main {
-            Button::NextLesson if let Some(word) = lesson.onward => {
+            Button::NextLesson if let Some(word) = &lesson.onward => {
                 html! { <span>{ word.get(lang) }</span> }
             }
             _ if matches!(self.activity, Activity::Task(_)) => {

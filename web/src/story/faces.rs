@@ -7,9 +7,9 @@ use zablab_lab::{Action, Activity, Button, Direction, Lab, ScreenKind};
 
 use super::story_words::Word;
 use super::{Controls, story_words as say};
-use crate::app::StoryRequest;
 use crate::context::PageContext;
 use crate::gallery::Destination;
+use crate::requests::StoryRequest;
 use crate::widgets::icon::Icon;
 
 pub(crate) struct Face {

@@ -8,11 +8,12 @@ use zablab_lab::{Activity, Button, Lab, Question};
 use zablab_view::{Lang, Text};
 
 use super::scrolling::ScrollingText;
-use super::story_words::{self as say, Word};
-use super::{Controls, LessonContext, end, many, read};
-use crate::app::StoryRequest;
+use super::story_words::Word;
+use super::{Controls, end, many, read, story_words as say};
 use crate::context::{PageContext, use_page_context};
 use crate::help::Help;
+use crate::lesson_context::LessonContext;
+use crate::requests::StoryRequest;
 use crate::widgets::icon::Icon;
 
 #[derive(PartialEq, Properties)]

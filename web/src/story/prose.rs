@@ -5,13 +5,13 @@ use yew::prelude::*;
 use zablab_lab::lesson::{Element, Node};
 use zablab_lab::navigation::{Address, AuthorLink, Key};
 
-use super::InUnit;
 use super::story_words::Word;
 use super::terms::with_issues;
 use crate::book::in_player;
 use crate::context::{set_to, use_page_context};
 use crate::gallery::{Destination, in_this_tab};
-use crate::lesson_source::{beside_lesson, bundled};
+use crate::lesson_context::LessonTexts;
+use crate::lesson_source::{InUnit, beside_lesson, bundled};
 use crate::share::link;
 
 /// About this many bytes fill a line below the stage.
@@ -20,6 +20,15 @@ const LINES_BELOW_STAGE: usize = 4;
 
 pub(crate) fn formatted(nodes: &[Node]) -> Html {
     in_player(&zablab_book::prose::formatted(nodes))
+}
+
+impl LessonTexts {
+    /// Renders a heading or an answer, with its formulas.
+    pub(crate) fn line(&self, text: &str) -> Html {
+        self.formula_lines
+            .get(text)
+            .map_or_else(|| text.into(), formatted)
+    }
 }
 
 /// Renders a text in a place that has room for only one paragraph. If `nodes` is not exactly one paragraph, the unformatted

@@ -9,8 +9,9 @@ use super::prose::{formatted, is_long};
 use super::scrolling::ScrollingText;
 use super::story_words::Word;
 use super::terms::with_issues;
+use super::what_if;
 use super::why::why;
-use super::{LessonContext, what_if};
+use crate::lesson_context::LessonContext;
 use crate::widgets::icon::Icon;
 
 /// Renders the lesson's current text, followed by `end`. An open question is placed below the scrolling part, so it stays

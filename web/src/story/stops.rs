@@ -6,11 +6,11 @@ use yew::prelude::*;
 use zablab_lab::{Activity, Button, Chapter, StoryView};
 use zablab_view::Lang;
 
-use super::Controls;
-use super::story_words::{self as say, Word};
-use crate::app::StoryRequest;
+use super::story_words::Word;
+use super::{Controls, story_words as say};
 use crate::browser::focus::focus;
 use crate::context::PageContext;
+use crate::requests::StoryRequest;
 
 pub(super) fn bar(context: &PageContext, controls: &Controls) -> Html {
     let (story, buttons, lang) = (&controls.story, &controls.buttons, context.lang);

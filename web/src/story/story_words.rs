@@ -81,7 +81,6 @@ crate::words::words! {
     BackToSandbox: "Back to the sandbox", "回到沙盒";
     BackToMap: "Back to the map", "回到故障图";
     FromMap: " from the map", "（来自故障图）";
-    TryEveryMoment: "Try every moment", "试遍每个时刻";
 }
 
 crate::words::phrases! {

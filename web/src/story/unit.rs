@@ -4,15 +4,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 use zablab_lab::course::{Score, UnitEntry, UnitRecord};
-use zablab_lab::navigation::UnitFile;
 use zablab_view::Lang;
 
-use super::LessonContext;
 use super::prose::formatted;
-use crate::app::StoryRequest;
 use crate::context::{PageContext, set_to, use_page_context};
 use crate::gallery::in_this_tab;
-use crate::lesson_source::LoadedUnit;
+use crate::lesson_context::LessonContext;
+use crate::lesson_source::{InUnit, LoadedUnit};
+use crate::requests::StoryRequest;
 use crate::widgets::icon::Icon;
 use crate::widgets::sheet::{self, Sheet, use_sheet};
 
@@ -39,26 +38,7 @@ crate::words::plurals! {
     questions(count: usize): "{count} question" | "{count} questions", "{count} 道题";
 }
 
-/// The unit that the open lesson belongs to.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct InUnit {
-    pub(crate) unit: Rc<LoadedUnit>,
-    /// The index of the open lesson in the unit, from 0.
-    pub(crate) at: usize,
-}
-
 impl InUnit {
-    pub(crate) fn file(&self) -> UnitFile<'_> {
-        UnitFile {
-            unit: &self.unit.course,
-            part: Some(self.at),
-        }
-    }
-
-    pub(crate) fn next(&self) -> Option<&UnitEntry> {
-        self.unit.course.parts.get(self.at + 1)
-    }
-
     /// The two lines of the main button's label at the end of the lesson. The small line gives the next lesson's number, and
     /// the large line its title. After the last lesson, they invite the reader to see the result.
     pub(super) fn onward(&self, lang: Lang) -> (String, &str) {

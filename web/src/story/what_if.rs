@@ -47,7 +47,7 @@ pub(super) fn link(lang: Lang) -> Html {
 
 /// The link below the answer of an own run. It is no Tab stop, because a server's menu has the same entry.
 pub(super) fn map_link(lang: Lang, onclick: Callback<MouseEvent>) -> Html {
-    let label = super::Word::TryEveryMoment.get(lang);
+    let label = crate::words::Word::TryEveryMoment.get(lang);
     html! {
         <button
             type="button"

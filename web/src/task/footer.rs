@@ -5,9 +5,10 @@ use yew::prelude::*;
 use zablab_lab::task::{ActionView, TaskAction};
 use zablab_lab::{Action, Button};
 
+use super::Props;
 use super::words::{self, Word};
-use super::{Props, fault_mark};
 use crate::context::PageContext;
+use crate::widgets::icon::fault_mark;
 
 pub(super) fn footer(context: &PageContext, props: &Props) -> Html {
     let (lang, task) = (context.lang, &props.task);

@@ -19,7 +19,7 @@ use crate::browser::styles;
 use crate::context::{PageContext, set_to, toggle, use_page_context};
 use crate::story::{Controls, ScrollingText, formatted, open_whole, what_if};
 use crate::widgets::icon::Icon;
-pub(crate) use status::fault_mark;
+
 use words::Word;
 
 #[derive(PartialEq, Properties)]

@@ -5,15 +5,10 @@ use zablab_lab::task::{GoalView, TaskView};
 
 use super::words::{self, Word};
 use crate::context::PageContext;
-use crate::widgets::icon::Icon;
+use crate::widgets::icon::{Icon, fault_mark};
 
 /// Up to this many allowed faults are drawn as one diamond each. More are shown only as a number.
 const MARKS_MAX: u32 = 6;
-
-/// The diamond that stands for one fault, here and in the menus.
-pub(crate) fn fault_mark(is_used: bool) -> Html {
-    html! { <i class={classes!("fault-mark", is_used.then_some("used"))} /> }
-}
 
 pub(super) fn status(context: &PageContext, task: &TaskView) -> Html {
     let lang = context.lang;

@@ -28,11 +28,12 @@ use zablab_view::Text;
 
 use self::inflate::Inflating;
 use self::kind::UploadKind;
-pub use self::picked::Picked;
 use self::words::{Skipped, Skips};
-pub(crate) use self::zip::paths_in_zip;
 use crate::browser::saved_run;
-use crate::widgets::progress::now_ms;
+use crate::browser::scheduler::now_ms;
+
+pub use self::picked::Picked;
+pub(crate) use self::zip::paths_in_zip;
 
 /// How many bytes are read at once: few enough not to delay an animation frame.
 const PIECE: u64 = 256 << 10;

@@ -179,3 +179,18 @@ pub(crate) fn icon_button(
         </button>
     }
 }
+
+pub(crate) fn logo() -> Html {
+    html! {
+        <svg class="logo" width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">
+            <path class="l1" d="M-9-6H5M-9 0H9M-9 6H1" />
+            <rect class="l2" x="3" y="-9" width="6" height="6" rx="1" />
+            <rect class="l3" x="1" y="3" width="6" height="6" rx="1" />
+        </svg>
+    }
+}
+
+/// The diamond that stands for one fault, here and in the menus.
+pub(crate) fn fault_mark(is_used: bool) -> Html {
+    html! { <i class={classes!("fault-mark", is_used.then_some("used"))} /> }
+}

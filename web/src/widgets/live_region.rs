@@ -8,7 +8,7 @@
 use yew::prelude::*;
 use zablab_view::Lang;
 
-use crate::widgets::progress::now_ms;
+use crate::browser::scheduler::now_ms;
 
 /// The minimum time between two announcements during playback, in milliseconds.
 const PAUSE_MS: f64 = 1_500.0;

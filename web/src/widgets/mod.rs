@@ -7,6 +7,7 @@ pub(crate) mod node_name;
 pub(crate) mod percent;
 pub(crate) mod picker;
 pub(crate) mod popover;
+pub(crate) mod problem_sheet;
 pub(crate) mod progress;
 pub(crate) mod sheet;
 pub(crate) mod toast;

@@ -40,3 +40,31 @@ pub(crate) fn Picker(props: &Props) -> Html {
         </span>
     }
 }
+
+/// A button in a row of choices: its id, its label, whether it is chosen, and what a press does.
+type ChoiceButton = (&'static str, &'static str, bool, Callback<MouseEvent>);
+
+/// A group of mutually exclusive buttons below a heading. `kind` is their `data-kind`.
+pub(crate) fn choices(head: &'static str, kind: &'static str, all: Vec<ChoiceButton>) -> Html {
+    let button = |(id, label, on, onclick): ChoiceButton| {
+        html! {
+            <button
+                type="button"
+                aria-pressed={on.to_string()}
+                {onclick}
+                data-kind={kind}
+                data-id={id}
+            >
+                { label }
+            </button>
+        }
+    };
+    html! {
+        <div>
+            <span>{ head }</span>
+            <div class="conf" role="group" aria-label={head}>
+                { for all.into_iter().map(button) }
+            </div>
+        </div>
+    }
+}

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use zablab_lab::{Lab, Work, WorkKind};
 use zablab_view::Lang;
 
+use crate::browser::scheduler::now_ms;
 use crate::words::{self, Word};
 
 /// How many milliseconds of an animation frame a job may take. The rest is for rendering.
@@ -14,12 +15,6 @@ const SLICE_MS: f64 = 6.0;
 const LONG_SLICE_MS: f64 = 28.0;
 /// How many steps run between two checks of the clock.
 const STEPS: u64 = 64;
-
-/// Milliseconds since the page was opened.
-pub(crate) fn now_ms() -> f64 {
-    let performance = gloo_utils::window().performance();
-    performance.map_or(f64::MAX, |performance| performance.now())
-}
 
 /// Continues the lab's current job for one time slice. Returns true if there is more to do.
 pub(crate) fn slice(lab: &mut Lab) -> bool {

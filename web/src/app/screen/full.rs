@@ -12,7 +12,6 @@ use zablab_view::frame::{EnsembleView, Frame};
 use zablab_view::{Lang, Target};
 
 use super::{RenderState, lens};
-use crate::app::StoryRequest;
 use crate::app::looks::Looks;
 use crate::console::ConsolePanel;
 use crate::context::{Layout, PageContext};
@@ -23,6 +22,7 @@ use crate::panels::{
     Actions, BreachCard, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs, TreePanel,
     VaultPanel, WritesPanel, caption, sentences,
 };
+use crate::requests::StoryRequest;
 use crate::server_table::ServerTable;
 use crate::share::link;
 use crate::story::{self, LessonCard};

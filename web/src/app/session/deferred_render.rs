@@ -14,7 +14,7 @@ use std::cell::{Cell, RefCell};
 
 use yew::Html;
 
-use crate::widgets::progress::now_ms;
+use crate::browser::scheduler::now_ms;
 
 /// The time between two renders of a deferred pane, in milliseconds.
 const LEISURE_MS: f64 = 150.0;

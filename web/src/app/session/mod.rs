@@ -16,10 +16,11 @@ use zablab_view::inspect::Operation;
 
 use self::notices::Notices;
 use crate::browser::document;
+use crate::browser::scheduler::now_ms;
 use crate::context::{Layout, window_size};
 use crate::lab_handle::LabHandle;
 use crate::motion::is_still;
-use crate::widgets::progress::{self, now_ms};
+use crate::widgets::progress;
 
 pub(crate) use self::time::Time;
 

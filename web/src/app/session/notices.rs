@@ -6,8 +6,8 @@ use zablab_lab::navigation::Complaint;
 use zablab_lab::{Action, Lab, NoticeKind};
 use zablab_view::Lang;
 
+use crate::lesson_source::InUnit;
 use crate::share::link;
-use crate::story::InUnit;
 use crate::widgets::progress::progress;
 use crate::widgets::toast::toast;
 use crate::words::{self, Word};
