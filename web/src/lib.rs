@@ -24,46 +24,18 @@
 extern crate zablab_view;
 
 #[macro_use]
-mod callback;
+mod base;
 
 mod app;
-mod book;
 mod browser;
-mod console;
-mod context;
-mod editor;
-mod exam;
-mod figure;
-mod gallery;
-mod header;
-mod help;
-mod homework;
-mod inspect;
-mod invariants;
-mod lab_handle;
-mod lesson_context;
-mod lesson_source;
-mod live;
-mod map;
-mod menu;
-mod motion;
-mod panels;
-mod practice;
-mod requests;
-mod sandbox;
-mod server_table;
-mod share;
-mod space_time;
+mod menus;
+mod sources;
 mod stage;
-mod story;
-mod task;
+mod teaching;
 #[cfg(all(test, target_arch = "wasm32"))]
 mod tests;
-mod top;
-mod transport;
-mod upload;
+mod views;
 mod widgets;
-mod words;
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -72,7 +44,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use yew::AppHandle;
 
 pub use app::App;
-pub use share::single::single_file;
+pub use teaching::share::single::single_file;
 
 thread_local! {
     static MOUNTED: Cell<Option<AppHandle<App>>> = const { Cell::new(None) };
@@ -101,13 +73,13 @@ pub async fn restart() {
 /// Loads the lessons that the URL needs, then mounts the app. Until then the document shows its loading screen.
 fn mount() {
     wasm_bindgen_futures::spawn_local(async {
-        if !lesson_source::bundled::load_for_address().await {
+        if !sources::lesson_source::bundled::load_for_address().await {
             // `static/first.js` listens for this event and offers to try again.
             let failed = web_sys::Event::new("error");
             let _ = failed.map(|it| gloo_utils::window().dispatch_event(&it));
             return;
         }
-        let lesson = lesson_source::from_address(browser::address::current()).await;
+        let lesson = sources::lesson_source::from_address(browser::address::current()).await;
         let renderer = yew::Renderer::<App>::with_props(app::Props { lesson });
         MOUNTED.set(Some(renderer.render()));
     });

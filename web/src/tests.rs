@@ -16,7 +16,7 @@ async fn the_page_mounts_and_says_that_it_is_ready() {
     let file = format!("\u{c}happy-path\u{c}{lesson}\u{c}{translation}");
     let mut library = Library::from_index(&file).expect("it lists one lesson");
     assert!(library.add_lesson("happy-path", &file));
-    crate::lesson_source::bundled::LIBRARY.set(library);
+    crate::sources::lesson_source::bundled::LIBRARY.set(library);
     let document = gloo_utils::document();
     let root = document.create_element("div").expect("a div");
     gloo_utils::body()

@@ -3,7 +3,7 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
-use crate::lesson_source::bundled;
+use crate::sources::lesson_source::bundled;
 
 /// The bundled lesson to open once its fetch ends. If the reader chooses several in a row, only the last one is opened.
 #[derive(Default)]

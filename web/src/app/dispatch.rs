@@ -22,15 +22,15 @@ use super::unit_state::UnitEffect;
 use super::{App, Msg, keyboard};
 use crate::browser::host::HostRequest;
 use crate::browser::{document, storage};
-use crate::context::Layout;
-use crate::help::shortcuts::Shortcut;
-use crate::lesson_source::bundled;
-use crate::motion::is_still;
-use crate::panels::Panel;
-use crate::requests::{EditorRequest, StoryRequest};
-use crate::share::link::copy;
-use crate::upload::{self, Picked};
-use crate::{homework, practice};
+use crate::sources::lesson_source::bundled;
+use crate::sources::link::copy;
+use crate::sources::upload::{self, Picked};
+use crate::teaching::{homework, practice};
+use crate::views::help::shortcuts::Shortcut;
+use crate::views::panels::Panel;
+use crate::widgets::context::Layout;
+use crate::widgets::motion::is_still;
+use crate::widgets::requests::{EditorRequest, StoryRequest};
 
 impl App {
     /// Handles a message. Returns true if the page must be rendered again.
@@ -160,7 +160,7 @@ impl App {
                 return;
             }
             Action::Map(_) if self.session.place.ui == Ui::Full => self.show_view(Ui::Story),
-            Action::Act { .. } => crate::story::what_if::note_first_use(),
+            Action::Act { .. } => crate::views::story::what_if::note_first_use(),
             _ => {}
         }
         let opens = matches!(action, Action::Open(_) | Action::Load(_));

@@ -13,12 +13,12 @@ use super::screen::RenderState;
 use super::session::{PageSession, WindowSize};
 use crate::browser::focus::focus_on;
 use crate::browser::host;
-use crate::context::PageContext;
-use crate::editor::storage::{self, Stored};
-use crate::editor::{self, Editor};
-use crate::requests::{EditorOpener, EditorRequest, Start};
-use crate::story::SizeClass;
+use crate::teaching::editor::storage::{self, Stored};
+use crate::teaching::editor::{self, Editor};
+use crate::views::story::SizeClass;
+use crate::widgets::context::PageContext;
 use crate::widgets::progress::in_next_frame;
+use crate::widgets::requests::{EditorOpener, EditorRequest, Start};
 
 #[derive(Default)]
 pub(super) struct Editing {

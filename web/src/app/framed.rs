@@ -10,8 +10,8 @@ use super::session::PageSession;
 use super::unit_state::UnitState;
 use crate::browser::host::{self, Reported};
 use crate::browser::projector;
-use crate::requests::StoryRequest;
-use crate::story;
+use crate::views::story;
+use crate::widgets::requests::StoryRequest;
 
 #[derive(Default)]
 pub(super) struct HostFrame {

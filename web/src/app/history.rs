@@ -11,8 +11,8 @@ use zablab_lab::{Action, Lab};
 use super::App;
 use super::navigation::Wanted;
 use crate::browser::{address, document, history, saved_run, storage};
-use crate::lesson_source::{LoadedUnit, bundled};
-use crate::upload;
+use crate::sources::lesson_source::{LoadedUnit, bundled};
+use crate::sources::upload;
 
 /// What Back needs to show a lesson again, with the same run and the same answers.
 #[derive(Clone)]

@@ -12,9 +12,9 @@ use zablab_view::Lang;
 use super::screen::RenderState;
 use super::session::PageSession;
 use crate::browser::focus::focus_on;
-use crate::homework::{Assigned, Bar, Grading, HomeworkRequest, NameForm};
-use crate::requests::StoryRequest;
+use crate::teaching::homework::{Assigned, Bar, Grading, HomeworkRequest, NameForm};
 use crate::widgets::progress::in_next_frame;
+use crate::widgets::requests::StoryRequest;
 
 #[derive(Default)]
 pub(super) struct HomeworkState {

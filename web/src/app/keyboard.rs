@@ -1,4 +1,4 @@
-//! Translates key presses into messages. The key bindings are in [`crate::help::shortcuts`].
+//! Translates key presses into messages. The key bindings are in [`crate::views::help::shortcuts`].
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
@@ -14,10 +14,10 @@ use super::Msg;
 use super::session::PageSession;
 use super::story_state::open_answers;
 use crate::browser::focus::focus_on;
-use crate::help::shortcuts::{self, Shortcut};
-use crate::motion::is_still;
-use crate::requests::StoryRequest;
-use crate::top;
+use crate::menus::top;
+use crate::views::help::shortcuts::{self, Shortcut};
+use crate::widgets::motion::is_still;
+use crate::widgets::requests::StoryRequest;
 
 /// Counts how often each dialog was requested by its keyboard shortcut. A dialog's component opens when it sees its count
 /// grow.

@@ -7,7 +7,7 @@ use yew::html::Scope;
 use super::{App, Msg};
 use crate::browser::listen::listen;
 use crate::browser::{address, history, host, scheduler};
-use crate::upload::Picked;
+use crate::sources::upload::Picked;
 
 /// Installs the global listeners, which send their messages to `link`.
 pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {

@@ -5,8 +5,8 @@ use zablab_lab::run_file::RunFileInput;
 use zablab_lab::{Lab, ScreenKind};
 
 use super::screen::RenderState;
-use crate::live::{Channel, LiveScreen};
-use crate::story;
+use crate::views::live::{Channel, LiveScreen};
+use crate::views::story;
 use crate::widgets::live_region::LiveRegion;
 use crate::widgets::toast::veil;
 

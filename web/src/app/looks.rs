@@ -6,7 +6,7 @@ use std::rc::Rc;
 use zablab_lab::{Group, Lab, ServerId};
 use zablab_view::Target;
 
-use crate::panels::{DiskChoice, Panel, TreeChoice};
+use crate::views::panels::{DiskChoice, Panel, TreeChoice};
 
 pub(super) struct Looks {
     selected: ServerId,

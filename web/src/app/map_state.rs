@@ -5,7 +5,7 @@ use zablab_lab::navigation::{Address, Key};
 use zablab_lab::{Activity, Lab};
 
 use crate::browser::focus::focus_on;
-use crate::motion::is_still;
+use crate::widgets::motion::is_still;
 
 #[derive(Default)]
 pub(super) struct MapState {

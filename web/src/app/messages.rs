@@ -9,12 +9,12 @@ use zablab_view::Target;
 
 use super::App;
 use crate::browser::host::HostRequest;
-use crate::gallery::Destination;
-use crate::lesson_source::LoadResult;
-use crate::panels::Panel;
-use crate::requests::{EditorRequest, StoryRequest};
-use crate::upload::Picked;
-use crate::{homework, practice};
+use crate::sources::lesson_source::LoadResult;
+use crate::sources::upload::Picked;
+use crate::teaching::{homework, practice};
+use crate::views::panels::Panel;
+use crate::widgets::destination::Destination;
+use crate::widgets::requests::{EditorRequest, StoryRequest};
 
 /// The messages of the root component.
 pub enum Msg {

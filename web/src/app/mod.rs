@@ -68,17 +68,16 @@ use self::teachers_lesson::TeachersLesson;
 use self::unit_state::UnitState;
 use crate::browser::document::{self, set_root_attribute, show_run_attributes, show_title};
 use crate::browser::{self, address, host, progress, saved_run, scheduler};
-use crate::context::PageContext;
-use crate::figure::{Figures, Scoring};
-use crate::gallery::{Gallery, overlay_title};
-use crate::lesson_source::{LoadResult, bundled};
-use crate::motion::is_still;
-use crate::panels::Panel;
-use crate::server_table::Definitions;
-use crate::story::Controls;
+use crate::menus::gallery::{Gallery, overlay_title};
+use crate::sources::lesson_source::{LoadResult, bundled};
+use crate::stage::server_table::Definitions;
+use crate::views::figure::{Figures, Scoring};
+use crate::views::panels::Panel;
+use crate::views::story::Controls;
+use crate::widgets::context::PageContext;
+use crate::widgets::motion::is_still;
 
 pub use self::messages::Msg;
-pub(crate) use self::session::Time;
 
 #[derive(Default, PartialEq, Properties)]
 pub struct Props {
@@ -264,7 +263,7 @@ impl Component for App {
                 { self.unit.sheet(&lab, self.record.progress(), &self.callbacks.story) }
                 { self.lesson.problem_sheet() }
                 { self.unsaved_notice() }
-                <crate::exam::LinkedExam query={self.first_query.clone()} />
+                <crate::teaching::exam::LinkedExam query={self.first_query.clone()} />
             </ContextProvider<PageContext>>
         }
     }

@@ -17,11 +17,11 @@ use super::framed::HostFrame;
 use super::postponed::Postponed;
 use super::practising::Practising;
 use crate::browser::{address, saved_run};
-use crate::editor::storage::Stored;
-use crate::gallery::Destination;
-use crate::homework::Assigned;
-use crate::lesson_source::{self, LoadResult, bundled};
-use crate::practice::PracticeState;
+use crate::sources::lesson_source::{self, LoadResult, bundled};
+use crate::teaching::editor::storage::Stored;
+use crate::teaching::homework::Assigned;
+use crate::teaching::practice::PracticeState;
+use crate::widgets::destination::Destination;
 
 /// What to show of a lesson, once it has been fetched and played.
 pub(super) enum Wanted {

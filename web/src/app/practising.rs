@@ -9,10 +9,10 @@ use zablab_lab::{Action, Lab};
 use super::screen::RenderState;
 use super::session::PageSession;
 use crate::browser::saved_run;
-use crate::help::shortcuts::Shortcut;
-use crate::practice::{PracticeRequest, PracticeState, PracticeView};
-use crate::requests::StoryRequest;
-use crate::story;
+use crate::teaching::practice::{PracticeRequest, PracticeState, PracticeView};
+use crate::views::help::shortcuts::Shortcut;
+use crate::views::story;
+use crate::widgets::requests::StoryRequest;
 
 #[derive(Default)]
 pub(super) struct Practising {

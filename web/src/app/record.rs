@@ -8,7 +8,7 @@ use zablab_lab::answers::ReaderEvent;
 use zablab_lab::navigation::Event;
 
 use super::App;
-use crate::homework::Assigned;
+use crate::teaching::homework::Assigned;
 use crate::widgets::unsaved::Unsaved;
 
 impl App {

@@ -9,11 +9,11 @@ use zablab_view::{Lang, Text};
 
 use super::teachers_lesson::TeachersLesson;
 use crate::browser::{address, host, saved_run};
-use crate::homework::Assigned;
-use crate::lesson_context::{LessonContext, LessonTexts};
-use crate::lesson_source::{self, InUnit, LoadResult, bundled};
-use crate::practice::PracticeState;
-use crate::share::link::{self, LinkOptions};
+use crate::sources::lesson_source::{self, InUnit, LoadResult, bundled};
+use crate::sources::link::{self, LinkOptions};
+use crate::teaching::homework::Assigned;
+use crate::teaching::practice::PracticeState;
+use crate::widgets::lesson_context::{LessonContext, LessonTexts};
 
 /// What the run on screen belongs to, such as a lesson or a homework. This decides what is saved for a reload.
 pub(super) struct RunOwner<'a> {

@@ -11,9 +11,9 @@ use zablab_lab::{Action, Activity, Button, Direction, Lab, ScreenKind, StoryView
 use crate::browser::focus::focus_on;
 use crate::browser::scheduler::now_ms;
 use crate::browser::storage;
-use crate::motion::{grow, is_still};
-use crate::requests::{StoryRequest, action_for};
-use crate::story::{Controls, scroll_text};
+use crate::views::story::{Controls, scroll_text};
+use crate::widgets::motion::{grow, is_still};
+use crate::widgets::requests::{StoryRequest, action_for};
 
 /// A press of the main button is ignored for this many milliseconds after playback stops by itself. The user probably meant
 /// to skip the animation, but by then the button has a different function.

@@ -13,9 +13,9 @@ use zablab_lab::progress::Progress;
 use zablab_view::Lang;
 
 use crate::browser::host;
-use crate::lesson_source::{InUnit, LoadedUnit, bundled};
-use crate::requests::StoryRequest;
-use crate::story::UnitSheet;
+use crate::sources::lesson_source::{InUnit, LoadedUnit, bundled};
+use crate::views::story::UnitSheet;
+use crate::widgets::requests::StoryRequest;
 
 #[derive(Default)]
 pub(super) struct UnitState {

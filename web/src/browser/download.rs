@@ -14,7 +14,7 @@ const PIECE: u64 = 256 << 10;
 /// downloads are allowed.
 const KEPT_MS: u32 = 5 * 60_000;
 
-crate::words::phrases! {
+crate::base::words::phrases! {
     not_saved(name: &str): "This browser could not save {name}. Try again, or use another browser.", "浏览器未能保存 {name}。请重试，或换一个浏览器。";
 }
 

@@ -7,6 +7,7 @@ pub(crate) mod focus;
 pub(crate) mod history;
 pub(crate) mod host;
 pub(crate) mod listen;
+pub(crate) mod own_files;
 pub(crate) mod progress;
 pub(crate) mod projector;
 pub(crate) mod saved_run;

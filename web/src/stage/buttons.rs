@@ -8,7 +8,7 @@ use zablab_view::stage::{Animation, Area, SiteButton};
 use super::{XHTML, placed};
 use crate::widgets::icon::Icon;
 
-crate::words::words! {
+crate::base::words::words! {
     Repair: "Repair", "修复";
 }
 

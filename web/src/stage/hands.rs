@@ -19,10 +19,10 @@ use super::buttons::StageButtons;
 use super::menu::{MenuChoice, StageMenu, map_entry};
 use super::scroller::{self, Scrolling};
 use super::whole;
+use crate::base::lab_handle::LabHandle;
 use crate::browser::focus::focus;
 use crate::browser::listen::listen;
-use crate::context::use_page_context;
-use crate::lab_handle::LabHandle;
+use crate::widgets::context::use_page_context;
 use crate::widgets::popover::holds;
 use crate::widgets::progress::in_next_frame;
 
@@ -30,7 +30,7 @@ use crate::widgets::progress::in_next_frame;
 const LEAST: f32 = 24.0;
 const MARGIN: f32 = 3.0;
 
-crate::words::words! {
+crate::base::words::words! {
     Things: "Things on the stage", "舞台上的对象";
 }
 

@@ -6,10 +6,10 @@ use zablab_view::Lang;
 use zablab_view::stage::{Area, StageLayout};
 
 use super::{XHTML, placed};
-use crate::context::use_page_context;
+use crate::widgets::context::use_page_context;
 use crate::widgets::icon::Icon;
 
-crate::words::words! {
+crate::base::words::words! {
     Unfold: "Show the servers", "展开服务器";
     Fold: "Client’s view", "客户端视角";
 }

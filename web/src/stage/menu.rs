@@ -12,9 +12,9 @@ use zablab_view::{Lang, Target, Text};
 use super::{XHTML, placed, whole};
 use crate::browser::focus::{find_all, focus};
 use crate::browser::projector;
-use crate::context::{use_page_context, window_size};
-use crate::menu::{MAP_ENTRY, MenuList};
+use crate::widgets::context::{use_page_context, window_size};
 use crate::widgets::icon::{Icon, icon_button};
+use crate::widgets::menu::{MAP_ENTRY, MenuList};
 use crate::widgets::popover::on_key;
 
 /// The menu's width in pixels, and its width if the entries have a second line or show their cost.
@@ -24,7 +24,7 @@ const GAP: f32 = 6.0;
 /// In a narrower window, the menu is a sheet at the bottom.
 const SHEET_BELOW: u32 = 600;
 
-crate::words::words! {
+crate::base::words::words! {
     Back: "Back", "返回";
     Close: "Close", "关闭";
     Details: "Details", "详情";
@@ -185,7 +185,7 @@ pub(super) fn StageMenu(props: &Props) -> Html {
 
 /// The last entry of a server's menu. It looks like a submenu, because it leads to further choices.
 pub(super) fn map_entry() -> MenuItem {
-    let [en, zh] = [Lang::En, Lang::Zh].map(|it| crate::words::Word::TryEveryMoment.get(it));
+    let [en, zh] = [Lang::En, Lang::Zh].map(|it| crate::base::words::Word::TryEveryMoment.get(it));
     let mut page = MenuPage::new(Text::new(en, zh), Vec::new());
     page.id = MAP_ENTRY.to_owned();
     MenuItem::Page(page)

@@ -7,11 +7,17 @@
 //! If two runs do not fit on a phone, the page shows one at a time, with a switch above it.
 
 mod buttons;
+pub(crate) mod console;
+mod deferred_render;
 mod drawing;
 mod hands;
 mod layout_button;
 mod menu;
+pub(crate) mod sandbox;
 mod scroller;
+pub(crate) mod server_table;
+pub(crate) mod space_time;
+pub(crate) mod time;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,14 +29,15 @@ use zablab_lab::ToolButton;
 use zablab_view::Lang;
 use zablab_view::stage::{Area, Shot, TreeScroll};
 
-use crate::lab_handle::LabHandle;
-use crate::motion::SizeObserver;
+use self::drawing::Drawing;
+use self::hands::{ClickAreas, Hands};
+use self::layout_button::LayoutButton;
+use self::scroller::Scrolling;
+use crate::base::lab_handle::LabHandle;
+use crate::widgets::motion::SizeObserver;
 use crate::widgets::progress::in_next_frame;
-use drawing::Drawing;
+
 pub(crate) use drawing::Stages;
-use hands::{ClickAreas, Hands};
-use layout_button::LayoutButton;
-use scroller::Scrolling;
 
 const XHTML: &str = "http://www.w3.org/1999/xhtml";
 

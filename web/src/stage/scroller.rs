@@ -10,12 +10,12 @@ use yew::prelude::*;
 use zablab_view::Lang;
 use zablab_view::stage::TreeScroll;
 
-use crate::context::use_page_context;
+use crate::widgets::context::use_page_context;
 
 /// The pixels of scrolling for one row.
 const ROW: usize = 32;
 
-crate::words::words! {
+crate::base::words::words! {
     Tree: "Scroll the tree", "滚动数据树";
 }
 

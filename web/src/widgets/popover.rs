@@ -17,7 +17,7 @@ use yew::prelude::*;
 use crate::browser::focus::{find_all, focus};
 use crate::browser::listen::listen;
 use crate::browser::projector;
-use crate::context::{toggle, window_size};
+use crate::widgets::context::{toggle, window_size};
 
 /// The selector for the focusable elements in a box.
 const STOPS: &str =

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 use zablab_view::Lang;
 
-use crate::context::use_page_context;
-use crate::lesson_source::{LoadProblem, LoadProblems};
+use crate::sources::lesson_source::{LoadProblem, LoadProblems};
+use crate::widgets::context::use_page_context;
 use crate::widgets::sheet::{Sheet, use_sheet};
 
-crate::words::words! {
+crate::base::words::words! {
     Title: "The lesson did not open", "课程未能打开";
     Opened: "The lesson is open, with warnings", "课程已打开，但有警告";
     UnitTitle: "The unit did not open", "单元未能打开";

@@ -6,8 +6,8 @@ use yew::prelude::*;
 use zablab_lab::{Lab, Work, WorkKind};
 use zablab_view::Lang;
 
+use crate::base::words::{self, Word};
 use crate::browser::scheduler::now_ms;
-use crate::words::{self, Word};
 
 /// How many milliseconds of an animation frame a job may take. The rest is for rendering.
 const SLICE_MS: f64 = 6.0;

@@ -8,9 +8,9 @@ use std::rc::Rc;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use crate::context::use_page_context;
+use crate::base::words::Word;
+use crate::widgets::context::use_page_context;
 use crate::widgets::icon::{Icon, icon_button};
-use crate::words::Word;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {

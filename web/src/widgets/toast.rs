@@ -3,8 +3,8 @@
 use yew::prelude::*;
 use zablab_view::Lang;
 
+use crate::base::words::Word;
 use crate::widgets::icon::{Icon, icon_button};
-use crate::words::Word;
 
 /// A notice with an optional button, given by its label, id and callback. `bad` styles it as an error. The notice stays
 /// until it is dismissed or the next action is taken.

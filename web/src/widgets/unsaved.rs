@@ -6,7 +6,7 @@ use zablab_view::Lang;
 use super::icon::{Icon, icon_button};
 use crate::browser::download;
 
-crate::words::words! {
+crate::base::words::words! {
     NotStored: "This browser could not store your work. Save it as a file before you leave.",
         "浏览器未能保存你的进度，请在离开前保存为文件。";
     SaveFile: "Save as a file", "保存为文件";
@@ -30,7 +30,7 @@ pub(crate) fn Unsaved(props: &UnsavedProps) -> Html {
     let onclick = Callback::from(move |_| download::offer_text(&name, &text, lang));
     let name = props.name.clone();
     let close = Callback::from(move |_| dismissed.set(name.clone()));
-    let label = crate::words::Word::Dismiss.get(lang);
+    let label = crate::base::words::Word::Dismiss.get(lang);
     html! {
         <div class="toast bad unsaved" role="alert" data-kind="notice" data-id="unsaved">
             <span>{ Word::NotStored.get(lang) }</span>

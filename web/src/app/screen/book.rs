@@ -5,8 +5,8 @@ use zablab_lab::Lab;
 use zablab_lab::navigation::Key;
 
 use super::RenderState;
-use crate::book::{LiveFigure, Reading};
 use crate::browser::address;
+use crate::views::book::{LiveFigure, Reading};
 
 impl RenderState<'_> {
     pub(in crate::app) fn article(&self, is_scored: bool) -> Html {

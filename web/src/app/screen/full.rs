@@ -13,24 +13,24 @@ use zablab_view::{Lang, Target};
 
 use super::{RenderState, lens};
 use crate::app::looks::Looks;
-use crate::console::ConsolePanel;
-use crate::context::{Layout, PageContext};
-use crate::help::hints::Hints;
-use crate::inspect::{ContextMenu, InspectPanel};
-use crate::lab_handle::LabHandle;
-use crate::panels::{
+use crate::base::lab_handle::LabHandle;
+use crate::base::words::{self, Word};
+use crate::menus::top::Top;
+use crate::sources::link;
+use crate::stage::console::ConsolePanel;
+use crate::stage::server_table::ServerTable;
+use crate::views::help::hints::Hints;
+use crate::views::inspect::{ContextMenu, InspectPanel};
+use crate::views::panels::{
     Actions, BreachCard, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs, TreePanel,
     VaultPanel, WritesPanel, caption, sentences,
 };
-use crate::requests::StoryRequest;
-use crate::server_table::ServerTable;
-use crate::share::link;
-use crate::story::{self, LessonCard};
-use crate::top::Top;
-use crate::transport::{ComparePanel, TransportBar, edits};
+use crate::views::story::{self, LessonCard};
+use crate::views::transport::{ComparePanel, TransportBar, edits};
+use crate::widgets::context::{Layout, PageContext};
 use crate::widgets::live_region::LiveRegion;
+use crate::widgets::requests::StoryRequest;
 use crate::widgets::toast::veil;
-use crate::words::{self, Word};
 
 /// In a window at least this many pixels high, the `Embed` layout also shows the event list below the caption.
 const TALL: u32 = 640;

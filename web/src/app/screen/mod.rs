@@ -13,13 +13,13 @@ use zablab_view::frame::{Frame, Zx};
 
 use super::messages::Callbacks;
 use super::session::PageSession;
-use crate::context::PageContext;
-use crate::header::{Header, ShownRun};
-use crate::lab_handle::LabHandle;
-use crate::panels::Panel;
-use crate::share::link::{self, LinkOptions};
-use crate::space_time::{DiagramHandle, SpaceTimeView};
-use crate::story::{Controls, SizeClass};
+use crate::base::lab_handle::LabHandle;
+use crate::menus::header::{Header, ShownRun};
+use crate::sources::link::{self, LinkOptions};
+use crate::stage::space_time::{DiagramHandle, SpaceTimeView};
+use crate::views::panels::Panel;
+use crate::views::story::{Controls, SizeClass};
+use crate::widgets::context::PageContext;
 
 pub(super) use self::full::FullView;
 pub(super) use self::story::story_view;

@@ -2,9 +2,7 @@
 //!
 //! Those parts, such as the editor or homework, depend on this module, but it depends on none of them.
 
-mod deferred_render;
 mod notices;
-mod time;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -15,14 +13,13 @@ use zablab_lab::{Action, Lab};
 use zablab_view::inspect::Operation;
 
 use self::notices::Notices;
+use crate::base::lab_handle::LabHandle;
 use crate::browser::document;
 use crate::browser::scheduler::now_ms;
-use crate::context::{Layout, window_size};
-use crate::lab_handle::LabHandle;
-use crate::motion::is_still;
+use crate::stage::time::Time;
+use crate::widgets::context::{Layout, window_size};
+use crate::widgets::motion::is_still;
 use crate::widgets::progress;
-
-pub(crate) use self::time::Time;
 
 /// How long a render waits for a lesson's script, in milliseconds. After that the page shows a progress bar.
 const FIRST_WAIT_MS: f64 = 3_000.0;

@@ -6,11 +6,11 @@ use zablab_lab::navigation::Complaint;
 use zablab_lab::{Action, Lab, NoticeKind};
 use zablab_view::Lang;
 
-use crate::lesson_source::InUnit;
-use crate::share::link;
+use crate::base::words::{self, Word};
+use crate::sources::lesson_source::InUnit;
+use crate::sources::link;
 use crate::widgets::progress::progress;
 use crate::widgets::toast::toast;
-use crate::words::{self, Word};
 
 #[derive(Default)]
 pub(crate) struct Notices {

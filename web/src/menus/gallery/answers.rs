@@ -1,0 +1,38 @@
+//! The short answers above the search results, and the list's links into the book.
+
+use yew::prelude::*;
+use zablab_book::site::catalogue::shown_in;
+use zablab_lab::CommonQuestion;
+use zablab_view::Lang;
+
+use crate::browser::document::in_book;
+use crate::sources::lesson_source::bundled;
+use crate::views::story::formatted;
+use crate::widgets::destination::{Destination, LinkTo};
+
+/// It starts folded if it could give away the answer to the lesson's open question.
+pub(super) fn answer(lang: Lang, asked: &CommonQuestion, is_secret: bool) -> Html {
+    let id = AttrValue::from(asked.id.clone());
+    let to = Destination::Chapter {
+        lesson: asked.lesson.clone(),
+        chapter: asked.chapter.clone(),
+    };
+    html! {
+        <details key={&*asked.id} class="list-answer" open={!is_secret}>
+            <summary>{ asked.question.get(lang) }</summary>
+            { formatted(&asked.answer(lang)) }
+            if let Some(card) = bundled::card(&asked.lesson) {
+                <LinkTo {to} kind="short-answer" {id}>{ shown_in(lang, &card) }</LinkTo>
+            }
+        </details>
+    }
+}
+
+/// A link to a document of the book, if this build has one.
+pub(super) fn book_link(lang: Lang, name: &str, label: &str) -> Html {
+    html! {
+        if let Some(href) = in_book(name, lang) {
+            <a class="link" {href} data-kind="book" data-id={name.to_owned()}>{ label }</a>
+        }
+    }
+}

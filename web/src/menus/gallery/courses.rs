@@ -1,0 +1,166 @@
+//! The course cards of the lesson list, with the reader's progress in each course.
+
+use yew::prelude::*;
+use zablab_book::site::catalogue::{
+    about, courses, lessons_and_minutes, lessons_of, revise, revision_name,
+};
+use zablab_lab::course::recommended;
+use zablab_lab::{Card, Group};
+use zablab_view::Lang;
+
+use super::answers::book_link;
+use super::emblems::emblem;
+use super::gallery_words::{Word, done_of, missed};
+use super::row::{minutes, plain_names, row};
+use super::{THREE_COLUMNS, practice, resume, shelves};
+use crate::sources::lesson_source::bundled;
+use crate::widgets::context::{set_to, use_page_context};
+use crate::widgets::destination::{Destination, LinkTo};
+use crate::widgets::icon::Icon;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) shown: Option<String>,
+}
+
+/// The course cards. If the window is so narrow that they form a single column, only the course with the recommended next
+/// lesson starts out expanded.
+#[component]
+pub(super) fn Courses(props: &Props) -> Html {
+    let context = use_page_context();
+    let (lang, cards) = (context.lang, bundled::library().cards());
+    let shown = props.shown.as_deref();
+    let deepened = cards
+        .iter()
+        .find(|it| Some(&*it.id) == shown)
+        .and_then(Card::deepens);
+    let is_done = |card: &Card| context.progress.is_finished(&card.id);
+    let last = context
+        .progress
+        .place
+        .as_ref()
+        .map(|place| place.lesson.as_str());
+    let next = recommended(&cards, last.or(deepened).or(shown), is_done);
+    let toggled = use_state(Vec::<Group>::new);
+    let folds = context.width < THREE_COLUMNS;
+    let course = |group: Group| {
+        let lessons: Vec<(&Card, bool)> = lessons_of(&cards, group)
+            .map(|it| (it, is_done(it)))
+            .collect();
+        let is_current = next.is_some_and(|it| it.group == group);
+        let is_unfolded = !folds || is_current != toggled.contains(&group);
+        let mut after_press = (*toggled).clone();
+        after_press.retain(|it| *it != group);
+        after_press.extend((!toggled.contains(&group)).then_some(group));
+        let go = match lessons
+            .iter()
+            .any(|(card, is_done)| *is_done || last == Some(&card.id))
+        {
+            true => Word::Continue,
+            false => Word::Start,
+        };
+        let line = |(at, &(card, is_done)): (usize, &(&Card, bool))| {
+            let is_next = next == Some(card);
+            let to_review = context
+                .progress
+                .missed()
+                .filter(|id| *id == card.id)
+                .count();
+            let place = context
+                .progress
+                .place
+                .as_ref()
+                .filter(|place| is_next && place.lesson == card.id);
+            let to =
+                place.map_or_else(|| Destination::Lesson(card.id.clone()), resume::destination);
+            let inside = html! {
+                <>
+                    <span class="list-number">
+                        if is_done {
+                            { Icon::Tick.at(14) }
+                            <span class="sr">{ Word::Done.get(lang) }</span>
+                        } else {
+                            { at + 1 }
+                        }
+                    </span>
+                    { plain_names(lang, card) }
+                    if is_next {
+                        <span class="btn primary">{ go.get(lang) }</span>
+                    } else if to_review > 0 {
+                        <span class="list-minutes">{ missed(lang, to_review) }</span>
+                    } else if !is_done {
+                        { minutes(lang, card) }
+                    }
+                </>
+            };
+            let class = classes!(is_done.then_some("done"), is_next.then_some("next"));
+            html! {
+                <li>
+                    { row(&context, card, to, shown, class, inside) }
+                    { shelves::below(lang, &cards, card, shown) }
+                </li>
+            }
+        };
+        let title = group.title().get(lang).to_owned();
+        html! {
+            <section
+                class={classes!("course", is_current.then_some("current"))}
+                data-kind="course"
+                data-id={group.id()}
+            >
+                <div class="course-head">
+                    if folds {
+                        <h3>
+                            <button
+                                type="button"
+                                onclick={set_to(&toggled, after_press)}
+                                aria-expanded={is_unfolded.to_string()}
+                                data-kind="gallery"
+                                data-id={group.id()}
+                            >
+                                { &title }
+                                { Icon::Down.at(20) }
+                            </button>
+                        </h3>
+                    } else {
+                        { emblem(lang, group) }
+                        <h3>{ &title }</h3>
+                        <p>{ about(lang, group) }</p>
+                    }
+                    { progress(lang, &lessons) }
+                </div>
+                if is_unfolded {
+                    <ol>{ for lessons.iter().enumerate().map(line) }</ol>
+                    { practice::after_course(&context, group) }
+                    { book_link(lang, &revision_name(group), revise(lang)) }
+                    <LinkTo
+                        class="link"
+                        to={Destination::Course(group)}
+                        kind="open-unit"
+                        id={group.id()}
+                    >
+                        { Word::AsUnit.get(lang) }
+                        <span class="sr">{ ": " }{ &title }</span>
+                    </LinkTo>
+                }
+            </section>
+        }
+    };
+    courses().map(course).collect()
+}
+
+/// A progress bar with one segment per lesson, and a text that gives the same progress in words.
+fn progress(lang: Lang, lessons: &[(&Card, bool)]) -> Html {
+    let words = match lessons.iter().filter(|it| it.1).count() {
+        0 => lessons_and_minutes(lang, lessons.iter().map(|(card, _)| *card)),
+        done => done_of(lang, done, lessons.len()),
+    };
+    html! {
+        <div class="course-progress">
+            <span>
+                { for lessons.iter().map(|it| html! { <i class={it.1.then_some("done")}></i> }) }
+            </span>
+            { words }
+        </div>
+    }
+}

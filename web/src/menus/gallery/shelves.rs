@@ -1,0 +1,91 @@
+//! The folded parts of the lesson list: "Go further" below a course lesson, the myths and the defects.
+
+use yew::prelude::*;
+use zablab_book::site::catalogue::{SHELVES, about, further, go_further, lessons_of};
+use zablab_lab::{Card, Group};
+use zablab_view::Lang;
+
+use super::gallery_words::lessons;
+use super::row::{plain_names, row};
+use crate::widgets::context::{toggle, use_page_context};
+use crate::widgets::destination::Destination;
+use crate::widgets::icon::Icon;
+
+pub(super) fn shelves(lang: Lang, cards: &[Card], shown: Option<&str>) -> Html {
+    let shelf = |group: &Group| {
+        let cards: Vec<Card> = lessons_of(cards, *group).cloned().collect();
+        let count = lessons(lang, cards.len());
+        html! {
+            <section class="shelf">
+                <Fold id={group.id()} class="list-row" {cards} shown={shown.map(str::to_owned)}>
+                    <span class="list-names">
+                        <b>{ group.title().get(lang) }</b>
+                        <small>{ about(lang, *group) }</small>
+                    </span>
+                    <span class="list-minutes">{ count }</span>
+                </Fold>
+            </section>
+        }
+    };
+    SHELVES.iter().map(shelf).collect()
+}
+
+pub(super) fn below(lang: Lang, cards: &[Card], lesson: &Card, shown: Option<&str>) -> Html {
+    let cards: Vec<Card> = further(cards, &lesson.id).into_iter().cloned().collect();
+    let label = go_further(lang, cards.len());
+    html! {
+        if !cards.is_empty() {
+            <Fold
+                id={format!("further-{}", lesson.id)}
+                class="list-further"
+                {cards}
+                shown={shown.map(str::to_owned)}
+            >
+                { label }
+                <span class="sr">{ ": " }{ lesson.title.get(lang) }</span>
+            </Fold>
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    id: AttrValue,
+    class: Classes,
+    cards: Vec<Card>,
+    shown: Option<String>,
+    children: Html,
+}
+
+/// A button that unfolds lessons. It starts unfolded if one of them is open behind the list.
+#[component]
+fn Fold(props: &Props) -> Html {
+    let context = use_page_context();
+    let shown = props.shown.as_deref();
+    let is_unfolded = use_state(|| props.cards.iter().any(|it| Some(&*it.id) == shown));
+    let line = |card: &Card| {
+        html! {
+            <li>
+                { row(&context, card, Destination::Lesson(card.id.clone()), shown, classes!(), plain_names(context.lang, card)) }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <button
+                type="button"
+                class={props.class.clone()}
+                onclick={toggle(&is_unfolded)}
+                aria-expanded={is_unfolded.to_string()}
+                data-kind="gallery"
+                data-id={&props.id}
+            >
+                { props.children.clone() }
+                { Icon::Down.at(14) }
+            </button>
+            if *is_unfolded {
+                <ul class="list-unfolded">{ for props.cards.iter().map(line) }</ul>
+            }
+        </>
+    }
+}

@@ -1,0 +1,64 @@
+//! What the lesson list offers to a teacher who searches for exams, homework or a learning platform.
+
+use yew::prelude::*;
+use zablab_view::Lang;
+
+use super::gallery_words::Word;
+use crate::teaching::exam::{self, ExamButton};
+use crate::views::help::manual_page;
+
+const ENGLISH: [&str; 12] = [
+    "exam",
+    "exams",
+    "homework",
+    "assignment",
+    "assignments",
+    "grade",
+    "grades",
+    "grading",
+    "moodle",
+    "canvas",
+    "scorm",
+    "lms",
+];
+const CHINESE: [&str; 7] = ["试卷", "考试", "出题", "作业", "批改", "评分", "学习平台"];
+
+pub(super) fn is_sought(query: &str) -> bool {
+    let query = query.to_lowercase();
+    let mut words = query.split(|it: char| !it.is_ascii_alphabetic());
+    words.any(|it| ENGLISH.contains(&it)) || CHINESE.iter().any(|it| query.contains(it))
+}
+
+pub(super) fn results(lang: Lang) -> Html {
+    let names = |name: &'static str, about: &'static str| {
+        html! {
+            <span class="list-names">
+                <b>{ name }</b>
+                <small>{ about }</small>
+            </span>
+        }
+    };
+    let homework = names(Word::Homework.get(lang), Word::AboutHomework.get(lang));
+    html! {
+        <div class="list-results">
+            <ol>
+                <li>
+                    <ExamButton class="list-row" id="found">
+                        { names(exam::Word::PaperExam.get(lang), exam::Word::Short.get(lang)) }
+                    </ExamButton>
+                </li>
+                <li>
+                    <a
+                        class="list-row"
+                        href={manual_page("homework")}
+                        target="_blank"
+                        data-kind="help-link"
+                        data-id="homework"
+                    >
+                        { homework }
+                    </a>
+                </li>
+            </ol>
+        </div>
+    }
+}

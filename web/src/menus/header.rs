@@ -1,0 +1,268 @@
+//! The header above a lesson, the list of lessons and the glossary.
+
+use web_sys::{Element, Node};
+use yew::prelude::*;
+use zablab_lab::navigation::Ui;
+use zablab_view::{Lang, Text};
+
+use crate::base::lab_handle::LabHandle;
+use crate::base::words::Word as PageWord;
+use crate::browser::focus::{find_all, focus};
+use crate::browser::listen::listen;
+use crate::teaching::editor::edit_button;
+use crate::teaching::exam::{self, ExamButton};
+use crate::teaching::share::dialog::Share;
+use crate::views::help::Help;
+use crate::widgets::context::{PageContext, use_page_context};
+use crate::widgets::destination::{Destination, LinkTo};
+use crate::widgets::icon::{Icon, logo};
+use crate::widgets::requests::{EditorRequest, Start, StoryRequest};
+
+crate::base::words::words! {
+    Lessons: "Lessons", "课程";
+    Sandbox: "Sandbox", "沙盒";
+    Glossary: "Glossary", "术语表";
+    Search: "Search", "搜索";
+    Read: "Read", "阅读";
+    Play: "Play", "互动";
+    Menu: "Menu", "菜单";
+    Practice: "Practice", "练习";
+    Write: "Write a lesson", "编写课程";
+    Lecture: "Lecture mode", "课堂投影";
+    StartAgain: "Start this lesson again", "重学这一课";
+    Help: "Help", "帮助";
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    /// Whether the bar is so narrow that most of its links are in the menu.
+    pub(crate) is_compact: bool,
+    pub(crate) on_lang: Callback<MouseEvent>,
+    pub(crate) on_theme: Callback<MouseEvent>,
+    /// `None` above the list and the glossary.
+    #[prop_or_default]
+    pub(crate) run: Option<ShownRun>,
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct ShownRun {
+    pub(crate) title: Text,
+    pub(crate) lab: LabHandle<()>,
+    /// A run file can be neither edited nor shared.
+    pub(crate) is_run_file: bool,
+    pub(crate) has_record: bool,
+    pub(crate) has_article: bool,
+    /// The help opens whenever this count changes to a non-zero value.
+    pub(crate) help: u32,
+    pub(crate) on_help: Callback<MouseEvent>,
+    pub(crate) on_story: Callback<StoryRequest>,
+}
+
+#[component]
+pub(crate) fn Header(props: &Props) -> Html {
+    let context = use_page_context();
+    let (lang, run) = (context.lang, props.run.as_ref());
+    let has_switch = run.is_some_and(|run| run.has_article);
+    let kind = run.map_or("gallery", |_| "tool");
+    let link = |id: &'static str, word: Word, to: Destination| {
+        html! {
+            <LinkTo {to} class="tool" {kind} {id}>
+                if word == Word::Search {
+                    { Icon::Find.html() }
+                }
+                { word.get(lang) }
+            </LinkTo>
+        }
+    };
+    let entry = |id: &'static str,
+                 label: &'static str,
+                 key: &'static str,
+                 onclick: Callback<MouseEvent>| {
+        html! {
+            <button type="button" class="tool" {onclick} data-kind={kind} data-id={id}>
+                { label }
+                if run.is_some() {
+                    <kbd aria-hidden="true">{ key }</kbd>
+                }
+            </button>
+        }
+    };
+    let places = html! {
+        <>
+            { link("play", Word::Sandbox, Destination::Lesson("sandbox-3".to_owned())) }
+            { link("glossary", Word::Glossary, Destination::Glossary(String::new())) }
+            { link("search", Word::Search, Destination::Search) }
+        </>
+    };
+    let own_entries = match (run, &context.editor) {
+        (Some(run), _) => {
+            let ask = |request| run.on_story.reform(move |_| request);
+            html! {
+                <>
+                    { entry("present", Word::Lecture.get(lang), "P", ask(StoryRequest::View(Ui::Present))) }
+                    if !run.is_run_file {
+                        { edit_button(&context, true) }
+                    }
+                    if run.has_record {
+                        { entry("start-again", Word::StartAgain.get(lang), "", ask(StoryRequest::StartAgain)) }
+                    }
+                </>
+            }
+        }
+        (None, Some(editor)) => entry(
+            "author",
+            Word::Write.get(lang),
+            "",
+            editor.ask.reform(|_| EditorRequest::Open(Start::Example)),
+        ),
+        (None, None) => Html::default(),
+    };
+    html! {
+        <@{run.map_or("div", |_| "header")}
+            class={classes!("top", "stop", props.is_compact.then_some("compact"), has_switch.then_some("with-switch"))}
+        >
+            <span class="brand">
+                { logo() }
+                <span>{ "ZabLab" }</span>
+            </span>
+            { link("gallery", Word::Lessons, Destination::List) }
+            if !props.is_compact {
+                { places.clone() }
+            }
+            <div
+                class="tools"
+            >
+                if let Some(run) = run.filter(|run| run.has_article) {
+                    { view_switch(&context, run) }
+                }
+                <button
+                    type="button"
+                    class="tool"
+                    onclick={&props.on_lang}
+                    lang={lang.other().tag()}
+                    data-kind={kind}
+                    data-id="lang"
+                >
+                    { context.word(PageWord::OtherLanguage) }
+                </button>
+                if let Some(run) = run.filter(|run| !run.is_run_file) {
+                    <Share title={run.title.clone()} lab={run.lab.clone()} />
+                }
+                <Menu
+                    {kind}
+                    {lang}
+                >
+                    if props.is_compact {
+                        { places }
+                    }
+                    { link("practice", Word::Practice, Destination::Practice(None)) }
+                    <hr/>
+                    { own_entries }
+                    // Scripts know this entry by the attributes that it was released with.
+                    <ExamButton class="tool" kind={run.map_or(kind, |_| "share")} id="exam">
+                        { exam::Word::PaperExam.get(lang) }
+                    </ExamButton>
+                    <hr />
+                    { entry("theme", context.word(PageWord::Theme), "T", props.on_theme.clone()) }
+                    if let Some(run) = run {
+                        { entry("help", Word::Help.get(lang), "?", run.on_help.clone()) }
+                    }
+                </Menu>
+                if let Some(run) = run {
+                    <Help summons={run.help} has_button=false />
+                }
+            </div>
+        </@>
+    }
+}
+
+fn view_switch(context: &PageContext, run: &ShownRun) -> Html {
+    let choice = |id: &'static str, word: Word, ui: Ui| {
+        let is_shown = context.ui == ui;
+        let onclick = (!is_shown).then(|| run.on_story.reform(move |_| StoryRequest::View(ui)));
+        html! {
+            <button
+                type="button"
+                aria-pressed={is_shown.to_string()}
+                tabindex={is_shown.then_some("-1")}
+                {onclick}
+                data-kind="view"
+                data-id={id}
+            >
+                <span>{ word.get(context.lang) }</span>
+            </button>
+        }
+    };
+    html! {
+        <div class="view-switch">
+            { choice("read", Word::Read, Ui::Read) }
+            { choice("play", Word::Play, Ui::Story) }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct MenuProps {
+    kind: &'static str,
+    lang: Lang,
+    children: Html,
+}
+
+/// The entries stay in the document while it is closed, because scripts press them by their
+/// released attributes.
+#[component]
+fn Menu(props: &MenuProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with(node.clone(), |node| {
+        let listeners = ["pointerdown", "focusin"].map(|name| {
+            let node = node.clone();
+            listen(&gloo_utils::document(), name, move |event: &Event| {
+                let target: Option<Node> = event.target_dyn_into();
+                // In a dialog, Safari focuses the dialog when one of its buttons is pressed.
+                let is_around = |menu: &Node| {
+                    name == "focusin"
+                        && target
+                            .as_ref()
+                            .is_some_and(|target| target.contains(Some(menu)))
+                };
+                if node
+                    .get()
+                    .is_some_and(|menu| !menu.contains(target.as_ref()) && !is_around(&menu))
+                {
+                    close(&node);
+                }
+            })
+        });
+        move || drop(listeners)
+    });
+    let refocus = |menu: Element| focus(find_all(&menu, "summary").pop());
+    let onclick = callback!([node], move |_: MouseEvent| close(&node)
+        .into_iter()
+        .for_each(refocus));
+    let onkeydown = callback!([node], move |event: KeyboardEvent| {
+        if event.key() == "Escape"
+            && let Some(menu) = close(&node)
+        {
+            event.prevent_default();
+            refocus(menu);
+        }
+    });
+    html! {
+        <details class="header-menu" ref={node} {onkeydown}>
+            <summary class="tool" data-kind={props.kind} data-id="menu">
+                <span>{ Word::Menu.get(props.lang) }</span>
+                { Icon::Menu.html() }
+            </summary>
+            <div {onclick}>{ props.children.clone() }</div>
+        </details>
+    }
+}
+
+/// Returns the menu if it was open.
+fn close(node: &NodeRef) -> Option<Element> {
+    let menu = node
+        .cast::<Element>()
+        .filter(|menu| menu.has_attribute("open"))?;
+    menu.remove_attribute("open").ok()?;
+    Some(menu)
+}

@@ -1,0 +1,5 @@
+//! The bars at the top and the list of lessons, which lead to everything below them.
+
+pub(crate) mod gallery;
+pub(crate) mod header;
+pub(crate) mod top;

@@ -1,0 +1,33 @@
+//! The failure map as a figure.
+
+use zablab_lab::explore::figure;
+use zablab_lab::map::ShownMap;
+use zablab_view::Lang;
+use zablab_view::figure::{Style, Svg};
+
+use crate::browser::download::{self, file_name};
+use crate::browser::own_files;
+
+pub(super) fn svg(map: &ShownMap, lang: Lang) -> Option<Svg> {
+    let compared = map
+        .alternatives
+        .get(map.alternative)
+        .filter(|_| map.compares)
+        .map(|it| &*it.rules);
+    Some(figure::svg(
+        map.view.as_ref()?,
+        compared,
+        lang,
+        Style::of(&own_files::rules()),
+    ))
+}
+
+pub(crate) fn save_map(map: &ShownMap, lang: Lang) {
+    if let Some((view, svg)) = map.view.as_ref().zip(svg(map, lang)) {
+        download::offer_text(
+            &format!("{}.svg", file_name(view.title.get(lang))),
+            &svg.text,
+            lang,
+        );
+    }
+}

@@ -1,0 +1,106 @@
+//! Decides what the page prints, and puts the handout into the document while the browser prints.
+
+use std::cell::{Cell, RefCell};
+
+use gloo_events::EventListener;
+use yew::prelude::*;
+use zablab_lab::Lab;
+use zablab_lab::course::UnitRecord;
+use zablab_view::Lang;
+
+use super::FigureHandle;
+use crate::browser::scheduler;
+use crate::sources::link::{self, LinkOptions};
+use crate::views::book::Handout;
+use crate::widgets::context::{PageContext, use_page_context};
+
+thread_local! {
+    /// The language chosen in the "Share" dialog, if the current print was started there and not with the browser's command.
+    static FROM_SHARE: Cell<Option<Lang>> = const { Cell::new(None) };
+    /// The pages that the current print shows in place of a handout.
+    static OTHER_PAGES: RefCell<Option<Html>> = const { RefCell::new(None) };
+}
+
+/// What the reader's answers count towards.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Scoring {
+    Unscored,
+    /// Homework that still asks for the student's name. No lesson is on the screen yet.
+    NotBegun,
+    /// Homework or practice.
+    Lesson,
+    Unit(UnitRecord),
+}
+
+/// Opens the browser's print dialog with the handout for a class.
+pub(crate) fn print_handout(lang: Lang) {
+    FROM_SHARE.set(Some(lang));
+    if gloo_utils::window().print().is_err() {
+        FROM_SHARE.set(None);
+    }
+}
+
+/// Opens the browser's print dialog with these pages.
+pub(crate) fn print_pages(pages: Html) {
+    OTHER_PAGES.set(Some(html! { <div class="paper">{ pages }</div> }));
+    if gloo_utils::window().print().is_err() {
+        OTHER_PAGES.set(None);
+    }
+}
+
+/// The pages that replace the screen in print, or `None` if the screen is printed as it is.
+fn pages(context: &PageContext, lab: &Lab, scoring: &Scoring) -> Option<Html> {
+    let (story, is_from_share) = (lab.story_view(), FROM_SHARE.get().is_some());
+    let (lang, lesson) = (FROM_SHARE.get().unwrap_or(context.lang), &context.lesson);
+    let has_handout = is_from_share || context.ui.view() == "story" || story.lesson;
+    if !has_handout || *scoring == Scoring::NotBegun {
+        return None;
+    }
+    let wanted = LinkOptions {
+        begin: !story.own || lab.task().is_some(),
+        lang: Some(lang),
+        ..LinkOptions::default()
+    };
+    let address = &link::address(lab, lesson.unit.as_ref(), wanted);
+    Some(
+        Handout {
+            lab,
+            lesson,
+            scoring,
+            lang,
+            address,
+        }
+        .printed(),
+    )
+}
+
+/// Returns the handout while the browser prints, and nothing at other times.
+#[hook]
+pub(super) fn use_handout(lab: FigureHandle, scoring: Scoring) -> Html {
+    let (context, shown) = (use_page_context(), use_state(|| None));
+    let (show, hide) = (shown.setter(), shown.setter());
+    use_effect_with((context, lab, scoring), move |printed| {
+        let (window, (context, lab, scoring)) = (gloo_utils::window(), printed.clone());
+        let before = move |_: &Event| {
+            let other = OTHER_PAGES.with_borrow(Clone::clone);
+            show.set(other.or_else(|| lab.ask(|it| pages(&context, it, &scoring))));
+            // The browser lays out the pages right after this event, before Yew would render.
+            scheduler::flush();
+        };
+        let after = move |_: &Event| {
+            FROM_SHARE.set(None);
+            OTHER_PAGES.set(None);
+            hide.set(None);
+        };
+        let listeners = [
+            EventListener::new(&window, "beforeprint", before),
+            EventListener::new(&window, "afterprint", after),
+        ];
+        move || drop(listeners)
+    });
+    html! {
+        if let Some(pages) = Option::<Html>::clone(&shown) {
+            <div id="handout" class="handout">{ pages }</div>
+        }
+    }
+}

@@ -1,0 +1,245 @@
+//! The cells of a map under their headings. They are one ARIA grid, which keeps the focus itself while its columns split.
+
+use std::sync::Arc;
+
+use web_sys::Element;
+use yew::prelude::*;
+use zablab_lab::Action;
+use zablab_lab::explore::{MapCell, MapColumn, MapRow, MapView, figure};
+use zablab_lab::map::{MapAction, ShownMap, cell_keys};
+use zablab_lab::navigation::Ui;
+use zablab_view::Lang;
+
+use super::fit::{Fit, is_hall};
+use super::marks::{corners_in_words, marks};
+use super::words::{self, Word};
+use crate::browser::projector::own_box;
+use crate::widgets::context::use_page_context;
+use crate::widgets::motion::SizeObserver;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) map: Arc<ShownMap>,
+}
+
+#[component]
+pub(super) fn MapGrid(props: &Props) -> Html {
+    let (context, node, map) = (use_page_context(), use_node_ref(), &props.map);
+    let width = use_state_eq(|| context.width as usize);
+    let set_width = width.setter();
+    use_effect_with(node.clone(), move |node| {
+        let observer = node.cast::<Element>().map(|grid| {
+            SizeObserver::of(
+                &grid,
+                callback!([grid], move |()| {
+                    set_width.set(own_box(grid.get_bounding_client_rect().width()) as usize);
+                }),
+            )
+        });
+        move || drop(observer)
+    });
+    use_effect_with((node.clone(), map.selected, *width), |(node, ..)| {
+        node.cast().and_then(|it| scroll_to_selection(&it));
+    });
+    let (Some(view), Some(selected), lang) = (&map.view, map.selected, context.lang) else {
+        return Html::default();
+    };
+    let (act, watch) = (context.act.reform(Action::Map), !context.still);
+    let onclick = callback!([act], move |event: MouseEvent| {
+        let cell = event
+            .target_dyn_into::<Element>()
+            .and_then(|it| it.closest("[data-kind=cell]").ok()?);
+        let id = cell
+            .and_then(|it| it.get_attribute("data-id"))
+            .unwrap_or_default();
+        if let Some((row, event)) = id.split_once(',') {
+            act.emit(MapAction::Select(row.to_owned(), event.to_owned()));
+        }
+    });
+    let onkeydown = callback!([map], move |event: KeyboardEvent| {
+        let action = match &*event.key() {
+            _ if event.alt_key() || event.meta_key() => None,
+            "Enter" => Some(MapAction::Watch { watch }),
+            key => map
+                .view
+                .as_ref()
+                .and_then(|it| cell_keys(it, neighbour(it, selected, key)?))
+                .map(|(row, event)| MapAction::Select(row, event)),
+        };
+        if let Some(action) = action {
+            event.prevent_default();
+            act.emit(action);
+        }
+    });
+    // A clicker may send the arrow keys, which must go on driving the lecture.
+    let onmousedown = (map.is_chapters && context.ui == Ui::Present)
+        .then(|| Callback::from(|event: MouseEvent| event.prevent_default()));
+    let Fit { is_short, is_dense } = if is_hall(context.ui) {
+        Fit::in_hall(view, *width, context.width)
+    } else {
+        Fit::of(view, *width)
+    };
+    let servers = view.rows[0].servers.len();
+    let class = classes!(
+        "map-grid",
+        is_short.then_some("map-short"),
+        is_dense.then_some("map-dense"),
+        (servers > 3).then_some("map-many")
+    );
+    html! {
+        <div
+            {class}
+            ref={node}
+            role="grid"
+            tabindex="0"
+            aria-label={view.title.get(lang).to_owned()}
+            aria-activedescendant={element_id(selected)}
+            {onclick}
+            {onkeydown}
+            {onmousedown}
+            data-kind="map"
+            data-id="grid"
+        >
+            <div class="map-heads" role="row">
+                <div class="map-corner" role="columnheader">
+                    <b>{ figure::columns_heading().get(lang) }</b>
+                    <b>{ view.rows_heading.get(lang) }</b>
+                </div>
+                <div class="map-cells">
+                    { for view.columns.iter().enumerate().map(|(at, it)| heading(lang, it, at == selected.1)) }
+                </div>
+            </div>
+            { for (0..view.rows.len()).map(|at| row(lang, view, at, selected, is_short)) }
+        </div>
+    }
+}
+
+fn element_id((row, column): (usize, usize)) -> String {
+    format!("cell-{row}-{column}")
+}
+
+/// The cell to which a key leads, or `None` if the grid does not use the key.
+fn neighbour(view: &MapView, (row, column): (usize, usize), key: &str) -> Option<(usize, usize)> {
+    let mut columns = (0..view.columns.len()).filter(|at| !view.columns[*at].is_absent);
+    let to = match key {
+        "ArrowUp" => return Some((row.saturating_sub(1), column)),
+        "ArrowDown" => return Some(((row + 1).min(view.rows.len() - 1), column)),
+        "ArrowLeft" => columns.rfind(|at| *at < column),
+        "ArrowRight" => columns.find(|at| *at > column),
+        "Home" => columns.next(),
+        "End" => columns.next_back(),
+        _ => return None,
+    };
+    Some((row, to.unwrap_or(column)))
+}
+
+/// `scrollIntoView` would leave the cell under the headings, and would also scroll the page around a frame.
+fn scroll_to_selection(grid: &Element) -> Option<()> {
+    /// The room for the selection's outline and a scrollbar.
+    const MARGIN: f64 = 14.0;
+    let area = |css| Some(grid.query_selector(css).ok()??.get_bounding_client_rect());
+    let (cell, corner, all) = (
+        area("[aria-selected=true]")?,
+        area(".map-corner")?,
+        grid.get_bounding_client_rect(),
+    );
+    let by =
+        |before: f64, beyond: f64| own_box((beyond + MARGIN).max(0.0).min(before - MARGIN / 2.0));
+    grid.scroll_by_with_x_and_y(
+        by(cell.left() - corner.right(), cell.right() - all.right()),
+        by(cell.top() - corner.bottom(), cell.bottom() - all.bottom()),
+    );
+    Some(())
+}
+
+fn heading(lang: Lang, column: &MapColumn, is_selected: bool) -> Html {
+    html! {
+        <div
+            role="columnheader"
+            class={classes!(column.hue, is_selected.then_some("map-current"), column.is_absent.then_some("map-absent"))}
+        >
+            <b>{ column.name.get(lang) }</b>
+            <span>{ column.place.get(lang) }</span>
+            <small>{ column.time.get(lang) }</small>
+        </div>
+    }
+}
+
+fn row(lang: Lang, view: &MapView, at: usize, selected: (usize, usize), is_short: bool) -> Html {
+    let row = &view.rows[at];
+    let name = if is_short { &row.short_name } else { &row.name };
+    let failing = |row: &MapRow| row.servers.iter().filter(|it| it.fails).count();
+    let begins_group = at > 0 && failing(&view.rows[at - 1]) != failing(row);
+    let servers = row.servers.iter().filter(|_| !is_short).map(|it| {
+        html! {
+            <i class={classes!(it.fails.then_some("map-fails"), it.leads.then_some("map-leads"))}>
+                if it.fails {
+                    { it.id.to_string() }
+                }
+            </i>
+        }
+    });
+    let cells = view.columns.iter().zip(&row.cells).enumerate().map(|(nth, (column, cell))| html! {
+        <GridCell
+            {lang}
+            at={(at, nth)}
+            keys={cell_keys(view, (at, nth))}
+            cell={cell.clone()}
+            is_selected={selected == (at, nth)}
+            name={words::cell(lang, row.name.get(lang), column.name.get(lang), column.place.get(lang))}
+        />
+    });
+    html! {
+        <div role="row" class={classes!("map-row", begins_group.then_some("map-group"))}>
+            <div role="rowheader" class={classes!((at == selected.0).then_some("map-current"))}>
+                <span>{ name.get(lang) }</span>
+                { for servers }
+            </div>
+            <div class="map-cells">{ for cells }</div>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct CellProps {
+    lang: Lang,
+    at: (usize, usize),
+    /// They are missing if the column's events do not happen.
+    keys: Option<(String, String)>,
+    name: String,
+    cell: Option<MapCell>,
+    is_selected: bool,
+}
+
+/// It is a component so that, of thousands of cells, only those that have changed are rendered again.
+#[component]
+fn GridCell(props: &CellProps) -> Html {
+    let (lang, cell, name) = (props.lang, props.cell.as_ref(), &props.name);
+    let id = props
+        .keys
+        .as_ref()
+        .map(|(row, event)| format!("{row},{event}"));
+    let label = match cell {
+        Some(cell) => {
+            words::labelled(lang, name, cell.outcome.name().get(lang))
+                + &corners_in_words(lang, cell)
+        }
+        None if id.is_some() => words::labelled(lang, name, Word::NotTried.get(lang)),
+        None => words::labelled(lang, name, figure::absence().get(lang)),
+    };
+    html! {
+        <div
+            role="gridcell"
+            id={element_id(props.at)}
+            class={classes!(id.is_none().then_some("map-absent"))}
+            aria-label={label}
+            aria-selected={props.is_selected.to_string()}
+            title={cell.and_then(|it| Some(it.border.as_ref()?.get(lang).to_owned()))}
+            data-kind="cell"
+            data-id={id.clone()}
+            data-state={cell.map(|it| it.outcome.word())}
+        >
+            { cell.map(marks).unwrap_or_default() }
+        </div>
+    }
+}

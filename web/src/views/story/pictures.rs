@@ -1,0 +1,97 @@
+//! The picture of a lesson: one stage, or two that compare the same script under different rules.
+//!
+//! Only the first stage is interactive, and an action on it applies to both runs. If the second run is a corrected one with
+//! its own script, an action ends the comparison instead.
+
+use std::sync::Arc;
+
+use yew::prelude::*;
+use zablab_lab::{Beside, Lab, StoryView};
+use zablab_view::Lang;
+use zablab_view::stage::Shot;
+
+use super::story_words as say;
+use crate::base::lab_handle::LabHandle;
+use crate::base::words::seconds;
+use crate::stage::{StageComponent, Stages};
+
+pub(crate) fn pictures(
+    lab: &Lab,
+    story: &StoryView,
+    beside: Option<&Beside>,
+    lang: Lang,
+    (stages, hands): (&Stages, Option<LabHandle<u64>>),
+) -> Html {
+    let stage = |shot: Option<Arc<Shot>>, tools, hands: Option<LabHandle<u64>>| {
+        let Some(shot) = shot else {
+            return Html::default();
+        };
+        // The picture has no caption until the run has advanced, so use the lesson's current text as its label.
+        let label = match shot.line.get(lang) {
+            "" => story.plain().get(lang).to_owned(),
+            line => line.to_owned(),
+        };
+        html! { <StageComponent {shot} {label} {lang} stages={stages.clone()} {tools} {hands} /> }
+    };
+    let here = stage(lab.shot(), story.tool_buttons.clone(), hands);
+    let Some(beside) = beside else {
+        return html! { <div class="pictures">{ here }</div> };
+    };
+    let names = [&beside.here, &beside.there].map(|it| it.get(lang).to_owned());
+    let parting = beside
+        .parting
+        .map(|it| say::first_difference(lang, &seconds(it.after_us)));
+    let there = stage(beside.shot.clone(), Vec::new(), None);
+    html! { <Halves {names} {parting} {here} {there} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct HalvesProps {
+    names: [String; 2],
+    /// The label that says when the runs first differ.
+    parting: Option<String>,
+    here: Html,
+    there: Html,
+}
+
+/// The two pictures of a comparison. If only one fits, the style sheet hides the other and shows a switch.
+#[component]
+fn Halves(props: &HalvesProps) -> Html {
+    let chosen = use_state_eq(|| "here");
+    let [here, there] = &props.names;
+    let choice = |id: &'static str, name: &String| {
+        let onclick = callback!([chosen], move |_: MouseEvent| chosen.set(id));
+        html! {
+            <button
+                type="button"
+                aria-pressed={(*chosen == id).to_string()}
+                {onclick}
+                data-kind="show-half"
+                data-id={id}
+            >
+                { name }
+            </button>
+        }
+    };
+    let class = |id: &str| classes!("half", (*chosen != id).then_some("unchosen"));
+    html! {
+        <div class="pictures side-by-side">
+            <div class="conf half-switch">{ choice("here", here) }{ choice("there", there) }</div>
+            <div class={class("here")} data-kind="half" data-id="here">
+                <div class="half-name">
+                    <h2>{ here }</h2>
+                </div>
+                { props.here.clone() }
+            </div>
+            <div class={class("there")} data-kind="half" data-id="there">
+                <div class="half-name">
+                    <h2>{ there }</h2>
+                    if let Some(parting) = &props.parting {
+                        <b class="parting" data-kind="parting">{ parting }</b>
+                    }
+                </div>
+                { props.there.clone() }
+            </div>
+        </div>
+    }
+}

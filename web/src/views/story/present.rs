@@ -1,0 +1,195 @@
+//! Lecture mode: a question in large type, the picture, and the answers in a row. A key reveals the right one.
+//!
+//! The lesson and its questions are the same as for a single reader, but the whole audience answers and the speaker
+//! advances.
+
+use yew::prelude::*;
+use zablab_lab::{Activity, Button, Lab, Question};
+use zablab_view::{Lang, Text};
+
+use super::scrolling::ScrollingText;
+use super::story_words::Word;
+use super::{Controls, end, many, read, story_words as say};
+use crate::views::help::Help;
+use crate::widgets::context::{PageContext, use_page_context};
+use crate::widgets::icon::Icon;
+use crate::widgets::lesson_context::LessonContext;
+use crate::widgets::requests::StoryRequest;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) controls: Controls,
+    pub(crate) pictures: Html,
+    pub(crate) is_blank: bool,
+    /// A counter of requests to open the help dialog. The dialog opens whenever it changes to a non-zero value.
+    pub(crate) help: u32,
+}
+
+#[component]
+pub(crate) fn Present(props: &Props) -> Html {
+    let (context, controls) = (use_page_context(), &props.controls);
+    let (lang, lesson, story) = (context.lang, &context.lesson, &controls.story);
+    let head = match &story.question {
+        Some(question) => question.stem.get(lang),
+        None if read::needs_remember(lang, story) => Word::Remember.get(lang),
+        None => story.title.get(lang),
+    };
+    html! {
+        <>
+            <main class="page lecture" data-kind={end(story)}>
+                <div class="read" data-kind="caption" data-id="story">
+                    <h1 lang={lesson.lang_tag(lang)}>{ lesson.texts.line(head) }</h1>
+                    <ScrollingText
+                        lang={read::text_lang(lang, lesson, story)}
+                        moment={read::moment(story)}
+                    >
+                        <div>{ read::chapter(lang, lesson, story) }</div>
+                        if let Some((question, given)) = read::answered(story) {
+                            <div class="reply">{ read::reply(lang, lesson, question, given) }</div>
+                        }
+                    </ScrollingText>
+                </div>
+                { props.pictures.clone() }
+                if let Some(question) = &story.question {
+                    { answers(lang, lesson, question, controls) }
+                }
+            </main>
+            if controls.may_jump {
+                { chapters(lang, controls) }
+            }
+            { lecture_keys(&context, controls, props.help, props.is_blank) }
+        </>
+    }
+}
+
+/// A number for each chapter. The titles are not shown, because they give answers away.
+fn chapters(lang: Lang, controls: &Controls) -> Html {
+    let reached = controls
+        .lab
+        .ask(Lab::reached_chapter)
+        .map(|(number, _)| number);
+    let chapter = |(number, title): (usize, Text)| {
+        html! {
+            <button
+                type="button"
+                title={title.get(lang).to_owned()}
+                aria-label={say::chapter(lang, number)}
+                aria-current={(Some(number) == reached).then_some("step")}
+                onclick={controls.on_story.reform(move |_| StoryRequest::Chapter(number))}
+                data-kind="chapter"
+                data-id={number.to_string()}
+            >
+                { number }
+            </button>
+        }
+    };
+    // A button with the focus would take the space bar, which must go on driving the lecture.
+    let onmousedown = |event: MouseEvent| event.prevent_default();
+    html! {
+        <nav class="lecture-chapters" aria-label={Word::Chapters.get(lang)} {onmousedown}>
+            { for (1..).zip(controls.lab.ask(Lab::chapter_titles)).map(chapter) }
+        </nav>
+    }
+}
+
+/// The bar that names the key of each button.
+pub(crate) fn lecture_keys(
+    context: &PageContext,
+    controls: &Controls,
+    help: u32,
+    is_blank: bool,
+) -> Html {
+    let lang = context.lang;
+    let key_button = |(at, button): (usize, Button)| {
+        let is_next = at == 0 && !matches!(controls.activity, Activity::Recording(_));
+        let (key, word) = match button {
+            Button::Answer => (Word::SpaceKey.get(lang), Word::ShowAnswer),
+            Button::NextLesson => (Word::SpaceKey.get(lang), Word::LectureNextLesson),
+            _ if is_next => (Word::SpaceKey.get(lang), Word::GoOn),
+            Button::BackToMap => ("←", Word::LectureMap),
+            Button::BackToLesson => ("←", Word::LectureReturn),
+            Button::ChapterBack => ("←", Word::LectureBack),
+            Button::StepForward => ("⇧ →", Word::LectureStep),
+            Button::StepBack => ("⇧ ←", Word::LectureStepBack),
+            Button::Pause => ("K", Word::LecturePause),
+            Button::Finish | Button::BackToNow => ("End", Word::LectureNow),
+            Button::Blank => (".", Word::LectureBlank),
+            Button::LeaveLecture => ("Esc", Word::LeaveLecture),
+            _ => ("K", Word::LecturePlay),
+        };
+        let face = controls.face(context, if is_next { Button::Continue } else { button });
+        let (kind, id) = if is_next {
+            ("hall", "next")
+        } else {
+            (face.kind, face.id)
+        };
+        html! {
+            <button
+                key={format!("{kind} {key}")}
+                type="button"
+                class="lecture-key"
+                onclick={face.onclick}
+                data-kind={kind}
+                data-id={id}
+            >
+                <kbd>{ key }</kbd>
+                { word.get(lang) }
+            </button>
+        }
+    };
+    html! {
+        <footer class="lecture-keys">
+            <>{ for controls.buttons.all().enumerate().map(key_button) }</>
+            <Help summons={help} />
+            if is_blank {
+                <button
+                    type="button"
+                    class="lecture-blank"
+                    onclick={controls.face(context, Button::Blank).onclick}
+                    data-kind="hall"
+                    data-id="show"
+                >
+                    <span class="sr" role="status">{ Word::ShowAgain.get(lang) }</span>
+                </button>
+            }
+        </footer>
+    }
+}
+
+fn answers(lang: Lang, lesson: &LessonContext, question: &Question, controls: &Controls) -> Html {
+    let (chosen, on_story) = (controls.chosen, &controls.on_story);
+    let open = controls.story.answer.is_some();
+    let option = |at: usize| {
+        let answer = &question.answers[at];
+        let letter = char::from(b'A' + at as u8);
+        let state = match (open, answer.right) {
+            (true, true) => Some("right"),
+            (true, false) => Some("other"),
+            (false, _) => (chosen == Some(at)).then_some("called"),
+        };
+        html! {
+            <li>
+                <button
+                    type="button"
+                    class={classes!("lecture-option", state)}
+                    disabled={open}
+                    aria-pressed={(chosen == Some(at)).to_string()}
+                    onclick={on_story.reform(move |_: MouseEvent| StoryRequest::Choose(at))}
+                    data-kind="answer"
+                    data-id={letter.to_ascii_lowercase().to_string()}
+                >
+                    <kbd>{ letter }</kbd>
+                    <span>{ lesson.texts.line(answer.text.get(lang)) }</span>
+                    if state == Some("right") {
+                        { Icon::Tick.html() }
+                    }
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <ol lang={lesson.lang_tag(lang)} class={classes!("lecture-options", many(question))}>
+            { for (0..question.answers.len()).map(option) }
+        </ol>
+    }
+}

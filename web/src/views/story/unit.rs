@@ -1,0 +1,209 @@
+//! The controls of a unit: a button that shows the reader's position, and the dialog with all lessons and the score.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+use zablab_lab::course::{Score, UnitEntry, UnitRecord};
+use zablab_view::Lang;
+
+use super::prose::formatted;
+use crate::sources::lesson_source::{InUnit, LoadedUnit};
+use crate::widgets::context::{PageContext, set_to, use_page_context};
+use crate::widgets::destination::in_this_tab;
+use crate::widgets::icon::Icon;
+use crate::widgets::lesson_context::LessonContext;
+use crate::widgets::requests::StoryRequest;
+use crate::widgets::sheet::{self, Sheet, use_sheet};
+
+crate::base::words::words! {
+    Finished: "finished", "已学完";
+    Start: "Start", "开始";
+    Continue: "Continue", "继续";
+    End: "End of the unit", "本单元结束";
+    SeeResult: "See your result", "查看结果";
+    FirstTry: "Only your first answer to a question counts.", "每道题只计第一次作答。";
+    Clear: "Start again", "重新开始";
+    ReallyClear: "Delete my answers and start again", "清除作答记录，重新开始";
+}
+
+crate::base::words::phrases! {
+    position(number: usize, all: usize): "Lesson {number} of {all}", "第 {number} 课，共 {all} 课";
+    next_lesson(number: usize, all: usize): "Next lesson, {number} of {all}", "下一课（{number}/{all}）";
+    finished(done: usize, all: usize): "{done} of {all} finished", "已学完 {done}/{all} 课";
+    right(right: usize, all: usize): "{right} of {all} right", "答对 {right}/{all} 题";
+    total(right: usize, all: usize): "Score: {right} of {all}", "得分：{right}/{all}";
+}
+
+crate::base::words::plurals! {
+    questions(count: usize): "{count} question" | "{count} questions", "{count} 道题";
+}
+
+impl InUnit {
+    /// The two lines of the main button's label at the end of the lesson. The small line gives the next lesson's number, and
+    /// the large line its title. After the last lesson, they invite the reader to see the result.
+    pub(super) fn onward(&self, lang: Lang) -> (String, &str) {
+        let all = self.unit.course.parts.len();
+        match self.next() {
+            Some(next) => (next_lesson(lang, self.at + 2, all), next.title.get(lang)),
+            None => (Word::End.get(lang).to_owned(), Word::SeeResult.get(lang)),
+        }
+    }
+
+    pub(crate) fn button(&self, lang: Lang, on_story: &Callback<StoryRequest>) -> Html {
+        let course = &self.unit.course;
+        let (number, all) = (self.at + 1, course.parts.len());
+        html! {
+            <button
+                type="button"
+                class="btn unit-button"
+                onclick={on_story.reform(|_| StoryRequest::UnitList)}
+                aria-haspopup="dialog"
+                title={position(lang, number, all)}
+                data-kind="unit"
+                data-id="list"
+            >
+                { Icon::Story.html() }
+                <span lang={self.unit.lang_tag(lang)}>{ course.title.get(lang) }</span>
+                <b>{ format!("{number}/{all}") }</b>
+            </button>
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) unit: Rc<LoadedUnit>,
+    /// The index of the lesson that is open behind the dialog.
+    pub(crate) shown: Option<usize>,
+    pub(crate) record: UnitRecord,
+    pub(crate) can_clear: bool,
+    /// The dialog opens whenever this changes to a non-zero value.
+    pub(crate) calls: u32,
+    pub(crate) on_story: Callback<StoryRequest>,
+}
+
+#[component]
+pub(crate) fn UnitSheet(props: &Props) -> Html {
+    let context = use_page_context();
+    let (lang, course) = (context.lang, &props.unit.course);
+    let node = use_sheet(props.calls);
+    let asks_again = use_state(|| false);
+    let (whole, text_lang) = (props.record.score(), &props.unit.lang_tag(lang));
+    let is_begun = whole.answered + whole.finished > 0;
+    let scores = props.record.scores();
+    let unfinished = props.shown.filter(|at| scores[*at].finished == 0);
+    let next = unfinished.or(props.record.next());
+    let closing = |request: Option<StoryRequest>| {
+        let (node, to) = (node.clone(), props.on_story.clone());
+        in_this_tab(Callback::from(move |_: MouseEvent| {
+            sheet::close(&node);
+            request.into_iter().for_each(|it| to.emit(it));
+        }))
+    };
+    let row = |(at, (part, score)): (usize, (&UnitEntry, &Score))| {
+        let (is_next, is_shown) = (next == Some(at), props.shown == Some(at));
+        // A click on the lesson in progress only closes the dialog, so that the lesson continues where the reader left it.
+        let onclick = closing((unfinished != Some(at)).then_some(StoryRequest::Part(at)));
+        let go = if is_begun {
+            Word::Continue
+        } else {
+            Word::Start
+        };
+        html! {
+            <li>
+                <a
+                    // With a target, a row below the fold is not taken for a broken skip link.
+                    id={format!("part={}", at + 1)}
+                    href={props.unit.link_to(at)}
+                    class={classes!("scn", "lsrow", score.is_complete().then_some("done"), is_next.then_some("next"), is_shown.then_some("on"))}
+                    {onclick}
+                    autofocus={is_next}
+                    aria-current={is_shown.then_some("step")}
+                    data-kind="part"
+                    data-id={(at + 1).to_string()}
+                >
+                    <span class="lno">
+                        if score.is_complete() {
+                            { Icon::Tick.html() }
+                            <span class="sr">{ Word::Finished.get(lang) }</span>
+                        } else {
+                            { at + 1 }
+                        }
+                    </span>
+                    <span class="ltitle" lang={text_lang}>
+                        { part.title.get(lang) }
+                        if !part.note.get(lang).is_empty() {
+                            <small>{ part.note.get(lang) }</small>
+                        }
+                    </span>
+                    <span class="lmin">{ result(lang, score) }</span>
+                    if is_next {
+                        <span class="btn primary">{ go.get(lang) }{ Icon::Next.html() }</span>
+                    }
+                </a>
+            </li>
+        }
+    };
+    let prose = |nodes: &[_]| {
+        html! {
+            if !nodes.is_empty() {
+                <div class="formatted" lang={text_lang}>{ formatted(nodes) }</div>
+            }
+        }
+    };
+    let (clear, on_clear) = match *asks_again {
+        true => (Word::ReallyClear, closing(Some(StoryRequest::ClearAnswers))),
+        false => (Word::Clear, set_to(&asks_again, true)),
+    };
+    // Links in the unit's text are relative to the unit's file, not to that of the open lesson.
+    let lesson = LessonContext {
+        address: props.unit.address_of(None),
+        ..LessonContext::default()
+    };
+    html! {
+        <Sheet node={node.clone()} id="unit" title={course.title.get(lang).to_owned()}>
+            <ContextProvider<PageContext> context={PageContext { lesson, ..context }}>
+                <div class="unit-body">
+                    { prose(course.above.get(lang)) }
+                    <section class="glessons">
+                        <div class="ghead" data-kind="unit" data-id="score">
+                            if whole.questions > 0 && is_begun {
+                                <h3>{ total(lang, whole.right, whole.questions) }</h3>
+                            }
+                            <span>
+                                { finished(lang, whole.finished, whole.lessons) }
+                            </span>
+                        </div>
+                        <ol>{ for course.parts.iter().zip(&scores).enumerate().map(row) }</ol>
+                        <p class="unit-rule">
+                            if whole.questions > 0 {
+                                <span>{ Word::FirstTry.get(lang) }</span>
+                            }
+                            if is_begun && props.can_clear {
+                                <button
+                                    type="button"
+                                    class="link"
+                                    onclick={on_clear}
+                                    onblur={set_to(&asks_again, false)}
+                                    data-kind="unit"
+                                    data-id="clear"
+                                >
+                                    { clear.get(lang) }
+                                </button>
+                            }
+                        </p>
+                    </section>
+                    { prose(course.below.get(lang)) }
+                </div>
+            </ContextProvider<PageContext>>
+        </Sheet>
+    }
+}
+
+fn result(lang: Lang, score: &Score) -> String {
+    match score {
+        Score { questions: 0, .. } => String::new(),
+        Score { answered: 0, .. } => questions(lang, score.questions),
+        _ => right(lang, score.right, score.questions),
+    }
+}

@@ -1,0 +1,128 @@
+//! The places that a link in the page can lead to, and their addresses.
+
+use yew::prelude::*;
+use zablab_lab::Group;
+use zablab_lab::navigation::{Address, Key, Overlay, Role};
+use zablab_lab::practice::PracticeKind;
+use zablab_lab::search::PageTool;
+
+use crate::browser::address;
+use crate::widgets::context::{Layout, use_page_context};
+
+/// Where the reader wants to go.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Destination {
+    /// The lesson list.
+    List,
+    /// The page that the lesson list covers. Going there closes the list.
+    BehindList,
+    /// The bundled lesson with this id.
+    Lesson(String),
+    /// All lessons of a bundled course, opened as one sequence.
+    Course(Group),
+    /// Practice questions of this kind, or of the kind that was practised last.
+    Practice(Option<PracticeKind>),
+    /// The simulation that this scenario script describes.
+    Script(String),
+    Tool(PageTool),
+    Search,
+    /// The glossary, at the term with this id or else at its top.
+    Glossary(String),
+    Chapter {
+        lesson: String,
+        chapter: String,
+    },
+    /// The task of the lesson with this id.
+    Task(String),
+    /// The next question that the reader has missed.
+    Review,
+    /// The place in the open lesson or unit that this fragment names.
+    Within(Address),
+}
+
+impl Destination {
+    pub(crate) fn href(&self) -> String {
+        let kept = || Address::default().with_all(Role::Preference, &address::query());
+        let named = |key, value: &str| {
+            Address::default()
+                .with(key, value)
+                .with_all(Role::Preference, &address::query())
+        };
+        let in_story = |id: &str| named(Key::Scenario, id).with(Key::Ui, "story");
+        let covered = |overlay| Address::default().with_overlay(Some(&overlay));
+        let address = match self {
+            Self::BehindList => Address::default(),
+            Self::List => covered(Overlay::List),
+            Self::Search => covered(Overlay::Search(String::new())),
+            Self::Glossary(term) => covered(Overlay::Glossary(term.clone())),
+            Self::Review => kept().with(Key::Ui, "story").with(Key::Review, "on"),
+            Self::Lesson(id) => named(Key::Scenario, id),
+            Self::Chapter { lesson, chapter } => in_story(lesson).with_chapter(chapter.as_str()),
+            Self::Task(lesson) => in_story(lesson).with(Key::Task, "on"),
+            Self::Course(group) => named(Key::Course, group.id()),
+            Self::Practice(kind) => {
+                named(Key::Practice, kind.unwrap_or(PracticeKind::Survival).name())
+            }
+            Self::Script(script) => kept()
+                .with(Key::Ui, "story")
+                .with_chapter("ready")
+                .with(Key::Run, script.as_str()),
+            Self::Tool(tool @ PageTool::Console) => {
+                named(Key::Scenario, tool.opening().0).with(Key::Consoles, "on")
+            }
+            Self::Tool(tool) => in_story(tool.opening().0).with(Key::Map, "write"),
+            Self::Within(place) => address::current().with_fragment_of(place),
+        };
+        address.to_string()
+    }
+
+    pub(crate) fn bundled(lesson: String, chapter: Option<String>) -> Self {
+        match chapter {
+            Some(chapter) => Self::Chapter { lesson, chapter },
+            None => Self::Lesson(lesson),
+        }
+    }
+}
+
+/// Follows a link without loading the page again, unless the click asks for another tab or window.
+pub(crate) fn in_this_tab(follow: Callback<MouseEvent>) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            follow.emit(event);
+        }
+    })
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) to: Destination,
+    #[prop_or_default]
+    pub(crate) class: Classes,
+    #[prop_or_default]
+    pub(crate) kind: Option<AttrValue>,
+    #[prop_or_default]
+    pub(crate) id: Option<AttrValue>,
+    pub(crate) children: Html,
+}
+
+#[component]
+pub(crate) fn LinkTo(props: &Props) -> Html {
+    let context = use_page_context();
+    // Except on a phone, the list opens with the focus in the search, so one Tab stop serves both.
+    let tabindex =
+        (props.to == Destination::Search && context.layout != Layout::Phone).then_some("-1");
+    let onclick = in_this_tab(context.visit(props.to.clone()));
+    html! {
+        <a
+            href={props.to.href()}
+            class={props.class.clone()}
+            {tabindex}
+            {onclick}
+            data-kind={props.kind.clone()}
+            data-id={props.id.clone()}
+        >
+            { props.children.clone() }
+        </a>
+    }
+}
