@@ -4,21 +4,19 @@
 //! the run: it sends actions to `zablab_lab` and renders the frames (the data for one instant) that come back. The
 //! *lab* is the simulator's interface, and the *full view* is the page's detailed mode.
 //!
-//! | Folder | Holds |
-//! | --- | --- |
-//! | `app` | the root component: the lab, the clock, the keys, and which view is shown |
-//! | `story`, `task`, `practice`, `homework` | the views for a student, and the teacher's table of grades |
-//! | `book` | a lesson as an article: read, printed, saved, and with a real stage in a figure |
-//! | `exam` | the form and the printed pages of a paper exam |
-//! | `stage`, `motion`, `figure` | the picture of a run: shown in the page, animated, and saved as a file |
-//! | `console` | the clients' prompts, below the stage and in the full view |
-//! | `live` | the view of a running ensemble or a run file, and the channel to `zablab live` |
-//! | `map` | the failure map |
-//! | `server_table`, `space_time`, `panels`, `inspect`, `transport` | the parts of the full view |
-//! | `gallery`, `lesson_source`, `editor` | the list of lessons, where a lesson comes from, and where one is written |
-//! | `share`, `upload` | exported links and files, and imported files |
-//! | `help` | the help dialog, first-visit hints and keyboard shortcuts |
-//! | `widgets`, `browser` | small components and browser interfaces that the others share |
+//! A folder uses only those below it.
+//!
+//! ```text
+//!   app       the root component, which connects the lab, the browser and the views
+//!   menus     the bars at the top, the list of lessons, the search and the glossary
+//!   teaching  the editor, homework, exams, practice, and the Share dialog
+//!   views     the story, the article, tasks, maps, figures, and the panels of the full view
+//!   stage     the pictures of a run, their clock, and the consoles and forms below them
+//!   widgets   small components, their context, and the requests that they send to the app
+//!   sources   where lessons, runs and disks come from, and the links to them
+//!   browser   the address, the history, storage, downloads and the host of a frame
+//!   base      macros, shared words, and the handle to the lab
+//! ```
 
 #[macro_use]
 extern crate zablab_view;

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_tests::source::{File, code_of, files, places, uses};
 
 /// Folders in which no modules may use each other in a cycle.
-const WITHOUT_CYCLES: [&str; 16] = [
+const WITHOUT_CYCLES: [&str; 17] = [
     "core/crates/store/src",
     "core/crates/store/src/storage",
     "core/crates/store/src/storage/data_dir",
@@ -30,6 +30,7 @@ const WITHOUT_CYCLES: [&str; 16] = [
     "core/crates/lab/src/teaching",
     "core/crates/lab/src/share",
     "core/crates/lab/src/playing/controls",
+    "web/src",
 ];
 const CHECKS: &str = "core/crates/sim/src/check/";
 /// The protocol's modules that the invariant checker may use. They only define messages and states.
@@ -72,15 +73,16 @@ fn the_test_profile_checks_every_debug_assertion() {
 
 #[test]
 fn modules_form_no_cycle() {
-    let engine = engine();
+    let mut sources = files();
+    sources.retain(File::is_rust);
     for folder in WITHOUT_CYCLES {
         let (_, inside_crate) = folder
             .split_once("/src")
             .expect("it is a folder of a crate");
         let absolute = format!("crate{}", inside_crate.replace('/', "::"));
-        let exported = re_exports(&engine, folder);
+        let exported = re_exports(&sources, folder);
         let mut needs: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for file in engine.iter().filter(|file| !file.path.contains("/tests")) {
+        for file in sources.iter().filter(|file| !file.path.contains("/tests")) {
             let module = file.module_below(folder);
             let [own, below @ ..] = &module[..] else {
                 continue;

@@ -5,6 +5,8 @@
 //! that, `Stages::follow` writes the SVG groups that have changed directly to the DOM, without Yew.
 //!
 //! If two runs do not fit on a phone, the page shows one at a time, with a switch above it.
+//!
+//! The folders here hold the full view's pictures of a run, and the controls below the stage.
 
 mod buttons;
 pub(crate) mod console;

@@ -1,4 +1,4 @@
-//! Small components that know nothing of a run: icons, pickers, popovers, dialogs and notices.
+//! What all views are made of: small components, their context, and their requests to the app.
 
 pub(crate) mod context;
 pub(crate) mod destination;
