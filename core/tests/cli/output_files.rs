@@ -133,6 +133,8 @@ fn links_and_permissions_stay() {
     assert_eq!(listed, "-rw-r--r--\n-rw-rw----\n");
     assert!(folder.read("d/old").contains("<svg") && folder.read("d/new").contains("<svg"));
     folder.refuses("figure leader-dies --out lesson.svg", "a lesson");
+    folder.shell("cp in.md in.txt; ln -s in.txt text.svg");
+    folder.refuses("figure leader-dies --out text.svg", "a lesson");
     folder.refuses("figure in.md --out cycle.svg", "name another file");
     folder.refuses("swarm --seeds 0..1 --save in.md", "name another folder");
     folder.shell(r#": >d/old; chmod 555 d; "$0" figure in.md --out d/a.svg; chmod 755 d"#);

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use same_file::is_same_file;
 use zablab_book::export::mark::is_generated;
 use zablab_core::lab::homework::{HAND_IN_BYTES_MAX, HandIn};
+use zablab_core::lab::lesson::LESSON_BYTES_MAX;
 
 use crate::lesson::file::{is_markdown, start_of};
 use crate::lesson::{SCRIPT, TEXTS};
@@ -28,5 +29,12 @@ fn may_be_lesson(file: &Path) -> bool {
         return !std::fs::read_to_string(file)
             .is_ok_and(|text| text.is_empty() || is_generated(&text));
     }
-    file.ends_with(SCRIPT) || file.ends_with(TEXTS)
+    // A lesson may end in `.txt`, which site generators leave alone.
+    let has_commands = || {
+        start_of(file, LESSON_BYTES_MAX)
+            .is_ok_and(|start| String::from_utf8_lossy(&start).contains("```zab"))
+    };
+    file.ends_with(SCRIPT)
+        || file.ends_with(TEXTS)
+        || file.extension().is_some_and(|ending| ending == "txt") && has_commands()
 }

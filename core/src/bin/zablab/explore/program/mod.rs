@@ -216,7 +216,6 @@ fn places(rows: &[Row], first: &Run, options: &ExploreOptions) -> Result<Vec<Pla
     Ok(places)
 }
 
-/// The runs can take minutes, so a mistyped folder is reported before them.
 fn refusal(why: &str) -> CliError {
     CliError::Input(format!("zablab explore: {why}"))
 }
