@@ -82,15 +82,15 @@ fn links_between_the_lessons_of_a_unit_reach_their_chapters() {
         "unit.md",
         "# U\n\n[On](./more/b.md#at=beat:healed)\n\n1. [A](two-disks.md)\n2. [B](more/b.md)\n",
     );
-    for (option, ending) in [("", "html"), (" --markdown", "md")] {
+    for (option, ending, id) in [("", "html", "ch-healed"), (" --markdown", "md", "4-healed")] {
         let cover = render(
             &dir,
             &format!("unit.md{option}"),
             &format!("index.{ending}"),
         );
-        assert!(cover.contains(&format!("02-b.{ending}#ch-healed")));
+        assert!(cover.contains(&format!("02-b.{ending}#{id}")));
         let second = read(&dir, &format!("02-b.{ending}"));
-        assert!(second.contains(&format!("01-two-disks.{ending}#ch-healed")));
+        assert!(second.contains(&format!("01-two-disks.{ending}#{id}")));
     }
 }
 

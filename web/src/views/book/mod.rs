@@ -9,7 +9,7 @@ use yew::Html;
 use zablab_book::article::{Article, Options, unit_cover};
 use zablab_book::tree::{Element, element};
 use zablab_lab::Lab;
-use zablab_lab::navigation::UnitFile;
+use zablab_lab::navigation::{Address, UnitFile};
 use zablab_view::Lang;
 
 use self::links::PageLinks;
@@ -53,7 +53,7 @@ pub(crate) struct Handout<'a> {
 impl Handout<'_> {
     pub(crate) fn printed(&self) -> Html {
         load_styles();
-        let mut pages = self.articles(false);
+        let mut pages = self.articles(None);
         if let Some(first) = pages.first_mut()
             && self.address.len() < PRINTED_ADDRESS_MAX
             && self.is_whole()
@@ -70,7 +70,13 @@ impl Handout<'_> {
         let is_live = self.address.starts_with("http")
             && self.address.len() <= zablab_lab::LESSON_LINK_MAX
             && self.is_whole();
-        zablab_book::export::standalone(title, self.lang, self.articles(is_live), is_live)
+        let address = is_live.then(|| Address::parse(self.address).without_comments().to_string());
+        zablab_book::export::standalone(
+            title,
+            self.lang,
+            self.articles(address.as_deref()),
+            is_live,
+        )
     }
 
     /// A frame reports each answer to its host, which may be a platform that grades it. Outside a
@@ -88,10 +94,10 @@ impl Handout<'_> {
         !self.lesson.is_homework && (answered == questions || !self.is_scored())
     }
 
-    fn articles(&self, has_links: bool) -> Vec<Element> {
+    fn articles(&self, address: Option<&str>) -> Vec<Element> {
         let (lang, cards) = (self.lang, bundled::library().cards());
         let links = |part, file| PageLinks {
-            address: has_links.then_some(self.address),
+            address,
             unit_file: self.lesson.unit.as_ref().map(|shown| UnitFile {
                 part,
                 ..shown.file()

@@ -11,6 +11,7 @@ mod author_link;
 mod history;
 mod key;
 mod lab_options;
+mod published;
 mod settings;
 #[cfg(test)]
 mod tests;

@@ -65,10 +65,12 @@ pub(super) fn uncommented(file: &str, problems: &mut Problems) -> Uncommented {
 
 /// The same lesson for a link in a published article, from which anyone can recover the files.
 pub fn without_comments(files: &LessonFiles) -> LessonFiles {
-    let public =
-        |file: &str| uncommented(&with_plain_spelling(file), &mut Problems::default()).text;
     LessonFiles {
-        lesson: public(&files.lesson),
-        translation: files.translation.as_deref().map(public),
+        lesson: public_text(&files.lesson),
+        translation: files.translation.as_deref().map(public_text),
     }
+}
+
+pub(crate) fn public_text(file: &str) -> String {
+    uncommented(&with_plain_spelling(file), &mut Problems::default()).text
 }

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use zablab_store::base::rng::{Dice, Subject};
 
+use crate::course::CourseFiles;
+use crate::lesson::LessonFiles;
 use crate::navigation::key::Section;
 use crate::navigation::{Address, AuthorLink, Key, Overlay, Role};
 
@@ -124,6 +126,25 @@ fn only_a_relative_link_without_other_keys_means_a_bundled_lesson() {
             AuthorLink::Page(Address::parse(written))
         );
     }
+}
+
+#[test]
+fn a_published_address_carries_the_same_files_without_their_comments() {
+    let addresses = |comment: &str| {
+        let mut files = CourseFiles::default();
+        files.unit.lesson = format!("# U\n\n{comment}\n\n1. [A](a.md)\n");
+        let lesson = LessonFiles {
+            lesson: format!("# A\n\n{comment}\n"),
+            translation: Some(format!("# 甲 {comment}\n")),
+        };
+        files.lessons.insert("a.md".into(), lesson.lesson.clone());
+        [files.fragment(), lesson.fragment()]
+            .map(|carried| Address::parse(&format!("/?lang=en#at=3&{carried}")))
+    };
+    assert_eq!(
+        addresses("<!-- secret -->").map(Address::without_comments),
+        addresses("<!-- -->")
+    );
 }
 
 /// It runs before the wasm has arrived, so it cannot ask the table.
