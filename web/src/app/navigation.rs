@@ -57,6 +57,9 @@ impl App {
                 if !self.editing.is_open() && !self.homework.is_open() {
                     self.begin_visit();
                 }
+                if self.frame.is_scored() && self.unit.shown(&self.session.lab.borrow()).is_none() {
+                    self.presses.before_scored_link(&self.session.lab.borrow());
+                }
                 self.follow_fragment(place);
             }
             Destination::Lesson(id) => self.act(Action::Open(id)),
@@ -142,7 +145,11 @@ impl App {
         match wanted {
             Wanted::Tool(tool) => self.act(tool.opening().1),
             Wanted::Chapter(id) => self.go_to(format!("beat:{id}")),
-            Wanted::Task if self.homework.is_open() => {}
+            Wanted::Task
+                if self
+                    .homework
+                    .assigned()
+                    .is_some_and(|it| it.work().is_none()) => {}
             Wanted::Task => self.session.change(Lab::go_to_task),
             Wanted::Review if !is_recorded => {}
             Wanted::Review => {

@@ -29,11 +29,15 @@ impl App {
         if self.is_recorded(&lab) {
             self.record.recall(&mut lab);
         }
-        let has_returned = self.is_scored(&lab)
-            && match self.homework.assigned() {
-                Some(assigned) => assigned.ask_open_questions(&mut lab),
-                None => self.unit.ask_open_questions(&mut lab),
-            };
+        // A figure asks no questions, so nobody could get past one.
+        let asks = !self.session.place.is_figure || self.frame.is_scored();
+        let has_returned = self.presses.ask_passed_questions(&mut lab)
+            || asks
+                && self.is_scored(&lab)
+                && match self.homework.assigned() {
+                    Some(assigned) => assigned.ask_open_questions(&mut lab),
+                    None => self.unit.ask_open_questions(&mut lab),
+                };
         let events = self.presses.after(&lab);
         drop(lab);
         events.into_iter().for_each(|it| self.note_event(it));

@@ -98,6 +98,7 @@ impl RunOwner<'_> {
                 .unwrap_or_default(),
             address,
             unit: self.unit,
+            is_units_text: false,
             bundled_id: self.lab.scenario(),
             opens_lessons: !is_editing && host::window().is_none() && self.homework.is_none(),
             is_slide,

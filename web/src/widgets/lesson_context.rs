@@ -14,6 +14,8 @@ pub(crate) struct LessonContext {
     /// The URL that the lesson's file was fetched from. Relative links in the lesson are resolved against it.
     pub(crate) address: Option<String>,
     pub(crate) unit: Option<InUnit>,
+    /// Whether the text is that of the unit's own file, and not that of the open lesson.
+    pub(crate) is_units_text: bool,
     /// The id of the lesson, if it is a bundled one.
     pub(crate) bundled_id: Option<String>,
     /// Whether a link to a bundled lesson opens in this page instead of a new tab.

@@ -2,6 +2,7 @@
 
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
+use super::teachers_lesson::carried;
 use crate::of;
 
 const ESCAPE: &str = "\u{e00c}";
@@ -188,5 +189,32 @@ fn a_moment_that_is_asked_for_while_a_script_loads_is_shown_afterwards() {
             page.wait_until(&format!("{} === '{wanted}'", inside(0, "step")))
                 .await;
         }
+    });
+}
+
+#[test]
+fn a_figure_of_a_unit_shows_its_moment_but_an_authors_link_skips_no_scored_question() {
+    in_browser(async |site, browser| {
+        let source = include_str!("../../../../static/examples/two-disks.md");
+        let lesson = carried(&source.replacen("\n\n", "\n\n[End](#at=beat:healed)\n\n", 1));
+        let moment = "#part=2&at=beat:healed";
+        let frames = [
+            &*format!("lesson=examples/unit.md&ui=figure{moment}"),
+            &format!("ui=embed#{lesson}"),
+        ];
+        let page = host(&browser, &site, &frames).await;
+        page.wait_until(&format!("{} === '4/4'", inside(0, "chapter")))
+            .await;
+        assert_eq!(page.value("frames.z0.location.hash").await, moment);
+
+        wait_ready(&page, 1).await;
+        page.value("frames.z1.postMessage({ zablab: { scored: true, theme: 'dark' } }, '*')")
+            .await;
+        page.wait_until(&format!("{} === 'dark'", inside(1, "theme")))
+            .await;
+        page.value("frames.z1.document.querySelector('.prose a').click()")
+            .await;
+        page.wait_until("!!frames.z1.document.querySelector('[data-chapter=\"2/4\"] .answers')")
+            .await;
     });
 }

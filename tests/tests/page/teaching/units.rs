@@ -107,20 +107,28 @@ fn a_unit_on_the_site_opens_at_a_lesson_whose_links_count_from_its_file() {
         deploy(folder.path());
         fs::create_dir_all(folder.path().join("week/lessons")).expect("a folder");
         let lesson = "# Links\n```zab\nuntil quiet\n```\n## A\n[Slides](slides.pdf), [more](?s=leader-dies)\n";
-        for (name, text) in [("week/unit.md", UNIT), ("week/lessons/eight.md", lesson)] {
+        let unit = format!("{UNIT}\nSee [the first](lessons/eight.md).\n");
+        for (name, text) in [("week/unit.md", &*unit), ("week/lessons/eight.md", lesson)] {
             fs::write(folder.path().join(name), text).expect("it is written");
         }
         let site = Site::new(folder.path());
         let home = site.page();
         let page = browser.blank(&still_view()).await;
-        for query in ["lesson=week/lessons/eight.md", "lesson=week/unit.md#part=1"] {
+        // The unit has the linked lesson, so there the reader stays in it.
+        for (query, more) in [
+            ("lesson=week/lessons/eight.md", "s=leader-dies&lang=en"),
+            (
+                "lesson=week/unit.md#part=1",
+                "lesson=week/unit.md&lang=en#part=2",
+            ),
+        ] {
             page.go(&format!("{home}?{query}")).await;
             wait_for_title(&page, "Links").await;
             let links =
                 page.value("[...document.querySelectorAll('.prose a')].map(a => a.href).join(' ')");
             assert_eq!(
                 links.await,
-                format!("{home}week/lessons/slides.pdf {home}?s=leader-dies&lang=en")
+                format!("{home}week/lessons/slides.pdf {home}?{more}")
             );
         }
         page.press("tool", "share").await;
@@ -129,6 +137,15 @@ fn a_unit_on_the_site_opens_at_a_lesson_whose_links_count_from_its_file() {
             format!("{home}?lesson=week/unit.md")
         );
         assert_sound(&page, &site).await;
+
+        page.go(&format!("{home}?lesson=week/unit.md&lang=en"))
+            .await;
+        page.wait_ready().await;
+        page.click(".unit-body .formatted a[href$='#part=1']").await;
+        page.wait_until(
+            "!document.querySelector('dialog[open]') && location.hash.startsWith('#part=1')",
+        )
+        .await;
     });
 }
 

@@ -3,11 +3,11 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::lesson::{Element, Node};
-use zablab_lab::navigation::{Address, AuthorLink, Key};
+use zablab_lab::navigation::{Address, AuthorLink, Key, UnitFile};
 
 use super::story_words::Word;
 use super::terms::with_issues;
-use crate::sources::lesson_source::{InUnit, beside_lesson, bundled};
+use crate::sources::lesson_source::{beside_lesson, bundled};
 use crate::sources::link;
 use crate::views::book::in_player;
 use crate::widgets::context::{set_to, use_page_context};
@@ -88,8 +88,11 @@ pub(crate) fn Link(props: &LinkProps) -> Html {
     let in_new_tab = |href: String| {
         html! { <a {href} target="_blank" rel="noopener noreferrer">{ inside.clone() }</a> }
     };
-    let destination = match AuthorLink::resolve(&props.href, lesson.unit.as_ref().map(InUnit::file))
-    {
+    let file = lesson.unit.as_ref().map(|shown| UnitFile {
+        part: (!lesson.is_units_text).then_some(shown.at),
+        ..shown.file()
+    });
+    let destination = match AuthorLink::resolve(&props.href, file) {
         AuthorLink::Moment(place) => Destination::Within(place),
         AuthorLink::Part { index, chapter } => Destination::Within(
             Address::default()

@@ -158,11 +158,17 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
     // Links in the unit's text are relative to the unit's file, not to that of the open lesson.
     let lesson = LessonContext {
         address: props.unit.address_of(None),
+        unit: context.lesson.unit.clone(),
+        is_units_text: true,
         ..LessonContext::default()
     };
+    let go = callback!([node, context.go], move |destination| {
+        sheet::close(&node);
+        go.emit(destination);
+    });
     html! {
         <Sheet node={node.clone()} id="unit" title={course.title.get(lang).to_owned()}>
-            <ContextProvider<PageContext> context={PageContext { lesson, ..context }}>
+            <ContextProvider<PageContext> context={PageContext { lesson, go, ..context }}>
                 <div class="unit-body">
                     { prose(course.above.get(lang)) }
                     <section class="glessons">

@@ -239,6 +239,8 @@ impl<S: Clone> History<S> {
             event if let Some((_, waiting)) = &mut self.going_back => waiting.push(event),
             Event::Shown(report) if self.is_page_behind() => self.bring_page(Some(report)),
             Event::Shown(report) => self.follow_page(report),
+            // The run that a host's address has opened is no reason to replace that address.
+            Event::Edited if self.embedding.is_framed && !self.is_settled() => {}
             Event::Edited => self.agreement = Agreement::Outdated,
             Event::Pressed => self.has_pressed = true,
             Event::BeginVisit(saved) => {
@@ -374,12 +376,7 @@ impl<S: Clone> History<S> {
                 None
             }
             Agreement::Loaded if !viewed.contradicts(here) => None,
-            Agreement::Linked => Some(
-                viewed
-                    .clone()
-                    .with_position_of(here)
-                    .address(here, embedding),
-            ),
+            Agreement::Linked => Some(viewed.clone().address_after(here, embedding)),
             Agreement::Names(named) if **named == *viewed => None,
             Agreement::Names(named) if viewed.is_same_place(named, embedding) => (named.options
                 != viewed.options)

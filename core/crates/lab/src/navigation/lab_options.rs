@@ -60,6 +60,12 @@ impl LabOptions {
 
     /// Applies what opening a lesson would reset.
     pub fn apply_when_loaded(self, lab: &mut Lab) {
+        let missing = Self {
+            is_beside: self.is_beside && lab.compares() == Some(false),
+            has_consoles: self.has_consoles && lab.wants_consoles() == Some(false),
+            ..self
+        };
+        missing.apply_at_start(lab);
         if let Some(layout) = self.layout {
             lab.dispatch(Action::Layout(layout));
         }

@@ -181,17 +181,29 @@ impl Viewed {
             && self.moment_keys(embedding) == other.moment_keys(embedding)
     }
 
-    /// Keeps the position that `link` names, if that says more than the chapter does.
-    pub(super) fn with_position_of(mut self, link: &Address) -> Self {
-        let says_more = match self.moment {
-            Moment::Unnamed => true,
+    /// Like [`Self::address`], but keeps what is true of a link that the page has just followed.
+    pub(super) fn address_after(mut self, link: &Address, embedding: &Embedding) -> Address {
+        let content = self.content.keys(link);
+        let is_more_exact = match self.moment {
+            Moment::Unnamed => !content.has(Key::Practice) && !content.has(Key::Homework),
             Moment::BeforeFirstChapter | Moment::Chapter { .. } => link.chapter().is_none(),
             _ => false,
         };
-        if let Some(at) = link.get(Key::At).filter(|_| says_more) {
+        if let Some(at) = link.get(Key::At).filter(|_| is_more_exact) {
             self.moment = Moment::Exact(Address::default().with(Key::At, &*at));
         }
-        self
+        let address = self.address(link, embedding);
+        let unnamed_view = match self.content {
+            Content::Scenario {
+                view_of_moments, ..
+            } if address.has(Key::At) && !address.has(Key::Map) => Some(view_of_moments),
+            _ => None,
+        };
+        // With another query, the next link from the same document would load the page anew.
+        match Ui::named_by(link).or(unnamed_view) == Some(self.ui) {
+            true => address.with(Key::Ui, link.get(Key::Ui).as_deref()),
+            false => address,
+        }
     }
 
     /// Whether `link` names a chapter at which the reader has not arrived.

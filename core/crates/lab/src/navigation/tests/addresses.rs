@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 
 use zablab_store::base::rng::{Dice, Subject};
 
+use crate::Lab;
 use crate::course::CourseFiles;
 use crate::lesson::LessonFiles;
 use crate::navigation::key::Section;
-use crate::navigation::{Address, AuthorLink, Key, Overlay, Role};
+use crate::navigation::{Address, AuthorLink, Key, LabOptions, Overlay, Role};
 
 const PIECES: [&str; 18] = [
     "a", "at", "lesson", "7", "&", "=", "#", "?", "%", "%2", "%41", "+", " ", "~", "\n", "\"<",
@@ -172,4 +173,15 @@ fn the_loading_screen_knows_each_key_that_opens_something_else() {
             "{key:?}"
         );
     }
+}
+
+#[test]
+fn a_lesson_that_back_has_opened_again_gets_the_options_of_its_address() {
+    let address = Address::parse("?beside=on&layout=clients&consoles=on");
+    let mut lab = Lab::open_story(Some("old-backup-shipped"));
+    LabOptions::named_by(&address).apply_when_loaded(&mut lab);
+    assert_eq!(
+        LabOptions::of(&lab).written_into(Address::default()),
+        address
+    );
 }

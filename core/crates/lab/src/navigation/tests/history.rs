@@ -191,3 +191,12 @@ fn an_exact_link_stays_until_the_reader_moves_and_an_exam_goes_at_once() {
         ("?s=leader-dies#at=120", 0)
     );
 }
+
+#[test]
+fn a_link_to_a_chapter_leaves_the_query_alone_if_that_names_the_view() {
+    for query in ["?s=recipe-queue", "?s=recipe-queue&ui=full"] {
+        let mut tab = Tab::open(&library(), &format!("{query}#at=beat:empty"));
+        tab.type_fragment("at=beat:race");
+        assert_eq!(tab.address(), format!("{query}#at=beat:race"));
+    }
+}

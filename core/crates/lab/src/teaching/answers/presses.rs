@@ -31,6 +31,8 @@ pub struct Presses {
     is_pressed: bool,
     place: Option<ReaderEvent>,
     task: Vec<ReaderEvent>,
+    /// The chapters whose questions were closed before a link that may close no others.
+    closed: Option<Vec<String>>,
 }
 
 impl Presses {
@@ -60,6 +62,22 @@ impl Presses {
     /// Called for a link, which may arrive while an earlier press is still being played.
     pub const fn cancel(&mut self) {
         self.is_pressed = false;
+    }
+
+    /// Called for an author's link where a frame's host keeps the score, so that no record says
+    /// which questions are open.
+    pub fn before_scored_link(&mut self, lab: &Lab) {
+        self.closed = Some(closed_questions(lab));
+    }
+
+    /// Returns to the first question that such a link has passed over.
+    pub fn ask_passed_questions(&mut self, lab: &mut Lab) -> bool {
+        let Some(before) = self.closed.take() else {
+            return false;
+        };
+        let now = closed_questions(lab);
+        let passed = now.iter().filter(|chapter| !before.contains(chapter));
+        lab.return_to_questions(passed.map(String::as_str).collect())
     }
 
     /// Counts the place at which the lab stands still next, however it gets there.
@@ -99,6 +117,13 @@ impl Presses {
         self.is_pressed &= lab.is_playing();
         events
     }
+}
+
+fn closed_questions(lab: &Lab) -> Vec<String> {
+    lab.results()
+        .into_iter()
+        .map(|(chapter, _)| chapter.to_owned())
+        .collect()
 }
 
 fn task_events(lab: &Lab) -> Vec<ReaderEvent> {
