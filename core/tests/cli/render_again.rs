@@ -13,12 +13,14 @@ fn the_article_of_another_lesson_stays_even_with_the_same_title_or_script() {
     let folder = Folder::with(&[
         ("a/in.md", LESSON),
         ("b/in.md", &LESSON.replace("Week 4", "Week 5")),
+        ("other/a/in.md", &LESSON.replace("Week 4", "Week 5")),
         ("c/in.md", &LESSON.replace("/x", "/y")),
     ]);
     for format in ["", " --markdown"] {
         let render = |name| format!("lesson render {name}/in.md --out site{format}");
         folder.run(&render("a"));
         folder.refuses(&render("b"), "another lesson");
+        folder.refuses(&render("other/a"), "another lesson");
         folder.refuses(&render("c"), "another lesson");
     }
 }
@@ -30,7 +32,7 @@ fn a_lesson_may_be_edited_retitled_and_moved_and_its_path_is_not_published() {
         ("secret", "One", "/a"),
         ("secret/../secret", "Two", "/b"),
         ("moved/secret", "Two", "/c"),
-        ("again/secret", "Three", "/c"),
+        ("moved/secret", "Three", "/c"),
         ("renamed-secret", "Three", "/c"),
     ] {
         let file = format!("{place}/in.md");

@@ -100,6 +100,7 @@ fn a_heading_has_one_number() {
     for [one, two] in [
         ["1. A", "End"],
         ["2.1 A", "2.2 B"],
+        ["① a", "② b"],
         ["1 A", "2 B"],
         ["一、写", "读"],
         ["第 1 章 写", "读"],
@@ -110,6 +111,58 @@ fn a_heading_has_one_number() {
     }
     let [_, markdown] = articles("## 3 servers\n## 第二次写入\n");
     assert_has(&markdown, &["## 1. 3 servers", "## 2. 第二次写入"]);
+}
+
+#[test]
+fn a_word_or_a_version_is_no_number() {
+    let [_, markdown] = articles("## Step Into it\n## 3.5 changed\n");
+    assert_has(&markdown, &["## 1. Step Into it", "## 2. 3.5 changed"]);
+}
+
+#[test]
+fn equal_headings_have_different_slugs_however_many() {
+    let [html, _] = articles(&format!("## A\n[x](#b-149)\n{}", "### B\n".repeat(150)));
+    assert_has(&html, &["href=\"#heading-b-149\""]);
+}
+
+#[test]
+fn a_deeper_heading_stays_folded_with_the_answer() {
+    for note in ["", "[^1]: A note.\n\n"] {
+        let [_, markdown] = articles(&format!(
+            "## A\n### Safe?\n{ANSWERS}\n{note}#### Solution\nTwo disks.\n"
+        ));
+        assert_has(&markdown, &["> #### Solution\n>\n> Two disks."]);
+    }
+}
+
+#[test]
+fn an_arrow_in_code_does_not_end_a_comment() {
+    let text = "## A\nx <!-- y\n\n```mermaid\na-->b\n```\n## B\n```zab\nrun 1s\n```\n";
+    assert_has(lesson(text).script(), &["run 1s\nbeat b"]);
+}
+
+#[test]
+fn settings_and_front_matter_have_no_comments() {
+    let files = LessonFiles {
+        lesson: format!(
+            "---\ntitle: \"Week\" <!-- secret -->\n---\n{}## A\n### Q?\n\
+             ```lesson\nhint: Count. <!-- secret -->\n```\n{ANSWERS}",
+            TOP.replace("# Week", "")
+        ),
+        translation: None,
+    };
+    let [html, markdown] = exported(&Arc::new(Lesson::read(files).expect("it is valid")), None);
+    assert_has(&markdown, &["# Week\n"]);
+    assert_has(&html, &["Count."]);
+    assert!(!html.contains("secret") && !markdown.contains("secret"));
+}
+
+#[test]
+fn bold_chinese_may_touch_a_latin_word() {
+    for words in ["注意:", "“过半”", "提议(Offer)", "注意——"] {
+        let [html, _] = articles(&format!("## A\n**{words}**Paxos\n"));
+        assert_has(&html, &[&format!("<strong>{words}</strong>")]);
+    }
 }
 
 #[test]
@@ -149,6 +202,23 @@ fn what_cannot_be_kept_is_warned_of_at_its_line() {
         ("|a|\n|-|\n|b|c|\n", 9),
         ("Open <!-- for ever\n## B\n", 7),
         ("See\n[there](#nowhere).\n", 8),
+        ("a <!-- b\n\nc --> d\n", 7),
+        ("a <!-- b\n```mermaid\na-->b\n```\n", 7),
+        ("    <!-- a -->\n", 7),
+        ("<br>\n## B\n", 8),
+        ("<br>\n```zab\nrun 1s\n```\n", 8),
+        ("<div>\n- a\n- b\n</div>\n", 8),
+        ("<div>\n|a|\n|-|\n</div>\n", 8),
+        ("A List<Div>.\n", 7),
+        ("<p>a</p>\n\nSend <P>.\n", 9),
+        ("<!-- a --> Need $f+1$.\n", 7),
+        ("<center>a[^1]</center>\n\n[^1]: A note.\n", 7),
+        ("<center>[a][p]</center>\n\n[P]\n\n[p]: a.pdf\n", 7),
+        ("|a|\n|-|\n<!-- |b| -->\n|c|\n", 9),
+        ("|a|\n|-|\n|b| <!-- c -->\n|b|✓|\n", 10),
+        ("[//]: # (a)\n[注意]: 两台就够了。\n", 8),
+        ("### [Q](a.pdf)?\n- [x] A\n- [ ] B\n", 7),
+        ("### Q?\n- [x] *[A](a.pdf)*\n- [ ] <https://HOST/>\n", 8),
         ("## ~~B~~\n", 7),
         ("## B<br>C\n", 7),
         ("### Q?\n- [x] A\n\nText.\n\n- [ ] B\n", 12),

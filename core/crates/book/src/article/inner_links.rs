@@ -1,5 +1,7 @@
 //! Connects the author's links to the headings and footnotes of the same article.
 
+use std::collections::BTreeMap;
+
 use zablab_lab::Slugs;
 
 use crate::tree::{Element, Role};
@@ -27,13 +29,26 @@ pub(super) fn connected(mut article: Element) -> Element {
         targets.push((link, id));
     });
     targets.append(&mut by_id);
-    article.visit(&mut |part| {
-        let Some(link @ (Role::HeadingLink(_) | Role::FootnoteLink(_))) = &part.role else {
-            return;
+    let (mut headings, mut footnotes) = (BTreeMap::new(), BTreeMap::new());
+    // Of two targets with one name, the first is inserted last, and stays.
+    for (link, id) in targets.iter().rev() {
+        match link {
+            Role::HeadingLink(slug) => headings.insert(slug, id),
+            Role::FootnoteLink(label) => footnotes.insert(label, id),
+            _ => None,
         };
-        let is_top = matches!(link, Role::HeadingLink(slug) if Slugs::is_top(slug));
-        let target = targets.iter().find(|(known, _)| known == link);
-        if let Some((_, id)) = target.or(targets.first().filter(|_| is_top)) {
+    }
+    let top = targets.first().map(|(_, id)| id);
+    article.visit(&mut |part| {
+        let target = match &part.role {
+            Some(Role::HeadingLink(slug)) => headings
+                .get(slug)
+                .copied()
+                .or(top.filter(|_| Slugs::is_top(slug))),
+            Some(Role::FootnoteLink(label)) => footnotes.get(label).copied(),
+            _ => None,
+        };
+        if let Some(id) = target {
             part.tag = "a";
             part.attributes.push(("href", format!("#{id}")));
         }

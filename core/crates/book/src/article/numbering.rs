@@ -10,10 +10,21 @@ pub(super) fn are_numbered(headings: &[&str]) -> bool {
             .zip(bare(pair[1]))
             .is_some_and(|(one, next)| next.checked_sub(one) == Some(1))
     };
-    headings.iter().copied().any(has_number) || headings.windows(2).any(counts_on)
+    // A single "3.5" may be a version.
+    let (decimal, others): (Vec<&str>, Vec<&str>) = headings.iter().partition(|it| is_decimal(it));
+    decimal.len() > 1 || others.into_iter().any(has_number) || headings.windows(2).any(counts_on)
+}
+
+fn is_decimal(heading: &str) -> bool {
+    heading.split_once('.').is_some_and(|(whole, rest)| {
+        whole.parse::<u32>().is_ok() && rest.starts_with(|sign: char| sign.is_ascii_digit())
+    })
 }
 
 fn has_number(heading: &str) -> bool {
+    if heading.starts_with(|sign| matches!(sign, '①'..='⒛' | '❶'..='➓')) {
+        return true;
+    }
     let is_digit = |sign: char| sign.is_ascii_digit() || "IVX一二三四五六七八九十".contains(sign);
     let after_word = WORDS.iter().find_map(|word| heading.strip_prefix(word));
     let number = after_word
@@ -25,5 +36,6 @@ fn has_number(heading: &str) -> bool {
             .trim_start()
             .starts_with(['章', '节', '步', '讲', '部']);
     let has_sign = rest.starts_with(['.', ')', ':', '．', '）', '：', '、']);
-    rest.len() < number.len() && (after_word.is_some() || is_ordinal || has_sign)
+    let is_word = number.starts_with(['I', 'V', 'X']) && rest.starts_with(char::is_alphabetic);
+    rest.len() < number.len() && !is_word && (after_word.is_some() || is_ordinal || has_sign)
 }

@@ -17,10 +17,7 @@ pub(super) fn redirect(mut articles: Vec<(String, &mut Element)>) {
             if let Some((_, href)) = link.attributes.iter_mut().find(|(name, _)| *name == "href")
                 && let Some((file, id)) = href.split_once('#')
                 && let Some(slugs) = targets.get(if file.is_empty() { own.as_str() } else { file })
-                && let Some((_, slug)) = slugs
-                    .iter()
-                    .find(|(known, _)| known == id)
-                    .or(slugs.first())
+                && let Some(slug) = slugs.get(id).or_else(|| slugs.get(""))
             {
                 *href = format!("{file}#{slug}");
             }
@@ -28,8 +25,9 @@ pub(super) fn redirect(mut articles: Vec<(String, &mut Element)>) {
     }
 }
 
-/// A section's id leads to its own heading, and any other to the last heading before it.
-fn slugs_by_id(article: &mut Element) -> Vec<(String, String)> {
+/// A section's id leads to its own heading, and any other to the last heading before it. The empty
+/// id leads to the title.
+fn slugs_by_id(article: &mut Element) -> BTreeMap<String, String> {
     let (mut slugs, mut all) = (Slugs::default(), Vec::<(String, String)>::new());
     let (mut last, mut section) = (String::new(), None);
     article.visit(&mut |part| {
@@ -43,5 +41,10 @@ fn slugs_by_id(article: &mut Element) -> Vec<(String, String)> {
             _ => all.extend(id.map(|id| (id, last.clone()))),
         }
     });
-    all
+    let title = all.first().map(|(_, slug)| (String::new(), slug.clone()));
+    let mut by_id = BTreeMap::new();
+    for (id, slug) in title.into_iter().chain(all) {
+        by_id.entry(id).or_insert(slug);
+    }
+    by_id
 }

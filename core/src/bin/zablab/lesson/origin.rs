@@ -58,11 +58,11 @@ impl Origin {
         })
     }
 
-    /// A lesson that stays in its place may change entirely. For one that has moved, a single
-    /// feature is too little, because different lessons often share a title or a script.
+    /// A lesson that stays in its place may change entirely. One that has moved needs its title
+    /// and one more feature, because different lessons often share a folder's name and a script.
     pub fn is_same_lesson(&self, other: &Self) -> bool {
-        let features = self.features.iter().zip(&other.features);
-        self.path == other.path || features.filter(|(a, b)| a == b).count() >= 2
+        let [folder, title, script] = [0, 1, 2].map(|at| self.features[at] == other.features[at]);
+        self.path == other.path || title && (folder || script)
     }
 }
 

@@ -26,7 +26,7 @@ pub struct QuestionText {
     pub context: Prose,
     /// For each answer, only the quote below it.
     pub replies: Vec<Prose>,
-    /// The text below the answers, up to the next heading or footnote.
+    /// The text below the answers, up to the next heading of the same or a higher level.
     pub explanation: Prose,
     /// The rest, up to the next question or chapter.
     pub after: Prose,

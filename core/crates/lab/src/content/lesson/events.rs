@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{BrokenLink, CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
 
-use super::comments::uncommented;
+use super::comments::{EMPTY_COMMENT, uncommented};
 use super::dollars::with_literal_signs_escaped;
 use super::html::without_html;
 use super::images::FileImages;
@@ -33,6 +33,11 @@ impl LineEnds {
     pub(super) fn line_at(&self, offset: usize) -> u32 {
         self.0.partition_point(|end| *end < offset) as u32 + 1
     }
+
+    pub(super) fn line_start(&self, offset: usize) -> usize {
+        let earlier = &self.0[..self.line_at(offset) as usize - 1];
+        earlier.last().map_or(0, |end| end + 1)
+    }
 }
 
 /// The lines of `file` must end in `\n`.
@@ -51,8 +56,12 @@ pub(super) fn events(file: &str, images: &FileImages, problems: &mut Problems) -
             Event::SoftBreak if text[..range.start].trim_end().ends_with(is_chinese) => continue,
             Event::End(TagEnd::TableCell) => cell_end = range.end,
             Event::End(TagEnd::TableRow)
-                if (text.get(cell_end..range.end))
-                    .is_some_and(|rest| rest.contains(char::is_alphanumeric)) =>
+                if (text.get(cell_end..range.end)).is_some_and(|rest| {
+                    !rest
+                        .replace(EMPTY_COMMENT, "")
+                        .trim_matches(['|', ' ', '\t', '\n'])
+                        .is_empty()
+                }) =>
             {
                 problems.warn(line, text!(
                     "This row has more cells than the table's first, and the rest is left out. Add a column, or write \\| for a bar within a cell.",
@@ -63,7 +72,37 @@ pub(super) fn events(file: &str, images: &FileImages, problems: &mut Problems) -
         }
         all.push((line, event));
     }
+    for line in unused_definitions(&text, options, &ends) {
+        problems.warn(source.lines[line as usize - 1], text!(
+            "This line defines a link that nothing uses, so it is not shown. Use or remove it, or begin it with \\[ if it is text.",
+            "这一行定义的链接没有被引用，所以不会显示。请引用或删除它；如果它是正文，请以 \\[ 开头。"
+        ));
+    }
     without_html(all, images, problems)
+}
+
+/// The lines of the link definitions that are neither used nor meant as comments.
+fn unused_definitions(text: &str, options: Options, ends: &LineEnds) -> Vec<u32> {
+    if !text.contains("]:") {
+        return Vec::new();
+    }
+    let mut parser = Parser::new_ext(text, options);
+    let mut is_unused = vec![false; ends.line_at(text.len()) as usize + 1];
+    for (label, link) in parser.reference_definitions().iter() {
+        is_unused[ends.line_at(link.span.start) as usize] =
+            label != "//" && !matches!(&*link.dest, "" | "#") && !link.dest.starts_with("data:");
+    }
+    while let Some(event) = parser.next() {
+        if let Event::Start(Tag::Link { id, .. } | Tag::Image { id, .. }) = event
+            && let Some(link) = parser.reference_definitions().get(&id)
+        {
+            is_unused[ends.line_at(link.span.start) as usize] = false;
+        }
+    }
+    (0..)
+        .zip(is_unused)
+        .filter_map(|(line, is_unused)| is_unused.then_some(line))
+        .collect()
 }
 
 pub(super) fn parsed(
@@ -121,8 +160,17 @@ fn with_chinese_emphasis(text: &str) -> String {
         out += &rest[..at];
         let after = rest[at..].trim_start_matches(['*', '~']);
         let signs = &rest[at..rest.len() - after.len()];
+        // Punctuation that English shares may stand between Chinese words and a Latin one.
+        let has_chinese = |words: Option<&str>| words.is_some_and(|it| it.contains(is_chinese));
+        let ends_chinese =
+            after.starts_with(char::is_alphabetic) && has_chinese(rest[..at].rsplit('\n').next());
+        let begins_chinese =
+            after.starts_with(['“', '‘']) && has_chinese(after.split(['*', '~', '\n']).next());
         let applies = matches!(signs, "**" | "***" | "~~")
-            && (out.ends_with(is_chinese) || after.starts_with(is_chinese));
+            && (out.ends_with(is_chinese)
+                || after.starts_with(is_chinese)
+                || ends_chinese
+                || begins_chinese);
         if applies && out.ends_with(is_punctuation) && after.starts_with(char::is_alphanumeric) {
             out.extend([FILLER, signs]);
         } else if applies

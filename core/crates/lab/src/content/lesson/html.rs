@@ -1,9 +1,12 @@
 //! Replaces the HTML in a lesson: a tag that Markdown can express becomes that, and any other
 //! becomes text, with a warning.
 
-use pulldown_cmark::{Event, LinkType, Options, Tag, TagEnd};
+use std::collections::BTreeSet;
+
+use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
 
 use super::comments::EMPTY_COMMENT;
+use super::dollars::with_literal_signs_escaped;
 use super::events::{Events, FILLER, parsed};
 use super::images::FileImages;
 use super::problem::Problems;
@@ -15,7 +18,20 @@ const ATTRIBUTES: [&str; 9] = [
 
 pub(super) fn without_html(events: Events, images: &FileImages, problems: &mut Problems) -> Events {
     let (mut out, mut is_in_title, mut warned_line) = (Vec::new(), false, 0);
-    for (line, event) in with_blocks_as_paragraphs(events, images) {
+    let events = with_blocks_as_paragraphs(events, images, problems);
+    let (mut closed, mut text_lines) = (BTreeSet::new(), BTreeSet::new());
+    for (line, event) in &events {
+        match event {
+            Event::InlineHtml(tag) => {
+                closed.extend(tag.strip_prefix("</").map(|name| format!("<{name}")))
+            }
+            Event::Text(text) if !text.trim().is_empty() => {
+                text_lines.insert(*line);
+            }
+            _ => {}
+        }
+    }
+    for (line, event) in events {
         match &event {
             // A chapter's id is made of its heading as written, and links and scores depend on it.
             Event::Start(Tag::Heading { level, .. }) => is_in_title = *level as u8 <= 2,
@@ -26,7 +42,11 @@ pub(super) fn without_html(events: Events, images: &FileImages, problems: &mut P
             out.push((line, event));
             continue;
         };
-        if let Some(events) = replacement(&html).filter(|_| !is_in_title) {
+        // Within text and without an end tag, it is probably a word, as in `List<Div>`.
+        let is_word = matches!(&*html.to_ascii_lowercase(), "<p>" | "<div>" | "<center>")
+            && text_lines.contains(&line)
+            && !closed.contains(&*html);
+        if let Some(events) = replacement(&html).filter(|_| !is_in_title && !is_word) {
             out.extend(events.into_iter().map(|event| (line, event)));
         } else if &*html != EMPTY_COMMENT {
             if !html.starts_with("</") && std::mem::replace(&mut warned_line, line) != line {
@@ -44,19 +64,44 @@ pub(super) fn without_html(events: Events, images: &FileImages, problems: &mut P
 
 /// The parser does not look into a block of HTML. Behind a letter and on one line, the same text is
 /// a paragraph, in which it finds the tags and the entities.
-fn with_blocks_as_paragraphs(events: Events, images: &FileImages) -> Events {
+fn with_blocks_as_paragraphs(
+    events: Events,
+    images: &FileImages,
+    problems: &mut Problems,
+) -> Events {
+    let (mut flattened, mut warned_line) = (None, 0);
     let (mut out, mut block, mut lines) = (Vec::new(), String::new(), Vec::new());
     for (line, event) in events {
         match event {
             Event::Start(Tag::HtmlBlock) => (block, lines) = (FILLER.to_owned(), vec![(0, line)]),
             Event::Html(text) | Event::Text(text) if !block.is_empty() => {
+                flattened = flattened.or_else(|| begins_block(text.trim()).then_some(line));
                 lines.push((block.len(), line));
                 block.extend([text.trim(), " "]);
             }
             Event::End(TagEnd::HtmlBlock) => {
+                if let Some(line) = flattened.take() {
+                    problems.warn(line, text!(
+                        "This Markdown is directly below HTML, so it is read as running text. Leave a blank line above it.",
+                        "这段 Markdown 紧接在 HTML 之后，会被当成普通文字。请在它上方空一行。"
+                    ));
+                }
+                let has_formula = with_literal_signs_escaped(&block, Options::empty()).is_some();
                 for (event, range) in parsed(&block, Options::ENABLE_STRIKETHROUGH, images) {
                     let after = lines.partition_point(|(start, _)| *start <= range.start);
-                    out.push((lines[after - 1].1, event));
+                    let (line, rest) = (lines[after - 1].1, &block[range.start..]);
+                    if let Event::Text(text) = &event
+                        && (rest.starts_with("[^")
+                            || rest.starts_with("][")
+                            || has_formula && text.contains('$'))
+                        && std::mem::replace(&mut warned_line, line) != line
+                    {
+                        problems.warn(line, text!(
+                            "After a leading tag or comment, formulas, footnotes and reference links are shown as typed. Leave a blank line before this text.",
+                            "紧跟在行首标签或注释后的公式、脚注和引用式链接会原样显示。请在这段文字之前空一行。"
+                        ));
+                    }
+                    out.push((line, event));
                 }
                 block.clear();
             }
@@ -64,6 +109,17 @@ fn with_blocks_as_paragraphs(events: Events, images: &FileImages) -> Events {
         }
     }
     out
+}
+
+fn begins_block(line: &str) -> bool {
+    line.starts_with('|')
+        || matches!(
+            Parser::new_ext(line, Options::empty()).next(),
+            Some(Event::Start(
+                Tag::Heading { .. } | Tag::CodeBlock(_) | Tag::List(_)
+            ))
+        )
+        || line.starts_with("> ")
 }
 
 fn replacement(tag: &str) -> Option<Vec<Event<'static>>> {

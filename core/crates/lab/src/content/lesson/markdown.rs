@@ -241,7 +241,21 @@ pub(super) fn one_line(
             "这个标题或选项不支持删除线，波浪号会原样显示。请换一种写法。"
         ));
     }
+    if nodes.iter().any(hides_address) {
+        problems.warn(line, text!(
+            "This heading or answer shows only the words of a link. Move the link into the text nearby.",
+            "这个标题或选项只显示链接的文字，不含地址。请把链接移到附近的正文中。"
+        ));
+    }
     formula_lines.note(nodes)
+}
+
+fn hides_address(node: &Node) -> bool {
+    match node {
+        Node::Element(Element::Link(address), words) => plain(words) != *address,
+        Node::Element(_, inside) => inside.iter().any(hides_address),
+        _ => false,
+    }
 }
 
 fn answer(line: u32, is_right: bool, item: Node, file: &mut FileContext) -> AnswerItem {

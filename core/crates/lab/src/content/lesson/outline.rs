@@ -1,6 +1,7 @@
 //! The outline of one Markdown file: its title, sections and questions. A lesson and its translation are both parsed into this
 //! form.
 
+use super::comments::{EMPTY_COMMENT, public_text};
 use super::images::{FileImages, images_too_large};
 use super::markdown::{self, AnswerItem, Block, FileContext, one_line, split_id, subheading};
 use super::problem::Problems;
@@ -51,6 +52,7 @@ pub(super) struct Section {
 #[derive(Debug, Default)]
 pub(super) struct QuestionOutline {
     pub(super) line: u32,
+    level: u8,
     pub(super) stem: String,
     pub(super) settings: Settings,
     /// The text between the question and its answers.
@@ -58,8 +60,9 @@ pub(super) struct QuestionOutline {
     pub(super) answers: Vec<AnswerItem>,
     /// The text below the answers. It may give the answer away, so it is shown only with the feedback.
     pub(super) explanation: Vec<Node>,
-    /// The text from the heading or the footnote that ends the question.
+    /// The footnotes at the end of the question, and the text from the heading that ends it.
     pub(super) after: Vec<Node>,
+    has_ended: bool,
 }
 
 impl LessonOutline {
@@ -116,8 +119,9 @@ impl LessonOutline {
         };
         let yaml = &lines[1..=end];
         let title = yaml.iter().find_map(|it| it.strip_prefix("title:"));
-        let title = title.unwrap_or_default().trim().trim_matches(['"', '\'']);
-        title.clone_into(&mut self.top.heading);
+        let title = public_text(title.unwrap_or_default().trim()).replace(EMPTY_COMMENT, "");
+        let title = title.trim().trim_matches(['"', '\'']);
+        title.trim().clone_into(&mut self.top.heading);
         // Other keys, such as `format` and `name`, are ignored even though they are lesson settings too, because site generators
         // give them different meanings.
         let is_ours = |it: &str| ["lang:", "minutes:"].iter().any(|key| it.starts_with(key));
@@ -154,7 +158,8 @@ impl LessonOutline {
                     ..Section::default()
                 });
             }
-            Block::Heading(_, stem) if asks => section.questions.push(QuestionOutline {
+            Block::Heading(level, stem) if asks => section.questions.push(QuestionOutline {
+                level,
                 line,
                 stem: words_and_id(&stem).0,
                 ..QuestionOutline::default()
@@ -206,6 +211,7 @@ impl LessonOutline {
                     ));
                     section.questions.push(QuestionOutline {
                         line,
+                        level: 3,
                         ..QuestionOutline::default()
                     });
                 }
@@ -235,15 +241,19 @@ impl Section {
         let Some(question) = self.questions.last_mut() else {
             return self.prose.push(node);
         };
-        let has_ended = !question.after.is_empty()
-            || matches!(
-                node,
-                Node::Element(Element::Heading { .. } | Element::Footnote(_), _)
-            );
+        question.has_ended |= matches!(
+            node,
+            Node::Element(Element::Heading { level, .. }, _) if level <= question.level
+        );
+        let is_after = question.has_ended || matches!(node, Node::Element(Element::Footnote(_), _));
+        if !is_after {
+            // The explanation goes on, so the footnotes so far stand within it.
+            question.explanation.append(&mut question.after);
+        }
         let is_next_to_answer = question.explanation.is_empty();
         match (question.answers.last_mut(), node) {
             (None, node) => question.context.push(node),
-            (Some(_), node) if has_ended => question.after.push(node),
+            (Some(_), node) if is_after => question.after.push(node),
             // The feedback for an answer is a block quote below it. If the author did not indent the quote, Markdown puts it
             // outside the list of answers, but it still belongs to the last answer.
             (Some(answer), Node::Element(Element::Quote, reply))

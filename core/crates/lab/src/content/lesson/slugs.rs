@@ -1,23 +1,24 @@
 //! The names by which links reach headings, as GitHub spells them: `#a-write` for "A write".
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use crate::base::percent::decoded_path;
 
-/// The slugs of one document.
+/// The slugs of one document, each with the last number that was appended to it.
 #[derive(Debug, Default)]
-pub struct Slugs(BTreeSet<String>);
+pub struct Slugs(BTreeMap<String, usize>);
 
 impl Slugs {
     /// Returns the slug of the next heading. One that is taken gets `-1`, `-2` and so on.
     pub fn add(&mut self, heading: &str) -> String {
         let stem = spelled(heading);
-        let (mut slug, mut number) = (stem.clone(), 0);
-        // The limit keeps a file with thousands of equal headings quick to read.
-        while !self.0.insert(slug.clone()) && number < 100 {
+        let (mut slug, mut number) = (stem.clone(), self.0.get(&stem).copied().unwrap_or(0));
+        while self.0.contains_key(&slug) {
             number += 1;
             slug = format!("{stem}-{number}");
         }
+        self.0.insert(stem, number);
+        self.0.insert(slug.clone(), 0);
         slug
     }
 
@@ -35,7 +36,7 @@ impl Slugs {
     }
 
     pub(super) fn leads_somewhere(&self, slug: &str) -> bool {
-        Self::is_top(slug) || self.0.contains(slug)
+        Self::is_top(slug) || self.0.contains_key(slug)
     }
 }
 

@@ -87,6 +87,7 @@ impl Rewriter<'_> {
         let changes = events(text).filter_map(|(event, range)| {
             let old = &text[range.clone()];
             let new = match (event, &block) {
+                (Event::Start(Tag::HtmlBlock), _) => self.html(old),
                 (Event::Start(tag), _) => {
                     block = fence(&tag);
                     return None;
@@ -99,16 +100,33 @@ impl Rewriter<'_> {
                     let lines = old.split('\n').map(|line| self.line_of_block(kind, line));
                     lines.collect::<Vec<_>>().join("\n")
                 }
-                (Event::Code(code), _) if self.is_script(&code) => {
-                    let inner = old.trim_matches('`');
-                    old.replacen(inner, &self.command(inner), 1)
-                }
-                (Event::Text(_) | Event::Code(_), _) => self.prose(old),
-                _ => return None,
+                (event, _) => self.inline(&event, old)?,
             };
             Some((range, new))
         });
         replaced(text, changes)
+    }
+
+    fn inline(&self, event: &Event, old: &str) -> Option<String> {
+        match event {
+            Event::Code(code) if self.is_script(code) => {
+                let inner = old.trim_matches('`');
+                Some(old.replacen(inner, &self.command(inner), 1))
+            }
+            Event::Text(_) | Event::Code(_) => Some(self.prose(old)),
+            _ => None,
+        }
+    }
+
+    /// Behind a letter and on one line, the block is a paragraph, whose text the parser tells from
+    /// its tags and addresses.
+    fn html(&self, block: &str) -> String {
+        let paragraph = format!("x{}", block.replace('\n', " "));
+        let changes = events(&paragraph).filter_map(|(event, range)| {
+            let range = range.start.saturating_sub(1)..range.end - 1;
+            Some((range.clone(), self.inline(&event, &block[range])?))
+        });
+        replaced(block, changes)
     }
 
     fn is_script(&self, code: &str) -> bool {

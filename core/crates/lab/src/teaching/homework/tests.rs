@@ -68,6 +68,17 @@ fn renumber(text: &str, variant: &str) -> String {
 }
 
 #[test]
+fn text_in_html_follows_the_new_numbers_but_tags_and_addresses_stay() {
+    let text = |n| {
+        format!(
+            "<!-- S1 --> See S{n}, [S{n}](s1.pdf)\n\n<center\ntitle='> S1'>S{n} leads</center>\n"
+        )
+    };
+    let after = renumber(&format!("{EXAMPLE}\n{}", text(1)), "21453-7");
+    assert!(after.ends_with(&text(2)), "{after}");
+}
+
+#[test]
 fn a_map_follows_the_new_numbers() {
     let block = |n| {
         format!("## S{n} leads\n```map\nfact: leader {n}\nto: s{n}-leads\nrepair-after: 1s\n```\n")
