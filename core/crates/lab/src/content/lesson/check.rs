@@ -71,10 +71,14 @@ impl Lesson {
         self.check_with(OTHER_SEEDS, steps)
     }
 
+    pub(crate) fn dead_links(&self) -> &[LessonProblem] {
+        &self.source.dead_links
+    }
+
     pub(crate) fn check_with(&self, other_seeds: u64, steps: u64) -> Checked {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
-        problems.all.extend_from_slice(&self.source.dead_links);
+        problems.all.extend_from_slice(self.dead_links());
         let holds = check(&self.source, other_seeds, steps, &mut problems)
             && super::map_block::check(self, steps, &mut problems)
             && super::task_block::check(self, &mut problems);

@@ -246,7 +246,8 @@ impl Draft {
         };
         let (numbers, judged) = judged(&playable.lines);
         let found = playable.lesson.check_within(STEPS_MAX).problems.into_iter();
-        let of_run = found.filter(|it| !playable.lesson.warnings().contains(it));
+        let of_text = [playable.lesson.warnings(), playable.lesson.dead_links()].concat();
+        let of_run = found.filter(|it| !of_text.contains(it));
         let placed = of_run.map(|it| (numbers.partition_point(|line| *line < it.line), it));
         let problems = placed.collect();
         self.verdict = Some(CheckResult { judged, problems });
@@ -261,6 +262,7 @@ impl Draft {
         let mut all = self.problems.clone();
         if let Some((playable, run)) = self.run() {
             all.extend_from_slice(playable.lesson.advice());
+            all.extend_from_slice(playable.lesson.dead_links());
             let (numbers, judged) = judged(&playable.lines);
             let checked = self.verdict_on(&judged).into_iter();
             all.extend(

@@ -708,3 +708,14 @@ fn a_map_is_checked_again_when_its_block_changes() {
     draft.check();
     assert_eq!(draft.problems(), []);
 }
+
+#[test]
+fn a_dead_link_is_marked_at_its_line_until_it_is_corrected() {
+    let lesson = "# T\n\n[There](#b)\n\n```zab\nuntil quiet\n```\n## A\nText.\n";
+    let mut draft = read(lesson);
+    draft.check();
+    let lines: Vec<u32> = draft.problems().iter().map(|it| it.line).collect();
+    assert_eq!(lines, [3]);
+    draft.read(files(&lesson.replace("#b", "#a")));
+    assert_eq!(draft.problems(), []);
+}
