@@ -206,9 +206,13 @@ impl Viewed {
         }
     }
 
-    /// Whether `link` names a chapter at which the reader has not arrived.
+    /// Whether `link` names a chapter of this lesson at which the reader has not arrived. A link
+    /// whose lesson failed to load must stay, so that a reload tries again.
     pub(super) fn contradicts(&self, link: &Address) -> bool {
-        matches!((&self.moment, link.chapter()), (Moment::Chapter { id, .. }, Some(named)) if *id != named)
+        let Moment::Chapter { id, .. } = &self.moment else {
+            return false;
+        };
+        self.has_content_of(link) && link.chapter().is_some_and(|named| named != *id)
     }
 
     /// Whether `address` can be opened without loading another lesson.

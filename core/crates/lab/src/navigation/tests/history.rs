@@ -200,3 +200,9 @@ fn a_link_to_a_chapter_leaves_the_query_alone_if_that_names_the_view() {
         assert_eq!(tab.address(), format!("{query}#at=beat:race"));
     }
 }
+
+#[test]
+fn the_address_of_a_lesson_that_did_not_load_stays_for_a_reload() {
+    let link = "?lesson=missing.md#at=beat:two-disks";
+    assert_eq!(Tab::open(&library(), link).address(), link);
+}
