@@ -43,7 +43,8 @@ pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
         }),
         send("storage", || Msg::Stored),
         send("resize", || Msg::Resized),
-        // Unlike `hashchange`, `popstate` also fires when the user follows a link to the fragment that the URL already has.
+        // Unlike `hashchange`, `popstate` also fires when the user follows a link to the fragment
+        // that the URL already has.
         listen(&window, "popstate", move |_: &Event| {
             moved.emit(());
             // A message that waits could be overtaken by the next move.
@@ -51,7 +52,8 @@ pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
         }),
         listen(&window, "pagehide", move |_: &Event| {
             leave.emit(());
-            // No timer fires after this event, so a message that waits for one would never save the run.
+            // No timer fires after this event, so a message that waits for one would never save the
+            // run.
             scheduler::flush();
         }),
         send("visibilitychange", || Msg::Seen),

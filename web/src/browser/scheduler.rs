@@ -1,4 +1,4 @@
-//! Makes Yew finish its pending work where the page cannot wait for it.
+//! The page's timing: its clock, and making Yew finish pending work where the page cannot wait.
 //!
 //! After a render that takes longer than a frame, Yew leaves the `rendered` callbacks and all further messages to a timer.
 

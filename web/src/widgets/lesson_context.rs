@@ -11,7 +11,8 @@ use crate::sources::lesson_source::InUnit;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonContext {
     pub(crate) texts: LessonTexts,
-    /// The URL that the lesson's file was fetched from. Relative links in the lesson are resolved against it.
+    /// The URL that the lesson's file was fetched from. Relative links in the lesson are resolved
+    /// against it.
     pub(crate) address: Option<String>,
     pub(crate) unit: Option<InUnit>,
     /// Whether the text is that of the unit's own file, and not that of the open lesson.
@@ -24,7 +25,8 @@ pub(crate) struct LessonContext {
     pub(crate) is_homework: bool,
     /// Whether a slide deck steps through the lesson and reveals its answers.
     pub(crate) is_slide: bool,
-    /// Whether an open question counts for a score, so that the reader may not try out its answer on the stage.
+    /// Whether an open question counts for a score, so that the reader may not try out its answer
+    /// on the stage.
     pub(crate) is_locked: bool,
     pub(crate) own_run: Option<OwnRun>,
     pub(crate) offers_map: bool,
@@ -35,7 +37,8 @@ pub(crate) struct LessonContext {
 /// What is needed to show the plain texts of a lesson, such as its title and answers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonTexts {
-    /// The language of the texts while the controls are in English and in Chinese, or `None` if it is always that of the controls.
+    /// The language of the texts while the controls are in English and in Chinese, or `None` if it
+    /// is always that of the controls.
     lang_tags: Option<[AttrValue; 2]>,
     pub(crate) formula_lines: FormulaLines,
 }

@@ -1,4 +1,4 @@
-//! A native `<select>`, styled as a button.
+//! Choices among a few values: a native `<select>` styled as a button, or a row of buttons.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -18,7 +18,8 @@ crate::base::words::words! {
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) problems: LoadProblems,
-    /// A counter of the attempts to load a lesson. The dialog opens whenever it changes to a non-zero value.
+    /// A counter of the attempts to load a lesson. The dialog opens whenever it changes to a
+    /// non-zero value.
     pub(crate) attempt: u32,
 }
 

@@ -44,9 +44,11 @@ pub enum StoryRequest {
     Less,
     /// Switches to another view.
     View(Ui),
-    /// Leaves the lesson's script, so that the reader can act on the servers, freely or in the lesson's exercise.
+    /// Leaves the lesson's script, so that the reader can act on the servers, freely or in the
+    /// lesson's exercise.
     FreePlay,
-    /// Makes the client send its write. This is offered in free play, where the reader acts outside the lesson's script.
+    /// Makes the client send its write. This is offered in free play, where the reader acts outside
+    /// the lesson's script.
     Send,
     /// Undoes the reader's last action.
     Undo,
@@ -105,12 +107,14 @@ pub(crate) fn action_for(
     watch: bool,
     playing: bool,
 ) -> Option<Action> {
-    // Several chapters of a teacher's lesson can share one step, so seek by chapter id where possible.
+    // Several chapters of a teacher's lesson can share one step, so seek by chapter id where
+    // possible.
     let seek = |at: usize| {
         let chapter = story.chapters.get(at)?;
         let step = chapter.step?;
         let namesakes = story.chapters.iter().filter(|it| it.id == chapter.id);
-        // A script may give two chapters the same id, which is then ambiguous, so seek by step in that case.
+        // A script may give two chapters the same id, which is then ambiguous, so seek by step in
+        // that case.
         Some(match namesakes.count() {
             1 => Action::SeekBeat(chapter.id.clone()),
             _ => Action::Seek(step),
@@ -162,8 +166,8 @@ pub enum EditorRequest {
         block: Option<PreviewBlock>,
         /// The language of the file that is being edited, if there is a translation.
         lang: Option<Lang>,
-        /// Whether to run the lesson's script to its end in one go instead of in time slices, because the author may be
-        /// about to share the lesson.
+        /// Whether to run the lesson's script to its end in one go instead of in time slices,
+        /// because the author may be about to share the lesson.
         at_once: bool,
     },
     Close,
@@ -184,7 +188,7 @@ pub enum Start {
 #[derive(Clone, PartialEq)]
 pub(crate) struct EditorOpener {
     pub(crate) ask: Callback<EditorRequest>,
-    /// True if the editor would open a copy of the lesson on screen, and false if it would make a new lesson from the user's
-    /// own run.
+    /// True if the editor would open a copy of the lesson on screen, and false if it would make a
+    /// new lesson from the user's own run.
     pub(crate) is_copy: bool,
 }

@@ -14,7 +14,8 @@ pub struct SaveFile {
 }
 
 impl SaveFile {
-    /// Replaces an existing file only once `beginning` has been written, and never replaces an input.
+    /// Replaces an existing file only once `beginning` has been written, and never replaces an
+    /// input.
     pub fn begin(path: &Path, inputs: &[PathBuf], beginning: &str) -> Result<Self, CliError> {
         let target = Target::named(path, inputs, "name another file after --save")?;
         // The file will contain credentials.
@@ -25,7 +26,8 @@ impl SaveFile {
         })
     }
 
-    /// Returns a warning for the first failure. Nothing is written after it, because a file with a gap would not replay.
+    /// Returns a warning for the first failure. Nothing is written after it, because a file with a
+    /// gap would not replay.
     pub fn append(&mut self, text: &str) -> Option<String> {
         let error = self.file.as_mut().ok()?.write_all(text.as_bytes()).err()?;
         let warning = incomplete(&self.path, &error);

@@ -37,7 +37,7 @@ pub(crate) fn StoreLine(props: &Props) -> Html {
             data-state={state}
         >
             if last.is_some() {
-                { crate::stage::server_table::client::shape(if store.out_of_order || refused { "fail" } else { "done" }) }
+                { super::shape(if store.out_of_order || refused { "fail" } else { "done" }) }
             }
             <span>
                 { say::store(lang, store) }
