@@ -204,20 +204,28 @@ impl Page {
         text.unwrap_or_else(|error| panic!("{css}: {error}"))
     }
 
-    /// Clicks the first element that matches, once it is there.
+    /// Clicks the first element that matches, once it is there and shown. On a busy machine Yew
+    /// yields between a render and its effects, so a dialog's buttons exist before it opens.
     ///
     /// # Panics
     /// When nothing matches or a person could not click it.
     pub async fn click(&self, css: &str) {
-        let element = self
-            .client
-            .wait()
-            .at_most(PATIENCE)
-            .for_element(Locator::Css(css))
-            .await
-            .unwrap_or_else(|error| panic!("{css}: {error}"));
-        let clicked = element.click().await;
-        clicked.unwrap_or_else(|error| panic!("click {css}: {error}"));
+        let start = Instant::now();
+        loop {
+            let waiting = self.client.wait().at_most(PATIENCE);
+            let element = waiting.for_element(Locator::Css(css)).await;
+            let element = element.unwrap_or_else(|error| panic!("{css}: {error}"));
+            let Err(error) = element.click().await else {
+                return;
+            };
+            let is_early =
+                error.is_element_not_interactable() || error.is_stale_element_reference();
+            assert!(
+                is_early && start.elapsed() < PATIENCE,
+                "click {css}: {error}"
+            );
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
     }
 
     /// Clicks the element with this `data-kind` and `data-id`, for example `press("transport", "play")`.

@@ -166,6 +166,8 @@ fn a_script_opens_the_form_in_both_views_and_each_part_counts_its_own_pages() {
         for query in ["s=leader-dies", "s=leader-dies&ui=full"] {
             let page = browser.open(&site.page(), query, "", &still_view()).await;
             page.press("tool", "share").await;
+            page.wait_until(&format!("!!{}?.open", of("sheet", "share")))
+                .await;
             page.value(&format!("{}.click()", of("share", "exam")))
                 .await;
             page.value("void (window.print = () => dispatchEvent(new Event('beforeprint')))")
