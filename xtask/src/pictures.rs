@@ -37,7 +37,7 @@ const PICTURES: &[(&str, &str)] = &[
     ("images/story.png", "--query s=leader-dies&ui=story --hash at=beat:power-loss"),
     ("images/book.png", "--query s=leader-dies&ui=read --hash at=beat:copies --wait 3000"),
     ("images/book.zh-CN.png", "--lang zh-CN --query s=leader-dies&ui=read --hash at=beat:copies --wait 3000"),
-    ("images/menu.png", "--query s=sandbox-3&ui=story --click [data-kind=target][data-id=S3]"),
+    ("images/menu.png", "--query s=playground-3&ui=story --click [data-kind=target][data-id=S3]"),
     ("images/full-view.png", "--size 1366x768 --query s=leader-power-loss&ui=full&picture=table --hash at=beat:power-loss"),
     ("images/console.png", "--query s=watches&ui=story --hash at=beat:notified"),
     ("images/share.png", "--query s=leader-dies --click [data-kind=tool][data-id=share] --wait 500"),

@@ -285,7 +285,7 @@ fn a_program_filters_the_cards_by_a_search() {
     };
     assert!(found("trunc snapshot").contains(&"dirty-snapshot-shipped"));
     assert!(found("陈旧读").contains(&"stale-read"));
-    assert_eq!(found("Sandbox 7"), ["sandbox-7"]);
+    assert_eq!(found("Sandbox 7"), ["playground-7", "sandbox-7"]);
     assert_eq!(found("sandbox epoch"), [""; 0]);
     assert_eq!(found("xyzzy"), [""; 0]);
     assert_eq!(found("").len(), cards.len());

@@ -56,7 +56,7 @@ fn every_article_fits_and_is_accessible(extent: Extent) {
     in_browser(async |site, browser| {
         let lessons = extent.lessons().map(|lesson| lesson.id);
         for id in lessons
-            .filter(|id| !id.starts_with("sandbox-"))
+            .filter(|id| !id.starts_with("sandbox-") && !id.starts_with("playground-"))
             .chain(["index", "glossary"])
         {
             let name = format!("{}/{id}", ["en", "zh"][spread(id) % 2]);

@@ -13,7 +13,7 @@ use crate::browser::scheduler::now_ms;
 use crate::browser::storage;
 use crate::views::story::{Controls, scroll_text};
 use crate::widgets::motion::{grow, is_still};
-use crate::widgets::requests::{StoryRequest, action_for};
+use crate::widgets::requests::{StoryRequest, action_for, lasting_pause};
 
 /// A press of the main button is ignored for this many milliseconds after playback stops by itself. The user probably meant
 /// to skip the animation, but by then the button has a different function.
@@ -192,6 +192,9 @@ impl StoryState {
             {
                 StoryEffect::Replace(way_back)
             }
+            StoryRequest::Previous if controls.activity == Activity::Sandbox => {
+                StoryEffect::Replace(StoryRequest::Move(Direction::Back))
+            }
             StoryRequest::Back if has_left => StoryEffect::Replace(way_back),
             StoryRequest::Next if kind == ScreenKind::Lecture => self.next_in_lecture(controls),
             StoryRequest::Map => StoryEffect::Act(Action::Map(MapAction::Open(None))),
@@ -257,10 +260,17 @@ impl StoryState {
     /// The lab actions that carry out a request. The list is empty if the request does not apply at this moment.
     pub(super) fn actions(&mut self, request: StoryRequest, lab: &Lab) -> Vec<Action> {
         let (story, watch) = (lab.story_view(), !is_still());
-        let Some(action) = action_for(request, &story, self.chosen, watch, lab.is_playing()) else {
+        let Some(action) = action_for(
+            request,
+            &story,
+            self.chosen,
+            watch,
+            lab.plays_on() || lab.is_playing() && !story.own,
+        ) else {
             return Vec::new();
         };
-        if request.removes_its_button() {
+        let is_in_transport = request == StoryRequest::Finish && story.own && lab.task().is_none();
+        if request.removes_its_button() && !is_in_transport {
             self.refocus.set(true);
         }
         // The answer that was selected before an own run is still selected after it.
@@ -271,7 +281,8 @@ impl StoryState {
         }
         self.moved = true;
         self.arrived_ms = None;
-        let mut actions = vec![action];
+        let mut actions = Vec::from_iter(lasting_pause(&action));
+        actions.push(action);
         if request == StoryRequest::Answer && story.question.is_some_and(|it| !it.then.is_empty()) {
             // Continue playback after the answer, because the run then shows whether it was right.
             actions.push(Action::Next { watch });

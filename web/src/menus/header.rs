@@ -89,7 +89,7 @@ pub(crate) fn Header(props: &Props) -> Html {
     };
     let places = html! {
         <>
-            { link("play", Word::Sandbox, Destination::Lesson("sandbox-3".to_owned())) }
+            { link("play", Word::Sandbox, Destination::Lesson("playground-3".to_owned())) }
             { link("glossary", Word::Glossary, Destination::Glossary(String::new())) }
             { link("search", Word::Search, Destination::Search) }
         </>

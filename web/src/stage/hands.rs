@@ -102,7 +102,7 @@ pub(super) fn Hands(props: &Props) -> Html {
     // The servers that the split under the pointer or the focus would cut off.
     let apart = use_state_eq(Vec::<ServerId>::new);
     let has_keyboard = use_mut_ref(|| false);
-    let (shown, playing) = props.lab.ask(|lab| (lab.shown(), lab.is_playing()));
+    let (shown, playing) = props.lab.ask(|lab| (lab.shown(), lab.plays_on()));
     let stop = things
         .iter()
         .position(|it| current.as_ref() == Some(&it.target));

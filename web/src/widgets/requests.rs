@@ -99,6 +99,11 @@ impl StoryRequest {
     }
 }
 
+/// What precedes the action of a request with which the reader pauses or steps.
+pub(crate) fn lasting_pause(action: &Action) -> Option<Action> {
+    matches!(action, Action::Pause | Action::Move { .. }).then_some(Action::StayPaused)
+}
+
 /// The lab action for a request, or `None` if it does not apply at this moment.
 pub(crate) fn action_for(
     request: StoryRequest,
@@ -129,7 +134,7 @@ pub(crate) fn action_for(
             watch,
         },
         StoryRequest::PlayOrPause if playing => Action::Pause,
-        StoryRequest::PlayOrPause if story.is_between_chapters() => Action::Play,
+        StoryRequest::PlayOrPause if story.is_between_chapters() || story.own => Action::Play,
         StoryRequest::PlayOrPause if !story.has_open_question() && !story.is_end => {
             Action::Next { watch }
         }

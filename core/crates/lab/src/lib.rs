@@ -95,11 +95,11 @@ pub use base::anchor::{Anchor, AnchorOffer};
 pub use base::client_log::{ConsoleLine, LineKind};
 pub use base::unit::Unit;
 pub use base::work::{Work, WorkKind};
-#[doc(hidden)]
-pub use content::gallery::lesson_after;
 #[cfg(feature = "embedded")]
 pub use content::gallery::scenarios;
 pub use content::gallery::{Badge, Card, Group, Library, USUAL_SCENARIO, sandbox};
+#[doc(hidden)]
+pub use content::gallery::{lesson_after, sandbox_with_clients};
 pub use content::lesson::Flaw;
 #[cfg(feature = "embedded")]
 pub use content::lesson::check_lesson;

@@ -2,6 +2,7 @@
 
 use zablab_tests::browser::{Page, View, in_browser};
 
+use super::stage::PLAY_TO_REST;
 use super::story::without_motion;
 use crate::{assert_sound, of, reload, wait_for_state};
 
@@ -107,5 +108,58 @@ fn what_is_typed_outlasts_an_error_and_another_size_can_be_undone() {
         page.press("story", "undo").await;
         page.wait_until(&format!("{SERVERS} === 3 && {written}"))
             .await;
+    });
+}
+
+/// The places of Back, Play, Step and "To the result", or `false` for one that cannot be pressed.
+const PLAYBACK_PLACES: &str = "[...document.querySelectorAll('.playback button')].map(button => {
+    const { x, y, width, height } = button.getBoundingClientRect();
+    return button.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+        && [x, y, width].map(Math.round);
+}).join(' ')";
+
+#[test]
+fn the_four_buttons_keep_their_places_and_a_pause_lasts() {
+    in_browser(async |site, browser| {
+        for (query, hash, width, height) in [
+            ("s=playground-5", "", 1366, 768),
+            ("s=playground-3", "", 390, 664),
+            ("s=leader-dies", "at=beat:copies", 720, 450),
+            ("s=leader-dies", "at=beat:copies", 390, 664),
+        ] {
+            let page = browser
+                .open(&site.page(), query, hash, &View::sized(width, height))
+                .await;
+            page.open_menu("S3").await;
+            page.take_clock().await;
+            page.press("verb", "crash-power").await;
+            page.press("story", "pause").await;
+            let places = page.value(PLAYBACK_PLACES).await;
+            let text = places.as_str().expect("a text");
+            assert!(
+                text.split(' ').count() == 4 && !text.contains("false"),
+                "{query}: {text}"
+            );
+            for (kind, id) in [
+                ("move", "next"),
+                ("move", "back"),
+                ("power", "S1"),
+                ("story", "finish"),
+            ] {
+                page.press(kind, id).await;
+                page.value(PLAY_TO_REST).await;
+                page.wait_until(&format!(
+                    "{PLAYBACK_PLACES} === {places} && !!{}",
+                    of("story", "play")
+                ))
+                .await;
+                if kind == "power" {
+                    assert_eq!(page.count("[data-kind=result]").await, 0, "{query}");
+                }
+            }
+            play_until(&page, "[data-kind=result]").await;
+            assert_sound(&page, &site).await;
+            page.value("sessionStorage.clear()").await;
+        }
     });
 }

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 use zablab_book::site::catalogue::about;
-use zablab_lab::{Group, sandbox};
+use zablab_lab::{Group, sandbox_with_clients};
 
 use super::gallery_words::Word;
 use super::lesson_file::LessonFile;
@@ -26,10 +26,10 @@ pub(super) fn Sandbox() -> Html {
     let voters = use_state(|| 3_u8);
     let observers = use_state(|| 0_u8);
     let rules = use_state(String::new);
-    let script = sandbox(*voters, *observers, &rules);
+    let script = sandbox_with_clients(*voters, *observers, &rules);
     let plain = *observers == 0 && rules.is_empty() && BUILT_IN.contains(&voters);
     let sandbox = match plain {
-        true => Destination::Lesson(format!("sandbox-{}", *voters)),
+        true => Destination::Lesson(format!("playground-{}", *voters)),
         false => Destination::Script(script.clone()),
     };
     let number = |state: &UseStateHandle<u8>| {

@@ -4,12 +4,14 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_view::{Lang, Text, text};
+use zablab_lab::Action;
+use zablab_view::{Lang, Text};
 
 use crate::base::lab_handle::LabHandle;
-use crate::widgets::context::{set_to, use_page_context};
+use crate::widgets::context::use_page_context;
 
 crate::base::words::words! {
+    Client: "client", "客户端";
     Path: "path", "路径";
     Value: "value", "值";
     Write: "Write", "写入";
@@ -38,11 +40,7 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
     let send = callback!(
         [props.lab, path, value, mistake, context.act],
         move |is_steady: bool| {
-            let [path, value] = [&path, &value].map(|it| {
-                it.cast::<HtmlInputElement>()
-                    .map(|it| it.value())
-                    .unwrap_or_default()
-            });
+            let (path, value) = (text_of(&path), text_of(&value));
             let action = lab.ask(|lab| {
                 lab.write_form().map(|form| match is_steady {
                     true => form.toggle_steady_writer(&path, &value),
@@ -52,6 +50,15 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
             mistake.set(action.and_then(|it| it.map(|action| act.emit(action)).err()));
         }
     );
+    let oninput = callback!([props.lab, path, value, mistake], move |_: InputEvent| {
+        lab.ask_mut(|lab| lab.set_write_fields(text_of(&path), text_of(&value)));
+        mistake.set(None);
+    });
+    // The menus must not write what the reader can no longer see.
+    let lab = props.lab.clone();
+    use_effect_with((), |()| {
+        move || lab.ask_mut(|lab| lab.set_write_fields(String::new(), String::new()))
+    });
     // A `<form>` is not used, because a sandboxed frame may forbid submitting one.
     let onkeydown = callback!([send], move |event: KeyboardEvent| {
         if event.key() == "Enter" && !event.is_composing() && !event.repeat() {
@@ -69,7 +76,7 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
                     ref={node}
                     {placeholder}
                     onkeydown={&onkeydown}
-                    oninput={set_to(&mistake, None)}
+                    oninput={&oninput}
                     aria-describedby="write-error"
                     autocomplete="off"
                     autocapitalize="off"
@@ -85,7 +92,20 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
         .as_ref()
         .or(view.error.as_ref())
         .map(|it| it.get(lang).to_owned());
-    let client = view.client.filter(|_| props.is_sandbox);
+    let choice = |(name, is_chosen): &(String, bool)| {
+        html! {
+            <button
+                type="button"
+                aria-pressed={is_chosen.to_string()}
+                onclick={context.ask(Action::ChooseWriter(name.clone()))}
+                data-kind="writer"
+                data-id={name.clone()}
+            >
+                <small>{ Word::Client.get(lang) }{ " " }</small>
+                { name }
+            </button>
+        }
+    };
     let (kind, id) = if props.is_sandbox {
         ("next", "write")
     } else {
@@ -94,6 +114,11 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
     html! {
         <>
             <div class="write-form">
+                if props.is_sandbox {
+                    <div class="conf writers" role="group" aria-label={Word::Client.get(lang)}>
+                        { for view.choices.iter().map(choice) }
+                    </div>
+                }
                 { field("path", Word::Path, &path, view.path) }
                 { field("value", Word::Value, &value, view.value) }
                 <button
@@ -104,11 +129,6 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
                     data-id={id}
                 >
                     { Word::Write.get(lang) }
-                    if let Some(name) = client {
-                        <small>
-                            { text!("client {name}", "客户端 {name}"; name).get(lang) }
-                        </small>
-                    }
                 </button>
                 <p id="write-error" aria-live="polite" data-kind="write-form" data-id="error">
                     { for error }
@@ -130,4 +150,11 @@ pub(crate) fn WriteForm(props: &Props) -> Html {
             }
         </>
     }
+}
+
+fn text_of(field: &NodeRef) -> String {
+    field
+        .cast::<HtmlInputElement>()
+        .map(|input| input.value())
+        .unwrap_or_default()
 }

@@ -18,7 +18,7 @@ use crate::stage::time::Time;
 use crate::views::story::{self, Controls, ScrollingText};
 use crate::widgets::context::{PageContext, use_page_context};
 use crate::widgets::motion::is_still;
-use crate::widgets::requests::{StoryRequest, action_for};
+use crate::widgets::requests::{StoryRequest, action_for, lasting_pause};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -116,8 +116,12 @@ pub(crate) fn LiveFigure(props: &Props) -> Html {
     time.begin_drawing(&lab);
     let (context, story) = (PageContext { act, ..outer }, lab.story_view());
     let on_story = callback!([context.act, story], move |request: StoryRequest| {
-        action_for(request, &story, None, !is_still(), false)
+        let action = action_for(request, &story, None, !is_still(), false);
+        action
+            .as_ref()
+            .and_then(lasting_pause)
             .into_iter()
+            .chain(action)
             .for_each(|action| act.emit(action));
     });
     let hands = (!lab.is_asking()).then(|| handle.clone());

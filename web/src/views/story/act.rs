@@ -282,6 +282,9 @@ impl Controls {
 
     /// The step buttons. "Forward" comes last, so that it stays in place when others appear.
     pub(crate) fn steps(&self, context: &PageContext) -> Html {
+        if self.buttons.has_transport() {
+            return self.transport(context);
+        }
         let step = |&button: &Button| {
             let Face {
                 kind,
@@ -313,6 +316,35 @@ impl Controls {
             }
         };
         html! { <div class="keys">{ for self.buttons.steps.iter().map(step) }</div> }
+    }
+
+    fn transport(&self, context: &PageContext) -> Html {
+        let key = |&button: &Button| {
+            let face = self.face(context, button);
+            // Scripts let time pass in the sandbox by these released attributes.
+            let is_next = button == Button::Play && self.buttons.main == Button::WriteForm;
+            html! {
+                <button
+                    type="button"
+                    class="btn"
+                    onclick={self.buttons.offers(button).then_some(face.onclick)}
+                    title={face.label.clone()}
+                    aria-disabled={self.aria_disabled(button)}
+                    data-kind={face.kind}
+                    data-id={face.id}
+                >
+                    <i data-kind={is_next.then_some("next")} data-id={is_next.then_some("story")}>
+                        { for face.icon.map(Icon::html) }
+                    </i>
+                    <span>{ face.label }</span>
+                </button>
+            }
+        };
+        html! {
+            <div class="playback" role="group" aria-label={Word::Playback.get(context.lang)}>
+                { for self.buttons.steps.iter().map(key) }
+            </div>
+        }
     }
 
     /// Unlike `disabled`, this lets a button keep the focus.

@@ -75,6 +75,8 @@ impl Controls {
             (Button::ChapterBack, _) => Word::ChapterBack,
             (Button::Again, _) if self.kind == ScreenKind::Card => Word::WatchAgain,
             (Button::Again, _) => Word::Again,
+            (Button::StepBack, _) if self.buttons.has_transport() => Word::Back,
+            (Button::StepForward, _) if self.buttons.has_transport() => Word::Step,
             (Button::StepBack, _) => Word::StepBack,
             (Button::StepForward, _) => Word::StepForward,
             (Button::SendWrite, _) => Word::SendWrite,
@@ -106,7 +108,7 @@ impl Controls {
         Some(match button {
             Button::Hint => Icon::Help,
             Button::Play | Button::PlayFromStart => Icon::Play,
-            Button::LetTimePass if self.buttons.main == Button::WriteForm => Icon::Play,
+
             Button::Pause => Icon::Stop,
             Button::Finish | Button::BackToNow => Icon::NextNotable,
             Button::ChapterBack => Icon::First,
@@ -169,7 +171,13 @@ impl Controls {
     fn onclick(&self, context: &PageContext, button: Button) -> Callback<MouseEvent> {
         let request = match button {
             Button::Play | Button::PlayFromStart => return context.ask(Action::Play),
-            Button::Pause => return context.ask(Action::Pause),
+            Button::Pause => {
+                let act = context.act.clone();
+                return Callback::from(move |_| {
+                    act.emit(Action::StayPaused);
+                    act.emit(Action::Pause);
+                });
+            }
             Button::GoBack(action) => return context.ask(Action::Task(TaskAction::GoBack(action))),
             Button::Restart | Button::TryYourself | Button::AnotherWay => {
                 return context.ask(Action::Task(TaskAction::Restart));

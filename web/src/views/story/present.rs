@@ -112,6 +112,7 @@ pub(crate) fn lecture_keys(
             Button::StepForward => ("⇧ →", Word::LectureStep),
             Button::StepBack => ("⇧ ←", Word::LectureStepBack),
             Button::Pause => ("K", Word::LecturePause),
+            Button::Finish if controls.buttons.has_transport() => ("End", Word::LectureFinish),
             Button::Finish | Button::BackToNow => ("End", Word::LectureNow),
             Button::Blank => (".", Word::LectureBlank),
             Button::LeaveLecture => ("Esc", Word::LeaveLecture),

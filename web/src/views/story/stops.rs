@@ -3,7 +3,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_lab::{Activity, Button, Chapter, StoryView};
+use zablab_lab::{Activity, Button, Chapter, Lab, StoryView};
 use zablab_view::Lang;
 
 use super::story_words::Word;
@@ -32,12 +32,14 @@ pub(super) fn bar(context: &PageContext, controls: &Controls) -> Html {
     let quiet = |button| controls.button(context, button, "btn quiet");
     html! {
         <footer class="stopbar">
-            if story.own {
+            if buttons.has_transport() && controls.lab.ask(Lab::stays_paused) {
+                <span class="own">{ Word::Paused.get(lang) }</span>
+            } else if story.own {
                 <span class="own">
                     { Word::OwnRun.get(lang) }
                     <span>{ origin(context, controls) }</span>
                 </span>
-            } else {
+            } else if controls.activity != Activity::Sandbox {
                 { chapters(lang, story, &controls.on_story) }
             }
             { for returns }
@@ -49,8 +51,14 @@ pub(super) fn bar(context: &PageContext, controls: &Controls) -> Html {
             >
                 { for home.into_iter().map(quiet) }
             </div>
-            { controls.steps(context) }
+            if !buttons.has_transport() {
+                { controls.steps(context) }
+            }
             <div class="more">{ for views.into_iter().map(quiet) }</div>
+            // At the edge, no other button can push these aside.
+            if buttons.has_transport() {
+                { controls.steps(context) }
+            }
         </footer>
     }
 }

@@ -9,6 +9,11 @@ crate::base::words::words! {
     StepForward: "One step forward", "前进一步";
     NextStep: "Next step", "下一步";
     Pause: "Pause", "暂停";
+    Back: "Back", "后退";
+    Step: "Step", "单步";
+    Playback: "Playback", "播放控制";
+    Paused: "Paused: each action waits", "已暂停，操作后不会自动播放";
+    LectureFinish: "to the result", "直接看结果";
     Play: "Play", "播放";
     PlayFromHere: "Play from here", "从这里播放";
     PlayFromStart: "Play from the start", "从头播放";

@@ -10,9 +10,9 @@ pub fn courses() -> impl Iterator<Item = Group> {
     Group::all().filter(|group| group.is_course())
 }
 
-/// An empty sandbox has nothing to read.
+/// A sandbox has nothing to read.
 pub fn has_article(id: &str) -> bool {
-    !id.starts_with("sandbox-")
+    !id.starts_with("sandbox-") && !id.starts_with("playground-")
 }
 
 /// One line about a course, a shelf or the sandbox.

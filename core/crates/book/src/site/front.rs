@@ -107,7 +107,7 @@ impl Front<'_> {
         let buttons = element("div").class("front-buttons").children([
             self.link_to(FIRST_LESSON)
                 .child(lang.pick("Read the first lesson →", "阅读第一课 →")),
-            link(in_page("?s=sandbox-3", lang)).child(lang.pick("Open the sandbox", "打开沙盒")),
+            link(in_page("?s=playground-3", lang)).child(lang.pick("Open the sandbox", "打开沙盒")),
         ]);
         let text = [element("h1").child(title), purpose, invitation, buttons];
         element("div")
@@ -204,7 +204,7 @@ impl Front<'_> {
             .children(SHELVES.iter().map(shelf))
             .child(link("questions.html").children(questions))
             .child(link("glossary.html").children(glossary))
-            .child(link(in_page("?s=sandbox-3", lang)).children(sandbox))
+            .child(link(in_page("?s=playground-3", lang)).children(sandbox))
             .children(self.book.card(CHALLENGE).map(challenge))
     }
 

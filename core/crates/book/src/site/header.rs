@@ -49,7 +49,7 @@ pub(super) fn header(document: &Document, has_manual: bool) -> Element {
 /// These links are in the bar of a wide window, and in the menu of a narrow one.
 fn places(lang: Lang) -> [Element; 3] {
     [
-        link(in_page("?s=sandbox-3", lang)).child(lang.pick("Sandbox", "沙盒")),
+        link(in_page("?s=playground-3", lang)).child(lang.pick("Sandbox", "沙盒")),
         link("glossary.html").child(lang.pick("Glossary", "术语表")),
         link(in_page("?ui=story#search=", lang))
             .child(icon(FIND))

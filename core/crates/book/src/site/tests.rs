@@ -45,7 +45,7 @@ fn leads_somewhere(files: &BTreeMap<String, String>, from: &str, link: &str) -> 
     if let Some(query) = path.strip_prefix("../../?s=") {
         let id = query.split('&').next().unwrap_or_default();
         let anchor = anchor.replace("at=beat:", "ch-").replace("task=on", "task");
-        return id == "sandbox-3" || has(&format!("en/{id}.html"), &anchor);
+        return id == "playground-3" || has(&format!("en/{id}.html"), &anchor);
     }
     match path.strip_prefix("../") {
         Some(rest) => rest.starts_with("../?") || rest == "../icon.svg" || has(rest, anchor),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use zablab_script::scenario::print;
-use zablab_sim::world::{Client, ClientState, Command, Endpoint, Recipe, World};
+use zablab_sim::world::{Client, ClientState, Command, CrashKind, Endpoint, Recipe, World};
 use zablab_store::base::{Duration, ServerId, Text};
 use zablab_store::model::Request;
 use zablab_view::inspect::{Operation, next_write};
@@ -35,7 +35,24 @@ pub(crate) fn of_operation(world: &World, operation: &Operation) -> Vec<Command>
         }
         Operation::Write(server) => request_via(world, *server, Arc::new(next_write(world))),
         Operation::Ask(server, request) => request_via(world, *server, Arc::clone(request)),
+        Operation::LoseAllDisks => {
+            let running = machines::in_service(world).filter(|host| host.process.is_some());
+            let crashes = running.map(|host| Command::Crash {
+                server: host.id,
+                kind: CrashKind::Power,
+            });
+            let wipes = machines::in_service(world).map(|host| Command::Wipe(host.id));
+            crashes.chain(wipes).collect()
+        }
         Operation::WhatIf(_) => Vec::new(),
+    }
+}
+
+pub(crate) fn is_write(command: &Command) -> bool {
+    match command {
+        Command::Invoke { request, .. } => request.is_write(),
+        Command::Recipe { recipe, .. } => matches!(recipe, Recipe::Write { .. }),
+        _ => false,
     }
 }
 

@@ -192,6 +192,12 @@ pub enum Action {
     /// Acts on the failure map.
     #[doc(hidden)]
     Map(MapAction),
+    /// Until the next `Play`, each action shows only its first step, so that faults can be combined.
+    #[doc(hidden)]
+    StayPaused,
+    /// Chooses the client that sends the next write of the form.
+    #[doc(hidden)]
+    ChooseWriter(String),
 }
 
 impl From<Operation> for Action {
@@ -202,7 +208,7 @@ impl From<Operation> for Action {
             Operation::Write(server) => Self::Write(server),
             Operation::Connect(server) => Self::Connect(server),
             Operation::WhatIf(change) => Self::WhatIf(change),
-            operation @ Operation::Ask(..) => Self::Act {
+            operation @ (Operation::Ask(..) | Operation::LoseAllDisks) => Self::Act {
                 operation,
                 watch: false,
             },

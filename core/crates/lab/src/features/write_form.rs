@@ -1,6 +1,7 @@
 //! The form in which the reader types a path and a value: who writes, what an empty field stands for, and what went wrong.
 //!
-//! All of this is derived from the run, so it follows an undo and survives a link.
+//! Apart from what the reader has entered, this is derived from the run, so it follows an undo and
+//! survives a link.
 
 use std::sync::Arc;
 
@@ -9,9 +10,11 @@ use zablab_store::base::{ServerId, Text};
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{Acl, ErrorCode, Request};
 use zablab_store::tree::path::{self, BadPath};
-use zablab_view::inspect::{Operation, next_write};
+use zablab_view::caption;
+use zablab_view::inspect::{MenuItem, Operation, next_write};
 use zablab_view::live::steady_writer;
 
+use crate::base::commands::{free_name, is_write};
 use crate::features::action::Action;
 use crate::playing::player::Player;
 
@@ -19,6 +22,9 @@ use crate::playing::player::Player;
 const CHARACTERS_MAX: usize = 200;
 /// An error is shown until its client has sent this many more requests, which takes the steady writer 20 seconds.
 const ERROR_REQUESTS: usize = 80;
+
+/// More clients do not fit beside the fields. The others write through their own menus.
+const CHOICES_MAX: usize = 3;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -29,6 +35,8 @@ pub struct WriteFormView {
     pub value: String,
     /// `None` if the next write needs a new client.
     pub client: Option<String>,
+    /// The clients to choose from, each with whether it is chosen. The last may not exist yet.
+    pub choices: Vec<(String, bool)>,
     /// The client that keeps writing.
     pub steady_writer: Option<String>,
     /// Why the ensemble refused the write that was the reader's last action.
@@ -56,6 +64,7 @@ impl<'a> WriteForm<'a> {
             value,
             client: self.client().map(|it| it.name.clone()),
             steady_writer: steady_writer(self.world).map(|it| it.name.clone()),
+            choices: self.choices(),
             error: self.error(),
         }
     }
@@ -66,7 +75,7 @@ impl<'a> WriteForm<'a> {
     /// If what was typed cannot be sent.
     pub fn write(&self, path: &str, value: &str, watch: bool) -> Result<Action, Text> {
         let (path, value) = self.filled_in(path, value)?;
-        let request = Arc::new(self.request(path, &value));
+        let request = Arc::new(self.request(self.client(), path, &value));
         let operation = match self.client() {
             Some(it) => Operation::Do(Command::Invoke {
                 client: it.name.clone(),
@@ -122,6 +131,70 @@ impl<'a> WriteForm<'a> {
         commands
     }
 
+    /// Makes the entries that write use the typed path and value.
+    pub(crate) fn fill_in_menu(&self, items: &mut [MenuItem]) {
+        let draft = &self.player.draft;
+        if draft.path.is_empty() && draft.value.is_empty() {
+            return;
+        }
+        let Ok((path, value)) = self.filled_in(&draft.path, &draft.value) else {
+            return;
+        };
+        let typed = |client| Arc::new(self.request(client, path.clone(), &value));
+        for item in items {
+            let offer = match item {
+                MenuItem::Offer(offer) => offer,
+                MenuItem::Page(page) => {
+                    self.fill_in_menu(&mut page.items);
+                    continue;
+                }
+                _ => continue,
+            };
+            match (&*offer.id, &mut offer.operation) {
+                ("write", Operation::Write(server)) => {
+                    offer.operation = Operation::Ask(*server, typed(None))
+                }
+                ("write", Operation::Do(Command::Invoke { client, request })) => {
+                    *request = typed(self.world.client_named(client));
+                    let what = caption::request(request);
+                    offer.label = text!("Write: {what}", "写：{what}"; what);
+                }
+                ("set", Operation::Ask(_, request)) if !draft.value.is_empty() => {
+                    if let Request::SetData { data, .. } = Arc::make_mut(request) {
+                        *data = Some(value.as_bytes().into());
+                        offer.label = text!("Set it to {value}", "改为 {value}"; value = &value);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn usable_clients(&self) -> impl Iterator<Item = &'a Client> {
+        let clients = self.world.clients().iter();
+        clients.filter(|client| client.takes_requests() && !client.paused)
+    }
+
+    /// The name of a client that its first write would create, so that there are two again.
+    fn new_client(&self) -> Option<String> {
+        (self.usable_clients().count() < 2).then(|| free_name(self.world))
+    }
+
+    fn choices(&self) -> Vec<(String, bool)> {
+        let chosen = self.client().map(|client| client.id);
+        let usable = self
+            .usable_clients()
+            .map(|client| (client.name.clone(), Some(client.id) == chosen));
+        let mut all: Vec<_> = usable
+            .chain(self.new_client().map(|name| (name, chosen.is_none())))
+            .collect();
+        if let Some(at @ CHOICES_MAX..) = all.iter().position(|(_, is_chosen)| *is_chosen) {
+            all.swap(CHOICES_MAX - 1, at);
+        }
+        all.truncate(CHOICES_MAX);
+        all
+    }
+
     fn filled_in(&self, path: &str, value: &str) -> Result<(String, String), Text> {
         let or = |typed: &str, usual| {
             if typed.is_empty() {
@@ -163,24 +236,18 @@ impl<'a> WriteForm<'a> {
             .next()
     }
 
-    /// The client that the reader last had write, or else the lesson's, or else the last one that wrote at all.
+    /// The client that the reader chose or last had write, or else the lesson's, or else the last
+    /// one that wrote at all, or else a sandbox's first.
     fn client(&self) -> Option<&'a Client> {
         let (branch, world) = (self.player.run.branch(), self.world);
-        let writer = |command: &Command| {
-            let writes = match command {
-                Command::Invoke { request, .. } => request.is_write(),
-                command => matches!(
-                    command,
-                    Command::Recipe {
-                        recipe: Recipe::Write { .. },
-                        ..
-                    }
-                ),
-            };
-            world
-                .client_named(command.client()?)
-                .filter(|it| writes && it.takes_requests() && !it.paused)
-        };
+        let named = |name: &str| self.usable_clients().find(|client| client.name == name);
+        if let Some(name) = &self.player.draft.client
+            && (named(name).is_some() || self.new_client().as_ref() == Some(name))
+        {
+            return named(name);
+        }
+        let writer = |command: &Command| named(command.client()?).filter(|_| is_write(command));
+        let is_sandbox = self.player.reader.is_sandbox(&self.player.run);
         let recording = branch.timeline.recording();
         let done = &recording.commands[..recording.commands_before(world.steps())];
         let last_since = |from| {
@@ -192,6 +259,7 @@ impl<'a> WriteForm<'a> {
         last_since(self.first_own_step())
             .or_else(|| writer(&self.lessons_write()?))
             .or_else(|| last_since(0))
+            .or_else(|| self.usable_clients().next().filter(|_| is_sandbox))
     }
 
     fn first_own_step(&self) -> u64 {
@@ -213,11 +281,17 @@ impl<'a> WriteForm<'a> {
         }
     }
 
-    /// Where a new client connects first.
+    /// Where a new client connects first. A second one avoids the server of the first.
     fn server(&self) -> ServerId {
-        let mut hosts = self.world.hosts().iter();
-        let serving =
-            hosts.find(|it| !it.paused && it.process.as_ref().is_some_and(|peer| peer.serves()));
+        let is_chosen = self.player.draft.client.is_some();
+        let has_client = |id| {
+            self.usable_clients()
+                .any(|client| client.server == Some(id))
+        };
+        let hosts = self.world.hosts().iter();
+        let serving = hosts
+            .filter(|it| !it.paused && it.process.as_ref().is_some_and(|peer| peer.serves()))
+            .min_by_key(|host| is_chosen && has_client(host.id));
         serving.map_or(ServerId(1), |it| it.id)
     }
 
@@ -250,7 +324,7 @@ impl<'a> WriteForm<'a> {
     }
 
     /// A lesson that is about a create keeps creating under that name, because a second attempt is meant to fail.
-    fn request(&self, path: String, value: &str) -> Request {
+    fn request(&self, client: Option<&Client>, path: String, value: &str) -> Request {
         let data = Some(value.as_bytes().into());
         let mode = match self.lessons_request().as_deref() {
             Some(Request::Create {
@@ -259,7 +333,7 @@ impl<'a> WriteForm<'a> {
             Some(Request::Create {
                 path: own, mode, ..
             }) if mode.is_sequential() && path.starts_with(own) => CreateMode::Persistent,
-            _ if self.will_exist(&path) => {
+            _ if self.will_exist(client, &path) => {
                 return Request::SetData {
                     path,
                     data,
@@ -278,9 +352,8 @@ impl<'a> WriteForm<'a> {
         }
     }
 
-    fn will_exist(&self, path: &str) -> bool {
-        let mut pending = self
-            .client()
+    fn will_exist(&self, client: Option<&Client>, path: &str) -> bool {
+        let mut pending = client
             .into_iter()
             .flat_map(|it| it.history.iter().rev().take(it.pending()));
         if pending

@@ -77,6 +77,11 @@ impl Buttons {
             .chain(groups.into_iter().flatten().copied())
     }
 
+    /// Whether the steps are the four buttons that keep their places while the reader acts.
+    pub fn has_transport(&self) -> bool {
+        self.steps.contains(&Button::Finish)
+    }
+
     pub fn offers(&self, button: Button) -> bool {
         self.all().any(|other| other == button) && !self.disabled.contains(&button)
     }
@@ -156,9 +161,10 @@ impl Lab {
             (Activity::Recording(_), _) if let Some(file) = self.run_file() => {
                 screen.recording(&file)
             }
-            (_, ScreenKind::Figure) => screen.figure(),
-            (_, ScreenKind::Lecture) => screen.lecture(),
-            (_, ScreenKind::Story | ScreenKind::Card) => screen.story(),
+            (_, ScreenKind::Figure) => screen.with_transport(screen.figure()),
+            (_, ScreenKind::Lecture) => screen.with_transport(screen.lecture()),
+            (_, ScreenKind::Story) => screen.with_transport(screen.story()),
+            (_, ScreenKind::Card) => screen.story(),
         }
     }
 }
@@ -173,6 +179,30 @@ struct Screen<'a> {
 }
 
 impl Screen<'_> {
+    /// In the sandbox and in an own run, four fixed buttons replace all others that move in time.
+    fn with_transport(&self, mut buttons: Buttons) -> Buttons {
+        use Button::{Finish, Pause, Play, StepBack, StepForward};
+        if !self.story.own && self.activity != Activity::Sandbox {
+            return buttons;
+        }
+        let player = &self.lab.player;
+        let has_more = player.place().is_on_the_way || !player.run.is_at_head();
+        buttons.steps = vec![
+            StepBack,
+            play_or_pause(self.lab.plays_on()),
+            StepForward,
+            Finish,
+        ];
+        buttons
+            .beside
+            .retain(|button| !matches!(button, Play | Pause | Finish));
+        buttons.disabled = those(&[
+            (StepBack, !self.story.moves.can_go_back),
+            (Finish, !has_more || self.lab.keeps_writing()),
+        ]);
+        buttons
+    }
+
     fn story(&self) -> Buttons {
         let (story, main) = (self.story, self.main());
         let has_past = !story.own && (story.number > 1 || story.is_between_chapters());
@@ -222,7 +252,9 @@ impl Screen<'_> {
             Button::WriteForm
         } else if story.has_open_question() {
             Button::Answer
-        } else if story.is_between_chapters() {
+        } else if story.is_between_chapters()
+            || story.own && self.lab.player.place().is_on_the_way && !story.sends
+        {
             Button::NextStep
         } else if has_stage && self.lab.own_run().is_some_and(|run| run.has_ended) {
             self.way_back()
@@ -307,14 +339,10 @@ impl Screen<'_> {
     }
 
     fn beside_write_form(&self) -> Vec<Button> {
-        let (is_playing, keeps_writing) = (self.lab.is_playing(), self.lab.keeps_writing());
-        let has_more = keeps_writing || self.story.is_between_chapters();
+        let keeps_writing = self.lab.keeps_writing();
         those(&[
-            (play_or_pause(is_playing), is_playing || has_more),
-            (Button::LetTimePass, !is_playing && !has_more),
-            (Button::OpenMap, self.offers_map() && !has_more),
+            (Button::OpenMap, self.offers_map() && !keeps_writing),
             (Button::Speed, keeps_writing),
-            (Button::Finish, self.story.is_between_chapters()),
         ])
     }
 
@@ -370,7 +398,6 @@ impl Screen<'_> {
     fn figure(&self) -> Buttons {
         let story = self.story;
         let main = match self.lab.is_playing() {
-            is_playing if is_playing && story.own => Button::Finish,
             is_playing if is_playing || story.is_between_chapters() || story.own => {
                 play_or_pause(is_playing)
             }

@@ -104,6 +104,8 @@ impl Lab {
             Action::Task(TaskAction::ShowSolution { watch }) => task::show_solution(player, watch),
             // A map would show the solution, and an attempt with a steady writer would never end.
             Action::Map(_) | Action::KeepWriting { .. } => {}
+            // A task decides for itself where an action stops.
+            Action::StayPaused => {}
             action => self.as_usual(action),
         }
     }
@@ -162,6 +164,8 @@ impl Lab {
             Action::Play => next::play(player),
             Action::Pause => player.pause(),
             Action::Hold => moves::hold(player),
+            Action::StayPaused => player.clock.stays_paused = true,
+            Action::ChooseWriter(name) => player.draft.client = Some(name),
             Action::SetSpeed(speed) => player.clock.set_speed(speed),
             Action::SetUnit(unit) => player.clock.set_unit(Some(unit)),
 
@@ -218,6 +222,7 @@ impl Lab {
             },
 
             Action::KeepWriting { path, from } => {
+                player.clock.stays_paused = false;
                 if let Some(form) = WriteForm::of(player) {
                     acting::act_with(player, form.steady_commands(path, from), false);
                 }

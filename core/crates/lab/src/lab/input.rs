@@ -75,6 +75,8 @@ impl Lab {
         if is_new_run {
             self.consoles = Consoles::default();
             self.player.consoles.forget_clients();
+            self.player.draft.client = None;
+            self.player.clock.stays_paused = false;
             self.maps = Maps::default();
             self.compared = ComparedBranches::default();
         }

@@ -5,7 +5,7 @@ use zablab_view::live::WriteStrip;
 use zablab_view::stage::StageLayout;
 
 use super::Lab;
-use crate::content::gallery::sandbox;
+use crate::content::gallery::sandbox_with_clients;
 use crate::content::group::Group;
 use crate::features::action::{Action, Speed};
 use crate::features::write_form::WriteForm;
@@ -46,6 +46,21 @@ impl Lab {
         WriteForm::of(&self.player)
     }
 
+    /// Keeps what the form's fields hold, so that the menus write the same.
+    pub fn set_write_fields(&mut self, path: String, value: String) {
+        (self.player.draft.path, self.player.draft.value) = (path, value);
+    }
+
+    /// Whether playback goes on by itself, which it does not after the animation of a single step.
+    pub fn plays_on(&self) -> bool {
+        self.player.clock.plays_on()
+    }
+
+    /// Whether an action will show its first step and wait; see [`Action::StayPaused`].
+    pub const fn stays_paused(&self) -> bool {
+        self.player.clock.stays_paused
+    }
+
     pub fn write_strip(&self) -> Option<WriteStrip> {
         let run = &self.player.run;
         WriteStrip::of(&run.branch().index.live, run.world()?)
@@ -64,12 +79,14 @@ impl Lab {
             .len()
     }
 
-    /// The action that starts an empty sandbox of 3, 5 or 7 voters, with the observers and the release of this one.
+    /// The action that starts a sandbox of 3, 5 or 7 voters, with the observers and the release of this one.
     pub fn resized_sandbox(&self, voters: u8) -> Action {
         let config = self.player.run.branch().timeline.world().config();
         match (config.ensemble.observers.len() as u8, config.profile) {
-            (0, Profile::Zablab) => Action::Open(format!("sandbox-{voters}")),
-            (observers, profile) => Action::Load(sandbox(voters, observers, profile.name())),
+            (0, Profile::Zablab) => Action::Open(format!("playground-{voters}")),
+            (observers, profile) => {
+                Action::Load(sandbox_with_clients(voters, observers, profile.name()))
+            }
         }
     }
 

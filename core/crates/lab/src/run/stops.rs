@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use zablab_sim::history::classify::Milestone;
 use zablab_sim::protocol::zab::state::Status;
+use zablab_sim::world::Outcome;
 use zablab_store::base::{Duration, Instant};
 
 use super::BranchState;
@@ -94,6 +95,32 @@ impl BranchState {
     /// Returns the step at which the activity that follows `at` dies down. It simulates a copy of the branch ahead to find
     /// that step. If the run stays busy, it returns the step of a notable event instead, or `None` if there is none.
     pub(crate) fn quiet_after(&self, at: u64) -> Option<u64> {
+        self.end_of_activity(at, false)
+    }
+
+    /// Like [`Self::quiet_after`], but an expiry that follows long after another result is left
+    /// for later. A client behind a split thus still has its session for the reader's next action.
+    pub(crate) fn result_after(&self, at: u64) -> Option<u64> {
+        self.end_of_activity(at, true)
+    }
+
+    fn expires_session(&self, step: u64) -> bool {
+        let gives_up = |outcome: &Outcome| matches!(outcome, Outcome::Expired { .. });
+        self.index
+            .milestones
+            .places(Milestone::Expired, step)
+            .next()
+            == Some(step + 1)
+            || self
+                .timeline
+                .steps(step..step + 1)
+                .into_iter()
+                .any(|step| step.outcomes.iter().any(gives_up))
+    }
+
+    fn end_of_activity(&self, at: u64, stops_before_expiry: bool) -> Option<u64> {
+        // Unlike `end`, this does not follow the retries of a client that finds no server.
+        let mut settled = at;
         let (mut ahead, begin) = (self.clone(), self.time_after(at));
         let (mut end, mut changed, mut heard) = (at, begin, begin);
         for step in at..at + STEPS_MAX {
@@ -108,11 +135,23 @@ impl BranchState {
                 break;
             }
             let size = ahead.index.traces.size(step);
+            if stops_before_expiry
+                && size >= Unit::Phase
+                && now.since(changed) > ECHO
+                && ahead.expires_session(step)
+                && (ahead.next_news(at).is_some_and(|news| news <= step)
+                    || ahead.last_new_role(at..step).is_some())
+            {
+                return Some(settled);
+            }
             if size >= Unit::Phase {
                 changed = now;
             }
             if size >= Unit::Phase || size == Unit::Message && now.since(heard) <= ECHO {
                 (end, heard) = (step + 1, now);
+            }
+            if now.since(changed) <= ECHO {
+                settled = end;
             }
         }
         let notable = ahead.index.traces.next(Unit::Notable, at);

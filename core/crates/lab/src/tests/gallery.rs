@@ -219,6 +219,12 @@ fn a_sandbox_is_what_the_form_writes_and_runs() {
         if let Some(servers) = scenario.id.strip_prefix("sandbox-") {
             let servers = servers.parse().expect("a number");
             assert_eq!(scenario.script(), sandbox(servers, 0, ""));
+        } else if let Some(servers) = scenario.id.strip_prefix("playground-") {
+            let servers = servers.parse().expect("a number");
+            assert_eq!(
+                scenario.script(),
+                crate::sandbox_with_clients(servers, 0, "")
+            );
         }
     }
     let lab = Lab::new(&sandbox(5, 2, "3.9.4")).expect("it runs");

@@ -260,6 +260,7 @@ impl Stock<'_> {
                 "what-if-late-200",
                 text!("Delay it by 200 ms", "延迟 200 ms"),
             ),
+            ("what-if-late-1000", text!("Delay it by 1 s", "延迟 1 秒")),
             ("what-if-late-2000", text!("Delay it by 2 s", "延迟 2 秒")),
         ];
         let renamed = |(id, label)| self.labelled(id, label);

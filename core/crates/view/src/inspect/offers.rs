@@ -28,7 +28,7 @@ use zablab_store::storage::ReadFiles;
 /// The number of snapshots that a purge keeps.
 const RETAIN: u32 = 3;
 /// The delays that are offered for a message.
-const LATE_MS: [u64; 3] = [20, 200, 2_000];
+const LATE_MS: [u64; 4] = [20, 200, 1_000, 2_000];
 
 /// The actions that the user can perform on `target`, in groups.
 pub fn for_target(target: &Target, look: &InspectContext<'_>) -> Vec<Offers> {

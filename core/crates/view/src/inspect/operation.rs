@@ -23,6 +23,8 @@ pub enum Operation {
     Connect(ServerId),
     /// Forks the run with one past event changed, and replays the user's later commands in the fork.
     WhatIf(PastChange),
+    /// Cuts the power of every server and empties its disk.
+    LoseAllDisks,
 }
 
 /// One change to the past. The user's later commands are replayed after it.

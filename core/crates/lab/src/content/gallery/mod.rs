@@ -109,6 +109,28 @@ pub(crate) fn in_order(cards: impl Iterator<Item = Card>) -> Vec<Card> {
 /// Returns a script that only starts an ensemble, for free play. `profile` is the ZooKeeper release whose rules apply, or
 /// empty for the default rules.
 pub fn sandbox(voters: u8, observers: u8, profile: &str) -> String {
+    format!(
+        "zablab 1\n# An empty ensemble of {voters} servers, to break as you like. Every click adds \
+         a line: what happened is a script, and\n# the same script gives the same run.\n\
+         {}beat ready\nexpect lost none\n",
+        started_ensemble(voters, observers, profile)
+    )
+}
+
+/// Like [`sandbox`], with client a at S1 and client b at the last voter, which becomes the leader.
+#[doc(hidden)]
+pub fn sandbox_with_clients(voters: u8, observers: u8, profile: &str) -> String {
+    format!(
+        "zablab 1\n\
+         # Every action adds a line to this script, and the same script gives the same run.\n{}\
+         client a server=1 timeout=10s\nuntil quiet within=10s\n\
+         client b server={voters} timeout=10s\nuntil quiet within=10s\n\
+         beat ready\nexpect lost none\n",
+        started_ensemble(voters, observers, profile)
+    )
+}
+
+fn started_ensemble(voters: u8, observers: u8, profile: &str) -> String {
     let observed = match observers {
         0 => String::new(),
         n => format!(" observers={n}"),
@@ -118,9 +140,8 @@ pub fn sandbox(voters: u8, observers: u8, profile: &str) -> String {
         release => format!(" profile={release}"),
     };
     format!(
-        "zablab 1\n# An empty ensemble of {voters} servers, to break as you like. Every click adds a line: \
-         what happened is a script, and\n# the same script gives the same run.\nensemble servers={voters}{observed}{ruled}\nuntil leader within=10s\n\
-         until quiet within=10s\nbeat ready\nexpect lost none\n"
+        "ensemble servers={voters}{observed}{ruled}\n\
+         until leader within=10s\nuntil quiet within=10s\n"
     )
 }
 

@@ -50,7 +50,12 @@ impl Consoles {
     pub(crate) fn note_action(&mut self, player: &mut Player, action: &Action) {
         match action {
             Action::Pause | Action::Hold => self.is_held = true,
-            Action::Console(_) | Action::Layout(_) | Action::Dismiss | Action::SetSpeed(_) => {}
+            Action::Console(_)
+            | Action::Layout(_)
+            | Action::StayPaused
+            | Action::ChooseWriter(_)
+            | Action::Dismiss
+            | Action::SetSpeed(_) => {}
             _ => {
                 self.is_held = false;
                 // As a lesson goes on, the only console of a phone follows the client that acts.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use zablab_sim::world::{Client, Command, Host, Recipe};
 use zablab_store::base::{ServerId, Text};
 use zablab_view::Target;
-use zablab_view::inspect::{MenuIcon, MenuItem, MenuPage, Offer};
+use zablab_view::inspect::{MenuIcon, MenuItem, MenuPage, Offer, Operation};
 
 use crate::base::commands::{dry_run, read_via};
 use crate::content::lesson::guide::Guide;
@@ -28,6 +28,9 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
         offer.refusal = dry_run(world, &[command]).err();
         MenuItem::Offer(offer)
     };
+    if let Some(form) = WriteForm::of(player) {
+        form.fill_in_menu(&mut menu.items);
+    }
     let all = &mut menu.items;
     match target {
         Target::Server(id) => {
@@ -72,6 +75,11 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
                 menu.title = name;
             }
         }
+        Target::Vault => {
+            let more = take(all, "more");
+            all.push(lose_all_disks());
+            all.extend(more);
+        }
         _ => {}
     }
     for item in &mut menu.items {
@@ -80,6 +88,21 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
             _ => {}
         }
     }
+}
+
+fn lose_all_disks() -> MenuItem {
+    MenuItem::Offer(Offer {
+        id: "lose-disks".to_owned(),
+        label: text!("Lose all disks", "丢失所有磁盘"),
+        effect: text!(
+            "Every server stops; the vault stays",
+            "服务器全部停机，备份库不受影响"
+        ),
+        operation: Operation::LoseAllDisks,
+        destructive: true,
+        line: String::new(),
+        refusal: None,
+    })
 }
 
 /// The first page has power, network and freezing, each as the fault or as its repair.

@@ -97,7 +97,7 @@ round|election round|logicalclock|electionEpoch|轮次|选举轮次|逻辑时钟
 zkCli|zkCli.sh|open the console|conso|command line|命令行|控制台|zkCli命令 = console
 create timed out|my create timed out|创建超时|create 超时 = create-timed-out
 throughput|write performance|scale reads|吞吐量|吞吐|性能 = voters-and-observers
-sandbox|playground|沙盒|沙箱 = sandbox-3
+sandbox|playground|沙盒|沙箱 = playground-3
 failure map|故障图 = map
 election|选举 = election";
 
@@ -253,7 +253,7 @@ fn the_cards_alone_find_titles_and_terms() {
     let bundled = bundled();
     let index = Index::from_cards(&Lab::gallery());
     assert_eq!(ids(&index, "Fast Leader Election")[0], "election");
-    assert_eq!(ids(&index, "Sandbox 7")[0], "sandbox-7");
+    assert_eq!(ids(&index, "Sandbox 7")[0], "playground-7");
     assert_eq!(ids(&index, "hairdresser"), [""; 0]);
     assert_eq!(ids(&bundled, "hairdresser"), ["longer-log-wins"]);
 }

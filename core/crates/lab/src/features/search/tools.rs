@@ -84,7 +84,7 @@ impl PageTool {
     /// The bundled lesson to open, and the action that then shows the tool.
     pub fn opening(self) -> (&'static str, Action) {
         match self {
-            Self::Console => ("sandbox-3", Action::ShowConsoles(true)),
+            Self::Console => ("playground-3", Action::ShowConsoles(true)),
             Self::FailureMap => ("leader-dies", Action::Map(MapAction::Open(None))),
         }
     }

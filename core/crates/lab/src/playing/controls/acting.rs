@@ -29,10 +29,12 @@ pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) 
         return;
     }
     if player.pace() == Pace::Writing {
-        return writing::play_from_here(player);
+        return go_on_writing(player);
     }
     let news = player.look_ahead(BranchState::next_news);
-    if watch && player.staging().is_some() {
+    if waits(player) {
+        moves::show_edit(player, before, news.unwrap_or(player.run.at()), watch);
+    } else if watch && player.staging().is_some() {
         // Playback starts at the position before the command, so that the command itself is animated too.
         moves::play(player, before, news.unwrap_or(player.run.at()));
     } else if let Some(news) = news {
@@ -70,7 +72,7 @@ pub(crate) fn act_with(player: &mut Player, commands: Vec<Command>, watch: bool)
 pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
     hide_fork(player);
     if player.pace() == Pace::Writing {
-        return writing::play_from_here(player);
+        return go_on_writing(player);
     }
     let end = grow_until_quiet(player);
     let read = end_of_read(&player.run).filter(|it| *it < end);
@@ -87,7 +89,21 @@ pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
             .swap_branch(player.run.shown(), Arc::new(shorter));
         player.show(at);
     }
-    show_way(player, from, read.unwrap_or(end), watch);
+    match waits(player) {
+        true => moves::show_edit(player, from, read.unwrap_or(end), watch),
+        false => show_way(player, from, read.unwrap_or(end), watch),
+    }
+}
+
+fn waits(player: &Player) -> bool {
+    player.clock.stays_paused && player.reader.is_story()
+}
+
+fn go_on_writing(player: &mut Player) {
+    writing::play_from_here(player);
+    if waits(player) {
+        moves::hold(player);
+    }
 }
 
 /// The story view hides that runs can fork, so the notice about a new branch is dropped there.
@@ -167,7 +183,15 @@ pub(crate) fn begin_free_play(player: &mut Player) {
 /// Continues until no server or write changes its state any more. Returns false if that is already so.
 pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
     let (from, at) = (player.position(), player.run.at());
-    let end = grow_until_quiet(player);
+    // On the way to a result that is known already, the run must not go beyond it.
+    let foreseen = player.run.branch().foreseen;
+    let end = match foreseen.is_some_and(|from| from <= at)
+        && !player.run.is_at_head()
+        && player.reader.is_sandbox(&player.run)
+    {
+        true => player.run.branch().timeline.len(),
+        false => grow_until_quiet(player),
+    };
     if end > at {
         show_way(player, from, end, watch);
     }
@@ -190,7 +214,11 @@ pub(crate) fn show_way(player: &mut Player, from: MovePosition, end: u64, watch:
 /// Simulates ahead until the run is quiet (no server or write changes its state any more), and returns that step.
 pub(crate) fn grow_until_quiet(player: &mut Player) -> u64 {
     let (branch, at) = (player.run.branch(), player.run.at());
-    let end = branch.quiet_after(at).unwrap_or(at);
+    let end = match player.reader.is_sandbox(&player.run) {
+        true => branch.result_after(at),
+        false => branch.quiet_after(at),
+    };
+    let end = end.unwrap_or(at);
     let last = branch.timeline.recording().commands.last();
     let done = last.map_or(at, |it| at.max(it.at_step + 1));
     player.grow_to(end);

@@ -19,9 +19,22 @@ pub(crate) fn hold(player: &mut Player) {
 /// Animates the steps from position `from` to step `end`. Outside the story view, it stops earlier at a breakpoint or a violated
 /// invariant.
 pub(super) fn play(player: &mut Player, from: MovePosition, end: u64) {
+    player.clock.stays_paused = false;
     let end = first_halt(player, from.steps, end).unwrap_or(end);
     if let Some((first, last)) = player.stage_way(from, end) {
         begin_move(player, first, true, Some(last));
+    }
+}
+
+/// Shows the move of the edit that was just made, and waits there. An earlier move would not do,
+/// because a second action would then come before this one and replace it.
+pub(super) fn show_edit(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
+    let edited = player.run.at();
+    if let Some((first, last)) = player.stage_way(from, end) {
+        let showing = player
+            .staging()
+            .and_then(|staging| staging.first_showing(first..last, edited));
+        begin_move(player, showing.unwrap_or(last), watch, None);
     }
 }
 

@@ -15,6 +15,10 @@ use crate::run::BranchState;
 
 /// Goes on after a pause. Otherwise the stage plays to the next chapter, and the table until there is a reason to pause.
 pub(crate) fn play(player: &mut Player) {
+    player.clock.stays_paused = false;
+    if player.clock.range() == Some(PlayRange::ThisMove) && player.is_interactive() {
+        player.clock.stop();
+    }
     if player.clock.resume() {
         return;
     }
@@ -29,7 +33,16 @@ pub(crate) fn play(player: &mut Player) {
 /// Goes forward or back by one picture of the stage, and pauses.
 pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     match player.pace() {
-        Pace::Steps | Pace::Moves => moves::step(player, direction, watch),
+        Pace::Steps | Pace::Moves => {
+            let is_at_result = player.run.is_at_head() && !player.place().is_on_the_way;
+            if direction == Direction::Forward
+                && is_at_result
+                && player.reader.is_sandbox(&player.run)
+            {
+                acting::grow_until_quiet(player);
+            }
+            moves::step(player, direction, watch)
+        }
         Pace::Writing => writing::step(player, direction),
         Pace::Recording => recording::step(player, direction, watch),
     }
@@ -72,6 +85,8 @@ fn go_to_next_stop(player: &mut Player, watch: bool) {
     if player.pace() == Pace::Writing {
         return writing::play_next(player, 0);
     }
+    // A reader who continues the lesson has ended their pause, also without animations.
+    player.clock.stays_paused &= player.run.branch().source.is_none();
     if places::turn_chapter(player) {
         return;
     }

@@ -10,6 +10,8 @@ pub(crate) struct PlaybackClock {
     speed: Speed,
     /// The unit by which the step buttons move, if the reader has chosen one.
     unit: Option<Unit>,
+    /// Whether the reader has paused or stepped, and has not let the run play since.
+    pub(crate) stays_paused: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -47,6 +49,10 @@ impl PlayRange {
 impl PlaybackClock {
     pub(crate) const fn is_playing(&self) -> bool {
         matches!(self.state, PlayState::Playing(..))
+    }
+
+    pub(crate) fn plays_on(&self) -> bool {
+        self.is_playing() && self.range() != Some(PlayRange::ThisMove)
     }
 
     pub(crate) const fn range(&self) -> Option<PlayRange> {

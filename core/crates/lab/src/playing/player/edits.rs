@@ -7,7 +7,7 @@ use zablab_view::caption;
 use zablab_view::inspect::{Operation, offers};
 
 use super::Player;
-use crate::base::commands::of_operation;
+use crate::base::commands::{is_write, of_operation};
 use crate::base::notice::NoticeKind;
 use crate::run::BranchState;
 
@@ -73,6 +73,7 @@ impl Player {
         if repeats {
             branch.step();
         }
+        let writes = commands.iter().any(is_write);
         let mut done = Text::default();
         for command in commands {
             match branch.perform(command) {
@@ -80,6 +81,9 @@ impl Player {
                 Ok(_) => {}
                 Err(refusal) => return Err((NoticeKind::Refused, refusal.text())),
             }
+        }
+        if writes {
+            self.draft.client = None;
         }
         if edit {
             self.run.begin_edit(done.clone());

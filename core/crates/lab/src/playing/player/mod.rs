@@ -38,6 +38,15 @@ const STEPS_MAX: u64 = 1_000_000;
 /// The maximum number of steps by which [`Player::look_ahead`] grows a branch.
 const AHEAD: u64 = 4_000;
 
+/// What the reader has entered in the form for writes. An empty field stands for its suggestion.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WriteDraft {
+    /// The choice lasts until the next write, whose client the run then remembers.
+    pub(crate) client: Option<String>,
+    pub(crate) path: String,
+    pub(crate) value: String,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Player {
     pub(crate) run: Run,
@@ -45,6 +54,7 @@ pub(crate) struct Player {
     pub(crate) screen: Screen,
     pub(crate) beside: SideBySide,
     pub(crate) consoles: ConsoleChoice,
+    pub(crate) draft: WriteDraft,
     pub(crate) clock: PlaybackClock,
     pub(crate) breakpoints: Breakpoints,
     pub(crate) status: CurrentNotice,
@@ -64,6 +74,7 @@ impl Player {
             screen: Screen::default(),
             beside: SideBySide::default(),
             consoles: ConsoleChoice::default(),
+            draft: WriteDraft::default(),
             clock: PlaybackClock::default(),
             breakpoints: Breakpoints::default(),
             status: CurrentNotice::default(),

@@ -154,6 +154,11 @@ impl Staging {
         self.turns.position_before(steps)
     }
 
+    /// The first of these moves after which the reader has seen `steps` steps.
+    pub(crate) fn first_showing(&self, mut moves: Range<usize>, steps: u64) -> Option<usize> {
+        moves.find(|at| self.turns.seen(*at).steps >= steps)
+    }
+
     pub(crate) const fn index(&self) -> usize {
         self.at
     }

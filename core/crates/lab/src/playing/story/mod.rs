@@ -10,6 +10,7 @@ mod corrections_note;
 mod request_outcome;
 
 use zablab_sim::history::Beat;
+use zablab_sim::world::Command;
 use zablab_store::base::Text;
 use zablab_view::Target;
 use zablab_view::frame::Phase;
@@ -220,10 +221,10 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         .servers
         .iter()
         .any(|it| it.phase == Some(Phase::Broadcast));
-    let invitation = (is_sandbox && here && player.run.last_command().is_none()).then(|| {
+    let invitation = (is_sandbox && here && (player.run.last_command()).is_none_or(|(_, it)| matches!(it, Command::Client { .. }))).then(|| {
         text!(
-            "Start writing, then press a server or a link to break it. What you do happens at once, and you can undo it.",
-            "先写入数据，再点服务器或链路制造故障。操作立即生效，也可以撤销。"
+            "Write something. Then press a server, a link or a message to break it. You can undo every action.",
+            "先写入数据，再点服务器、链路或消息制造故障。每个操作都可以撤销。"
         )
     });
     let ended = player

@@ -184,7 +184,11 @@ fn each_screen_of_a_lesson_has_its_buttons() {
     lab.dispatch(Action::FreePlay);
     assert_eq!(main_and_beside(&lab), (NextStep, vec![Finish, Undo, Hint]));
     let sandbox = Lab::open_story(Some("sandbox-3"));
-    assert_eq!(main_and_beside(&sandbox), (WriteForm, vec![LetTimePass]));
+    assert_eq!(main_and_beside(&sandbox), (WriteForm, vec![]));
+    assert_eq!(
+        buttons(&sandbox, ScreenKind::Story).steps,
+        [StepBack, Play, StepForward, Finish]
+    );
 }
 
 #[test]

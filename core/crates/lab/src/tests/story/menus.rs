@@ -33,7 +33,7 @@ fn ids(menu: &Menu) -> Vec<&str> {
 }
 
 /// Follows a path of entry ids through a target's menu and its submenus, and performs the last entry.
-fn choose(lab: &mut Lab, target: &Target, lines: &[&str]) {
+pub(super) fn choose(lab: &mut Lab, target: &Target, lines: &[&str]) {
     let mut menu = lab.menu_page(target).map(Menu::from).expect("a menu");
     for id in lines {
         let row = menu.rows.iter().find(|it| it.id == *id);
@@ -305,7 +305,7 @@ fn a_menu_has_what_makes_sense_now_and_says_why_the_rest_does_not() {
         .menu_page(&Target::Vault)
         .map(Menu::from)
         .expect("a menu");
-    assert_eq!(ids(&menu), ["full", "incremental", "more"]);
+    assert_eq!(ids(&menu), ["full", "incremental", "lose-disks", "more"]);
     assert_eq!(menu.rows[0].label.en, "Full backup of S2");
     assert_eq!(menu.rows[1].press, Press::Refused);
     assert!(menu.rows[1].effect.en.contains("Take a full one first"));

@@ -5,6 +5,7 @@ mod answers;
 mod beside;
 mod class;
 mod free_play;
+mod improvising;
 mod lesson;
 mod lesson_check;
 mod map;
