@@ -13,8 +13,8 @@ use zablab_view::inspect::Operation;
 use super::Msg;
 use super::session::PageSession;
 use super::story_state::open_answers;
+use crate::browser::document::toggle_full_screen;
 use crate::browser::focus::focus_on;
-use crate::menus::top;
 use crate::views::help::shortcuts::{self, Shortcut};
 use crate::widgets::motion::is_still;
 use crate::widgets::requests::StoryRequest;
@@ -94,7 +94,7 @@ pub(super) fn message(shortcut: Shortcut, event: &KeyboardEvent, lab: &Lab, ui: 
     let in_story = ui.view() == "story";
     Some(match shortcut {
         Shortcut::FullScreen => {
-            top::toggle_full_screen();
+            toggle_full_screen();
             return None;
         }
         Shortcut::Filter => {

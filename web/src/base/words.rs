@@ -127,7 +127,6 @@ words! {
     Branch: "Branch", "分支";
     CopyLink: "Copy link to this moment", "复制此刻的链接";
     // The top bar.
-    Scenario: "Scenario", "场景";
     Theme: "Light or dark", "明暗主题";
     OtherLanguage: "中文", "English";
     FullScreen: "Full screen", "全屏";

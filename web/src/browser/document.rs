@@ -61,3 +61,13 @@ pub(crate) fn set_root_attribute(name: &str, value: &str) {
         let _ = root.set_attribute(name, value);
     }
 }
+
+pub(crate) fn toggle_full_screen() {
+    let document = gloo_utils::document();
+    if document.fullscreen_element().is_some() {
+        document.exit_fullscreen();
+    } else {
+        // Some frames do not allow this, and then nothing happens.
+        let _ = gloo_utils::document_element().request_fullscreen();
+    }
+}

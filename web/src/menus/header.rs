@@ -1,4 +1,4 @@
-//! The header above a lesson, the list of lessons and the glossary.
+//! The header above every view of a run, the list of lessons and the glossary.
 
 use web_sys::{Element, Node};
 use yew::prelude::*;
@@ -7,6 +7,7 @@ use zablab_view::{Lang, Text};
 
 use crate::base::lab_handle::LabHandle;
 use crate::base::words::Word as PageWord;
+use crate::browser::document::toggle_full_screen;
 use crate::browser::focus::{find_all, focus};
 use crate::browser::listen::listen;
 use crate::teaching::editor::edit_button;
@@ -30,6 +31,8 @@ crate::base::words::words! {
     Write: "Write a lesson", "编写课程";
     Lecture: "Lecture mode", "课堂投影";
     StartAgain: "Start this lesson again", "重学这一课";
+    LeaveFullView: "Leave full view", "退出完整视图";
+    Back: "Back", "返回";
     Help: "Help", "帮助";
 }
 
@@ -42,6 +45,9 @@ pub(crate) struct Props {
     /// `None` above the list and the glossary.
     #[prop_or_default]
     pub(crate) run: Option<ShownRun>,
+    /// What a view without a row for its title shows between the links and the tools.
+    #[prop_or_default]
+    pub(crate) children: Html,
 }
 
 #[derive(Clone, PartialEq)]
@@ -55,6 +61,7 @@ pub(crate) struct ShownRun {
     /// The help opens whenever this count changes to a non-zero value.
     pub(crate) help: u32,
     pub(crate) on_help: Callback<MouseEvent>,
+    pub(crate) on_files: Callback<MouseEvent>,
     pub(crate) on_story: Callback<StoryRequest>,
 }
 
@@ -62,7 +69,13 @@ pub(crate) struct ShownRun {
 pub(crate) fn Header(props: &Props) -> Html {
     let context = use_page_context();
     let (lang, run) = (context.lang, props.run.as_ref());
-    let has_switch = run.is_some_and(|run| run.has_article);
+    let is_in = |ui| run.is_some() && context.ui == ui;
+    let (is_full, is_minimal) = (is_in(Ui::Full), is_in(Ui::Min));
+    let switch = run.filter(|_| !is_minimal).and_then(|run| match is_full {
+        true => Some(way_back(lang, run, props.is_compact)),
+        false => run.has_article.then(|| view_switch(&context, run)),
+    });
+    let has_switch = switch.is_some();
     let kind = run.map_or("gallery", |_| "tool");
     let link = |id: &'static str, word: Word, to: Destination| {
         html! {
@@ -97,11 +110,16 @@ pub(crate) fn Header(props: &Props) -> Html {
     let own_entries = match (run, &context.editor) {
         (Some(run), _) => {
             let ask = |request| run.on_story.reform(move |_| request);
+            // In the full view, this key has another job.
+            let key = if is_full { "" } else { "P" };
             html! {
                 <>
-                    { entry("present", Word::Lecture.get(lang), "P", ask(StoryRequest::View(Ui::Present))) }
+                    { entry("present", Word::Lecture.get(lang), key, ask(StoryRequest::View(Ui::Present))) }
                     if !run.is_run_file {
-                        { edit_button(&context, true) }
+                        { edit_button(&context) }
+                    }
+                    if is_full {
+                        { entry("files", context.word(PageWord::OpenDisks), "", run.on_files.clone()) }
                     }
                     if run.has_record {
                         { entry("start-again", Word::StartAgain.get(lang), "", ask(StoryRequest::StartAgain)) }
@@ -129,12 +147,9 @@ pub(crate) fn Header(props: &Props) -> Html {
             if !props.is_compact {
                 { places.clone() }
             }
-            <div
-                class="tools"
-            >
-                if let Some(run) = run.filter(|run| run.has_article) {
-                    { view_switch(&context, run) }
-                }
+            { props.children.clone() }
+            <div class="tools">
+                { switch.unwrap_or_default() }
                 <button
                     type="button"
                     class="tool"
@@ -145,26 +160,29 @@ pub(crate) fn Header(props: &Props) -> Html {
                 >
                     { context.word(PageWord::OtherLanguage) }
                 </button>
-                if let Some(run) = run.filter(|run| !run.is_run_file) {
+                if let Some(run) = run.filter(|run| !run.is_run_file && !is_minimal) {
                     <Share title={run.title.clone()} lab={run.lab.clone()} />
                 }
                 <Menu
                     {kind}
                     {lang}
                 >
-                    if props.is_compact {
-                        { places }
+                    if !is_minimal {
+                        if props.is_compact {
+                            { places }
+                        }
+                        { link("practice", Word::Practice, Destination::Practice(None)) }
+                        <hr/>
+                        { own_entries }
+                        // Scripts know this entry by the attributes that it was released with.
+                        <ExamButton class="tool" kind={run.map_or(kind, |_| "share")} id="exam">
+                            { exam::Word::PaperExam.get(lang) }
+                        </ExamButton>
+                        <hr />
                     }
-                    { link("practice", Word::Practice, Destination::Practice(None)) }
-                    <hr/>
-                    { own_entries }
-                    // Scripts know this entry by the attributes that it was released with.
-                    <ExamButton class="tool" kind={run.map_or(kind, |_| "share")} id="exam">
-                        { exam::Word::PaperExam.get(lang) }
-                    </ExamButton>
-                    <hr />
                     { entry("theme", context.word(PageWord::Theme), "T", props.on_theme.clone()) }
                     if let Some(run) = run {
+                        { entry("fullscreen", context.word(PageWord::FullScreen), "F", Callback::from(|_| toggle_full_screen())) }
                         { entry("help", Word::Help.get(lang), "?", run.on_help.clone()) }
                     }
                 </Menu>
@@ -173,6 +191,27 @@ pub(crate) fn Header(props: &Props) -> Html {
                 }
             </div>
         </@>
+    }
+}
+
+fn way_back(lang: Lang, run: &ShownRun, is_compact: bool) -> Html {
+    let word = if is_compact {
+        Word::Back
+    } else {
+        Word::LeaveFullView
+    };
+    html! {
+        <button
+            type="button"
+            class="tool way-back"
+            onclick={run.on_story.reform(|_| StoryRequest::View(Ui::Story))}
+            title={Word::LeaveFullView.get(lang)}
+            data-kind="tool"
+            data-id="story"
+        >
+            { Icon::StepBack.html() }
+            { word.get(lang) }
+        </button>
     }
 }
 

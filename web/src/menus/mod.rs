@@ -1,5 +1,4 @@
-//! The bars at the top and the list of lessons, which lead to everything below them.
+//! The header and the list of lessons, which lead to everything below them.
 
 pub(crate) mod gallery;
 pub(crate) mod header;
-pub(crate) mod top;

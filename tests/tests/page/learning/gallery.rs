@@ -460,7 +460,13 @@ fn on_paper_the_page_is_light_and_says_where_it_comes_from() {
         assert_ne!(page.value(ground).await, dark);
         let shown =
             |css: &str| format!("document.querySelector('{css}').getClientRects().length > 0");
-        for css in [".server-table", ".story", ".events", ".gname", ".printed"] {
+        for css in [
+            ".server-table",
+            ".story",
+            ".events",
+            ".run-title",
+            ".printed",
+        ] {
             assert_eq!(page.value(&shown(css)).await, true, "{css}");
         }
         for css in [".transport", ".tools", ".acts"] {

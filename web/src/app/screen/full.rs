@@ -15,12 +15,12 @@ use super::{RenderState, lens};
 use crate::app::looks::Looks;
 use crate::base::lab_handle::LabHandle;
 use crate::base::words::{self, Word};
-use crate::menus::top::Top;
 use crate::sources::link;
 use crate::stage::console::ConsolePanel;
 use crate::stage::server_table::ServerTable;
 use crate::views::help::hints::Hints;
 use crate::views::inspect::{ContextMenu, InspectPanel};
+use crate::views::invariants::invariants;
 use crate::views::panels::{
     Actions, BreachCard, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs, TreePanel,
     VaultPanel, WritesPanel, caption, sentences,
@@ -29,7 +29,6 @@ use crate::views::story::{self, LessonCard};
 use crate::views::transport::{ComparePanel, TransportBar, edits};
 use crate::widgets::context::{Layout, PageContext};
 use crate::widgets::live_region::LiveRegion;
-use crate::widgets::requests::StoryRequest;
 use crate::widgets::toast::veil;
 
 /// In a window at least this many pixels high, the `Embed` layout also shows the event list below the caption.
@@ -61,17 +60,7 @@ impl FullView<'_> {
                 class={classes!("app", context.layout.class(), lab.is_asking().then_some("asking"))}
                 ref={self.screen.session.root.clone()}
             >
-                <Top
-                    on_files={self.screen.callbacks.files.clone()}
-                    invariants={lab.invariants()}
-                    help={self.screen.help_requests}
-                    title={lab.title()}
-                    lab={self.screen.session.handle(|_| ())}
-                    switch={(context.layout == Layout::Embed && context.ui != Ui::Min).then(|| self.picture_switch())}
-                    on_lang={self.screen.callbacks.lang.clone()}
-                    on_theme={self.screen.callbacks.theme.clone()}
-                    on_story={self.screen.callbacks.story.reform(|_: MouseEvent| StoryRequest::View(Ui::Story))}
-                />
+                { self.header() }
                 { body }
                 { self.screen.notice() }
                 <Hints />
@@ -90,6 +79,34 @@ impl FullView<'_> {
                 />
                 { self.screen.session.time.pane("transport", || self.transport(transport, to_ask, frame)) }
             </div>
+        }
+    }
+
+    fn header(&self) -> Html {
+        let context = self.screen.context;
+        let middle = match context.layout {
+            _ if context.ui == Ui::Min => self.heading(false),
+            Layout::Widescreen => self.heading(false),
+            Layout::Embed => self.heading(true),
+            Layout::Phone => Html::default(),
+        };
+        let is_compact = context.layout != Layout::Widescreen;
+        self.screen
+            .header(self.screen.lab.title(), is_compact, middle)
+    }
+
+    /// The title and the guarantees. They are in the header, or below it on a phone.
+    fn heading(&self, has_switch: bool) -> Html {
+        let RenderState { lab, context, .. } = *self.screen;
+        let title = lab.title().get(context.lang).to_owned();
+        html! {
+            <>
+                <h1 class="run-title" title={title.clone()}>{ title }</h1>
+                if has_switch {
+                    { self.picture_switch() }
+                }
+                { invariants(context, &lab.invariants()) }
+            </>
         }
     }
 
@@ -214,10 +231,7 @@ impl FullView<'_> {
         html! {
             <main {class}>
                 if context.layout == Layout::Phone {
-                    <div class="lab">
-                        { self.picture_switch() }
-                        { about(context.lang, &frame.ensemble) }
-                    </div>
+                    <div class="lab">{ self.heading(true) }</div>
                 }
                 { self.picture(lab, beside.flatten()) }
                 <section

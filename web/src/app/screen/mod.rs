@@ -9,6 +9,7 @@ use std::sync::Arc;
 use yew::prelude::*;
 use zablab_lab::navigation::{ADDRESS_MAX, Ui};
 use zablab_lab::{Lab, StoryView};
+use zablab_view::Text;
 use zablab_view::frame::{Frame, Zx};
 
 use super::messages::Callbacks;
@@ -58,24 +59,31 @@ impl RenderState<'_> {
 
     /// The header of the story view and the practice view.
     pub(super) fn story_top(&self, size: SizeClass, story: &StoryView) -> Html {
+        let is_compact = matches!(size, SizeClass::Frame | SizeClass::Phone);
+        self.header(story.title.clone(), is_compact, Html::default())
+    }
+
+    fn header(&self, title: Text, is_compact: bool, middle: Html) -> Html {
         let run = ShownRun {
-            title: story.title.clone(),
+            title,
             lab: self.session.handle(|_| ()),
             is_run_file: self.lab.has_run_file(),
             has_article: self.has_article,
             has_record: self.controls.has_record,
             help: self.help_requests,
             on_help: self.callbacks.help.clone(),
+            on_files: self.callbacks.files.clone(),
             on_story: self.callbacks.story.clone(),
         };
-        let is_compact = matches!(size, SizeClass::Frame | SizeClass::Phone);
         html! {
             <Header
                 {is_compact}
                 {run}
                 on_lang={&self.callbacks.lang}
                 on_theme={&self.callbacks.theme}
-            />
+            >
+                { middle }
+            </Header>
         }
     }
 

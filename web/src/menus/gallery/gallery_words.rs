@@ -4,7 +4,6 @@ use zablab_view::Lang;
 
 crate::base::words::words! {
     Gallery: "What do you want to understand?", "你想弄懂什么？";
-    Open: "Choose a scenario", "选择场景";
     Search: "Search", "搜索";
     Example: "election, hot backup, lock…", "选举、热备份、锁……";
     AboutPractice: "practice: new questions without end", "练习：题目无限生成";

@@ -53,26 +53,6 @@ pub(crate) const fn overlay_title(overlay: &Overlay, lang: Lang) -> &'static str
     .get(lang)
 }
 
-/// The page title in the full view (the layout with all panels). It links to the lesson list.
-pub(crate) fn title_button(context: &PageContext, title: &Text) -> Html {
-    html! {
-        <h1 class="lesson">
-            <a
-                href={Destination::List.href()}
-                class="lessonb gbtn"
-                onclick={in_this_tab(context.visit(Destination::List))}
-                title={Word::Open.get(context.lang)}
-                data-kind="tool"
-                data-id="gallery"
-            >
-                <span class="sr">{ context.word(PageWord::Scenario) }{ ": " }</span>
-                <span class="gname">{ title.get(context.lang) }</span>
-                { Icon::Down.at(12) }
-            </a>
-        </h1>
-    }
-}
-
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     /// `None` while the dialog is closed.

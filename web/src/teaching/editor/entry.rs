@@ -5,7 +5,6 @@ use yew::prelude::*;
 use super::storage;
 use super::words::Word;
 use crate::widgets::context::{PageContext, use_page_context};
-use crate::widgets::icon::{Icon, icon_button};
 use crate::widgets::requests::{EditorOpener, EditorRequest, Start};
 
 impl EditorOpener {
@@ -18,22 +17,17 @@ impl EditorOpener {
     }
 }
 
-/// The edit button of a top bar, with a text label if the bar has room for one.
-pub(crate) fn edit_button(context: &PageContext, has_words: bool) -> Html {
+/// The entry in the header's menu.
+pub(crate) fn edit_button(context: &PageContext) -> Html {
     let Some(entry) = &context.editor else {
         return Html::default();
     };
     let name = entry.word().get(context.lang);
     let onclick = entry.ask.reform(|_| EditorRequest::Open(Start::Shown));
-    match has_words {
-        true => {
-            html! {
-                <button type="button" class="tool" {onclick} data-kind="tool" data-id="edit">
-                    { name }
-                </button>
-            }
-        }
-        false => icon_button("tool i", Icon::Write.html(), name, "tool", "edit", onclick),
+    html! {
+        <button type="button" class="tool" {onclick} data-kind="tool" data-id="edit">
+            { name }
+        </button>
     }
 }
 

@@ -17,8 +17,8 @@ crate::base::words::words! {
     Close: "Close the hints", "关闭提示";
     Steps: "Step through the run with the arrow keys, or drag the timeline. Stepping back changes nothing.",
         "用方向键逐步查看，或拖动时间线。后退不会改变任何东西。";
-    Scenarios: "More than eighty scenarios are ready to step through. Click the title to open the list.",
-        "有八十多个现成的场景可以逐步查看，点击标题打开列表。";
+    Scenarios: "More than eighty scenarios are ready to step through. “Lessons” opens the list.",
+        "有八十多个现成的场景可以逐步查看，点“课程”打开列表。";
     Break: "Press a server and break it. Your action becomes a line of the script and starts a branch. The old run is kept.",
         "点一台服务器，然后弄坏它。你的操作会成为脚本里的一行和一个新分支，原来的运行保留。";
     InvariantsHint: "Six guarantees are checked at every step. If one is broken, this mark turns red, the run stops, and you see why.",
@@ -28,7 +28,7 @@ crate::base::words::words! {
 /// The hints, each with the CSS class that positions it.
 const HINTS: [(&str, Word); 4] = [
     ("at-time", Word::Steps),
-    ("at-title", Word::Scenarios),
+    ("at-lessons", Word::Scenarios),
     ("at-acts", Word::Break),
     ("at-invariants", Word::InvariantsHint),
 ];

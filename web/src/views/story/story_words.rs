@@ -37,7 +37,6 @@ crate::base::words::words! {
     ShowTimeline: "Show more: timeline", "显示更多：时间线";
     ShowLess: "Show less", "收起";
     FullView: "Full view", "完整视图";
-    StoryView: "Story view", "故事视图";
     SpaceKey: "Space", "空格";
     ShowAnswer: "show the answer", "显示答案";
     GoOn: "next", "下一步";
