@@ -17,6 +17,7 @@ use crate::base::lab_handle::LabHandle;
 use crate::base::words::{self, Word};
 use crate::sources::link;
 use crate::stage::console::ConsolePanel;
+use crate::stage::sandbox::{self, WriteForm};
 use crate::stage::server_table::ServerTable;
 use crate::views::help::hints::Hints;
 use crate::views::inspect::{ContextMenu, InspectPanel};
@@ -136,6 +137,8 @@ impl FullView<'_> {
                             { self.screen.session.time.pane("actions", || html! {
                                 <Actions lab={self.moment()} cut={!frame.cuts.is_empty()} />
                             }) }
+                        } else if lab.is_sandbox() {
+                            { sandbox::sizes(context, lab) }
                         }
                     </div>
                     { self.picture(lab, beside) }
@@ -143,6 +146,7 @@ impl FullView<'_> {
                     { self.panel(Panel::Events, lab, frame) }
                 </div>
                 <aside class="side">
+                    { self.write_form() }
                     { self.caption(context, lab, frame) }
                     if let Some(name) = whose {
                         <h3 class="runname">{ name }</h3>
@@ -189,9 +193,31 @@ impl FullView<'_> {
             return runs(lab, self.screen.frame, lang, beside);
         }
         let stages = (self.screen.session.time.stages(), self.screen.hands());
-        let mut story = lab.story_view();
-        story.tool_buttons.clear();
-        story::pictures(lab, &story, beside.as_ref(), lang, stages)
+        story::pictures(
+            lab,
+            &self.screen.controls.story,
+            beside.as_ref(),
+            lang,
+            stages,
+        )
+    }
+
+    /// The form comes and goes with the power buttons, as in the story view.
+    fn write_form(&self) -> Html {
+        let RenderState {
+            lab,
+            session,
+            controls,
+            ..
+        } = *self.screen;
+        let may_write = session.shows_stage() && controls.story.plays && !lab.limits_actions();
+        html! {
+            if let Some(hands) = self.screen.hands().filter(|_| may_write) {
+                <div class="write-controls">
+                    <WriteForm lab={hands} is_sandbox={lab.is_sandbox()} />
+                </div>
+            }
+        }
     }
 
     /// The narrow layout: the picture and one panel at a time.
@@ -206,7 +232,10 @@ impl FullView<'_> {
                             { self.caption(context, lab, frame) }
                         </div>
                         if shows_stage {
-                            <div class="acts">{ edits(context, &lab.transport()) }</div>
+                            <div class="acts">
+                                { self.write_form() }
+                                { edits(context, &lab.transport()) }
+                            </div>
                         } else {
                             <Actions
                                 lab={self.moment()}

@@ -1,4 +1,4 @@
-//! The controls of the sandbox in the story view: its size, the form for writes, and the strip of confirmed writes.
+//! The controls of the sandbox: its size, the form for writes, and the strip of confirmed writes.
 
 mod form;
 mod link;
