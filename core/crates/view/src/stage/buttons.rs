@@ -2,7 +2,7 @@
 
 use super::animation::Animation;
 use super::draw::Shape;
-use super::layout::geometry::{Area, Point, area, point, within};
+use super::layout::geometry::{Area, Point, Route, area, point, within};
 use crate::Lang;
 use zablab_sim::world::{Command, SiteChange};
 use zablab_store::base::ServerId;
@@ -114,6 +114,7 @@ impl Animation {
         let mut taken: Vec<Area> = self.labels().iter().map(|it| it.area).collect();
         taken.extend(self.pressables().iter().map(|it| it.area.inset(-4.0, -4.0)));
         taken.extend(self.repair_button());
+        let wires = self.wire_areas();
         let corner = |width: f32, (left, down): (u8, u8)| {
             area(
                 plan.width - width - size * f32::from(left),
@@ -123,10 +124,33 @@ impl Animation {
             )
         };
         let squares = (0..10).flat_map(|left| (0..8).map(move |down| corner(size, (left, down))));
-        let mut places = [corner(size * 4.6, (0, 0))].into_iter().chain(squares);
-        places
-            .find(|place| !taken.iter().any(|it| it.overlaps(*place)))
+        let places = [corner(size * 4.6, (0, 0))].into_iter().chain(squares);
+        let misses = |place: &Area, all: &[Area]| !all.iter().any(|it| it.overlaps(*place));
+        let mut free = places.filter(|place| misses(place, &taken));
+        let clear = free.clone().find(|place| misses(place, &wires));
+        clear
+            .or_else(|| free.next())
             .unwrap_or(corner(size, (0, 0)))
+    }
+
+    /// Where the connections and the arrows of messages run.
+    fn wire_areas(&self) -> Vec<Area> {
+        let mut all = Vec::new();
+        for mark in self.final_marks() {
+            if let Shape::Link { lane, .. } = mark.shape {
+                let route = Route {
+                    from: point(mark.area.x, mark.area.y),
+                    to: point(mark.area.right(), mark.area.bottom()),
+                    lane,
+                    radius: 0.0,
+                };
+                all.extend(route.covered());
+            }
+        }
+        for wire in &self.wires {
+            all.extend(wire.route.covered());
+        }
+        all
     }
 
     fn place_site_buttons(&self, free: &mut ButtonPlaces) -> Vec<SiteButton> {

@@ -23,7 +23,7 @@ const HALFWAY: f32 = 0.5;
 #[derive(Clone, Debug)]
 pub(crate) struct Wire {
     pub(crate) send: Send,
-    route: Route,
+    pub(crate) route: Route,
     /// The distances along the route at which the message starts and stops moving. `times` holds the corresponding times.
     distances: (f32, f32),
     pub(crate) times: (f32, f32),

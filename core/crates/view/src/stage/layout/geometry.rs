@@ -155,6 +155,20 @@ impl Route {
             .map(move |(a, b)| (a, b, length(a, b)))
     }
 
+    /// A box around each straight piece.
+    pub(crate) fn covered(&self) -> Vec<Area> {
+        let around = |(a, b, _): (Point, Point, f32)| {
+            area(
+                a.x.min(b.x),
+                a.y.min(b.y),
+                (a.x - b.x).abs(),
+                (a.y - b.y).abs(),
+            )
+            .inset(-3.0, -3.0)
+        };
+        self.pieces().map(around).collect()
+    }
+
     pub(crate) fn length(&self) -> f32 {
         self.pieces().map(|(.., length)| length).sum()
     }
