@@ -44,7 +44,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::answers::{Presses, ReaderRecord};
 use zablab_lab::navigation::{Address, Event, History, LabOptions, Ui};
-use zablab_lab::{Action, Activity, Lab, ScreenKind, Series, Shared, Surroundings};
+use zablab_lab::{Action, Activity, Button, Lab, ScreenKind, Series, Shared, Surroundings};
 
 use self::bundled_lesson::AwaitedLesson;
 use self::editing::Editing;
@@ -331,7 +331,21 @@ impl App {
         }
         drop(lab);
         self.follow_map();
+        self.follow_names();
         self.report_place();
+    }
+
+    /// The panels and the timeline know only the script's names, so the stage follows them.
+    fn follow_names(&self) {
+        let lab = &self.session.lab;
+        let has_timeline = self.story.shows_timeline()
+            && self.session.place.ui == Ui::Story
+            && self
+                .controls(&lab.borrow())
+                .buttons
+                .offers(Button::HideTimeline);
+        lab.borrow_mut()
+            .use_script_names(has_timeline || self.session.place.ui.view() == "full");
     }
 
     fn has_article(&self, lab: &Lab) -> bool {

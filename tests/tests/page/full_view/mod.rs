@@ -7,6 +7,7 @@ mod disk_pane;
 mod disks;
 mod faults;
 mod inspect;
+mod like_the_story;
 mod long_flow;
 mod motion;
 mod parcels;

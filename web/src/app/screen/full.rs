@@ -282,6 +282,7 @@ impl FullView<'_> {
             }
             false => caption(context, lab, frame, story),
         };
+        let text = html! { <>{ text }{ self.screen.names_note() }</> };
         match self.screen.session.shows_stage() {
             true => html! { <div data-kind="caption" data-id="move">{ text }</div> },
             false => text,

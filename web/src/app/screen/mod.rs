@@ -115,7 +115,16 @@ impl RenderState<'_> {
     /// The space-time diagram, throttled during playback.
     fn timeline(&self) -> Html {
         let (id, _) = Panel::Time.names();
-        self.session.time.pane(id, || self.space_time())
+        let diagram = self.session.time.pane(id, || self.space_time());
+        html! { <>{ diagram }{ self.names_note() }</> }
+    }
+
+    fn names_note(&self) -> Html {
+        html! {
+            if let Some(note) = self.lab.names_note() {
+                <p class="names-note">{ note.get(self.context.lang) }</p>
+            }
+        }
     }
 
     fn space_time(&self) -> Html {

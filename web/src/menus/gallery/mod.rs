@@ -23,19 +23,18 @@ use zablab_book::site::catalogue::questions_title;
 use zablab_lab::navigation::Overlay;
 use zablab_lab::practice::is_sought;
 use zablab_lab::search::PageTool;
-use zablab_view::{Lang, Text};
+use zablab_view::Lang;
 
 use self::courses::Courses;
 use self::gallery_words::Word;
 use self::sandbox::Sandbox;
-use crate::base::words::Word as PageWord;
 use crate::browser::focus::{find_all, focus, focus_on};
 use crate::browser::listen::is_composing;
 use crate::browser::styles;
 use crate::menus::header::{Header, Word as HeaderWord};
 use crate::sources::lesson_source::bundled;
 use crate::widgets::context::{Layout, PageContext, use_page_context};
-use crate::widgets::destination::{Destination, in_this_tab};
+use crate::widgets::destination::Destination;
 use crate::widgets::icon::Icon;
 use crate::widgets::sheet::{Sheet, use_controlled_sheet};
 

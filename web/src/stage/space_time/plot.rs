@@ -211,9 +211,9 @@ impl Props {
                             <g class={classes!(dim)}>
                                 <path class="df" d={if axis.down { "M-5 0H5" } else { "M0-5V5" }} />
                                 if axis.down {
-                                    <text class="dn" x="8" y="11">{ zxid.counter }</text>
+                                    <text class="dn" x="8" y="11">{ zxid.to_string() }</text>
                                 } else {
-                                    <text class="dn" x="-5" y=".5">{ zxid.counter }</text>
+                                    <text class="dn" x="-5" y=".5">{ zxid.to_string() }</text>
                                 }
                             </g>
                         },

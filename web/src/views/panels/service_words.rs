@@ -270,13 +270,12 @@ pub(super) fn who_was_told(lang: Lang, row: &LedgerRow) -> String {
 /// The outcome of a write as a short label.
 pub(super) fn fate(lang: Lang, row: &LedgerRow) -> &'static str {
     match (row.fate, row.told.is_some()) {
-        (Fate::Kept, true) => lang.pick("kept", "已保留"),
-        (Fate::Kept, false) => lang.pick("took effect", "已生效"),
+        (Fate::Kept, _) => lang.pick("committed", "已提交"),
         (Fate::AtRisk, _) => lang.pick("at risk", "有风险"),
         (Fate::Open | Fate::OnItsWay, _) => lang.pick("undecided", "未定"),
         (Fate::Lost(Gone::Declared), _) => lang.pick("given up", "已放弃"),
         (Fate::Lost(_), true) => lang.pick("LOST", "丢失"),
-        (Fate::Lost(_), false) => lang.pick("done, then lost", "曾生效，已丢失"),
+        (Fate::Lost(_), false) => lang.pick("committed, then lost", "曾提交，已丢失"),
         (Fate::Dropped(_), _)
             if !row.applied.is_empty()
                 || row.slots.iter().any(|slot| slot.state == CellState::Stray) =>
@@ -296,7 +295,8 @@ pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
         Fate::NotSent => return Word::NotSent.get(lang).to_owned(),
         Fate::OnItsWay => return Word::OnItsWay.get(lang).to_owned(),
         Fate::NeverProposed => return Word::NeverProposed.get(lang).to_owned(),
-        Fate::Kept | Fate::AtRisk => vec![lang.pick("committed", "已提交").to_owned(), disks],
+        Fate::Kept => vec![disks],
+        Fate::AtRisk => vec![lang.pick("committed", "已提交").to_owned(), disks],
         Fate::Open => vec![lang.pick("not committed", "未提交").to_owned(), disks],
         // A concurrent write overwrote this one. It is lost although its record stays in the log, so list no disks.
         Fate::Lost(Gone::Displaced) => return Word::Displaced.get(lang).to_owned(),

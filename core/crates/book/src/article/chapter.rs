@@ -263,7 +263,11 @@ impl Sections<'_> {
                     "on disk: it survives a power loss",
                     "已落盘：断电也不会丢",
                 ),
-                entry("committed", "final", "已生效"),
+                entry(
+                    "committed",
+                    "committed: a majority has confirmed it",
+                    "已提交：已有过半确认",
+                ),
             ])
         })
     }

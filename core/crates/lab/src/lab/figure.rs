@@ -34,6 +34,7 @@ impl Storyboard {
         let (position, mut lab) = (lab.position(), lab.clone());
         lab.player.clock.pause();
         lab.jobs.cancel();
+        lab.use_script_names(false);
         lab.ask_questions(true);
         lab.player.stage_at(position);
         controls::settle(&mut lab.player);

@@ -104,6 +104,13 @@ impl Lab {
         controls::show_stage(&mut self.player, shown);
     }
 
+    /// Makes the stage and its sentences say `a` and `e1·6`, as the panels and the timeline do,
+    /// where the open lesson would say `You` and `6`.
+    #[doc(hidden)]
+    pub fn use_script_names(&mut self, uses: bool) {
+        controls::use_script_names(&mut self.player, uses);
+    }
+
     /// Forgets all answers, so that the lesson's questions are asked again.
     pub fn forget_answers(&mut self) {
         questions::reopen_all(&mut self.player);

@@ -287,6 +287,16 @@ impl Lab {
         self.invariants()
     }
 
+    /// Says which clients the author's text means, while the stage has the script's names.
+    #[doc(hidden)]
+    pub fn names_note(&self) -> Option<Text> {
+        let people = self.player.run.lesson()?.guide.as_ref()?.client_names();
+        let pair = |(id, name): &(String, Text)| text!("“{name}” is client {id}", "“{name}”是客户端 {id}"; name, id);
+        let pairs = Text::joined(people.iter().map(pair), ", ", "，");
+        (self.player.reader.uses_script_names && !people.is_empty())
+            .then(|| text!("In the lesson’s text, {pairs}.", "课文中的{pairs}。"; pairs))
+    }
+
     /// The earlier name of [`Lab::story_view`], kept for compatibility.
     pub fn telling(&self) -> StoryView {
         self.story_view()

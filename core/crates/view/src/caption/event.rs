@@ -183,7 +183,7 @@ pub(super) fn sentence(caption: &Caption) -> Phrase {
             error,
         } => match (error, zxid) {
             (ErrorCode::Ok, Some(zxid)) => phrase!(
-                "{server} answers {client}: {zxid} is done.", "{server} 响应{client}：{zxid} 已完成。";
+                "{server} answers {client}: {zxid} is committed.", "{server} 响应{client}：{zxid} 已提交。";
                 server, client = Phrase::client(client), zxid = z(*zxid)
             ),
             (ErrorCode::Ok, None) => {

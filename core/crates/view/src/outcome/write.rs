@@ -111,10 +111,10 @@ impl<'a> WriteOutcome<'a> {
             (Fate::Lost(_) | Fate::Dropped(_) | Fate::NeverProposed, _) => {
                 phrase!("The write is lost.", "写入丢了。")
             }
-            (Fate::Kept, Told::Ok(_)) => phrase!("The write is done.", "写入成功。"),
+            (Fate::Kept, Told::Ok(_)) => phrase!("The write is committed.", "写入已提交。"),
             (Fate::Kept, _) => phrase!(
-                "The write is done, without an OK.",
-                "写入已生效，只是没有得到响应。"
+                "The write is committed, without an OK.",
+                "写入已提交，只是没有得到响应。"
             ),
             (Fate::AtRisk, _) => phrase!(
                 "The write is committed, but it can still be lost.",

@@ -1,5 +1,6 @@
 //! The picture in words: a table with a row for each server, client and backup.
 
+use super::facts::state::RecordLook;
 use super::layout::rows::{ROWS_MAX, Rows};
 use super::marks::{Pile, client_status, role_words, store_words};
 use super::shot::Shot;
@@ -51,7 +52,14 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
             .filter(|it| !it.is_gone && !outline.story.is_bare && !shot.overlay.is_quiet);
         memory.extend(znodes.map(|it| format!("{} {}", it.path, it.value)));
         for stack in Pile::of(scene, (server, activity), &rows).stacks {
-            let look = stack.state(outline.story.is_bare, lang)[0];
+            // A beginner meets the word "committed" only with the lesson's own write.
+            let is_older = outline.story.is_bare
+                && matches!(stack.look, RecordLook::Committed | RecordLook::Applied)
+                && stack.last() <= Some(outline.settled);
+            let look = match is_older {
+                true => lang.pick("older writes", "更早的写入"),
+                false => stack.state(outline.story.is_bare, lang)[0],
+            };
             let said = format!(
                 "{} {}",
                 stack.number(outline.zxids())[0],

@@ -169,11 +169,8 @@ pub(crate) const fn look(
             lang.pick("committed, not on disk", "已提交，未落盘"),
             lang.pick("committed", "已提交"),
         ),
-        RecordLook::Committed | RecordLook::Applied if is_bare => {
-            (lang.pick("final", "已生效"), "")
-        }
-        RecordLook::Committed => (lang.pick("committed", "已提交"), ""),
-        RecordLook::Applied => (lang.pick("applied", "已应用"), ""),
+        RecordLook::Applied if !is_bare => (lang.pick("applied", "已应用"), ""),
+        RecordLook::Committed | RecordLook::Applied => (lang.pick("committed", "已提交"), ""),
         RecordLook::InSnapshot => (
             lang.pick("in the snapshot", "在快照里"),
             lang.pick("snapshot", "快照"),

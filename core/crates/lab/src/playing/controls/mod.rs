@@ -96,6 +96,19 @@ pub(crate) fn show_stage(player: &mut Player, shown: bool) {
     }
 }
 
+pub(crate) fn use_script_names(player: &mut Player, uses: bool) {
+    // Without a guide, there are no other names.
+    let uses = uses && player.run.lesson().is_some_and(|it| it.guide.is_some());
+    if std::mem::replace(&mut player.reader.uses_script_names, uses) == uses {
+        return;
+    }
+    if player.staging().is_some() {
+        player.rebuild_stage(player.position());
+    }
+    player.status.mark_changed();
+    settle(player);
+}
+
 /// Shows a notice for the breakpoint that is hit at this step. Returns false if there is none.
 fn say_breakpoint(player: &mut Player, steps: u64) -> bool {
     let Some(hit) = player.breakpoints.hit_at(player.run.branch(), steps) else {

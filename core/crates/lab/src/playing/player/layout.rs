@@ -47,20 +47,13 @@ impl Player {
         }
     }
 
-    pub(crate) fn switch_layout(&mut self, layout: StageLayout) {
-        // Choosing the lesson's own layout lets its later chapters choose again.
-        let before = self.reader.chosen_layout.take();
-        self.reader.chosen_layout = Some(layout).filter(|it| *it != self.layout());
-        if self.reader.chosen_layout == before || self.staging().is_none() {
-            return;
-        }
+    /// Builds the moves anew, and lets playback go on to where it was heading.
+    pub(crate) fn rebuild_stage(&mut self, here: MovePosition) {
         if self.pace() == Pace::Writing {
             self.stage_moment(false);
             return;
         }
         let (end, was_playing) = (self.end_of_way(), self.clock.is_playing());
-        let is_between_stops = self.staging().is_some_and(|it| !it.is_at_stop());
-        let here = MovePosition::after(self.run.at());
         if let Some((_, last)) = self.stage_way(here, end.unwrap_or(here.steps)) {
             self.clock
                 .start(PlayRange::ToMove(last), PictureTimer::animated(0, 0));
@@ -68,6 +61,18 @@ impl Player {
                 self.clock.pause();
             }
         }
+    }
+
+    pub(crate) fn switch_layout(&mut self, layout: StageLayout) {
+        // Choosing the lesson's own layout lets its later chapters choose again.
+        let before = self.reader.chosen_layout.take();
+        self.reader.chosen_layout = Some(layout).filter(|it| *it != self.layout());
+        if self.reader.chosen_layout == before || self.staging().is_none() {
+            return;
+        }
+        let is_between_stops =
+            self.pace() != Pace::Writing && self.staging().is_some_and(|it| !it.is_at_stop());
+        self.rebuild_stage(MovePosition::after(self.run.at()));
         if is_between_stops
             && self.place().chapters().next().is_none()
             && let Some(staging) = self.staging_mut()

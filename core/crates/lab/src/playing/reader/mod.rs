@@ -67,6 +67,8 @@ pub(crate) struct ReaderState {
     left_at: Option<LeftAt>,
     /// The layout of the stage that the reader has chosen instead of the lesson's.
     pub(crate) chosen_layout: Option<StageLayout>,
+    /// Whether clients and writes are named as in the panels, instead of as in the lesson.
+    pub(crate) uses_script_names: bool,
     /// A summary of what the reader's own commands caused, such as a lost write, as of the last pause.
     consequence: Option<RunResult>,
 }

@@ -31,6 +31,12 @@ impl StageInput<'_> {
         };
         if let Some(lesson) = &source.guide {
             story.people = lesson.client_names();
+            // The clients stay in the list, because it also decides which of them are drawn.
+            if self.reader.uses_script_names {
+                for (id, name) in &mut story.people {
+                    *name = Text::same(&*id);
+                }
+            }
             story.backups = lesson.backups.clone();
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
         }
@@ -74,6 +80,7 @@ impl StageInput<'_> {
         // The epoch part of zxids is never hidden while two runs are compared. One of them may reach a second epoch, and both
         // must format zxids alike.
         story.hides_epoch = lesson.is_some()
+            && !self.reader.uses_script_names
             && !self.beside.is_shown()
             && !story.shows_epochs
             && !texts.contains('·');

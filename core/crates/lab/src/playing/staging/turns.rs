@@ -45,6 +45,7 @@ struct TurnsKey {
     lesson: Option<Arc<Lesson>>,
     branch: usize,
     digest: u64,
+    uses_script_names: bool,
     /// `None` if only the servers are shown.
     layouts: Option<Layouts>,
     /// The number of steps of the main run before any unanswered question, which limits how far the side-by-side run is
@@ -69,6 +70,7 @@ impl TurnsKey {
         Self {
             lesson: run.lesson().cloned(),
             branch: run.shown(),
+            uses_script_names: reader.uses_script_names,
             layouts: Some(reader.layouts(run, &branch.whole().timeline))
                 .filter(Layouts::has_clients),
             digest: branch.whole().timeline.world().digest(),

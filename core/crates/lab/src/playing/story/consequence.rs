@@ -254,12 +254,15 @@ fn worded(player: &Player, sentences: &[Phrase]) -> Consequence {
     }
 }
 
-/// Uses the lesson's names for its clients and backups.
+/// Names clients, backups and writes as the stage does.
 fn in_words(player: &Player, sentences: &[Phrase]) -> Text {
     let guide = player.run.lesson().and_then(|it| it.guide.as_ref());
     let people = guide.map(|it| it.client_names()).unwrap_or_default();
-    let mut wording = Wording::default();
-    wording.people = &people;
+    let shot = player.staging().and_then(|staging| staging.shot());
+    let mut wording = Wording::new(shot.map(|shot| shot.notation()).unwrap_or_default());
+    if !player.reader.uses_script_names {
+        wording.people = &people;
+    }
     wording.backups = guide.map(|guide| &guide.backups[..]).unwrap_or_default();
     joined(sentences.iter().map(|sentence| sentence.worded(&wording)))
 }

@@ -77,7 +77,7 @@ fn a_lost_ack_breaks_its_connection() {
         .rfind(|thing| thing.name.contains("ACK"));
     let said = press(&mut lab, &ack.expect("it is drawn").target, "what-if-lost");
     assert!(
-        said.starts_with("The ACK from S2 to S3 is lost. The write is done. TCP"),
+        said.starts_with("The ACK from S2 to S3 is lost. The write is committed. TCP"),
         "{said}"
     );
     assert!(said.contains("S2 had to reconnect to S3"), "{said}");

@@ -102,7 +102,7 @@ fn the_seat_goes_to_the_side_with_a_majority() {
     let mut lab = free("two-leaders", "one-leader", "partition, crash");
     press(&mut lab, Tool::Network, 1);
     lab.dispatch(SEND);
-    assert_eq!(consequence(&lab), "The write is done.");
+    assert_eq!(consequence(&lab), "The write is committed.");
 
     let mut lab = free("two-leaders", "one-leader", "partition, crash");
     press(&mut lab, Tool::Network, 3);
@@ -147,7 +147,7 @@ fn two_empty_disks_take_everything_with_them() {
 #[test]
 #[ignore = "slow"]
 fn who_starts_first_decides_what_a_backup_costs() {
-    for (order, wanted) in [([1, 2, 3], WON), ([1, 3, 2], "The write is done.")] {
+    for (order, wanted) in [([1, 2, 3], WON), ([1, 3, 2], "The write is committed.")] {
         let mut lab = free("backup", "no-effect", "crash, restore");
         for server in 1..=3 {
             press(&mut lab, Tool::Power, server);

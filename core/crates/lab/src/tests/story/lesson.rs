@@ -148,7 +148,10 @@ fn a_fault_of_the_readers_own_is_told_with_what_it_did() {
     lab.dispatch(Action::BackToLesson);
     let told = lab.story_view();
     assert_eq!((told.number, told.own), (6, false));
-    assert_eq!(consequence(&broken(1_800_000, 2)), "The write is done.");
+    assert_eq!(
+        consequence(&broken(1_800_000, 2)),
+        "The write is committed."
+    );
 }
 
 #[test]

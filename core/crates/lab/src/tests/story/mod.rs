@@ -13,6 +13,7 @@ mod map_lessons;
 mod menus;
 mod moves;
 mod names;
+mod one_name;
 mod own_run;
 mod slides;
 mod splits;

@@ -67,7 +67,7 @@ fn the_first_lesson_names_each_part_of_the_mechanism_in_order() {
         "silence 2 s",
         "vote for S2",
         "elected",
-        "final",
+        "committed",
     ];
     while forward(&mut lab) {
         seen.extend(

@@ -164,7 +164,7 @@ fn the_leader_lives_whenever_a_follower_is_cut_off_before_its_crash_is_shown() {
         act(&mut lab, crash(2, CrashKind::Power));
         let said = said(&lab);
         assert!(
-            said.starts_with("S2 loses power. The write is done.")
+            said.starts_with("S2 loses power. The write is committed.")
                 && said.contains("Your client got the OK for /orders/3 after"),
             "{said}"
         );
@@ -231,7 +231,7 @@ fn a_stuck_ensemble_says_what_is_missing_and_then_how_long_it_was_stuck() {
     act(&mut lab, Command::Restart(ServerId(3)));
     assert_eq!(
         consequence(&lab),
-        "S3 is started again. The write is done, without an OK."
+        "S3 is started again. The write is committed, without an OK."
     );
     assert!(
         said(&lab).contains("Writes were unavailable for"),
@@ -260,7 +260,7 @@ fn the_end_of_the_lesson_is_told_only_when_no_question_is_open() {
     while forward(&mut lab) {}
     assert_eq!(
         in_lesson(&mut lab).as_deref(),
-        Some("The write is done, without an OK.")
+        Some("The write is committed, without an OK.")
     );
 }
 

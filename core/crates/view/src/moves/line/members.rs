@@ -51,8 +51,8 @@ impl LineContext<'_> {
         let actors = &self.actors;
         Some(match subject {
             MoveSubject::Activate { word, leader, next } if leader == next => phrase!(
-                "{word} from {leader} makes the change final, so {who} by {list} alone.",
-                "{leader} 的 {word} 表示变更已成定局，{who} 从此只按 {list} 计数。";
+                "{word} from {leader} commits the change, so {who} by {list} alone.",
+                "{leader} 的 {word} 表示变更已提交，{who} 从此只按 {list} 计数。";
                 word = word.to_ascii_uppercase(), leader, who = actors.with("now counts", "now count"),
                 list = list(&self.facts.lists.as_ref()?.after.active.ensemble)
             ),

@@ -200,8 +200,8 @@ impl LineContext<'_> {
                 senders, leader, writes
             ),
             (MoveSubject::Commit(leader), _) => phrase!(
-                "COMMIT from {leader} makes {writes} final, so {who} {it} to the tree.",
-                "{leader} 的 COMMIT 表示 {writes} 已成定局，所以 {who} 把{it}应用到数据树。";
+                "{leader} has committed {writes} (COMMIT), so {who} {it} to the tree.",
+                "{leader} 的 COMMIT 表示 {writes} 已提交，所以 {who} 把{it}应用到数据树。";
                 leader, writes, it, who = self.actors.with("applies", "apply")
             ),
             (MoveSubject::Inform(leader), _) => phrase!(

@@ -297,7 +297,11 @@ impl Outline {
     /// How the line of a move agrees with the names and zxids on the stage.
     pub(crate) fn wording(&self) -> Wording<'_> {
         let mut wording = Wording::new(self.only_epoch.map_or(Notation::Page, Notation::Write));
-        (wording.people, wording.backups) = (&self.story.people, &self.story.backups);
+        // A sentence would otherwise call client a "a’s client".
+        if self.story.people.iter().any(|(id, name)| *id != name.en) {
+            wording.people = &self.story.people;
+        }
+        wording.backups = &self.story.backups;
         wording
     }
 

@@ -1,0 +1,100 @@
+//! The full view has the header and the controls of the story view, and one name for each thing.
+
+use zablab_tests::browser::{View, in_browser};
+
+use crate::learning::story::without_motion;
+use crate::{assert_sound, of, wait_for_state};
+
+#[test]
+fn the_sandbox_keeps_its_header_and_its_controls_at_every_size() {
+    in_browser(async |site, browser| {
+        for (width, height, back) in [
+            (1366, 768, "Leave full view"),
+            (720, 450, "Back"),
+            (390, 664, "Back"),
+        ] {
+            let view = without_motion(View::sized(width, height));
+            let page = browser
+                .open(&site.page(), "s=playground-3", "", &view)
+                .await;
+            page.press("story", "full").await;
+            page.wait_until(&format!("{}?.innerText === '{back}'", of("tool", "story")))
+                .await;
+            for id in "gallery search lang share files edit theme fullscreen help".split(' ') {
+                let tool = format!("header [data-kind=tool][data-id={id}]");
+                assert_eq!(page.count(&tool).await, 1, "{width}: {id}");
+            }
+            page.press("next", "write").await;
+            page.wait_until("document.querySelector('[data-kind=consequence]') !== null")
+                .await;
+            page.press("power", "S2").await;
+            wait_for_state(&page, "S2", "down").await;
+            assert_sound(&page, &site).await;
+            page.press("tool", "story").await;
+            page.wait_until("document.documentElement.dataset.view === 'story'")
+                .await;
+            page.value("sessionStorage.clear()").await;
+        }
+    });
+}
+
+#[test]
+fn the_stage_and_the_panels_agree_on_names() {
+    in_browser(async |site, browser| {
+        for (lang, you, committed) in [("en", "You", "committed"), ("zh-CN", "你", "已提交")] {
+            let view = without_motion(View::sized(1366, 768).lang(lang));
+            let page = browser
+                .open(
+                    &site.page(),
+                    "s=leader-dies&ui=story",
+                    "at=beat:copies",
+                    &view,
+                )
+                .await;
+            let shows = async |client: &str, write: &str| {
+                page.wait_until(&format!(
+                    "['{client}', 'ACK {write}'].every(label => [...document.querySelectorAll(\
+                     '[data-kind=stage] text')].some(it => it.textContent === label))"
+                ))
+                .await;
+            };
+            shows(you, "6").await;
+            page.press("story", "full").await;
+            shows("a", "e1·6").await;
+            assert!(page.text("[data-kind=write]").await.contains(committed));
+            let others = "/final|done|kept|已生效|已保留|已完成/.test(document.body.innerText)";
+            assert_eq!(page.value(others).await, false);
+            page.press("tool", "story").await;
+            shows(you, "6").await;
+            page.press("story", "more").await;
+            shows("a", "e1·6").await;
+            page.press("story", "less").await;
+            shows(you, "6").await;
+        }
+    });
+}
+
+/// JavaScript for whether any wire passes under the button that leads to the client's view.
+const COVERS_A_WIRE: &str =
+    "(box => [...document.querySelectorAll('.stage .connection')].some(wire =>
+    Array.from({ length: wire.getTotalLength() }, (_, at) => wire.getPointAtLength(at))
+        .map(it => it.matrixTransform(wire.getScreenCTM()))
+        .some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom))
+)(document.querySelector('[data-kind=layout]').getBoundingClientRect())";
+
+#[test]
+fn on_a_low_stage_the_button_for_the_clients_view_covers_no_wire() {
+    in_browser(async |site, browser| {
+        for query in ["s=sandbox-5&ui=story", "s=playground-5&ui=story"] {
+            let view = without_motion(View::sized(1366, 768));
+            let page = browser.open(&site.page(), query, "", &view).await;
+            page.press("story", "more").await;
+            page.wait_until("document.querySelector('.stage').viewBox.baseVal.height < 400")
+                .await;
+            page.wait_until(&format!("!{COVERS_A_WIRE}")).await;
+            page.press("story", "less").await;
+            page.wait_until("!document.querySelector('.timeline')")
+                .await;
+        }
+    });
+}
