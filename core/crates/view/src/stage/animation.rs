@@ -13,7 +13,7 @@ use super::facts::sends::DeliveryState;
 use super::layout::columns::StageColumns;
 use super::layout::geometry::{Area, Coarse, area, point};
 use super::layout::plan::StagePlan;
-use super::marks::{self, Entrance};
+use super::marks::{self, Entrance, Layer};
 use super::shot::Shot;
 use super::svg::{Label, Picture};
 use super::timing::{CHANGE, HANDOVER, LEAD, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
@@ -40,7 +40,8 @@ pub struct Animation {
 impl Animation {
     pub(crate) fn of(shot: &Shot, size: (f32, f32), lang: Lang) -> Self {
         let (outline, overlay) = (&*shot.outline, &shot.overlay);
-        let plan = StagePlan::new(outline, shot.needs(), size, lang);
+        let mut plan = StagePlan::new(outline, shot.needs(), size, lang);
+        plan.is_interactive = shot.is_interactive;
         let columns = StageColumns::of(&plan, &shot.after, outline);
         let drawn = |plan: &StagePlan, columns: &StageColumns, scene: &Scene| {
             drawn(marks::of(plan, columns, scene, (outline, overlay)), plan)
@@ -51,7 +52,7 @@ impl Animation {
         );
         let labels: Vec<Label> = after.iter().flat_map(|it| it.labels.clone()).collect();
         let wires = wires::of(
-            &shot.after.sends,
+            (&shot.before, &shot.after),
             (&plan, &columns),
             (outline, &timing),
             &labels,
@@ -129,8 +130,19 @@ impl Animation {
         } else {
             (&self.changes, ms as f32 - self.pan_ms())
         };
+        let mut waiting = Vec::new();
         for change in changes {
-            change.at(time, is_panning, &self.plan, &mut groups);
+            let is_message = change.layer() == Some(Layer::Message);
+            change.at(
+                time,
+                is_panning,
+                &self.plan,
+                if is_message {
+                    &mut waiting
+                } else {
+                    &mut groups
+                },
+            );
         }
         let time = ms as f32 - self.pan_ms();
         let mut wires: Vec<_> = self
@@ -139,6 +151,9 @@ impl Animation {
             .map(|it| it.at(time, self.plan.width))
             .collect();
         for layer in 0..3 {
+            if layer == 2 {
+                groups.append(&mut waiting);
+            }
             groups.extend(wires.iter_mut().filter_map(|it| it[layer].take()));
         }
         Picture {

@@ -97,6 +97,11 @@ impl Animation {
         let places = ys.map(|y| Area::around(point(x, y), height * 2.4, height));
         let is_free = |it: &Area| {
             it.y >= 0.0
+                && !self
+                    .columns
+                    .clients
+                    .iter()
+                    .any(|seat| seat.area.overlaps(*it))
                 && !labels
                     .iter()
                     .any(|label| label.area.overlaps(it.inset(-3.0, 1.0)))

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use super::draw::{RecordBox, Shape};
 use super::layout::geometry::{Area, Coarse, Fine, mix, point, within};
 use super::layout::plan::StagePlan;
-use super::marks::{Entrance, Mark};
+use super::marks::{Entrance, Layer, Mark};
 use super::svg::{Label, SvgGroup};
 use super::timing::HANDOVER;
 use zablab_store::base::Order;
@@ -92,7 +92,7 @@ pub(crate) fn paired(before: Vec<RenderedMark>, after: Vec<RenderedMark>) -> Vec
             .flatten()
             .map(|it| change(Some(it), None)),
     );
-    changes.order_by_key(|it| it.to.as_ref().or(it.from.as_ref()).map(|it| it.mark.layer));
+    changes.order_by_key(MarkChange::layer);
     changes
 }
 
@@ -114,6 +114,10 @@ impl RenderedMark {
             key: Rc::clone(&self.mark.key),
             attributes: Vec::from_iter(self.mark.zxids.clone().map(|it| ("data-zxids", it))),
             content: Rc::clone(&self.content),
+        };
+        let group = match &self.mark.shape {
+            Shape::Tag(tag) if let Some(word) = tag.word => group.with("data-name", word),
+            _ => group,
         };
         match &self.mark.data {
             Some((kind, id, "")) => group.with("data-kind", kind).with("data-id", id),
@@ -157,6 +161,13 @@ impl RenderedMark {
 }
 
 impl MarkChange {
+    pub(crate) fn layer(&self) -> Option<Layer> {
+        self.to
+            .as_ref()
+            .or(self.from.as_ref())
+            .map(|it| it.mark.layer)
+    }
+
     pub(crate) fn differs(&self) -> bool {
         self.from.as_ref().map(|it| &it.content) != self.to.as_ref().map(|it| &it.content)
     }

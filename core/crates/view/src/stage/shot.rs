@@ -82,6 +82,7 @@ impl Shot {
     pub fn at_rest(&self) -> Self {
         let mut scene = Scene::clone(&self.after);
         scene.sends.clear();
+        scene.waiting.retain(|it| it.left.is_some());
         for activity in &mut scene.activities {
             (activity.forces, activity.times_out) = (false, false);
         }
@@ -111,6 +112,8 @@ impl Shot {
             }
         }
         (outline.has_counts, outline.has_hints) = (false, false);
+        scene.waiting.clear();
+        outline.has_delays = false;
         let after = Arc::new(scene);
         let mut shot = Self {
             line: Text::default(),

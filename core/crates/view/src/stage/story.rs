@@ -125,6 +125,7 @@ pub struct Story {
     /// Whether the lesson mentions data trees. If so, a server without znodes gets a label that says its tree is empty.
     pub shows_trees: bool,
     /// Whether the backup vault is drawn even before the first backup exists, so that the user can click it.
+    /// The picture is then laid out as a sandbox, in which znodes have fixed places.
     pub shows_vault: bool,
     /// Whether some explanation draws a bracket below the servers that it refers to, which needs space there.
     pub has_brackets: bool,
@@ -160,6 +161,10 @@ impl Default for Story {
 impl Story {
     /// The word in a chapter's `show` setting that labels servers and votes with their election rounds, in the whole lesson.
     pub const ROUNDS: &str = "rounds";
+
+    pub(crate) const fn is_sandbox(&self) -> bool {
+        self.shows_vault
+    }
 
     pub(crate) fn shows_rounds(&self) -> bool {
         let mut words = self.pointed.iter().flat_map(|(_, words)| words);

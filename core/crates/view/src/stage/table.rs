@@ -2,7 +2,7 @@
 
 use super::facts::state::RecordLook;
 use super::layout::rows::{ROWS_MAX, Rows};
-use super::marks::{Pile, client_status, role_words, store_words};
+use super::marks::{Pile, client_status, delay_words, role_words, store_words};
 use super::shot::Shot;
 use super::vault_table;
 use super::words;
@@ -133,6 +133,19 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
         let row = [who.to_owned(), list(said), String::new(), String::new()];
         table.rows.push(row.into());
     };
+    for line in &scene.waiting {
+        let names = line
+            .sends
+            .iter()
+            .map(|it| format!("{} {}", it.name.get(lang), outline.label(&it.about, lang)));
+        let [from, to] = [line.ends.0, line.ends.1].map(|it| scene.name_of(it));
+        add(
+            &format!("{from} → {to}"),
+            names
+                .chain([outline.label(&delay_words(line)[0], lang)])
+                .collect(),
+        );
+    }
     for site in &outline.sites {
         let servers = scene
             .state

@@ -9,15 +9,19 @@ use super::layout::geometry::{Area, area, point};
 use super::layout::outline::Outline;
 use super::layout::plan::{Metrics, StagePlan};
 use super::layout::width::bold;
-use super::svg::{Canvas, TextAnchor};
+use super::svg::{Canvas, Label, TextAnchor};
 use super::words;
 use crate::Text;
 use zablab_sim::world::Payload;
 
 /// The rounded label that shows the name of a message.
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct MessageLabel {
+    /// The type of the message, or `None` for a note that stands among messages.
+    pub(crate) word: Option<&'static str>,
+    pub(crate) is_struck: bool,
     pub(crate) hue: &'static str,
-    icon: StageIcon,
+    icon: Option<StageIcon>,
     pub(crate) text: String,
     cargo: String,
 }
@@ -51,11 +55,28 @@ impl MessageLabel {
         let cargo = send.cargo.as_ref().filter(|_| !is_short);
         let cargo = cargo.map_or_else(String::new, |it| outline.label(it, plan.lang));
         Self {
+            word: Some(send.word),
+            is_struck: false,
             hue,
-            icon,
+            icon: Some(icon),
             text,
             cargo,
         }
+    }
+
+    pub(crate) const fn note(hue: &'static str, icon: Option<StageIcon>, text: String) -> Self {
+        Self {
+            word: None,
+            is_struck: false,
+            hue,
+            icon,
+            text,
+            cargo: String::new(),
+        }
+    }
+
+    fn indent(&self, m: &Metrics) -> f32 {
+        m.tag * if self.icon.is_some() { 0.95 } else { 0.4 }
     }
 
     fn cargo_width(&self, m: &Metrics) -> f32 {
@@ -67,30 +88,45 @@ impl MessageLabel {
     }
 
     pub(crate) fn width(&self, m: &Metrics) -> f32 {
-        m.tag * 1.25 + bold(m.font).width(&self.text) + self.cargo_width(m) + 2.0
+        if self.text.is_empty() {
+            return m.tag * 1.1;
+        }
+        self.indent(m) + m.tag * 0.3 + bold(m.font).width(&self.text) + self.cargo_width(m) + 2.0
+    }
+
+    /// The whole tag counts as text, because it hides what lies below it.
+    pub(crate) fn label(&self, area: Area, m: &Metrics) -> Label {
+        Label {
+            text: self.text.clone(),
+            area,
+            size: m.font,
+        }
     }
 
     pub(crate) fn draw(&self, place: Area, is_filled: bool, m: &Metrics) -> Rc<str> {
         let mut c = Canvas::default();
-        let (y, left) = (place.center().y, place.x + m.tag * 0.95);
+        let (y, left) = (place.center().y, place.x + self.indent(m));
         let (body, inside) = if is_filled {
             ("pill-filled", "hue-paper")
         } else {
             ("", self.hue)
         };
         c.rect(place, m.tag / 2.0, &format!("pill {body} {}", self.hue));
-        c.icon(
-            self.icon.markup(),
-            point(place.x + m.tag * 0.55, y),
-            m.tag * 0.62,
-            inside,
-        );
+        if let Some(icon) = self.icon {
+            c.icon(
+                icon.markup(),
+                point(place.x + m.tag * 0.55, y),
+                m.tag * 0.62,
+                inside,
+            );
+        }
+        let struck = if self.is_struck { " text-struck" } else { "" };
         let width = bold(m.font).width(&self.text);
         c.centered(
             point(left + width / 2.0, y),
             &self.text,
             bold(m.font),
-            &format!("text-hue {inside}"),
+            &format!("text-hue {inside}{struck}"),
         );
         if !self.cargo.is_empty() {
             let cargo = area(

@@ -5,6 +5,7 @@ use super::draw::Shape;
 use super::layout::geometry::{Area, area, point, within};
 use super::layout::vault::VaultColumns;
 use super::marks::Mark;
+use super::svg::Label;
 use crate::{Lang, Target};
 use zablab_sim::world::End;
 use zablab_store::base::{Order, ServerId};
@@ -76,6 +77,13 @@ impl Animation {
                 let target = Target::Znode(server, path.to_owned());
                 (target, format!("{server}{path}"), name, own, None)
             }
+            ("message", _) if let Shape::Tag(tag) = &mark.shape => {
+                return Some(message(
+                    id.parse().ok()?,
+                    &tag.label(own, &self.plan.metrics),
+                    lang,
+                ));
+            }
             ("vault", _) => {
                 let name = lang.pick("vault", "备份库").to_owned();
                 let bottom = own.y + self.plan.metrics.tag;
@@ -128,7 +136,7 @@ impl Animation {
         let line = Area::around(point(along, self.plan.lane_y(0)), 0.0, size * 0.8);
         let signs = self
             .final_marks()
-            .filter(|it| matches!(it.shape, Shape::CutSign(..)));
+            .filter(|it| matches!(it.shape, Shape::CutSign(..) | Shape::Tag(_)));
         let mut places = [around_both(bend, line), bend].into_iter();
         places.find_map(|place| {
             let is_free = !signs.clone().any(|it| it.area.overlaps(place));
@@ -158,16 +166,19 @@ impl Animation {
 
     fn messages(&self) -> impl Iterator<Item = Pressable> {
         let lang: Lang = self.plan.lang;
-        self.wires.iter().filter_map(move |wire| {
-            let (label, id) = (wire.label()?, wire.send.id);
-            Some(Pressable {
-                target: Target::Message(id),
-                id: format!("message-{id}"),
-                name: say!(lang, "message {it}", "消息 {it}"; it = label.text),
-                area: label.area,
-                knob: None,
-            })
-        })
+        self.wires
+            .iter()
+            .filter_map(move |wire| Some(message(wire.send.id, wire.label()?, lang)))
+    }
+}
+
+fn message(id: u64, label: &Label, lang: Lang) -> Pressable {
+    Pressable {
+        target: Target::Message(id),
+        id: format!("message-{id}"),
+        name: say!(lang, "message {it}", "消息 {it}"; it = label.text),
+        area: label.area,
+        knob: None,
     }
 }
 

@@ -5,7 +5,8 @@
 
 use std::rc::Rc;
 
-use super::draw::StageIcon;
+use super::draw::{StageIcon, arrowhead};
+use super::facts::scene::Scene;
 use super::facts::sends::{DeliveryState, Send};
 use super::layout::bundles::{bundles, lanes_needed};
 use super::layout::columns::StageColumns;
@@ -39,9 +40,9 @@ pub(crate) struct Wire {
     resting: Option<(Rc<str>, Label)>,
 }
 
-/// Lays out the arrows for `sends`. `taken` are the texts that the arrows' labels must not cover.
+/// Lays out the arrows of `scene`. `taken` are the texts that the arrows' labels must not cover.
 pub(crate) fn of(
-    sends: &[Send],
+    (before, scene): (&Scene, &Scene),
     (plan, columns): (&StagePlan, &StageColumns),
     (outline, timing): (&Outline, &Timing),
     taken: &[Label],
@@ -51,11 +52,15 @@ pub(crate) fn of(
         return wires;
     }
     let mut taken: Vec<Area> = taken.iter().map(|it| it.area).collect();
+    let order = outline.drawn_in(scene);
+    let mut sends = scene.sends.clone();
+    sends.retain(|it| !scene.holds_up(it));
+    // Delayed messages have the highest lane to themselves.
+    let lanes = (plan.lanes - usize::from(!scene.waiting.is_empty())).max(1);
     // Omit the messages left over from an earlier animation if there are too few lanes (horizontal tracks for arrows).
-    let has_room = lanes_needed(sends, &outline.order) <= plan.lanes;
-    let sends = sends.iter().filter(|it| has_room || !it.is_earlier);
-    let sends: Vec<Send> = sends.cloned().collect();
-    let bundles = bundles(&sends, &outline.order, plan.lanes);
+    let has_room = lanes_needed(&sends, &order) <= plan.lanes;
+    sends.retain(|it| has_room || !it.is_earlier);
+    let bundles = bundles(&sends, &order, lanes);
     let mut members: Vec<std::ops::Range<usize>> = Vec::new();
     for bundle in &bundles {
         let first = wires.len();
@@ -80,6 +85,11 @@ pub(crate) fn of(
                 .map(|(send, route)| Wire::new(send, route, (plan, columns), outline)),
         );
         members.push(first..wires.len());
+    }
+    // A message that has waited goes on from its place beside the receiver.
+    for wire in wires.iter_mut().filter(|it| before.holds_up(&it.send)) {
+        let stop = wire.distances.1;
+        wire.distances.0 = (stop - 2.0 * wire.flying.1).max(stop * HALFWAY);
     }
     for (phase, (start, flight)) in timing.phases.into_iter().enumerate() {
         let own = wires
@@ -223,12 +233,7 @@ fn name(
                 taken,
             ) {
                 taken.push(place);
-                let label = Label {
-                    text: tag.text.clone(),
-                    area: place,
-                    size: m.font,
-                };
-                wire.resting = Some((tag.draw(place, is_under_way, m), label));
+                wire.resting = Some((tag.draw(place, is_under_way, m), tag.label(place, m)));
                 break;
             }
         }
@@ -290,7 +295,6 @@ impl Wire {
         ));
         match send.course {
             DeliveryState::Arrives | DeliveryState::UnderWay => {
-                let tip = route.to;
                 if send.course == DeliveryState::UnderWay {
                     end.path(&route, &format!("flow flow-ahead {}", tag.hue));
                 }
@@ -299,18 +303,7 @@ impl Wire {
                 } else {
                     "pill"
                 };
-                let (size, back) = (m.either(12.0, 8.0), route.at(length - m.either(12.0, 8.0)));
-                let (dx, dy) = ((tip.x - back.x) * 0.55, (tip.y - back.y) * 0.55);
-                let tip = point(tip.x + dx / size * 4.0, tip.y + dy / size * 4.0);
-                end.line(
-                    &[
-                        tip,
-                        point(back.x - dy, back.y + dx),
-                        point(back.x + dy, back.y - dx),
-                        tip,
-                    ],
-                    &format!("{class} {}", tag.hue),
-                );
+                arrowhead(&mut end, &route, &format!("{class} {}", tag.hue), m);
             }
             DeliveryState::Lost => {
                 end.circle(tip, m.tag * 0.42, "fill-paper");

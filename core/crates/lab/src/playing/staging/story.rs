@@ -19,7 +19,10 @@ impl StageInput<'_> {
     /// Returns what the stage should name, highlight and show. `timeline` belongs to the main run or to the run that is shown
     /// beside it for comparison.
     pub(super) fn stage_story(&self, timeline: &Timeline) -> Story {
-        let mut story = Story::default();
+        let mut story = Story {
+            shows_vault: self.reader.is_sandbox(self.run),
+            ..Story::default()
+        };
         let Some(source) = self.run.lesson() else {
             return story;
         };

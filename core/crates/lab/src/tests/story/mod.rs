@@ -15,6 +15,7 @@ mod moves;
 mod names;
 mod one_name;
 mod own_run;
+mod picture;
 mod slides;
 mod splits;
 mod suggestions;

@@ -26,6 +26,7 @@ pub enum StageIcon {
     Eye,
     Chain,
     Empty,
+    Clock,
 }
 
 impl StageIcon {
@@ -58,6 +59,7 @@ impl StageIcon {
             }
             Self::Chain => r#"<path d="M-4-7a4 4 0 0 1 8 0V7a4 4 0 0 1-8 0ZM0-4V4" class="pill"/>"#,
             Self::Empty => r#"<path d="M0-8a8 8 0 1 0 .1 0M-10 10 10-10" class="pen"/>"#,
+            Self::Clock => r#"<path d="M0-11a11 11 0 1 0 .1 0M0-6V0L5 3" class="pen"/>"#,
             Self::Pause => r#"<path d="M-6-6h4V6h-4ZM2-6h4V6H2Z" class="fill-hue"/>"#,
         }
     }

@@ -19,6 +19,7 @@ use super::layout::geometry::{Area, Coarse, Fine, Point, Route, Track, area, poi
 use super::layout::plan::Metrics;
 use super::layout::width::{Font, bold, regular};
 use super::svg::{Canvas, TextAnchor};
+use super::tag::MessageLabel;
 use zablab_sim::world::End;
 
 /// The appearance of one element (a mark) of the stage. Its texts have already been chosen to fit. A `&'static str` field is
@@ -45,6 +46,13 @@ pub(crate) enum Shape {
     Arc(f32),
     /// The sign on the cut link between these ends.
     CutSign(StageIcon, (End, End)),
+    /// The arrow of delayed messages, which is solid as far as they have come. It ignores its box.
+    HeldWire {
+        route: Route,
+        reached: Option<f32>,
+        hue: &'static str,
+    },
+    Tag(MessageLabel),
     Partition,
     /// The line between memory and disk.
     Boundary,
@@ -205,6 +213,24 @@ impl Shape {
             Self::CutSign(icon, _) => {
                 c.circle(center, place.width * 0.55, "fill-paper");
                 c.icon(icon.markup(), center, place.width * 0.9, "hue-loss");
+            }
+            Self::HeldWire {
+                route,
+                reached,
+                hue,
+            } => {
+                c.path(route, &format!("flow flow-ahead {hue}"));
+                if let Some(reached) = *reached {
+                    c.write(format_args!(
+                        r#"<path d="{route}" stroke-dasharray="{} 9999" class="flow {hue}"/>"#,
+                        Coarse(reached)
+                    ));
+                    arrowhead(c, route, &format!("pill {hue}"), m);
+                }
+            }
+            Self::Tag(tag) => {
+                c.write(format_args!("{}", tag.draw(place, !tag.is_struck, m)));
+                c.labels.push(tag.label(place, m));
             }
             Self::Partition => {
                 let (step, reach) = (m.either(16.0, 11.0), m.either(6.0, 3.0));
@@ -480,6 +506,22 @@ impl VoteFields {
             );
         }
     }
+}
+
+pub(crate) fn arrowhead(c: &mut Canvas, route: &Route, class: &str, m: &Metrics) {
+    let (tip, length) = (route.to, route.length());
+    let (size, back) = (m.either(12.0, 8.0), route.at(length - m.either(12.0, 8.0)));
+    let (dx, dy) = ((tip.x - back.x) * 0.55, (tip.y - back.y) * 0.55);
+    let tip = point(tip.x + dx / size * 4.0, tip.y + dy / size * 4.0);
+    c.line(
+        &[
+            tip,
+            point(back.x - dy, back.y + dx),
+            point(back.x + dy, back.y - dx),
+            tip,
+        ],
+        class,
+    );
 }
 
 fn strike(c: &mut Canvas, place: Area, hue: &str) {

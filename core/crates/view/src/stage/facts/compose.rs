@@ -10,6 +10,7 @@ use super::people::Person;
 use super::replay::MoveFindings;
 use super::scene::{Activity, CaptionedSteps, Scene};
 use super::sends::{MoveInput, Traffic};
+use super::slots::ZnodeSlots;
 use super::state::{ClientFacts, RecordLook, Server, ServerWrite, ShownRole, State};
 use super::transfer::VaultTransfer;
 use super::znodes;
@@ -122,6 +123,8 @@ pub(crate) fn scenes(
             named,
             named_zxids: Vec::new(),
             client_side: None,
+            waiting: std::mem::take(&mut found.waiting),
+            slots: ZnodeSlots::default(),
             paths,
             sends,
             state,
@@ -131,6 +134,12 @@ pub(crate) fn scenes(
         znodes::keep_deleted(&mut scene, &before, story.mentioned_at(steps));
         if let Some(restore) = scene.restore.as_mut().filter(|it| it.is_done) {
             restore.outage = restore.outage.or(found.outage);
+        }
+        if story.is_sandbox() {
+            scene.slots = before.slots.in_next(&scene);
+        }
+        for person in &mut scene.people {
+            person.find_side(&scene.state, &before.people);
         }
         aftermath.note(&mut scene, &found);
         scene.show_restored_trees(told);

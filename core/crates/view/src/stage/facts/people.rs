@@ -2,12 +2,12 @@
 //!
 //! If not all fit, those named in `show` come first, and then those that acted last.
 
-use super::state::ClientFacts;
+use super::state::{ClientFacts, State};
 use crate::clients::{self, ClientState, ClockView, OutcomeView};
 use crate::stage::story::{NamedWrite, Story, Which};
 use crate::stage::words;
 use crate::{Text, caption};
-use zablab_sim::world::{ExternalStore, Invocation, Recipe, RecipeState, RequestOutcome};
+use zablab_sim::world::{End, ExternalStore, Invocation, Recipe, RecipeState, RequestOutcome};
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, ReplyBody};
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -23,6 +23,8 @@ pub(crate) struct Person {
     pub(crate) name: Text,
     /// The server that the client is connected or connecting to, or `None` once its session has ended.
     pub(crate) server: Option<ServerId>,
+    /// A server on the client's side of the network.
+    pub(crate) near: Option<ServerId>,
     pub(crate) is_connected: bool,
     pub(crate) is_frozen: bool,
     /// Whether the client has a session at a server in read-only mode.
@@ -47,6 +49,22 @@ pub(crate) enum StatusTone {
 }
 
 impl Person {
+    /// A client that tries a server beyond a cut, or has none, stays where it was `before`.
+    pub(crate) fn find_side(&mut self, state: &State, before: &[Self]) {
+        let earlier = before
+            .iter()
+            .find(|it| it.id == self.id)
+            .and_then(|it| it.near);
+        let mut servers = self
+            .server
+            .into_iter()
+            .chain(earlier)
+            .chain(state.in_service().map(|it| it.id));
+        self.near = servers
+            .find(|it| !state.is_cut(End::Client(self.id), End::Server(*it)))
+            .or(earlier);
+    }
+
     /// Describes a client. `earlier` is the number of requests that the client had already made in the first scene.
     pub(crate) fn of(
         client: &ClientFacts,
@@ -94,6 +112,7 @@ impl Person {
             server: view.server.filter(|_| !has_ended),
             is_connected: view.state == ClientState::Connected && !view.cut,
             is_frozen: view.paused,
+            near: None,
             is_read_only,
             does,
             is_undone: client.is_undone,

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 
+use super::delays::{Delays, WaitingLine};
 use super::files::FileCache;
 use super::reader::{self, StateBuilder};
 use super::restore::{self, Rebuild, Restore};
@@ -23,7 +24,7 @@ use zablab_sim::world::vault::{VaultFault, VaultOrder};
 use zablab_sim::world::{
     Actor, Cause, Command, ExternalStore, Message, Outcome, Payload, Step, World,
 };
-use zablab_store::base::{Duration, Order, ServerId, StepId};
+use zablab_store::base::{Duration, Instant, Order, ServerId, StepId};
 use zablab_store::model::Record;
 use zablab_store::tree::DataTree;
 
@@ -36,6 +37,9 @@ pub(crate) struct MoveFindings {
     pub(crate) whole: Option<State>,
     pub(crate) is_stop: bool,
     pub(crate) in_flight: Option<Vec<Arc<Message>>>,
+    pub(crate) waiting: Vec<WaitingLine>,
+    /// The time of the last step.
+    ends_at: Instant,
     pub(crate) servers: Vec<Arc<Server>>,
     pub(crate) clients: Vec<Arc<ClientFacts>>,
     pub(crate) gone: Vec<(ServerId, ServerWrite)>,
@@ -116,6 +120,8 @@ impl<'a> StageReplay<'a> {
         self.vault = Arc::clone(&earlier_vault);
         let mut walk = timeline.walk(span.start);
         while walk.at() < span.start && walk.next(timeline).is_some() {}
+        let mut delays = Delays::at(walk.world());
+        found[0].ends_at = walk.world().now();
         loop {
             for index in wholes.remove(&walk.at()).unwrap_or_default() {
                 self.read_all(walk.world(), &mut found[index]);
@@ -126,14 +132,30 @@ impl<'a> StageReplay<'a> {
                 found[index].outage = over.map(|(_, length)| length);
             }
             let Some(step) = walk.next(timeline).filter(|it| it.id.0 < span.end) else {
+                let mut now = Instant::ZERO;
+                for (index, it) in found.iter_mut().enumerate() {
+                    // A silence has no step of its own, and lasts until the timeout that it tells of.
+                    now = now
+                        .max(it.ends_at)
+                        .max(it.told.last().map_or(now, |step| step.at));
+                    it.waiting = delays.lines(index, now);
+                }
                 return found;
             };
-            let Some(&index) = move_of.get(&step.id) else {
+            // Heartbeats belong to no move, but they wait behind a delayed message too.
+            let own = move_of.get(&step.id).copied();
+            let passing = own.unwrap_or_else(|| {
+                (moves.partition_point(|it| it.position.steps <= step.id.0) + 1).min(moves.len())
+            });
+            delays.note(&step, passing, walk.world());
+            found[passing].ends_at = step.at;
+            let Some(index) = own else {
                 continue;
             };
             let it = &moves[index - 1];
             let is_told = it.told.binary_search(&step.id).is_ok();
             self.traffic.note(&step, index, is_told);
+
             found[index].paths.extend(paths(&step));
             let later = &it.steps[it.steps.partition_point(|other| *other <= step.id)..];
             let actor = acts(&step, walk.world());
@@ -195,6 +217,7 @@ impl<'a> StageReplay<'a> {
         self.read_all(world, &mut found);
         std::mem::swap(&mut self.logs, logs);
         found.in_flight = None;
+        found.waiting = Delays::at(world).lines(0, world.now());
         if let Some(step) = told {
             self.traffic.note(step, 1, true);
             found.told.push(step.clone());
@@ -203,6 +226,7 @@ impl<'a> StageReplay<'a> {
         vec![
             MoveFindings {
                 whole,
+                waiting: found.waiting.clone(),
                 ..MoveFindings::default()
             },
             found,

@@ -4,11 +4,13 @@ use std::sync::Arc;
 
 use super::chain::OpenChain;
 use super::client_side::ClientScene;
+use super::delays::WaitingLine;
 use super::listing::ListedFile;
 use super::members::Lists;
 use super::people::Person;
 use super::restore::{Rebuild, Restore};
 use super::sends::{DeliveryState, Send};
+use super::slots::ZnodeSlots;
 use super::state::{RecordLook, Server, ServerWrite, ShownRole, State};
 use super::transfer::VaultTransfer;
 use super::znodes::{self, ZnodeFacts};
@@ -37,6 +39,7 @@ pub struct Scene {
     pub state: State,
     /// The messages to draw: those that arrive or are lost in this move, and those that are still in flight.
     pub sends: Vec<Send>,
+    pub(crate) waiting: Vec<WaitingLine>,
     /// What each server did in the move, in the order of `state.servers`.
     pub(crate) activities: Vec<Activity>,
     /// The clients, most recently active first.
@@ -53,6 +56,7 @@ pub struct Scene {
     pub(crate) is_stop: bool,
     /// The znodes to show, most relevant first.
     pub(crate) paths: Vec<Arc<str>>,
+    pub(crate) slots: ZnodeSlots,
     /// The files of the server whose disk the lesson lists, including those deleted since playback last stopped.
     pub(crate) listing: Vec<ListedFile>,
     pub(crate) transfers: Vec<VaultTransfer>,
@@ -143,6 +147,23 @@ pub(crate) struct CaptionedSteps<'a> {
 }
 
 impl Scene {
+    pub(crate) fn name_of(&self, end: End) -> String {
+        match end {
+            End::Server(id) => id.to_string(),
+            End::Client(id) => {
+                let person = self.people.iter().find(|it| it.id == id);
+                person
+                    .map(|it| it.name_in_script.clone())
+                    .unwrap_or_default()
+            }
+        }
+    }
+
+    /// Whether a delay holds this message up, or did so until the move lost it.
+    pub(crate) fn holds_up(&self, send: &Send) -> bool {
+        self.waiting.iter().any(|it| it.ids.contains(&send.id))
+    }
+
     pub(crate) fn servers(&self) -> impl Iterator<Item = (&Server, &Activity)> {
         let servers = self.state.servers.iter().map(|it| &**it);
         servers.zip(&self.activities)

@@ -258,7 +258,7 @@ fn is_refused(send: &Send, input: &MoveInput<'_>) -> bool {
     step.is_some_and(|it| decisions(it).any(|it| matches!(it, Decision::RefusedStaleServer { .. })))
 }
 
-fn is_worth_drawing(message: &Message) -> bool {
+pub(super) fn is_worth_drawing(message: &Message) -> bool {
     let is_libraries = match &message.payload {
         Payload::ToServer(ClientPacket::Request { cxid, .. })
         | Payload::ToClient(ServerPacket::Reply { cxid, .. }) => *cxid < 0,
@@ -318,7 +318,10 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
 
 /// Merges messages of the same kind between the same two endpoints. The records that follow a DIFF, TRUNC or SNAP are shown as
 /// the `cargo` of that message.
-fn joined(all: &[(Arc<Message>, DeliveryState, usize)], under_way: &[Arc<Message>]) -> Vec<Send> {
+pub(super) fn joined(
+    all: &[(Arc<Message>, DeliveryState, usize)],
+    under_way: &[Arc<Message>],
+) -> Vec<Send> {
     let mut sends: Vec<(Send, Option<(Zxid, Zxid)>)> = Vec::new();
     for (message, course, phase) in all {
         let (word, zxid) = (message.payload.word(), message.payload.zxid());

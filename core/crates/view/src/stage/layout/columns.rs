@@ -1,4 +1,4 @@
-//! Divides the width of the stage into one column per server. All columns stay inside the picture and keep their order.
+//! Divides the width of the stage into one column per server. All columns stay inside the picture.
 //!
 //! Some servers get extra width. A server that compares votes gets room for two ballots, and a leader gets room for its quorum
 //! count. A server gets more than half of the total width if it recovers, writes a snapshot, or has a snapshot that a chapter
@@ -9,9 +9,10 @@
 //! shows only its counter or no text, a tree is an icon, a ballot names only its candidate, and a list of three voters is `#3`. With
 //! five servers on a phone, only one shows two votes side by side. In a box narrower than 295 pixels, text is below 11 pixels.
 
-use super::geometry::{Area, Point, Route, point, within};
+use super::geometry::{Point, Route, point, within};
 use super::outline::Outline;
 use super::plan::StagePlan;
+use super::seats::{Seat, seats};
 use crate::stage::facts::files::{SnapshotFile, SnapshotState};
 use crate::stage::facts::scene::{Activity, Scene};
 use crate::stage::facts::state::{Server, ShownRole};
@@ -52,17 +53,6 @@ pub(crate) struct ServerColumn {
     pub(crate) is_open: bool,
     /// Whether the server's name square has a crown or a ring, so that message arrows must end higher.
     is_tall: bool,
-}
-
-/// The position of a client in the picture, and the space for its text.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Seat {
-    pub(crate) id: ClientId,
-    pub(crate) area: Area,
-    /// The width available for the text beside or below the client.
-    pub(crate) room: f32,
-    /// Whether the client's text is drawn to the left of the client.
-    pub(crate) is_mirrored: bool,
 }
 
 /// Why a server wants more than an even share of the width.
@@ -253,7 +243,7 @@ impl StageColumns {
         let mut x = plan.left + (left_over - usual * (count - granted.len()) as f32) / 2.0;
         let mut columns = Self {
             servers: Vec::new(),
-            clients: seats(plan, scene, outline),
+            clients: Vec::new(),
             gaps: Vec::new(),
         };
         for (at, id) in order.iter().enumerate() {
@@ -289,6 +279,7 @@ impl StageColumns {
             });
             x += width + m.gap;
         }
+        columns.clients = seats(plan, scene, outline, &columns.gaps);
         columns
     }
 
@@ -397,65 +388,4 @@ impl ServerColumn {
             plan.memory_top - above * self.token - 3.0,
         )
     }
-}
-
-fn seats(plan: &StagePlan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
-    let m = &plan.metrics;
-    let place = |id: ClientId| outline.clients.iter().position(|(it, _)| *it == id);
-    let mut people: Vec<_> = scene.people.iter().filter(|_| plan.has_clients).collect();
-    if scene.is_stop || scene.is_first {
-        people.order_by_key(|it| !outline.story.points_at(scene.steps, &it.name_in_script));
-    }
-    let mut shown: Vec<usize> = people.iter().filter_map(|it| place(it.id)).collect();
-    let most = plan.clients_above.unwrap_or(2);
-    shown.truncate(most);
-    shown.order();
-    let height = m.either(42.0, 26.0);
-    let seat = |(nth, place): (usize, &usize)| {
-        let (id, is_right) = outline.clients[*place];
-        let name = scene
-            .people
-            .iter()
-            .find(|it| it.id == id)
-            .map_or("", |it| it.name.get(plan.lang));
-        let named = super::width::bold(m.font + 1.0).width(name) + m.either(24.0, 12.0);
-        let Some(seats) = plan.clients_above else {
-            let room = m.wing - m.gap.min(16.0) * 0.5;
-            let x = if is_right {
-                plan.width - room / 2.0
-            } else {
-                room / 2.0
-            };
-            let width = within(named, m.either(72.0, 44.0), room - 6.0);
-            return Seat {
-                id,
-                area: Area::around(point(x, plan.memory_top), width, height),
-                room,
-                is_mirrored: false,
-            };
-        };
-        // As long as all clients fit above the servers, each client keeps the same position in every scene.
-        let slot = match outline.clients.len() {
-            ..=2 => usize::from(is_right),
-            all if all <= seats => *place,
-            _ => nth,
-        };
-        let seats = seats.max(slot + 1);
-        let share = (plan.width - 4.0) / seats as f32;
-        let width = within(named, m.either(52.0, 30.0), share * 0.45);
-        let is_mirrored = seats == 2 && slot == 1;
-        let x = if is_mirrored {
-            plan.width - 2.0 - width / 2.0
-        } else {
-            2.0 + share * slot as f32 + width / 2.0
-        };
-        let y = plan.network_top() - m.either(38.0, 22.0);
-        Seat {
-            id,
-            area: Area::around(point(x, y), width, height),
-            room: share - width - 12.0,
-            is_mirrored,
-        }
-    };
-    shown.iter().enumerate().map(seat).collect()
 }

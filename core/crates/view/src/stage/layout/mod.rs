@@ -8,6 +8,7 @@ pub(crate) mod needs;
 pub(crate) mod outline;
 pub(crate) mod plan;
 pub(crate) mod rows;
+pub(crate) mod seats;
 pub(crate) mod vault;
 pub(crate) mod vault_rows;
 pub(crate) mod width;

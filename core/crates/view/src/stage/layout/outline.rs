@@ -8,6 +8,7 @@ use super::bundles::lanes_needed;
 use super::columns::opened;
 use super::needs::{Needs, VaultRole};
 use super::rows::{ROWS_MAX, Rows};
+use super::seats::edges_suit;
 use crate::Lang;
 use crate::stage::facts::cause::BreachCause;
 
@@ -25,6 +26,8 @@ use zablab_store::phrase::{Notation, Phrase, Wording};
 
 /// The number of log rows while a client keeps writing.
 const LIVE_ROWS: usize = 4;
+/// The log rows that a sandbox has from the start, so that its first writes move nothing.
+const SANDBOX_ROWS: usize = 5;
 
 /// The facts about a whole run that its layout depends on.
 #[derive(Clone, Debug)]
@@ -66,6 +69,8 @@ pub(crate) struct Outline {
     /// Whether any scene widens a server to show its files by name.
     pub(crate) has_files: bool,
     pub(crate) has_vault: bool,
+    pub(crate) has_backups: bool,
+    pub(crate) has_delays: bool,
     /// Whether a snapshot in the vault has znodes to list.
     pub(crate) has_saved_tree: bool,
     pub(crate) has_partitions: bool,
@@ -79,6 +84,8 @@ pub(crate) struct Outline {
     pub(crate) has_footer: bool,
     /// Whether some client connects to a server that is not drawn next to that client.
     pub(crate) has_far_clients: bool,
+    /// Whether a partition would part a client from its side if it stood beside the servers.
+    pub(crate) needs_clients_above: bool,
     /// If all records have the same epoch and the lesson hides epochs, that epoch. Zxids are then shown without it.
     only_epoch: Option<Epoch>,
 }
@@ -137,7 +144,8 @@ impl Outline {
         let activities = || scenes.iter().flat_map(|it| &it.activities);
         let counts = || activities().flat_map(|it| &it.counts);
         let recovers = activities().any(|it| it.disk_work == Some(DiskActivity::EndsRecovery));
-        let has_vault = story.shows_vault || states().any(|it| !it.vault.backups.is_empty());
+        let has_backups = states().any(|it| !it.vault.backups.is_empty());
+        let has_vault = story.shows_vault || has_backups;
         let has_saved_tree = scenes
             .iter()
             .flat_map(|it| it.chained().next())
@@ -168,7 +176,7 @@ impl Outline {
             criteria: Criterion::order(config.switches),
             patience: config.tick.times(u64::from(config.sync_limit)),
             settled: settled(&scenes[0]),
-            rows: 2,
+            rows: if story.is_sandbox() { SANDBOX_ROWS } else { 2 },
             least_rows: 2,
             chapters: Vec::new(),
             lanes: scenes
@@ -196,7 +204,10 @@ impl Outline {
             has_store,
             listed: story.lists_files_of.zip(files),
             has_expiry: activities().any(|it| !it.expires.is_empty()),
-            has_footer: has_vault || !causes.is_empty(),
+            has_backups,
+            has_delays: scenes.iter().any(|it| !it.waiting.is_empty()),
+            needs_clients_above: false,
+            has_footer: has_backups || !causes.is_empty(),
             causes,
             has_far_clients: false,
             only_epoch: first_epoch.filter(|first| epochs.all(|it| it == *first)),
@@ -209,6 +220,19 @@ impl Outline {
         outline.has_files = scenes
             .iter()
             .any(|it| it.chain.source.is_none() && opened(it, &outline).is_some());
+        let suit = |are_swapped| {
+            scenes
+                .iter()
+                .all(|it| edges_suit(it, &outline, are_swapped))
+        };
+        match (suit(false), suit(true)) {
+            (true, _) => {}
+            (_, true) => outline
+                .clients
+                .iter_mut()
+                .for_each(|(_, is_right)| *is_right ^= true),
+            _ => outline.needs_clients_above = true,
+        }
         let is_far = |(id, is_right): &(ClientId, bool)| {
             let nearest = if *is_right {
                 outline.order.last()
@@ -254,7 +278,13 @@ impl Outline {
     /// The servers that a scene draws, from left to right.
     pub(crate) fn drawn_in(&self, scene: &Scene) -> Vec<ServerId> {
         let is_drawn = |id: &ServerId| scene.state.in_service().any(|it| it.id == *id);
-        self.order.iter().copied().filter(is_drawn).collect()
+        let mut drawn: Vec<ServerId> = self.order.iter().copied().filter(is_drawn).collect();
+        // No single order suits all the partitions that a reader may try.
+        if self.story.is_sandbox() && self.sites.is_empty() && scene.state.sides.len() <= 3 {
+            let side = |id: &ServerId| scene.state.sides.iter().position(|it| it.contains(id));
+            drawn.order_by_key(|id| self.order.iter().position(|it| side(it) == side(id)));
+        }
+        drawn
     }
 
     /// Extends this outline by the space that the run of `other` needs, so that the log rows of two runs line up side by side.
@@ -271,6 +301,9 @@ impl Outline {
         self.has_footer |= other.has_footer;
         self.has_store |= other.has_store;
         self.has_vault |= other.has_vault;
+        self.has_backups |= other.has_backups;
+        self.has_delays |= other.has_delays;
+        self.needs_clients_above |= other.needs_clients_above;
         self.has_saved_tree |= other.has_saved_tree;
         let has_room = !self.has_vault && !self.has_store;
         self.listed = self.listed.max(other.listed).filter(|_| has_room);
@@ -370,6 +403,9 @@ fn clients(
             let place = order.iter().position(|it| Some(*it) == person.server);
             found.push((person.id, place.unwrap_or(0)));
         }
+    }
+    if story.is_sandbox() {
+        found.order_by_key(|(_, place)| *place);
     }
     let side = |(id, place): &(ClientId, usize)| {
         let is_last = found.iter().all(|(other, at)| (at, other) <= (place, id));

@@ -124,6 +124,7 @@ pub(crate) struct StagePlan {
     /// The pixels per unit of the picture.
     pub(crate) zoom: f32,
     pub(crate) is_compact: bool,
+    pub(crate) is_interactive: bool,
     pub(crate) has_clients: bool,
     pub(crate) has_footer: bool,
     pub(crate) has_legend: bool,
@@ -287,6 +288,12 @@ impl StagePlan {
         let m = adjusted(design, outline, width, lang);
         let servers = outline.order.len() as f32;
         let side = match outline.has_vault || outline.has_store {
+            // A vault that stays empty fits below a client.
+            true if !outline.has_backups && !outline.has_store => match width < 500.0 {
+                true if servers > 3.0 => 46.0,
+                true => 62.0,
+                false => m.wing - 4.0,
+            },
             true if width < 500.0 => 88.0,
             true if width >= 800.0 && outline.has_vault => 160.0,
             true => m.either(204.0, 126.0),
@@ -305,13 +312,18 @@ impl StagePlan {
         let fit_beside = !(is_upright || is_compact && has_right && side > 0.0)
             && (parts.vault_rows == 0 || width >= 500.0)
             && wings <= 2.0
+            && !outline.needs_clients_above
             && width - (m.wing * wings).max(m.wing + side) >= servers * column;
         let has_clients = wings > 0.0 && (parts.clients || fit_beside);
         let (stand_above, stand_beside) = (has_clients && !fit_beside, has_clients && fit_beside);
         let has_right = has_right && stand_beside;
         let left = match () {
             () if stand_beside => m.wing,
-            () if (is_compact || parts.vault_rows > 0) && width < 500.0 => 6.0,
+            () if (is_compact || parts.vault_rows > 0 || outline.story.is_sandbox())
+                && width < 500.0 =>
+            {
+                6.0
+            }
             () if is_upright || width < 500.0 => 18.0,
             () => m.wing * 0.8,
         };
@@ -353,7 +365,7 @@ impl StagePlan {
         });
         let has_disk_line = outline.has_epochs
             || outline.has_files
-            || outline.has_vault && (!is_compact || parts.vault_rows > 0);
+            || outline.has_backups && (!is_compact || parts.vault_rows > 0);
         let epochs = if has_disk_line {
             m.small + m.either(10.0, 5.0)
         } else {
@@ -390,7 +402,11 @@ impl StagePlan {
         let wants_client_lane =
             parts.wires && has_clients && (stand_above || outline.has_far_clients);
         let (mut lanes, mut own_lane, mut rows) = (
-            if parts.wires { outline.lanes.min(2) } else { 0 },
+            if parts.wires {
+                (outline.lanes + usize::from(outline.has_delays)).min(2)
+            } else {
+                0
+            },
             usize::from(wants_client_lane),
             outline.rows,
         );
@@ -452,6 +468,7 @@ impl StagePlan {
             height,
             zoom,
             is_compact,
+            is_interactive: false,
             has_clients,
             has_footer: has_footer || has_bracket,
             has_legend: has_legend || has_footer || has_bracket,
@@ -614,6 +631,9 @@ fn adjusted(mut m: Metrics, outline: &Outline, width: f32, lang: Lang) -> Metric
     }
     if outline.has_vault {
         (m.row, m.memory.1, m.gap) = ((20.0, 28.0), 130.0, 10.0);
+    }
+    if outline.story.is_sandbox() {
+        m.memory.1 = 174.0;
     }
     if outline.story.is_bare {
         (m.memory, m.row.1) = match m.is_roomy {

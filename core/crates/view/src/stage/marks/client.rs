@@ -101,7 +101,17 @@ impl MarkCollector<'_> {
                     .map(|it| self.outline.label(it, plan.lang))
                     .collect()
             };
-            let does = fitting(bold(m.font), seat.room, &in_lang(&person.does), "");
+            let is_idle =
+                person.is_connected && person.does.is_empty() && self.outline.story.is_sandbox();
+            let does = match person.server.filter(|_| is_idle) {
+                Some(server) => fitting(
+                    regular(m.small),
+                    seat.room,
+                    &[say!(plan.lang, "at {server}", "连着 {server}"; server)],
+                    "text-quiet",
+                ),
+                None => fitting(bold(m.font), seat.room, &in_lang(&person.does), ""),
+            };
             // The label gets no owner (`None`), because it must appear before the request is sent. With the client as its owner,
             // it would only change when a message reaches the client.
             self.label(

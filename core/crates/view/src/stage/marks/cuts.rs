@@ -41,7 +41,11 @@ impl MarkCollector<'_> {
                 true => (StageIcon::BlockedLeft, "one-way"),
                 false => (StageIcon::Scissors, "both-ways"),
             };
-            let id = format!("{}-{}", self.name_of(ends.0), self.name_of(ends.1));
+            let id = format!(
+                "{}-{}",
+                self.scene.name_of(ends.0),
+                self.scene.name_of(ends.1)
+            );
             let line = (Layer::Machine, area(from.x, from.y, across, to.y - from.y));
             self.add(None, &format!("arc/link/{id}"), line, Shape::Arc(rise));
             let mark = self.add(
@@ -51,18 +55,6 @@ impl MarkCollector<'_> {
                 Shape::CutSign(icon, ends),
             );
             mark.data = Some(("cut", id, state));
-        }
-    }
-
-    fn name_of(&self, end: End) -> String {
-        match end {
-            End::Server(id) => id.to_string(),
-            End::Client(id) => {
-                let person = self.scene.people.iter().find(|it| it.id == id);
-                person
-                    .map(|it| it.name_in_script.clone())
-                    .unwrap_or_default()
-            }
         }
     }
 }

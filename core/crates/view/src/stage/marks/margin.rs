@@ -36,7 +36,12 @@ impl MarkCollector<'_> {
                 Shape::Highlight,
             );
         }
-        let top = plan.network_top();
+        let top = self
+            .columns
+            .clients
+            .iter()
+            .map(|it| it.area.y)
+            .fold(plan.network_top(), f32::min);
         for (nth, x) in self.columns.gaps.iter().enumerate() {
             let line = area(*x, top, 0.0, plan.disk_bottom + m.rim - top);
             let mark = self.add(

@@ -110,6 +110,9 @@ impl MarkCollector<'_> {
                 let words = fitting(regular(m.small), card.width, &texts, "text-quiet");
                 self.label((owner, "empty"), card.center(), words);
             }
+            (_, []) if self.outline.story.is_sandbox() => {
+                self.znodes_in_slots(server, card, &activity.znodes)
+            }
             (_, []) => self.tree(server, card, &activity.znodes),
             (_, [count]) => self.count(server.id, card, count),
             (_, counts) => self.counts(server.id, card, counts),

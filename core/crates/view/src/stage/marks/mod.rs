@@ -6,6 +6,7 @@
 mod backup;
 mod client;
 mod cuts;
+mod delays;
 mod disk;
 mod files;
 mod footer;
@@ -20,6 +21,7 @@ mod rebuild;
 mod restore;
 mod server;
 mod sessions;
+mod slots;
 mod store;
 mod transfer;
 mod tree;
@@ -28,6 +30,7 @@ mod vault_records;
 
 pub(crate) use backup::backup_words;
 pub(crate) use client::client_status;
+pub(crate) use delays::delay_words;
 pub(crate) use pile::Pile;
 pub(crate) use rebuild::{failure_words, rebuild_title, rebuilt_znodes};
 pub(crate) use restore::{restore_words, trial_words};
@@ -117,6 +120,8 @@ pub(crate) enum Layer {
     Words,
     Token,
     Top,
+    /// Above the arrows of the messages that travel.
+    Message,
 }
 
 /// How a new mark appears.
@@ -182,6 +187,7 @@ pub(crate) fn of(
     sheet.sites();
     sheet.clients();
     sheet.cut_links();
+    sheet.waiting_lines();
     // A restore borrows the place of the store.
     if outline.has_store && !sheet.shows_rebuild() {
         sheet.store();

@@ -38,15 +38,7 @@ impl MarkCollector<'_> {
             },
         );
         if card.width < least || card.height < height {
-            let size = card.width.min(card.height).min(26.0);
-            let place = Area::around(card.center(), size, size);
-            self.add(
-                Some(End::Server(server)),
-                "tree",
-                (Layer::Card, place),
-                Shape::Icon(StageIcon::Tree, "hue-slate"),
-            );
-            return;
+            return self.tree_icon(server, card);
         }
         // In a narrow column, the name of a znode matters more than the margin around it.
         if card.width < NARROW {
@@ -152,10 +144,7 @@ impl MarkCollector<'_> {
                 .saturating_sub(all.iter().filter(|it| !it.is_gone).count())
         };
         if let hidden @ 1.. = families.map(hidden).sum::<usize>() {
-            let texts = [
-                say!(self.plan.lang, "{hidden} more", "另 {hidden} 个"; hidden),
-                format!("+{hidden}"),
-            ];
+            let texts = self.more_words(hidden);
             let words = fitting(
                 regular(m.small),
                 card.right() - last.right() - 3.0,
@@ -168,6 +157,24 @@ impl MarkCollector<'_> {
             );
             self.label((Some(End::Server(server)), "more"), at, words);
         }
+    }
+
+    pub(super) fn tree_icon(&mut self, server: ServerId, card: Area) {
+        let size = card.width.min(card.height).min(26.0);
+        let place = Area::around(card.center(), size, size);
+        self.add(
+            Some(End::Server(server)),
+            "tree",
+            (Layer::Card, place),
+            Shape::Icon(StageIcon::Tree, "hue-slate"),
+        );
+    }
+
+    pub(super) fn more_words(&self, hidden: usize) -> [String; 2] {
+        [
+            say!(self.plan.lang, "{hidden} more", "另 {hidden} 个"; hidden),
+            format!("+{hidden}"),
+        ]
     }
 
     /// Whether the list of znodes may extend down into the space reserved for records that are not fsynced. It may if that space
@@ -291,7 +298,12 @@ impl MarkCollector<'_> {
     }
 
     /// Adds a znode. If its name and its value do not both fit, the name stays.
-    fn znode(&mut self, server: ServerId, znode: &ZnodeFacts, (place, root): (Area, Point)) {
+    pub(super) fn znode(
+        &mut self,
+        server: ServerId,
+        znode: &ZnodeFacts,
+        (place, root): (Area, Point),
+    ) {
         let m = self.plan.metrics;
         let (texts, font, room) = (
             self.znode_texts(znode),

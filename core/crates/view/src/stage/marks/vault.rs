@@ -146,17 +146,50 @@ impl MarkCollector<'_> {
         self.add(None, "vault", (Layer::Machine, place), shape).data =
             Some(("vault", "vault".to_owned(), ""));
         if vault.backups.is_empty() {
-            let texts = [
-                lang.pick("no backup yet", "还没有备份"),
-                lang.pick("empty", "空"),
-            ];
-            let words = fitting(regular(m.small), place.width - 8.0, &texts, "text-quiet");
-            self.label(
-                (None, "vault-empty"),
-                point(place.center().x, place.center().y + m.small),
-                words,
-            );
+            self.empty_vault(place);
         }
+    }
+
+    fn empty_vault(&mut self, place: Area) {
+        let (m, lang) = (self.plan.metrics, self.plan.lang);
+        let mut middle = point(place.center().x, place.center().y + m.small);
+        // The whole vault opens its menu, which an empty box would not suggest.
+        if self.plan.is_interactive && self.outline.story.is_sandbox() && place.height > 3.4 * m.tag
+        {
+            let button = area(
+                place.x + 5.0,
+                place.bottom() - m.tag - 7.0,
+                place.width - 10.0,
+                m.tag + 2.0,
+            );
+            let texts = [
+                lang.pick("Back up…", "备份…"),
+                lang.pick("Back up", "备份"),
+                "+",
+            ];
+            let lines = vec![fitting(
+                bold(m.small),
+                button.width - 3.0,
+                &texts,
+                "hue-copy text-hue",
+            )];
+            self.add(
+                None,
+                "vault-button",
+                (Layer::Card, button),
+                Shape::Card(TextBox { class: "", lines }),
+            );
+            middle.y -= button.height * 0.6;
+        }
+        let texts = [
+            lang.pick("no backup yet", "还没有备份"),
+            lang.pick("empty", "空"),
+        ];
+        self.label(
+            (None, "vault-empty"),
+            middle,
+            fitting(regular(m.small), place.width - 8.0, &texts, "text-quiet"),
+        );
     }
 
     fn tabs(&mut self, backups: &[&BackupFacts], columns: &VaultColumns) {
