@@ -134,7 +134,7 @@ impl<'a> StageReplay<'a> {
             let Some(step) = walk.next(timeline).filter(|it| it.id.0 < span.end) else {
                 let mut now = Instant::ZERO;
                 for (index, it) in found.iter_mut().enumerate() {
-                    // A silence has no step of its own, and lasts until the timeout that it tells of.
+                    // A silence has no step of its own, and lasts until its timeout.
                     now = now
                         .max(it.ends_at)
                         .max(it.told.last().map_or(now, |step| step.at));
