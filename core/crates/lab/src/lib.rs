@@ -113,6 +113,7 @@ pub use features::action::{Action, Direction, Speed};
 pub use features::backup::drill::{self, DrillView};
 pub use features::backup::risk;
 pub use features::console::{ClientConsole, Completed, ConsoleView};
+pub use features::demonstration::{ActionChapter, Demonstration};
 pub use features::disks::export::{DiskFile, Download};
 pub use features::disks::import::{ImportId, ImportView, Unread};
 pub use features::search::Search;

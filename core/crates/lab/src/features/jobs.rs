@@ -21,6 +21,7 @@ use crate::playing::player::Player;
 use crate::run::{BranchState, Run, RunState, ScriptRun, Slice, script_notice};
 use crate::share::links;
 use crate::share::saved_run::SavedRun;
+use crate::share::senders_view::SendersView;
 use crate::share::share_link::LinkDestination;
 
 #[derive(Clone, Debug, Default)]
@@ -202,8 +203,20 @@ impl LabJobs {
             Slice::Failed(error) => player
                 .status
                 .set_notice(Some(located(error_notice(&error)))),
-            Slice::Done(branch, notice) => {
-                match lesson.as_ref().and_then(|it| lesson_left_in(&branch, it)) {
+            Slice::Done(mut branch, notice) => {
+                let view = link
+                    .as_ref()
+                    .and(branch.source.as_deref())
+                    .and_then(SendersView::read);
+                branch.source.take_if(|_| view.is_some());
+                let fork = view
+                    .as_ref()
+                    .and_then(|view| view.fork)
+                    .filter(|step| *step <= branch.timeline.len());
+                let left = lesson
+                    .as_ref()
+                    .and_then(|it| lesson_left_in(&branch, it, fork));
+                match left.or_else(|| fork.map(|step| (branch.cut(step), step))) {
                     Some((main, from)) => {
                         let parent = Some(main.name.clone());
                         replace_run(player, library, main, lesson);
@@ -223,6 +236,9 @@ impl LabJobs {
                 player.status.set_notice(notice.map(located));
                 if let Some(arrival) = link {
                     links::arrive(player, arrival);
+                }
+                if let Some(view) = view {
+                    view.show(player);
                 }
                 return true;
             }
@@ -268,9 +284,14 @@ impl LabJobs {
 
 /// If a link carries a run in which a reader has left this lesson, returns the lesson's own branch and the step of the departure.
 /// Whoever opens the link can then go back to the lesson too.
-fn lesson_left_in(branch: &BranchState, lesson: &Lesson) -> Option<(BranchState, u64)> {
+fn lesson_left_in(
+    branch: &BranchState,
+    lesson: &Lesson,
+    fork: Option<u64>,
+) -> Option<(BranchState, u64)> {
     let from = branch
         .noted_departure()
+        .or(fork)
         .filter(|_| branch.source.as_deref() != Some(lesson.script()))?;
     let (main, _) = ScriptRun::to_end(lesson.script()).ok()?;
     (from <= main.timeline.len() && branch.agrees_with(&main, from)).then_some((main, from))

@@ -3,6 +3,7 @@
 pub mod action;
 pub(crate) mod backup;
 pub(crate) mod console;
+pub(crate) mod demonstration;
 pub(crate) mod disks;
 pub mod editor;
 pub(crate) mod inspect;

@@ -15,6 +15,7 @@ mod place;
 mod queries;
 mod run_file;
 mod sandbox;
+mod sharing;
 
 use std::sync::Arc;
 

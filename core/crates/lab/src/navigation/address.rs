@@ -55,6 +55,16 @@ impl Address {
         &self.page
     }
 
+    /// Whether its host is the computer on which it is opened, so that it is useless to others.
+    pub fn is_local(&self) -> bool {
+        let host_and_port = self.page.split('/').nth(2).unwrap_or_default();
+        let host = host_and_port.split(':').next().unwrap_or_default();
+        host_and_port.starts_with("[::1]")
+            || host.rsplit('.').next() == Some("localhost")
+            || host == "0.0.0.0"
+            || host.starts_with("127.") && host.ends_with(|last: char| last.is_ascii_digit())
+    }
+
     #[must_use]
     pub fn on_page(self, page: &str) -> Self {
         Self {

@@ -93,7 +93,9 @@ impl Moment {
 pub fn exact_moment(lab: &Lab) -> Address {
     let map = lab.map_fragment().unwrap_or_default();
     match lab.saved() {
-        Some(_) => Address::default().with_fragment(&format!("{map}&{}", lab.shared().fragment())),
+        Some(_) => {
+            Address::default().with_fragment(&format!("{map}&{}", lab.shared_as_seen().fragment()))
+        }
         None => Address::default()
             .with_fragment(&map)
             .with(Key::At, &*lab.anchor().to_string()),

@@ -3,5 +3,6 @@
 pub(crate) mod lesson_link;
 pub(crate) mod links;
 pub(crate) mod saved_run;
+pub(crate) mod senders_view;
 pub mod share_link;
 pub(crate) mod slides;

@@ -18,7 +18,7 @@ use zablab_view::caption::Caption;
 
 /// The maximum number of chapters that are created by splitting the script at commands. A `beat` line (a named moment in the
 /// script) makes a chapter regardless of this limit.
-const CHAPTERS_MAX: usize = 30;
+pub(crate) const CHAPTERS_MAX: usize = 30;
 const HEADING_CHARS_MAX: usize = 60;
 
 /// A parsed script line with its source text.
@@ -156,7 +156,7 @@ fn chapters(story: &[WrittenAction]) -> Vec<ChapterDraft> {
     all
 }
 
-fn heading(command: &Arc<Command>) -> Text {
+pub(crate) fn heading(command: &Arc<Command>) -> Text {
     if let Command::Invoke { client, request } = &**command {
         let path = request.path().unwrap_or_default();
         return match &**request {
@@ -182,7 +182,7 @@ fn heading(command: &Arc<Command>) -> Text {
     }
 }
 
-fn shortened(heading: &str) -> String {
+pub(crate) fn shortened(heading: &str) -> String {
     match heading.char_indices().nth(HEADING_CHARS_MAX) {
         Some((end, _)) => format!(
             "{}…",

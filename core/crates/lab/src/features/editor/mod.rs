@@ -27,7 +27,7 @@ use crate::content::lesson::{
     Lesson, LessonFiles, LessonImages, LessonProblem, with_plain_spelling,
 };
 pub use facts::{SuggestedFacts, TrueFact};
-pub(crate) use from_run::{as_lesson, files_to_copy};
+pub(crate) use from_run::{CHAPTERS_MAX, as_lesson, files_to_copy, heading, shortened};
 #[doc(hidden)]
 pub use insert::image_address;
 use lines::LessonLines;

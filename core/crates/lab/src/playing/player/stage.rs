@@ -127,6 +127,15 @@ impl Player {
         }
     }
 
+    pub(crate) fn stage_with_stops(&mut self, position: MovePosition, stops: Vec<u64>) {
+        self.clock.stop();
+        self.staging = Some(Staging::with_stops(
+            &mut self.stage_input(),
+            position,
+            stops,
+        ));
+    }
+
     /// Prepares the moves from a position to step `end`. Returns the indices of the first and the last move, or `None` if there
     /// are none.
     pub(crate) fn stage_way(&mut self, from: MovePosition, end: u64) -> Option<(usize, usize)> {

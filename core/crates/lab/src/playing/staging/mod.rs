@@ -75,6 +75,20 @@ impl Staging {
         Self::of(turns, at)
     }
 
+    /// Like [`Self::at`], with the [`Self::stops`] of another stage of the same run.
+    pub(crate) fn with_stops(
+        input: &mut StageInput,
+        position: MovePosition,
+        stops: Vec<u64>,
+    ) -> Self {
+        let other = Self::of(Arc::new(Turns::with_stops(input, stops)), 0);
+        Self::at(input, Some(other), position)
+    }
+
+    pub(crate) fn stops(&self) -> &[u64] {
+        &self.turns.stops
+    }
+
     /// Creates the stage for these steps only, before their first move.
     pub(crate) fn of_passage(
         input: &mut StageInput,

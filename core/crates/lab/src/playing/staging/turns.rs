@@ -30,7 +30,7 @@ pub(super) struct Turns {
     stage: Stage,
     other: Option<Stage>,
     /// The steps at which an animation must end: the chapters, and any other step at which the reader has paused.
-    stops: Vec<u64>,
+    pub(super) stops: Vec<u64>,
     /// One of the `stops` at which the reader is still on the way to the next.
     pub(super) passed: Option<u64>,
     /// All turns. The first one is the start, before any move.
@@ -126,6 +126,10 @@ impl Turns {
             true => self,
             false => Arc::new(Self::new(input, span, [&self.stops[..], &[steps]].concat())),
         }
+    }
+
+    pub(super) fn with_stops(input: &mut StageInput, stops: Vec<u64>) -> Self {
+        Self::new(input, stretch(input.run, input.run.at()), stops)
     }
 
     fn new(input: &mut StageInput, span: Range<u64>, mut stops: Vec<u64>) -> Self {

@@ -1,0 +1,27 @@
+//! What a front end reads to hand over the reader's own run.
+
+use super::Lab;
+use crate::features::demonstration::{Demonstration, first_own_step};
+use crate::share::senders_view::SendersView;
+use crate::share::share_link::Shared;
+
+#[doc(hidden)]
+impl Lab {
+    /// Like [`Lab::shared`], but an own run arrives as one, with its picture and its caption.
+    pub(crate) fn shared_as_seen(&self) -> Shared {
+        let mut shared = self.shared();
+        shared
+            .script
+            .extend(SendersView::of(self.linked_player()).map(|view| view.line()));
+        shared
+    }
+
+    /// This is quick, while [`Lab::demonstration`] goes through the whole run.
+    pub fn has_demonstration(&self) -> bool {
+        first_own_step(self.linked_player()).is_some()
+    }
+
+    pub fn demonstration(&self) -> Option<Demonstration> {
+        Demonstration::of(self.linked_player(), &self.library)
+    }
+}

@@ -1,0 +1,228 @@
+//! Tests that own runs survive sharing, both as they are and as lessons.
+
+use zablab_store::base::rng::{Dice, Subject};
+use zablab_view::Lang;
+
+use super::own_run::random_offer;
+use super::*;
+use crate::content::lesson::Lesson;
+use crate::navigation::{Address, exact_moment};
+
+const SANDBOXES: [&str; 2] = ["sandbox-3", "sandbox-5"];
+
+fn opened(sender: &Lab, fragment: &str) -> Lab {
+    let mut lab = Lab::open_story(sender.scenario().as_deref());
+    let action = Shared::action(fragment, sender.scenario()).expect("it has a run");
+    lab.dispatch(action.expect("it can be read"));
+    finish(&mut lab);
+    lab
+}
+
+fn digest(lab: &Lab) -> u64 {
+    lab.run().world().expect("a step is shown").digest()
+}
+
+/// Returns false if the run has not changed.
+fn act_at_random(lab: &mut Lab, dice: &mut Dice, watch: bool) -> bool {
+    let edition = lab.edition();
+    match random_offer(lab, dice).filter(|_| *dice.pick(&[true, true, false])) {
+        Some(offer) => lab.dispatch(Action::Act {
+            operation: offer.operation,
+            watch,
+        }),
+        None => lab.dispatch(Action::SendWrite { watch }),
+    }
+    finish(lab);
+    lab.edition() != edition
+}
+
+fn as_lesson(sender: &Lab, title: &str, lang: Lang) -> Lab {
+    let files = sender
+        .demonstration()
+        .expect("an own run")
+        .files(title, lang);
+    let lesson =
+        Lesson::read(files.clone()).unwrap_or_else(|why| panic!("{why:?}\n{}", files.lesson));
+    Lab::open_lesson(Arc::new(lesson)).expect("its script runs")
+}
+
+/// A lesson has a space after a bold sentence, which a Chinese result has not.
+fn letters(lab: &Lab, lang: Lang) -> String {
+    lab.story_view().plain().get(lang).replace(' ', "")
+}
+
+#[test]
+fn a_link_to_a_random_own_run_shows_the_senders_world_picture_and_caption() {
+    let (mut results, mut moves, mut forks) = (0, 0, 0);
+    for seed in 0..24 {
+        let mut dice = Dice::new(seed, Subject::Generator);
+        let id = [SANDBOXES[0], SANDBOXES[1], "leader-dies"][seed as usize % 3];
+        let mut sender = Lab::open_story(Some(id));
+        for turn in 0..4 {
+            let watch = *dice.pick(&[true, false]);
+            if !act_at_random(&mut sender, &mut dice, watch) {
+                continue;
+            }
+            if sender.is_playing() {
+                sender.dispatch(Action::Hold);
+            }
+            let direction = if watch {
+                Direction::Forward
+            } else {
+                Direction::Back
+            };
+            for _ in 0..*dice.pick(&[0, 0, 1, 3]) {
+                sender.dispatch(Action::Move {
+                    direction,
+                    watch: false,
+                });
+                sender.dispatch(Action::Hold);
+            }
+            let link = exact_moment(&sender).fragment();
+            let (receiver, place) = (opened(&sender, &link), format!("{seed}.{turn} {id} {link}"));
+            assert_eq!(
+                (digest(&receiver), receiver.notice()),
+                (digest(&sender), None),
+                "{place}"
+            );
+            assert_eq!(
+                receiver.story_view().plain(),
+                sender.story_view().plain(),
+                "{place}"
+            );
+            // While a client keeps writing, a picture also depends on the one before it.
+            assert!(
+                sender.keeps_writing() || receiver.shot() == sender.shot(),
+                "{place}"
+            );
+            match sender.story_view().consequence {
+                Some(_) => results += 1,
+                None => moves += 1,
+            }
+            forks += usize::from(sender.is_sandbox() && sender.run().shown() > 0);
+        }
+    }
+    assert!(
+        results > 10 && moves > 10 && forks > 0,
+        "{results} {moves} {forks}"
+    );
+}
+
+#[test]
+fn each_action_of_a_random_run_becomes_a_chapter_with_its_world_and_its_result() {
+    let mut chapters = 0;
+    for seed in 0..18 {
+        let mut dice = Dice::new(seed, Subject::Generator);
+        let id = [SANDBOXES[0], SANDBOXES[1], "leader-dies"][seed as usize % 3];
+        let (mut sender, lang) = (Lab::open_story(Some(id)), *dice.pick(&[Lang::En, Lang::Zh]));
+        assert!(!sender.has_demonstration());
+        let mut seen = Vec::new();
+        for _ in 0..5 {
+            let mut next = sender.clone();
+            // A change of the past replaces what was seen, and steady writing has no result.
+            if act_at_random(&mut next, &mut dice, false)
+                && next
+                    .run()
+                    .branch()
+                    .agrees_with(sender.run().branch(), sender.run().at())
+                && !next.keeps_writing()
+            {
+                sender = next;
+                seen.push((digest(&sender), letters(&sender, lang)));
+            }
+        }
+        let mut lesson = as_lesson(&sender, "Monday", lang);
+        let place = format!("{seed}\n{}", lesson.lesson_files().expect("a file").lesson);
+        if std::env::var("SHOW").is_ok() {
+            println!("{place}");
+        }
+        let steps = sender
+            .demonstration()
+            .expect("an own run")
+            .slide_steps(true);
+        assert_eq!(
+            (lesson.slide_steps(true), seen.len() + 1),
+            (steps.clone(), steps.len()),
+            "{place}"
+        );
+        for (step, (world, result)) in steps.into_iter().skip(1).zip(seen) {
+            lesson.dispatch(Action::Go(step.at));
+            assert_eq!(digest(&lesson), world, "{place}");
+            // A lesson has its own names for clients, which are not handed on.
+            if sender.is_sandbox() {
+                assert_eq!(letters(&lesson, lang), result, "{place}");
+            }
+            chapters += 1;
+        }
+    }
+    assert!(chapters > 60, "{chapters}");
+}
+
+#[test]
+fn titles_paths_and_values_stay_text() {
+    for typed in [
+        "<img src=x> & <!-- b",
+        "**a** [b](c) $x$ `d` #",
+        "a {#b}",
+        "```",
+        "1. &amp; \\",
+        "“过半”_写_",
+    ] {
+        let mut sender = Lab::open_story(Some(SANDBOXES[0]));
+        let form = sender.write_form().expect("a sandbox has one");
+        let write = form
+            .write(&format!("/{typed}"), typed, false)
+            .expect("a valid path");
+        sender.dispatch(write);
+        let mut lesson = as_lesson(&sender, typed, Lang::En);
+        lesson.dispatch(Action::NextChapter);
+        assert_eq!(lesson.title().en, typed);
+        assert_eq!(
+            lesson.chapter_titles()[1].en,
+            format!("Client a creates /{typed}")
+        );
+        assert_eq!(letters(&lesson, Lang::En), letters(&sender, Lang::En));
+        assert_eq!(digest(&lesson), digest(&sender));
+    }
+}
+
+#[test]
+fn a_link_without_the_senders_view_opens_as_a_script_and_a_wrong_one_keeps_the_run() {
+    let mut sender = Lab::open_story(Some("sandbox-3"));
+    sender.dispatch(Action::SendWrite { watch: false });
+    let plain = sender.shared().fragment();
+    assert!(!opened(&sender, &plain).story_view().own);
+    for wrong in [
+        "fork=0+until=0",
+        "fork=99999+part=99+until=99999",
+        "stops=99999,x,,0,0",
+        "sto",
+    ] {
+        let mut lab = opened(&sender, &format!("{plain}~%23+own+{wrong}"));
+        assert_eq!(digest(&lab), digest(&sender), "{wrong}");
+        lab.dispatch(Action::Play);
+        lab.advance(10_000_000);
+    }
+}
+
+#[test]
+fn only_the_host_decides_whether_an_address_is_local() {
+    let is_local = |rest: &str| Address::parse(&format!("{}://{rest}", "http")).is_local();
+    for rest in [
+        "localhost/",
+        "a.localhost:80/b",
+        "127.0.0.1:8080/?s=a",
+        "[::1]:1/",
+        "0.0.0.0/",
+    ] {
+        assert!(is_local(rest), "{rest}");
+    }
+    for rest in [
+        "localhost.example/",
+        "127.example/",
+        "a.example//localhost",
+        "[::1:2]/",
+    ] {
+        assert!(!is_local(rest), "{rest}");
+    }
+}
