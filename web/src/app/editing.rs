@@ -88,6 +88,7 @@ impl Editing {
                     &files.unwrap_or_else(editor::example),
                 )))
             }
+            EditorRequest::OpenFiles(files) => Some(EditorEffect::Open(Stored::of(&files))),
             EditorRequest::Preview { .. } if !self.is_open() => None,
             EditorRequest::Preview {
                 lesson,

@@ -9,12 +9,14 @@ use std::sync::Arc;
 
 use wasm_bindgen_futures::JsFuture;
 use zablab_lab::lesson::Lesson;
-use zablab_lab::navigation::{Address, Key, LabOptions, Role, Ui, exact_moment};
+use zablab_lab::navigation::{
+    Address, Key, LabOptions, Role, ServerDisplay, Ui, UrlSettings, exact_moment,
+};
 use zablab_lab::{LESSON_LINK_MAX, LINK_MAX, Lab};
 use zablab_view::Lang;
 
-use crate::browser::address::{absolute, query};
-use crate::sources::lesson_source::InUnit;
+use crate::browser::address::{absolute, current, query};
+use crate::sources::lesson_source::{InUnit, bundled};
 
 thread_local! {
     /// Links are built for each render, and compressing a lesson with images is far too slow for that.
@@ -31,11 +33,12 @@ pub(crate) fn lesson_fragment(lesson: &Arc<Lesson>) -> String {
     })
 }
 
-/// A link to the current moment. If it holds an edited run or a teacher's lesson and would be too long, the error holds its
-/// length.
+/// A link to the current moment in the full view. If it holds an edited run or a teacher's lesson
+/// and would be too long, the error holds its length.
 pub(crate) fn link(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> Result<String, usize> {
     let wanted = LinkOptions {
         lang: Some(lang),
+        ui: Some(Ui::Full),
         ..LinkOptions::default()
     };
     let link = address(lab, unit, wanted);
@@ -46,7 +49,7 @@ pub(crate) fn link(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> Result<Strin
 }
 
 /// The maximum length of a link to the current run. A teacher's lesson has its own limit.
-pub(crate) fn length_max(lab: &Lab, unit: Option<&InUnit>) -> usize {
+fn length_max(lab: &Lab, unit: Option<&InUnit>) -> usize {
     if is_teachers(lab, unit) {
         LESSON_LINK_MAX
     } else {
@@ -88,8 +91,8 @@ pub(crate) struct LinkOptions {
     pub(crate) begin: bool,
     /// A fixed language, or `None` for the reader's own.
     pub(crate) lang: Option<Lang>,
-    /// Whether the link is for an `<iframe>` in another page.
-    pub(crate) embed: bool,
+    /// The view to open, or `None` for the one that is usual for such a link.
+    pub(crate) ui: Option<Ui>,
     /// Whether the link is for a page saved as a single file, which cannot fetch a lesson from the site.
     pub(crate) offline: bool,
 }
@@ -104,6 +107,10 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
     let moment = match wanted.begin {
         true if unit.is_some() => none(),
         true => none().with_fragment(&lab.fragment_from_beginning()),
+        // The lab does not follow the scrolling of an article, but the address bar does.
+        false if query().is(Key::Ui, Ui::Read.word()) && wanted.ui.is_some() => none()
+            .with_chapter(current().chapter().as_deref())
+            .with_part(unit.map(|unit| unit.at)),
         false => exact_moment(lab).with_part(unit.map(|unit| unit.at)),
     };
     let content = match (unit.map(|shown| &shown.unit), lab.lesson()) {
@@ -116,10 +123,29 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: LinkOptions) -> 
         (None, lesson) => none().with_fragment(&lesson.map(lesson_fragment).unwrap_or_default()),
     };
     let keys = LabOptions::of(lab).written_into(moment.with_all(Role::Content, &content));
-    absolute(
-        keys.with_lang(wanted.lang)
-            .with(Key::Ui, wanted.embed.then_some(Ui::Embed.word())),
+    let picture = lab
+        .shot()
+        .map_or(ServerDisplay::Table, |_| ServerDisplay::Stage);
+    finished(
+        keys.with(
+            Key::Picture,
+            (wanted.ui == Some(Ui::Full)).then_some(picture.word()),
+        ),
+        wanted,
     )
+}
+
+/// Adds the page, the language and the view. The story view is named only if another would open.
+pub(crate) fn finished(keys: Address, wanted: LinkOptions) -> String {
+    let usual = || {
+        UrlSettings::read(&keys, &bundled::library(), &|_| None, Lang::En)
+            .0
+            .ui
+    };
+    let ui = wanted
+        .ui
+        .filter(|ui| *ui != Ui::Story || usual() != Ui::Story);
+    absolute(keys.with_lang(wanted.lang).with(Key::Ui, ui.map(Ui::word)))
 }
 
 /// Copies a text to the clipboard.

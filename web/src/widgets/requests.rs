@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use yew::Callback;
 use zablab_lab::editor::{PreviewBlock, PreviewMoment};
-use zablab_lab::lesson::Lesson;
+use zablab_lab::lesson::{Lesson, LessonFiles};
 use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, Direction, Given, StoryView};
 use zablab_view::Lang;
@@ -164,6 +164,7 @@ pub(crate) fn action_for(
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EditorRequest {
     Open(Start),
+    OpenFiles(LessonFiles),
     /// Shows this moment of the lesson in the preview.
     Preview {
         lesson: Arc<Lesson>,

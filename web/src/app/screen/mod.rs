@@ -99,6 +99,7 @@ impl RenderState<'_> {
     pub(super) fn whole_page(&self) -> Option<String> {
         let wanted = LinkOptions {
             lang: Some(self.context.lang),
+            ui: Some(Ui::Story),
             ..LinkOptions::default()
         };
         let unit = self.context.lesson.unit.as_ref();

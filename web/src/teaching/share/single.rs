@@ -78,9 +78,7 @@ impl Saved {
             );
         }
         let mut says = Word::NeedsScripts.get(self.lang).to_owned();
-        let own_machine = ["//localhost", "//127.", "//[::1]"];
-        let own_machine = own_machine.iter().any(|name| self.address.contains(name));
-        if self.address.starts_with("http") && !own_machine {
+        if self.address.starts_with("http") && !Address::parse(&self.address).is_local() {
             let address = escaped(&self.address);
             says += &format!(" <a href=\"{address}\" target=\"_blank\">{title}</a>");
         }

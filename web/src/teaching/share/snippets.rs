@@ -5,13 +5,14 @@ use zablab_lab::SlideStep;
 use super::single::escaped;
 
 /// The height of a frame that cannot grow. It fits on a phone's screen, and there holds a question with its picture.
-const HEIGHT: u32 = 560;
+pub(super) const HEIGHT: u32 = 560;
+pub(super) const FIGURE_HEIGHT: u32 = 400;
 
-pub(super) fn article(address: &str, title: &str) -> String {
+pub(super) fn article(address: &str, title: &str, height: u32) -> String {
     // A `<script>` would break a page of VitePress, and React refuses a `style` that is a text.
     // React also needs the capital in `frameBorder`, which HTML ignores.
     format!(
-        "<iframe src=\"{address}\" title=\"{}\" width=\"100%\" height=\"{HEIGHT}\" \
+        "<iframe src=\"{address}\" title=\"{}\" width=\"100%\" height=\"{height}\" \
          loading=\"lazy\" frameBorder=\"0\" allow=\"fullscreen; clipboard-write\"></iframe>",
         escaped(title)
     )
@@ -36,8 +37,8 @@ fn folder_of(address: &str) -> Option<&str> {
     Some(page.trim_end_matches("index.html")).filter(|it| it.ends_with('/'))
 }
 
-pub(super) fn notebook(address: &str) -> String {
-    format!("IFrame(\"{address}\", \"100%\", {HEIGHT})")
+pub(super) fn notebook(address: &str, height: u32) -> String {
+    format!("IFrame(\"{address}\", \"100%\", {height})")
 }
 
 /// A reveal.js slide with a fragment for each step after the first. The frame fits the default slide of 960 by 700.

@@ -1,0 +1,75 @@
+//! The rows of the Share dialog that put a frame into another page.
+
+use yew::prelude::*;
+use zablab_lab::navigation::{Address, Key, Theme, Ui};
+
+use super::rows::Rows;
+use super::snippets::{self, FIGURE_HEIGHT, HEIGHT};
+use super::subject::Content;
+use super::words::Word;
+use crate::sources::link::LinkOptions;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum FrameKind {
+    Lesson,
+    Figure,
+    Article,
+}
+
+pub(super) fn rows(
+    rows: &Rows,
+    kind: &UseStateHandle<FrameKind>,
+    theme: &UseStateHandle<Theme>,
+) -> Html {
+    let subject = &rows.subject;
+    // Only chapters make an article, and a run that has left a teacher's lesson has none.
+    let has_article = subject.content != Content::Shown
+        || subject.lab.ask(|lab| {
+            lab.lesson().is_some()
+                && !lab.is_sandbox()
+                && (subject.wanted.begin || lab.detour_depth() == 0)
+        });
+    let kinds = [
+        ("player", Word::AsPlayer, FrameKind::Lesson),
+        ("figure", Word::AsFigure, FrameKind::Figure),
+        ("read", Word::AsArticle, FrameKind::Article),
+    ];
+    let themes = [
+        ("auto", Word::Readers, Theme::Auto),
+        ("light", Word::Light, Theme::Light),
+        ("dark", Word::Dark, Theme::Dark),
+    ];
+    let (ui, word, height) = match **kind {
+        FrameKind::Article if has_article => (Ui::Read, Ui::Read.word(), HEIGHT),
+        FrameKind::Figure => (Ui::Embed, "figure", FIGURE_HEIGHT),
+        _ => (Ui::Embed, Ui::Embed.word(), HEIGHT),
+    };
+    let address = Address::parse(&subject.address(LinkOptions {
+        ui: Some(ui),
+        ..subject.wanted
+    }))
+    .with(Key::Ui, word)
+    .with(Key::Theme, (**theme != Theme::Auto).then_some(theme.word()))
+    .to_string();
+    let frame = snippets::article(&address, &subject.title, height);
+    let notebook = snippets::notebook(&address, height);
+    let slide = snippets::slide(&address, &subject.title, &subject.slide_steps());
+    let script = snippets::site_script(&address);
+    html! {
+        <>
+            <li class="shopts">
+                { rows.choices(Word::EmbedAs, kind, &kinds[..2 + usize::from(has_article)]) }
+                { rows.choices(Word::Theme, theme, &themes) }
+            </li>
+            { rows.text("article", Word::Frame, Word::AboutFrame, frame) }
+            { rows.text("notebook", Word::Notebook, Word::AboutNotebook, notebook) }
+            if **kind == FrameKind::Lesson {
+                // A slide steps through one lesson, so none is offered for a whole unit.
+                if subject.unit().is_none() || !subject.wanted.begin {
+                    { rows.text("slide", Word::Slide, Word::AboutSlide, slide) }
+                }
+                { rows.text("script", Word::SiteScript, Word::AboutSiteScript, script) }
+            }
+        </>
+    }
+}
