@@ -6,6 +6,7 @@
 use zablab_script::scenario::{Action, print, recorded};
 use zablab_sim::world::{Command, Endpoint};
 use zablab_store::base::{Lang, Text};
+use zablab_view::machines;
 
 use crate::content::gallery::Library;
 use crate::content::lesson::{LessonFiles, escaped};
@@ -92,10 +93,15 @@ impl Demonstration {
         } else {
             ""
         };
-        // Braces at the end of a heading would be read as its id.
+        let title = escaped(title.trim());
+        // Braces at the end of the title could be read as its id, unless another id follows.
+        let id = if title.ends_with('}') {
+            " {#title}"
+        } else {
+            ""
+        };
         let mut lesson = format!(
-            "# {}\n\n{about}\n\n```lesson\nlang: {}\n{layout}```\n\n```zab\n{}```\n",
-            escaped(title.trim()).replace('}', "&#125;"),
+            "# {title}{id}\n\n{about}\n\n```lesson\nlang: {}\n{layout}```\n\n```zab\n{}```\n",
             lang.pick("en", "zh"),
             self.set_up
         );
@@ -145,17 +151,16 @@ fn chapters(sender: &Player, library: &Library) -> Option<Vec<ActionChapter>> {
     while end > start {
         player.pause_at(end);
         player.update_stage();
-        let (step, command) = player.run.last_action()?;
+        let (step, heading) = newest_action(&player.run)?;
         // The first chapter of a very long run also plays the actions that get none.
         end = match chapters.len() + 1 < CHAPTERS_MAX {
-            true => with_preparations(&player.run, step, command).max(start),
+            true => step.max(start),
             false => start,
         };
         let result = match player.pace() {
             Pace::Writing => story::writing_status(&player),
             _ => story::consequence(&player).map(|result| result.own),
         };
-        let heading = heading(&command.clone().into()).map(shortened);
         let result = result.filter(|result| !result.head.is_empty());
         let result = result.unwrap_or_else(|| Consequence {
             head: story::said_by_engine(&player),
@@ -172,23 +177,40 @@ fn chapters(sender: &Player, library: &Library) -> Option<Vec<ActionChapter>> {
     Some(chapters)
 }
 
-/// The first step of the action at `step`. One press may also create the client that it needs.
-fn with_preparations(run: &Run, step: u64, action: &Command) -> u64 {
+/// The first step and the heading of the newest action. One press may give several commands.
+fn newest_action(run: &Run) -> Option<(u64, Text)> {
+    // A result treats an armed fault and the request that meets it as one, but each was a press.
+    let request = run
+        .last_command()
+        .filter(|(_, last)| matches!(last, Command::Invoke { .. }));
+    let (step, action) = request.or_else(|| run.last_action())?;
     let recording = run.branch().timeline.recording();
-    let earlier = recording.commands[..recording.commands_before(step)].iter();
-    let adjacent = earlier
+    let earlier = recording.commands[..recording.commands_before(step)]
+        .iter()
         .rev()
-        .zip(1..)
-        .take_while(|(done, back)| done.at_step + back == step);
-    for (done, _) in adjacent {
-        match (&*done.command, action) {
-            (Command::Client { name, .. }, _) if action.client() == Some(name) => {
-                return done.at_step;
-            }
-            (Command::Stop { .. }, Command::Recipe { .. }) => return done.at_step,
-            (Command::Cut(Endpoint::Client(_), _), _) => {}
-            _ => break,
-        }
+        .zip(1..);
+    let mut adjacent = earlier.map_while(|(done, back)| {
+        (done.at_step + back == step).then_some((done.at_step, &*done.command))
+    });
+    let wipes = adjacent
+        .clone()
+        .take_while(|(_, it)| matches!(it, Command::Wipe(_)))
+        .count();
+    if matches!(action, Command::Wipe(_)) && wipes + 1 == machines::in_service(run.world()?).count()
+    {
+        let crashes = adjacent
+            .skip(wipes)
+            .take_while(|(_, it)| matches!(it, Command::Crash { .. }));
+        return Some((
+            step - (wipes + crashes.count()) as u64,
+            text!("Lose all disks", "所有磁盘丢失"),
+        ));
     }
-    step
+    let before = adjacent.find(|(_, it)| !matches!(it, Command::Cut(Endpoint::Client(_), _)));
+    let first = match (before, action) {
+        (Some((first, Command::Client { name, .. })), _) if action.client() == Some(name) => first,
+        (Some((first, Command::Stop { .. })), Command::Recipe { .. }) => first,
+        _ => step,
+    };
+    Some((first, heading(&action.clone().into()).map(shortened)))
 }

@@ -176,7 +176,8 @@ pub(crate) fn heading(command: &Arc<Command>) -> Text {
         };
     }
     let label = words::action(command, &Guide::default());
-    match label.en == print::command(command) {
+    // The label of a slow link is too terse for a heading.
+    match label.en == print::command(command) || matches!(**command, Command::Slow { .. }) {
         true => Caption::Command(Arc::clone(command)).short().without_stop(),
         false => label,
     }

@@ -8,7 +8,7 @@ use super::*;
 use crate::content::lesson::Lesson;
 use crate::navigation::{Address, exact_moment};
 
-const SANDBOXES: [&str; 2] = ["sandbox-3", "sandbox-5"];
+const SANDBOXES: [&str; 2] = ["playground-3", "sandbox-5"];
 
 fn opened(sender: &Lab, fragment: &str) -> Lab {
     let mut lab = Lab::open_story(sender.scenario().as_deref());
@@ -20,6 +20,13 @@ fn opened(sender: &Lab, fragment: &str) -> Lab {
 
 fn digest(lab: &Lab) -> u64 {
     lab.run().world().expect("a step is shown").digest()
+}
+
+fn picture(lab: &Lab) -> String {
+    format!(
+        "{:?}",
+        lab.shot().expect("a stage").animation(1_220, 600, Lang::En)
+    )
 }
 
 /// Returns false if the run has not changed.
@@ -92,7 +99,7 @@ fn a_link_to_a_random_own_run_shows_the_senders_world_picture_and_caption() {
             );
             // While a client keeps writing, a picture also depends on the one before it.
             assert!(
-                sender.keeps_writing() || receiver.shot() == sender.shot(),
+                sender.keeps_writing() || picture(&receiver) == picture(&sender),
                 "{place}"
             );
             match sender.story_view().consequence {
@@ -133,9 +140,6 @@ fn each_action_of_a_random_run_becomes_a_chapter_with_its_world_and_its_result()
         }
         let mut lesson = as_lesson(&sender, "Monday", lang);
         let place = format!("{seed}\n{}", lesson.lesson_files().expect("a file").lesson);
-        if std::env::var("SHOW").is_ok() {
-            println!("{place}");
-        }
         let steps = sender
             .demonstration()
             .expect("an own run")
