@@ -2,6 +2,7 @@
 
 mod class;
 mod course;
+mod demonstration;
 mod editor;
 mod exam;
 mod examples;

@@ -1,0 +1,183 @@
+//! A run from the sandbox is shared, and opened in another browser as a link, a frame and a file.
+
+use std::fs;
+
+use serde_json::Value;
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
+
+use super::share::{KEEP, address, kept};
+use crate::{assert_sound, focused, of, open_at};
+
+const ENTER: &str = "\u{e007}";
+const TAB: &str = "\u{e004}";
+const TITLE: &str = "Two of <b>3</b> & *one* down";
+const DIGEST: &str = "document.documentElement.dataset.digest";
+const VIEW: &str = "document.documentElement.dataset.view";
+const RESULT: &str = "document.querySelector('[data-kind=result]')?.textContent";
+const LABELS: &str = "[...document.querySelectorAll('svg.stage text')] \
+    .map(label => label.textContent).sort().join()";
+/// A frame has another size, and so it may shorten the labels.
+const SERVERS: &str = "[...document.querySelectorAll('svg.stage [data-kind=server]')] \
+    .map(server => server.dataset.id + server.dataset.state).sort().join()";
+
+/// Writes, cuts the leader's power, and opens Share with the keyboard.
+async fn demonstrate(browser: &Browser, site: &Site, view: &View) -> Page {
+    let page = browser.open(&site.page(), "s=playground-3", "", view).await;
+    page.press("next", "write").await;
+    page.wait_until(&format!("!!{RESULT}")).await;
+    let written = page.value(RESULT).await;
+    page.open_menu("S3").await;
+    page.press("verb", "crash-power").await;
+    page.wait_until(&format!("({RESULT} ?? {written}) !== {written}"))
+        .await;
+    page.value(KEEP).await;
+    press_by_keys(&page, "tool", "share").await;
+    page.wait_until(&format!(
+        "{}?.checkVisibility() === true",
+        of("share", "local")
+    ))
+    .await;
+    page
+}
+
+async fn press_by_keys(page: &Page, kind: &str, id: &str) {
+    page.wait_until(&format!("{} !== null", of(kind, id))).await;
+    for _ in 0..100 {
+        if focused(page).await == format!("{kind} {id}") {
+            return page.keys(ENTER).await;
+        }
+        page.keys(TAB).await;
+    }
+    panic!("Tab does not reach {kind} {id}");
+}
+
+/// Waits until the dialog's text contains `part`, and returns it.
+async fn offered(page: &Page, id: &str, part: &str) -> String {
+    let text = format!("{}?.value", of("share-text", id));
+    page.wait_until(&format!("{text}?.includes('{part}') === true"))
+        .await;
+    page.value(&text).await.as_str().expect("a text").to_owned()
+}
+
+/// JavaScript that is true where these expressions have the values that they have in `page`.
+async fn same_as(page: &Page, expressions: &[&str]) -> String {
+    let mut all = Vec::new();
+    for expression in expressions {
+        let value = page.value(expression).await;
+        assert!(
+            value.as_str().is_some_and(|text| !text.is_empty()),
+            "{expression}"
+        );
+        all.push(format!("{expression} === {value}"));
+    }
+    all.join(" && ")
+}
+
+/// Opens an address in a browser with a new profile.
+async fn receive(view: &View, address: &str, expected: &str) {
+    let browser = Browser::start().await;
+    let page = browser.blank(view).await;
+    page.go(address).await;
+    if page.count("iframe").await > 0 {
+        page.client().enter_frame(0).await.expect("it is a frame");
+    }
+    page.wait_until(&format!("!!document.body && {expected}"))
+        .await;
+}
+
+async fn receive_frame(view: &View, frame: &str, expected: &str) {
+    let folder = temp_folder();
+    let html = format!(
+        "<!DOCTYPE html><meta charset=utf-8><meta name=viewport content='width=device-width'>{frame}"
+    );
+    fs::write(folder.path().join("index.html"), html).expect("it is written");
+    let host = Site::lenient(folder.path());
+    receive(view, &host.page(), expected).await;
+}
+
+async fn receive_file(sender: &Page, view: &View, expected: &str) {
+    press_by_keys(sender, "share", "file").await;
+    let folder = temp_folder();
+    let file = folder.path().join("shared.html");
+    fs::write(&file, kept(sender).await).expect("it is written");
+    receive(view, &address(&file), expected).await;
+}
+
+fn still(width: u32, height: u32) -> View {
+    View {
+        reduced_motion: true,
+        ..View::sized(width, height)
+    }
+}
+
+#[test]
+fn an_own_run_arrives_with_the_senders_picture_and_result() {
+    in_browser(async |site, browser| {
+        for view in [still(1366, 768), still(390, 664)] {
+            let page = demonstrate(&browser, &site, &view).await;
+            assert_sound(&page, &site).await;
+            let whole = same_as(&page, &[VIEW, DIGEST, RESULT, SERVERS, LABELS]).await;
+            let framed = same_as(&page, &[VIEW, DIGEST, RESULT, SERVERS]).await;
+            receive(&view, &offered(&page, "link", "run=").await, &whole).await;
+            receive_frame(&view, &offered(&page, "article", "ui=embed").await, &framed).await;
+            receive_file(&page, &view, &whole).await;
+        }
+    });
+}
+
+#[test]
+fn an_own_run_becomes_a_titled_lesson_a_dark_figure_and_an_article() {
+    in_browser(async |site, browser| {
+        let view = still(390, 664);
+        let page = demonstrate(&browser, &site, &view).await;
+        let result = page
+            .value("document.querySelector('[data-kind=result] b').textContent.trim()")
+            .await;
+        press_by_keys(&page, "share-choice", "lesson").await;
+        press_by_keys(&page, "share-choice", "here").await;
+        press_by_keys(&page, "field", "share-title").await;
+        page.keys(TITLE).await;
+        offered(&page, "article", "*one* down").await;
+        assert_sound(&page, &site).await;
+
+        let picture = same_as(&page, &[DIGEST, SERVERS]).await;
+        let words = format!(
+            "[{}, {result}].every(text => document.body.innerText.includes(text))",
+            Value::from(TITLE)
+        );
+        let lesson = format!("{picture} && {words}");
+        receive(&view, &offered(&page, "link", "action-2").await, &lesson).await;
+
+        press_by_keys(&page, "share-choice", "figure").await;
+        press_by_keys(&page, "share-choice", "dark").await;
+        let figure =
+            format!("{picture} && !!document.querySelector('[data-theme=dark] .live-figure')");
+        receive_frame(
+            &view,
+            &offered(&page, "article", "theme=dark").await,
+            &figure,
+        )
+        .await;
+        press_by_keys(&page, "share-choice", "read").await;
+        let article =
+            format!("{words} && document.querySelectorAll('section.chapter').length === 3");
+        receive_frame(&view, &offered(&page, "article", "ui=read").await, &article).await;
+        receive_file(&page, &view, &lesson).await;
+
+        press_by_keys(&page, "share", "edit").await;
+        page.wait_until("/## Power off S3/.test(document.querySelector('textarea')?.value)")
+            .await;
+    });
+}
+
+#[test]
+fn a_link_names_the_senders_view() {
+    in_browser(async |site, browser| {
+        for view in ["ui=read", "picture=stage&ui=full", "picture=table&ui=full"] {
+            let query = format!("s=leader-dies&{view}");
+            let page = open_at(&browser, &site, &query, "").await;
+            page.press("tool", "share").await;
+            offered(&page, "link", &query).await;
+        }
+    });
+}
