@@ -131,7 +131,7 @@ fn an_own_run_becomes_a_titled_lesson_a_dark_figure_and_an_article() {
         let view = still(390, 664);
         let page = demonstrate(&browser, &site, &view).await;
         let result = page
-            .value("document.querySelector('[data-kind=result] b').textContent.trim()")
+            .value("document.querySelector('[data-kind=result] h2').textContent.trim()")
             .await;
         press_by_keys(&page, "share-choice", "lesson").await;
         press_by_keys(&page, "share-choice", "here").await;

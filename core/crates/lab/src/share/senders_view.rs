@@ -91,6 +91,14 @@ impl SendersView {
         if player.pace() != Pace::Moves {
             return;
         }
+        // The rest of the run leads to the sender's result, where playback has to stop too.
+        let branch = player.run.branch_mut();
+        branch.foreseen = branch
+            .timeline
+            .recording()
+            .commands
+            .last()
+            .map(|last| last.at_step + 1);
         let (steps, part) = (player.run.at(), self.part);
         player.stage_with_stops(MovePosition { steps, part }, self.stops);
         if let Some((until, staging)) = self.until.zip(player.staging()) {

@@ -2,6 +2,7 @@
 
 use zablab_store::base::rng::{Dice, Subject};
 use zablab_view::Lang;
+use zablab_view::inspect::Operation;
 
 use super::own_run::random_offer;
 use super::*;
@@ -160,6 +161,35 @@ fn each_action_of_a_random_run_becomes_a_chapter_with_its_world_and_its_result()
         }
     }
     assert!(chapters > 60, "{chapters}");
+}
+
+#[test]
+fn actions_in_one_pause_get_a_chapter_each_and_a_link_plays_on_to_the_same_result() {
+    let mut sender = Lab::open_story(Some(SANDBOXES[0]));
+    sender.dispatch(Action::StayPaused);
+    for operation in [
+        Operation::Write(ServerId(2)),
+        Operation::Isolate(ServerId(3)),
+        Operation::LoseAllDisks,
+    ] {
+        sender.dispatch(Action::Act {
+            operation,
+            watch: false,
+        });
+        let receiver = opened(&sender, &exact_moment(&sender).fragment());
+        let [sent, received] = [sender.clone(), receiver].map(|mut lab| {
+            let paused = letters(&lab, Lang::En);
+            lab.dispatch(Action::NextChapter);
+            (paused, digest(&lab), letters(&lab, Lang::En))
+        });
+        assert_eq!(received, sent);
+    }
+    let titles = as_lesson(&sender, "Monday", Lang::En).chapter_titles();
+    let titles: Vec<_> = titles[1..].iter().map(|title| &title.en).collect();
+    assert_eq!(
+        titles,
+        ["Client c creates /key1", "Cut off S3", "Lose all disks"]
+    );
 }
 
 #[test]
