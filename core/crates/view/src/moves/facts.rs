@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use super::breaks::FaultyMessage;
 use super::classifying::decisions;
 use super::lists::{ListChange, ListsInStep};
 use crate::caption;
@@ -67,6 +68,19 @@ pub(super) struct MoveFacts {
     pub(super) successor: Option<ServerId>,
     /// Whether a restore of all servers has ended since the last other fault and the last chapter.
     pub(super) follows_restore: bool,
+    /// Whether the move is in the part of the run that the reader has made.
+    pub(super) is_unplanned: bool,
+    /// Whether an earlier move there has told the same of other servers.
+    pub(super) is_remainder: bool,
+    /// Whether the move is part of a routine handshake, with a leader that serves already.
+    pub(super) rejoins: bool,
+    /// Whether a DIFF, TRUNC or SNAP arrives, and not only the writes that follow it.
+    pub(super) begins_sync: bool,
+    pub(super) broken_by: Option<FaultyMessage>,
+    /// The `actors` that take part in an election.
+    pub(super) looking: Vec<End>,
+    /// In an election, the groups of servers that can reach each other.
+    pub(super) sides: Vec<Vec<ServerId>>,
     /// The servers that refuse a client, because it has seen a later zxid than they have.
     pub(super) refusers: Vec<End>,
     /// In a move of an incremental backup, the last zxid of its parent.
@@ -99,6 +113,14 @@ impl MoveFacts {
         self.until = self.until.max(step.at);
         self.first.get_or_insert_with(|| step.clone());
         note(&mut self.actors, step.actor.end());
+        if step
+            .before
+            .iter()
+            .chain(&step.after)
+            .any(|it| it.role == Role::Looking)
+        {
+            note(&mut self.looking, step.actor.end());
+        }
         match &step.cause {
             Cause::Delivered(message) => self.add_message(message),
             Cause::Synced { records, .. } => records.iter().for_each(|it| self.add_record(it)),
@@ -166,6 +188,9 @@ impl MoveFacts {
                 note(&mut self.connected, Some(message.to));
             }
             Payload::Peer(Packet::Proposal(record)) => self.add_proposal(record),
+            Payload::Peer(Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) => {
+                self.begins_sync = true
+            }
             _ => {}
         }
     }
@@ -247,6 +272,7 @@ impl MoveFacts {
             (&mut self.proposers, &later.proposers),
             (&mut self.committers, &later.committers),
             (&mut self.refusers, &later.refusers),
+            (&mut self.looking, &later.looking),
         ] {
             more.iter().for_each(|end| note(ends, Some(*end)));
         }
@@ -276,6 +302,9 @@ impl MoveFacts {
             // that this move's followers and observers are synchronising with.
             let is_aside = self.spans_lists && !self.learners.is_empty() && !later.catches_up;
             self.leader = later.leader.filter(|_| !is_aside).or(self.leader);
+        }
+        if self.sides.is_empty() {
+            self.sides.clone_from(&later.sides);
         }
         self.has_sessions |= later.has_sessions;
         self.has_data |= later.has_data;

@@ -20,6 +20,8 @@ use zablab_store::model::Zxid;
 pub(super) const WAY_MAX: usize = 18;
 /// The minimum number of consecutive moves, each like an earlier one, that is treated as a repetition.
 const REPEATS_MIN: usize = 6;
+/// If an action of the reader leads to at most this many writes, none of them is folded.
+const OWN_WRITES_MAX: u32 = 4;
 
 /// Which parts of a run are shown message by message. Any part that is not selected here is merged into a single move.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,7 +67,7 @@ impl Focus {
     /// Returns a `Focus` with slightly less detail for the moves in `way`, or `None` if there is no detail left to drop.
     /// Detail is dropped in this order: the setup, all writes but the first, reads, synchronisations, elections, and the
     /// remaining write.
-    fn narrowed(&self, way: &[OpenMove]) -> Option<Self> {
+    fn narrowed(&self, way: &[OpenMove], keeps_writes: bool) -> Option<Self> {
         let mut next = self.clone();
         let is_start = |it: &&OpenMove| {
             it.facts.numbered.is_some() || matches!(it.subject, MoveSubject::Proposal(_))
@@ -82,10 +84,11 @@ impl Focus {
         });
         if next.preparations {
             next.preparations = false;
-        } else if next
-            .writes
-            .as_ref()
-            .is_none_or(|it| it.len() > 1 && first.is_some())
+        } else if !keeps_writes
+            && next
+                .writes
+                .as_ref()
+                .is_none_or(|it| it.len() > 1 && first.is_some())
         {
             next.writes = Some(Vec::from_iter(first));
         } else if next.reads {
@@ -130,6 +133,7 @@ impl Focus {
         let is_routine = draft.facts.follows_restore && !self.is_strict && self.writes.is_none();
         let is_shown = match topic {
             FoldableActivity::Election | FoldableActivity::CatchUp if is_routine => false,
+            FoldableActivity::CatchUp if draft.facts.rejoins => false,
             FoldableActivity::Refusal => self.is_strict,
             FoldableActivity::Election => self.elections,
             FoldableActivity::CatchUp => {
@@ -163,14 +167,31 @@ pub(super) fn fold(mut way: Vec<OpenMove>, focus: &Focus) -> Vec<OpenMove> {
         way = joined(repetitions(&way), way);
     }
     let mut focus = focus.clone();
+    let (keeps_writes, mut room) = (has_few_own_writes(&way), WAY_MAX);
+    if keeps_writes {
+        focus.writes = None;
+        room += way.iter().filter(|it| it.subject.is_counted_ack()).count();
+    }
     loop {
         let groups = grouped(&way, &focus);
         let shown = groups.iter().filter(|(it, _)| *it != Treatment::Skipped);
-        match focus.narrowed(&way).filter(|_| shown.count() > WAY_MAX) {
+        match focus
+            .narrowed(&way, keeps_writes)
+            .filter(|_| shown.count() > room)
+        {
             Some(narrower) => focus = narrower,
             None => return joined(groups, way),
         }
     }
+}
+
+fn has_few_own_writes(way: &[OpenMove]) -> bool {
+    let proposed = |it: &OpenMove| {
+        let (_, first, last) = it.facts.numbered?;
+        (!it.facts.writes()?.are_of_sessions).then(|| last.counter().abs_diff(first.counter()) + 1)
+    };
+    way.iter().any(|it| it.facts.is_unplanned)
+        && way.iter().filter_map(proposed).sum::<u32>() <= OWN_WRITES_MAX
 }
 
 /// Merges each group into one move. A group is given as its treatment and its number of consecutive moves in `way`.
@@ -245,7 +266,34 @@ fn grouped(way: &[OpenMove], focus: &Focus) -> Vec<(Treatment, usize)> {
         }
         start += *count;
     }
+    skip_fragments(&mut groups, way);
     groups
+}
+
+/// In the reader's run, other moves interrupt a folded election or synchronisation. Of the pieces
+/// that decide nothing, only the first is shown, and one that precedes a fault or a stop.
+fn skip_fragments(groups: &mut [(Treatment, usize)], mut way: &[OpenMove]) {
+    use FoldableActivity::{CatchUp, Election};
+    let mut begun = Vec::new();
+    for (treatment, count) in groups {
+        let (own, rest) = way.split_at(*count);
+        way = rest;
+        let Treatment::Folded(topic @ (Election | CatchUp)) = *treatment else {
+            continue;
+        };
+        let is_idle = |OpenMove { facts, .. }: &OpenMove| {
+            facts.is_unplanned
+                && (facts.elected.is_none() || topic == CatchUp)
+                && facts.established.is_none()
+                && facts.serving.is_empty()
+                && facts.connected.is_empty()
+        };
+        if !begun.contains(&topic) {
+            begun.push(topic);
+        } else if own.iter().all(is_idle) && rest.first().is_some_and(|it| !it.is_fault()) {
+            *treatment = Treatment::Skipped;
+        }
+    }
 }
 
 /// Groups the moves in which servers only repeat what they have done since the last fault, such as

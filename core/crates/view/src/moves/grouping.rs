@@ -7,16 +7,21 @@ use std::collections::VecDeque;
 
 use litemap::LiteMap;
 
+use super::breaks::FaultyMessage;
 use super::classifying::{self, StepDisplay, Subjects};
+use super::committed::serving;
 use super::facts::MoveFacts;
 use super::folding::{self, Focus, WAY_MAX};
 use super::lists::ListsInStep;
 use super::recovery::{self, RecoveryMove};
 use super::restore::{BackupReplay, vault_events};
 use super::subject::{FoldableActivity, MoveSubject};
+use super::unplanned::{Unplanned, changes_tally};
 use super::{Move, MoveKind, MovePosition, line, together};
+use crate::caption::{self, Caption};
+use crate::servers::cover;
 use zablab_sim::history::classify;
-use zablab_sim::protocol::Effect;
+use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, VaultEvent, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
@@ -54,6 +59,15 @@ pub(super) struct Grouping<'a> {
     recoveries: LiteMap<StepId, Vec<RecoveryMove>>,
     replays: LiteMap<StepId, BackupReplay>,
     follows_restore: bool,
+    unplanned: Option<Unplanned>,
+    /// Whether the steps have reached that part of the run.
+    is_unplanned: bool,
+    /// The last move after which the picture must be a state that the run really had.
+    exact: Option<usize>,
+    /// Whether a waiting step changes a tally, so that the next move must be exact.
+    has_new_tally: bool,
+    /// Whether the reader has given a command since the last move began.
+    has_new_action: bool,
 }
 
 /// A move whose steps are still being collected.
@@ -69,6 +83,8 @@ pub(super) struct OpenMove {
     write: Option<Zxid>,
     /// Whether this is the first move after a fault or a chapter.
     is_first: bool,
+    /// Whether this is the first move after a command of the reader.
+    begins_action: bool,
     /// If playback stops after this move, for example at a chapter, the number of steps up to that point.
     stop: Option<u64>,
     pub(super) facts: MoveFacts,
@@ -192,7 +208,7 @@ enum CausingStep {
 
 impl<'a> Grouping<'a> {
     /// Starts grouping at the point in the run where `steps` steps have already happened.
-    pub(super) fn new(steps: u64, focus: &'a Focus) -> Self {
+    pub(super) fn new(steps: u64, focus: &'a Focus, unplanned: Option<Unplanned>) -> Self {
         Self {
             focus,
             subjects: Subjects::default(),
@@ -207,6 +223,11 @@ impl<'a> Grouping<'a> {
             recoveries: LiteMap::new(),
             replays: LiteMap::new(),
             follows_restore: false,
+            unplanned,
+            is_unplanned: false,
+            exact: None,
+            has_new_tally: false,
+            has_new_action: false,
         }
     }
 
@@ -219,8 +240,15 @@ impl<'a> Grouping<'a> {
     }
 
     /// Adds the next step of the run. `world` may be from that step or any later one.
-    pub(super) fn add(&mut self, step: &Step, lists: Option<&ListsInStep>, world: &World) {
+    pub(super) fn add(
+        &mut self,
+        step: &Step,
+        lists: Option<&ListsInStep>,
+        broken_by: Option<FaultyMessage>,
+        world: &World,
+    ) {
         self.now = step.at;
+        self.is_unplanned = self.unplanned.is_some_and(|it| it.from <= step.id.0);
         if classify::is_background(step) {
             return;
         }
@@ -234,7 +262,10 @@ impl<'a> Grouping<'a> {
             step: step.id,
             origin: self.origin(step),
         };
-        let reading = self.subjects.read(step, lists, world, self.focus);
+        let mut reading = self.subjects.read(step, lists, world, self.focus);
+        if self.is_unplanned {
+            reading = self.read_unplanned(step, reading, broken_by.is_some(), world);
+        }
         if let (StepDisplay::Interrupts(_), Some(subject)) =
             (&reading, classifying::opening(step, world))
         {
@@ -254,18 +285,12 @@ impl<'a> Grouping<'a> {
                     vault_events(step).any(|it| matches!(it, VaultEvent::Restored { .. }));
                 (self.take_all(), place)
             }
-            StepDisplay::Shows(subject) => {
-                let (taken, earliest) = self.take_causes(actor, step.id);
-                let write = match &step.cause {
-                    Cause::Delivered(message) if subject.is_of_writes() => message.payload.zxid(),
-                    _ => None,
-                };
-                let place = self.like((&subject, write), step.at, earliest, world);
-                let place = place.unwrap_or_else(|| self.open(subject, MoveKind::Plain, step.at));
-                self.drafts[place].write = write;
-                (taken, place)
-            }
+            StepDisplay::Shows(subject) => self.place(step, actor, subject, world),
         };
+        self.has_new_tally = false;
+        // A lesson that cuts off a client is about its request, which the usual sentence names.
+        self.drafts[place].facts.broken_by =
+            broken_by.filter(|_| self.is_unplanned || step.before.is_some());
         self.put(taken, place);
         self.tell(step, lists, place);
         self.places.insert(
@@ -275,6 +300,109 @@ impl<'a> Grouping<'a> {
                 is_told: true,
             },
         );
+    }
+
+    /// Adapts how a step is shown to a run that the reader has made.
+    fn read_unplanned(
+        &mut self,
+        step: &Step,
+        reading: StepDisplay,
+        breaks: bool,
+        world: &World,
+    ) -> StepDisplay {
+        let subject = match &reading {
+            StepDisplay::Shows(subject) => Some(subject),
+            _ => None,
+        };
+        self.has_new_tally |= changes_tally(step, subject);
+        self.has_new_action |= matches!(step.cause, Cause::Command(_));
+        match reading {
+            StepDisplay::Interrupts(_) => reading,
+            _ if breaks && let Some(it) = caption::captions(step, world).pop() => {
+                StepDisplay::Shows(MoveSubject::Alone(it))
+            }
+            StepDisplay::Shows(subject) if self.is_repeated(&subject, step.at, world) => {
+                StepDisplay::LeadsUp
+            }
+            _ => reading,
+        }
+    }
+
+    /// Whether an earlier move has told this vote or refusal, and the step can no longer join it.
+    fn is_repeated(&self, subject: &MoveSubject, at: Instant, world: &World) -> bool {
+        let ignores_vote = |it: &MoveSubject| {
+            matches!(
+                it,
+                MoveSubject::Alone(Caption::Decided(_, Decision::IgnoredOldRound { .. }))
+            )
+        };
+        match subject {
+            MoveSubject::KeptVote | MoveSubject::QuorumOfVotes(_) | MoveSubject::Elected(_) => {
+                let place = self.like((subject, None), at, self.floor, world);
+                place.is_some_and(|it| it + 1 < self.drafts.len())
+            }
+            _ if ignores_vote(subject) => self.drafts[self.floor..]
+                .iter()
+                .any(|it| ignores_vote(&it.subject)),
+            MoveSubject::Alone(Caption::Decided(_, Decision::RefusedStaleServer { .. })) => self
+                .drafts[self.floor..]
+                .iter()
+                .any(|it| it.subject == *subject),
+            _ => false,
+        }
+    }
+
+    /// Finds or opens the move that tells a step. Returns the steps that go there, and its index.
+    fn place(
+        &mut self,
+        step: &Step,
+        actor: Actor,
+        subject: MoveSubject,
+        world: &World,
+    ) -> (Vec<(Actor, StepId)>, usize) {
+        let (mut taken, after_causes) = self.take_causes(actor, step.id);
+        let write = match &step.cause {
+            Cause::Delivered(message) if subject.is_of_writes() => message.payload.zxid(),
+            _ => None,
+        };
+        let is_exact = self.has_new_tally || self.has_new_action;
+        let last = self.drafts.len().saturating_sub(1);
+        let earliest = match self.exact {
+            _ if self.has_new_action || self.is_unplanned && subject.is_counted_ack() => last + 1,
+            _ if is_exact => last,
+            // An exact move may grow only as long as no other move follows it.
+            Some(exact) => last.min(exact + 1),
+            None => 0,
+        };
+        let like = |earliest| self.like((&subject, write), step.at, earliest, world);
+        let place = like(earliest.max(after_causes));
+        let is_remainder = self.is_unplanned && place.is_none() && like(0).is_some();
+        let place = place.unwrap_or_else(|| self.open(subject, MoveKind::Plain, step.at));
+        self.drafts[place].facts.is_remainder |= is_remainder;
+        self.drafts[place].write = write;
+        if is_exact || self.exact == Some(place) {
+            self.exact = Some(place);
+            taken.extend(self.take_all());
+        }
+        (taken, place)
+    }
+
+    /// If the step begins a move, stores what that move needs to know about the other servers.
+    /// `world` must be the state right after the step.
+    pub(super) fn note_ensemble(&mut self, step: &Step, world: &World) {
+        let Some(draft) = self.drafts.last_mut().filter(|it| it.told == [step.id]) else {
+            return;
+        };
+        if !draft.facts.looking.is_empty() {
+            draft.facts.sides = cover::groups(world);
+        }
+        draft.facts.rejoins = self.is_unplanned
+            && self.unplanned.is_some_and(|it| !it.shows_routine)
+            && draft.facts.established.is_none()
+            && draft
+                .facts
+                .leader
+                .is_some_and(|it| serving(world, it).is_some());
     }
 
     /// If a server starts in this step, stores the stages of its recovery. They are read from the server's disk, so `world` must
@@ -329,9 +457,14 @@ impl<'a> Grouping<'a> {
     /// Returns the moves up to the last stop. Consecutive moves that differ only in their write are
     /// merged.
     pub(super) fn finish(mut self, world: &World) -> (Vec<Move>, Vec<Phrase>) {
-        let (mut drafts, mut way) = (Vec::new(), Vec::<OpenMove>::new());
-        for draft in self.drafts {
-            let ends_way = draft.stop.is_some();
+        let (mut drafts, mut way) = (Vec::<OpenMove>::new(), Vec::<OpenMove>::new());
+        let mut all = self.drafts.into_iter().peekable();
+        while let Some(draft) = all.next() {
+            // Each action is folded by itself, so that later ones take no detail from it.
+            let ends_action = all
+                .peek()
+                .is_some_and(|it| it.begins_action && !(draft.is_fault() && it.at == draft.at));
+            let ends_way = draft.stop.is_some() || ends_action;
             match way.last_mut() {
                 Some(last) if last.continues_with(&draft) => last.absorb(draft),
                 // For a long transfer, only the latest progress is described.
@@ -365,12 +498,15 @@ impl<'a> Grouping<'a> {
                         draft.kind
                     };
                     // If a leader times out several followers in a row, show the countdown only once.
-                    let silence = draft
-                        .silence()
-                        .filter(|it| kind == MoveKind::Plain && it.facts.actors != waited);
+                    let silence = draft.silence().filter(|it| {
+                        kind == MoveKind::Plain
+                            && it.facts.actors != waited
+                            && !it.facts.is_remainder
+                    });
                     waited = silence
                         .as_ref()
                         .map_or(waited, |it| it.facts.actors.clone());
+                    let first_part = drafts.len();
                     drafts.extend(silence);
                     if let [step] = draft.told[..]
                         && let Some(parts) = self.recoveries.remove(&step)
@@ -386,6 +522,14 @@ impl<'a> Grouping<'a> {
                         let parts = draft.replay(&replay, self.focus, room_for_trials);
                         room_for_trials = room_for_trials.saturating_sub(parts.len());
                         drafts.extend(parts);
+                    }
+                    if let Some(part) = drafts.get_mut(first_part)
+                        && draft.facts.is_unplanned
+                    {
+                        // The run stands just before the told step, so the picture must not lag.
+                        let told = draft.told[0];
+                        part.steps
+                            .extend(draft.steps.extract_if(.., |it| *it < told));
                     }
                     drafts.push(OpenMove { kind, ..draft });
                 }
@@ -412,6 +556,7 @@ impl<'a> Grouping<'a> {
     fn open(&mut self, subject: MoveSubject, kind: MoveKind, at: Instant) -> usize {
         let mut facts = MoveFacts::default();
         facts.follows_restore = self.follows_restore;
+        facts.is_unplanned = self.is_unplanned;
         self.drafts.push(OpenMove {
             at,
             steps: Vec::new(),
@@ -420,6 +565,7 @@ impl<'a> Grouping<'a> {
             subject,
             write: None,
             is_first: self.drafts.len() == self.floor,
+            begins_action: std::mem::take(&mut self.has_new_action),
             stop: None,
             facts,
         });

@@ -15,11 +15,13 @@
 //! each server and client keeps the order of its own steps, and no message arrives before it is sent. A step that only sends
 //! something goes into the first move that shows one of its effects. Heartbeats and other background steps
 //! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
+//! In a run that the reader has made, `unplanned` limits this reordering.
 //!
 //! A single step can also take several moves to show. For example, a starting server loads a snapshot in one move and replays its
 //! log in the next. A [`MovePosition`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
 //! next step.
 
+mod breaks;
 mod classifying;
 pub(crate) mod client_side;
 pub(crate) mod committed;
@@ -33,6 +35,7 @@ pub(crate) mod recovery;
 pub(crate) mod restore;
 mod subject;
 mod together;
+mod unplanned;
 
 use std::ops::Range;
 
@@ -43,8 +46,10 @@ pub use folding::Focus;
 pub(crate) use grouping::acts;
 pub use recovery::RecoveryPart;
 pub use restore::RestorePart;
+pub(crate) use unplanned::Unplanned;
 
 use crate::text::TextLine;
+use breaks::BreakTracker;
 use grouping::Grouping;
 use lists::ListTracker;
 use zablab_sim::history::{Beat, Timeline};
@@ -127,12 +132,18 @@ pub fn of(timeline: &Timeline) -> Vec<Move> {
 fn whole(timeline: &Timeline) -> (Vec<Move>, Vec<Phrase>) {
     let chapters = timeline.recording().beats.iter().map(|it| it.at_step);
     let stops: Vec<u64> = chapters.collect();
-    with_phrases(timeline, 0..timeline.len(), &stops, &Focus::EVERYTHING)
+    with_phrases(
+        timeline,
+        0..timeline.len(),
+        &stops,
+        &Focus::EVERYTHING,
+        None,
+    )
 }
 
 /// The moves of the steps in `span`. `stops` are ascending step counts at which a move must end.
 pub fn within(timeline: &Timeline, span: Range<u64>, stops: &[u64], focus: &Focus) -> Vec<Move> {
-    with_phrases(timeline, span, stops, focus).0
+    with_phrases(timeline, span, stops, focus, None).0
 }
 
 /// Like [`within`], with the sentence of each move for another wording.
@@ -141,22 +152,26 @@ pub(crate) fn with_phrases(
     span: Range<u64>,
     stops: &[u64],
     focus: &Focus,
+    unplanned: Option<Unplanned>,
 ) -> (Vec<Move>, Vec<Phrase>) {
     let world = timeline.world();
-    let mut grouping = Grouping::new(span.start, focus);
+    let mut grouping = Grouping::new(span.start, focus, unplanned);
     let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
     let first = span.start.saturating_sub(LEAD_IN);
     let mut walk = timeline.walk(first);
     let mut tracker = ListTracker::new(walk.world());
+    let mut breaks = BreakTracker::new(walk.world());
     while walk.at() < span.end
         && let Some(step) = walk.next(timeline)
     {
         let lists = tracker.pass(&step, walk.world());
+        let broken_by = breaks.pass(&step, walk.world());
         if step.id.0 >= span.start {
             while let Some(stop) = stops.next_if(|it| **it <= step.id.0) {
                 grouping.stop_at(*stop);
             }
-            grouping.add(&step, lists.as_ref(), world);
+            grouping.add(&step, lists.as_ref(), broken_by, world);
+            grouping.note_ensemble(&step, walk.world());
             grouping.note_recovery(&step, walk.world());
             grouping.note_vault(&step, walk.world());
         } else if step.id.0 >= first {

@@ -111,7 +111,7 @@ pub(super) enum FoldableActivity {
     Election,
     CatchUp,
     Session,
-    /// Servers turn away the clients that have seen writes which a restore gave up.
+    /// Servers turn away the clients that have seen writes which they lack.
     Refusal,
     Repetition,
 }
@@ -131,6 +131,11 @@ impl MoveSubject {
                 | (Self::Recovered { .. }, Decision::Recovered { .. })
                 | (Self::Expiry(_), Decision::ExpiredSession { .. })
         )
+    }
+
+    /// Whether the leader counts an ACK towards a quorum that it did not have yet.
+    pub(super) const fn is_counted_ack(&self) -> bool {
+        matches!(self, Self::Ack(_) | Self::OwnAck(_))
     }
 
     pub(super) const fn is_gathered(&self) -> bool {
@@ -163,6 +168,8 @@ impl MoveSubject {
     pub(super) fn topic(&self, facts: &MoveFacts) -> Option<FoldableActivity> {
         Some(match self {
             Self::Request(_) | Self::Answer(_) if facts.has_reads => return None,
+            _ if facts.is_unplanned && facts.broken_by.is_some() => return None,
+            Self::CatchUp(..) if facts.is_unplanned && facts.begins_sync => return None,
             Self::Fsync(..) if facts.catches_up => FoldableActivity::CatchUp,
             Self::Request(_)
             | Self::Answer(_)
@@ -206,7 +213,9 @@ impl MoveSubject {
                 | Decision::LoadedSnap { .. }
                 | Decision::Established { .. }
                 | Decision::Serving => FoldableActivity::CatchUp,
-                Decision::RefusedStaleServer { .. } if facts.follows_restore => {
+                Decision::RefusedStaleServer { .. }
+                    if facts.follows_restore || facts.is_unplanned =>
+                {
                     FoldableActivity::Refusal
                 }
                 _ => return None,

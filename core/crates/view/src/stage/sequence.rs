@@ -9,6 +9,7 @@ use std::sync::Arc;
 use super::facts::client_side::ClientScene;
 use super::facts::replay::StageReplay;
 use super::facts::scene::Scene;
+use super::facts::sends::DeliveryState;
 use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
@@ -54,9 +55,15 @@ impl Stage {
         (story, layouts): (Story, &Layouts),
     ) -> Self {
         let (mut moves, mut phrases) = (Vec::new(), Vec::new());
+        let unplanned = layouts.unplanned_from.map(|from| moves::Unplanned {
+            from,
+            shows_routine: layouts.is_detailed,
+        });
         for (part, layout) in layouts.parts(&span) {
             let (more, said) = match layout {
-                StageLayout::Servers => moves::with_phrases(timeline, part, stops, &story.focus),
+                StageLayout::Servers => {
+                    moves::with_phrases(timeline, part, stops, &story.focus, unplanned)
+                }
                 StageLayout::Clients => {
                     moves::client_side::moves(timeline, part, stops, layouts.is_detailed)
                 }
@@ -184,6 +191,21 @@ impl Stage {
     /// The sentence of each move before it is formatted, by which moves can be compared.
     pub fn phrases(&self) -> &[Phrase] {
         &self.phrases
+    }
+
+    /// Whether two moves, counted from 1, both show the PROPOSALs or both the fsyncs of different
+    /// writes. Their sentences depend on the order of arrival, but say the same.
+    #[doc(hidden)]
+    pub fn are_same_part_of_writes(&self, one: usize, other: usize) -> bool {
+        let forces = |it: &Scene| it.activities.iter().any(|it| it.forces);
+        let proposes = |it: &Scene| {
+            it.sends
+                .iter()
+                .any(|it| it.word == "proposal" && it.course == DeliveryState::Arrives)
+        };
+        let (one, other) = (self.scene(one), self.scene(other));
+        one.touched.first() != other.touched.first()
+            && (forces(one) && forces(other) || proposes(one) && proposes(other))
     }
 
     /// The state to draw after the first `moves` moves have been played.

@@ -48,6 +48,9 @@ pub struct Layouts {
     pub lock: Option<Arc<str>>,
     /// Whether a request, its commit and its reply are separate moves in the client's view.
     pub is_detailed: bool,
+    /// The number of steps before the part of the run that the reader has made, if there is one.
+    #[doc(hidden)]
+    pub unplanned_from: Option<u64>,
 }
 
 impl Layouts {

@@ -34,6 +34,18 @@ impl ReaderState {
         layouts.rest = self.layout_of(run, left);
         layouts.lock = run.lesson().and_then(|it| it.lock.clone());
         layouts.is_detailed = self.is_in_task(run);
+        layouts.unplanned_from = self.unplanned_from(run);
         layouts
+    }
+
+    fn unplanned_from(&self, run: &Run) -> Option<u64> {
+        let branch = run.branch();
+        if self.is_sandbox(run) {
+            return Some(branch.timeline.recording().beats.first()?.at_step);
+        }
+        let is_own = branch.source.is_none() && branch.parent.is_some();
+        branch
+            .noted_departure()
+            .or_else(|| is_own.then(|| run.own_start()))
     }
 }

@@ -342,8 +342,8 @@ impl Staging {
             false => 0,
         };
         let line = &self.turns.all[at].line;
-        let mut earlier = self.turns.all[at.saturating_sub(REMEMBERED)..at].iter();
-        let is_known = skims && earlier.any(|it| it.phrase.is_like(&self.turns.all[at].phrase));
+        let mut earlier = at.saturating_sub(REMEMBERED)..at;
+        let is_known = skims && earlier.any(|it| self.turns.repeats(it, at));
         PictureTimer::animated(motion_ms, if is_known { 0 } else { reading_ms(line) })
     }
 }

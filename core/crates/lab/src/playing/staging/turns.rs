@@ -61,7 +61,7 @@ pub(super) struct PlaybackTurn {
     pub(super) position: MovePosition,
     pub(super) line: Text,
     /// The sentence of the move that `line` describes, by which a repetition is recognised.
-    pub(super) phrase: Phrase,
+    phrase: Phrase,
 }
 
 impl TurnsKey {
@@ -177,6 +177,16 @@ impl Turns {
             turns.stage.align(&mut before.stage);
         }
         turns
+    }
+
+    /// Whether a reader of the `earlier` turn's caption need not read that of turn `at`.
+    pub(super) fn repeats(&self, earlier: usize, at: usize) -> bool {
+        let (earlier, now) = (&self.all[earlier], &self.all[at]);
+        earlier.phrase.is_like(&now.phrase)
+            || self.other.is_none()
+                && self
+                    .stage
+                    .are_same_part_of_writes(earlier.moves.0, now.moves.0)
     }
 
     pub(super) fn is_quiet(&self, at: usize) -> bool {

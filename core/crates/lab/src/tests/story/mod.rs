@@ -20,6 +20,7 @@ mod sharing;
 mod slides;
 mod splits;
 mod suggestions;
+mod unplanned_moves;
 mod wording;
 mod writes;
 

@@ -1,12 +1,15 @@
 //! Writes the sentence that tells the user what happens in a move, and why. A move is a group of simulation steps that playback
 //! shows at once.
 
+mod breaks;
 mod members;
 mod storage;
+mod sync;
 
 use super::classifying::{decisions, dropped};
 use super::facts::MoveFacts;
 use super::subject::{FoldableActivity, MoveSubject};
+use super::unplanned::changes_tally;
 use crate::Text;
 use crate::caption::decision::{self, Deciders};
 use crate::caption::{self, Caption, NAMED_MAX, SubjectNames, z};
@@ -26,6 +29,8 @@ pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts, world: &World) -> Phr
         senders: SubjectNames::of(&facts.senders, world),
     };
     let text = line.of_members(subject);
+    let text = text.or_else(|| line.of_break(subject));
+    let text = text.or_else(|| sync::of(subject));
     let text = text.or_else(|| line.of_clients(subject));
     let text = text.or_else(|| line.of_writes(subject));
     let text = text.or_else(|| line.of_recoveries(subject));
@@ -133,6 +138,14 @@ impl LineContext<'_> {
         })
     }
 
+    fn is_own_ack(&self) -> bool {
+        let facts = self.facts;
+        facts.is_unplanned
+            && facts.steps == 1
+            && !facts.catches_up
+            && facts.first.iter().any(|it| changes_tally(it, None))
+    }
+
     fn of_writes(&self, subject: &MoveSubject) -> Option<Phrase> {
         let (actors, senders) = (&self.actors.text, &self.senders.text);
         let writes = self.facts.zxids.map(span).unwrap_or_default();
@@ -157,6 +170,16 @@ impl LineContext<'_> {
                     1 => phrase!("the write", "写入"),
                     n => phrase!("{n} writes", " {n} 次写入"; n),
                 }
+            ),
+            (MoveSubject::Proposal(_), _) if self.facts.is_remainder => phrase!(
+                "Now the PROPOSAL of {writes} reaches {actors} too.",
+                "{writes} 的 PROPOSAL 这时也到了 {actors}。";
+                writes, actors
+            ),
+            (MoveSubject::Fsync(first, last), _) if self.is_own_ack() => phrase!(
+                "An fsync puts {writes} on the leader’s own disk. {actors} counts that like an ACK.",
+                "fsync 把 {writes} 写进了 Leader 自己的磁盘，{actors} 把这也算作一个 ACK。";
+                writes = span((*first, *last)), actors
             ),
             (MoveSubject::Proposal(leader), _) => phrase!(
                 "{leader} proposes {writes}. {who} {it} into the log, but only an fsync will put {it} on disk.",
@@ -426,18 +449,36 @@ impl LineContext<'_> {
     }
 
     fn folded_election(&self) -> Phrase {
-        let mut servers = self.facts.actors.clone();
-        servers.retain(|it| matches!(it, End::Server(_)));
-        let servers = SubjectNames::of(&servers, self.world);
-        match self.facts.elected {
+        let facts = self.facts;
+        let side_of = |end: &End| {
+            let mut sides = facts.sides.iter();
+            sides.position(|side| matches!(end, End::Server(id) if side.contains(id)))
+        };
+        // No vote crosses a partition, so only one side is named.
+        let named = facts
+            .elected
+            .map(End::Server)
+            .or(facts.looking.first().copied());
+        let mut servers = facts.looking.clone();
+        servers.retain(|it| side_of(it) == named.as_ref().and_then(side_of));
+        let who = SubjectNames::of(&servers, self.world).with("compares", "compare");
+        match facts.elected {
+            Some(leader) if servers.is_empty() => phrase!(
+                "The best vote wins: {leader} is to lead.", "最优的选票胜出，由 {leader} 担任 Leader。"; leader
+            ),
             Some(leader) => phrase!(
                 "{who} votes, and the best vote wins: {leader} is to lead.",
                 "{who} 比较选票，最优的选票胜出，由 {leader} 担任 Leader。";
-                who = servers.with("compares", "compare"), leader
+                who, leader
+            ),
+            None if servers.len() < facts.looking.len() => phrase!(
+                "No vote crosses the partition, so each side holds its own election.",
+                "选票过不了分区，所以各侧只能各自选举。"
             ),
             None => phrase!(
-                "{who} votes, but the election is not over yet.", "{who} 在比较选票，但选举还没有结束。";
-                who = servers.with("compares", "compare")
+                "{who} votes, but the election is not over yet.",
+                "{who} 在比较选票，但选举还没有结束。";
+                who
             ),
         }
     }

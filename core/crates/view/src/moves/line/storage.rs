@@ -37,6 +37,9 @@ impl LineContext<'_> {
             "客户端见过更新的 zxid，所以被 {who} 拒绝。";
             who = SubjectNames::of(&self.facts.refusers, self.world).with("refuses", "refuse")
         );
+        if !self.facts.follows_restore {
+            return refusal;
+        }
         phrase!(
             "{refusal} Until the first write, only the leader accepts them: its zxid has the new epoch.",
             "{refusal}第一次写入之前，只有 Leader 会接受它们，因为它的 zxid 属于新的 epoch。";
