@@ -328,7 +328,7 @@ impl<'a> Grouping<'a> {
         }
     }
 
-    /// Whether an earlier move has told this vote or refusal, and the step can no longer join it.
+    /// Whether an earlier move has told such a step, which can no longer join it and adds nothing.
     fn is_repeated(&self, subject: &MoveSubject, at: Instant, world: &World) -> bool {
         let ignores_vote = |it: &MoveSubject| {
             matches!(
@@ -340,6 +340,12 @@ impl<'a> Grouping<'a> {
             MoveSubject::KeptVote | MoveSubject::QuorumOfVotes(_) | MoveSubject::Elected(_) => {
                 let place = self.like((subject, None), at, self.floor, world);
                 place.is_some_and(|it| it + 1 < self.drafts.len())
+            }
+            // After the commit, one more copy decides nothing.
+            MoveSubject::Fsync(_, last) => {
+                let commits = |it: &OpenMove| it.facts.committed.is_some_and(|it| it.1 >= *last);
+                let place = self.like((subject, None), at, self.floor, world);
+                place.is_some_and(|it| self.drafts[it..].iter().any(commits))
             }
             _ if ignores_vote(subject) => self.drafts[self.floor..]
                 .iter()

@@ -5,8 +5,9 @@ use zablab_store::base::Text;
 /// The time to read an English word, and a Chinese character.
 const WORD_MS: u32 = 300;
 const CHARACTER_MS: u32 = 170;
-/// The least time for which a picture stays after its animation.
+/// The least time for which a picture stays after its animation, unless its caption is known.
 const AFTER_MOTION_MS: u32 = 400;
+const AFTER_KNOWN_MOTION_MS: u32 = 100;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct PictureTimer {
@@ -22,6 +23,15 @@ impl PictureTimer {
             passed_us: 0,
             motion_us: u64::from(motion_ms) * 1_000,
             hold_us: u64::from(reading_ms.max(motion_ms + AFTER_MOTION_MS)) * 1_000,
+        }
+    }
+
+    /// For a picture whose caption the reader knows already.
+    pub(crate) fn skimmed(motion_ms: u32) -> Self {
+        let hold_ms = AFTER_MOTION_MS.max(motion_ms + AFTER_KNOWN_MOTION_MS);
+        Self {
+            hold_us: u64::from(hold_ms) * 1_000,
+            ..Self::animated(motion_ms, 0)
         }
     }
 

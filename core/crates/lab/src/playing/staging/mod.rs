@@ -344,6 +344,9 @@ impl Staging {
         let line = &self.turns.all[at].line;
         let mut earlier = at.saturating_sub(REMEMBERED)..at;
         let is_known = skims && earlier.any(|it| self.turns.repeats(it, at));
-        PictureTimer::animated(motion_ms, if is_known { 0 } else { reading_ms(line) })
+        match is_known {
+            true => PictureTimer::skimmed(motion_ms),
+            false => PictureTimer::animated(motion_ms, reading_ms(line)),
+        }
     }
 }

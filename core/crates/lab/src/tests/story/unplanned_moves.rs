@@ -47,7 +47,7 @@ fn name(zxid: Zxid) -> String {
 }
 
 /// Goes from the sandbox's first screen to the end of the run, and visits each move with its line.
-pub(super) fn walk(mut lab: Lab, mut visit: impl FnMut(&Lab, &str)) {
+fn walk(mut lab: Lab, mut visit: impl FnMut(&Lab, &str)) {
     let end = lab.run().branch().timeline.len();
     lab.dispatch(Action::Go("beat:ready".to_owned()));
     while lab.position().steps < end {
@@ -56,7 +56,7 @@ pub(super) fn walk(mut lab: Lab, mut visit: impl FnMut(&Lab, &str)) {
     }
 }
 
-pub(super) fn random_run(seed: u64) -> Lab {
+fn random_run(seed: u64) -> Lab {
     let mut dice = Dice::new(seed, Subject::Generator);
     let count = *dice.pick(&[3, 5, 5]);
     let servers: Vec<_> = (1..=count).map(ServerId).collect();
