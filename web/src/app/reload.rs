@@ -104,6 +104,7 @@ impl RunOwner<'_> {
             is_slide,
             is_locked,
             own_run: self.lab.own_run(),
+            result_details: self.lab.result_details(),
             offers_map,
 
             is_homework: self.homework.is_some(),

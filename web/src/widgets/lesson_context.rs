@@ -29,6 +29,8 @@ pub(crate) struct LessonContext {
     /// on the stage.
     pub(crate) is_locked: bool,
     pub(crate) own_run: Option<OwnRun>,
+    /// The folded part of the result of the reader's action.
+    pub(crate) result_details: Text,
     pub(crate) offers_map: bool,
     /// For homework, the label of the main button that leads on from the end of this lesson.
     pub(crate) onward: Option<Text>,

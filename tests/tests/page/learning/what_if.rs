@@ -36,6 +36,14 @@ fn two_presses_cut_a_followers_power_and_one_leads_back() {
                 page.press("story", "finish").await;
             }
             wait_for(&page, "result", "own").await;
+            let shown = page.text("[data-kind=result]").await;
+            assert!(
+                shown.starts_with("The write is committed."),
+                "{ui}: {shown}"
+            );
+            page.press("story", "details").await;
+            page.wait_until("document.querySelector('[data-kind=result] details').open")
+                .await;
             let said = page.text("[data-kind=result]").await;
             assert!(
                 said.contains("got the OK") && said.contains("S3 leads"),

@@ -176,11 +176,12 @@ fn caption(context: &PageContext, lab: &Lab, controls: &Controls) -> Html {
         (Some(notice), ..) => notice.text.get(lang).into(),
         (_, Some(result), _) => {
             html! {
-                <span data-kind="result" data-id="own">
+                <div data-kind="result" data-id="own">
                     <b>{ result.head.get(lang) }</b>
                     { " " }
                     { result.text.get(lang) }
-                </span>
+                    { story::result_details(lang, &lab.result_details()) }
+                </div>
             }
         }
         _ if lab.is_asking() => Html::default(),

@@ -6,7 +6,7 @@ use zablab_view::frame::{CaptionView, Frame};
 use zablab_view::{Lang, Target};
 
 use crate::base::words;
-use crate::views::story::{Word as StoryWord, paragraph, why};
+use crate::views::story::{Word as StoryWord, paragraph, result_details, why};
 use crate::widgets::context::PageContext;
 
 /// Renders the caption. Screen readers get it from [`crate::widgets::live_region`].
@@ -49,6 +49,7 @@ pub(crate) fn caption(
                     { it.head.get(lang) }
                     { " " }
                     <span>{ it.text.get(lang) }</span>
+                    { result_details(lang, &lab.result_details()) }
                 </div>
             }
         </section>

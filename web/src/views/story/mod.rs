@@ -49,7 +49,7 @@ pub(crate) use size::{SizeClass, is_text_beside};
 pub(crate) use story_words::Word;
 pub(crate) use terms::Explained;
 pub(crate) use unit::UnitSheet;
-pub(crate) use why::why;
+pub(crate) use why::{result_details, why};
 
 /// The CSS class for the lesson's current state, such as an open question. It selects the layout below the picture.
 pub(crate) fn state(story: &StoryView) -> &'static str {

@@ -10,7 +10,7 @@ use super::scrolling::ScrollingText;
 use super::story_words::Word;
 use super::terms::with_issues;
 use super::what_if;
-use super::why::why;
+use super::why::{result_details, why};
 use crate::widgets::icon::Icon;
 use crate::widgets::lesson_context::LessonContext;
 
@@ -112,13 +112,14 @@ pub(super) fn chapter(lang: Lang, lesson: &LessonContext, story: &StoryView) -> 
                     <div>
                         <h2>{ it.head.get(lang) }</h2>
                         { text(&it.text) }
+                        { result_details(lang, &lesson.result_details) }
                     </div>
                 </div>
             }
         }
         (Some(it), _) => {
             let in_lesson = lesson.own_run.as_ref().and_then(|it| it.in_lesson.as_ref());
-            what_if::result(lang, it, in_lesson)
+            what_if::result(lang, it, &lesson.result_details, in_lesson)
         }
         (None, Some(turn)) => html! {
             <>

@@ -4,9 +4,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, EventInit};
 use yew::prelude::*;
 use zablab_lab::Consequence;
-use zablab_view::Lang;
+use zablab_view::{Lang, Text};
 
 use super::terms::with_issues;
+use super::why::result_details;
 use crate::browser::storage;
 use crate::widgets::icon::Icon;
 use crate::widgets::progress::in_next_frame;
@@ -90,8 +91,13 @@ fn open_leaders_menu() -> Option<bool> {
 }
 
 /// The result of the reader's run, beside that of the lesson if it may be told.
-pub(crate) fn result(lang: Lang, own: &Consequence, in_lesson: Option<&Consequence>) -> Html {
-    let part = |id: &'static str, label: Word, it: &Consequence| {
+pub(crate) fn result(
+    lang: Lang,
+    own: &Consequence,
+    details: &Text,
+    in_lesson: Option<&Consequence>,
+) -> Html {
+    let part = |id: &'static str, label: Word, it: &Consequence, fold: Html| {
         html! {
             <div data-kind="result" data-id={id}>
                 if in_lesson.is_some() {
@@ -102,14 +108,15 @@ pub(crate) fn result(lang: Lang, own: &Consequence, in_lesson: Option<&Consequen
                 </h2>
                 { " " }
                 <p>{ with_issues(it.text.get(lang)) }</p>
+                { fold }
             </div>
         }
     };
     html! {
         <div class={classes!("run-results", in_lesson.map(|_| "both"))}>
-            { part("own", Word::InYourRun, own) }
+            { part("own", Word::InYourRun, own, result_details(lang, details)) }
             if let Some(it) = in_lesson {
-                { part("lesson", Word::InLesson, it) }
+                { part("lesson", Word::InLesson, it, Html::default()) }
             }
         </div>
     }

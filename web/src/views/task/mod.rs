@@ -176,7 +176,7 @@ fn text(context: &PageContext, props: &Props) -> Html {
                     { formatted(task.prose.get(lang)) }
                 </div>
             } else if let Some(it) = &props.controls.story.consequence {
-                { what_if::result(lang, it, None) }
+                { what_if::result(lang, it, &context.lesson.result_details, None) }
             } else {
                 <p>{ line }</p>
             }

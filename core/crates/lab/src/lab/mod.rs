@@ -162,6 +162,10 @@ impl Lab {
 /// Gives tests access to the engine's state, so that they can compare it with what the lab shows.
 #[cfg(test)]
 impl Lab {
+    pub(crate) const fn player_mut(&mut self) -> &mut Player {
+        &mut self.player
+    }
+
     pub(crate) const fn player(&self) -> &Player {
         &self.player
     }

@@ -277,6 +277,13 @@ impl Lab {
         Some(own)
     }
 
+    /// What else there is to say about the result in [`StoryView::consequence`]. It may be empty.
+    #[doc(hidden)]
+    pub fn result_details(&self) -> Text {
+        let result = self.player.reader.consequence();
+        result.map(|it| it.details.clone()).unwrap_or_default()
+    }
+
     /// The author's caption for the current chapter, or `None` between two chapters.
     pub fn caption(&self) -> Option<ChapterCaption> {
         story::authored_caption(&self.player)

@@ -18,12 +18,17 @@ pub struct Consequence {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct RunResult {
     pub(crate) own: Consequence,
+    /// What did not fit into `own`. The page folds it away.
+    pub(crate) details: Text,
     pub(crate) lesson: Option<Consequence>,
 }
 
 impl From<Consequence> for RunResult {
     fn from(own: Consequence) -> Self {
-        Self { own, lesson: None }
+        Self {
+            own,
+            ..Self::default()
+        }
     }
 }
 

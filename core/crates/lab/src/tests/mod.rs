@@ -69,6 +69,16 @@ fn consequence(lab: &Lab) -> String {
     said.map(|it| it.head.en).unwrap_or_default()
 }
 
+/// The whole result, including its fold.
+fn unfolded(lab: &Lab) -> String {
+    let all = format!(
+        "{} {}",
+        lab.story_view().plain().en,
+        lab.result_details().en
+    );
+    all.trim_end().to_owned()
+}
+
 /// Runs the lab's background work, such as executing a script, to its end.
 fn finish(lab: &mut Lab) {
     while lab.work(500) {}

@@ -1,11 +1,16 @@
-//! What one command did to the servers and clients, read from the steps after it and from the
+//! What an action did to the servers and clients, read from the steps after it and from the
 //! difference between the world before it and the present one.
 
-use zablab_sim::history::Timeline;
-use zablab_sim::protocol::Decision;
+mod expiry;
+mod headline;
+mod writes;
+
+use zablab_sim::history::{Recorded, Timeline};
+use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::protocol::zab::state::{Role, Status};
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
+use zablab_sim::protocol::{Decision, HaltReason};
 use zablab_sim::world::command::CommandClass;
 use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{
@@ -17,17 +22,20 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 
 use crate::caption::{self, Caption, SubjectNames};
 use crate::members::{machines, quorum};
-use crate::moves::{decisions, expired};
-use crate::outcome::{Service, lasting};
+use crate::moves::decisions;
+use crate::outcome::{Service, lasting, server_names};
 use crate::stage::message_name;
 use crate::writes::WriteId;
+
+pub use self::writes::{of_discarded_write, of_lost_writes, of_two_clients, why_not_proposed};
 
 /// Later steps are not replayed, so that the cost does not grow with the run.
 const STEPS_MAX: u64 = 4_000;
 
-/// One command of a run, to be described.
+/// The newest command of a run, with those that were given at the same moment, to be described.
 #[doc(hidden)]
 pub struct ActionOutcome<'a> {
+    timeline: &'a Timeline,
     command: &'a Command,
     before: World,
     now: &'a World,
@@ -35,9 +43,10 @@ pub struct ActionOutcome<'a> {
 }
 
 impl<'a> ActionOutcome<'a> {
-    /// `command` was performed after `at` steps.
-    pub fn of(timeline: &Timeline, (at, command): (u64, &'a Command), now: &'a World) -> Self {
+    /// The first of the commands was performed after `at` steps, and `command` is the newest.
+    pub fn of(timeline: &'a Timeline, (at, command): (u64, &'a Command), now: &'a World) -> Self {
         Self {
+            timeline,
             command,
             before: timeline.world_at(at),
             now,
@@ -45,22 +54,59 @@ impl<'a> ActionOutcome<'a> {
         }
     }
 
-    /// The command in one sentence. A request has none, because its result names it.
+    /// Each action in one sentence.
+    pub fn sentences(&self) -> Vec<Phrase> {
+        let all = self.commands().filter(|it| match it {
+            // These come along with another command.
+            Command::Disarm
+            | Command::Client { .. }
+            | Command::Cut(Endpoint::Client(_), _)
+            | Command::Heal(Some((Endpoint::Client(_), _))) => false,
+            Command::Crash { server, .. } => !self.wipes(*server),
+            _ => true,
+        });
+        all.chain([self.command])
+            .filter_map(|it| self.sentence_of(it))
+            .collect()
+    }
+
+    /// The newest command in one sentence. A request has none, because its result names it.
     pub fn sentence(&self) -> Option<Phrase> {
-        let caption = || Caption::Command(self.command.clone().into()).phrase();
-        Some(match self.command {
+        self.sentence_of(self.command)
+    }
+
+    fn sentence_of(&self, command: &Command) -> Option<Phrase> {
+        let caption = || Caption::Command(command.clone().into()).phrase();
+        Some(match command {
             Command::Invoke { .. } => return None,
-            Command::Lose(packet) => self.caught(packet).map_or_else(caption, |message| {
-                phrase!("{message} is lost.", "{message} 丢失。"; message)
-            }),
-            Command::Late { packet, by } => self.caught(packet).map_or_else(caption, |message| {
-                phrase!("{message} is {by} late.", "{message} 延迟 {by}。"; message, by = lasting(*by))
-            }),
-            Command::CrashAt { server, kind, point, .. } if !self.now.host(*server).is_up() && self.before.host(*server).is_up() => {
+            Command::Start(server) | Command::Restart(server)
+                if !self.now.host(*server).is_up() =>
+            {
+                phrase!("An operator tries to start {server}.", "运维人员尝试启动 {server}。"; server)
+            }
+            Command::Wipe(_) => match self.servers(|id| self.wipes(id)).filter(|it| it.is_plural) {
+                Some(who) => {
+                    phrase!("The disks of {who} are emptied.", "{who} 的磁盘被清空。"; who = who.text)
+                }
+                None => caption(),
+            },
+            Command::Lose(_) | Command::Late { .. } => {
+                self.fault_of(command).unwrap_or_else(caption)
+            }
+            Command::CrashAt {
+                server,
+                kind,
+                point,
+                ..
+            } if !self.now.host(*server).is_up() && self.before.host(*server).is_up() => {
                 let when = caption::moment(*point);
                 match kind {
-                    CrashKind::Power => phrase!("{server} loses power {when}.", "{server} 在{when}断电。"; server, when),
-                    CrashKind::Process => phrase!("{server} is killed {when}.", "{server} 在{when}退出。"; server, when),
+                    CrashKind::Power => {
+                        phrase!("{server} loses power {when}.", "{server} 在{when}断电。"; server, when)
+                    }
+                    CrashKind::Process => {
+                        phrase!("{server} is killed {when}.", "{server} 在{when}退出。"; server, when)
+                    }
                 }
             }
             Command::Pause(server) => phrase!("{server} freezes.", "{server} 冻结。"; server),
@@ -91,25 +137,78 @@ impl<'a> ActionOutcome<'a> {
         all.into_iter().flatten()
     }
 
-    /// Explains what the stage draws in red. The caller describes the write `told` itself.
-    pub fn troubles(&self, told: Option<WriteId>) -> Vec<Phrase> {
-        let halted = self.now.hosts().iter().find_map(|host| {
-            let is_new = self
-                .steps
-                .iter()
-                .any(|step| step.actor == Actor::Server(host.id));
-            match host.down.as_ref().filter(|_| is_new)? {
-                DownReason::Halted(why) => Some(Caption::Halted(host.id, why.clone()).phrase()),
-                _ => None,
-            }
-        });
-        let all = [
-            halted,
-            self.ended_sessions(),
-            self.refusal(),
-            self.unanswered(told),
-        ];
-        all.into_iter().flatten().collect()
+    /// Explains what the stage draws in red, apart from the server that [`Self::halt`] describes.
+    pub fn troubles(&self) -> Vec<Phrase> {
+        let mut all = self.expired_sessions();
+        all.extend(self.refusal());
+        if self.halts().nth(1).is_some() {
+            all.extend(
+                self.halts()
+                    .map(|(id, why)| Caption::Halted(id, why.clone()).phrase()),
+            );
+        }
+        all
+    }
+
+    /// The servers that have exited by themselves, unless the reader has dealt with them since.
+    fn halts(&self) -> impl Iterator<Item = (ServerId, &HaltReason)> {
+        self.now.hosts().iter().filter_map(|host| {
+            let Some(DownReason::Halted(why)) = &host.down else {
+                return None;
+            };
+            let last = self.steps.iter().rfind(|step| {
+                step.actor == Actor::Server(host.id)
+                    && step.after.is_none()
+                    && (caption::captions(step, self.now).iter())
+                        .any(|it| matches!(it, Caption::Halted(..)))
+            })?;
+            let mut later = self.commands_since(last.id.0 + 1);
+            later
+                .all(|it| it.command.server() != Some(host.id))
+                .then_some((host.id, why))
+        })
+    }
+
+    /// What a lost or late message did to its connection.
+    pub fn message_fault(&self) -> Option<Phrase> {
+        self.commands().find_map(|it| self.fault_of(it))
+    }
+
+    fn fault_of(&self, command: &Command) -> Option<Phrase> {
+        Some(match command {
+            Command::Lose(packet) => phrase!(
+                "{message} was lost, and TCP cannot skip a message, so the connection broke.",
+                "{message} 丢失，而 TCP 不能跳过消息，所以连接断开了。"; message = self.caught(packet)?
+            ),
+            Command::Late { packet, by } if self.has_timed_out(packet) => phrase!(
+                "{message} was {by} late, and held up the heartbeats until the connection timed out.",
+                "{message} 延迟 {by}，心跳也堵在它后面，连接因此超时。";
+                message = self.caught(packet)?, by = lasting(*by)
+            ),
+            Command::Late { packet, by } => phrase!(
+                "{message} was {by} late, and held up all behind it.",
+                "{message} 延迟 {by}，排在后面的消息都得等。";
+                message = self.caught(packet)?, by = lasting(*by)
+            ),
+            _ => return None,
+        })
+    }
+
+    /// Whether the receiver of a message has given up on its leader, although that is within reach.
+    fn has_timed_out(&self, packet: &PacketMatch) -> bool {
+        let (&Endpoint::Server(from), &Endpoint::Server(to)) = (&packet.from, &packet.to) else {
+            return false;
+        };
+        Service::of(self.now) == Service::Led(from)
+            && !self.now.is_cut(End::Server(from), End::Server(to))
+            && self.decisions_of(to).any(|it| {
+                matches!(
+                    it,
+                    Decision::WentLooking {
+                        why: LeaveReason::Silence
+                    }
+                )
+            })
     }
 
     /// Names the message that an armed fault has caught, as the stage does.
@@ -154,18 +253,14 @@ impl<'a> ActionOutcome<'a> {
                     "目前还没有发出这样的消息。"
                 ))
             }
-            Command::Lose(_) => Some(phrase!(
-                "TCP cannot skip a message, so the connection broke.",
-                "TCP 不能跳过消息，所以这条连接断开了。"
-            )),
-            Command::Late { .. } => Some(phrase!(
-                "A late message holds up all that follow on its connection.",
-                "一条消息迟到，同一连接上后续的消息都得等。"
-            )),
             Command::CrashAt { server, .. } if self.now.host(*server).is_up() => Some(phrase!(
                 "{server} has not reached that point yet.", "{server} 还没有执行到这一步。"; server
             )),
-            Command::Slow { by, .. } if by.as_us() > 0 && self.changes().next().is_none() => {
+            Command::Slow { by, .. }
+                if by.as_us() > 0
+                    && Service::of(self.now).takes_writes()
+                    && self.changes().next().is_none() =>
+            {
                 Some(phrase!(
                     "Messages on that link take longer, but no server has lost its leader over it.",
                     "这条链路上的消息变慢了，但没有服务器因此失去 Leader。"
@@ -223,6 +318,7 @@ impl<'a> ActionOutcome<'a> {
             Command::Disk { fault: DiskFault::Full | DiskFault::Slow(_), .. } => is_idle.then(|| phrase!(
                 "{server} has not had to log a new write since.", "此后 {server} 还没有新的事务要写入日志。"; server
             )),
+            Command::Wipe(_) if self.servers(|id| self.wipes(id))?.is_plural => None,
             Command::Disk { .. } | Command::Wipe(_) | Command::Copy { .. } | Command::EditMembers { .. } => Some(phrase!(
                 "{server} will find the changed files at its next start.", "{server} 下次启动时才会读到改动后的文件。"; server
             )),
@@ -281,12 +377,12 @@ impl<'a> ActionOutcome<'a> {
         Some(if Service::of(&self.before) == Service::Led(leader) {
             phrase!("{leader} had to be elected again.", "{leader} 不得不重新当选。"; leader)
         } else {
-            phrase!("{leader} took over.", "{leader} 当选。"; leader)
+            phrase!("{leader} took over as leader.", "{leader} 当选为新的 Leader。"; leader)
         })
     }
 
     /// How a server has caught up. After an election all do, so only the command's is named.
-    fn joined(&self) -> Option<Phrase> {
+    pub fn joined(&self) -> Option<Phrase> {
         let Service::Led(leader) = Service::of(self.now) else {
             return None;
         };
@@ -398,29 +494,12 @@ impl<'a> ActionOutcome<'a> {
         )
     }
 
-    fn ended_sessions(&self) -> Option<Phrase> {
-        let ended: Vec<_> = self
-            .steps
-            .iter()
-            .flat_map(|step| expired(step, self.now))
-            .collect();
-        let who = self.named_clients(|old, new| {
-            ended.contains(&new.id) || new.state == ClientState::Expired && old.state != new.state
-        })?;
-        Some(phrase!(
-            "The {sessions} of {who} expired.", "{who}的会话已过期{sessions}。";
-            sessions = who.pick("session", "sessions"), who = who.text
-        ))
-    }
-
     fn refusal(&self) -> Option<Phrase> {
         let is_refused_by = |client: &Client, id: ServerId| {
-            let peer = self.now.host(id).process.as_ref();
-            let is_behind = peer.is_some_and(|peer| peer.db().last_zxid < client.last_zxid);
             client.state == ClientState::Connecting
                 && !client.paused
                 && serves(self.now, id)
-                && is_behind
+                && is_behind(self.now, id, client)
         };
         let servers =
             self.servers(|id| self.clients().any(|(_, client)| is_refused_by(client, id)))?;
@@ -437,7 +516,8 @@ impl<'a> ActionOutcome<'a> {
         ))
     }
 
-    fn unanswered(&self, told: Option<WriteId>) -> Option<Phrase> {
+    /// The clients whose request has no answer. The caller describes the write `told` itself.
+    pub fn unanswered(&self, told: Option<WriteId>) -> Option<Phrase> {
         let who = self.named_clients(|old, new| {
             let is_told = matches!(told, Some(WriteId::Request { client, .. }) if client == new.id);
             let is_unknown = new
@@ -448,6 +528,25 @@ impl<'a> ActionOutcome<'a> {
         Some(phrase!(
             "{who} lost the connection before an answer came.", "{who}还没收到响应，连接就断了。"; who = who.text
         ))
+    }
+
+    fn commands_since(&self, step: u64) -> impl DoubleEndedIterator<Item = &Recorded> {
+        let recording = self.timeline.recording();
+        let past = &recording.commands[..recording.commands_before(self.now.steps())];
+        past.iter().skip(recording.commands_before(step))
+    }
+
+    /// The reader's commands. Those after the newest are the lesson's, repeated in a changed past.
+    fn commands(&self) -> impl Iterator<Item = &Command> {
+        let all = self
+            .commands_since(self.before.steps())
+            .map(|it| &*it.command);
+        all.take_while(|it| !std::ptr::eq(*it, self.command))
+            .chain([self.command])
+    }
+
+    fn wipes(&self, server: ServerId) -> bool {
+        self.commands().any(|it| *it == Command::Wipe(server))
     }
 
     fn outcomes(&self) -> impl DoubleEndedIterator<Item = &Outcome> {
@@ -480,6 +579,16 @@ impl<'a> ActionOutcome<'a> {
     fn names(&self, ends: Vec<End>) -> Option<SubjectNames> {
         (!ends.is_empty()).then(|| SubjectNames::of(&ends, self.now))
     }
+}
+
+fn both(a: &Phrase, b: &Phrase) -> Phrase {
+    phrase!("{a} and {b}", "{a}，{b}"; a, b)
+}
+
+/// Whether a server has to refuse a client for having seen a newer zxid.
+fn is_behind(world: &World, server: ServerId, client: &Client) -> bool {
+    let peer = world.host(server).process.as_ref();
+    peer.is_some_and(|peer| peer.db().last_zxid < client.last_zxid)
 }
 
 fn status(world: &World, server: ServerId) -> Option<Status> {

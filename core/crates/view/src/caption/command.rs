@@ -164,11 +164,11 @@ pub(super) fn sentence(command: &Command) -> Phrase {
                 from, name = Phrase::backup(name)
             ),
             BackupKind::Hot => phrase!(
-                "An operator lets {from} write a snapshot to backup {name}.", "运维人员让 {from} 输出快照，备份名为 {name}。";
-                from, name = Phrase::backup_name(name)
+                "An operator lets {from} write a snapshot to {name}.", "运维人员让 {from} 输出快照，存为{name}。";
+                from, name = Phrase::backup(name)
             ),
             _ => phrase!(
-                "An operator takes backup {name} of {from}.", "运维人员备份 {from}，备份名为 {name}。"; name = Phrase::backup_name(name), from
+                "An operator takes {name} of {from}.", "运维人员备份 {from}，存为{name}。"; name = Phrase::backup(name), from
             ),
         },
         Command::Copy { name, to } => phrase!(

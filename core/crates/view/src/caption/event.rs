@@ -437,31 +437,42 @@ pub(crate) fn moment(point: CrashPoint) -> Text {
 }
 
 fn halted(server: ServerId, reason: &HaltReason) -> Phrase {
+    let (what, why) = halt_parts(server, reason);
+    phrase!("{what}: {why}.", "{what}：{why}。"; what, why)
+}
+
+/// The clauses for what a process did when it exited by itself, and why.
+pub(crate) fn halt_parts(server: ServerId, reason: &HaltReason) -> (Phrase, Phrase) {
+    let refuses = phrase!("{server} refuses to start", "{server} 拒绝启动"; server);
+    let stops = phrase!("{server} stops itself", "{server} 自行停止"; server);
     match reason {
-        HaltReason::Refused(why) => phrase!(
-            "{server} refuses to start: {why}.", "{server} 拒绝启动：{why}。"; server, why = findings::refusal_phrase(why)
+        HaltReason::Refused(why) => (refuses, findings::refusal_phrase(why)),
+        HaltReason::Epochs(why) => (refuses, findings::epochs(why).phrase()),
+        HaltReason::UnmatchedCommit { commit, .. } => (
+            stops,
+            phrase!(
+                "COMMIT {zxid} is not for the proposal that is next",
+                "COMMIT {zxid} 与下一个待提交的提案不符"; zxid = z(*commit)
+            ),
         ),
-        HaltReason::Epochs(why) => phrase!(
-            "{server} refuses to start: {why}.", "{server} 拒绝启动：{why}。"; server, why = findings::epochs(why)
+        HaltReason::TruncFailed(to) => (
+            stops,
+            phrase!("it cannot cut its log back to {zxid}", "无法把事务日志截断到 {zxid}"; zxid = z(*to)),
         ),
-        HaltReason::UnmatchedCommit { commit, .. } => phrase!(
-            "{server} stops itself: COMMIT {zxid} is not for the proposal that is next.",
-            "{server} 自行停止：COMMIT {zxid} 与下一个待提交的提案不符。";
-            server, zxid = z(*commit)
+        HaltReason::Poison(zxid) => (
+            stops,
+            phrase!("it cannot apply {zxid}", "无法应用 {zxid}"; zxid = z(*zxid)),
         ),
-        HaltReason::TruncFailed(to) => phrase!(
-            "{server} stops itself: it cannot cut its log back to {zxid}.", "{server} 自行停止：无法把事务日志截断到 {zxid}。";
-            server, zxid = z(*to)
+        HaltReason::NotAMember => (
+            refuses,
+            phrase!(
+                "its id is not in its member list",
+                "它的 id 不在自己的成员列表中"
+            ),
         ),
-        HaltReason::Poison(zxid) => phrase!(
-            "{server} stops itself: it cannot apply {zxid}.", "{server} 自行停止：无法应用 {zxid}。";
-            server, zxid = z(*zxid)
-        ),
-        HaltReason::NotAMember => phrase!(
-            "{server} refuses to start: its id is not in its member list.", "{server} 拒绝启动：它的 id 不在自己的成员列表中。"; server
-        ),
-        HaltReason::DiskRefuses => phrase!(
-            "{server} stops itself: its disk takes no write at all.", "{server} 自行停止：磁盘拒绝一切写入。"; server
+        HaltReason::DiskRefuses => (
+            stops,
+            phrase!("its disk takes no write at all", "磁盘拒绝一切写入"),
         ),
     }
 }

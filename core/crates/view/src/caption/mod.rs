@@ -28,7 +28,7 @@ pub(crate) use change::phase;
 pub use change::{change, role};
 #[doc(hidden)]
 pub use clause::clause;
-pub(crate) use event::{halt_reason as halted, moment};
+pub(crate) use event::{halt_parts, halt_reason as halted, moment};
 pub(crate) use from_step::{answered, subject, transaction};
 pub use from_step::{captions, request};
 pub use members::member_list;

@@ -8,6 +8,7 @@ use zablab_store::phrase::Phrase;
 
 pub use self::service::Service;
 pub use self::write::{OpenWrites, WriteOutcome};
+pub(crate) use self::write::{backups_with, server_names};
 
 /// A duration in milliseconds, or from one second on in tenths of seconds.
 pub fn lasting(time: Duration) -> Phrase {

@@ -1,6 +1,6 @@
 //! What became of the writes that were open at an earlier moment of a run, and why.
 
-use zablab_sim::world::{Client, End, Invocation, RequestOutcome};
+use zablab_sim::world::{Client, ClientState, End, Invocation, RequestOutcome, World};
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::ErrorCode;
 use zablab_store::phrase::Phrase;
@@ -63,6 +63,19 @@ impl OpenWrites {
         })
     }
 
+    pub(crate) fn newest_of_each_client(&self) -> Vec<&WriteState> {
+        let client = |it: &WriteState| match it.id {
+            WriteId::Request { client, .. } => Some(client),
+            _ => None,
+        };
+        let mut newest: Vec<&WriteState> = Vec::new();
+        for write in &self.0 {
+            newest.retain(|it| client(it) != client(write));
+            newest.push(write);
+        }
+        newest
+    }
+
     /// Counts the writes, if there are several.
     pub fn tally(&self) -> Option<Phrase> {
         let is_committed = |it: &&WriteState| matches!(it.fate, Fate::Kept | Fate::AtRisk);
@@ -104,6 +117,10 @@ impl<'a> WriteOutcome<'a> {
                     "恢复备份时放弃了这次写入。"
                 )
             }
+            _ if let Some(backup) = self.only_in_backup() => phrase!(
+                "The servers have lost the write, but {backup} holds it.",
+                "服务器丢了这次写入，但{backup}里还有。"; backup
+            ),
             (Fate::Lost(_), Told::Ok(_)) => phrase!(
                 "The write is lost, although its client got an OK.",
                 "写入丢了，尽管客户端收到过成功响应。"
@@ -157,10 +174,7 @@ impl<'a> WriteOutcome<'a> {
     /// Why the write has its fate. `at_fault` is its state when the last fault struck.
     pub fn reason(&self, at_fault: Option<&WriteState>) -> Option<Phrase> {
         let (state, world) = (self.state, self.writes.world());
-        let names = |ids: &[ServerId]| {
-            let ends: Vec<End> = ids.iter().copied().map(End::Server).collect();
-            SubjectNames::of(&ends, world)
-        };
+        let names = |ids: &[ServerId]| server_names(ids, world);
         let who = names(&state.durable_on).with("has", "have");
         let places = at_fault.iter().flat_map(|it| &it.places);
         let survivors = places.filter(|it| it.is_held() && world.host(it.server).is_up());
@@ -178,6 +192,13 @@ impl<'a> WriteOutcome<'a> {
                 "这个 znode 或它的父节点不存在。"
             ),
             (_, Told::Refused(_)) | (Fate::OnItsWay, _) => return None,
+            (Fate::NotSent, Told::Expired) => phrase!(
+                "Its client has no session any more.",
+                "客户端已经没有会话了。"
+            ),
+            (Fate::NotSent, _) if self.client.paused => {
+                phrase!("Its client is frozen.", "客户端被冻结了。")
+            }
             (Fate::NotSent, _) => phrase!(
                 "No server has accepted its connection.",
                 "没有服务器接受它的连接。"
@@ -189,6 +210,9 @@ impl<'a> WriteOutcome<'a> {
                 "The new leader, {leader}, began without it, so every copy has to be discarded.",
                 "新 Leader {leader} 上任时没有这次写入，所以它的副本都要丢弃。"; leader
             ),
+            (Fate::Lost(gone) | Fate::Dropped(gone), _) if self.only_in_backup().is_some() => {
+                phrase!("The reason is that {why}.", "原因是{why}。"; why = gone.text())
+            }
             (Fate::Lost(gone) | Fate::Dropped(gone), _) => {
                 phrase!("It is gone because {why}.", "写入之所以丢失，是因为{why}。"; why = gone.text())
             }
@@ -224,7 +248,11 @@ impl<'a> WriteOutcome<'a> {
             return None;
         };
         let has_failed = matches!(self.state.fate, Fate::NeverProposed | Fate::Dropped(_));
-        let path = self.asked.request.path().filter(|_| has_failed)?;
+        let path = self
+            .asked
+            .request
+            .path()
+            .filter(|_| has_failed && self.only_in_backup().is_none())?;
         let mut earlier = (0..entry).rev().take(NEWEST).filter(|it| {
             let request = &self.client.history[*it as usize].request;
             request.is_write() && request.path() == Some(path)
@@ -239,8 +267,102 @@ impl<'a> WriteOutcome<'a> {
         ))
     }
 
+    pub(crate) fn client(&self) -> Phrase {
+        Phrase::client(&self.client.name)
+    }
+
+    /// The fate and its reason in one sentence, which says whose write it is.
+    pub(crate) fn summary(&self, before: &World) -> Phrase {
+        let holders = server_names(&self.state.durable_on, self.writes.world());
+        let (who, is_held) = (
+            holders.with("has", "have"),
+            !self.state.durable_on.is_empty(),
+        );
+        let fate = match (self.state.fate, self.state.told) {
+            (_, Told::Refused(error)) => {
+                phrase!("is refused with {error}", "被拒绝，错误是 {error}"; error)
+            }
+            _ if let Some(how) = self.stuck(before) => how,
+            (Fate::NotSent, Told::Expired) => phrase!(
+                "was not sent, because its session is over",
+                "没有发出去，因为会话已经结束"
+            ),
+            (Fate::NotSent, _) if self.client.state == ClientState::Connecting => phrase!(
+                "was not sent, because no server accepts that client",
+                "没有发出去，因为没有服务器接受它的连接"
+            ),
+            (Fate::NotSent, _) => phrase!("has not been sent", "没有发出去"),
+            (Fate::OnItsWay, _) => phrase!("is on its way", "还在路上"),
+            (Fate::NeverProposed, _) => phrase!(
+                "reached no leader that could propose it",
+                "没能送到可以发起提案的 Leader"
+            ),
+            (Fate::Kept, _) => {
+                phrase!("is committed, because {who} it: a majority", "已提交，因为 {who} 已落盘，达到过半"; who)
+            }
+            (Fate::AtRisk, _) => phrase!(
+                "is committed, but can still be lost",
+                "已提交，但仍可能丢失"
+            ),
+            (Fate::Open, _) if self.is_on_majority() => {
+                phrase!("is safe, but not committed yet", "不会丢，只是尚未提交")
+            }
+            (Fate::Open | Fate::Dropped(_), _) if is_held && !self.is_on_majority() => phrase!(
+                "is only on {who}, which is no majority", "只在 {who} 上落盘，没有过半"; who = holders.text
+            ),
+            (Fate::Open, _) => phrase!("is not decided yet", "去留未定"),
+            (Fate::Lost(gone) | Fate::Dropped(gone), _) => {
+                phrase!("does not count, because {why}", "不再有效，因为{why}"; why = gone.text())
+            }
+        };
+        phrase!("The write of {client} {fate}.", "{client}的写入{fate}。"; client = self.client(), fate)
+    }
+
+    /// A predicate that says which server kept the write from the leader that it had `before`.
+    pub(crate) fn stuck(&self, before: &World) -> Option<Phrase> {
+        let server = self
+            .asked
+            .server
+            .filter(|_| self.state.fate == Fate::NeverProposed)?;
+        let world = self.writes.world();
+        let is_out = |id| !world.host(id).is_up() || world.host(id).paused;
+        if is_out(server) {
+            return Some(
+                phrase!("was sent to {server}, which has stopped", "发给了 {server}，但这台服务器已经停了"; server),
+            );
+        }
+        let leader = before.host(server).process.as_ref()?.status().leader?;
+        (is_out(leader) || world.is_cut(End::Server(server), End::Server(leader))).then(|| {
+            phrase!(
+                "was sent to {server}, which lost contact with its leader, {leader}",
+                "发给了 {server}，但 {server} 与当时的 Leader {leader} 失去了联系"; server, leader
+            )
+        })
+    }
+
+    fn only_in_backup(&self) -> Option<Phrase> {
+        self.state.fate.gone()?;
+        backups_with(self.state.id, self.writes)
+            .pop()
+            .map(Phrase::backup)
+    }
+
     fn is_on_majority(&self) -> bool {
         let mut lists = quorum::distinct(&self.state.lists);
         lists.all(|it| it.is_quorum(self.state.durable_on.iter().copied()))
     }
+}
+
+/// The backups that hold a write, unless they are known to be useless for a restore.
+pub(crate) fn backups_with<'a>(id: WriteId, writes: &Writes<'a>) -> Vec<&'a str> {
+    let vault = writes.world().vault();
+    let holders = vault.iter().filter(|(name, backup)| {
+        backup.counts() && writes.is_in_backup(id, backup) && vault.chain(name).is_ok()
+    });
+    holders.map(|(name, _)| &**name).collect()
+}
+
+pub(crate) fn server_names(ids: &[ServerId], world: &World) -> SubjectNames {
+    let ends: Vec<End> = ids.iter().copied().map(End::Server).collect();
+    SubjectNames::of(&ends, world)
 }

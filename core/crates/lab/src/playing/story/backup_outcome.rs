@@ -3,82 +3,74 @@
 use zablab_sim::world::vault::{RestoreOrder, VaultOrder};
 use zablab_sim::world::{Command, World};
 use zablab_store::base::Text;
+use zablab_store::phrase::{Phrase, ToPhrase};
 use zablab_store::tree::DataTree;
 use zablab_view::inspect;
 
-use crate::playing::consequence::Consequence;
+use super::summary::Summary;
 use crate::run::Run;
 
 /// The maximum number of znodes that the description lists by name.
 const NAMED: usize = 3;
 
 /// Describes the result of the most recent command if it is a successful backup or restore, and returns `None` otherwise.
-pub(super) fn backup_outcome(run: &Run) -> Option<Consequence> {
+pub(super) fn backup_outcome(run: &Run) -> Option<Summary> {
     let (step, Command::Vault(order)) = run.last_action()? else {
         return None;
     };
     let now = run.world()?;
     match order {
-        VaultOrder::Take(order) => taken(run, &order.name, now),
-        VaultOrder::Restore(order) => {
-            restored(run, order, &run.branch().timeline.world_at(step), now)
-        }
+        VaultOrder::Take(order) => taken(&order.name, now),
+        VaultOrder::Restore(order) => restored(order, &run.branch().timeline.world_at(step), now),
         _ => None,
     }
 }
 
-/// The name that the stage gives to a backup.
-fn shown_name(run: &Run, id: &str) -> Text {
-    let guide = run.lesson().and_then(|lesson| lesson.guide.as_ref());
-    let named = guide.and_then(|guide| guide.backups.iter().find(|(other, _)| other == id));
-    named.map_or_else(|| Text::same(id), |(_, name)| name.clone())
-}
-
-fn taken(run: &Run, name: &str, now: &World) -> Option<Consequence> {
+fn taken(name: &str, now: &World) -> Option<Summary> {
     let backup = now.vault().get(name).filter(|it| it.manifest.is_whole())?;
     let (source, zxid) = (backup.source, backup.zxid.on_page());
     let text = match &backup.manifest.parent {
-        Some(parent) => text!(
+        Some(parent) => phrase!(
             "It holds only the log of {source} after {parent}, up to {zxid}. A restore needs {parent} too.",
-            "它只含 {source} 在 {parent} 之后的事务日志，截至 {zxid}。恢复时还需要 {parent}。"; source, parent = shown_name(run, parent), zxid
+            "它只含 {source} 在 {parent} 之后的事务日志，截至 {zxid}。恢复时还需要 {parent}。"; source, parent = Phrase::backup_name(parent), zxid
         ),
-        None => text!(
+        None => phrase!(
             "It holds a snapshot of {source} and the log up to {zxid}.",
             "它含有 {source} 的快照，以及截至 {zxid} 的事务日志。"; source, zxid
         ),
     };
-    Some(Consequence {
-        head: text!("Backup {name} is complete.", "备份 {name} 已完成。"; name),
-        text,
+    let outcome = phrase!("{it} is complete.", "{it}已完成。"; it = Phrase::backup(name));
+    Some(Summary {
         is_success: true,
+        ..Summary::of(vec![outcome, text])
     })
 }
 
-fn restored(run: &Run, order: &RestoreOrder, before: &World, now: &World) -> Option<Consequence> {
+fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<Summary> {
     let serves = |id| now.host(id).process.as_ref().is_some_and(|it| it.serves());
     let is_done = now.restoring().is_none() && order.to.iter().copied().all(serves);
     let declared = before.forecast(order).ok().filter(|_| is_done)?;
-    let (name, zxid) = (shown_name(run, &order.name), declared.zxid.on_page());
-    let mut parts = Vec::new();
+    let (name, zxid) = (Phrase::backup(&order.name), declared.zxid.on_page());
+    let mut parts = vec![phrase!("The restore is finished.", "恢复完成。")];
     let (old, new) = (newest_tree(before), newest_tree(now)?);
     let mut back = Vec::new();
     missing(new, old, "/", &mut back);
     if !back.is_empty() {
         let paths = Text::list(back.iter().take(NAMED));
         parts.push(match back.len() {
-            1 => text!("{paths} is back.", "{paths} 回来了。"; paths),
-            2..=NAMED => text!("{paths} are back.", "{paths} 都回来了。"; paths),
-            all => text!("{all} znodes are back.", "{all} 个 znode 回来了。"; all),
+            1 => phrase!("{paths} is back.", "{paths} 回来了。"; paths),
+            2..=NAMED => phrase!("{paths} are back.", "{paths} 都回来了。"; paths),
+            all => phrase!("{all} znodes are back.", "{all} 个 znode 回来了。"; all),
         });
     }
-    parts.push(text!(
+    parts.push(inspect::undone(&declared, before).phrase());
+    let source = phrase!(
         "The servers serve the data of {name}, up to {zxid}.",
-        "各服务器已用“{name}”中截至 {zxid} 的数据恢复服务。"; name, zxid
-    ));
-    let finished = text!("The restore is finished.", "恢复完成。");
-    Some(Consequence {
-        head: Text::joined([finished, inspect::undone(&declared, before)], " ", ""),
-        text: Text::joined(parts, " ", ""),
+        "各服务器已用{name}中截至 {zxid} 的数据恢复服务。"; name, zxid
+    );
+    Some(Summary {
+        main: parts,
+        details: vec![source],
         // Undoing a deletion is what a restore is for. Any further write is its price.
         is_success: declared.lost.len() <= back.len(),
     })

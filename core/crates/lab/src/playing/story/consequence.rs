@@ -1,28 +1,29 @@
-//! The answer with which the reader's own run ends: their action and what it cost, what became of
-//! the open writes, who leads, and whether a guarantee is broken. It is computed from the run, and
-//! no author writes it.
+//! The result with which the reader's own run ends. It chooses one outcome to lead with its cause,
+//! and keeps the other facts as details. It is computed from the run, and no author writes it.
 
 use zablab_sim::check::INVARIANTS;
 use zablab_sim::world::Command;
 use zablab_sim::world::command::CommandClass;
-use zablab_store::base::{Duration, Text};
-use zablab_store::phrase::{Phrase, Wording};
-use zablab_view::action_outcome::ActionOutcome;
+use zablab_sim::world::vault::VaultOrder;
+use zablab_store::base::{Duration, Order};
+use zablab_store::phrase::{Phrase, ToPhrase};
+use zablab_view::action_outcome::{
+    ActionOutcome, of_discarded_write, of_lost_writes, of_two_clients, why_not_proposed,
+};
 use zablab_view::frame::Frame;
 use zablab_view::outcome::{OpenWrites, Service, WriteOutcome, lasting};
-use zablab_view::writes::{Fate, Gone, Told, WriteId, Writes};
+use zablab_view::writes::{Fate, Gone, Told, WriteId, WriteState, Writes};
 use zablab_view::{LogIndex, guarantee, moves};
 
 use super::backup_outcome::backup_outcome;
 use super::request_outcome::request_outcome;
+use super::summary::Summary;
 use crate::playing::consequence::{Consequence, RunResult};
 use crate::playing::player::Player;
 use crate::run::{BranchState, Run};
 
 /// How many of the newest writes are searched for one that is lost.
 const NEWEST: usize = 24;
-/// How many of an action's effects are told, so that the answer fits below the stage.
-const CHANGES: usize = 2;
 /// A longer run is not simulated a second time for comparison.
 const COMPARED_STEPS: usize = 4_000;
 
@@ -35,187 +36,380 @@ pub(crate) fn consequence(player: &Player) -> Option<RunResult> {
         return None;
     }
     let is_task = player.reader.is_in_task(run);
-    consequence_since(player, if is_task { start } else { last })
+    consequence_since(
+        player,
+        if is_task {
+            start
+        } else {
+            start_of_pause(run, last).max(start)
+        },
+    )
+}
+
+/// The step of the first command at the same time as that of step `last`. Nothing has come of
+/// those commands one by one, so they share a result.
+fn start_of_pause(run: &Run, last: u64) -> u64 {
+    let recording = run.branch().timeline.recording();
+    let [earlier @ .., newest] = &recording.commands[..recording.commands_before(last + 1)] else {
+        return last;
+    };
+    // Damage and a trial take no time, so they have had their own result, unless a wipe adds to it.
+    let is_told = |it: &Command| {
+        matches!(it, Command::Vault(VaultOrder::Verify(_)))
+            || matches!(it.class(), CommandClass::Damage(_))
+                && !matches!(*newest.command, Command::Wipe(_))
+    };
+    let together = earlier
+        .iter()
+        .rev()
+        .take_while(|it| it.at == newest.at && !is_told(&it.command));
+    together.last().map_or(last, |it| it.at_step)
 }
 
 pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult> {
     let (run, mut logs) = (&player.run, player.screen.logs().clone());
     let (branch, world) = (run.branch(), run.world()?);
-    let now = branch.writes(world);
-    // A task is answered as a whole, and the table has little room for text.
-    let is_table = player.staging().is_none();
-    let last = run
-        .last_action()
-        .filter(|_| !is_table && !player.reader.is_in_task(run));
-    let action = last.map(|last| ActionOutcome::of(&branch.timeline, last, world));
-    let named = action.as_ref().and_then(ActionOutcome::sentence);
-    let troubles = |told| {
-        action
-            .as_ref()
-            .map(|action| action.troubles(told))
-            .unwrap_or_default()
-    };
-    let untouched = last
-        .filter(|_| named.is_some())
-        .and_then(|(step, _)| without_action(run, step));
-    let costs = |told| -> Vec<Phrase> {
-        let anyway = untouched
-            .as_ref()
-            .zip(last)
-            .map(|(other, last)| ActionOutcome::of(&other.timeline, last, other.timeline.world()));
-        let anyway: Vec<Phrase> = anyway.iter().flat_map(ActionOutcome::changes).collect();
-        let action = action.as_ref().filter(|_| named.is_some());
-        let changes = action.into_iter().flat_map(ActionOutcome::changes);
-        let changes = changes.filter(|change| !anyway.contains(change));
-        let direct = action.and_then(ActionOutcome::direct_effect);
-        direct
-            .into_iter()
-            .chain(changes)
-            .take(CHANGES)
-            .chain(troubles(told))
-            .collect()
-    };
-    let introduced = |own: Consequence, costs: &[Phrase]| Consequence {
-        head: joined([in_words(player, named.as_slice()), own.head]),
-        text: joined([in_words(player, costs), own.text]),
-        is_success: false,
-    };
-
-    if let Some(mut own) = lost_an_answered_write(player, &now, &mut logs) {
-        own.text = joined([own.text, in_words(player, &troubles(None))]);
-        let direct = action.as_ref().and_then(ActionOutcome::direct_effect);
-        return Some(introduced(own, direct.as_slice()).into());
-    }
-    if let Some(mut own) = backup_outcome(run) {
-        let mut bad_news = troubles(None);
-        bad_news.extend(broken_guarantee(player));
-        own.is_success &= bad_news.is_empty();
-        own.text = joined([own.text, in_words(player, &bad_news)]);
-        return Some(own.into());
-    }
-    let leaves_data_alone = last.is_some_and(|(_, command)| match command {
-        Command::Invoke { request, .. } => !request.is_write(),
-        command => matches!(command, Command::Close { .. } | Command::Client { .. }),
-    });
-    let of_request = |is_wanted| Some(worded(player, &request_outcome(player, is_wanted)?));
-    if let Some(mut own) = of_request(false)
-        .or_else(|| read_outcome(player, player.screen.frame()))
-        .or_else(|| of_request(leaves_data_alone))
-    {
-        if last.is_some_and(|(_, command)| command.client().is_none()) {
-            own = introduced(own, &costs(None));
-        }
-        let broken = broken_guarantee(player).map(|it| it.text());
-        own.text = Text::joined([own.text].into_iter().chain(broken), " ", "");
-        return Some(own.into());
-    }
-
-    // Freezing a client or stopping its recipe does nothing to the ensemble, so the answer is about the clients alone.
-    let mut news = news_for_clients(player);
-    let is_of_client =
-        |it: &Command| it.client().is_some() && !matches!(it, Command::Invoke { .. });
-    if !news.is_empty() && run.last_action().is_some_and(|(_, it)| is_of_client(it)) {
-        news.extend(broken_guarantee(player));
-        news.splice(..0, named.clone());
-        return Some(worded(player, &news).into());
-    }
-
     let earlier = branch.timeline.world_at(since);
-    let open = OpenWrites::between(&branch.writes(&earlier), &now, &mut logs);
-    let (service, mut sentences) = (Service::of(world), Vec::new());
-    // The reader's own write comes first. Guided play sends several, and stops at the first result.
-    let sent = last.and_then(|(_, command)| match command {
-        Command::Invoke { client, request } if request.is_write() && !player.is_guided_play() => {
-            let client = world.client_named(client)?;
-            let entry = (0..client.history.len())
-                .rfind(|entry| client.history[*entry].request == *request)?;
-            Some(now.of_request(client.id, entry as u32, &mut logs))
-        }
-        _ => None,
-    });
-    // The table and free play follow one write, even when that was decided long ago.
-    let followed = || {
-        let is_about_it = is_table || run.is_free_play() && player.reader.guide()?.has_write();
-        let zxid = player
-            .screen
-            .frame()
-            .followed
-            .as_ref()?
-            .zxid
-            .filter(|_| is_about_it)?;
-        Some(now.state(now.named_by(zxid.into()), &mut logs))
-            .filter(|it| now.invocation(it.id).is_some())
+    // A task is answered as a whole, and the table has little room for text.
+    let is_of_action = player.staging().is_some() && !player.reader.is_in_task(run);
+    let command = run.last_action().filter(|_| is_of_action).map(|it| it.1);
+    let action = command.map(|it| ActionOutcome::of(&branch.timeline, (since, it), world));
+    let actions = action
+        .as_ref()
+        .map(ActionOutcome::sentences)
+        .unwrap_or_default();
+    let untouched =
+        (actions.first().and(branch.departure())).and_then(|_| without_action(run, since));
+    let anyway = untouched
+        .as_ref()
+        .zip(command)
+        .map(|(other, it)| ActionOutcome::of(&other.timeline, (since, it), other.timeline.world()));
+    let facts = Facts {
+        player,
+        since,
+        then: branch.writes(&earlier),
+        now: branch.writes(world),
+        command,
+        action,
+        actions,
+        anyway: anyway.iter().flat_map(ActionOutcome::changes).collect(),
+        untouched: untouched.as_ref(),
     };
-    let main = sent
-        .or_else(|| open.main(service).cloned())
-        .or_else(followed);
-    if let Some(state) = &main {
-        let fault = last_fault(player, since).map(|it| branch.timeline.world_at(it));
-        let at_fault = fault.map(|it| branch.writes(&it).state(state.id, &mut logs));
-        let write = WriteOutcome::of(state, &now)?;
-        let verdict = write
-            .verdict_of_retry(&mut logs)
-            .unwrap_or_else(|| write.verdict());
-        // The table shows the client and the ensemble anyway, and has little room for text.
-        if is_table {
-            let why = write
-                .reason(at_fault.as_ref())
-                .unwrap_or_else(|| write.reply());
-            return Some(worded(player, &[verdict, why]).into());
+    facts.result(&mut logs)
+}
+
+/// The run before and after what the reader did.
+struct Facts<'a> {
+    player: &'a Player,
+    since: u64,
+    then: Writes<'a>,
+    now: Writes<'a>,
+    command: Option<&'a Command>,
+    action: Option<ActionOutcome<'a>>,
+    /// A sentence for each action that is no request.
+    actions: Vec<Phrase>,
+    /// The lesson's run without the actions, and the changes that it has too.
+    untouched: Option<&'a BranchState>,
+    anyway: Vec<Phrase>,
+}
+
+impl Facts<'_> {
+    fn result(&self, logs: &mut LogIndex) -> Option<RunResult> {
+        let (player, action) = (self.player, self.action.as_ref());
+        let halt = action.and_then(ActionOutcome::halt);
+        let (loss, is_new_loss) = self.loss(logs).unwrap_or_default();
+        let mut troubles = action.map(ActionOutcome::troubles).unwrap_or_default();
+        let broken = broken_guarantee(player);
+        troubles.extend(broken.clone().filter(|_| self.has_broken_main_guarantee()));
+        let mut lesson = None;
+        let mut summary = if halt.is_some() || is_new_loss {
+            let mut summary = Summary::of(halt.unwrap_or_default());
+            summary.warn(if is_new_loss { &loss } else { &[] });
+            summary.details = [troubles, self.background(None)].concat();
+            summary
+        } else if let Some(mut summary) = backup_outcome(&player.run) {
+            summary.is_success &= troubles.is_empty();
+            summary.main.extend(troubles);
+            summary.main.append(&mut summary.details);
+            summary
+        } else if let Some(mut summary) = self.of_clients() {
+            summary.warn(&troubles);
+            summary
+        } else {
+            let open = OpenWrites::between(&self.then, &self.now, logs);
+            let write = self.main_write(&open, logs);
+            let mut summary = match &write {
+                Some(write) => self.of_write(write, &open, &troubles, logs)?,
+                // The full view has panels for the state of the ensemble.
+                None if !player.reader.is_story() => return None,
+                None => self.of_ensemble(&troubles),
+            };
+            let write = write.map(|it| it.id);
+            summary.details.extend(self.background(write));
+            if write.is_none() {
+                summary
+                    .details
+                    .extend(nothing_lost(player, &self.now, logs));
+            }
+            lesson = in_lesson(player, write, &self.now).filter(|_| player.staging().is_some());
+            summary
+        };
+        summary.details.extend(loss);
+        summary.details.extend(broken);
+        Some(RunResult {
+            lesson,
+            ..summary.worded(player)
+        })
+    }
+
+    /// The actions, all that they changed, and the state of the ensemble.
+    fn background(&self, told: Option<WriteId>) -> Vec<Phrase> {
+        // The table shows the ensemble anyway.
+        if self.player.staging().is_none() {
+            return Vec::new();
         }
-        sentences.extend([verdict, write.reply()]);
-        sentences.extend(write.reason(at_fault.as_ref()));
-        let is_usual = matches!((state.fate, state.told), (Fate::Kept, Told::Ok(_)));
-        let is_same = untouched.as_ref().is_some_and(|other| {
-            let writes = other.writes(other.timeline.world());
-            !is_usual && writes.invocation(state.id).is_some() && {
-                let there = writes.state(state.id, &mut LogIndex::default());
+        let mut all = self.actions.clone();
+        if let Some(action) = &self.action {
+            all.extend(action.direct_effect());
+            all.extend(self.changes());
+            all.extend(action.unanswered(told));
+        }
+        all.push(self.service().sentence(self.now.world()));
+        all.extend(self.outage());
+        all
+    }
+
+    fn changes(&self) -> Vec<Phrase> {
+        let all = self.action.iter().flat_map(ActionOutcome::changes);
+        all.filter(|it| !self.anyway.contains(it)).collect()
+    }
+
+    fn service(&self) -> Service {
+        Service::of(self.now.world())
+    }
+
+    fn outage(&self) -> Option<Phrase> {
+        outage(self.player, self.since).filter(|_| self.service().takes_writes())
+    }
+
+    fn has_broken_main_guarantee(&self) -> bool {
+        let run = &self.player.run;
+        run.branch()
+            .timeline
+            .monitor()
+            .verdicts()
+            .violations()
+            .any(|it| {
+                (self.since..run.at()).contains(&it.at.0)
+                    && INVARIANTS.iter().any(|(_, main)| *main == it.property)
+            })
+    }
+
+    /// The answer to a request, or the news of an action that concerns only clients.
+    fn of_clients(&self) -> Option<Summary> {
+        let player = self.player;
+        let leaves_data_alone = self.command.is_some_and(|command| match command {
+            Command::Invoke { request, .. } => !request.is_write(),
+            command => matches!(command, Command::Close { .. } | Command::Client { .. }),
+        });
+        if let Some(answer) = request_outcome(player, false)
+            .or_else(|| read_outcome(player, player.screen.frame()))
+            .or_else(|| request_outcome(player, leaves_data_alone))
+        {
+            let mut summary = Summary::of(answer);
+            if self.command.is_some_and(|it| it.client().is_none()) {
+                summary.warn(&self.actions);
+                summary.details = self.background(None);
+            }
+            return Some(summary);
+        }
+        // Freezing a client or stopping its recipe does nothing to the ensemble.
+        let (_, command) = player.run.last_action()?;
+        let is_of_client = command.client().is_some() && !matches!(command, Command::Invoke { .. });
+        let news = Some(news_for_clients(player)).filter(|it| is_of_client && !it.is_empty())?;
+        let expired = self.action.as_ref().map(ActionOutcome::expired_sessions);
+        Some(Summary::of(
+            [expired.unwrap_or_default(), self.actions.clone(), news].concat(),
+        ))
+    }
+
+    fn main_write(&self, open: &OpenWrites, logs: &mut LogIndex) -> Option<WriteState> {
+        let (player, now) = (self.player, &self.now);
+        // The reader's own write comes first. Guided play sends several, and stops at the first
+        // result.
+        if let Some(Command::Invoke { client, request }) = self.command
+            && request.is_write()
+            && !player.is_guided_play()
+            && let Some(client) = now.world().client_named(client)
+            && let Some(entry) = client.history.iter().rposition(|it| it.request == *request)
+        {
+            return Some(now.of_request(client.id, entry as u32, logs));
+        }
+        open.main(self.service()).cloned().or_else(|| {
+            // The table and free play follow one write, even when that was decided long ago.
+            let is_about_it = player.staging().is_none()
+                || player.run.is_free_play() && player.reader.guide()?.has_write();
+            let zxid = player
+                .screen
+                .frame()
+                .followed
+                .as_ref()?
+                .zxid
+                .filter(|_| is_about_it)?;
+            Some(now.state(now.named_by(zxid.into()), logs))
+                .filter(|it| now.invocation(it.id).is_some())
+        })
+    }
+
+    fn of_write(
+        &self,
+        state: &WriteState,
+        open: &OpenWrites,
+        troubles: &[Phrase],
+        logs: &mut LogIndex,
+    ) -> Option<Summary> {
+        let (player, action) = (self.player, self.action.as_ref());
+        let branch = player.run.branch();
+        let fault = last_fault(player, self.since).map(|it| branch.timeline.world_at(it));
+        let at_fault = fault.map(|it| branch.writes(&it).state(state.id, logs));
+        let write = WriteOutcome::of(state, &self.now)?;
+        let verdict = write
+            .verdict_of_retry(logs)
+            .unwrap_or_else(|| write.verdict());
+        let reason = why_not_proposed(&write, self.then.world())
+            .or_else(|| write.reason(at_fault.as_ref()))
+            .unwrap_or_else(|| write.reply());
+        if player.staging().is_none() {
+            return Some(Summary::of(vec![verdict, reason]));
+        }
+        let is_as_in = |other: &Writes<'_>| {
+            other.invocation(state.id).is_some() && {
+                let there = other.state(state.id, &mut LogIndex::default());
                 (there.fate, there.told) == (state.fate, state.told)
             }
-        });
-        sentences.extend(is_same.then(|| {
-            phrase!(
-                "Your action did not change that.",
-                "没有你的操作，结果也一样。"
-            )
-        }));
-        sentences.extend(open.tally());
-    } else if !player.reader.is_story() {
-        // The full view has panels for the state of the ensemble.
-        return None;
-    } else if !service.takes_writes() && (named.is_none() || Service::of(&earlier).takes_writes()) {
-        sentences.push(phrase!(
-            "No write can be committed now.",
-            "现在无法提交任何写入。"
-        ));
-    } else if named.is_some() {
-        // The action alone is the heading.
-        sentences.push(Phrase::default());
+        };
+        // In a sandbox, the previous result has told this fate already.
+        if !self.actions.is_empty() && player.reader.is_sandbox(&player.run) && is_as_in(&self.then)
+        {
+            let mut summary = self.of_ensemble(troubles);
+            summary.warn(of_discarded_write(state, &write).as_slice());
+            summary.details.extend([write.reply(), verdict, reason]);
+            return Some(summary);
+        }
+        let message_fault = action.and_then(ActionOutcome::message_fault);
+        if let Some(both) = of_two_clients(open, self.then.world(), &self.now)
+            .filter(|_| player.reader.is_sandbox(&player.run))
+        {
+            return Some(Summary::of([&both[..], troubles].concat()));
+        }
+        let is_usual = matches!((state.fate, state.told), (Fate::Kept, Told::Ok(_)));
+        let majority = action.and_then(ActionOutcome::remaining_majority);
+        let causes = if !self.service().takes_writes() {
+            [
+                Some(reason.clone()),
+                Some(self.service().sentence(self.now.world())),
+            ]
+        } else if (state.fate, state.told) == (Fate::Kept, Told::Unknown) {
+            [
+                Some(reason.clone()),
+                message_fault.or_else(|| action?.unanswered(None)),
+            ]
+        } else if !is_usual {
+            let is_refused = matches!(state.told, Told::Refused(_));
+            [
+                Some(reason.clone()),
+                message_fault.or(majority).filter(|_| !is_refused),
+            ]
+        } else if message_fault.is_some() {
+            [message_fault, action.and_then(ActionOutcome::joined)]
+        } else {
+            [
+                majority.or_else(|| Some(reason.clone())),
+                action.and_then(ActionOutcome::direct_effect),
+            ]
+        };
+        let mut summary = Summary::of(vec![verdict]);
+        summary.main.extend(causes.into_iter().flatten());
+        summary.main.extend([write.reply(), reason]);
+        summary.warn(troubles);
+        if !is_usual
+            && self
+                .untouched
+                .is_some_and(|it| is_as_in(&it.writes(it.timeline.world())))
+        {
+            summary.warn(&[phrase!(
+                "The write would have ended the same without your action.",
+                "没有你的操作，这次写入的结果也一样。"
+            )]);
+        }
+        summary.details.extend(open.tally());
+        Some(summary)
     }
-    sentences.push(service.sentence(world));
-    if service.takes_writes() {
-        sentences.extend(outage(player, since));
+
+    fn of_ensemble(&self, troubles: &[Phrase]) -> Summary {
+        let (player, service) = (self.player, self.service());
+        let mut main = Vec::new();
+        if let Some(action) = &self.action {
+            main = action.outcome(&self.anyway);
+        } else if !service.takes_writes() {
+            main.push(phrase!(
+                "No write can be committed now.",
+                "现在无法提交任何写入。"
+            ));
+        }
+        main.extend(news_for_clients(player).pop());
+        if service != Service::of(self.then.world()) {
+            main.extend(self.outage());
+        }
+        // The outcome has told already who caught up.
+        let joined = self.action.as_ref().and_then(ActionOutcome::joined);
+        main.extend(
+            self.changes()
+                .into_iter()
+                .filter(|it| Some(it) != joined.as_ref()),
+        );
+        if main.len() + troubles.len() < 2 || self.action.is_none() {
+            main.push(service.sentence(self.now.world()));
+        }
+        if self.action.is_none() && (self.since + 1 == player.run.at() || main.len() == 1) {
+            // A command may have no other effect than the one that the last move describes.
+            main.extend(player.move_line().map(|it| it.phrase()));
+        }
+        let mut summary = Summary::of(main);
+        summary.warn(troubles);
+        summary
     }
-    let write = main.as_ref().map(|state| state.id);
-    let costs = costs(write);
-    sentences.extend(
-        news.pop()
-            .filter(|_| main.is_none() && costs.len() < CHANGES),
-    );
-    sentences.extend(broken_guarantee(player));
-    let has_no_detail = sentences.len() == 1;
-    if main.is_none() {
-        sentences.extend(nothing_lost(player, &now, &mut logs));
+
+    /// Describes the confirmed writes that the servers have lost since the reader took over. The
+    /// flag says whether that is news: it has just happened, or the servers begin to serve without
+    /// them.
+    fn loss(&self, logs: &mut LogIndex) -> Option<(Vec<Phrase>, bool)> {
+        let (run, branch) = (&self.player.run, self.player.run.branch());
+        let confirmed = self.now.confirmed(NEWEST).into_iter();
+        let mut lost: Vec<_> = confirmed.map(|id| self.now.state(id, logs)).collect();
+        // A write that a restore has discarded on purpose does not count.
+        lost.retain(|it| it.is_broken_promise() && it.fate != Fate::Lost(Gone::Declared));
+        let start = lost
+            .first()
+            .map(|_| branch.timeline.world_at(run.own_start()))?;
+        let mut is_lost_after = |then: &Writes<'_>, id| {
+            then.invocation(id).is_none() || !then.state(id, logs).is_broken_promise()
+        };
+        let at_start = branch.writes(&start);
+        lost.retain(|it| is_lost_after(&at_start, it.id));
+        lost.order_by_key(|it| it.zxid);
+        let resumes =
+            self.service().takes_writes() && !Service::of(self.then.world()).takes_writes();
+        let is_news = self.action.is_none()
+            || !matches!(self.command, Some(Command::Vault(_)))
+                && (resumes || lost.iter().any(|it| is_lost_after(&self.then, it.id)));
+        let breaches = self.player.screen.breaches(run);
+        let blamed = breaches.iter().find_map(|breach| breach.why.clone());
+        Some((
+            of_lost_writes(&lost, &self.now, &branch.timeline, blamed)?,
+            is_news,
+        ))
     }
-    let mut own = worded(player, &sentences);
-    if main.is_none() && named.is_none() && (since + 1 == run.at() || has_no_detail) {
-        // A command may have no other effect than the one that the last move describes.
-        own.text = joined([player.move_line().unwrap_or_default(), own.text]);
-    }
-    Some(RunResult {
-        own: introduced(own, &costs),
-        lesson: in_lesson(player, write, &now),
-    })
 }
 
 /// The run up to the present time if the reader had not acted after `step` steps. What happens
@@ -242,37 +436,6 @@ fn news_for_clients(player: &Player) -> Vec<Phrase> {
         }
         None => Vec::new(),
     }
-}
-
-/// Makes the first sentence the verdict.
-fn worded(player: &Player, sentences: &[Phrase]) -> Consequence {
-    let (head, text) = sentences.split_at(sentences.len().min(1));
-    Consequence {
-        head: in_words(player, head),
-        text: in_words(player, text),
-        is_success: false,
-    }
-}
-
-/// Names clients, backups and writes as the stage does.
-fn in_words(player: &Player, sentences: &[Phrase]) -> Text {
-    let guide = player.run.lesson().and_then(|it| it.guide.as_ref());
-    let people = guide.map(|it| it.client_names()).unwrap_or_default();
-    let shot = player.staging().and_then(|staging| staging.shot());
-    let mut wording = Wording::new(shot.map(|shot| shot.notation()).unwrap_or_default());
-    if !player.reader.uses_script_names {
-        wording.people = &people;
-    }
-    wording.backups = guide.map(|guide| &guide.backups[..]).unwrap_or_default();
-    joined(sentences.iter().map(|sentence| sentence.worded(&wording)))
-}
-
-fn joined(sentences: impl IntoIterator<Item = Text>) -> Text {
-    Text::joined(
-        sentences.into_iter().filter(|text| !text.is_empty()),
-        " ",
-        "",
-    )
 }
 
 /// The position before the newest fault, if there was one at `since` or later.
@@ -380,69 +543,21 @@ fn in_lesson(player: &Player, write: Option<WriteId>, own: &Writes<'_>) -> Optio
         sentences.extend([write.verdict(), write.reply()]);
     }
     sentences.push(Service::of(&world).sentence(&world));
-    Some(worded(player, &sentences))
+    Some(Summary::of(sentences).worded(player).own)
 }
 
 /// Describes the value that the server returned, if the last command was a read.
-fn read_outcome(player: &Player, frame: &Frame) -> Option<Consequence> {
+fn read_outcome(player: &Player, frame: &Frame) -> Option<Vec<Phrase>> {
     let (_, Command::Invoke { client, .. }) = player.run.last_command()? else {
         return None;
     };
     let client = frame.clients.iter().find(|it| it.name == *client)?;
     let (data, server) = client.request.as_ref()?.read.as_ref()?;
-    Some(Consequence {
-        head: text!("{server} answers “{data}”.", "{server} 返回“{data}”。"; server, data),
-        text: text!(
+    Some(vec![
+        phrase!("{server} answers “{data}”.", "{server} 返回“{data}”。"; server, data),
+        phrase!(
             "A server answers a read from its own data, without asking any other.",
             "服务器直接用自己的数据响应读取，不会去问其他服务器。"
         ),
-        is_success: false,
-    })
-}
-
-/// Reports that the ensemble has lost an acknowledged write since the reader took over. The text names which of ZooKeeper's
-/// assumptions about faults was broken.
-fn lost_an_answered_write(
-    player: &Player,
-    now: &Writes<'_>,
-    logs: &mut LogIndex,
-) -> Option<Consequence> {
-    let (run, branch) = (&player.run, player.run.branch());
-    let mut lost: Vec<_> = now
-        .confirmed(NEWEST)
-        .into_iter()
-        .map(|id| now.state(id, logs))
-        .collect();
-    // A write that a restore has discarded on purpose does not count.
-    lost.retain(|it| it.is_broken_promise() && it.fate != Fate::Lost(Gone::Declared));
-    let start = lost
-        .first()
-        .map(|_| branch.timeline.world_at(run.own_start()))?;
-    let then = branch.writes(&start);
-    lost.retain(|it| {
-        then.invocation(it.id).is_none() || !then.state(it.id, logs).is_broken_promise()
-    });
-    let first = lost.iter().min_by_key(|it| it.zxid)?;
-    let (zxid, cause) = (first.zxid?.on_page(), first.fate.gone()?.text());
-    let breaches = player.screen.breaches(run);
-    let why = breaches.iter().find_map(|breach| breach.why.clone());
-    // Free play challenges the reader to lose a write. Elsewhere that may not be what they wanted.
-    let head = match branch.departure().is_some() || player.reader.is_in_task(run) {
-        true => text!(
-            "A write is lost, although its client got an OK.",
-            "一次已返回成功的写入丢了。"
-        ),
-        false => text!(
-            "You did it: a write is lost, although its client got an OK.",
-            "你做到了：一次已返回成功的写入丢了。"
-        ),
-    };
-    let gone =
-        text!("{zxid} is gone because {cause}.", "{zxid} 丢了，原因是{cause}。"; zxid, cause);
-    let service = Service::of(now.world()).sentence(now.world()).text();
-    Some(Consequence {
-        head,
-        text: Text::joined([gone].into_iter().chain(why).chain([service]), " ", ""),
-        is_success: false,
-    })
+    ])
 }

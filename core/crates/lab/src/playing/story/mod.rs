@@ -8,6 +8,7 @@ mod buttons;
 mod consequence;
 mod corrections_note;
 mod request_outcome;
+mod summary;
 
 use zablab_sim::history::Beat;
 use zablab_sim::world::Command;

@@ -10,12 +10,12 @@ use super::*;
 
 /// Checks the answer to any action against the servers and clients themselves.
 pub(super) fn assert_about_action(before: &Lab, lab: &Lab, operation: &Operation, place: &str) {
-    let (head, said) = (consequence(lab), lab.story_view().plain().en);
+    let (shown, said) = (lab.story_view().plain().en, unfolded(lab));
     let place = format!("{place}: {said}");
     let named = match operation {
         Operation::WhatIf(PastChange::Lost(_)) => {
             assert!(said.contains("the connection broke"), "{place}");
-            " is lost".to_owned()
+            " was lost".to_owned()
         }
         Operation::WhatIf(PastChange::Late(..)) => " late".to_owned(),
         Operation::Isolate(server) => server.to_string(),
@@ -26,8 +26,8 @@ pub(super) fn assert_about_action(before: &Lab, lab: &Lab, operation: &Operation
             .unwrap_or_default(),
         _ => return,
     };
-    let first = head.split(". ").next().unwrap_or_default();
-    assert!(first.contains(&named), "{place}");
+    assert!(said.contains(&named), "{place}");
+    assert!(shown.split(". ").count() <= 3, "{place}");
     assert_eq!(lab.shot().expect("a stage").scene().sends, [], "{place}");
 
     let now = lab.run().world().expect("a moment");
@@ -38,7 +38,7 @@ pub(super) fn assert_about_action(before: &Lab, lab: &Lab, operation: &Operation
         .world_at(before.player().seen().steps);
     for (old, new) in then.clients().iter().zip(now.clients()) {
         let has_expired = new.state == ClientState::Expired && old.state != new.state;
-        assert!(!has_expired || said.contains("expired"), "{place}");
+        assert!(!has_expired || said.contains("expired, because"), "{place}");
     }
     for (old, new) in then.hosts().iter().zip(now.hosts()) {
         let has_halted = old.is_up() && matches!(new.down, Some(DownReason::Halted(_)));
@@ -77,7 +77,7 @@ fn a_lost_ack_breaks_its_connection() {
         .rfind(|thing| thing.name.contains("ACK"));
     let said = press(&mut lab, &ack.expect("it is drawn").target, "what-if-lost");
     assert!(
-        said.starts_with("The ACK from S2 to S3 is lost. The write is committed. TCP"),
+        said.starts_with("The write is committed. The ACK from S2 to S3 was lost, and TCP"),
         "{said}"
     );
     assert!(said.contains("S2 had to reconnect to S3"), "{said}");
@@ -105,12 +105,12 @@ fn a_restore_names_the_undone_write_and_the_refused_client() {
         assert!(forward(&mut lab));
     }
     let said = press(&mut lab, &Target::Vault, "restore-jointly-sunday");
-    assert_eq!(
-        consequence(&lab),
-        "The restore is finished. Given up: setData /limit."
+    assert!(
+        said.starts_with("The restore is finished. Given up: setData /limit."),
+        "{said}"
     );
     assert!(
-        said.contains("of Sunday") && said.contains("refuses such a client"),
+        unfolded(&lab).contains("of the backup ‘Sunday’") && said.contains("refuses such a client"),
         "{said}"
     );
     assert!(
@@ -125,7 +125,7 @@ fn a_start_during_an_election_changes_a_vote() {
     let mut lab = at_chapter("election", "first");
     assert_eq!(
         answer_to(&mut lab, Operation::Do(Command::Start(ServerId(5)))),
-        "S5 is started. S1 changed its vote to S5, whose id is higher. 2 of 5 servers run; a majority is 3."
+        "S5 runs, but does not serve yet. 2 of 5 servers run; a majority is 3. S1 changed its vote to S5, whose id is higher."
     );
 }
 
@@ -138,7 +138,7 @@ fn an_action_is_not_blamed_for_what_the_lesson_had_begun() {
     };
     let said = answer_to(&mut lab, Operation::Do(jump));
     assert!(
-        said.contains("Your action did not change that.") && !said.contains("took over"),
+        said.contains("the same without your action.") && !unfolded(&lab).contains("took over"),
         "{said}"
     );
 }

@@ -80,7 +80,7 @@ fn a_server_that_is_cut_off_can_be_reconnected() {
 }
 
 /// Presses the main button, at most five times, until the page reports an outcome with the verdict
-/// `wanted`, which follows the action in the headline.
+/// `wanted` at the end of its headline.
 fn comes_to(lab: &mut Lab, wanted: &str) {
     let mut heads = vec![consequence(lab)];
     while heads.last().is_some_and(|head| !head.ends_with(wanted)) && heads.len() < 6 {
@@ -94,7 +94,7 @@ fn comes_to(lab: &mut Lab, wanted: &str) {
 }
 
 const SEND: Action = Action::SendWrite { watch: false };
-const WON: &str = "You did it: a write is lost, although its client got an OK.";
+const WON: &str = "got an OK.";
 const NEXT: Action = Action::Next { watch: false };
 
 #[test]
@@ -138,7 +138,7 @@ fn two_empty_disks_take_everything_with_them() {
     }
     assert_eq!(
         consequence(&lab),
-        "S2 is started again. The write is committed, but it can still be lost."
+        "The write is committed, but it can still be lost."
     );
     press(&mut lab, Tool::Power, 3);
     comes_to(&mut lab, WON);
@@ -180,6 +180,6 @@ fn the_challenge_knows_when_it_is_won_and_how() {
         lab.dispatch(NEXT);
     }
     let won = lab.story_view().consequence.unwrap_or_default();
-    assert!(won.head.en.starts_with("You did it"), "{won:?}");
+    assert!(won.head.en.starts_with("A write is lost"), "{won:?}");
     assert!(won.text.en.contains("wiped"), "{won:?}");
 }

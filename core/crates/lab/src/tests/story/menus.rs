@@ -111,7 +111,7 @@ fn a_deleted_znode_comes_back_from_a_full_and_an_incremental_backup() {
     watch(&mut lab);
     assert_eq!(
         success(&lab),
-        "The restore is finished. Given up: delete /key2. /key2 is back. The servers serve the data of b2, up to e1·3."
+        "The restore is finished. /key2 is back. Given up: delete /key2."
     );
     assert!((1..=3).all(|id| lab.znode(ServerId(id), "/key2").is_some()));
     assert!(lab.breaches().is_empty());
@@ -205,8 +205,8 @@ fn a_fault_plays_until_the_others_have_dealt_with_it() {
         press(&mut lab, "S3", lines);
         let frame = lab.frame();
         assert_eq!(frame.servers[0].leader, Some(ServerId(2)), "{lines:?}");
-        let said = lab.story_view().plain().en;
-        assert!(consequence(&lab).contains("S3"), "{said}");
+        let said = unfolded(&lab);
+        assert!(said.starts_with("S2 took over as leader. S3 "), "{said}");
         assert!(
             said.contains("S2 leads, and 2 of 3 servers serve."),
             "{said}"
@@ -255,10 +255,7 @@ fn without_a_majority_it_comes_to_rest_and_says_why_nothing_can_be_written() {
         &["more", "crash-process"],
     );
     assert!(watch(&mut lab).0.len() < 20);
-    assert_eq!(
-        consequence(&lab),
-        "The process of S1 is killed. No write can be committed now."
-    );
+    assert_eq!(consequence(&lab), "No write can be committed now.");
     assert!(!lab.story_view().writes);
     lab.dispatch(Action::SendWrite { watch: true });
     assert!(

@@ -16,6 +16,7 @@ mod names;
 mod one_name;
 mod own_run;
 mod picture;
+mod results;
 mod sharing;
 mod slides;
 mod splits;

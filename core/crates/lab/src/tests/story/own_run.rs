@@ -15,10 +15,6 @@ fn act(lab: &mut Lab, command: Command) {
     lab.dispatch(Action::Act { operation, watch });
 }
 
-fn said(lab: &Lab) -> String {
-    lab.story_view().plain().en
-}
-
 fn leader_dies_at(chapter: &str) -> Lab {
     let mut lab = Lab::open_story(Some("leader-dies"));
     lab.dispatch(Action::Go(format!("beat:{chapter}")));
@@ -38,12 +34,12 @@ pub(super) fn random_offer(lab: &mut Lab, dice: &mut Dice) -> Option<Offer> {
 fn assert_true_answer(lab: &Lab, place: &str) {
     let answer = lab.story_view().consequence;
     let answer = answer.unwrap_or_else(|| panic!("{place}: no answer"));
-    let (said, run) = (said(lab), lab.run());
+    let (said, run) = (unfolded(lab), lab.run());
     let place = format!("{place}: {said}");
     let verdicts = run.branch().timeline.monitor().verdicts();
     let broken = verdicts.violations().filter(|it| it.at.0 < run.at());
     let broken: Vec<_> = broken.collect();
-    if said.contains("although its client got an OK") {
+    if said.contains("got an OK.") || said.contains("The servers have lost data") {
         // Without a leader, overwriting a concurrent write is how the protocol works, so the checker does not report it.
         let has_leader = run.branch().timeline.world().config().protocol.has_leader();
         return assert!(!broken.is_empty() || !has_leader, "{place}");
@@ -162,10 +158,11 @@ fn the_leader_lives_whenever_a_follower_is_cut_off_before_its_crash_is_shown() {
     while reading.frame().servers[2].power == Power::Up {
         let mut lab = reading.clone();
         act(&mut lab, crash(2, CrashKind::Power));
-        let said = said(&lab);
+        let said = unfolded(&lab);
         assert!(
-            said.starts_with("S2 loses power. The write is committed.")
-                && said.contains("Your client got the OK for /orders/3 after"),
+            said.starts_with(
+                "The write is committed. S2 has no power, but S1 and S3 are a majority."
+            ) && said.contains("Your client got the OK for /orders/3 after"),
             "{said}"
         );
         assert!(
@@ -221,22 +218,22 @@ fn a_stuck_ensemble_says_what_is_missing_and_then_how_long_it_was_stuck() {
     act(&mut lab, crash(2, CrashKind::Power));
     assert_eq!(
         consequence(&lab),
-        "S2 loses power. The write is safe, but not committed yet."
+        "The write is safe, but not committed yet."
     );
     assert!(
-        said(&lab).ends_with("1 of 3 servers runs; a majority is 2."),
+        lab.story_view()
+            .plain()
+            .en
+            .ends_with("1 of 3 servers runs; a majority is 2."),
         "{}",
-        said(&lab)
+        unfolded(&lab)
     );
     act(&mut lab, Command::Restart(ServerId(3)));
-    assert_eq!(
-        consequence(&lab),
-        "S3 is started again. The write is committed, without an OK."
-    );
+    assert_eq!(consequence(&lab), "The write is committed, without an OK.");
     assert!(
-        said(&lab).contains("Writes were unavailable for"),
+        unfolded(&lab).contains("Writes were unavailable for"),
         "{}",
-        said(&lab)
+        unfolded(&lab)
     );
     lab.dispatch(Action::Undo);
     lab.dispatch(Action::Undo);
@@ -276,9 +273,9 @@ fn a_failed_attempt_at_a_task_is_explained() {
     assert_eq!(consequence(&lab), "");
     lab.dispatch(Action::NextChapter);
     assert!(
-        said(&lab).contains("S1 and S2 already had it"),
+        unfolded(&lab).contains("S1 and S2 already had it"),
         "{}",
-        said(&lab)
+        unfolded(&lab)
     );
 }
 
@@ -294,8 +291,8 @@ fn a_failed_retry_is_not_mistaken_for_the_loss_of_the_first_write() {
     );
     act(&mut lab, Command::Restart(ServerId(2)));
     assert!(
-        said(&lab).ends_with("No confirmed write is lost."),
+        unfolded(&lab).ends_with("No confirmed write is lost."),
         "{}",
-        said(&lab)
+        unfolded(&lab)
     );
 }

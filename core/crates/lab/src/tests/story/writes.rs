@@ -87,7 +87,7 @@ fn line_and_consequence_agree_when_two_wiped_servers_begin_anew() {
     assert!(fates.contains(&Fate::AtRisk), "{fates:?}");
     lab.dispatch(Action::Seek(end));
     assert!(
-        said(&lab).starts_with("You did it"),
+        said(&lab).starts_with("A write is lost"),
         "{} {fates:?}",
         said(&lab)
     );

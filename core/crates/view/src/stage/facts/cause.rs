@@ -86,11 +86,20 @@ impl BreachCause {
             })
         };
         let refilled = restores().find(|(_, is_here)| *is_here).map(|(at, _)| at);
-        let what = match restores().any(|(at, _)| at < broken.at.0) {
+        let is_left_out = restores().any(|(at, _)| at < broken.at.0);
+        // The checker names only the first of the wipes that broke a guarantee together.
+        let is_shared = wipe.filter(|_| !is_left_out).is_some_and(|wipe| {
+            timeline.recording().commands.iter().any(|it| {
+                (wipe.at.0..=broken.at.0).contains(&it.at_step)
+                    && matches!(*it.command, Command::Wipe(other) if other != wipe.server)
+            })
+        });
+        let what = match is_left_out {
             true => Some(text!(
                 "the restore left this disk empty",
                 "恢复时漏掉了这块空磁盘"
             )),
+            false if is_shared => Some(text!("several disks were wiped", "多块磁盘被清空")),
             false => damage.map(|it| happened(it.kind)),
         };
         let lists = match &broken.assumption {
@@ -128,7 +137,7 @@ impl BreachCause {
             server: damage
                 .map(|it| it.server)
                 .or(actor)
-                .filter(|_| lists.is_none()),
+                .filter(|_| lists.is_none() && !is_shared),
             is_disk: damage.is_some(),
             texts,
         }
