@@ -77,7 +77,7 @@ fn show_newest(text: &Element) {
 
 /// Scrolls the lesson's text until `part` of it is at the top, or as near as it gets.
 pub(super) fn reveal(part: &Element) {
-    if let Ok(Some(text)) = part.closest(".prose") {
+    if let Ok(Some(text)) = part.closest(".prose, .figure-text") {
         let top = |element: &Element| own_box(element.get_bounding_client_rect().top());
         text.set_scroll_top(text.scroll_top() + (top(part) - top(&text)) as i32 - ROUNDING);
     }
