@@ -34,7 +34,7 @@ crate::base::words::words! {
     Chapters: "A chapter for each action", "每次操作一章";
     Edit: "Add text or questions in the editor", "到编辑器里补充文字和问题";
     Local: "Links and frames from this address work only on this computer.",
-        "用这个网址生成的链接和嵌入代码，只能在本机打开。";
+        "这里的链接和嵌入代码只能在本机打开。";
     AboutLocal: "Send the HTML file, or share from a published site.",
         "请改发 HTML 文件，或者到已发布的网站上分享。";
     Reading: "Article", "文章";
