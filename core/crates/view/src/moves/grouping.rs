@@ -321,15 +321,15 @@ impl<'a> Grouping<'a> {
             _ if breaks && let Some(it) = caption::captions(step, world).pop() => {
                 StepDisplay::Shows(MoveSubject::Alone(it))
             }
-            StepDisplay::Shows(subject) if self.is_repeated(&subject, step.at, world) => {
+            StepDisplay::Shows(subject) if self.is_routine(&subject, step.at, world) => {
                 StepDisplay::LeadsUp
             }
             _ => reading,
         }
     }
 
-    /// Whether an earlier move has told such a step, which can no longer join it and adds nothing.
-    fn is_repeated(&self, subject: &MoveSubject, at: Instant, world: &World) -> bool {
+    /// Whether a move for this step would add nothing to the earlier moves.
+    fn is_routine(&self, subject: &MoveSubject, at: Instant, world: &World) -> bool {
         let ignores_vote = |it: &MoveSubject| {
             matches!(
                 it,
@@ -347,6 +347,10 @@ impl<'a> Grouping<'a> {
                 let place = self.like((subject, None), at, self.floor, world);
                 place.is_some_and(|it| self.drafts[it..].iter().any(commits))
             }
+            // A write ends with its answer, unless an ACK was held up.
+            MoveSubject::LateAck(_) => self.drafts[self.floor..].last().is_some_and(|it| {
+                matches!(it.subject, MoveSubject::Answer(_)) && at <= it.at + spread(world)
+            }),
             _ if ignores_vote(subject) => self.drafts[self.floor..]
                 .iter()
                 .any(|it| ignores_vote(&it.subject)),
