@@ -205,6 +205,11 @@ fn name(
         });
         let wanted = match () {
             () if is_under_way => wire.route.at(wire.distances.1).x,
+            // The middle of a long arrow may be above a server that the message only passes.
+            () if has_room && !fans_in && outline.story.is_sandbox() => {
+                let reach = need / 2.0 + m.lane;
+                own + within((next - own) / 2.0, -reach, reach)
+            }
             () if has_room => (own + next) / 2.0,
             () if is_lost && (to - from).abs() < need => {
                 to - within(to - from, -1.0, 1.0) * (need - m.lane * 0.3) / 2.0
