@@ -15,9 +15,9 @@ fn the_sandbox_keeps_its_header_and_its_controls_at_every_size() {
         ] {
             let view = without_motion(View::sized(width, height));
             let page = browser
-                .open(&site.page(), "s=playground-3", "", &view)
+                .open(&site.page(), "s=playground-3&picture=stage", "", &view)
                 .await;
-            page.press("story", "full").await;
+            page.keys("v").await;
             page.wait_until(&format!("{}?.innerText === '{back}'", of("tool", "story")))
                 .await;
             for id in "gallery search lang share files edit theme fullscreen help".split(' ') {
@@ -46,7 +46,7 @@ fn the_stage_and_the_panels_agree_on_names() {
             let page = browser
                 .open(
                     &site.page(),
-                    "s=leader-dies&ui=story",
+                    "s=leader-dies&ui=story&picture=stage",
                     "at=beat:copies",
                     &view,
                 )

@@ -210,9 +210,7 @@ fn the_full_view_is_one_press_away_and_remembered() {
                 "{query}#{hash}"
             );
             assert!(
-                page.text("[data-id=gallery]")
-                    .await
-                    .contains("When does a client get OK?"),
+                page.text("h1").await.contains("When does a client get OK?"),
                 "{query}#{hash}"
             );
         }
