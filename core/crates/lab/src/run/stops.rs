@@ -100,6 +100,7 @@ impl BranchState {
 
     /// Like [`Self::quiet_after`], but an expiry that follows long after another result is left
     /// for later. A client behind a split thus still has its session for the reader's next action.
+    /// For the same reason, the result waits for a client that moves away from a dead server.
     pub(crate) fn result_after(&self, at: u64) -> Option<u64> {
         self.end_of_activity(at, true)
     }
@@ -118,7 +119,7 @@ impl BranchState {
                 .any(|step| step.outcomes.iter().any(gives_up))
     }
 
-    fn end_of_activity(&self, at: u64, stops_before_expiry: bool) -> Option<u64> {
+    fn end_of_activity(&self, at: u64, is_result: bool) -> Option<u64> {
         // Unlike `end`, this does not follow the retries of a client that finds no server.
         let mut settled = at;
         let (mut ahead, begin) = (self.clone(), self.time_after(at));
@@ -134,8 +135,14 @@ impl BranchState {
             if now.since(begin) > HORIZON {
                 break;
             }
-            let size = ahead.index.traces.size(step);
-            if stops_before_expiry
+            let traces = &ahead.index.traces;
+            let reconnects = is_result && !traces.arrivals("connected", step..step + 1).is_empty();
+            let size = if reconnects {
+                Unit::Phase
+            } else {
+                traces.size(step)
+            };
+            if is_result
                 && size >= Unit::Phase
                 && now.since(changed) > ECHO
                 && ahead.expires_session(step)

@@ -146,6 +146,8 @@ impl RunningLine {
             playing::go_on_to(player, end, watch && player.run.at() < end);
             return;
         }
+        // A prompt needs its reply, so a typed line ends a pause.
+        player.clock.stays_paused = false;
         player.pause_at(end);
         acting::show_way(player, from, end, watch);
     }

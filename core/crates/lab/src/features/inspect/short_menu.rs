@@ -71,7 +71,9 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
             more.append(all);
             rows.extend(page("more", MenuIcon::More, text!("More", "更多"), more));
             *all = rows;
-            if let Some(name) = words::person(&client.name, guide) {
+            if let Some(name) = words::person(&client.name, guide)
+                && !player.reader.uses_script_names
+            {
                 menu.title = name;
             }
         }

@@ -120,6 +120,13 @@ fn say_breakpoint(player: &mut Player, steps: u64) -> bool {
 }
 
 pub(crate) fn say_quiet(player: &mut Player) {
+    if player.clock.stays_paused && player.reader.is_story() {
+        let text = text!(
+            "Nothing is under way. Your next action will wait after its first step.",
+            "现在没有事情在进行。下一个操作会停在第一步。"
+        );
+        return player.status.say(NoticeKind::Done, text);
+    }
     let text = text!(
         "Nothing more will happen. Write something, or break or repair a server.",
         "之后不会再有事发生。可以写入数据，也可以弄坏或修复一台服务器。"

@@ -1,14 +1,19 @@
 //! Navigation through the moves of the stage: one move forward, one back, or playback at reading pace up to a given step. A move
 //! is a group of similar steps with a one-line caption.
 
+use zablab_store::base::Duration;
 use zablab_view::moves::MovePosition;
 
 use super::{questions, say_breakpoint, say_quiet};
 use crate::base::unit::{Direction, Unit};
+use crate::content::task::request_arrival;
 use crate::playing::playback::PlayRange;
 use crate::playing::player::Player;
 use crate::playing::staging::Staging;
 use crate::run::BranchState;
+
+/// How much simulated time an action may take during a pause. No timeout is this short.
+const FIRST_MOVE_MAX: Duration = Duration::from_ms(50);
 
 /// Pauses, and skips to the end of the current animation.
 pub(crate) fn hold(player: &mut Player) {
@@ -29,12 +34,25 @@ pub(super) fn play(player: &mut Player, from: MovePosition, end: u64) {
 /// Shows the move of the edit that was just made, and waits there. An earlier move would not do,
 /// because a second action would then come before this one and replace it.
 pub(super) fn show_edit(player: &mut Player, from: MovePosition, end: u64, watch: bool) {
-    let edited = player.run.at();
-    if let Some((first, last)) = player.stage_way(from, end) {
-        let showing = player
-            .staging()
-            .and_then(|staging| staging.first_showing(first..last, edited));
-        begin_move(player, showing.unwrap_or(last), watch, None);
+    let (branch, edited) = (player.run.branch(), player.run.at());
+    let latest = branch.time_after(edited) + FIRST_MOVE_MAX;
+    let arrival = request_arrival(&branch.timeline, edited);
+    let done = arrival
+        .filter(|steps| branch.time_after(*steps) <= latest)
+        .unwrap_or(edited);
+    let Some(((first, last), staging)) = player.stage_way(from, end).zip(player.staging()) else {
+        return;
+    };
+    let (showing, seen) = staging.first_showing(first, last, done);
+    if player.run.branch().time_after(seen) <= latest {
+        return begin_move(player, showing, watch, None);
+    }
+    // The edit has no move of its own, and has joined one as late as a timeout.
+    if let Some((_, last)) = player.stage_way(from, done) {
+        begin_move(player, last, watch, None);
+        if let Some(staging) = player.staging_mut() {
+            staging.pass_through_here();
+        }
     }
 }
 

@@ -168,9 +168,12 @@ impl Staging {
         self.turns.position_before(steps)
     }
 
-    /// The first of these moves after which the reader has seen `steps` steps.
-    pub(crate) fn first_showing(&self, mut moves: Range<usize>, steps: u64) -> Option<usize> {
-        moves.find(|at| self.turns.seen(*at).steps >= steps)
+    /// The first of these moves after which the reader has seen `steps` steps, or else the last,
+    /// with the number of steps that they have then seen.
+    pub(crate) fn first_showing(&self, first: usize, last: usize, steps: u64) -> (usize, u64) {
+        let seen = |at| self.turns.seen(at).steps;
+        let at = (first..last).find(|at| seen(*at) >= steps).unwrap_or(last);
+        (at, seen(at))
     }
 
     pub(crate) const fn index(&self) -> usize {

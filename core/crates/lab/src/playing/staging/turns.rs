@@ -99,11 +99,12 @@ impl Turns {
             .filter(|it| source.branch > 0 || it.source.branch == 0)
         {
             let is_own = input.run.branch().source.is_none() && kept.source.lesson == source.lesson;
-            stops.extend(
-                kept.stops
-                    .iter()
-                    .filter(|it| is_own && **it <= position.steps),
-            );
+            // The later chapters of a lesson mean nothing in a run that has left it.
+            let shared = match kept.source.branch == source.branch {
+                true => position.steps,
+                false => position.steps.min(input.run.branch().from),
+            };
+            stops.extend(kept.stops.iter().filter(|it| is_own && **it <= shared));
         }
         let is_usable = |it: &Arc<Self>| it.source == source && it.stage.span() == span;
         let turns = kept

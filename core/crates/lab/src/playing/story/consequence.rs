@@ -30,7 +30,7 @@ const COMPARED_STEPS: usize = 4_000;
 /// Describes the effect of the reader's last command, or in a task that of the whole attempt. It is `None` before their first
 /// command.
 pub(crate) fn consequence(player: &Player) -> Option<RunResult> {
-    let (run, start) = (&player.run, player.run.own_start());
+    let (run, start) = (&player.run, own_start(player));
     let (last, _) = run.last_action().filter(|it| it.0 >= start)?;
     if run.branch().is_untouched() {
         return None;
@@ -46,8 +46,16 @@ pub(crate) fn consequence(player: &Player) -> Option<RunResult> {
     )
 }
 
-/// The step of the first command at the same time as that of step `last`. Nothing has come of
-/// those commands one by one, so they share a result.
+/// In a sandbox, the actions before a fork are the reader's too.
+fn own_start(player: &Player) -> u64 {
+    match player.reader.is_sandbox(&player.run) {
+        true => 0,
+        false => player.run.own_start(),
+    }
+}
+
+/// The step of the first command at the same time as that of step `last`, or of a delay that still
+/// lasts. Nothing has come of those commands one by one, so they share a result.
 fn start_of_pause(run: &Run, last: u64) -> u64 {
     let recording = run.branch().timeline.recording();
     let [earlier @ .., newest] = &recording.commands[..recording.commands_before(last + 1)] else {
@@ -59,10 +67,14 @@ fn start_of_pause(run: &Run, last: u64) -> u64 {
             || matches!(it.class(), CommandClass::Damage(_))
                 && !matches!(*newest.command, Command::Wipe(_))
     };
+    let lasting = |command: &Command| match command {
+        Command::Late { by, .. } => *by,
+        _ => Duration::ZERO,
+    };
     let together = earlier
         .iter()
         .rev()
-        .take_while(|it| it.at == newest.at && !is_told(&it.command));
+        .take_while(|it| it.at + lasting(&it.command) >= newest.at && !is_told(&it.command));
     together.last().map_or(last, |it| it.at_step)
 }
 
@@ -391,7 +403,7 @@ impl Facts<'_> {
         lost.retain(|it| it.is_broken_promise() && it.fate != Fate::Lost(Gone::Declared));
         let start = lost
             .first()
-            .map(|_| branch.timeline.world_at(run.own_start()))?;
+            .map(|_| branch.timeline.world_at(own_start(self.player)))?;
         let mut is_lost_after = |then: &Writes<'_>, id| {
             then.invocation(id).is_none() || !then.state(id, logs).is_broken_promise()
         };
@@ -496,7 +508,7 @@ fn nothing_lost(player: &Player, now: &Writes<'_>, logs: &mut LogIndex) -> Optio
 /// Names the first guarantee that has broken since the reader took over, and one that the lesson
 /// had broken already. The stage flags only the main guarantees, so those come first.
 fn broken_guarantee(player: &Player) -> Option<Phrase> {
-    let (run, start) = (&player.run, player.run.own_start());
+    let (run, start) = (&player.run, own_start(player));
     let first_in = |steps: std::ops::Range<u64>| {
         let all = run.branch().timeline.monitor().verdicts().violations();
         let first = all

@@ -3,6 +3,7 @@
 use zablab_sim::world::{RequestOutcome, World};
 use zablab_store::base::rng::{Dice, Subject};
 use zablab_view::Target;
+use zablab_view::inspect::Operation;
 
 use super::menus::choose;
 use super::own_run::random_offer;
@@ -145,6 +146,7 @@ fn in_a_pause_random_actions_add_up_and_the_four_buttons_stay() {
             let place = format!("{id}, seed {seed}, turn {turn}: {}", offer.id);
             let (before, was_own, watch) =
                 (commands(&lab), lab.story_view().own, dice.chance(1, 2));
+            let began = world(&lab).now();
             lab.dispatch(Action::Act {
                 operation: offer.operation,
                 watch,
@@ -152,6 +154,10 @@ fn in_a_pause_random_actions_add_up_and_the_four_buttons_stay() {
             let position = lab.position();
             while lab.advance(1_000_000) {}
             assert_eq!(lab.position(), position, "{place}");
+            assert!(
+                !was_own || world(&lab).now() <= began + Duration::from_ms(100),
+                "{place}"
+            );
             let after = commands(&lab);
             assert!(
                 !was_own || offer.id.starts_with("what-if") || after.starts_with(&before),
@@ -179,4 +185,64 @@ fn in_a_pause_random_actions_add_up_and_the_four_buttons_stay() {
         );
     }
     assert!(waited > 20, "{waited}");
+}
+
+#[test]
+fn going_back_in_an_own_run_shows_steps_where_the_lesson_had_chapters() {
+    let (mut lab, watch) = (Lab::open_story(Some("leader-dies")), false);
+    lab.dispatch(Action::Go("beat:copies".to_owned()));
+    let (start, operation) = (lab.run().at(), Operation::Do(crash(3, CrashKind::Power)));
+    lab.dispatch(Action::Act { operation, watch });
+    while lab.run().at() > start {
+        assert_eq!(
+            lab.story_view().consequence.is_some(),
+            lab.run().is_at_head()
+        );
+        lab.dispatch(Action::Move {
+            direction: Direction::Back,
+            watch,
+        });
+    }
+}
+
+#[test]
+fn a_client_has_left_its_dead_server_by_the_result_but_not_in_a_pause() {
+    let mut lab = Lab::open_story(Some("playground-3"));
+    let began = world(&lab).now();
+    lab.dispatch(Action::StayPaused);
+    choose(&mut lab, &Target::Server(ServerId(1)), &["crash-power"]);
+    let mut paused = lab.clone();
+    write(&mut paused, "a", "/x", "1");
+    assert_eq!(world(&paused).now(), began);
+    assert!(
+        paused.story_view().text.en.contains("/x"),
+        "{:?}",
+        paused.story_view().text
+    );
+    to_result(&mut lab);
+    write(&mut lab, "a", "/x", "1");
+    to_result(&mut lab);
+    assert!(is_answered(&lab, "a"));
+}
+
+#[test]
+fn a_chapter_keeps_its_result_when_a_later_action_is_replaced() {
+    let mut lab = Lab::open_story(Some("playground-3"));
+    write(&mut lab, "a", "/x", "1");
+    to_result(&mut lab);
+    let (at, result) = (lab.run().at(), lab.story_view().consequence);
+    for server in [1, 2] {
+        lab.dispatch(Action::Seek(at));
+        choose(
+            &mut lab,
+            &Target::Server(ServerId(server)),
+            &["crash-power"],
+        );
+        to_result(&mut lab);
+    }
+    let chapters = lab.demonstration().expect("an own run").chapters;
+    assert_eq!(
+        (chapters.len(), Some(&chapters[0].result)),
+        (2, result.as_ref())
+    );
 }
