@@ -75,14 +75,21 @@ impl MenuList<'_> {
             drawing(icon)
         };
         let note = refusal.or(self.shows_effects.then_some(effect));
+        // A menu opens under the pointer, where a double click must destroy nothing.
+        let is_destructive = offer.is_some_and(|it| it.destructive);
         let (id, item) = (item.id().to_owned(), item.clone());
+        let onclick = callback!([self.choose], move |event: MouseEvent| {
+            if event.detail() < 2 || !is_destructive {
+                choose.emit(item.clone());
+            }
+        });
         html! {
             <button
                 type="button"
                 key={id.clone()}
                 class="menu-item"
                 role={is_on_stage.then_some("menuitem")}
-                onclick={self.choose.reform(move |_| item.clone())}
+                {onclick}
                 onmouseover={preview.reform(|_| ())}
                 onfocus={preview.reform(|_| ())}
                 title={(note.is_none() && !effect.is_empty()).then(|| effect.get(lang).to_owned())}

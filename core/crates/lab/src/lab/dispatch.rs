@@ -320,11 +320,14 @@ impl Lab {
         }
         let seen = self.player.seen();
         let seen = leaves.then(|| seen.steps - u64::from(seen.is_before_fault));
-        self.jobs.what_if(&mut self.player, change, seen);
+        self.jobs.what_if(&mut self.player, change.clone(), seen);
         self.work(REPLAYED_AT_ONCE);
         if self.edition() != edition {
             let from = MovePosition::after(after.min(self.player.run.at()));
             acting::play_out(&mut self.player, from, watch);
+            if let PastChange::Lost(message) = change {
+                acting::show_loss(&mut self.player, message, watch);
+            }
         }
     }
 

@@ -4,11 +4,13 @@
 use std::collections::BTreeSet;
 
 use zablab_sim::check::assumption::{BrokenAssumption, Damage};
+use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::protocol::{Decision, HaltReason};
 use zablab_sim::world::command::CommandClass;
 use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Command, DownReason, End, Outcome, VaultEvent, World};
 use zablab_store::base::{ServerId, StepId};
+use zablab_store::model::Zxid;
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 use super::{ActionOutcome, both, serves};
@@ -173,7 +175,17 @@ impl ActionOutcome<'_> {
         let who = self.servers(|id| plans.iter().any(|(learner, _)| *learner == id))?;
         Some([
             phrase!("{who} in sync with the leader, {leader}.", "{who} 已与 Leader {leader} 同步。"; who = who.with("is now", "are now"), leader),
-            Caption::decided(self.now, leader, plan).phrase(),
+            match plan {
+                Decision::PlannedSync {
+                    learner,
+                    peer: Zxid::ZERO,
+                    plan,
+                } if plan.mode == SyncMode::Snap => phrase!(
+                    "{learner} had no data, so it got a full copy (SNAP).",
+                    "{learner} 没有任何数据，所以做了全量同步（SNAP）。"; learner
+                ),
+                _ => Caption::decided(self.now, leader, plan).phrase(),
+            },
         ])
     }
 

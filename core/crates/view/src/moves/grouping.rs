@@ -68,6 +68,8 @@ pub(super) struct Grouping<'a> {
     has_new_tally: bool,
     /// Whether the reader has given a command since the last move began.
     has_new_action: bool,
+    /// The step of the reader's newest request.
+    request: Option<Step>,
 }
 
 /// A move whose steps are still being collected.
@@ -228,6 +230,7 @@ impl<'a> Grouping<'a> {
             exact: None,
             has_new_tally: false,
             has_new_action: false,
+            request: None,
         }
     }
 
@@ -316,6 +319,9 @@ impl<'a> Grouping<'a> {
         };
         self.has_new_tally |= changes_tally(step, subject);
         self.has_new_action |= matches!(step.cause, Cause::Command(_));
+        if matches!(&step.cause, Cause::Command(it) if matches!(**it, Command::Invoke { .. })) {
+            self.request = Some(step.clone());
+        }
         match reading {
             StepDisplay::Interrupts(_) => reading,
             _ if breaks && let Some(it) = caption::captions(step, world).pop() => {
@@ -386,7 +392,13 @@ impl<'a> Grouping<'a> {
         };
         let like = |earliest| self.like((&subject, write), step.at, earliest, world);
         let place = like(earliest.max(after_causes));
-        let is_remainder = self.is_unplanned && place.is_none() && like(0).is_some();
+        // A delayed PROPOSAL may come long after the others.
+        let is_same = |it: &OpenMove| it.write == write && it.subject == subject;
+        let is_late = || {
+            matches!(subject, MoveSubject::Proposal(_))
+                && self.drafts.iter().rev().take(WAY_MAX).any(is_same)
+        };
+        let is_remainder = self.is_unplanned && place.is_none() && (like(0).is_some() || is_late());
         let place = place.unwrap_or_else(|| self.open(subject, MoveKind::Plain, step.at));
         self.drafts[place].facts.is_remainder |= is_remainder;
         self.drafts[place].write = write;
@@ -447,6 +459,16 @@ impl<'a> Grouping<'a> {
         let (last_stop, since) = self.stop;
         if steps <= last_stop {
             return;
+        }
+        // A pause can end right after a request. A task has its own text for that moment.
+        if let Some(step) = self.request.take().filter(|it| it.id.0 + 1 == steps)
+            && let Cause::Command(command) = &step.cause
+            && self.has_new_action
+            && self.unplanned.is_some_and(|it| !it.shows_routine)
+        {
+            let subject = MoveSubject::Alone(Caption::Command(command.clone()));
+            let place = self.open(subject, MoveKind::Plain, step.at);
+            self.tell(&step, None, place);
         }
         if self.drafts.last().is_none_or(|it| it.stop.is_some()) {
             let since = since.unwrap_or(Instant::ZERO);

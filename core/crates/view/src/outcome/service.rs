@@ -102,6 +102,15 @@ impl Service {
                 "{voters}中，彼此连通的最多只有 {n} 台，{needed}。"; n, voters, needed
             ),
             Self::NoLeader
+                if let Some(host) =
+                    machines::in_service(world).find(|it| runs(it) && leads(it)) =>
+            {
+                phrase!(
+                    "{id} has lost its majority, and the others have not agreed on a leader.",
+                    "{id} 已失去过半支持，其他服务器还没有确立 Leader。"; id = host.id
+                )
+            }
+            Self::NoLeader
                 if machines::cuts(world)
                     .any(|it| matches!(it, (End::Server(_), End::Server(_)))) =>
             {
@@ -122,9 +131,13 @@ const fn runs(host: &Host) -> bool {
     host.process.is_some() && !host.paused
 }
 
-fn can_commit(world: &World, host: &Host) -> bool {
+fn leads(host: &Host) -> bool {
     let status = host.process.as_ref().map(|it| it.status());
-    status.is_some_and(|it| (it.role, it.phase) == (Role::Leading, Phase::Broadcast)) && {
+    status.is_some_and(|it| (it.role, it.phase) == (Role::Leading, Phase::Broadcast))
+}
+
+fn can_commit(world: &World, host: &Host) -> bool {
+    leads(host) && {
         let followers = quorum::followers(world, host.id);
         let mut lists = quorum::distinct(quorum::lists_of(world, host.id));
         lists.all(|it| quorum::count_in(it, &followers) >= quorum::disks_needed_in(world, it))

@@ -176,6 +176,14 @@ impl Staging {
         (at, seen(at))
     }
 
+    /// The first move from the present one on that draws this message.
+    pub(crate) fn next_drawing(&self, message: u64) -> Option<usize> {
+        (self.at..self.turns.all.len()).find(|at| {
+            let (shot, _) = self.turns.shots(*at, Overlay::default());
+            shot.scene().sends.iter().any(|send| send.id == message)
+        })
+    }
+
     pub(crate) const fn index(&self) -> usize {
         self.at
     }

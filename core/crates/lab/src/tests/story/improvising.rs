@@ -4,6 +4,7 @@ use zablab_sim::world::{RequestOutcome, World};
 use zablab_store::base::rng::{Dice, Subject};
 use zablab_view::Target;
 use zablab_view::inspect::Operation;
+use zablab_view::stage::DeliveryState;
 
 use super::menus::choose;
 use super::own_run::random_offer;
@@ -245,4 +246,27 @@ fn a_chapter_keeps_its_result_when_a_later_action_is_replaced() {
         (chapters.len(), Some(&chapters[0].result)),
         (2, result.as_ref())
     );
+}
+
+#[test]
+fn in_a_pause_a_lost_proposal_is_drawn_at_once() {
+    let mut lab = Lab::open_story(Some("playground-3"));
+    let proposal = |lab: &Lab, course| {
+        let shot = lab.shot().expect("a stage");
+        let mut sends = shot.scene().sends.iter();
+        sends
+            .find(|send| send.word == "proposal" && send.course == course)
+            .map(|send| send.id)
+    };
+    lab.dispatch(Action::StayPaused);
+    write(&mut lab, "a", "/x", "1");
+    for _ in 0..2 {
+        lab.dispatch(Action::Move {
+            direction: Direction::Forward,
+            watch: false,
+        });
+    }
+    let id = proposal(&lab, DeliveryState::Arrives).expect("the third move shows it");
+    choose(&mut lab, &Target::Message(id), &["what-if-lost"]);
+    assert_eq!(proposal(&lab, DeliveryState::Lost), Some(id));
 }

@@ -16,6 +16,7 @@ use crate::{Text, panels::guarantee};
 use zablab_sim::check::assumption::{BrokenAssumption, Damage, DamageKind};
 use zablab_sim::check::verdict::{INVARIANTS, Property, Violation};
 use zablab_sim::history::Timeline;
+use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Actor, Command};
 use zablab_store::base::{Order, ServerId};
 
@@ -85,7 +86,11 @@ impl BreachCause {
                 _ => None,
             })
         };
-        let refilled = restores().find(|(_, is_here)| *is_here).map(|(at, _)| at);
+        let refilled = restores().find(|(_, is_here)| *is_here).map(|(at, _)| at).or_else(|| {
+let mut commands = timeline.recording().commands.iter();
+let server = wipe?.server;
+let restore = commands.find(|it| it.at_step > broken.at.0 && matches!(&*it.command, Command::Vault(VaultOrder::Restore(order)) if order.to.contains(&server)));
+Some(restore?.at_step) });
         let is_left_out = restores().any(|(at, _)| at < broken.at.0);
         // The checker names only the first of the wipes that broke a guarantee together.
         let is_shared = wipe.filter(|_| !is_left_out).is_some_and(|wipe| {
