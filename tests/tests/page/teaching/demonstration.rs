@@ -78,15 +78,21 @@ async fn receive(view: &View, address: &str, expected: &str) {
     let browser = Browser::start().await;
     let page = browser.blank(view).await;
     page.go(address).await;
-    if page.count("iframe").await > 0 {
-        page.client().enter_frame(0).await.expect("it is a frame");
+    if page.count("iframe").await == 0 {
+        return page.wait_until(expected).await;
     }
-    page.wait_until(&format!("!!document.body && {expected}"))
-        .await;
+    page.wait_until("window.hasLoaded === true").await;
+    page.client().enter_frame(0).await.expect("it is a frame");
+    // Only WebDriver's own scripts run inside a frame of another origin.
+    let wait =
+        format!("const look = () => {expected} ? arguments[0]() : setTimeout(look, 50); look()");
+    let seen = page.client().execute_async(&wait, Vec::new()).await;
+    assert!(seen.is_ok(), "{seen:?}: {expected}");
 }
 
 async fn receive_frame(view: &View, frame: &str, expected: &str) {
     let folder = temp_folder();
+    let frame = frame.replace("<iframe", "<iframe onload='window.hasLoaded = true'");
     let html = format!(
         "<!DOCTYPE html><meta charset=utf-8><meta name=viewport content='width=device-width'>{frame}"
     );

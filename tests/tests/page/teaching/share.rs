@@ -258,7 +258,7 @@ fn an_own_script_can_be_shared_from_its_beginning() {
         assert_eq!(page.count("[data-kind=notice]").await, 0);
         page.press("tool", "share").await;
         page.press("share-choice", "begin").await;
-        let link = format!("{}#at=t=0&{run}", site.page());
+        let link = format!("{}?ui=story#at=t=0&{run}", site.page());
         page.wait_until(&format!("{}.value === '{link}'", of("share-text", "link")))
             .await;
     });
