@@ -113,7 +113,10 @@ impl Page {
         let ready = "document.documentElement.dataset.ready === 'true'";
         if self.comes_true(ready).await.is_err() {
             let console = self.console().await;
-            panic!("the page does not become ready; its console: {console:#?}");
+            let state =
+                "[location.href, { ...document.documentElement.dataset }, document.body.innerText]";
+            let state = self.evaluate(state).await;
+            panic!("the page does not become ready: {state:?}; its console: {console:#?}");
         }
     }
 

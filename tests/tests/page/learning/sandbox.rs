@@ -158,6 +158,7 @@ fn the_four_buttons_keep_their_places_and_a_pause_lasts() {
                 }
             }
             play_until(&page, "[data-kind=result]").await;
+            page.value("testClock.release()").await;
             assert_sound(&page, &site).await;
             page.value("sessionStorage.clear()").await;
         }

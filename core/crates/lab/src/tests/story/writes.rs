@@ -81,7 +81,10 @@ fn line_and_consequence_agree_when_two_wiped_servers_begin_anew() {
         let disks = line.slots.iter().filter(|slot| slot.durable).count();
         assert_eq!(disks, write.durable_on.len());
         assert_eq!(line.fact.en.contains("lost"), write.is_gone, "{step}");
-        assert!(!said(&lab).contains("is committed") || disks >= 2, "{step}");
+        let is_safe = ["is committed.", "is committed, without"]
+            .iter()
+            .any(|words| said(&lab).contains(words));
+        assert!(!is_safe || disks >= 2, "{step}");
         fates.push(write.fate);
     }
     assert!(fates.contains(&Fate::AtRisk), "{fates:?}");
