@@ -249,7 +249,9 @@ fn share(page: &Visit) {
     fs::write(&file, probed).expect("it can be written");
     page.go(&address(&file));
     page.wait_ready();
-    page.assert_shown("[data-kind=server]", (30, 30));
+    // The file opens in the sender's view, which folds the servers into small badges.
+    page.wait_until(&format!("{ROOT}.view === 'story'"));
+    page.assert_shown("[data-layout=clients] [data-kind=stage]", (300, 200));
     page.assert_native_digest("lock-with-fencing");
     page.go(&(address(&file) + "?s=leader-dies"));
     page.wait_ready();
