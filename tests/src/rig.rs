@@ -53,6 +53,7 @@ impl Rig {
                 Output::Close { socket } => assert!(self.closed.insert(socket)),
                 Output::Answer { answer, .. } => self.answers.push(answer),
                 Output::Warning(text) => self.warnings.push(text.en),
+                Output::LineWarning { text, .. } => assert!(self.warnings.contains(&text.en)),
                 Output::Notice(text) => self.notices.push(text.en),
             }
         }

@@ -105,20 +105,21 @@ mod the_map_of_a_program_finds_its_bug {
     #[test]
     #[ignore = "starts real clients: cargo xtask test oracle"]
     fn sample() {
-        super::pytest(&["test_explore.py", "-k", "counter"], 1);
+        super::pytest(&["test_explore.py", "-m", "quick"], 5);
     }
 
     #[test]
     #[ignore = "starts real clients: cargo xtask test all oracle"]
     fn whole() {
-        super::pytest(&["test_explore.py"], 4);
+        super::pytest(&["test_explore.py"], 22);
     }
 }
 
 #[test]
-fn the_manual_shows_the_counter_that_is_tested() {
-    let program = include_str!("../../../tests/clients/count_once.py");
-    assert!(include_str!("../../../docs/programs.md").contains(program));
+fn the_manual_shows_the_programs_that_are_tested() {
+    let manual = include_str!("../../../docs/programs.md");
+    assert!(manual.contains(include_str!("../../../tests/clients/count_once.py")));
+    assert!(manual.contains(include_str!("../../../tests/clients/programs/all.sh")));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 //! The explored program is this test binary, running only [`fixture_subject`].
 
 use std::io::{Read, Write};
+use std::net::TcpListener;
 use std::process::{Command, Output};
 use std::{env, fs};
 
@@ -49,6 +50,13 @@ fn fixture_subject() {
             );
         }
         "changes" if is_first => socket.create("/a", b""),
+        "prints" => {
+            socket.send(&create(1, "/a", b""));
+            match socket.0.read(&mut [0; 1024]) {
+                Ok(1..) => println!("Created"),
+                _ => eprintln!("Exception"),
+            }
+        }
         "hangs" => {
             try_once(&mut socket, &create(1, "/a", b""));
             if !is_first {
@@ -112,10 +120,10 @@ fn all<'a>(map: &'a Value, field: &str) -> Vec<&'a str> {
 fn each_failure_keeps_its_files_and_can_be_repeated_alone() {
     let folder = Folder::new();
     let map = folder.map("--out map.svg", "pipelines", 1);
-    assert_eq!(all(&map, "outcome"), ["fails"; 6]);
-    assert_eq!(all(&map, "column"), ["create /a", "create /b"].repeat(3));
-    assert!(folder.read("map.svg").contains("Fails: 6"));
-    assert_eq!(all(&map, "runFile").len(), 6);
+    assert_eq!(all(&map, "outcome"), ["fails"; 8]);
+    assert_eq!(all(&map, "column"), ["create /a", "create /b"].repeat(4));
+    assert!(folder.read("map.svg").contains("Fails: 8"));
+    assert_eq!(all(&map, "runFile").len(), 8);
     for (run_file, output) in all(&map, "runFile").into_iter().zip(all(&map, "output")) {
         ended(folder.zablab("run").arg(run_file), 0);
         assert!(folder.read(output).contains("sending both"));
@@ -141,9 +149,46 @@ fn a_program_that_holds_leaves_no_files_and_its_random_names_are_no_difference()
 }
 
 #[test]
+fn an_error_that_is_only_printed_fails_a_test_of_the_output() {
+    for (options, code, end) in [
+        ("", 0, "exits with 0."),
+        ("--must-print Created", 1, "never prints \"Created\"."),
+        (
+            "--must-not-print Traceback --must-not-print Exception",
+            1,
+            "prints \"Exception\".",
+        ),
+    ] {
+        let map = Folder::new().map(options, "prints", code);
+        let sentences = all(&map, "sentence");
+        assert_eq!(
+            sentences
+                .iter()
+                .filter(|sentence| sentence.ends_with(end))
+                .count(),
+            4,
+            "{map}"
+        );
+    }
+}
+
+#[test]
+fn a_green_map_says_what_it_did_not_try() {
+    let folder = Folder::new();
+    fs::write(folder.0.path().join("quick.zab"), "ensemble force-sync=no").expect("it is writable");
+    for (options, line) in [
+        ("", "\nNot tried: expiry (--fault expire), a second fault"),
+        ("quick.zab --fault expire", "\nNot tried: late commits"),
+    ] {
+        let table = text(&folder.explore(options, "prints", 0).stdout);
+        assert!(table.contains(line), "{table}");
+    }
+}
+
+#[test]
 fn a_request_that_does_not_come_again_is_missed_with_a_warning() {
     let map = Folder::new().map("", "changes", 1);
-    assert_eq!(all(&map, "outcome"), ["missed"; 3]);
+    assert_eq!(all(&map, "outcome"), ["missed"; 4]);
     assert!(map["warning"].to_string().contains("request 1 is missing"));
 }
 
@@ -167,8 +212,15 @@ fn a_killed_leader_restarts_while_the_program_hangs() {
 #[test]
 fn what_gives_no_map_ends_with_2_and_names_the_next_step() {
     let folder = Folder::new();
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let busy = listener.local_addr().expect("it is bound").port();
     for (options, advice) in [
-        ("--budget 5", "--budget 6"),
+        ("--budget 7", "--budget 8"),
+        ("--budget 7", "2  c1 create /b"),
+        ("--cell c2-expired:1", "nor any other"),
+        ("--must-print absent", "never prints \"absent\""),
+        (&format!("--port {busy}"), "in use"),
+        (&format!("--port {busy} --jobs 2"), "leave out --jobs"),
         ("--cell reply:1", "reply-lost"),
         ("--cell reply-lost:3", "no request \"3\""),
         ("--fault power", "expire"),

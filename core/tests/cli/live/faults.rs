@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 use std::net::{TcpListener, TcpStream};
 use std::time::{Duration, Instant};
 
-use zablab_tests::frames::{get, handshake};
+use zablab_tests::frames::{close, get, handshake};
 
 use super::client::{Socket, is_ok};
 use super::{start, start_with};
@@ -140,4 +140,22 @@ fn a_set_up_keeps_its_delays_only_if_it_names_them() {
         }
         assert_eq!(live.ask("}")["ok"], is_quick, "{ensemble}");
     }
+}
+
+#[test]
+fn the_answer_to_a_fault_on_a_closed_session_has_a_warning() {
+    let mut live = start();
+    let _open = Socket::with_session(live.server(1));
+    let mut closed = Socket::with_session(live.server(2));
+    closed.send(&close(1));
+    closed.reply(1);
+    let answer = live.ask("cut 2 c2");
+    assert_eq!(answer["ok"], true);
+    assert!(
+        answer["warning"]
+            .to_string()
+            .contains("c2, whose session has ended"),
+        "{answer}"
+    );
+    assert_eq!(live.ask("cut 1 c1").get("warning"), None);
 }

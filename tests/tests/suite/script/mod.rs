@@ -4,6 +4,7 @@ mod language;
 mod live_driver;
 mod live_faults;
 mod live_strictness;
+mod live_strikes;
 mod loops_and_messages;
 mod manual;
 mod recorder;

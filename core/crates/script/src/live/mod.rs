@@ -13,7 +13,7 @@ mod set_up;
 
 pub use self::driver::{Answer, Live, Output, RunStatus};
 #[doc(hidden)]
-pub use self::driver::{ListedRequest, RequestFault};
+pub use self::driver::{ListedRequest, Miss, RequestFault, RequestFinder};
 pub use self::format::{Ending, Limits, RUN_BYTES_MAX, RUN_STEPS_MAX, has_last_line};
 pub use self::replay::{ReplayProgress, RunReplay};
 pub use self::set_up::{default_set_up, names_delays};

@@ -203,6 +203,12 @@ impl World {
         })
     }
 
+    /// How long messages and fsyncs take now. A command may have changed the configured times.
+    #[doc(hidden)]
+    pub const fn delays(&self) -> (Range, Range) {
+        (self.latency, self.fsync)
+    }
+
     /// The extra latency on the link between `a` and `b`.
     pub fn slowness(&self, a: End, b: End) -> zablab_store::base::Duration {
         self.network.slowness(a, b)

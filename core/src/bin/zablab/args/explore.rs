@@ -3,7 +3,9 @@
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::builder::{
+    NonEmptyStringValueParser, PossibleValue, PossibleValuesParser, TypedValueParser,
+};
 use clap::{ArgGroup, Args};
 use zablab_core::base::{Duration, Lang};
 use zablab_core::lab::explore::{FaultKind, MapRequest, Subject};
@@ -18,9 +20,10 @@ The exit code is 1 if a run loses a confirmed write or breaks another guarantee.
 
 With --program, FILE is an optional script that sets up the ensemble. The connect string is in
 ZABLAB_CONNECT and replaces {connect} in the arguments. For each request, one run loses it, one
-loses its reply, and one kills the leader. The exit code is 0 only if every fault strikes and the
-program always exits with 0. For example:
-  zablab explore --out map.svg --program python3 test.py {connect}";
+loses its reply, and one kills the leader. For a write, one more commits it after its client has
+reconnected. The exit code is 0 only if every fault strikes and the program always exits with 0.
+For example:
+  zablab explore --out map.svg --program python3 test.py \"{connect}\"";
 const PROGRAM: &str = "Your own program";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +50,7 @@ pub struct ExploreOptions {
     /// Judge a fact of the script language instead, such as 'leader 3'
     #[arg(long, conflicts_with = "write")]
     fact: Option<String>,
-    /// What fails (default: power, and with --find every kind); with --program, `expire` adds a row
+    /// What fails (default: power, and with --find every kind); with --program, `expire` also expires sessions
     #[arg(long, value_parser = fault())]
     pub fault: Option<Fault>,
     /// How long each fault lasts (default: 5s)
@@ -68,7 +71,7 @@ pub struct ExploreOptions {
     /// Search one fault, then two, and print the script of a failure
     #[arg(long, conflicts_with_all = ["cell", "out", "repeat"])]
     pub find: bool,
-    /// The most runs that --find tries (default: 2000) or --program may need (default: 300)
+    /// The most runs that --find tries (default: 2000) or --program may need (default: 500)
     #[arg(long, value_name = "N", requires = "budgeted", value_parser = budget)]
     pub budget: Option<usize>,
     /// Print the script of one run, such as s1-s3:proposal-s2, or repeat a program's, such as reply-lost:3
@@ -87,12 +90,23 @@ pub struct ExploreOptions {
     #[arg(long, value_name = "COMMAND", num_args = 1.., help_heading = PROGRAM)]
     #[arg(conflicts_with_all = ["from", "to", "write", "fact", "chapter", "compare", "repeat"])]
     pub program: Vec<OsString>,
-    /// A run hangs after this time (default: 10s + the repair time + 3 times the first run)
+    /// A run hangs after this time (default: 10s + repair time + session timeout + 3 times the first run)
     #[arg(long, value_name = "TIME", value_parser = timeout, help_heading = PROGRAM)]
     pub timeout: Option<std::time::Duration>,
     /// Make this many runs at once, if they share no file or port (default: 1)
     #[arg(long, value_name = "N", value_parser = values::runs, help_heading = PROGRAM)]
     pub jobs: Option<usize>,
+    /// The port of server 1, for a program with a fixed address (default: free ports)
+    #[arg(long, help_heading = PROGRAM)]
+    pub port: Option<u16>,
+    /// A run fails unless its output contains this text; can be repeated
+    #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new())]
+    #[arg(help_heading = PROGRAM)]
+    pub must_print: Vec<String>,
+    /// A run fails if its output contains this text, such as Exception; can be repeated
+    #[arg(long, value_name = "TEXT", value_parser = NonEmptyStringValueParser::new())]
+    #[arg(help_heading = PROGRAM)]
+    pub must_not_print: Vec<String>,
     /// Keep outputs and run files in a new folder below this one (default: zablab-runs)
     #[arg(long, value_name = "DIR", help_heading = PROGRAM)]
     pub keep: Option<PathBuf>,
@@ -125,18 +139,29 @@ impl ExploreOptions {
         self.fault == Some(Fault::Expire)
     }
 
+    pub fn checks_output(&self) -> bool {
+        !self.must_print.is_empty() || !self.must_not_print.is_empty()
+    }
+
     pub(super) fn check(&self) -> Result<(), &'static str> {
-        let needs_program =
-            self.timeout.is_some() || self.jobs.is_some() || self.keep.is_some() || self.expires();
+        let needs_program = self.timeout.is_some()
+            || self.jobs.is_some()
+            || self.keep.is_some()
+            || self.expires()
+            || self.port.is_some()
+            || self.checks_output();
         if self.program.is_empty() && needs_program {
             return Err(
-                "--timeout, --jobs, --keep and --fault expire are for a real program; add --program COMMAND at the end",
+                "--timeout, --jobs, --keep, --port, --must-print, --must-not-print and --fault expire are for a real program; add --program COMMAND at the end",
             );
         }
         if !self.program.is_empty() && matches!(self.fault, Some(Fault::OfScript(_))) {
             return Err(
-                "--program always loses requests and replies and kills the leader; --fault can only add `expire`",
+                "--program always loses requests and replies, delays commits and kills the leader; --fault can only add `expire`",
             );
+        }
+        if self.port > Some(0) && self.jobs > Some(1) {
+            return Err("runs on a fixed --port cannot be made at once; leave out --jobs");
         }
         self.out.as_deref().map_or(Ok(()), check_svg_name)
     }
@@ -144,7 +169,7 @@ impl ExploreOptions {
 
 fn fault() -> impl TypedValueParser<Value = Fault> {
     let words = FaultKind::ALL.map(|kind| PossibleValue::new(kind.word()));
-    let expire = PossibleValue::new("expire").hide(true);
+    let expire = PossibleValue::new("expire");
     PossibleValuesParser::new(words.into_iter().chain([expire]))
         .map(|word| FaultKind::from_word(&word).map_or(Fault::Expire, Fault::OfScript))
 }

@@ -11,10 +11,10 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::task::yield_now;
 use tokio::time::sleep_until;
 use zablab_core::base::Duration;
-use zablab_core::live::{Answer, Live, Output};
+use zablab_core::live::{Live, Output};
 
 use super::clock::Clock;
-use super::line::{self, Line, Source};
+use super::line::{self, Line, Reply, Source};
 use super::page::PageServer;
 use super::save::SaveFile;
 use super::sockets::Sockets;
@@ -38,8 +38,10 @@ pub struct EventLoop {
 struct OpenLines {
     last_ticket: u64,
     /// Standard input has no ticket, and sends one line at a time.
-    running: BTreeMap<Option<u64>, oneshot::Sender<Answer>>,
-    done: Vec<(oneshot::Sender<Answer>, Answer)>,
+    running: BTreeMap<Option<u64>, oneshot::Sender<Reply>>,
+    /// The latest warning of each running line. Standard error has them all.
+    warnings: BTreeMap<Option<u64>, String>,
+    done: Vec<(oneshot::Sender<Reply>, Reply)>,
 }
 
 impl OpenLines {
@@ -112,15 +114,23 @@ impl EventLoop {
                     Output::Close { socket } => self.sockets.close(socket),
                     Output::Warning(text) => self.terminal.warn(text.en),
                     Output::Notice(text) => self.terminal.notify(text.en),
+                    Output::LineWarning { ticket, text } => {
+                        open.warnings.insert(ticket, text.en);
+                    }
                     Output::Answer { ticket, answer } => {
+                        let warning = open.warnings.remove(&ticket);
+                        let reply = Reply {
+                            warning,
+                            ..answer.into()
+                        };
                         let sender = open.running.remove(&ticket);
-                        open.done.extend(sender.map(|it| (it, answer)));
+                        open.done.extend(sender.map(|it| (it, reply)));
                     }
                 }
             }
             if let Err(why) = self.sockets.update_ports(&self.live) {
-                for (_, answer) in &mut open.done {
-                    *answer = line::failure(&answer.line, why.clone());
+                for (_, reply) in &mut open.done {
+                    *reply = line::failure(&reply.answer.line, why.clone());
                 }
                 self.terminal.notify(why);
             }

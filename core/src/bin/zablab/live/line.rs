@@ -1,5 +1,6 @@
 //! A line of script on its way from standard input or the page to the ensemble, and its answer.
 
+use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 use zablab_core::live::{Answer, RunStatus};
 use zablab_core::scenario::parser::SCRIPT_BYTES_MAX;
@@ -13,11 +14,32 @@ pub enum Source {
     Page,
 }
 
+/// An answer, with what only some lines add to it.
+#[derive(Serialize)]
+pub struct Reply {
+    #[serde(flatten)]
+    pub answer: Answer,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
+    #[serde(flatten)]
+    pub status: Option<RunStatus>,
+}
+
+impl From<Answer> for Reply {
+    fn from(answer: Answer) -> Self {
+        Self {
+            answer,
+            warning: None,
+            status: None,
+        }
+    }
+}
+
 pub enum Line {
     Script {
         source: Source,
         text: String,
-        answer: oneshot::Sender<Answer>,
+        answer: oneshot::Sender<Reply>,
     },
     Status(oneshot::Sender<RunStatus>),
 }
@@ -30,7 +52,7 @@ pub async fn status(ensemble: &mpsc::Sender<Line>) -> Option<RunStatus> {
 }
 
 /// Hands a line to the ensemble and waits until it is done.
-pub async fn perform(bytes: &[u8], source: Source, ensemble: &mpsc::Sender<Line>) -> Answer {
+pub async fn perform(bytes: &[u8], source: Source, ensemble: &mpsc::Sender<Line>) -> Reply {
     if bytes.len() > LINE_BYTES_MAX {
         return too_long();
     }
@@ -55,7 +77,7 @@ pub async fn perform(bytes: &[u8], source: Source, ensemble: &mpsc::Sender<Line>
     answered.await.unwrap_or_else(ended)
 }
 
-pub fn too_long() -> Answer {
+pub fn too_long() -> Reply {
     let limit = LINE_BYTES_MAX >> 10;
     failure(
         "",
@@ -63,11 +85,11 @@ pub fn too_long() -> Answer {
     )
 }
 
-pub fn failure(line: &str, why: String) -> Answer {
-    Answer {
+pub fn failure(line: &str, why: String) -> Reply {
+    Reply::from(Answer {
         ok: false,
         line: line.to_owned(),
         error: Some(why),
         error_zh: None,
-    }
+    })
 }

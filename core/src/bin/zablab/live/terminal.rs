@@ -4,12 +4,11 @@ use std::io::{self, BufRead, BufReader, Read, Stdin, Write};
 use std::thread;
 use std::time::Duration;
 
-use serde::Serialize;
 use tokio::runtime::Handle;
 use tokio::sync::{mpsc, oneshot};
-use zablab_core::live::{Answer, RunStatus};
+use zablab_core::live::Answer;
 
-use super::line::{self, LINE_BYTES_MAX, Line, Source};
+use super::line::{self, LINE_BYTES_MAX, Line, Reply, Source};
 use crate::output;
 
 pub const USAGE: &str =
@@ -37,14 +36,6 @@ enum Job {
     Print(String),
     Warn(String),
     Flush(oneshot::Sender<()>),
-}
-
-#[derive(Serialize)]
-struct Reply {
-    #[serde(flatten)]
-    answer: Answer,
-    #[serde(flatten)]
-    status: Option<RunStatus>,
 }
 
 #[derive(Clone)]
@@ -108,6 +99,9 @@ impl Terminal {
                     let _ = terminal.jobs.blocking_send(Job::Print(
                         match (reply.status, reply.answer.error) {
                             (Some(status), _) => status.to_string(),
+                            (None, None) if reply.warning.is_some() => {
+                                format!("ok: {} (but that session has ended)", reply.answer.line)
+                            }
                             (None, None) => format!("ok: {}", reply.answer.line),
                             (None, Some(why)) => format!("error: {why}"),
                         },
@@ -120,18 +114,19 @@ impl Terminal {
     async fn reply_to(&self, bytes: &[u8], ensemble: &mpsc::Sender<Line>) -> Reply {
         let typed = String::from_utf8_lossy(bytes);
         let typed = typed.trim_start_matches('\u{feff}').trim();
-        let done = || Answer {
-            ok: true,
-            line: typed.to_owned(),
-            error: None,
-            error_zh: None,
+        let done = || {
+            Reply::from(Answer {
+                ok: true,
+                line: typed.to_owned(),
+                error: None,
+                error_zh: None,
+            })
         };
-        let mut status = None;
-        let answer = match &*typed.to_ascii_lowercase() {
-            "status" => {
-                status = line::status(ensemble).await;
-                done()
-            }
+        match &*typed.to_ascii_lowercase() {
+            "status" => Reply {
+                status: line::status(ensemble).await,
+                ..done()
+            },
             "help" | "?" => {
                 self.notify(HELP.to_owned());
                 done()
@@ -144,8 +139,7 @@ impl Terminal {
                 }
                 line::perform(bytes, Source::StandardInput, ensemble).await
             }
-        };
-        Reply { answer, status }
+        }
     }
 }
 

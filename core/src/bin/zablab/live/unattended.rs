@@ -1,4 +1,4 @@
-//! An ensemble on free ports that nobody watches or types to. It keeps its run file in memory.
+//! An ensemble that nobody watches or types to. It keeps its run file in memory.
 
 use tokio::sync::mpsc;
 use zablab_core::live::Live;
@@ -13,11 +13,12 @@ use crate::output::CliError;
 /// the whole run file.
 pub fn serve_while<T>(
     mut live: Live,
+    first_port: u16,
     user: impl AsyncFnOnce(&str) -> Result<T, CliError>,
 ) -> Result<(Live, T), CliError> {
     runtime()?.block_on(async {
         let terminal = Terminal::silent();
-        let sockets = Sockets::bind(0, &live, terminal.clone())?;
+        let sockets = Sockets::bind(first_port, &live, terminal.clone())?;
         let connect = Addresses::of(&live, &sockets, None).connect;
         live.announce(&connect);
         let mut event_loop = EventLoop {

@@ -1,10 +1,12 @@
 //! The driver of a live run: it advances the world to the caller's time, and lets sockets and typed lines act between steps.
 
+mod late_commit;
 mod notices;
 mod purging;
 mod requests;
 mod sockets;
 mod status;
+mod strike;
 mod typed_lines;
 mod warnings;
 
@@ -12,10 +14,11 @@ use std::sync::Arc;
 
 use self::notices::Notices;
 use self::purging::Purging;
-use self::requests::Requests;
-pub use self::requests::{ListedRequest, RequestFault};
+pub use self::requests::{ListedRequest, RequestFinder};
 use self::sockets::Sockets;
 pub use self::status::RunStatus;
+use self::strike::Strike;
+pub use self::strike::{Miss, RequestFault};
 pub use self::typed_lines::Answer;
 use self::typed_lines::TypedLines;
 use self::warnings::Warnings;
@@ -53,6 +56,12 @@ pub enum Output {
     Notice(Text),
     /// News that decides what a test has proved, which belongs on standard error.
     Warning(Text),
+    /// Repeats a warning that belongs to the coming answer with this ticket.
+    #[doc(hidden)]
+    LineWarning {
+        ticket: Option<u64>,
+        text: Text,
+    },
 }
 
 /// A running ensemble that outside clients can connect to.
@@ -61,7 +70,7 @@ pub struct Live {
     runner: Runner,
     recorder: Recorder,
     sockets: Sockets,
-    requests: Requests,
+    strike: Strike,
     typed: TypedLines,
     notices: Notices,
     warnings: Warnings,
@@ -84,7 +93,7 @@ impl Live {
             runner,
             recorder,
             sockets: Sockets::default(),
-            requests: Requests::default(),
+            strike: Strike::default(),
             typed,
             notices: Notices::default(),
             purging: None,
@@ -132,7 +141,7 @@ impl Live {
                 continue;
             }
             self.close_stalled();
-            self.restart_killed_leader();
+            self.repair_strike();
             self.react();
             if self.news_due.take_if(|due| *due <= limit).is_some() {
                 self.recorder.mark(limit);
@@ -173,12 +182,13 @@ impl Live {
         self.typed
             .deadlines()
             .chain(self.sockets.next_deadline())
-            .chain(self.requests.deadline())
+            .chain(self.strike.deadline())
             .chain(self.news_due)
     }
 
     /// Does all that is possible without more time. Waiting lines see the world after each request.
     fn react(&mut self) {
+        self.continue_strike();
         self.continue_lines();
         while self.read_frame() {
             self.continue_lines();
@@ -209,7 +219,7 @@ impl Live {
         let (Some(step), world) = (timeline.last(), timeline.world()) else {
             return;
         };
-        self.requests.observe(step);
+        self.strike.observe(step, world);
         self.sockets.deliver(step, world, &mut self.outputs);
         self.notices.observe(step, timeline, &mut self.outputs);
         self.warnings.observe(step, world, &mut self.outputs);

@@ -1,24 +1,12 @@
-//! Lists the requests of a real program and strikes one of them, for the program's failure map.
-//!
-//! The fault is made of ordinary commands, so the run file replays it like a typed one.
+//! Lists the requests of a real program, and finds one of them again in a later run.
 
-use std::sync::Arc;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::Live;
-use crate::scenario::Problem;
-use zablab_sim::protocol::{ClientPacket, ServerPacket};
-use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg};
-use zablab_sim::world::{Client, Command, CrashKind, End, Message, Outcome, Payload, Step, World};
-use zablab_store::base::{ClientId, Duration, Instant, ServerId};
+use zablab_sim::world::{Client, World};
 use zablab_store::model::Request;
 
-/// What happens when the chosen request arrives from its socket.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestFault {
-    Lose(Leg),
-    KillLeader { repair_after: Duration },
-    Expire,
-}
+/// The shortest group of a UUID has this many digits, all of which may be letters.
+const HEX_DIGITS_MIN: usize = 4;
 
 /// A request of an outside client, other than `close` and those that its library sends by itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,56 +18,48 @@ pub struct ListedRequest {
     /// For a multi, this is the path of its first operation.
     pub path: Option<String>,
     pub is_write: bool,
+    /// The other outside clients that owned an ephemeral znode when it arrived.
+    pub owners: Vec<String>,
+}
+
+impl ListedRequest {
+    /// Whether client, operation and path are the same, apart from the words of the path that may
+    /// be generated, such as UUIDs, times and sequence numbers.
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.client == other.client
+            && self.operation == other.operation
+            && self.fixed_words().eq(other.fixed_words())
+    }
+
+    fn fixed_words(&self) -> impl Iterator<Item = &str> {
+        let names = self.path.iter().flat_map(|path| path.split('/'));
+        names.flat_map(|name| {
+            let words = name.split(|sign: char| !sign.is_alphanumeric());
+            let fixed = words.filter(|word| !word.is_empty() && !may_be_generated(word));
+            fixed.chain(["/"])
+        })
+    }
+}
+
+fn may_be_generated(word: &str) -> bool {
+    word.bytes().any(|byte| byte.is_ascii_digit())
+        || word.len() >= HEX_DIGITS_MIN && word.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
-    is_listing: bool,
     counted: u32,
-    listed: Vec<ListedRequest>,
-    /// The fault, and the index in `listed` at which it strikes.
-    planned: Option<(RequestFault, usize)>,
-    to_lose: Option<Packet>,
-    has_struck: bool,
-    repair: Option<(Instant, ServerId)>,
-}
-
-/// Identifies a request or a reply on the wire.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Packet {
-    client: ClientId,
-    cxid: i32,
-    leg: Leg,
-}
-
-impl Packet {
-    fn of(message: &Message) -> Option<Self> {
-        let (leg, cxid) = match &message.payload {
-            Payload::ToServer(ClientPacket::Request { cxid, .. }) => (Leg::Request, *cxid),
-            Payload::ToClient(ServerPacket::Reply { cxid, .. }) => (Leg::Reply, *cxid),
-            _ => return None,
-        };
-        match (message.from, message.to) {
-            (End::Client(client), _) | (_, End::Client(client)) => Some(Self { client, cxid, leg }),
-            _ => None,
-        }
-    }
+    pub listed: Vec<ListedRequest>,
 }
 
 impl Requests {
-    pub(super) fn deadline(&self) -> Option<Instant> {
-        self.repair.map(|(due, _)| due)
-    }
-
-    pub(super) fn observe(&mut self, step: &Step) {
-        let Some(packet) = self.to_lose else { return };
-        self.has_struck |= step.outcomes.iter().any(
-            |outcome| matches!(outcome, Outcome::Lost(lost) if Packet::of(lost) == Some(packet)),
-        );
-    }
-
-    /// Returns the fault if this request is the chosen one.
-    fn add(&mut self, client: &Client, request: &Request) -> Option<RequestFault> {
+    /// Returns `None` for a request that no fault can strike.
+    pub(super) fn add(
+        &mut self,
+        client: &Client,
+        request: &Request,
+        world: &World,
+    ) -> Option<&ListedRequest> {
         if client.cxid_for(request) < 0 || client.holds_dead_connection() {
             return None;
         }
@@ -91,102 +71,99 @@ impl Requests {
             }
             _ => request.path(),
         };
+        let others = world.clients().iter().filter(|other| other.id != client.id);
+        let owners = others.filter(|other| owns_ephemeral(other, world));
         self.listed.push(ListedRequest {
             nth: self.counted,
             client: client.name.clone(),
             operation: request.word(),
             path: path.map(str::to_owned),
             is_write: request.is_write(),
+            owners: owners.map(|owner| owner.name.clone()).collect(),
         });
-        let (fault, index) = self.planned?;
-        (index + 1 == self.listed.len()).then_some(fault)
+        self.listed.last()
     }
 }
 
-#[doc(hidden)]
-impl Live {
-    /// Lists the requests from now on. The fault strikes the one with this index in the list.
-    pub fn list_requests(&mut self, fault: Option<(RequestFault, usize)>) {
-        (self.requests.is_listing, self.requests.planned) = (true, fault);
-    }
+/// Asks the client's own server, because another may not have applied what the client was told.
+pub(super) fn owns_ephemeral(client: &Client, world: &World) -> bool {
+    let is_closing = client
+        .last()
+        .is_some_and(|last| *last.request == Request::CloseSession);
+    let server = client.server.filter(|_| client.is_outside() && !is_closing);
+    let peer = server.and_then(|server| world.host(server).process.as_ref());
+    peer.is_some_and(|peer| {
+        peer.db()
+            .tree
+            .ephemerals_of(client.session)
+            .next()
+            .is_some()
+    })
+}
 
-    pub fn listed_requests(&self) -> &[ListedRequest] {
-        &self.requests.listed
-    }
+/// Recognises a request of the first run in a later one. Its number would not do, because polls
+/// and threads shift the numbers.
+#[derive(Clone, Debug)]
+pub struct RequestFinder {
+    wanted: ListedRequest,
+    position: Position,
+    /// The paths of the first run's requests that are like the wanted one. If one of them comes
+    /// again, it was not generated, and cannot stand for another.
+    known_paths: BTreeSet<Option<String>>,
+    seen: Positions,
+}
 
-    pub fn has_struck_request(&self) -> bool {
-        self.requests.has_struck
-    }
+/// Where a request stands among those that are like it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Position {
+    /// How many other paths had come when its path came first.
+    path: usize,
+    /// How often its path has come, this time included.
+    occurrence: usize,
+}
 
-    pub(super) fn perform_request(&mut self, command: Command) -> Result<(), Problem> {
-        let world = self.runner.world();
-        if self.requests.is_listing
-            && let Command::Outside { client, action } = &command
-            && let Some(client) = world.client_named(client)
-            && let Some(request) = action.request(world.config().tree_rules())
-            && let Some(fault) = self.requests.add(client, &request)
-        {
-            let (cxid, client) = (client.cxid_for(&request), client.clone());
-            return self.strike_request(fault, &client, cxid, command);
-        }
-        self.perform(command)
-    }
+#[derive(Clone, Debug, Default)]
+struct Positions(BTreeMap<Option<String>, Position>);
 
-    fn strike_request(
-        &mut self,
-        fault: RequestFault,
-        client: &Client,
-        cxid: i32,
-        request: Command,
-    ) -> Result<(), Problem> {
-        match fault {
-            RequestFault::Lose(leg) => {
-                let earlier = match leg {
-                    Leg::Request => 0,
-                    Leg::Reply => unsent_replies(self.world(), client),
-                };
-                self.perform(Command::Aim(Arc::new(AimedFault {
-                    effect: AimedEffect::Lose(leg),
-                    operation: None,
-                    path: None,
-                    client: Some(client.name.clone()),
-                    nth: earlier as u32 + 1,
-                })))?;
-                let client = client.id;
-                self.requests.to_lose = Some(Packet { client, cxid, leg });
-                self.perform(request)?;
-            }
-            RequestFault::KillLeader { repair_after } => {
-                self.perform(request)?;
-                if let Some(server) = self.runner.leader() {
-                    let kind = CrashKind::Process;
-                    self.perform(Command::Crash { server, kind })?;
-                    self.requests.has_struck = true;
-                    self.requests.repair = Some((self.now() + repair_after, server));
-                }
-            }
-            RequestFault::Expire => {
-                self.perform(request)?;
-                let client = client.name.clone();
-                self.requests.has_struck = self.perform(Command::Expire { client }).is_ok();
-            }
-        }
-        Ok(())
-    }
-
-    pub(super) fn restart_killed_leader(&mut self) {
-        let now = self.now();
-        if let Some((_, server)) = self.requests.repair.take_if(|(due, _)| *due <= now) {
-            // A refusal means that it runs already.
-            self.perform(Command::Restart(server)).ok();
-        }
+impl Positions {
+    fn count(&mut self, request: &ListedRequest) -> Position {
+        let new = Position {
+            path: self.0.len(),
+            occurrence: 0,
+        };
+        let position = self.0.entry(request.path.clone()).or_insert(new);
+        position.occurrence += 1;
+        *position
     }
 }
 
-/// The replies that the server still owes to a client that sends without waiting.
-fn unsent_replies(world: &World, client: &Client) -> usize {
-    let sent = world.in_flight().filter_map(|message| Packet::of(message));
-    let sent = sent
-        .filter(|packet| packet.client == client.id && packet.leg == Leg::Reply && packet.cxid > 0);
-    client.pending().saturating_sub(sent.count())
+impl RequestFinder {
+    pub fn new(first_run: &[ListedRequest], index: usize) -> Self {
+        let wanted = &first_run[index];
+        let is_alike = |request: &&ListedRequest| request.is_like(wanted);
+        let mut earlier = Positions::default();
+        for request in first_run[..index].iter().filter(is_alike) {
+            earlier.count(request);
+        }
+        let alike = first_run.iter().filter(is_alike);
+        Self {
+            wanted: wanted.clone(),
+            position: earlier.count(wanted),
+            known_paths: alike.map(|request| request.path.clone()).collect(),
+            seen: Positions::default(),
+        }
+    }
+
+    /// Takes the requests of a later run in their order.
+    pub fn finds(&mut self, request: &ListedRequest) -> bool {
+        if !request.is_like(&self.wanted) {
+            return false;
+        }
+        let position = self.seen.count(request);
+        if request.path == self.wanted.path {
+            position.occurrence == self.position.occurrence
+        } else {
+            position == self.position && !self.known_paths.contains(&request.path)
+        }
+    }
 }

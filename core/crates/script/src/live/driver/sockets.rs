@@ -130,6 +130,10 @@ impl Sockets {
         self.ready.extend(waiting.map(|(number, _)| number));
     }
 
+    pub(super) fn read_again(&mut self, socket: u64) {
+        self.ready.insert(socket);
+    }
+
     pub(super) fn next_deadline(&self) -> Option<Instant> {
         self.deadlines.values().min().copied()
     }
@@ -271,7 +275,8 @@ impl Live {
         let Some(socket) = self.sockets.ready.pop_first() else {
             return false;
         };
-        let Some(open) = self.sockets.open.get_mut(&socket) else {
+        let open = self.sockets.open.get_mut(&socket);
+        let Some(open) = open.filter(|_| !self.strike.holds(socket)) else {
             return true;
         };
         let (server, deadline) = (open.server, self.sockets.deadlines.remove(&socket));
@@ -293,7 +298,8 @@ impl Live {
             Incoming::Handshake(handshake) => self.connect(socket, server, handshake),
             Incoming::Request(command) => {
                 self.sockets.ready.insert(socket);
-                self.perform_request(command).map_err(|it| it.text())
+                self.perform_request(socket, command)
+                    .map_err(|it| it.text())
             }
             Incoming::Malformed(why) => Err(why),
         };
@@ -309,6 +315,10 @@ impl Live {
     }
 
     fn connect(&mut self, socket: u64, server: ServerId, handshake: Handshake) -> Result<(), Text> {
+        if self.turns_away(server, &handshake.request) {
+            self.sockets.close(socket, &mut self.outputs);
+            return Ok(());
+        }
         let (request, world) = (handshake.request, self.runner.world());
         let name = self.sockets.name_for(&request, world);
         if world.clients().len() >= PLACES_MAX && world.client_named(&name).is_none() {

@@ -221,6 +221,9 @@ impl Live {
             ))),
             _ => {
                 self.act(action.clone())?;
+                if let Action::Perform(command) = action {
+                    self.warn_of_ended_sessions(command, job.ticket);
+                }
                 self.typed.declare(action);
                 self.sockets.retry_words();
                 Ok(true)

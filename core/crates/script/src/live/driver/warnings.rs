@@ -44,8 +44,6 @@ impl Warnings {
                 leniency(action, world).or_else(|| escape(action, world)),
                 outputs,
             );
-        } else if command.class() == CommandClass::Fault {
-            outputs.extend(ended_sessions(command, world).map(Output::Warning));
         }
     }
 
@@ -69,6 +67,16 @@ impl Warnings {
 }
 
 impl Live {
+    pub(super) fn warn_of_ended_sessions(&mut self, command: &Command, ticket: Option<u64>) {
+        if command.class() != CommandClass::Fault {
+            return;
+        }
+        for text in ended_sessions(command, self.runner.world()) {
+            self.outputs.push(Output::Warning(text.clone()));
+            self.outputs.push(Output::LineWarning { ticket, text });
+        }
+    }
+
     /// Names the armed faults that have not struck, for the end of the run.
     pub fn unstruck_warning(&self) -> Option<String> {
         let faults = || self.world().unstruck_faults();

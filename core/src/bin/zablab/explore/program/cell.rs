@@ -1,77 +1,16 @@
-//! The rows and cells of a program's map, and how a run is judged.
+//! Judges a run with a fault.
 
-use zablab_core::base::{Duration, Text};
+use std::collections::VecDeque;
+
+use zablab_core::base::Text;
 use zablab_core::lab::explore::Outcome;
-use zablab_core::live::{ListedRequest, RequestFault};
+use zablab_core::live::{ListedRequest, Miss, RequestFinder};
 use zablab_core::text;
-use zablab_core::world::aim::Leg;
 
 use super::child::Exit;
 use super::kept::Kept;
+use super::plan::{Place, described};
 use super::run::Run;
-use super::shortened;
-
-const REQUEST_LENGTH_MAX: usize = 90;
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Row {
-    RequestLost,
-    ReplyLost,
-    LeaderKilled,
-    Expired,
-}
-
-impl Row {
-    pub const ALL: [Self; 4] = [
-        Self::RequestLost,
-        Self::ReplyLost,
-        Self::LeaderKilled,
-        Self::Expired,
-    ];
-
-    pub const fn key(self) -> &'static str {
-        match self {
-            Self::RequestLost => "request-lost",
-            Self::ReplyLost => "reply-lost",
-            Self::LeaderKilled => "leader-killed",
-            Self::Expired => "expired",
-        }
-    }
-
-    pub fn name(self) -> Text {
-        match self {
-            Self::RequestLost => text!("the request is lost", "请求丢失"),
-            Self::ReplyLost => text!("the reply is lost", "响应丢失"),
-            Self::LeaderKilled => text!("the leader is killed", "Leader 被杀掉"),
-            Self::Expired => text!("the session expires", "会话过期"),
-        }
-    }
-
-    pub const fn fault(self, repair_after: Duration) -> RequestFault {
-        match self {
-            Self::RequestLost => RequestFault::Lose(Leg::Request),
-            Self::ReplyLost => RequestFault::Lose(Leg::Reply),
-            Self::LeaderKilled => RequestFault::KillLeader { repair_after },
-            Self::Expired => RequestFault::Expire,
-        }
-    }
-}
-
-/// A fault and the request that it strikes.
-#[derive(Clone, Copy)]
-pub struct Place {
-    pub row: Row,
-    /// The request's index in the list of the first run.
-    pub index: usize,
-    pub nth: u32,
-}
-
-impl Place {
-    /// The value of `--cell`.
-    pub fn key(self) -> String {
-        format!("{}:{}", self.row.key(), self.nth)
-    }
-}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
@@ -118,81 +57,97 @@ pub struct Cell {
     pub verdict: Verdict,
     pub exit: Exit,
     pub sentence: Text,
-    pub last_lines: Option<Text>,
+    pub last_lines: Vec<String>,
     /// How its requests up to the fault differ from those of the first run.
     pub difference: Option<Text>,
     pub kept: Option<Kept>,
 }
 
 impl Cell {
-    pub fn of(place: Place, run: &Run, first: &[ListedRequest]) -> Self {
+    pub fn of(place: &Place, run: &Run, first: &[ListedRequest]) -> Self {
         let verdict = match run.ended.exit {
-            _ if !run.has_struck => Verdict::Missed,
+            _ if run.struck.is_err() => Verdict::Missed,
+            _ if run.ended.is_success() => Verdict::Holds,
             Exit::TimedOut(_) => Verdict::Hangs,
-            Exit::Status(status) if status.success() => Verdict::Holds,
             Exit::Status(_) => Verdict::Fails,
         };
-        let (nth, exit) = (place.nth, run.ended.exit.text());
-        let sentence = match run.requests.get(place.index).map(described) {
-            None => {
+        let (nth, exit) = (place.nth, run.ended.text());
+        let request = described(
+            run.struck
+                .map_or(&first[place.index], |index| &run.requests[index]),
+        );
+        let sentence = match run.struck {
+            Ok(_) => {
+                text!("At {request}, {fault}, and {exit}.", "执行 {request} 时，{fault}，{exit}。"; request, fault = place.row.clause(), exit)
+            }
+            Err(Miss::NoRequest) => {
                 text!("Request {nth} never comes, so no fault strikes, and {exit}.", "第 {nth} 个请求始终没有出现，故障未触发，{exit}。"; nth, exit)
             }
-            Some(request) if run.has_struck => {
-                text!("At {request}, {fault}, and {exit}.", "执行 {request} 时，{fault}，{exit}。"; request, fault = place.row.name(), exit)
-            }
-            Some(request) => {
+            Err(Miss::NoEffect) => {
                 text!("At {request}, the fault finds nothing to strike, and {exit}.", "执行 {request} 时，故障未能触发，{exit}。"; request, exit)
             }
+            Err(Miss::ReconnectedTooLate) => text!(
+                "At {request}, the client reconnects only after the commit, and {exit}. Let it reconnect sooner, or raise sync-limit in a set-up script.",
+                "执行 {request} 时，客户端在提交之后才重连，{exit}。请让它更早重连，或在初始化脚本中调大 sync-limit。"; request, exit
+            ),
         };
         Self {
-            place,
+            place: place.clone(),
             verdict,
             exit: run.ended.exit,
             sentence,
-            last_lines: run.ended.last_lines(),
-            difference: difference(first, &run.requests, place.index),
+            last_lines: run.ended.output.last_lines(),
+            difference: difference(place, run, first),
             kept: None,
         }
     }
+
+    /// "reply-lost:3 fails"
+    pub fn heading(&self) -> Text {
+        let key = self.place.key();
+        self.verdict
+            .name()
+            .map(|name| format!("{key} {}", name.to_lowercase()))
+    }
 }
 
-/// "create /lock/a-"
-pub fn described(request: &ListedRequest) -> String {
-    let path = request.path.as_deref().unwrap_or_default();
-    shortened(
-        format!("{} {path}", request.operation).trim_end(),
-        REQUEST_LENGTH_MAX,
-    )
+/// Whether the request repeats a read, which this run needed less often to succeed. The program
+/// then polls, and the cells of the earlier reads test that code.
+pub fn is_spare_poll(place: &Place, run: &Run, first: &[ListedRequest]) -> bool {
+    let wanted = &first[place.index];
+    let is_same = |request: &ListedRequest| request.path == wanted.path && request.is_like(wanted);
+    let came_again = |index| {
+        let mut finder = RequestFinder::new(first, index);
+        run.requests.iter().any(|request| finder.finds(request))
+    };
+    run.struck == Err(Miss::NoRequest)
+        && run.ended.is_success()
+        && !wanted.is_write
+        && first[..place.index]
+            .iter()
+            .position(is_same)
+            .is_some_and(came_again)
 }
 
-/// Compares only up to the request that is `struck`, because a program should react to the fault.
-fn difference(first: &[ListedRequest], again: &[ListedRequest], struck: usize) -> Option<Text> {
-    first[..=struck]
-        .iter()
-        .enumerate()
-        .find_map(|(index, expected)| {
-            let found = match again.get(index) {
-                Some(found) if is_alike(expected, found, first) => return None,
-                Some(found) => Text::same(described(found)),
-                None => text!("missing", "没有出现"),
-            };
-            Some(text!(
-                "request {nth} is {found}, but in the first run it was {expected}",
-                "第 {nth} 个请求：{found}（第一次运行中是 {expected}）";
-                nth = expected.nth, found, expected = described(expected)
-            ))
-        })
-}
-
-/// Names with a digit may differ, as UUIDs, times and process ids do. But if the first run has the
-/// same path elsewhere, it is not random, and the order has changed.
-fn is_alike(expected: &ListedRequest, found: &ListedRequest, first: &[ListedRequest]) -> bool {
-    let is_new = || first.iter().all(|request| request.path != found.path);
-    expected.operation == found.operation
-        && (expected.path == found.path || fixed_names(expected).eq(fixed_names(found)) && is_new())
-}
-
-fn fixed_names(request: &ListedRequest) -> impl Iterator<Item = Option<&str>> {
-    let names = request.path.iter().flat_map(|path| path.split('/'));
-    names.map(|name| (!name.contains(|sign: char| sign.is_ascii_digit())).then_some(name))
+/// Another order does no harm, but a request that the first run lacks has no cell. Those after
+/// the fault do not count, because a program should react to it.
+fn difference(place: &Place, run: &Run, first: &[ListedRequest]) -> Option<Text> {
+    if run.struck == Err(Miss::NoRequest) {
+        let expected = &first[place.index];
+        return Some(text!(
+            "request {nth} is missing, which was {request} of {client}",
+            "第 {nth} 个请求（{client} 的 {request}）没有出现";
+            nth = expected.nth, request = described(expected), client = expected.client
+        ));
+    }
+    let mut unmatched: VecDeque<&ListedRequest> = first.iter().collect();
+    let further = run.requests[..run.struck.ok()?].iter().find(|request| {
+        let index = unmatched.iter().position(|other| other.is_like(request));
+        index.and_then(|index| unmatched.remove(index)).is_none()
+    })?;
+    Some(text!(
+        "{client} sends {request} more often than in the first run",
+        "{client} 发送 {request} 的次数比第一次运行多";
+        client = further.client, request = described(further)
+    ))
 }

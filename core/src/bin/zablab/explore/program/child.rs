@@ -1,6 +1,5 @@
 //! Starts the user's program, waits for its end, and collects what it prints.
 
-use std::collections::VecDeque;
 use std::ffi::OsString;
 use std::io::{self, PipeReader, Read};
 use std::process::{Command, ExitStatus, Stdio};
@@ -13,7 +12,9 @@ use zablab_core::base::Text;
 use zablab_core::text;
 
 use super::descendants::Family;
-use super::{refusal, shortened, written};
+use super::printed::Printed;
+use super::{refusal, written};
+use crate::args::ExploreOptions;
 use crate::output::CliError;
 
 pub const CONNECT_MARK: &str = "{connect}";
@@ -24,10 +25,6 @@ const GAP_MAX: Duration = Duration::from_secs(1);
 const LINGER: Duration = Duration::from_millis(20);
 /// A process that has escaped may hold the pipe open for ever.
 const OUTPUT_TIMEOUT: Duration = Duration::from_secs(1);
-/// This much is kept of the beginning of the output, and as much of its end.
-const KEPT_BYTES: usize = 512 << 10;
-const SHOWN_LINES: usize = 20;
-const SHOWN_WIDTH: usize = 200;
 
 #[derive(Clone, Copy)]
 pub enum Exit {
@@ -43,7 +40,7 @@ impl Exit {
         }
     }
 
-    pub fn text(self) -> Text {
+    fn text(self) -> Text {
         match (self, self.code()) {
             (_, Some(code)) => {
                 text!("the program exits with {code}", "程序的退出码为 {code}"; code)
@@ -61,50 +58,30 @@ impl Exit {
 pub struct Ended {
     pub exit: Exit,
     pub took: Duration,
-    /// Standard output and standard error, in the order in which they were written.
-    pub output: Vec<u8>,
+    pub output: Printed,
 }
 
 impl Ended {
-    pub fn last_lines(&self) -> Option<Text> {
-        let output = String::from_utf8_lossy(&self.output);
-        let last: Vec<&str> = output.trim_end().lines().rev().take(SHOWN_LINES).collect();
-        let quoted = |line: &&str| format!("\n  | {}", shortened(line, SHOWN_WIDTH));
-        let lines: String = last.iter().rev().map(quoted).collect();
-        let heading = text!("Its output ends with:", "程序最后的输出：");
-        (!last.is_empty()).then(|| heading.map(|heading| heading.to_owned() + &lines))
-    }
-}
-
-#[derive(Default)]
-struct Output {
-    head: Vec<u8>,
-    left_out: usize,
-    tail: VecDeque<u8>,
-}
-
-impl Output {
-    fn add(&mut self, bytes: &[u8]) {
-        let (head, tail) = bytes.split_at(bytes.len().min(KEPT_BYTES - self.head.len()));
-        self.head.extend(head);
-        self.tail.extend(tail);
-        let excess = self.tail.len().saturating_sub(KEPT_BYTES);
-        self.tail.drain(..excess);
-        self.left_out = self.left_out.saturating_add(excess);
+    pub fn is_success(&self) -> bool {
+        self.exit.code() == Some(0) && self.output.objection().is_none()
     }
 
-    fn bytes(&self) -> Vec<u8> {
-        let mut bytes = self.head.clone();
-        if self.left_out > 0 {
-            bytes.extend(format!("\n[zablab left out {} bytes]\n", self.left_out).bytes());
-        }
-        bytes.extend(&self.tail);
-        bytes
+    pub fn text(&self) -> Text {
+        let objection = self
+            .output
+            .objection()
+            .filter(|_| self.exit.code() == Some(0));
+        objection.unwrap_or_else(|| self.exit.text())
     }
 }
 
 /// When this returns, the program and the processes that it started have been ended.
-pub async fn run(program: &[OsString], connect: &str, limit: Duration) -> Result<Ended, CliError> {
+pub async fn run(
+    options: &ExploreOptions,
+    connect: &str,
+    limit: Duration,
+) -> Result<Ended, CliError> {
+    let program = &options.program;
     let cannot_run = |error: io::Error| {
         refusal(&format!(
             "--program: cannot run {:?}: {error}; there is no shell, so give the command and its \
@@ -113,7 +90,8 @@ pub async fn run(program: &[OsString], connect: &str, limit: Duration) -> Result
         ))
     };
     let (mut family, pipe) = start(program, connect).map_err(cannot_run)?;
-    let output = Arc::new(Mutex::new(Output::default()));
+    let output = Printed::new(&options.must_print, &options.must_not_print);
+    let output = Arc::new(Mutex::new(output));
     let end_of_output = collect(pipe, Arc::clone(&output));
     let (mut took, mut polled) = (Duration::ZERO, Instant::now());
     let exit = loop {
@@ -131,10 +109,7 @@ pub async fn run(program: &[OsString], connect: &str, limit: Duration) -> Result
         sleep(LINGER).await;
     }
     let _ = end_of_output.recv_timeout(OUTPUT_TIMEOUT);
-    let output = output
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner)
-        .bytes();
+    let output = std::mem::take(&mut *output.lock().unwrap_or_else(PoisonError::into_inner));
     Ok(Ended { exit, took, output })
 }
 
@@ -157,7 +132,7 @@ fn start(program: &[OsString], connect: &str) -> io::Result<(Family, PipeReader)
 }
 
 /// Reads on a thread, so that the program never waits for a full pipe.
-fn collect(mut pipe: PipeReader, output: Arc<Mutex<Output>>) -> mpsc::Receiver<()> {
+fn collect(mut pipe: PipeReader, output: Arc<Mutex<Printed>>) -> mpsc::Receiver<()> {
     let (done, end_of_output) = mpsc::channel();
     thread::spawn(move || {
         let mut buffer = vec![0; 64 << 10];

@@ -67,7 +67,7 @@ impl Keeper {
             Ok(path.display().to_string())
         };
         Ok(Kept {
-            output: write("txt", &run.ended.output)?,
+            output: write("txt", &run.ended.output.bytes())?,
             run_file: write("zabrun", run.run_file.as_bytes())?,
         })
     }

@@ -4,6 +4,8 @@ mod cell;
 mod child;
 mod descendants;
 mod kept;
+mod plan;
+mod printed;
 mod report;
 mod run;
 
@@ -12,11 +14,13 @@ use std::time::Duration;
 
 use rayon::prelude::*;
 use zablab_core::base::{self, Lang, Text};
+use zablab_core::live::{Live, Miss, RequestFinder};
 use zablab_core::text;
 
-use self::cell::{Cell, Place, Row, Verdict};
+use self::cell::{Cell, Verdict, is_spare_poll};
 use self::child::Exit;
 use self::kept::Keeper;
+use self::plan::{COMMIT_DELAY_MIN, Place, RUNS_MAX, Row};
 use self::report::Report;
 use self::run::Run;
 use super::progress_bar;
@@ -25,7 +29,10 @@ use crate::live::SetUp;
 use crate::output::CliError;
 use crate::output::file::Target;
 
-const RUNS_MAX: usize = 300;
+/// Threads may race differently next time, so a run whose fault has missed is repeated.
+const ATTEMPTS_MAX: u32 = 3;
+/// Java's client waits up to a second before each server that it tries.
+const COMMIT_DELAY: base::Duration = base::Duration::from_ms(2500);
 const FIRST_TIMEOUT: Duration = Duration::from_secs(60);
 /// The part of the default timeout that is for an election and for the pauses between reconnects.
 const RECOVERY: Duration = Duration::from_secs(10);
@@ -39,24 +46,40 @@ struct Mapper<'a> {
 
 /// Returns true if every cell holds.
 pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliError> {
-    let rows = rows(options)?;
+    let chosen = match &options.cell {
+        Some((row, nth)) => Some((Row::parse(row)?, nth)),
+        None => None,
+    };
     let mapper = Mapper {
         options,
         set_up: SetUp::read(options.path.as_deref())?.under(options.profile),
         keeper: Keeper::new(options.keep.as_deref())?,
     };
     descendants::end_them_on_signals()?;
-    let first = mapper.first_run()?;
-    let places = places(&rows, &first, options)?;
+    let live = mapper.set_up.start()?;
+    let can_delay_commits = live.commit_delay_max() >= COMMIT_DELAY_MIN;
+    if matches!(chosen, Some((Row::CommitLate, _))) && !can_delay_commits {
+        return Err(refusal(
+            "--cell: this set-up cannot delay a commit; it needs force-sync=yes, and 2s for tick times sync-limit",
+        ));
+    }
+    let first = mapper.first_run(live)?;
+    let places = match chosen {
+        Some((row, nth)) => vec![plan::one_cell(&row, nth, &first.requests)?],
+        None => plan::whole_map(&first.requests, can_delay_commits, options)?,
+    };
     let timeout = options.timeout.unwrap_or_else(|| {
-        let repair = Duration::from_micros(options.repair_time().as_us());
-        Duration::from_secs((3 * first.ended.took + repair + RECOVERY).as_secs() + 1)
+        // A right program may start over, and wait until its old session has expired.
+        let waits = whole_seconds(options.repair_time()) + first.expiry + RECOVERY;
+        Duration::from_secs((3 * first.ended.took + waits).as_secs() + 1)
     });
     let cells = mapper.cells(&places, &first, timeout)?;
     let report = Report {
         options,
         requests: &first.requests,
         cells: &cells,
+        has_spare_polls: cells.len() < places.len(),
+        can_delay_commits,
         timeout,
     };
     match report.print(out) {
@@ -69,10 +92,9 @@ pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliEr
 }
 
 impl Mapper<'_> {
-    fn first_run(&self) -> Result<Run, CliError> {
+    fn first_run(&self, live: Live) -> Result<Run, CliError> {
         let Self { options, .. } = self;
         let timeout = options.timeout.unwrap_or(FIRST_TIMEOUT);
-        let live = self.set_up.start()?;
         tell(
             &text!(
                 "Running the program without a fault.",
@@ -80,11 +102,11 @@ impl Mapper<'_> {
             ),
             options.lang,
         );
-        let run = Run::of(&options.program, live, None, timeout)?;
+        let run = Run::of(options, live, None, timeout)?;
         let advice = match run.ended.exit {
             _ if !run.has_connected => text!(
-                "It never connected. Let it read the connect string from ZABLAB_CONNECT, or write {mark} in its arguments.",
-                "它从未连接集群。请让它从 ZABLAB_CONNECT 读取连接串，或在它的参数中写上 {mark}。"; mark = child::CONNECT_MARK
+                "It never connected. Let it read the connect string from ZABLAB_CONNECT, or write \"{mark}\" in its arguments. If its address is fixed, add --port with that port.",
+                "它从未连接集群。请让它从 ZABLAB_CONNECT 读取连接串，或在它的参数中写上 \"{mark}\"。如果它的地址是固定的，请用 --port 指定该端口。"; mark = child::CONNECT_MARK
             ),
             Exit::TimedOut(_) => text!(
                 "It must end by itself. If it needs more time, raise --timeout.",
@@ -94,6 +116,10 @@ impl Mapper<'_> {
                 "It must exit with 0 on a fresh ensemble. A set-up script can create the znodes that it needs.",
                 "程序在全新的集群上必须以 0 退出。它需要的 znode 可以用初始化脚本创建。"
             ),
+            Exit::Status(_) if !run.ended.is_success() => text!(
+                "Check the texts of --must-print and --must-not-print, in which capitals count.",
+                "请检查 --must-print 和 --must-not-print 的文本，它们区分大小写。"
+            ),
             Exit::Status(_) if run.requests.is_empty() => text!(
                 "It sent no request that a fault could strike. Let it read or write a znode.",
                 "它没有发送可供注入故障的请求。请让它读写某个 znode。"
@@ -101,16 +127,46 @@ impl Mapper<'_> {
             Exit::Status(_) => return Ok(run),
         };
         let mut lines = vec![
-            text!("there is no map. Without a fault, {exit}.", "无法生成故障图。没有故障时，{exit}。"; exit = run.ended.exit.text()),
+            text!("there is no map. Without a fault, {exit}.", "无法生成故障图。没有故障时，{exit}。"; exit = run.ended.text()),
             advice,
         ];
-        lines.extend(run.ended.last_lines());
+        lines.extend(printed::quoted(&run.ended.output.last_lines()));
         if run.has_connected {
             lines.push(self.keeper.keep("no-fault", &run)?.text());
         }
         Err(refusal(Text::joined(lines, "\n", "\n").get(options.lang)))
     }
 
+    fn run_with_fault(
+        &self,
+        place: &Place,
+        first: &Run,
+        timeout: Duration,
+    ) -> Result<Run, CliError> {
+        let (mut attempts, mut delay) = (0, COMMIT_DELAY);
+        loop {
+            let live = self.set_up.start()?;
+            delay = delay.min(live.commit_delay_max());
+            let fault = place.row.fault(self.options.repair_time(), delay);
+            let finder = RequestFinder::new(&first.requests, place.index);
+            // The program is not to blame for the time that our disks take.
+            let limit = match place.row {
+                Row::CommitLate => timeout.saturating_add(whole_seconds(delay)),
+                _ => timeout,
+            };
+            let run = Run::of(self.options, live, Some((fault, finder)), limit)?;
+            attempts += 1;
+            match run.struck {
+                _ if attempts == ATTEMPTS_MAX => return Ok(run),
+                Err(Miss::ReconnectedTooLate) => delay = delay.times(3),
+                // A failure is worth showing, although no fault has caused it.
+                Err(_) if run.ended.is_success() => {}
+                _ => return Ok(run),
+            }
+        }
+    }
+
+    /// A poll that does not come again gets no cell.
     fn cells(
         &self,
         places: &[Place],
@@ -127,27 +183,26 @@ impl Mapper<'_> {
         tell(&plan, options.lang);
         let bar = progress_bar("runs", places.len());
         bar.tick();
-        let play = |place: &Place| {
-            let fault = (place.row.fault(options.repair_time()), place.index);
-            Run::of(&options.program, self.set_up.start()?, Some(fault), timeout)
-        };
-        let judge = |place: &Place, run: Run| -> Result<Cell, CliError> {
-            let mut cell = Cell::of(*place, &run, &first.requests);
+        let play = |place: &Place| self.run_with_fault(place, first, timeout);
+        let judge = |place: &Place, run: Run| -> Result<Option<Cell>, CliError> {
+            bar.inc(1);
+            if options.cell.is_none() && is_spare_poll(place, &run, &first.requests) {
+                return Ok(None);
+            }
+            let mut cell = Cell::of(place, &run, &first.requests);
+            if bar.is_hidden() {
+                let count = format!("[{}/{}]", bar.position(), places.len());
+                tell(
+                    &cell.heading().map(|line| format!("{count} {line}")),
+                    options.lang,
+                );
+            }
             if cell.verdict != Verdict::Holds || options.cell.is_some() {
                 cell.kept = Some(self.keeper.keep(&place.key().replace(':', "-"), &run)?);
             }
-            bar.inc(1);
-            if bar.is_hidden() {
-                let line = text!(
-                    "[{done}/{all}] {key} {verdict}", "[{done}/{all}] {key} {verdict}";
-                    done = bar.position(), all = places.len(), key = place.key(),
-                    verdict = cell.verdict.name().map(str::to_lowercase)
-                );
-                tell(&line, options.lang);
-            }
-            Ok(cell)
+            Ok(Some(cell))
         };
-        let mut done: Vec<Option<Cell>> = places.iter().map(|_| None).collect();
+        let mut done: Vec<_> = places.iter().map(|_| None).collect();
         let jobs = options.jobs.unwrap_or(1).min(places.len());
         if jobs > 1 {
             let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs).build();
@@ -165,55 +220,9 @@ impl Mapper<'_> {
         }
         let all = places.iter().zip(done);
         all.map(|(place, cell)| cell.map_or_else(|| judge(place, play(place)?), Ok))
+            .filter_map(Result::transpose)
             .collect()
     }
-}
-
-fn rows(options: &ExploreOptions) -> Result<Vec<Row>, CliError> {
-    let mut rows = Row::ALL.to_vec();
-    let Some((chosen, _)) = &options.cell else {
-        rows.retain(|row| *row != Row::Expired || options.expires());
-        return Ok(rows);
-    };
-    rows.retain(|row| row.key().eq_ignore_ascii_case(chosen));
-    if rows.is_empty() {
-        let all = Text::list(Row::ALL.map(Row::key)).en;
-        return Err(refusal(&format!(
-            "--cell: there is no fault {chosen:?}; choose one of {all}"
-        )));
-    }
-    Ok(rows)
-}
-
-/// The runs to make, row by row.
-fn places(rows: &[Row], first: &Run, options: &ExploreOptions) -> Result<Vec<Place>, CliError> {
-    let mut places = Vec::new();
-    for &row in rows {
-        let numbers = first.requests.iter().map(|request| request.nth);
-        places.extend(
-            numbers
-                .enumerate()
-                .map(|(index, nth)| Place { row, index, nth }),
-        );
-    }
-    if let Some((_, chosen)) = &options.cell {
-        places.retain(|place| chosen.parse() == Ok(place.nth));
-        if places.is_empty() {
-            return Err(refusal(&format!(
-                "--cell: there is no request {chosen:?}; without --cell, each line of the map ends with the number of one"
-            )));
-        }
-    }
-    let limit = options.budget.unwrap_or(RUNS_MAX);
-    if places.len() > limit {
-        let why = text!(
-            "this map needs {runs} runs, {rows} for each request, and the limit is {limit}; let the program send fewer requests, or add --budget {runs} before --program",
-            "这张故障图需要运行 {runs} 次（每个请求 {rows} 次），而上限是 {limit} 次；请减少程序的请求，或在 --program 之前加上 --budget {runs}";
-            runs = places.len(), rows = rows.len(), limit
-        );
-        return Err(refusal(why.get(options.lang)));
-    }
-    Ok(places)
 }
 
 fn refusal(why: &str) -> CliError {
@@ -223,6 +232,10 @@ fn refusal(why: &str) -> CliError {
 /// The runs go on if nobody reads standard error.
 fn tell(news: &Text, lang: Lang) {
     let _ = writeln!(io::stderr(), "{}", news.get(lang));
+}
+
+fn whole_seconds(time: base::Duration) -> Duration {
+    Duration::from_secs(time.as_ms().div_ceil(1000))
 }
 
 /// A time as an option takes it.

@@ -1,5 +1,6 @@
 //! A program's map as text, SVG and JSON. The table and the drawing are those of a script's map.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use serde::Serialize;
@@ -10,7 +11,9 @@ use zablab_core::live::ListedRequest;
 use zablab_core::text;
 use zablab_core::view::figure::Style;
 
-use super::cell::{Cell, Verdict, described};
+use super::cell::{Cell, Verdict};
+use super::plan::described;
+use super::printed::quoted;
 use super::{shortened, tell, written};
 use crate::args::ExploreOptions;
 use crate::explore::table;
@@ -18,7 +21,7 @@ use crate::figure::STYLE;
 use crate::output::file::Target;
 use crate::output::{self, CliError};
 
-const PATH_LENGTH_MAX: usize = 22;
+const PATH_LENGTH_MAX: usize = 20;
 const COMMAND_LENGTH_MAX: usize = 48;
 const LABELS: Labels = Labels {
     columns_heading: || text!("Request", "请求"),
@@ -31,6 +34,9 @@ pub struct Report<'a> {
     pub requests: &'a [ListedRequest],
     /// They come row by row, and there is at least one.
     pub cells: &'a [Cell],
+    /// Whether cells are left out because later runs polled less often than the first.
+    pub has_spare_polls: bool,
+    pub can_delay_commits: bool,
     pub timeout: Duration,
 }
 
@@ -54,7 +60,7 @@ struct RequestJson<'a> {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct CellJson<'a> {
-    row: &'a str,
+    row: String,
     event: String,
     column: String,
     outcome: &'a str,
@@ -73,10 +79,7 @@ impl Report<'_> {
             output::print_json(&self.json(&map, warning.as_ref()))
         } else if self.options.cell.is_some() {
             let cell = &self.cells[0];
-            let last_lines = cell
-                .last_lines
-                .as_ref()
-                .map(|lines| format!("{}\n", lines.get(lang)));
+            let last_lines = quoted(&cell.last_lines).map(|lines| format!("{}\n", lines.get(lang)));
             output::print(&(self.paragraph(cell) + &last_lines.unwrap_or_default()))
         } else {
             output::print(&self.text(&map))
@@ -102,10 +105,8 @@ impl Report<'_> {
     }
 
     fn view(&self) -> MapView {
-        let rows: Vec<&[Cell]> = self
-            .cells
-            .chunk_by(|a, b| a.place.row == b.place.row)
-            .collect();
+        let rows = self.cells.chunk_by(|a, b| a.place.row == b.place.row);
+        let columns: BTreeSet<usize> = self.cells.iter().map(|cell| cell.place.index).collect();
         let counted = |verdict: Verdict| {
             let cells = self.cells.iter().filter(|cell| cell.verdict == verdict);
             (verdict.drawn_as(), cells.count())
@@ -114,19 +115,60 @@ impl Report<'_> {
             subject: Text::same(shortened(&self.command(), COMMAND_LENGTH_MAX)),
             title: text!("a fault at every request", "在每个请求处注入故障"),
             rows_heading: text!("Fault", "故障"),
-            columns: rows[0]
-                .iter()
-                .map(|cell| self.column(cell.place.index))
-                .collect(),
-            rows: rows.into_iter().map(row).collect(),
+            columns: columns.iter().map(|index| self.column(*index)).collect(),
+            rows: rows.map(|cells| row(cells, &columns)).collect(),
             legend: Verdict::ALL.map(counted).to_vec(),
-            scope: text!(
-                "Each run has one fault and a fresh ensemble, and holds if the program exits with 0 within {timeout}. A killed leader restarts after {repair}.",
-                "每次运行都使用全新的集群，只注入一个故障；程序在 {timeout} 内以 0 退出即为通过。被杀掉的 Leader 在 {repair} 后重启。";
-                timeout = written(self.timeout), repair = self.options.repair_time()
-            ),
+            scope: Text::joined([self.method(), self.untried()], " ", ""),
             broken_anyway: Vec::new(),
         }
+    }
+
+    fn method(&self) -> Text {
+        let output = match self.options.checks_output() {
+            true => text!(" and its output passes the test", "且输出符合要求"),
+            false => text!(", whatever it prints", "（无论输出什么）"),
+        };
+        text!(
+            "Each run has one fault and a fresh ensemble, and holds if the program exits with 0 within {timeout}{output}. A killed leader restarts after {repair}.",
+            "每次运行都使用全新的集群，只注入一个故障；程序在 {timeout} 内以 0 退出{output}即为通过。被杀掉的 Leader 在 {repair} 后重启。";
+            timeout = written(self.timeout), output, repair = self.options.repair_time()
+        )
+    }
+
+    fn untried(&self) -> Text {
+        let is_one_cell = self.options.cell.is_some();
+        let parts = [
+            (is_one_cell, text!("the other cells", "其他格子")),
+            (
+                !is_one_cell && !self.options.expires(),
+                text!("expiry (--fault expire)", "会话过期（--fault expire）"),
+            ),
+            (
+                !self.can_delay_commits,
+                text!(
+                    "late commits (impossible in this set-up)",
+                    "提交延迟（此配置下无法注入）"
+                ),
+            ),
+            (
+                self.has_spare_polls,
+                text!(
+                    "repeated reads that did not come again",
+                    "未再出现的重复读取"
+                ),
+            ),
+            (
+                true,
+                text!(
+                    "a second fault, partitions, stale reads, other thread schedules",
+                    "第二个故障、网络分区、读到旧数据、其他线程调度顺序"
+                ),
+            ),
+        ];
+        let parts = parts
+            .into_iter()
+            .filter_map(|(applies, part)| applies.then_some(part));
+        text!("Not tried: {list}.", "未尝试：{list}。"; list = Text::joined(parts, ", ", "、"))
     }
 
     fn column(&self, index: usize) -> MapColumn {
@@ -174,15 +216,28 @@ impl Report<'_> {
                 "要单独重复某次运行，可在 --program 之前加上 --cell {cell} 这样的选项。把运行文件拖到页面上即可观看。"; cell = cell.place.key()
             ))
         });
-        parts.push(wrapped(&map.scope) + &hint.unwrap_or_default());
+        parts.push(wrapped(&self.method()) + &wrapped(&self.untried()) + &hint.unwrap_or_default());
         parts.join("\n")
     }
 
     fn paragraph(&self, cell: &Cell) -> String {
         let lang = self.options.lang;
-        let verdict = cell.verdict.name().get(lang).to_lowercase();
-        let mut text = format!("{} {verdict}\n", cell.place.key());
+        let mut text = format!("{}\n", cell.heading().get(lang));
         text += &table::wrapped(cell.sentence.get(lang), "  ");
+        if cell.verdict == Verdict::Hangs {
+            let advice = text!(
+                "If it is only slow, raise --timeout.",
+                "如果它只是较慢，请调大 --timeout。"
+            );
+            text += &table::wrapped(advice.get(lang), "  ");
+        }
+        if let Some(line) = cell
+            .last_lines
+            .last()
+            .filter(|_| self.options.cell.is_none())
+        {
+            text += &format!("  | {line}\n");
+        }
         if let Some(kept) = &cell.kept {
             text += &format!("{}\n", kept.text().get(lang));
         }
@@ -194,7 +249,7 @@ impl Report<'_> {
         let example = differing.next()?;
         Some(text!(
             "warning: the program's requests differ before the fault in {count} of {all} runs, so some may not have been tested. In {cell}, {difference}. Look for threads, random choices or files that outlive a run.",
-            "警告：{all} 次运行中有 {count} 次在故障之前发送的请求就已不同，因此有些请求可能没有测到。例如 {cell} 的{difference}。请检查多线程、随机选择，以及上次运行留下的文件。";
+            "警告：{all} 次运行中有 {count} 次在故障之前发送的请求就已不同，因此有些请求可能没有测到。例如在 {cell} 中，{difference}。请检查多线程、随机选择，以及上次运行留下的文件。";
             count = differing.count() + 1, all = self.cells.len(), cell = example.place.key(),
             difference = example.difference.clone()?
         ))
@@ -229,8 +284,11 @@ impl Report<'_> {
     }
 }
 
-fn row(cells: &[Cell]) -> MapRow {
-    let row = cells[0].place.row;
+/// A row is blank at the requests that its fault cannot strike.
+fn row(cells: &[Cell], columns: &BTreeSet<usize>) -> MapRow {
+    let row = &cells[0].place.row;
+    let mut cells = cells.iter().peekable();
+    let cell_at = |index: &usize| cells.next_if(|cell| cell.place.index == *index);
     let drawn = |cell: &Cell| MapCell {
         outcome: cell.verdict.drawn_as(),
         original: None,
@@ -239,11 +297,15 @@ fn row(cells: &[Cell]) -> MapRow {
         border: None,
     };
     MapRow {
-        key: row.key().to_owned(),
+        key: row.key(),
         name: row.name(),
         short_name: row.name(),
         servers: Vec::new(),
-        cells: cells.iter().map(drawn).map(Some).collect(),
+        cells: columns
+            .iter()
+            .map(cell_at)
+            .map(|cell| cell.map(drawn))
+            .collect(),
     }
 }
 

@@ -1,12 +1,11 @@
 //! One run of the program against a fresh ensemble.
 
-use std::ffi::OsString;
 use std::time::Duration;
 
-use zablab_core::live::{ListedRequest, Live, RequestFault};
-use zablab_core::world::Client;
+use zablab_core::live::{ListedRequest, Live, Miss, RequestFault, RequestFinder};
 
 use super::child::{self, Ended};
+use crate::args::ExploreOptions;
 use crate::live::serve_while;
 use crate::output::CliError;
 
@@ -14,27 +13,36 @@ pub struct Run {
     pub ended: Ended,
     pub requests: Vec<ListedRequest>,
     pub has_connected: bool,
-    pub has_struck: bool,
+    /// How long one of its sessions could outlive its client.
+    pub expiry: Duration,
+    /// An index into `requests`.
+    pub struck: Result<usize, Miss>,
     pub run_file: String,
 }
 
 impl Run {
-    /// The fault comes with the index of the request that it strikes.
     pub fn of(
-        program: &[OsString],
+        options: &ExploreOptions,
         mut live: Live,
-        fault: Option<(RequestFault, usize)>,
+        fault: Option<(RequestFault, RequestFinder)>,
         timeout: Duration,
     ) -> Result<Self, CliError> {
         live.list_requests(fault);
-        let (mut live, ended) = serve_while(live, async |connect| {
-            child::run(program, connect, timeout).await
+        let (mut live, ended) = serve_while(live, options.port.unwrap_or(0), async |connect| {
+            child::run(options, connect, timeout).await
         })?;
+        let world = live.world();
+        let outside = world.clients().iter().filter(|client| client.is_outside());
+        let longest_ms = outside
+            .map(|client| u64::from(client.timeout_ms.unsigned_abs()))
+            .max();
         Ok(Self {
             ended,
             requests: live.listed_requests().to_vec(),
-            has_connected: live.world().clients().iter().any(Client::is_outside),
-            has_struck: live.has_struck_request(),
+            has_connected: longest_ms.is_some(),
+            // The leader rounds the end of a session up to its next tick.
+            expiry: Duration::from_millis(longest_ms.unwrap_or(0) + world.config().tick.as_ms()),
+            struck: live.struck_request(),
             run_file: live.take_recorded(),
         })
     }
