@@ -12,11 +12,7 @@
     dispatchEvent(new CustomEvent('zablab-progress', { detail }));
   };
 
-  const request = async (file, signal) => {
-    const response = await fetch(file, { signal, priority: meta.dataset.priority });
-    if (!response.ok) throw new Error(`${file}: ${response.status}`);
-    return response;
-  };
+  const request = (file, signal) => fetch(file, { signal, priority: meta.dataset.priority });
   // Reports the progress from a copy of the response, and resolves to whether the body is gzip.
   // The sizes come from the build, because Content-Length may count other bytes than the stream.
   const watch = async response => {
@@ -35,6 +31,7 @@
   };
   // Some hosts send a .gz file with a Content-Encoding, and the browser has unpacked it then.
   const compile = async response => {
+    if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
     const [isGzip, type] = [await watch(response), 'application/wasm'];
     // A browser caches compiled code only for the response that it has fetched itself.
     if (!isGzip && response.headers.get('Content-Type') === type) {
@@ -50,7 +47,8 @@
     // Only the real request tells whether the host compresses this file, perhaps better than gzip.
     const plain = new AbortController();
     const response = await request(address, plain.signal);
-    const isCompressed = response.headers.has('Content-Encoding');
+    // IIS refuses a file whose type it does not know, and an error page may be compressed too.
+    const isCompressed = response.ok && response.headers.has('Content-Encoding');
     if (isCompressed || !meta.dataset.gzipBytes) return compile(response);
     plain.abort();
     try {

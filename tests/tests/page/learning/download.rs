@@ -99,13 +99,33 @@ fn the_plain_wasm_is_taken_if_the_host_compresses_it_or_spoils_the_gzip() {
 }
 
 #[test]
+fn the_gzip_is_taken_if_the_host_refuses_the_plain_wasm() {
+    in_browser(async |_, browser| {
+        let folder = temp_folder();
+        copy_page(folder.path());
+        with_gzip(folder.path());
+        fs::remove_file(wasm_in(folder.path())).expect("it can be removed");
+        let site = Site::new(folder.path());
+        let page = browser.open(&site.page(), "", "", &View::default()).await;
+        assert!(has_taken_gzip(&page).await);
+        // The browser logs the refusal, which the next test must not find.
+        page.console().await;
+    });
+}
+
+#[test]
 fn a_failed_download_is_told_with_a_link_to_try_again() {
     in_browser(async |_, browser| {
         let folder = temp_folder();
         let site = Site::new(folder.path());
         for query in ["", "?s=leader-power-loss&ui=embed#at=beat:writes"] {
             copy_page(folder.path());
-            fs::remove_file(wasm_in(folder.path())).expect("it can be removed");
+            let wasm = wasm_in(folder.path());
+            // Only a release has the compressed copy.
+            let files = [wasm.with_extension("wasm.gz"), wasm];
+            for file in files.iter().filter(|file| file.exists()) {
+                fs::remove_file(file).expect("it can be removed");
+            }
             let page = browser.blank(&View::sized(720, 450)).await;
             page.go(&(site.page() + query)).await;
             page.wait_until("!!document.querySelector('.loads a')")
