@@ -1,4 +1,4 @@
-# Serves the branch gh-pages. publish.yml starts this on main, after it has stored a page or a release there.
+# Serves the stored site. publish.yml starts this on main, after it has added a page or a release.
 #
 # It is a run of its own because Pages identifies a deployment by its commit. If a tag's run deploys a commit that main has
 # deployed already, it reports success and the old files stay.
@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          ref: gh-pages
+          ref: refs/site/pages
           persist-credentials: false
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -9,9 +9,9 @@
 
 mod archive;
 pub(crate) mod binary;
-mod branch;
 pub(crate) mod dist;
 pub(crate) mod site;
+mod stored_site;
 
 use anyhow::{Result, bail};
 
@@ -56,6 +56,11 @@ mod tests {
 
     fn workflow(name: &str) -> String {
         files::read(&places::root().join(".github/workflows").join(name)).expect("it is there")
+    }
+
+    #[test]
+    fn the_workflow_serves_the_ref_that_stores_the_site() {
+        assert!(workflow("pages.yml").contains(&format!("ref: {}\n", stored_site::REF)));
     }
 
     #[test]

@@ -13,7 +13,7 @@ use std::path::Path;
 
 use anyhow::{Result, bail};
 
-use super::branch::Branch;
+use super::stored_site::StoredSite;
 use super::{VERSION, check_tag, dist};
 use crate::{files, manual, page, places};
 
@@ -36,10 +36,10 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
     let (root, dist) = (places::root(), places::dist());
     page::expect_in(&dist)?;
     let site = root.join("target/site");
-    let branch = Branch::fetch(&root, &site)?;
+    let stored = StoredSite::fetch(&root, &site)?;
     add(&dist, &site, release)?;
     if wants_push {
-        branch.push()?;
+        stored.push()?;
     }
     println!("-- the site is in {}", site.display());
     Ok(())
