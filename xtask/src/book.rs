@@ -8,7 +8,7 @@ use xshell::Shell;
 use crate::shell::cargo;
 use crate::{files, loading, page, places, styles};
 
-/// The picture that a chat shows beside a link to any article.
+/// The picture that a chat shows beside a link to the page or to any article.
 const PREVIEW: &str = "docs/images/story.png";
 
 /// `cargo xtask book FOLDER [ID… | --sample]`.
@@ -54,6 +54,56 @@ pub(crate) fn add(sh: &Shell, page: &Path, ids: &[String]) -> Result<()> {
             &page.join("read/preview.png"),
         )?;
     }
+    copy_preview_tags(page)?;
     loading::describe_lessons(page)?;
     page::announce(page, "book", "./read/")
+}
+
+/// Gives the page, which Share links to, the picture of the book's front page, or none.
+fn copy_preview_tags(page: &Path) -> Result<()> {
+    let index = page.join("index.html");
+    let mut html = files::read(&index)?;
+    let front = files::read(&page.join("read/en/index.html"))?;
+    for start in ["<meta property=\"og:image\"", "<meta name=\"twitter:card\""] {
+        // An earlier book may have been written for another address.
+        if let Some(old) = find_tag(&html, start) {
+            html = html.replace(old, "");
+        }
+        if let Some(new) = find_tag(&front, start) {
+            html = html.replacen("</head>", &format!("{new}</head>"), 1);
+        }
+    }
+    files::write(&index, html)
+}
+
+fn find_tag<'a>(html: &'a str, start: &str) -> Option<&'a str> {
+    html[html.find(start)?..].split_inclusive('>').next()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::files::folder_with;
+
+    #[test]
+    fn the_page_has_a_preview_with_the_picture_of_its_latest_book() -> Result<()> {
+        let plain = include_str!("../../web/index.html");
+        assert!(plain.contains("\"og:title\"") && plain.contains("\"og:description\""));
+        let page = folder_with(&[("index.html", plain)]);
+        let file = |name| page.path().join(name);
+        for tags in [
+            r#"<meta property="og:image" content="a"><meta name="twitter:card" content="c">"#,
+            r#"<meta property="og:image" content="b">"#,
+            "",
+        ] {
+            let end = format!("{tags}</head>");
+            files::write(&file("read/en/index.html"), format!("<head><link>{end}"))?;
+            copy_preview_tags(page.path())?;
+            assert_eq!(
+                files::read(&file("index.html"))?,
+                plain.replace("</head>", &end)
+            );
+        }
+        Ok(())
+    }
 }

@@ -37,12 +37,6 @@ impl Document<'_> {
         };
         let related =
             |kind: &str, address: &str| element("link").with("rel", kind).with("href", address);
-        let address = |lang| {
-            site.map_or_else(
-                || self.in_language(lang),
-                |site| site.of_document(self.name, lang),
-            )
-        };
         let kind = if self.is_lesson { "article" } else { "website" };
         let mut tags = vec![
             related("stylesheet", "../book.css"),
@@ -56,10 +50,12 @@ impl Document<'_> {
             meta("property", "og:description", self.description),
             meta("property", "og:locale", self.lang.pick("en_GB", "zh_CN")),
         ];
-        tags.extend(
-            LANGS.map(|lang| related("alternate", &address(lang)).with("hreflang", lang.tag())),
-        );
+        // Search engines and chats accept only absolute addresses in these tags.
         if let Some(site) = site {
+            let address = |lang| site.of_document(self.name, lang);
+            tags.extend(
+                LANGS.map(|lang| related("alternate", &address(lang)).with("hreflang", lang.tag())),
+            );
             tags.extend([
                 related("canonical", &address(self.lang)),
                 meta("property", "og:url", &address(self.lang)),

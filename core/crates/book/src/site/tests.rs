@@ -104,6 +104,7 @@ fn no_link_of_the_book_is_broken_and_the_front_page_reaches_every_listed_lesson(
     let pictures = files["en/index.html"].matches("<figure").count();
     assert_eq!(pictures, 1 + catalogue::courses().count());
     assert!(!files.contains_key("sitemap.xml") && !files["en/index.html"].contains("og:image"));
+    assert!(!files["en/index.html"].contains("rel=\"alternate\""));
 }
 
 #[test]
