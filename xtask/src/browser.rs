@@ -102,7 +102,9 @@ pub(crate) fn chromium(sh: &Shell) -> Result<()> {
     if chromium_is_here() {
         Ok(())
     } else {
-        let command = install_command(&packages);
+        let command = install_command(&packages, is_ubuntu(), |name| {
+            places::on_path(name).is_some()
+        });
         bail!(Missing(format!(
             "Chromium and chromedriver of the same version. Install them with\n  {command}"
         )))
@@ -179,9 +181,8 @@ pub(crate) fn font_config() -> Option<PathBuf> {
     (are_here == [true; 2]).then(|| places::root().join("tests/tests/page/fonts.conf"))
 }
 
-fn install_command(packages: &[&str]) -> String {
-    let has = |name: &str| places::on_path(name).is_some();
-    if is_ubuntu() {
+fn install_command(packages: &[&str], is_ubuntu: bool, has: impl Fn(&str) -> bool) -> String {
+    if is_ubuntu {
         "sudo apt-get install chromium-browser chromium-chromedriver fonts-noto-cjk".into()
     } else if has("apt-get") {
         format!("sudo apt-get install {}", packages.join(" "))
@@ -200,6 +201,18 @@ fn install_command(packages: &[&str]) -> String {
 mod tests {
     use super::*;
     use crate::files::folder_with;
+
+    #[test]
+    fn each_system_is_told_where_it_can_get_chromedriver() {
+        for (is_ubuntu, installer, source) in [
+            (false, "apt-get", " chromium-driver"),
+            (true, "apt-get", " chromium-chromedriver"),
+            (false, "brew", "/chrome-for-testing/"),
+        ] {
+            let advice = install_command(&["chromium-driver"], is_ubuntu, |name| name == installer);
+            assert!(advice.contains(source), "{advice}");
+        }
+    }
 
     #[test]
     fn chrome_is_found_where_its_windows_installer_puts_it() {

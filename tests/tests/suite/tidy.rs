@@ -76,6 +76,24 @@ fn the_test_profile_checks_every_debug_assertion() {
 }
 
 #[test]
+fn page_tests_put_their_files_where_a_snap_can_read_them() {
+    let mut sources = files();
+    sources.retain(|file| file.is_rust() && file.path.starts_with("tests/tests/page/"));
+    assert!(!sources.is_empty());
+    for file in sources {
+        let code = code_of(&file.text);
+        for call in [
+            "TempDir::new",
+            "NamedTempFile::new",
+            "tempdir(",
+            "temp_dir(",
+        ] {
+            assert!(!code.contains(call), "{}: use `temp_folder()`", file.path);
+        }
+    }
+}
+
+#[test]
 fn modules_form_no_cycle() {
     let mut sources = files();
     sources.retain(File::is_rust);
