@@ -132,7 +132,6 @@ impl EventLoop {
                 for (_, reply) in &mut open.done {
                     *reply = line::failure(&reply.answer.line, why.clone());
                 }
-                self.terminal.notify(why);
             }
             // Writing can end a connection or release its held requests, which may give further outputs.
             self.sockets.write(&mut self.live);
@@ -142,7 +141,7 @@ impl EventLoop {
             }
         }
         self.record();
-        if !self.sockets.awaits_close(&self.live) {
+        if !self.sockets.is_changing(&self.live) {
             for (sender, answer) in open.done.drain(..) {
                 // The page that asked may have been closed.
                 let _ = sender.send(answer);

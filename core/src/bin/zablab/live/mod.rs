@@ -6,6 +6,7 @@ mod event_loop;
 mod line;
 mod page;
 mod port;
+mod probe;
 mod save;
 mod sockets;
 mod terminal;

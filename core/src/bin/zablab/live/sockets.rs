@@ -1,8 +1,8 @@
 //! The real ports of the simulated servers, and the clients' connections to them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io::ErrorKind;
-use std::net::SocketAddr;
+use std::net::{Ipv6Addr, SocketAddr};
 use std::task::{Context, Poll};
 
 use zablab_core::base::{Duration, Instant, ServerId};
@@ -10,7 +10,7 @@ use zablab_core::live::Live;
 use zablab_core::world::outside::Reach;
 
 use super::connection::Connection;
-use super::port::{ACCEPT_PAUSE_MS, Port};
+use super::port::{ACCEPT_PAUSE_MS, Port, cannot_listen};
 use super::terminal::Terminal;
 use crate::output::CliError;
 
@@ -23,8 +23,8 @@ const CLOSE_TIMEOUT: Duration = Duration::from_ms(100);
 
 pub struct Sockets {
     ports: BTreeMap<ServerId, Port>,
-    /// The servers whose port another program took while they were stopped.
-    lost_ports: BTreeSet<ServerId>,
+    /// The same ports on `::1`, because a client that is given `localhost` may pick either address.
+    ipv6_ports: BTreeMap<ServerId, Port>,
     accepted: Vec<Connection>,
     connections: BTreeMap<u64, Connection>,
     last_socket: u64,
@@ -49,27 +49,30 @@ impl Sockets {
                 "--port {first_port} leaves no port for {last}; choose {highest} or less, or 0 for free ports"
             )));
         }
-        let ports = servers().map(|id| {
+        let (mut ports, mut ipv6_ports) = (BTreeMap::new(), BTreeMap::new());
+        for id in servers() {
             let number = if first_port == 0 {
                 0
             } else {
                 first_port + offset(id)
             };
-            let mut port = Port::open(number, &id.to_string(), "--port")?;
-            // Any other error means that this machine has no IPv6.
-            if port
-                .add_ipv6()
-                .is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
-            {
-                terminal.warn(format!(
-                    "Warning: another program has the port of {id} on ::1, so avoid localhost."
-                ));
+            let port = Port::open(number, &id.to_string(), "--port")?;
+            let ipv6 = SocketAddr::from((Ipv6Addr::LOCALHOST, port.address().port()));
+            ports.insert(id, port);
+            match Port::listening_on(ipv6) {
+                Ok(port) => _ = ipv6_ports.insert(id, port),
+                // This machine has no IPv6.
+                Err(e) if e.kind() != ErrorKind::AddrInUse => {}
+                // Nobody would see a warning, and programs with a fixed port often use `localhost`.
+                Err(e) if terminal.is_silent() && first_port != 0 => {
+                    return Err(cannot_listen(ipv6, &e, &id.to_string(), "--port"));
+                }
+                Err(_) => terminal.warn(ipv6_warning(id)),
             }
-            Ok((id, port))
-        });
+        }
         let mut sockets = Self {
-            ports: ports.collect::<Result<_, _>>()?,
-            lost_ports: BTreeSet::new(),
+            ports,
+            ipv6_ports,
             accepted: Vec::new(),
             connections: BTreeMap::new(),
             last_socket: 0,
@@ -91,10 +94,16 @@ impl Sockets {
         all.into_iter().filter(move |it| *it > now)
     }
 
-    /// Is ready when `read` or `write` has something to do.
+    /// Is ready when `read`, `write` or `update_ports` has something to do.
     pub fn poll_ready(&mut self, context: &mut Context<'_>, live: &Live) -> Poll<()> {
         let may_accept = self.accept_from <= live.now();
-        for (server, port) in self.ports.iter().filter(|_| may_accept) {
+        for (server, port) in self.ports.iter_mut().chain(&mut self.ipv6_ports) {
+            if port.poll_probe(context).is_ready() {
+                return Poll::Ready(());
+            }
+            if !may_accept {
+                continue;
+            }
             match port.poll_accept(context) {
                 Poll::Ready(Ok(stream)) => self.accepted.push(Connection::new(stream, *server)),
                 Poll::Ready(Err(_)) => {
@@ -185,33 +194,46 @@ impl Sockets {
         });
     }
 
-    /// Makes the ports of stopped servers refuse connections. A port that is lost is reported once, and tried at every call.
+    /// Makes the ports of stopped servers refuse connections. A port that is lost is reported once.
     pub fn update_ports(&mut self, live: &Live) -> Result<(), String> {
         let mut result = Ok(());
-        for (&server, port) in &mut self.ports {
+        for (&server, port) in self.ports.iter_mut().chain(&mut self.ipv6_ports) {
             let listens = !refuses(live, server);
             if port.is_listening() && !listens {
                 self.close_deadline = live.now() + CLOSE_TIMEOUT;
             }
-            match port.set_listening(listens) {
-                Ok(()) => _ = self.lost_ports.remove(&server),
-                Err(e) if self.lost_ports.insert(server) => {
-                    let address = port.address();
-                    result = Err(format!(
-                        "{server} cannot listen on {address} again: {e}; it will as soon as the port is free"
-                    ));
+            let address = port.address();
+            match port.update(listens) {
+                Ok(()) => {}
+                Err(_) if address.is_ipv6() => self.terminal.warn(ipv6_warning(server)),
+                Err(e) if listens => {
+                    let why = format!(
+                        "{server} cannot listen on {address} again: {e}; it will as soon as the \
+                         port is free"
+                    );
+                    self.terminal.notify(why.clone());
+                    result = Err(why);
                 }
-                Err(_) => {}
+                Err(_) => self.terminal.warn(format!(
+                    "Warning: {server} is stopped, and its clients now reach another program on \
+                     {address}. End that program, or start again with --port 0."
+                )),
             }
         }
         result
     }
 
-    /// Whether a server has just stopped, and connections to it are about to close.
-    pub fn awaits_close(&self, live: &Live) -> bool {
-        live.now() < self.close_deadline
-            && self.connections.values().any(|it| refuses(live, it.server))
+    /// Whether the connections of a stopped server are about to close, or a port is about to open.
+    pub fn is_changing(&self, live: &Live) -> bool {
+        let awaits_close = live.now() < self.close_deadline
+            && self.connections.values().any(|it| refuses(live, it.server));
+        let mut ports = self.ports.values().chain(self.ipv6_ports.values());
+        awaits_close || ports.any(Port::is_opening)
     }
+}
+
+fn ipv6_warning(server: ServerId) -> String {
+    format!("Warning: another program has the port of {server} on ::1, so avoid localhost.")
 }
 
 fn refuses(live: &Live, server: ServerId) -> bool {
@@ -230,4 +252,24 @@ fn raise_file_limit() {
         .min(2 * CONNECTIONS_MAX as u64);
     limit.current = limit.current.map(|it| it.max(wanted));
     let _ = setrlimit(Resource::Nofile, limit);
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::TcpListener;
+
+    use super::*;
+    use crate::live::SetUp;
+
+    #[tokio::test]
+    async fn a_busy_ipv6_port_is_an_error_where_nobody_reads_warnings() {
+        let Ok(other) = TcpListener::bind("[::1]:0") else {
+            return;
+        };
+        let address = other.local_addr().expect("it is bound");
+        let live = SetUp::read(None).and_then(|it| it.start());
+        let bound = live.and_then(|it| Sockets::bind(address.port(), &it, Terminal::silent()));
+        let wanted = format!(":{}: the port is already in use", address.port());
+        assert!(matches!(bound, Err(CliError::Input(why)) if why.contains(&wanted)));
+    }
 }

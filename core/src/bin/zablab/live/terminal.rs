@@ -77,6 +77,10 @@ impl Terminal {
         let _ = self.jobs.try_send(Job::Warn(text));
     }
 
+    pub fn is_silent(&self) -> bool {
+        self.jobs.is_closed()
+    }
+
     pub async fn flush(&self) {
         let (done, flushed) = oneshot::channel();
         let _ = tokio::time::timeout(FLUSH_TIMEOUT, async {
