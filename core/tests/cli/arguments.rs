@@ -249,3 +249,21 @@ fn the_backup_benchmark_leaves_an_existing_folder_of_its_name_alone() {
             .contains("full-1")
     );
 }
+
+#[test]
+fn both_directories_of_a_server_may_have_a_colon() {
+    let folder = Folder::new("colons");
+    // On Windows, the drive supplies it.
+    let home = folder.0.join(if cfg!(windows) { "zk" } else { "C:" });
+    let (data, log) = (home.join("data"), home.join("wal"));
+    fs::create_dir_all(log.join("version-2")).expect("the folder is writable");
+    fs::rename(folder.0.join("s1"), &data).expect("it was exported");
+    let file = "version-2/log.100000001";
+    fs::rename(data.join(file), log.join(file)).expect("it was exported");
+    let done = Command::new(program())
+        .args(["diff", &format!("{}:{}", data.display(), log.display())])
+        .arg(folder.0.join("s2"))
+        .output()
+        .expect("it starts");
+    assert!(done.status.success(), "{done:?}");
+}

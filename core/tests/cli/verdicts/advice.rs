@@ -31,6 +31,9 @@ fn a_misread_path_is_explained_by_its_cause() {
             ("\"data\"", 0, &["remove the quotes"]),
             ("data\u{a0}", 2, &["an invisible space"]),
             ("${ZK_HOME}/data", 0, &["in full"]),
+            (r"C:\zk\one", 0, &["backslash", "\"C:zkone\"", "write / or"]),
+            (r"C:\\zk\temp", 0, &["backslash"]),
+            (r"D:\数据", 2, &["backslash"]),
         ] {
             let home = server(&format!("{key}={value}"));
             fs::remove_file(home.join("data/version-2/log.100000001")).expect("it was written");
@@ -46,6 +49,13 @@ fn a_misread_path_is_explained_by_its_cause() {
     check(&home).is(0, &comment);
     run(&home, BACKUP).is(0, &comment);
     check(&server("dynamicConfigFile=members # all")).is(1, &["what to do: move the comment"]);
+}
+
+#[test]
+fn a_deliberate_escape_in_a_path_is_no_mistake() {
+    let home = server(r"dataDir=C\:\\zk\ \u6570");
+    member(&home.join(r"C:\zk 数"), "1");
+    check(&home).is(0, &[]).lacks("backslash");
 }
 
 #[test]

@@ -437,13 +437,15 @@ fn unfinished_restore(dir: &Path) -> Option<ConfigFault> {
     staging.is_dir().then(|| fault.without_exit())
 }
 
-/// Splits `DIR:LOGDIR`, unless a path with that whole name exists.
+/// Splits `DIR:LOGDIR`, unless a path with that whole name exists. Each colon is tried, because
+/// either part may begin with a drive.
 fn split(place: &Path) -> (PathBuf, Option<PathBuf>) {
     let whole = place.to_string_lossy();
-    match whole.rsplit_once(':') {
-        Some((dir, log)) if !place.exists() && Path::new(dir).is_dir() => {
-            (dir.into(), Some(log.into()))
-        }
+    let mut splits = whole
+        .rmatch_indices(':')
+        .map(|(at, _)| (&whole[..at], &whole[at + 1..]));
+    match splits.find(|(dir, _)| Path::new(dir).is_dir()) {
+        Some((dir, log)) if !place.exists() => (dir.into(), Some(log.into())),
         _ => (place.to_path_buf(), None),
     }
 }

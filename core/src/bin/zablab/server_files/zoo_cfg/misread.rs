@@ -4,7 +4,9 @@ use std::fmt;
 use std::path::PathBuf;
 
 use super::ConfigFault;
-use super::properties::{ConfigEntry, MARK, MOVE_COMMENT, as_typed, escaped, has_comment};
+use super::properties::{
+    ConfigEntry, MARK, MOVE_COMMENT, WRITE_SLASHES, as_typed, escaped, has_comment,
+};
 
 /// A configured path that leads a server to another place than the intended one.
 #[derive(Clone, Debug)]
@@ -40,6 +42,9 @@ impl MisreadPath {
             mistake("the comment is", MOVE_COMMENT)
         } else if typed.starts_with(['"', '\'', '“', '‘']) {
             mistake("the quotes are", "remove the quotes")
+        } else if entry.lost_backslash {
+            let why = format!("a single backslash begins an escape, so {key} is {typed:?}");
+            entry.fault(why, WRITE_SLASHES)
         } else if typed.trim() != typed {
             mistake("an invisible space is", "remove it")
         } else if typed.starts_with(['~', '$', '%']) || typed.contains("${") {

@@ -10,6 +10,7 @@ use super::ConfigFault;
 /// A UTF-8 byte order mark, read as Latin-1.
 pub const MARK: &str = "\u{ef}\u{bb}\u{bf}";
 pub const MOVE_COMMENT: &str = "move the comment to a line of its own";
+pub const WRITE_SLASHES: &str = "write / or \\\\ for each \\ of a path";
 const BLANKS: [char; 3] = [' ', '\t', '\u{c}'];
 
 /// One key and its value.
@@ -20,6 +21,8 @@ pub struct ConfigEntry {
     pub key: String,
     /// The value with its trailing blanks.
     pub raw: String,
+    /// Whether the value was written with a backslash that seems meant to separate folders.
+    pub lost_backslash: bool,
     line: usize,
 }
 
@@ -79,12 +82,19 @@ impl Properties {
             let (key, value) = split(&whole);
             match unescaped(key).zip(unescaped(value)) {
                 Some((key, raw)) => {
-                    entries.insert(key.clone(), ConfigEntry { at, key, raw, line });
+                    let entry = ConfigEntry {
+                        at,
+                        key,
+                        raw,
+                        lost_backslash: loses_backslash(value),
+                        line,
+                    };
+                    entries.insert(entry.key.clone(), entry);
                 }
                 None => faults.push(ConfigFault::new(
                     &at,
                     "\\u is not followed by four hexadecimal digits",
-                    "write / or \\\\ for each \\ of a path",
+                    WRITE_SLASHES,
                 )),
             }
         }
@@ -157,6 +167,13 @@ fn split(line: &str) -> (&str, &str) {
     let rest = rest.trim_start_matches(BLANKS);
     let value = rest.strip_prefix(['=', ':']).unwrap_or(rest);
     (key, value.trim_start_matches(BLANKS))
+}
+
+/// Escapes of punctuation and of Unicode are deliberate, and programs write them into such files.
+fn loses_backslash(written: &str) -> bool {
+    let singles = written.replace(r"\\", "");
+    let mut escapes = singles.split('\\').skip(1);
+    escapes.any(|rest| !rest.starts_with(['u', ':', '=', ' ', '#', '!', '/']))
 }
 
 /// Replaces the backslash escapes in `text`. Returns `None` if a `\u` escape is malformed. Two `\u` escapes may form a
