@@ -63,6 +63,27 @@ fn a_new_lesson_is_checked_run_and_drawn_and_a_mistake_names_its_line() {
 }
 
 #[test]
+fn wrong_capitals_are_named_in_any_part_of_an_images_path() {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let (dir, file) = (dir.path(), dir.path().join("a.md"));
+    assert_eq!(zablab(dir, "lesson new a.md").0, Some(0));
+    let text = fs::read_to_string(&file).expect("it was written");
+    fs::create_dir(dir.join("Art")).expect("the folder is writable");
+    fs::write(dir.join("Art/Pic.SVG"), "<svg></svg>").expect("the folder is writable");
+    for (address, wanted) in [
+        ("Art/pic.svg", "is called Art/Pic.SVG"),
+        ("art/Pic.SVG", "is called Art/Pic.SVG"),
+        ("art/other.svg", "There is no file"),
+        ("./Art/Pic.SVG", "a.md: right"),
+    ] {
+        fs::write(&file, format!("{text}\n![A picture]({address})\n")).expect("it is written");
+        let (_, said) = zablab(dir, "lesson check a.md");
+        assert!(said.contains(wanted), "{address}: {said}");
+        assert_eq!(said.contains("capitals"), wanted.contains("is called"));
+    }
+}
+
+#[test]
 fn a_unit_is_checked_with_each_of_its_lessons() {
     let dir = tempfile::tempdir().expect("there is a folder for temporary files");
     let dir = dir.path();

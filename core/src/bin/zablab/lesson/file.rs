@@ -5,13 +5,13 @@ use std::future::ready;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use zablab_core::base::{Lang, Text};
+use zablab_core::base::Lang;
 use zablab_core::lab::course::without_waiting;
 use zablab_core::lab::lesson::{
-    self, FILE_BYTES_MAX, IMAGES_BYTES_MAX, ImageFailures, Lesson, LessonFiles, LessonProblem,
-    image_path, is_same_file_name,
+    self, FILE_BYTES_MAX, ImageFailures, Lesson, LessonFiles, LessonProblem,
 };
 
+use super::image::{Capitals, image_beside};
 use crate::output::CliError;
 
 pub fn is_markdown(path: &Path) -> bool {
@@ -95,14 +95,20 @@ impl LessonPaths {
     }
 
     /// Adds the images that the files show, which are read from the lesson's folder.
-    pub fn with_images(&self, files: LessonFiles) -> (LessonFiles, ImageFailures) {
-        let loading = files.with_images(|address| ready(image_beside(&self.lesson, &address)));
+    pub fn with_images(
+        &self,
+        files: LessonFiles,
+        capitals: Capitals,
+    ) -> (LessonFiles, ImageFailures) {
+        let loading =
+            files.with_images(|address| ready(image_beside(&self.lesson, &address, capitals)));
         without_waiting(loading).expect("a folder answers at once")
     }
 
     /// The lesson, or all its problems as one failure.
     pub fn read(&self) -> Result<Lesson, CliError> {
-        Lesson::read(self.with_images(self.files()?).0).map_err(|problems| {
+        let (files, _) = self.with_images(self.files()?, Capitals::AsOnThisDisk);
+        Lesson::read(files).map_err(|problems| {
             let lines: Vec<String> = problems.iter().map(|it| self.describe(it)).collect();
             CliError::Input(lines.join("\n"))
         })
@@ -126,32 +132,6 @@ pub fn text_of(path: &Path) -> Result<String, String> {
         return Err(lesson::too_large().en);
     }
     lesson::text_of(&bytes).map_err(|why| why.en)
-}
-
-/// Reads the image that the Markdown file `lesson` shows as `address`. Returns `None` for the address of a web site.
-pub fn image_beside(lesson: &Path, address: &str) -> Option<Result<Vec<u8>, Text>> {
-    let name = image_path(address)?;
-    let path = lesson.with_file_name(&name);
-    if path.is_file() {
-        return Some(
-            start_of(&path, IMAGES_BYTES_MAX).map_err(|error| Text::same(format!("{error}."))),
-        );
-    }
-    let siblings = path
-        .with_file_name(".")
-        .read_dir()
-        .into_iter()
-        .flatten()
-        .flatten();
-    let mut siblings = siblings.map(|it| it.file_name().to_string_lossy().into_owned());
-    Some(Err(Text::same(
-        match siblings.find(|it| is_same_file_name(it, &name)) {
-            Some(other) => format!(
-                "Its file is called {other}, and a web server tells capitals from small letters."
-            ),
-            None => format!("There is no file {}.", path.display()),
-        },
-    )))
 }
 
 /// Reads at most one byte more than `limit`, which is enough to reject a larger file.

@@ -5,6 +5,7 @@ mod article_files;
 pub mod bundled;
 pub mod file;
 mod homework;
+mod image;
 mod origin;
 mod render;
 mod unit;

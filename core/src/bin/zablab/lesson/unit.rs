@@ -10,24 +10,28 @@ use zablab_core::lab::course::{
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Handout, Library};
 
-use super::file::{LessonPaths, image_beside, text_of};
+use super::file::{LessonPaths, text_of};
+use super::image::{Capitals, image_beside};
 use crate::output::CliError;
 
-struct UnitFolder<'a>(&'a Path);
+struct UnitFolder<'a> {
+    dir: &'a Path,
+    capitals: Capitals,
+}
 
 impl UnitSource for UnitFolder<'_> {
     async fn file(&self, path: &str) -> Result<String, Text> {
-        text_of(&self.0.join(path)).map_err(Text::same)
+        text_of(&self.dir.join(path)).map_err(Text::same)
     }
 
     fn has(&self, path: &str) -> bool {
-        self.0.join(path).is_file()
+        self.dir.join(path).is_file()
     }
 
     async fn image(&self, path: &str, address: String) -> Option<Result<Vec<u8>, Text>> {
         // Only the folder of the file matters, so any name will do for the unit's own.
         let file = if path.is_empty() { "unit.md" } else { path };
-        image_beside(&self.0.join(file), &address)
+        image_beside(&self.dir.join(file), &address, self.capitals)
     }
 
     async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
@@ -37,7 +41,13 @@ impl UnitSource for UnitFolder<'_> {
 
 /// Reads a unit with its lessons, and plays them if `check_steps` is given.
 pub fn read(paths: &LessonPaths, files: LessonFiles, check_steps: Option<u64>) -> Reading {
-    let folder = UnitFolder(paths.lesson().parent().unwrap_or(Path::new("")));
+    let folder = UnitFolder {
+        dir: paths.lesson().parent().unwrap_or(Path::new("")),
+        capitals: match check_steps {
+            Some(_) => Capitals::AsOnTheWeb,
+            None => Capitals::AsOnThisDisk,
+        },
+    };
     without_waiting(Course::read(files, &folder, check_steps)).expect("a folder answers at once")
 }
 
@@ -46,7 +56,7 @@ pub fn read(paths: &LessonPaths, files: LessonFiles, check_steps: Option<u64>) -
 pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, FileReport)>, CliError> {
     let files = paths.files()?;
     if !is_unit(&files.lesson) {
-        let (files, failures) = paths.with_images(files);
+        let (files, failures) = paths.with_images(files, Capitals::AsOnTheWeb);
         let (mut problems, holds) = match Lesson::read(files) {
             Ok(lesson) => {
                 let mut checked = lesson.check();
