@@ -110,7 +110,7 @@ impl RecoverArgs {
 pub struct BootOptions {
     /// The data directories of 2 to 9 servers, each as DIR or DIR:LOGDIR
     #[arg(value_name = "DIR")]
-    dirs: Vec<PathBuf>,
+    pub(super) dirs: Vec<PathBuf>,
     /// Start the servers one after the other, by the numbers in myid (default: all at once)
     #[arg(long, value_name = "2,1,3", value_parser = values::myid)]
     #[arg(value_delimiter = ',', action = ArgAction::Set)]
@@ -149,7 +149,7 @@ impl BootOptions {
 pub struct DiffOptions {
     /// The two data directories, each as DIR or DIR:LOGDIR
     #[arg(value_name = "DIR")]
-    dirs: Vec<PathBuf>,
+    pub(super) dirs: Vec<PathBuf>,
     #[command(flatten)]
     pub setup: Setup,
     /// Print nothing but JSON on standard output

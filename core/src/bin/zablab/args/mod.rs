@@ -7,6 +7,7 @@ mod explore;
 mod figure;
 mod lesson;
 mod live;
+mod patterns;
 mod runs;
 mod values;
 
@@ -98,8 +99,11 @@ pub fn parse(mut args: Vec<OsString>) -> Result<CliVerb, clap::Error> {
         }
         other => other.map_err(values::with_release_tips),
     }?;
-    let verb = CliVerb::from_arg_matches(&matches)?;
+    let mut verb = CliVerb::from_arg_matches(&matches)?;
     let (used, matches) = innermost(&mut command, &matches);
+    if cfg!(windows) {
+        patterns::expand(&mut verb).map_err(|why| used.error(ErrorKind::InvalidValue, why))?;
+    }
     match verb.check(matches) {
         Ok(()) => Ok(verb),
         Err(why) => Err(used.error(ErrorKind::ArgumentConflict, why)),

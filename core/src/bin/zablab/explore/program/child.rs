@@ -119,7 +119,7 @@ fn start(program: &[OsString], connect: &str) -> io::Result<(Family, PipeReader)
         None => argument.clone(),
     };
     let (reader, writer) = io::pipe()?;
-    let mut command = Command::new(&program[0]);
+    let mut command = Command::new(super::lookup::executable(&program[0]));
     command
         .args(program[1..].iter().map(filled))
         .env("ZABLAB_CONNECT", connect)

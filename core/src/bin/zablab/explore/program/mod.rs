@@ -4,6 +4,7 @@ mod cell;
 mod child;
 mod descendants;
 mod kept;
+mod lookup;
 mod plan;
 mod printed;
 mod report;
