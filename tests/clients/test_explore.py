@@ -110,9 +110,18 @@ def test_a_program_may_wait_for_its_old_session(tmp_path: Path) -> None:
     assert not broken_cells(tmp_path, *PYTHON, PROGRAMS / 'takeover.py')
 
 
+def is_free(port: int) -> bool:
+    try:
+        socket.create_server(('127.0.0.1', port)).close()
+    except OSError:
+        return False
+    return True
+
+
 def test_a_program_may_have_a_fixed_port(tmp_path: Path) -> None:
-    with socket.create_server(('127.0.0.1', 0)) as listener:
-        port = str(listener.getsockname()[1])
+    # The system does not hand out ports from this range, so they stay free between the runs.
+    firsts = range(24381, 25000)
+    port = next(str(first) for first in firsts if all(map(is_free, range(first, first + 3))))
     program = PROGRAMS / 'fixed.py'
     assert not broken_cells(tmp_path, *PYTHON, program, port, jobs=1, options=f'--port {port}')
 
