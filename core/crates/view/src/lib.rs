@@ -56,6 +56,8 @@ mod servers;
 pub mod space_time;
 pub mod stage;
 pub mod text;
+#[doc(hidden)]
+pub mod value;
 pub mod writes;
 
 pub use caption::breach;

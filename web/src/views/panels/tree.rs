@@ -287,7 +287,7 @@ fn item(
             { mark(&row.kind) }
             { piece("span", "zname", node_name(&row.name)) }
             { row.touched.map(|touch| span("ztouch", words::touch(touch).get(context.lang))).unwrap_or_default() }
-            { span("zdata", row.data.as_ref().map(DataView::quoted).unwrap_or_default()) }
+            { preview(row.data.as_ref()) }
             { span(if row.kind == NodeKind::Persistent { "sr" } else { "zkind" }, words::kind(context.lang, &row.kind)) }
             { span("zver", format!("v{}", row.version)) }
         </div>
@@ -360,4 +360,14 @@ fn show(at: usize) {
     if let Some(row) = gloo_utils::document().get_element_by_id(&item_id(at)) {
         bring_into_view(&row);
     }
+}
+
+/// A narrow row keeps the last two bytes of a binary value, because numbers differ there.
+fn preview(data: Option<&DataView>) -> Html {
+    let mut start = data.map(DataView::quoted).unwrap_or_default();
+    if !data.is_some_and(|it| it.hex && it.rest == 0) {
+        return span("zdata", start);
+    }
+    let end = start.split_off(start.len().saturating_sub("00 00".len()));
+    html! { <span class="zdata binary">{ span("zstart", start) }{ end }</span> }
 }

@@ -171,12 +171,18 @@ pub fn tell<E>(
     }
 }
 
-/// Truncates a long script line.
+/// Truncates a long script line. One with binary data keeps its end, where numbers differ.
 fn cut(line: &str) -> String {
-    match line.char_indices().nth(COLUMNS) {
-        Some((end, _)) => format!("{}…", &line[..end]),
-        None => line.to_owned(),
+    let mut signs: Vec<char> = line.chars().collect();
+    if signs.len() > COLUMNS {
+        let kept = if line.contains(" hex:") {
+            COLUMNS / 2
+        } else {
+            0
+        };
+        signs.splice(COLUMNS - kept..signs.len() - kept, ['…']);
     }
+    signs.into_iter().collect()
 }
 
 impl Witness for Transcript {

@@ -37,6 +37,7 @@ pub(crate) use recipe::state as recipe_state;
 pub(crate) use subject::{NAMED_MAX, SubjectNames};
 pub(crate) use vault::{policy, stopped, time};
 
+use crate::value;
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::{Decision, HaltReason, Protocol, Timer};
@@ -449,10 +450,12 @@ fn alone(groups: &[Vec<Endpoint>]) -> Option<(&Endpoint, &[Endpoint])> {
     }
 }
 
-/// Quotes short text. Other data is shown as its size.
+/// Short text in quotes, or a few bytes in hexadecimal. Other data is shown as its size.
 fn quoted(data: &[u8]) -> String {
-    match std::str::from_utf8(data) {
-        Ok(text) if text.chars().count() <= 40 => format!("{text:?}"),
+    const LENGTH_MAX: usize = 40;
+    match value::as_text(data) {
+        Some(text) if text.chars().count() <= LENGTH_MAX => format!("{text:?}"),
+        None if data.len() <= LENGTH_MAX => value::hex(data, LENGTH_MAX),
         _ => format!("{} B", data.len()),
     }
 }

@@ -12,6 +12,7 @@ use crate::caption;
 use crate::clients::{OutcomeView, data, outcome, place};
 use crate::servers::log_index::LogIndex;
 use crate::servers::server_row::{Cell, CellState, ServerRow};
+use crate::value;
 use crate::writes::{Fate, Place, Told, WriteId, WriteState, Writes};
 use zablab_sim::world::{Client, Invocation, RequestOutcome, World};
 use zablab_store::base::{ClientId, ServerId};
@@ -194,7 +195,7 @@ pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
             _ if reply.error == ErrorCode::NoNode => None,
             ReplyBody::Data { data, .. } => {
                 let data = data.as_deref().unwrap_or_default();
-                Some(String::from_utf8_lossy(data).into_owned())
+                Some(value::label(data))
             }
             ReplyBody::Children { names, .. } => Some(names.len().to_string()),
             _ => return None,

@@ -18,6 +18,7 @@ use serde::Serialize;
 use crate::caption;
 use crate::members::quorum;
 use crate::servers::log_index::LogIndex;
+use crate::value;
 use crate::writes::{Gone, Told, WriteId, Writes};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::broadcast::Leading;
@@ -456,11 +457,7 @@ fn read(outcome: &RequestOutcome) -> Option<(String, ServerId)> {
 }
 
 pub(crate) fn shortened(data: &[u8]) -> String {
-    let data = String::from_utf8_lossy(data);
-    match data.char_indices().nth(READ_MAX) {
-        Some((end, _)) => format!("{}…", &data[..end]),
-        None => data.into_owned(),
-    }
+    value::shortened(data, READ_MAX)
 }
 
 /// A short description of the state, like `waits behind a`. `path` is what it calls the recipe's znode.

@@ -8,6 +8,7 @@ use crate::moves::RecoveryPart;
 use crate::moves::notation::{numbered_member_list, numbers, short_member_list};
 use crate::moves::recovery::precedes_all_writes;
 use crate::servers::ranges::ZxidRanges;
+use crate::value;
 use crate::{Text, caption};
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::{Packet, state};
@@ -264,7 +265,7 @@ pub(crate) fn operation(record: &Record, lang: Lang) -> Vec<String> {
     let name = short_path(path);
     let value = body
         .data()
-        .and_then(|data| std::str::from_utf8(data.as_deref()?).ok());
+        .and_then(|data| data.as_deref().map(value::label));
     match (body, value.filter(|it| !it.is_empty() && it.len() < 80)) {
         (TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. }, _) => {
             let word = lang.pick("delete", "删除");

@@ -11,6 +11,7 @@
 use crate::caption;
 use crate::full_view::frame::Zx;
 use crate::members::machines;
+use crate::value;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, SessionId};
@@ -207,15 +208,11 @@ pub(crate) fn stat(world: &World, node: &Znode) -> Vec<StatLine> {
 /// Text that can be shown: UTF-8 without control characters. A character that is cut off at the end
 /// of `bytes` is left out.
 fn text_of(bytes: &[u8]) -> Option<&str> {
-    let text = match std::str::from_utf8(bytes) {
-        Ok(text) => text,
-        Err(error) if error.error_len().is_none() && error.valid_up_to() > 0 => {
-            std::str::from_utf8(&bytes[..error.valid_up_to()]).ok()?
-        }
-        Err(_) => return None,
+    let end = match std::str::from_utf8(bytes) {
+        Err(error) if error.error_len().is_none() && error.valid_up_to() > 0 => error.valid_up_to(),
+        _ => bytes.len(),
     };
-    let odd = |c: char| c.is_control() && !matches!(c, '\t' | '\n' | '\r');
-    (!text.contains(odd)).then_some(text)
+    value::as_text(&bytes[..end])
 }
 
 /// Formats bytes like `00 ff 12`.

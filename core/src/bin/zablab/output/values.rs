@@ -5,6 +5,7 @@ use data_encoding::{BASE64, HEXLOWER};
 use serde::Serialize;
 use zablab_core::model::TxnBody;
 use zablab_core::model::txn::Data;
+use zablab_core::view::value::as_text;
 
 /// The value that a znode has, or that a transaction gives it.
 #[derive(Serialize)]
@@ -45,10 +46,8 @@ impl ZnodeValue {
     /// The whole value, to print below `line`, or `None` if that line already contains it. Text is printed unchanged so
     /// that it can be copied, and other bytes in hexadecimal.
     pub fn below(&self, line: &str) -> Option<String> {
-        let is_odd = |sign: char| sign.is_control() && !matches!(sign, '\t' | '\n' | '\r');
-        let text = str::from_utf8(&self.data).ok();
         let (path, bytes) = (&self.path, self.data.len());
-        match text.filter(|text| !text.contains(is_odd)) {
+        match as_text(&self.data) {
             Some(text) if line.contains(&format!("{path} \"{text}\"")) => None,
             Some(text) => Some(format!("  {path}, {bytes} bytes: {text}\n")),
             None => {

@@ -30,6 +30,7 @@ use zablab_sim::world::config::{Config, Range};
 use zablab_sim::world::outside::OutsideAction;
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Acl, Quorum, Zxid};
+use zablab_view::value;
 
 /// Prints a whole script, starting with the version line `zablab 1`.
 pub fn program(program: &Program) -> String {
@@ -441,22 +442,11 @@ fn data<T: AsRef<[u8]>>(data: &Option<T>) -> String {
 
 /// Prints data as quoted text if it is text, and otherwise in hexadecimal after `hex:`.
 pub fn bytes(bytes: &[u8]) -> String {
-    match std::str::from_utf8(bytes) {
-        Ok(text) => quote(text),
-        Err(_) => hex(bytes),
-    }
+    value::as_text(bytes).map_or_else(|| hex(bytes), quote)
 }
 
 fn hex(bytes: &[u8]) -> String {
-    const DIGITS: &[u8; 16] = b"0123456789abcdef";
-    let pair = |byte: &u8| {
-        [
-            DIGITS[usize::from(byte >> 4)],
-            DIGITS[usize::from(byte & 0xf)],
-        ]
-    };
-    let pairs: Vec<[u8; 2]> = bytes.iter().map(pair).collect();
-    format!("hex:{}", String::from_utf8_lossy(pairs.as_flattened()))
+    format!("hex:{}", value::digits(bytes))
 }
 
 /// A path or name, quoted only if necessary.

@@ -10,6 +10,7 @@ use crate::stage::facts::people::StatusTone;
 use crate::stage::facts::scene::Scene;
 use crate::stage::marks::client_status;
 use crate::stage::shot::Shot;
+use crate::value;
 use zablab_sim::world::{Recipe, RecipeState};
 use zablab_store::base::{Order, SessionId};
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -204,9 +205,7 @@ impl<'a> Content<'a> {
                 );
             }
         };
-        let data = String::from_utf8_lossy(node.data.as_deref().unwrap_or_default());
-        let mut value: String = data.chars().take(VALUE_MAX).collect();
-        value.extend((value.len() < data.len()).then_some('…'));
+        let value = value::shortened(node.data.as_deref().unwrap_or_default(), VALUE_MAX);
         let version = (!value.is_empty() || node.stat.version != 0)
             .then(|| say!(lang, "version {n}", "版本 {n}"; n = node.stat.version));
         let kind = match node.stat.owner() {

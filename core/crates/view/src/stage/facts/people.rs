@@ -6,6 +6,7 @@ use super::state::{ClientFacts, State};
 use crate::clients::{self, ClientState, ClockView, OutcomeView};
 use crate::stage::story::{NamedWrite, Story, Which};
 use crate::stage::words;
+use crate::value;
 use crate::{Text, caption};
 use zablab_sim::world::{End, ExternalStore, Invocation, Recipe, RecipeState, RequestOutcome};
 use zablab_store::base::{ClientId, ServerId, SessionId};
@@ -300,11 +301,9 @@ pub(crate) fn status(asked: &Invocation, story: &Story) -> (Vec<Phrase>, StatusT
         }
         (_, RequestOutcome::Told { reply, .. }) if !asked.request.is_write() => {
             let answer = match &reply.body {
-                ReplyBody::Data { data, .. } => value(
-                    &String::from_utf8_lossy(data.as_deref().unwrap_or_default()),
-                    story,
-                )
-                .phrase(),
+                ReplyBody::Data { data, .. } => {
+                    value(&value::label(data.as_deref().unwrap_or_default()), story).phrase()
+                }
                 ReplyBody::Children { names, .. } => {
                     phrase!("children: {n}", "{n} 个子节点"; n = names.len())
                 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::scene::Scene;
 use super::state::{RecordLook, Server, ShownRole};
+use crate::value;
 use zablab_store::base::{ClientId, SessionId};
 
 use zablab_store::model::{Record, TxnBody};
@@ -21,6 +22,7 @@ const VALUE_MAX: usize = 24;
 pub(crate) struct ZnodeFacts {
     pub(crate) path: Arc<str>,
     pub(crate) value: String,
+    pub(crate) is_binary: bool,
     /// The number of children of this znode's parent, including this znode. `/zookeeper` is not counted.
     pub(crate) siblings: usize,
     /// The session of an ephemeral znode.
@@ -43,14 +45,11 @@ impl ZnodeFacts {
     /// Reads a znode from a tree, without the fields that depend on a server or a move.
     pub(crate) fn of(tree: &DataTree, path: &Arc<str>) -> Option<Self> {
         let node = tree.node(path)?;
-        let value = String::from_utf8_lossy(node.data.as_deref().unwrap_or_default());
-        let mut shown: String = value.chars().take(VALUE_MAX).collect();
-        if shown.len() < value.len() {
-            shown.push('…');
-        }
+        let data = node.data.as_deref().unwrap_or_default();
         Some(Self {
             path: Arc::clone(path),
-            value: shown,
+            value: value::shortened(data, VALUE_MAX),
+            is_binary: value::as_text(data).is_none(),
             siblings: siblings(tree, path),
             owner: match node.stat.owner() {
                 NodeOwner::Session(session) => Some(session),

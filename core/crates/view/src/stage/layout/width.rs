@@ -71,4 +71,18 @@ impl Font {
         fits.last()
             .map_or_else(String::new, |end| format!("{}…", &text[..end]))
     }
+
+    /// For a text that ends with a znode's value. Binary numbers differ in their last digits, so
+    /// those stay.
+    pub(crate) fn shortened_value(self, room: f32, text: &str, is_binary: bool) -> String {
+        if !is_binary || self.width(text) <= room {
+            return self.shortened(room, text);
+        }
+        let end = &text[text.char_indices().nth_back(3).map_or(0, |(at, _)| at)..];
+        let end = end.strip_prefix("00").unwrap_or(end);
+        match self.shortened(room - self.width(end), text) {
+            start if start.is_empty() => self.fitting(room, &[format!("…{end}")]),
+            start => start + end,
+        }
+    }
 }

@@ -242,7 +242,7 @@ impl MarkCollector<'_> {
         }
         for (nth, znode) in znodes.iter().enumerate() {
             let [with_path, with_name, _, name] = self.znode_texts(znode);
-            let shortened = regular(m.small).shortened(room, &with_name);
+            let shortened = regular(m.small).shortened_value(room, &with_name, znode.is_binary);
             let words = fitting(regular(m.small), room, &[with_path, shortened, name], "");
             let name = format!("{key}/znode{}", znode.path);
             self.label(

@@ -273,8 +273,9 @@ impl<'a> MarkCollector<'a> {
         let m = self.plan.metrics;
         let (font, room) = (bold(m.small), place.width - 8.0);
         let [with_path, with_name, value, name] = self.znode_texts(znode);
+        let shortened = font.shortened_value(room, &with_name, znode.is_binary);
         let shape = Shape::Node(ZnodeShape {
-            text: font.fitting(room, &[with_path, font.shortened(room, &with_name)]),
+            text: font.fitting(room, &[with_path, shortened]),
             value: String::new(),
             root: Point::default(),
             is_ephemeral: znode.owner.is_some(),

@@ -317,12 +317,13 @@ impl MarkCollector<'_> {
         );
         let has_two_lines = place.height > m.either(32.0, 19.0) + 1.0 && !texts[VALUE].is_empty();
         let (name, has_parent) = (&texts[NAME], root.y < 0.0);
+        let shortened = |text: &str| font.shortened_value(room, text, znode.is_binary);
         let mut choices = Vec::new();
         if !has_two_lines {
             choices.extend_from_slice(&texts[usize::from(has_parent)..=WITH_NAME]);
             // A truncated value is better than the name alone, if there is room for a few characters.
             if room >= font.width(name) + 4.0 * m.small {
-                choices.push(font.shortened(room, &texts[WITH_NAME]));
+                choices.push(shortened(&texts[WITH_NAME]));
             }
         }
         if !has_parent {
@@ -333,7 +334,7 @@ impl MarkCollector<'_> {
         choices.extend([name.clone(), number.to_owned(), font.shortened(room, name)]);
         let node = ZnodeShape {
             text: font.fitting(room, &choices),
-            value: font.shortened(room, if has_two_lines { &texts[VALUE] } else { "" }),
+            value: shortened(if has_two_lines { &texts[VALUE] } else { "" }),
             root,
             is_ephemeral: znode.owner.is_some(),
             is_orphan: znode.is_orphan,

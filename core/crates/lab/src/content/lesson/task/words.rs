@@ -8,6 +8,7 @@ use zablab_sim::world::{Command, CrashKind, DiskFault, Endpoint, SiteChange};
 use zablab_store::base::Text;
 use zablab_store::model::{ErrorCode, Request};
 use zablab_view::caption;
+use zablab_view::value;
 
 use crate::content::lesson::guide::{FollowedWrite, Guide};
 use zablab_store::phrase::{Phrase, Wording, you};
@@ -54,7 +55,7 @@ pub(crate) fn goal(claim: &Claim) -> Text {
             },
             false,
         ) => {
-            text!("{path} is “{data}”{on}", "{on}{path} 是“{data}”"; path, data = String::from_utf8_lossy(data).into_owned(), on = place(on))
+            text!("{path} is “{data}”{on}", "{on}{path} 是“{data}”"; path, data = value::label(data), on = place(on))
         }
         (
             Fact::Reply {
