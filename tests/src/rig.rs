@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use zablab_core::base::{Duration, ServerId};
 use zablab_core::history::Keep;
-use zablab_core::live::{Answer, Ending, Limits, Live, Output, ReplayProgress, RunReplay};
+use zablab_core::live::{
+    Answer, Ending, Limits, Live, Output, ReplayProgress, RequestFault, RunReplay,
+};
 use zablab_core::scenario::{Images, parse};
 
 use crate::frames;
@@ -130,5 +132,23 @@ pub fn sample_file() -> String {
     rig.live
         .received(socket, &frames::assorted("/a", b"one").concat());
     rig.run("run 200ms\nlose next reply op=create\ncrash 2 power\nexpire c1\nrun 50ms");
+    rig.saved()
+}
+
+/// The file of a run in which a fault strikes the write that raises a binary counter from 1 to 2.
+pub fn cell_file(fault: RequestFault, seed: u8) -> String {
+    let mut rig = Rig::new(&format!("ensemble seed={seed}"));
+    rig.live.list_requests(Some((fault, 2)));
+    let socket = rig.connect(seed % 3 + 1);
+    for frame in [
+        frames::create(1, "/n", &1_u64.to_be_bytes()),
+        frames::get(2, "/n"),
+        frames::set(3, "/n", &2_u64.to_be_bytes()),
+    ] {
+        rig.live.received(socket, &frame);
+        rig.pass(100);
+    }
+    rig.pass(2_000);
+    rig.connect(2);
     rig.saved()
 }

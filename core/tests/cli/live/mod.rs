@@ -1,5 +1,6 @@
 //! `zablab live` as its sockets, pipes and signals show it, without a client library.
 
+mod cell_file;
 mod client;
 mod connections;
 mod explored;

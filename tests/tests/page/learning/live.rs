@@ -1,7 +1,11 @@
 //! Tests of the page that `zablab live` serves, and of the run files that it saves.
 
+use zablab_core::base::Text;
+use zablab_core::live::{RequestFault, add_verdict};
+use zablab_core::world::aim::Leg;
 use zablab_tests::browser::{Browser, Page, View, in_browser, temp_folder};
 use zablab_tests::live::{Live, program};
+use zablab_tests::rig::cell_file;
 
 use crate::{assert_sound, dist, of, open_at, reload, step, wait_for_state};
 
@@ -155,5 +159,34 @@ fn a_run_file_that_zablab_live_has_saved_is_dropped_and_stepped_through() {
         page.wait_until(&format!("{} !== null", of("server", "S5")))
             .await;
         assert_eq!(page.root("data-view").await.as_deref(), Some("full"));
+    });
+}
+
+#[test]
+fn the_run_file_of_a_cell_opens_at_its_fault_with_the_verdict() {
+    in_browser(async |site, browser| {
+        let folder = temp_folder();
+        let file = folder.path().join("reply-lost-3.zabrun");
+        let mut text = cell_file(RequestFault::Lose(Leg::Reply), 0);
+        add_verdict(&mut text, &Text::new("<b>It</b> *fails*.", "失败。"), false);
+        std::fs::write(&file, text).expect("the folder is writable");
+
+        let page = open_at(&browser, &site, "s=sandbox-3", "").await;
+        for kind in ["dragEnter", "dragOver", "drop"] {
+            page.drag(kind, &[&file]).await;
+        }
+        page.wait_until(&says("verdict", "<b>It</b> *fails*."))
+            .await;
+        page.wait_until(&says("sentence", "cannot know")).await;
+        assert_eq!(page.count(".slider .live-fault").await, 1);
+        assert_sound(&page, &site).await;
+
+        page.press("live", "back").await;
+        page.wait_until(&format!("!{}", says("sentence", "cannot know")))
+            .await;
+        page.press("live", "fault").await;
+        page.wait_until(&says("sentence", "cannot know")).await;
+        page.press("tool", "lang").await;
+        page.wait_until(&says("verdict", "失败。")).await;
     });
 }

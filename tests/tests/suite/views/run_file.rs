@@ -1,14 +1,16 @@
 //! Tests of how the lab follows a running ensemble and shows a saved run file. The test plays the sockets and the channel.
 
-use zablab_core::base::{ClientId, Duration, ServerId};
+use zablab_core::base::{ClientId, Duration, Lang, ServerId, Text};
 use zablab_core::lab::run_file::{RunFileInput, RunFileState, RunFileView};
 use zablab_core::lab::{Action, Command, CrashKind, Direction, Lab};
-use zablab_core::live::{Limits, Live, default_set_up};
+use zablab_core::live::{Limits, Live, RequestFault, add_verdict, default_set_up};
 use zablab_core::scenario::Images;
 use zablab_core::view::Target;
 use zablab_core::view::inspect::{MenuItem, Operation};
 use zablab_core::view::stage::StageLayout;
+use zablab_core::world::aim::Leg;
 use zablab_tests::frames;
+use zablab_tests::rig::{Rig, cell_file};
 
 const SOCKET: u64 = 1;
 const POWER_LOSS: Command = Command::Crash {
@@ -369,5 +371,76 @@ fn without_an_ensemble_the_page_says_what_to_do() {
         while lab.work(64) {}
         assert_eq!(view(&lab).state, RunFileState::Failed);
         assert!(view(&lab).sentence.en.contains(problem));
+    }
+}
+
+#[test]
+fn a_cell_opens_where_its_fault_strikes_and_both_layouts_lead_back_there() {
+    let repair_after = Duration::from_ms(500);
+    for (fault, words) in [
+        (RequestFault::Lose(Leg::Request), "cannot know"),
+        (RequestFault::Lose(Leg::Reply), "cannot know"),
+        (RequestFault::KillLeader { repair_after }, "dies"),
+        (RequestFault::Expire, "expire"),
+    ] {
+        for seed in 0..12 {
+            let mut lab = opened(&cell_file(fault, seed));
+            let first = view(&lab);
+            assert!(first.fault.is_some_and(|it| it.abs_diff(first.offset) < 10));
+            assert!(first.has_next && !first.is_playing && first.warnings.is_empty());
+            for layout in [StageLayout::Clients, StageLayout::Servers] {
+                lab.dispatch(Action::Layout(layout));
+                lab.tell_run_file(RunFileInput::Now);
+                lab.tell_run_file(RunFileInput::Fault);
+                let said = view(&lab).sentence.en;
+                assert!(
+                    said.contains(words),
+                    "{fault:?}, {seed}, {layout:?}: {said}"
+                );
+            }
+            assert_eq!(view(&lab), first);
+        }
+    }
+}
+
+#[test]
+fn a_verdict_may_have_any_text_and_without_a_fault_changes_nothing_else() {
+    let mut file = saved_file();
+    let plain = view(&opened(&file));
+    let odd = "\"a\" \\n <b> multi {\r\n# zablab fault\ncrash 1\u{1b}";
+    add_verdict(&mut file, &Text::new(odd, "长".repeat(999)), true);
+    let mut shown = view(&opened(&file.replace('\n', " \r\n")));
+    let verdict = shown.verdict.take().expect("it has one");
+    assert!(verdict.holds);
+    assert_eq!(verdict.sentence.en, odd.replace(char::is_control, " "));
+    assert_eq!(verdict.sentence.zh, "长".repeat(400) + "…");
+    assert_eq!(shown, plain);
+    let damaged = file.replace("verdict true", "verdict maybe");
+    assert_eq!(view(&opened(&damaged)), plain);
+}
+
+#[test]
+fn binary_counters_differ_on_every_stage() {
+    for bytes in [u64::to_be_bytes, u64::to_le_bytes] {
+        let mut labs = [1, 2].map(|number| {
+            let mut rig = Rig::new("ensemble");
+            let socket = rig.connect(1);
+            rig.live
+                .received(socket, &frames::create(1, "/n", &bytes(number)));
+            rig.pass(100);
+            opened(&rig.saved())
+        });
+        for layout in [StageLayout::Servers, StageLayout::Clients] {
+            for (width, height) in [(378, 330), (700, 260), (1200, 500)] {
+                let [one, two] = labs.each_mut().map(|lab| {
+                    lab.dispatch(Action::Layout(layout));
+                    let shot = lab.shot().expect("it has a picture");
+                    let picture = shot.animation(width, height, Lang::En).at(shot.motion_ms());
+                    picture.to_svg("")
+                });
+                assert!(one != two && one.contains("0x0"), "{layout:?}, {width}");
+                assert!(!one.contains(char::REPLACEMENT_CHARACTER));
+            }
+        }
     }
 }

@@ -21,6 +21,7 @@ crate::base::words::words! {
     Past: "Past", "回看";
     Ended: "Ended", "已结束";
     Saved: "Saved run", "运行记录";
+    ToFault: "Go to the fault", "跳到故障处";
 }
 
 pub(crate) struct LiveScreen<'a> {
@@ -77,6 +78,7 @@ impl LiveScreen<'_> {
                 </ScrollingText>
             </div>
         };
+        let verdict = self.verdict();
         let is_lecture = self.controls.kind == ScreenKind::Lecture;
         html! {
             <main
@@ -88,15 +90,38 @@ impl LiveScreen<'_> {
                 <div class="title-row">{ title }{ self.connect_string() }</div>
                 if is_lecture {
                     { text }
+                    { verdict }
                     { warning }
                     { stage }
                 } else {
-                    <div class="views">{ warning }{ stage }</div>
+                    <div class="views">{ verdict }{ warning }{ stage }</div>
                     <section class="tell">{ text }{ self.controls.act(self.context) }</section>
                 }
                 { self.footer(lab.frame().now_us) }
                 <RulesColumn />
             </main>
+        }
+    }
+
+    fn verdict(&self) -> Html {
+        let (Some(verdict), lang) = (&self.view.verdict, self.context.lang) else {
+            return Html::default();
+        };
+        let state = if verdict.holds { "holds" } else { "fails" };
+        html! {
+            <div class="live-verdict" data-kind="live" data-id="verdict" data-state={state}>
+                <p>{ verdict.sentence.get(lang) }</p>
+                if self.view.fault.is_some() {
+                    <button
+                        class="btn"
+                        onclick={self.on_input.reform(|_| RunFileInput::Fault)}
+                        data-kind="live"
+                        data-id="fault"
+                    >
+                        { Word::ToFault.get(lang) }
+                    </button>
+                }
+            </div>
         }
     }
 
@@ -143,7 +168,8 @@ impl LiveScreen<'_> {
             _ => Word::Saved,
         };
         let time = words::seconds(now_us);
-        let thumb = percent(view.offset * 100_000 / view.length.max(1));
+        let place = |offset: u64| percent(offset * 100_000 / view.length.max(1));
+        let thumb = place(view.offset);
         html! {
             <footer class="stopbar">
                 <b class="live-badge" role="status">{ badge.get(lang) }</b>
@@ -151,6 +177,11 @@ impl LiveScreen<'_> {
                     <svg class="track" width="100%" height="100%" aria-hidden="true">
                         <line class="trk" x2="100%" y1="50%" y2="50%" />
                         <line class="trk on" x2={thumb.clone()} y1="50%" y2="50%" />
+                        if let Some(offset) = view.fault {
+                            <svg class="ov live-fault" x={place(offset)} y="50%">
+                                <path d="M0-7 6-16H-6ZM-1-9H1V7H-1Z" />
+                            </svg>
+                        }
                         <circle class="thumb" cx={thumb} cy="50%" r="7" />
                     </svg>
                     <input

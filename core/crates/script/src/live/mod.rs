@@ -4,6 +4,7 @@
 //! [`Output`]s. Whatever changes the world is a command, and is appended to the run file. [`RunReplay`] repeats the run from that
 //! text alone, for `zablab run` and for the page. `docs/run-files.md` describes the format.
 
+mod cell_notes;
 mod driver;
 mod format;
 mod line_buffer;
@@ -11,6 +12,8 @@ mod recorder;
 mod replay;
 mod set_up;
 
+#[doc(hidden)]
+pub use self::cell_notes::{CellVerdict, add_verdict};
 pub use self::driver::{Answer, Live, Output, RunStatus};
 #[doc(hidden)]
 pub use self::driver::{ListedRequest, Miss, RequestFault, RequestFinder};

@@ -1,5 +1,6 @@
 //! Writes the run file while the run goes on. Events follow from the commands, so an idle ensemble adds nothing.
 
+use super::cell_notes::{FAULT_LINE, shows_fault};
 use super::format::{Directive, FORMAT, Fingerprint, LAST_INSTANT, Limits, add_to_sum};
 use crate::scenario::ast::{Action, Line};
 use crate::scenario::{Witness, print};
@@ -32,6 +33,7 @@ pub(super) struct Recorder {
     /// Where a reader of the file is.
     written_place: Place,
     checked_steps: u64,
+    awaits_fault: bool,
     has_ended: bool,
 }
 
@@ -47,6 +49,7 @@ impl Recorder {
             reached: Fingerprint::of(world, Mix::new()),
             written_place: Place::default(),
             checked_steps: 0,
+            awaits_fault: false,
             has_ended: false,
         };
         recorder.write(&Directive::Format(FORMAT).to_string());
@@ -85,6 +88,10 @@ impl Recorder {
         if self.make_room(now, 0) {
             self.write_place();
         }
+    }
+
+    pub(super) const fn await_fault(&mut self) {
+        self.awaits_fault = true;
     }
 
     pub(super) fn finish(&mut self, now: Instant) {
@@ -173,5 +180,10 @@ impl Witness for Recorder {
             _ => self.place.1 += 1,
         }
         self.reached = Fingerprint::of(timeline.world(), self.sum);
+        if self.awaits_fault && shows_fault(step) && self.make_room(step.at, FAULT_LINE.len()) {
+            self.awaits_fault = false;
+            self.write_place();
+            self.write(FAULT_LINE);
+        }
     }
 }

@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use super::cell_notes::{CellVerdict, FAULT_LINE};
 use super::format::{
     Directive, Ending, FORMAT, Fingerprint, RUN_BYTES_MAX, RUN_STEPS_MAX, add_to_sum,
 };
@@ -16,7 +17,7 @@ use zablab_sim::history::{Keep, Timeline};
 use zablab_sim::protocol::Profile;
 use zablab_sim::world::Command;
 use zablab_sim::world::outside::OutsideAction;
-use zablab_store::base::{Mix, Text};
+use zablab_store::base::{Instant, Mix, Text};
 use zablab_store::tree::TreeRules;
 
 /// Why [`RunReplay::advance`] has returned.
@@ -46,6 +47,8 @@ pub struct RunReplay {
     parser: LineParser,
     runner: Option<Runner>,
     connect: Option<String>,
+    verdict: Option<CellVerdict>,
+    fault: Option<(u64, Instant)>,
     departure: Option<ScriptError>,
     edit: Option<ScriptError>,
     end: Option<ReplayProgress>,
@@ -72,6 +75,8 @@ impl RunReplay {
             parser: LineParser::default(),
             runner: None,
             connect: None,
+            verdict: None,
+            fault: None,
             departure: None,
             edit: None,
             end: None,
@@ -161,6 +166,17 @@ impl RunReplay {
         self.connect.as_deref()
     }
 
+    #[doc(hidden)]
+    pub const fn verdict(&self) -> Option<&CellVerdict> {
+        self.verdict.as_ref()
+    }
+
+    /// The number of steps and the time just after the fault of a map's cell has struck.
+    #[doc(hidden)]
+    pub const fn fault(&self) -> Option<(u64, Instant)> {
+        self.fault
+    }
+
     /// Why the replay so far is not the recorded run.
     pub fn difference(&self) -> Option<&ScriptError> {
         self.edit.as_ref().or(self.departure.as_ref())
@@ -213,13 +229,25 @@ impl RunReplay {
         self.check_size(0)?;
         let line = line.trim_start_matches('\u{feff}');
         match (is_remark(line), self.block.bytes()) {
-            (true, 0) => {}
+            (true, 0) => self.read_remark(line.trim()),
             (false, 0) if Directive::is_meant(line) || self.format.is_none() => {
                 self.read_directive(line)?
             }
             _ => self.read_script(line)?,
         }
         Ok(true)
+    }
+
+    fn read_remark(&mut self, line: &str) {
+        if line == FAULT_LINE {
+            self.fault = self.timeline().map(|it| (it.len(), it.now()));
+        } else if self.verdict.is_none()
+            && let Some(verdict) = CellVerdict::parse(line)
+        {
+            self.verdict = Some(verdict);
+            // It was added to a finished recording, which may have been full.
+            self.bytes -= line.len() as u64;
+        }
     }
 
     fn check_size(&self, unread: usize) -> Result<(), ScriptError> {

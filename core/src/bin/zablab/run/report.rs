@@ -2,6 +2,7 @@
 
 use serde::{Serialize, Serializer};
 use zablab_core::check::Verdict;
+use zablab_core::live::{Ending, RunReplay};
 use zablab_core::scenario::Runner;
 use zablab_core::storage::ReadFiles;
 use zablab_core::storage::epochs::EpochFile;
@@ -33,8 +34,32 @@ pub struct RunReport {
 /// How a run file ends, and whether its replay gave the recorded digests.
 #[derive(Debug, Serialize)]
 pub struct RecordingReport {
-    pub end: &'static str,
-    pub verified: bool,
+    end: &'static str,
+    verified: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    verdict: Option<VerdictReport>,
+    #[serde(rename = "faultAtUs", skip_serializing_if = "Option::is_none")]
+    fault_at_us: Option<u64>,
+}
+
+#[derive(Debug, Serialize)]
+struct VerdictReport {
+    holds: bool,
+    sentence: Text,
+}
+
+impl RecordingReport {
+    pub fn of(replay: &RunReplay, ending: Ending) -> Self {
+        Self {
+            end: ending.word(),
+            verified: replay.difference().is_none(),
+            verdict: replay.verdict().map(|verdict| VerdictReport {
+                holds: verdict.holds,
+                sentence: verdict.sentence.clone(),
+            }),
+            fault_at_us: replay.fault().map(|(_, at)| at.0),
+        }
+    }
 }
 
 #[derive(Debug, Serialize)]

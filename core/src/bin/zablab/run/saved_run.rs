@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use zablab_core::base::Instant;
 use zablab_core::history::Keep;
 use zablab_core::live::{Ending, ReplayProgress, RunReplay};
 use zablab_core::scenario::{Problem, ScriptError, Show, Transcript};
@@ -53,11 +54,26 @@ pub fn run(path: &Path, text: String, options: &RunOptions) -> Result<(bool, Run
     for property in runner.unforeseen() {
         eprintln!("{name}: guarantee {} is broken", property.title());
     }
-    report.recording = Some(RecordingReport {
-        end: ending.word(),
-        verified,
-    });
+    if !options.json {
+        print_verdict(&replay)?;
+    }
+    report.recording = Some(RecordingReport::of(&replay, ending));
     Ok(((verified || may_differ) && runner.passed(), report))
+}
+
+/// It comes last, so that the green guarantees of the servers do not pass for the program's result.
+fn print_verdict(replay: &RunReplay) -> Result<(), CliError> {
+    let Some(verdict) = replay.verdict() else {
+        return Ok(());
+    };
+    let sign = if verdict.holds { '✓' } else { '✗' };
+    let mut text = format!("\n{sign} Recorded verdict: {}\n", verdict.sentence.en);
+    if let Some((_, at)) = replay.fault() {
+        // The lines above have whole milliseconds, so this can be searched for.
+        let at = Instant(at.0 - at.0 % 1_000);
+        text += &format!("  The fault strikes at {at} s.\n");
+    }
+    output::print(&text)
 }
 
 fn play(

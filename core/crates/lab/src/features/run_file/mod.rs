@@ -40,6 +40,9 @@ pub enum RunFileInput {
     Seek(u64),
     /// The ensemble has not performed a line, for this reason.
     Refused(Text),
+    /// The reader returns to the fault of a map's cell.
+    #[doc(hidden)]
+    Fault,
 }
 
 #[derive(Clone, Debug)]
@@ -135,6 +138,7 @@ impl RunFile {
             RunFileInput::Refused(why) => player.status.say(NoticeKind::Refused, why),
             _ if !self.is_shown() => {}
             RunFileInput::Now => recording::go_to_now(player),
+            RunFileInput::Fault => self.go_to_fault_or_end(player),
             RunFileInput::Seek(offset) => recording::seek(player, offset),
         }
         player.status.mark_changed();
@@ -189,7 +193,7 @@ impl RunFile {
         })
     }
 
-    /// Replays what has come so far, and then shows its end.
+    /// Replays what has come so far, and then shows its fault or else its end.
     fn load(&mut self, player: &mut Player, steps: u64) {
         player.status.mark_changed();
         self.progress = self.replay.advance(steps, &mut self.index);
@@ -219,7 +223,14 @@ impl RunFile {
         self.report_to(&mut own);
         self.behind = Some(player.clone());
         player.return_to(own);
-        recording::go_to_now(player);
+        self.go_to_fault_or_end(player);
+    }
+
+    fn go_to_fault_or_end(&self, player: &mut Player) {
+        match self.replay.fault() {
+            Some((steps, _)) => recording::go_to_step(player, steps),
+            None => recording::go_to_now(player),
+        }
     }
 
     fn extend(&mut self, player: &mut Player, steps: u64) {

@@ -1,6 +1,6 @@
 //! The texts and the state of the controls while a run file is open.
 
-use zablab_script::live::{Ending, ReplayProgress};
+use zablab_script::live::{CellVerdict, Ending, ReplayProgress};
 use zablab_script::scenario::ScriptError;
 use zablab_store::base::Text;
 
@@ -59,6 +59,11 @@ pub struct RunFileView {
     pub length: u64,
     /// How far the picture is behind the ensemble or the end of the file. Empty below a second.
     pub behind: Text,
+    #[doc(hidden)]
+    pub verdict: Option<CellVerdict>,
+    /// The `offset` at which the fault of a map's cell strikes.
+    #[doc(hidden)]
+    pub fault: Option<u64>,
 }
 
 impl RunFile {
@@ -94,6 +99,11 @@ impl RunFile {
         view.has_next = player.has_recorded_move(Direction::Forward);
         view.offset = file.passages.offset_of(file.shown, player.run.at());
         view.length = file.passages.length();
+        view.verdict = self.replay.verdict().cloned();
+        if let Some((steps, _)) = self.replay.fault() {
+            let passage = file.passages.reaching(steps);
+            view.fault = Some(file.passages.offset_of(passage, steps));
+        }
         view.behind = match seconds_behind(player) {
             0 => Text::default(),
             seconds if file.is_live => text!("{seconds} s behind", "落后 {seconds} 秒"; seconds),

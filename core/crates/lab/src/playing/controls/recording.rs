@@ -42,6 +42,17 @@ pub(crate) fn seek(player: &mut Player, offset: u64) {
     show_still(player, number, steps);
 }
 
+/// Shows the move that tells of the last of these steps.
+pub(crate) fn go_to_step(player: &mut Player, steps: u64) {
+    player.pause();
+    let passage = state(player).passages.reaching(steps);
+    show_still(player, passage, steps);
+    let last = steps.saturating_sub(1);
+    if let Some(number) = player.staging().and_then(|it| it.move_telling(last)) {
+        show_move(player, number, false);
+    }
+}
+
 /// At the end of a finished recording, playback begins again.
 pub(super) fn play(player: &mut Player) {
     if !state(player).is_live && !player.has_recorded_move(Direction::Forward) {

@@ -86,6 +86,12 @@ impl Passages {
         self.all.get(number).map_or(0, offset)
     }
 
+    /// The number of the passage that has the step before this position.
+    pub(crate) fn reaching(&self, steps: u64) -> usize {
+        let begun = self.all.partition_point(|it| it.steps.start < steps);
+        begun.saturating_sub(1)
+    }
+
     /// The inverse of [`Self::offset_of`].
     pub(crate) fn at_offset(&self, offset: u64) -> (usize, u64) {
         let number = self

@@ -213,6 +213,12 @@ impl Staging {
             .min(all.len() - 1)
     }
 
+    /// The move whose sentence is about this step. Moves regroup steps, so an earlier one may
+    /// already reach beyond it.
+    pub(crate) fn move_telling(&self, step: u64) -> Option<usize> {
+        self.turns.telling(step)
+    }
+
     /// Whether the present move only says that time passes.
     pub(crate) fn is_quiet(&self) -> bool {
         self.turns.is_quiet(self.at)

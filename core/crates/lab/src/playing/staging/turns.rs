@@ -212,6 +212,13 @@ impl Turns {
         shown.last().is_none_or(|it| it.told.is_empty())
     }
 
+    pub(super) fn telling(&self, step: u64) -> Option<usize> {
+        self.all.iter().rposition(|turn| {
+            let shown = self.stage.moves()[..turn.moves.0].last();
+            shown.is_some_and(|it| it.told.iter().any(|told| told.0 == step))
+        })
+    }
+
     /// The single turn of a [`Stage::live`].
     pub(super) fn of_moment(input: &mut StageInput, stage: Stage) -> Self {
         let span = stage.span();
