@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_core::base::{Duration, ServerId};
 use zablab_core::history::Keep;
 use zablab_core::live::{
-    Answer, Ending, Limits, Live, Output, ReplayProgress, RequestFault, RunReplay,
+    Answer, Ending, Limits, ListedRequest, Live, Output, ReplayProgress, RequestFault,
+    RequestFinder, RunReplay,
 };
 use zablab_core::scenario::{Images, parse};
 
@@ -138,7 +139,16 @@ pub fn sample_file() -> String {
 /// The file of a run in which a fault strikes the write that raises a binary counter from 1 to 2.
 pub fn cell_file(fault: RequestFault, seed: u8) -> String {
     let mut rig = Rig::new(&format!("ensemble seed={seed}"));
-    rig.live.list_requests(Some((fault, 2)));
+    let write = ListedRequest {
+        nth: 3,
+        client: "c1".to_owned(),
+        operation: "setData",
+        path: Some("/n".to_owned()),
+        is_write: true,
+        owners: Vec::new(),
+    };
+    rig.live
+        .list_requests(Some((fault, RequestFinder::new(&[write], 0))));
     let socket = rig.connect(seed % 3 + 1);
     for frame in [
         frames::create(1, "/n", &1_u64.to_be_bytes()),

@@ -125,7 +125,10 @@ fn each_failure_keeps_its_files_and_can_be_repeated_alone() {
     assert!(folder.read("map.svg").contains("Fails: 8"));
     assert_eq!(all(&map, "runFile").len(), 8);
     for (run_file, output) in all(&map, "runFile").into_iter().zip(all(&map, "output")) {
-        ended(folder.zablab("run").arg(run_file), 0);
+        let replay = text(&ended(folder.zablab("run").arg(run_file), 0).stdout);
+        for part in ["✗ Recorded verdict", "fails. At create /", "fault strikes"] {
+            assert!(replay.contains(part), "{replay}");
+        }
         assert!(folder.read(output).contains("sending both"));
     }
     let alone = text(&folder.explore("--cell reply-lost:2", "pipelines", 1).stdout);

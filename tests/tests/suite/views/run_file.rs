@@ -376,15 +376,16 @@ fn without_an_ensemble_the_page_says_what_to_do() {
 
 #[test]
 fn a_cell_opens_where_its_fault_strikes_and_both_layouts_lead_back_there() {
-    let repair_after = Duration::from_ms(500);
+    let (repair_after, fsync) = (Duration::from_ms(500), Duration::from_s(1));
     for (fault, words) in [
         (RequestFault::Lose(Leg::Request), "cannot know"),
         (RequestFault::Lose(Leg::Reply), "cannot know"),
+        (RequestFault::CommitLate { fsync }, "cannot know"),
         (RequestFault::KillLeader { repair_after }, "dies"),
         (RequestFault::Expire, "expire"),
     ] {
         for seed in 0..12 {
-            let mut lab = opened(&cell_file(fault, seed));
+            let mut lab = opened(&cell_file(fault.clone(), seed));
             let first = view(&lab);
             assert!(first.fault.is_some_and(|it| it.abs_diff(first.offset) < 10));
             assert!(first.has_next && !first.is_playing && first.warnings.is_empty());

@@ -90,6 +90,7 @@ impl Recorder {
         }
     }
 
+    /// Lets the file point at the next crash, expiry, or request with an unknown result.
     pub(super) const fn await_fault(&mut self) {
         self.awaits_fault = true;
     }

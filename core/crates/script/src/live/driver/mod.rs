@@ -173,11 +173,6 @@ impl Live {
         self.recorder.take()
     }
 
-    /// Lets the run file point at the next crash, expiry, or request with an unknown result.
-    pub(super) const fn mark_fault(&mut self) {
-        self.recorder.await_fault();
-    }
-
     /// Writes the last line of the run file, unless the limit has ended it before.
     pub fn finish(&mut self) {
         self.recorder.finish(self.now());

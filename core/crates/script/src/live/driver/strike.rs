@@ -220,6 +220,7 @@ impl Live {
 
     /// If a command is refused, its effect never shows, so the fault counts as missed.
     fn begin_fault(&mut self, fault: RequestFault, held: Held) {
+        self.recorder.await_fault();
         let delay = AimedEffect::Late(Leg::Request, REQUEST_DELAY);
         match fault {
             RequestFault::Lose(leg) => self.release_into(AimedEffect::Lose(leg), leg, held),

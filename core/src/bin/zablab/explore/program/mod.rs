@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use rayon::prelude::*;
 use zablab_core::base::{self, Lang, Text};
-use zablab_core::live::{Live, Miss, RequestFinder};
+use zablab_core::live::{Live, Miss, RequestFinder, add_verdict};
 use zablab_core::text;
 
 use self::cell::{Cell, Verdict, is_spare_poll};
@@ -185,7 +185,7 @@ impl Mapper<'_> {
         let bar = progress_bar("runs", places.len());
         bar.tick();
         let play = |place: &Place| self.run_with_fault(place, first, timeout);
-        let judge = |place: &Place, run: Run| -> Result<Option<Cell>, CliError> {
+        let judge = |place: &Place, mut run: Run| -> Result<Option<Cell>, CliError> {
             bar.inc(1);
             if options.cell.is_none() && is_spare_poll(place, &run, &first.requests) {
                 return Ok(None);
@@ -199,6 +199,8 @@ impl Mapper<'_> {
                 );
             }
             if cell.verdict != Verdict::Holds || options.cell.is_some() {
+                let sentence = Text::joined([cell.heading(), cell.sentence.clone()], ". ", "。");
+                add_verdict(&mut run.run_file, &sentence, cell.verdict == Verdict::Holds);
                 cell.kept = Some(self.keeper.keep(&place.key().replace(':', "-"), &run)?);
             }
             Ok(Some(cell))
