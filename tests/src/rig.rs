@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_core::base::{Duration, ServerId};
 use zablab_core::history::Keep;
 use zablab_core::live::{
-    Answer, Ending, Limits, ListedRequest, Live, Output, ReplayProgress, RequestFault,
-    RequestFinder, RunReplay,
+    Answer, Baseline, Ending, Limits, ListedRequest, Live, Output, ReplayProgress, RequestFault,
+    RunReplay,
 };
 use zablab_core::scenario::{Images, parse};
 
@@ -147,8 +147,8 @@ pub fn cell_file(fault: RequestFault, seed: u8) -> String {
         is_write: true,
         owners: Vec::new(),
     };
-    rig.live
-        .list_requests(Some((fault, RequestFinder::new(&[write], 0))));
+    let baseline = Baseline::new(vec![write.clone()], vec![write]);
+    rig.live.list_requests(Some((fault, baseline.finder(0))));
     let socket = rig.connect(seed % 3 + 1);
     for frame in [
         frames::create(1, "/n", &1_u64.to_be_bytes()),

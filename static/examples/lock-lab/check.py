@@ -21,11 +21,12 @@ class Client(KazooClient):
 
     race: Callable[[], None] | None = None
 
-    def create(self, *args: Any, **options: Any) -> Any:
-        try:
-            return super().create(*args, **options)
-        finally:
+    def create_async(self, *args: Any, **options: Any) -> Any:
+        result = super().create_async(*args, **options)
+        if self.race:
+            result.wait()
             self.run_race()
+        return result
 
     def run_race(self) -> None:
         race, self.race = self.race, None
@@ -64,7 +65,7 @@ print("Both ask for it at once.")
 granted: list[bool] = []
 zk.race = lambda: granted.append(rival.acquire(timeout=0.05))
 granted.append(holder.acquire(timeout=0.05))
-# A lock may make its znode with another call than `create`.
+# If the lock makes its znode in a transaction, the rival has not had its turn yet.
 zk.run_race()
 assert not all(granted), "two clients hold the lock"
 release_both()

@@ -1,6 +1,6 @@
 """Two locks that differ only in what they do when the reply to their create is lost.
 
-They are for teaching. In an application, use `KazooClient.Lock`.
+They are for teaching. In an application, use a library's lock, and map that too.
 """
 import threading
 import uuid

@@ -1,4 +1,6 @@
 """Solutions that students might hand in for the lock lab. The tests append this to its locks.py."""
+import random
+import string
 import time
 
 
@@ -92,6 +94,9 @@ class ByData(NaiveLock):
 
 class StartsOver(Syncs):
     """Right: it deletes the znode that it may have made, and joins the queue again."""
+
+    def prefix(self) -> str:
+        return "".join(random.choices(string.ascii_letters, k=16))
 
     def find(self, prefix: str) -> list[str]:
         for name in super().find(prefix):

@@ -2,7 +2,7 @@
 //! sockets receive and what the servers store, and not the driver's own account.
 
 use zablab_core::base::{Duration, ServerId};
-use zablab_core::live::{ListedRequest, Miss, RequestFault, RequestFinder};
+use zablab_core::live::{Baseline, ListedRequest, Miss, RequestFault};
 use zablab_core::world::aim::Leg;
 use zablab_tests::rig::Rig;
 use zablab_tests::{Extent, frames, sweep};
@@ -28,9 +28,22 @@ fn listed(list: &'static str) -> Vec<ListedRequest> {
     (1..).zip(list.split(", ")).map(request).collect()
 }
 
+/// Looks for the last request of the first run in the third.
+fn find_last(runs: [&'static str; 3], allows_new_sender: bool) -> Option<usize> {
+    let [first, second, later] = runs.map(listed);
+    let last = first.len() - 1;
+    let mut finder = Baseline::new(first, second).finder(last);
+    finder.allows_new_sender = allows_new_sender;
+    later.iter().position(|request| finder.finds(request))
+}
+
 fn armed(seed: u64, fault: RequestFault, request: &'static str) -> Rig {
-    let mut rig = Rig::new(&format!("ensemble seed={seed}\nuntil quiet"));
-    let finder = RequestFinder::new(&listed(request), 0);
+    armed_in(&format!("seed={seed}"), fault, request)
+}
+
+fn armed_in(settings: &str, fault: RequestFault, request: &'static str) -> Rig {
+    let mut rig = Rig::new(&format!("ensemble {settings}\nuntil quiet"));
+    let finder = Baseline::new(listed(request), listed(request)).finder(0);
     rig.live.list_requests(Some((fault, finder)));
     rig
 }
@@ -48,7 +61,6 @@ fn is_stored(rig: &Rig, path: &str) -> bool {
 
 #[test]
 fn a_request_is_found_by_client_operation_path_and_occurrence() {
-    // The last request of the first list is wanted.
     for (first, later, found) in [
         (
             "c1 ls /a, c1 create /b",
@@ -76,13 +88,37 @@ fn a_request_is_found_by_client_operation_path_and_occurrence() {
         ("c1 ls /read-01", "c1 ls /write-01, c1 ls /read/01", None),
         ("c1 ls /任务-1", "c1 ls /结果-1", None),
     ] {
-        let requests = listed(first);
-        let mut finder = RequestFinder::new(&requests, requests.len() - 1);
-        let index = listed(later)
-            .iter()
-            .position(|request| finder.finds(request));
-        assert_eq!(index, found, "{first} in {later}");
+        assert_eq!(
+            find_last([first, first, later], false),
+            found,
+            "{first} in {later}"
+        );
     }
+}
+
+#[test]
+fn a_word_is_generated_only_if_each_run_has_another() {
+    for (later, found) in [
+        ("c1 ls /w-zq", Some(0)),
+        ("c1 ls /w-yq", None),
+        ("c1 ls /v-zq", None),
+    ] {
+        assert_eq!(
+            find_last(["c1 ls /w-xq", "c1 ls /w-yq", later], false),
+            found,
+            "{later}"
+        );
+    }
+}
+
+#[test]
+fn only_a_client_that_is_new_to_a_request_can_take_it_over() {
+    let first = "c2 ls /a, c1 ls /a";
+    let runs = [first, first, "c2 ls /a, c3 ls /a"];
+    assert_eq!(
+        [find_last(runs, false), find_last(runs, true)],
+        [None, Some(1)]
+    );
 }
 
 sweep!(earlier_requests_are_answered_and_the_struck_one_never_is);
@@ -152,6 +188,27 @@ fn a_client_that_reconnects_in_time_misses_its_own_late_write(extent: Extent) {
             assert_eq!(rig.live.struck_request(), struck, "seed {seed}");
             rig.saved();
         }
+    }
+}
+
+/// ZooKeeper 3.8.0 does the same when its fsync is slowed down.
+#[test]
+fn on_its_old_server_or_the_leader_a_read_waits_for_the_late_write() {
+    for (settings, old, new) in [("", 1, 1), ("", 1, 3), ("", 3, 3), ("servers=1", 1, 1)] {
+        let mut rig = armed_in(settings, COMMIT_LATE, "c1 create /a");
+        let mut socket = rig.connect(old);
+        let resume = frames::resume(&rig.sent[&socket][0]);
+        rig.live.received(socket, &frames::create(1, "/a", b""));
+        rig.pass(100);
+        while rig.closed.contains(&socket) {
+            socket = rig.open(new, &resume);
+            rig.pass(50);
+        }
+        rig.live.received(socket, &frames::get(2, "/a"));
+        rig.pass(1500);
+        assert_eq!(codes(&rig, socket), [0], "{settings} from {old} to {new}");
+        assert_eq!(rig.live.struck_request(), Ok(0));
+        rig.saved();
     }
 }
 

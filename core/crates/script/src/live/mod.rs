@@ -16,7 +16,7 @@ mod set_up;
 pub use self::cell_notes::{CellVerdict, add_verdict};
 pub use self::driver::{Answer, Live, Output, RunStatus};
 #[doc(hidden)]
-pub use self::driver::{ListedRequest, Miss, RequestFault, RequestFinder};
+pub use self::driver::{Baseline, ListedRequest, Miss, RequestFault, RequestFinder};
 pub use self::format::{Ending, Limits, RUN_BYTES_MAX, RUN_STEPS_MAX, has_last_line};
 pub use self::replay::{ReplayProgress, RunReplay};
 pub use self::set_up::{default_set_up, names_delays};

@@ -53,7 +53,7 @@ pub enum CliVerb {
     /// Serve real ZooKeeper clients from a simulated ensemble, and inject faults
     Live(LiveOptions),
     /// Inject a fault at every moment of a script or your own program, and map the outcomes
-    Explore(ExploreOptions),
+    Explore(Box<ExploreOptions>),
     /// Draw a moment, a sequence chart or an animation as SVG
     Figure(FigureOptions),
     /// Find the smallest script that still fails

@@ -8,53 +8,80 @@ use std::collections::BTreeSet;
 use super::Live;
 use super::strike::{Miss, Phase, Target};
 use zablab_sim::protocol::framing::ConnectRequest;
+use zablab_sim::protocol::zab::{Packet, Peer};
 use zablab_sim::protocol::{Effect, Switch};
-use zablab_sim::world::{ClientState, Command, Outcome, Range, Step, World};
-use zablab_store::base::{Duration, ServerId};
-use zablab_store::model::Zxid;
+use zablab_sim::world::{ClientState, Command, Outcome, Payload, Range, Step, World};
+use zablab_store::base::{Duration, Instant, ServerId};
+use zablab_store::model::{Record, Zxid};
+
+/// This is what the default ensemble allows.
+const STANDALONE_DELAY_MAX: Duration = Duration::from_s(9);
 
 #[derive(Clone, Debug)]
 pub(super) struct LateCommit {
     target: Target,
-    /// The client's old server and the leader know of the write, and let the session's reads wait
-    /// for it. Each turns the client away once, so that it goes where it can miss its own write.
+    sent: Instant,
+    zxid: Zxid,
+    /// The write has passed through the client's old server and the leader. In ZooKeeper, these
+    /// let the session's later requests wait for it, even on a new connection.
+    informed: BTreeSet<ServerId>,
+    /// Each of them turns the client away once, so that it goes where it can miss its own write.
     to_avoid: BTreeSet<ServerId>,
+    /// The client's socket, if it has come to one of them anyway. The engine queues requests by
+    /// connection, so they have to wait here.
+    waiting: Option<(u64, ServerId)>,
     progress: Progress,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Progress {
     Sent,
-    Proposed(Zxid),
-    Disconnected(Zxid),
+    Proposed,
+    Disconnected,
     Reconnected,
     /// The write is committed, and the client is still away. It need never come back.
     Committed,
     ReconnectedTooLate,
 }
 
+/// A standalone server sends no PROPOSAL, and a leader appends only when its disk is free.
+fn proposed(outcome: &Outcome) -> Option<&Record> {
+    match outcome {
+        Outcome::Effect(Effect::Append { record, .. }) => Some(record),
+        Outcome::Sent(message)
+            if let Payload::Peer(Packet::Proposal(record)) = &message.payload =>
+        {
+            Some(record)
+        }
+        _ => None,
+    }
+}
+
 impl LateCommit {
+    pub(super) fn holds(&self, socket: u64) -> bool {
+        self.waiting.is_some_and(|(held, _)| held == socket)
+    }
+
     pub(super) fn observe(&mut self, step: &Step, world: &World) {
         let client = self.target.client(world);
         for outcome in &step.outcomes {
-            self.progress = match (self.progress, outcome) {
-                (Progress::Sent, Outcome::Effect(Effect::Append { record, .. }))
-                    if record.txn.header.request() == (client.session, self.target.cxid) =>
-                {
-                    Progress::Proposed(record.zxid())
-                }
-                (Progress::Disconnected(late), Outcome::Effect(Effect::Commit(zxid)))
-                    if *zxid == late =>
-                {
-                    Progress::Committed
-                }
-                (progress, _) => progress,
-            };
+            if self.progress == Progress::Sent
+                && let Some(record) = proposed(outcome)
+                && record.txn.header.request() == (client.session, self.target.cxid)
+                && self.target.is_connected(world)
+            {
+                (self.progress, self.zxid) = (Progress::Proposed, record.zxid());
+            }
+            if self.progress == Progress::Disconnected
+                && matches!(outcome, Outcome::Effect(Effect::Commit(zxid)) if *zxid == self.zxid)
+            {
+                self.progress = Progress::Committed;
+            }
         }
         let is_back = client.state == ClientState::Connected
             && client.connection() != Some(self.target.connection);
         self.progress = match self.progress {
-            Progress::Disconnected(_) if is_back => Progress::Reconnected,
+            Progress::Disconnected if is_back => Progress::Reconnected,
             Progress::Committed if is_back => Progress::ReconnectedTooLate,
             progress => progress,
         };
@@ -62,9 +89,9 @@ impl LateCommit {
 
     pub(super) const fn miss(&self) -> Option<Miss> {
         match self.progress {
-            Progress::Sent | Progress::Proposed(_) => Some(Miss::NoEffect),
+            Progress::Sent | Progress::Proposed => Some(Miss::NoEffect),
             Progress::ReconnectedTooLate => Some(Miss::ReconnectedTooLate),
-            Progress::Disconnected(_) | Progress::Reconnected | Progress::Committed => None,
+            Progress::Disconnected | Progress::Reconnected | Progress::Committed => None,
         }
     }
 }
@@ -78,6 +105,10 @@ impl Live {
         if !config.force_sync || !config.switches.on(Switch::FsyncBeforeAck) {
             return Duration::ZERO;
         }
+        let mut peers = self.world().hosts().iter().flat_map(|host| &host.process);
+        if peers.all(Peer::is_standalone) {
+            return STANDALONE_DELAY_MAX;
+        }
         let sync_limit = config.tick.times(u64::from(config.sync_limit));
         sync_limit.times(9).divided_by(10)
     }
@@ -90,36 +121,67 @@ impl Live {
         let fsync = Range { lo: time, hi: time };
         self.perform(Command::Delays { latency, fsync })
             .expect("this command is never refused");
-        let mut to_avoid = BTreeSet::from([target.server]);
-        to_avoid.extend(self.runner.leader());
+        let mut informed = BTreeSet::from([target.server]);
+        informed.extend(self.runner.leader());
         let mut running = self.world().hosts().iter().filter(|host| host.is_up());
-        if running.all(|host| to_avoid.contains(&host.id)) {
-            to_avoid.clear();
-        }
+        let to_avoid = match running.all(|host| informed.contains(&host.id)) {
+            true => BTreeSet::new(),
+            false => informed.clone(),
+        };
         LateCommit {
             target,
+            sent: self.now(),
+            zxid: Zxid::ZERO,
+            informed,
             to_avoid,
+            waiting: None,
             progress: Progress::Sent,
         }
     }
 
-    /// Breaks the connection once the write is proposed. Any earlier, the write could be lost.
-    pub(super) fn drop_late_writer(&mut self) {
-        if let Phase::Committing(commit) = &mut self.strike.phase
-            && let Progress::Proposed(zxid) = commit.progress
+    pub(super) fn continue_late_commit(&mut self) {
+        let (Phase::Committing(commit), world) = (&mut self.strike.phase, self.runner.world())
+        else {
+            return;
+        };
+        if let Some((socket, server)) = commit.waiting
+            && let Some(peer) = &world.host(server).process
+            && peer.db().last_zxid >= commit.zxid
         {
-            commit.progress = Progress::Disconnected(zxid);
-            let client = commit.target.client(self.runner.world()).name.clone();
+            commit.waiting = None;
+            self.sockets.read_again(socket);
+        }
+        // If the connection broke any earlier, the write could be lost with it.
+        if commit.progress == Progress::Proposed {
+            commit.progress = Progress::Disconnected;
+            let client = commit.target.client(world).name.clone();
             self.perform(Command::Drop { client }).ok();
         }
     }
 
-    pub(super) fn turns_away(&mut self, server: ServerId, request: &ConnectRequest) -> bool {
-        let Phase::Committing(commit) = &mut self.strike.phase else {
-            return false;
+    /// Returns false if the socket of this handshake is to be closed.
+    pub(super) fn admit_late_writer(
+        &mut self,
+        socket: u64,
+        server: ServerId,
+        request: &ConnectRequest,
+    ) -> bool {
+        let (Phase::Committing(commit), world) = (&mut self.strike.phase, self.runner.world())
+        else {
+            return true;
         };
-        matches!(commit.progress, Progress::Disconnected(_))
-            && request.resumed() == Some(commit.target.client(self.runner.world()).session)
-            && commit.to_avoid.remove(&server)
+        let client = commit.target.client(world);
+        if request.resumed() != Some(client.session) || !commit.informed.contains(&server) {
+            return true;
+        }
+        // A further attempt must not cost the session, which would be a second fault.
+        let away_ms = world.now().since(commit.sent).as_ms();
+        let has_time = 3 * away_ms < u64::from(client.timeout_ms.unsigned_abs());
+        if commit.progress == Progress::Disconnected && has_time && commit.to_avoid.remove(&server)
+        {
+            return false;
+        }
+        commit.waiting = Some((socket, server));
+        true
     }
 }

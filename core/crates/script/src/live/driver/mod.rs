@@ -1,5 +1,6 @@
 //! The driver of a live run: it advances the world to the caller's time, and lets sockets and typed lines act between steps.
 
+mod baseline;
 mod late_commit;
 mod notices;
 mod purging;
@@ -12,9 +13,10 @@ mod warnings;
 
 use std::sync::Arc;
 
+pub use self::baseline::{Baseline, RequestFinder};
 use self::notices::Notices;
 use self::purging::Purging;
-pub use self::requests::{ListedRequest, RequestFinder};
+pub use self::requests::ListedRequest;
 use self::sockets::Sockets;
 pub use self::status::RunStatus;
 use self::strike::Strike;

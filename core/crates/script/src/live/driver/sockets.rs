@@ -315,7 +315,7 @@ impl Live {
     }
 
     fn connect(&mut self, socket: u64, server: ServerId, handshake: Handshake) -> Result<(), Text> {
-        if self.turns_away(server, &handshake.request) {
+        if !self.admit_late_writer(socket, server, &handshake.request) {
             self.sockets.close(socket, &mut self.outputs);
             return Ok(());
         }

@@ -6,8 +6,9 @@
 use std::sync::Arc;
 
 use super::Live;
+use super::baseline::RequestFinder;
 use super::late_commit::LateCommit;
-use super::requests::{ListedRequest, RequestFinder, Requests, owns_ephemeral};
+use super::requests::{ListedRequest, Requests, owns_ephemeral};
 use crate::scenario::Problem;
 use zablab_sim::protocol::{ClientPacket, ServerPacket};
 use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg};
@@ -82,7 +83,7 @@ impl Target {
         &world.clients()[usize::from(self.client.0)]
     }
 
-    fn is_connected(self, world: &World) -> bool {
+    pub(super) fn is_connected(self, world: &World) -> bool {
         self.client(world).connection() == Some(self.connection)
     }
 
@@ -114,10 +115,13 @@ impl Strike {
     }
 
     pub(super) fn holds(&self, socket: u64) -> bool {
-        matches!(
-            &self.phase,
-            Phase::AwaitingReplies(_, held) | Phase::AwaitingExpiry(_, held) if held.socket == socket
-        )
+        match &self.phase {
+            Phase::AwaitingReplies(_, held) | Phase::AwaitingExpiry(_, held) => {
+                held.socket == socket
+            }
+            Phase::Committing(commit) => commit.holds(socket),
+            _ => false,
+        }
     }
 
     pub(super) fn observe(&mut self, step: &Step, world: &World) {
@@ -207,7 +211,7 @@ impl Live {
             }
             phase => self.strike.phase = phase,
         }
-        self.drop_late_writer();
+        self.continue_late_commit();
     }
 
     pub(super) fn repair_strike(&mut self) {
@@ -246,7 +250,9 @@ impl Live {
             }
             RequestFault::ExpireOwner(client) => {
                 let owner = self.world().client_named(&client);
-                let owner = owner.filter(|owner| owns_ephemeral(owner, self.world()));
+                let owner = owner.filter(|owner| {
+                    owner.id != held.target.client && owns_ephemeral(owner, self.world())
+                });
                 if let Some(session) = owner.map(|owner| owner.session)
                     && self.perform(Command::Expire { client }).is_ok()
                 {

@@ -1,10 +1,10 @@
 //! Judges a run with a fault.
 
-use std::collections::VecDeque;
+use std::sync::Arc;
 
 use zablab_core::base::Text;
 use zablab_core::lab::explore::Outcome;
-use zablab_core::live::{ListedRequest, Miss, RequestFinder};
+use zablab_core::live::{Baseline, ListedRequest, Miss};
 use zablab_core::text;
 
 use super::child::Exit;
@@ -64,7 +64,7 @@ pub struct Cell {
 }
 
 impl Cell {
-    pub fn of(place: &Place, run: &Run, first: &[ListedRequest]) -> Self {
+    pub fn of(place: &Place, run: &Run, baseline: &Baseline) -> Self {
         let verdict = match run.ended.exit {
             _ if run.struck.is_err() => Verdict::Missed,
             _ if run.ended.is_success() => Verdict::Holds,
@@ -72,16 +72,14 @@ impl Cell {
             Exit::Status(_) => Verdict::Fails,
         };
         let (nth, exit) = (place.nth, run.ended.text());
-        let request = described(
-            run.struck
-                .map_or(&first[place.index], |index| &run.requests[index]),
-        );
+        let wanted = &baseline.first[place.index];
+        let request = described(run.struck.map_or(wanted, |index| &run.requests[index]));
         let sentence = match run.struck {
             Ok(_) => {
                 text!("At {request}, {fault}, and {exit}.", "执行 {request} 时，{fault}，{exit}。"; request, fault = place.row.clause(), exit)
             }
             Err(Miss::NoRequest) => {
-                text!("Request {nth} never comes, so no fault strikes, and {exit}.", "第 {nth} 个请求始终没有出现，故障未触发，{exit}。"; nth, exit)
+                text!("Request {nth}, {request}, never comes, so no fault strikes, and {exit}.", "第 {nth} 个请求（{request}）始终没有出现，故障未触发，{exit}。"; nth, request, exit)
             }
             Err(Miss::NoEffect) => {
                 text!("At {request}, the fault finds nothing to strike, and {exit}.", "执行 {request} 时，故障未能触发，{exit}。"; request, exit)
@@ -97,7 +95,7 @@ impl Cell {
             exit: run.ended.exit,
             sentence,
             last_lines: run.ended.output.last_lines(),
-            difference: difference(place, run, first),
+            difference: difference(place, run, baseline),
             kept: None,
         }
     }
@@ -111,40 +109,51 @@ impl Cell {
     }
 }
 
-/// Whether the request repeats a read, which this run needed less often to succeed. The program
-/// then polls, and the cells of the earlier reads test that code.
-pub fn is_spare_poll(place: &Place, run: &Run, first: &[ListedRequest]) -> bool {
-    let wanted = &first[place.index];
-    let is_same = |request: &ListedRequest| request.path == wanted.path && request.is_like(wanted);
-    let came_again = |index| {
-        let mut finder = RequestFinder::new(first, index);
-        run.requests.iter().any(|request| finder.finds(request))
-    };
-    run.struck == Err(Miss::NoRequest)
-        && run.ended.is_success()
-        && !wanted.is_write
-        && first[..place.index]
-            .iter()
-            .position(is_same)
-            .is_some_and(came_again)
+/// Why a cell stays blank. Its fault has missed, but a right program cannot help that.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Blank {
+    /// The run needed fewer repetitions of a read. The cells of the earlier ones test that code.
+    SparePoll,
+    SlowReconnect,
+}
+
+impl Blank {
+    pub fn of(place: &Place, run: &Run, baseline: &Arc<Baseline>) -> Option<Self> {
+        let wanted = &baseline.first[place.index];
+        let earliest = baseline.first[..place.index].iter().position(|request| {
+            (&request.client, request.operation, &request.path)
+                == (&wanted.client, wanted.operation, &wanted.path)
+        });
+        let came_again = |index| {
+            let mut finder = baseline.finder(index);
+            run.requests.iter().any(|request| finder.finds(request))
+        };
+        match run.struck.err().filter(|_| run.ended.is_success())? {
+            Miss::NoRequest if !wanted.is_write && earliest.is_some_and(came_again) => {
+                Some(Self::SparePoll)
+            }
+            Miss::ReconnectedTooLate => Some(Self::SlowReconnect),
+            _ => None,
+        }
+    }
 }
 
 /// Another order does no harm, but a request that the first run lacks has no cell. Those after
 /// the fault do not count, because a program should react to it.
-fn difference(place: &Place, run: &Run, first: &[ListedRequest]) -> Option<Text> {
+fn difference(place: &Place, run: &Run, baseline: &Baseline) -> Option<Text> {
     if run.struck == Err(Miss::NoRequest) {
-        let expected = &first[place.index];
+        let expected = &baseline.first[place.index];
         return Some(text!(
             "request {nth} is missing, which was {request} of {client}",
             "第 {nth} 个请求（{client} 的 {request}）没有出现";
             nth = expected.nth, request = described(expected), client = expected.client
         ));
     }
-    let mut unmatched: VecDeque<&ListedRequest> = first.iter().collect();
-    let further = run.requests[..run.struck.ok()?].iter().find(|request| {
-        let index = unmatched.iter().position(|other| other.is_like(request));
-        index.and_then(|index| unmatched.remove(index)).is_none()
-    })?;
+    surplus(&run.requests[..run.struck.ok()?], baseline)
+}
+
+pub fn surplus(requests: &[ListedRequest], baseline: &Baseline) -> Option<Text> {
+    let further = baseline.surplus(requests)?;
     Some(text!(
         "{client} sends {request} more often than in the first run",
         "{client} 发送 {request} 的次数比第一次运行多";

@@ -11,14 +11,15 @@ mod report;
 mod run;
 
 use std::io::{self, Write};
+use std::sync::Arc;
 use std::time::Duration;
 
 use rayon::prelude::*;
 use zablab_core::base::{self, Lang, Text};
-use zablab_core::live::{Live, Miss, RequestFinder, add_verdict};
+use zablab_core::live::{Baseline, Live, Miss, add_verdict};
 use zablab_core::text;
 
-use self::cell::{Cell, Verdict, is_spare_poll};
+use self::cell::{Blank, Cell, Verdict};
 use self::child::Exit;
 use self::kept::Keeper;
 use self::plan::{COMMIT_DELAY_MIN, Place, RUNS_MAX, Row};
@@ -31,7 +32,7 @@ use crate::output::CliError;
 use crate::output::file::Target;
 
 /// Threads may race differently next time, so a run whose fault has missed is repeated.
-const ATTEMPTS_MAX: u32 = 3;
+const ATTEMPTS_MAX: u32 = 4;
 /// Java's client waits up to a second before each server that it tries.
 const COMMIT_DELAY: base::Duration = base::Duration::from_ms(2500);
 const FIRST_TIMEOUT: Duration = Duration::from_secs(60);
@@ -74,12 +75,20 @@ pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliEr
         let waits = whole_seconds(options.repair_time()) + first.expiry + RECOVERY;
         Duration::from_secs((3 * first.ended.took + waits).as_secs() + 1)
     });
-    let cells = mapper.cells(&places, &first, timeout)?;
+    let second = Run::of(options, mapper.set_up.start()?, None, timeout)?;
+    let baseline = Baseline::new(first.requests, second.requests);
+    let (mut cells, mut blanks) = (Vec::new(), Vec::new());
+    for cell in mapper.cells(&places, &baseline, timeout)? {
+        match cell {
+            Ok(cell) => cells.push(cell),
+            Err(blank) => blanks.push(blank),
+        }
+    }
     let report = Report {
         options,
-        requests: &first.requests,
+        baseline: &baseline,
         cells: &cells,
-        has_spare_polls: cells.len() < places.len(),
+        blanks: &blanks,
         can_delay_commits,
         timeout,
     };
@@ -141,7 +150,7 @@ impl Mapper<'_> {
     fn run_with_fault(
         &self,
         place: &Place,
-        first: &Run,
+        baseline: &Arc<Baseline>,
         timeout: Duration,
     ) -> Result<Run, CliError> {
         let (mut attempts, mut delay) = (0, COMMIT_DELAY);
@@ -149,7 +158,8 @@ impl Mapper<'_> {
             let live = self.set_up.start()?;
             delay = delay.min(live.commit_delay_max());
             let fault = place.row.fault(self.options.repair_time(), delay);
-            let finder = RequestFinder::new(&first.requests, place.index);
+            let mut finder = baseline.finder(place.index);
+            finder.allows_new_sender = attempts > 0;
             // The program is not to blame for the time that our disks take.
             let limit = match place.row {
                 Row::CommitLate => timeout.saturating_add(whole_seconds(delay)),
@@ -159,7 +169,11 @@ impl Mapper<'_> {
             attempts += 1;
             match run.struck {
                 _ if attempts == ATTEMPTS_MAX => return Ok(run),
-                Err(Miss::ReconnectedTooLate) => delay = delay.times(3),
+                Err(Miss::ReconnectedTooLate) => {
+                    // A client that waits any longer for a reply gives up its connection.
+                    let patience = base::Duration::from_ms(run.shortest_session_ms * 2 / 3);
+                    delay = patience.clamp(delay, delay.times(3));
+                }
                 // A failure is worth showing, although no fault has caused it.
                 Err(_) if run.ended.is_success() => {}
                 _ => return Ok(run),
@@ -167,30 +181,31 @@ impl Mapper<'_> {
         }
     }
 
-    /// A poll that does not come again gets no cell.
     fn cells(
         &self,
         places: &[Place],
-        first: &Run,
+        baseline: &Arc<Baseline>,
         timeout: Duration,
-    ) -> Result<Vec<Cell>, CliError> {
+    ) -> Result<Vec<Result<Cell, Blank>>, CliError> {
         let Self { options, .. } = self;
         let plan = text!(
             "Requests: {requests}. Runs with a fault: {runs} (the limit is {limit}). Timeout of each: {timeout}.",
             "请求数：{requests}。注入故障的运行：{runs} 次（上限 {limit} 次）。每次的超时时间：{timeout}。";
-            requests = first.requests.len(), runs = places.len(),
+            requests = baseline.first.len(), runs = places.len(),
             limit = options.budget.unwrap_or(RUNS_MAX), timeout = written(timeout)
         );
         tell(&plan, options.lang);
         let bar = progress_bar("runs", places.len());
         bar.tick();
-        let play = |place: &Place| self.run_with_fault(place, first, timeout);
-        let judge = |place: &Place, mut run: Run| -> Result<Option<Cell>, CliError> {
+        let play = |place: &Place| self.run_with_fault(place, baseline, timeout);
+        let judge = |place: &Place, mut run: Run| -> Result<Result<Cell, Blank>, CliError> {
             bar.inc(1);
-            if options.cell.is_none() && is_spare_poll(place, &run, &first.requests) {
-                return Ok(None);
+            if options.cell.is_none()
+                && let Some(blank) = Blank::of(place, &run, baseline)
+            {
+                return Ok(Err(blank));
             }
-            let mut cell = Cell::of(place, &run, &first.requests);
+            let mut cell = Cell::of(place, &run, baseline);
             if bar.is_hidden() {
                 let count = format!("[{}/{}]", bar.position(), places.len());
                 tell(
@@ -203,7 +218,7 @@ impl Mapper<'_> {
                 add_verdict(&mut run.run_file, &sentence, cell.verdict == Verdict::Holds);
                 cell.kept = Some(self.keeper.keep(&place.key().replace(':', "-"), &run)?);
             }
-            Ok(Some(cell))
+            Ok(Ok(cell))
         };
         let mut done: Vec<_> = places.iter().map(|_| None).collect();
         let jobs = options.jobs.unwrap_or(1).min(places.len());
@@ -223,7 +238,6 @@ impl Mapper<'_> {
         }
         let all = places.iter().zip(done);
         all.map(|(place, cell)| cell.map_or_else(|| judge(place, play(place)?), Ok))
-            .filter_map(Result::transpose)
             .collect()
     }
 }

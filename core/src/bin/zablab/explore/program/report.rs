@@ -7,11 +7,11 @@ use serde::Serialize;
 use zablab_core::base::Text;
 use zablab_core::lab::explore::figure::{self, Labels};
 use zablab_core::lab::explore::{MapCell, MapColumn, MapEvent, MapRow, MapView, Outcome};
-use zablab_core::live::ListedRequest;
+use zablab_core::live::Baseline;
 use zablab_core::text;
 use zablab_core::view::figure::Style;
 
-use super::cell::{Cell, Verdict};
+use super::cell::{Blank, Cell, Verdict, surplus};
 use super::plan::described;
 use super::printed::quoted;
 use super::{shortened, tell, written};
@@ -30,12 +30,10 @@ const LABELS: Labels = Labels {
 
 pub struct Report<'a> {
     pub options: &'a ExploreOptions,
-    /// The requests of the run without a fault.
-    pub requests: &'a [ListedRequest],
+    pub baseline: &'a Baseline,
     /// They come row by row, and there is at least one.
     pub cells: &'a [Cell],
-    /// Whether cells are left out because later runs polled less often than the first.
-    pub has_spare_polls: bool,
+    pub blanks: &'a [Blank],
     pub can_delay_commits: bool,
     pub timeout: Duration,
 }
@@ -151,7 +149,14 @@ impl Report<'_> {
                 ),
             ),
             (
-                self.has_spare_polls,
+                self.blanks.contains(&Blank::SlowReconnect),
+                text!(
+                    "late commits where the client reconnected too slowly",
+                    "客户端来不及重连的提交延迟"
+                ),
+            ),
+            (
+                self.blanks.contains(&Blank::SparePoll),
                 text!(
                     "repeated reads that did not come again",
                     "未再出现的重复读取"
@@ -172,10 +177,11 @@ impl Report<'_> {
     }
 
     fn column(&self, index: usize) -> MapColumn {
-        let request = &self.requests[index];
+        let request = &self.baseline.first[index];
         let mut number = format!("#{}", request.nth);
         if self
-            .requests
+            .baseline
+            .first
             .iter()
             .any(|other| other.client != request.client)
         {
@@ -246,7 +252,13 @@ impl Report<'_> {
 
     fn warning(&self) -> Option<Text> {
         let mut differing = self.cells.iter().filter(|cell| cell.difference.is_some());
-        let example = differing.next()?;
+        let Some(example) = differing.next() else {
+            return Some(text!(
+                "warning: some requests may not have been tested. In a second run without a fault, {difference}.",
+                "警告：有些请求可能没有测到。在第二次无故障运行中，{difference}。";
+                difference = surplus(&self.baseline.second, self.baseline)?
+            ));
+        };
         Some(text!(
             "warning: the program's requests differ before the fault in {count} of {all} runs, so some may not have been tested. In {cell}, {difference}. Look for threads, random choices or files that outlive a run.",
             "警告：{all} 次运行中有 {count} 次在故障之前发送的请求就已不同，因此有些请求可能没有测到。例如在 {cell} 中，{difference}。请检查多线程、随机选择，以及上次运行留下的文件。";
@@ -257,7 +269,7 @@ impl Report<'_> {
 
     fn json<'a>(&'a self, map: &'a MapView, warning: Option<&'a Text>) -> MapJson<'a> {
         let lang = self.options.lang;
-        let requests = self.requests.iter().map(|request| RequestJson {
+        let requests = self.baseline.first.iter().map(|request| RequestJson {
             nth: request.nth,
             client: &request.client,
             op: request.operation,
@@ -266,7 +278,7 @@ impl Report<'_> {
         let cells = self.cells.iter().map(|cell| CellJson {
             row: cell.place.row.key(),
             event: cell.place.nth.to_string(),
-            column: described(&self.requests[cell.place.index]),
+            column: described(&self.baseline.first[cell.place.index]),
             outcome: cell.verdict.word(),
             sentence: cell.sentence.get(lang),
             exit_code: cell.exit.code(),

@@ -15,6 +15,7 @@ pub struct Run {
     pub has_connected: bool,
     /// How long one of its sessions could outlive its client.
     pub expiry: Duration,
+    pub shortest_session_ms: u64,
     /// An index into `requests`.
     pub struck: Result<usize, Miss>,
     pub run_file: String,
@@ -33,15 +34,15 @@ impl Run {
         })?;
         let world = live.world();
         let outside = world.clients().iter().filter(|client| client.is_outside());
-        let longest_ms = outside
-            .map(|client| u64::from(client.timeout_ms.unsigned_abs()))
-            .max();
+        let timeouts_ms = outside.map(|client| u64::from(client.timeout_ms.unsigned_abs()));
+        let longest_ms = timeouts_ms.clone().max();
         Ok(Self {
             ended,
             requests: live.listed_requests().to_vec(),
             has_connected: longest_ms.is_some(),
             // The leader rounds the end of a session up to its next tick.
             expiry: Duration::from_millis(longest_ms.unwrap_or(0) + world.config().tick.as_ms()),
+            shortest_session_ms: timeouts_ms.min().unwrap_or(0),
             struck: live.struck_request(),
             run_file: live.take_recorded(),
         })
