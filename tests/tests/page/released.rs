@@ -170,7 +170,7 @@ fn one_press_cuts_or_restores_the_power_in_the_sandbox_and_in_free_play() {
 
 #[test]
 fn the_promised_attributes_are_where_the_manual_says() {
-    let manual = include_str!("../../../docs/attributes.md");
+    let manual = include_str!("../../../docs/reference/attributes.md");
     let mut wanted: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for row in manual.lines() {
         let cells: Vec<_> = row.split('|').map(|it| it.split('`').nth(1)).collect();

@@ -4,18 +4,20 @@ use std::collections::BTreeSet;
 
 use zablab_tests::source::files;
 
-/// The kinds in the manual's two tables: the first column of one, and the second of the other.
+/// The kinds in the first column of the manual's table, and those that it does not explain.
 fn promised() -> BTreeSet<&'static str> {
-    let manual = include_str!("../../../docs/attributes.md");
-    let tables = manual.split("\n## ").skip(2).zip([1, 2]);
-    let cells = tables.flat_map(|(table, column)| {
-        table
-            .lines()
-            .filter_map(move |row| row.split('|').nth(column))
-    });
-    cells
-        .flat_map(|cell| cell.split('`').skip(1).step_by(2))
-        .collect()
+    let (_, table) = include_str!("../../../docs/reference/attributes.md")
+        .split_once("\n## The main elements")
+        .expect("the manual has this section");
+    let explained = table
+        .lines()
+        .filter_map(|row| row.split('|').nth(1))
+        .flat_map(|cell| cell.split('`').skip(1).step_by(2));
+    let others = include_str!("../../released/kinds.txt")
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .flat_map(str::split_whitespace);
+    explained.chain(others).collect()
 }
 
 #[test]
@@ -41,6 +43,9 @@ fn the_manual_lists_the_kinds_that_the_page_has() {
     }
     let written = sources.split("data-kind=\"").skip(1);
     for kind in written.filter_map(|rest| rest.split('"').next()) {
-        assert!(promised.contains(kind), "add {kind} to docs/attributes.md");
+        assert!(
+            promised.contains(kind),
+            "add {kind} to tests/released/kinds.txt"
+        );
     }
 }
