@@ -1,4 +1,4 @@
-# A push to main publishes the page, and a tag makes a release. docs/publishing.md says how to turn this on.
+# A push to main publishes the page, and a tag makes a release. docs/contributing/publishing.md says how to turn this on.
 name: Publish
 
 on:

@@ -52,6 +52,12 @@ def test_kazoos_counter_counts_twice(tmp_path: Path) -> None:
         'reply-lost setData /count fails', 'commit-late setData /count fails']
 
 
+def test_the_guides_mended_counter_holds(tmp_path: Path) -> None:
+    guide = (HERE / '../../docs/guides/test-your-program.md').read_text('utf-8')
+    mended = guide.split('```python\n')[-1].partition('```')[0]
+    assert not broken_cells(tmp_path, *PYTHON, '-c', mended)
+
+
 def test_the_naive_lock_waits_for_itself_or_leaves_a_znode(tmp_path: Path) -> None:
     assert summary(graded(tmp_path, 'NaiveLock')) == [
         f'{row} create /lock/lock- {outcome}'

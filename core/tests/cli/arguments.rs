@@ -205,7 +205,7 @@ fn a_time_with_an_offset_or_a_zone_names_the_same_instant_as_in_utc() {
 #[test]
 fn every_verb_has_its_own_help_and_the_manual_and_the_completions_know_its_options() {
     let folder = Folder::new("help");
-    let manual = include_str!("../../../docs/cli.md");
+    let manual = include_str!("../../../docs/reference/cli.md");
     let completions = ["bash", "zsh"].map(|shell| folder.succeeds(&format!("completions {shell}")));
     let (mut waiting, mut verbs) = (vec![String::new()], 0);
     while let Some(verb) = waiting.pop() {

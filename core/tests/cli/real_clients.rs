@@ -98,7 +98,7 @@ fn only_the_naive_lock_of_the_lab_deadlocks() {
 #[test]
 fn the_manual_shows_the_fixture_that_the_lab_uses() {
     let fixture = include_str!("../../../static/examples/lock-lab/conftest.py");
-    assert!(include_str!("../../../docs/live.md").contains(fixture));
+    assert!(include_str!("../../../docs/reference/live.md").contains(fixture));
 }
 
 mod the_map_of_a_program_finds_its_bug {
@@ -111,14 +111,15 @@ mod the_map_of_a_program_finds_its_bug {
     #[test]
     #[ignore = "starts real clients: cargo xtask test all oracle"]
     fn whole() {
-        super::pytest(&["test_explore.py"], 22);
+        super::pytest(&["test_explore.py"], 23);
     }
 }
 
 #[test]
 fn the_manual_shows_the_programs_that_are_tested() {
-    let manual = include_str!("../../../docs/programs.md");
-    assert!(manual.contains(include_str!("../../../tests/clients/count_once.py")));
+    let manual = include_str!("../../../docs/reference/programs.md");
+    let guide = include_str!("../../../docs/guides/test-your-program.md");
+    assert!(guide.contains(include_str!("../../../tests/clients/count_once.py")));
     assert!(manual.contains(include_str!("../../../tests/clients/programs/all.sh")));
 }
 

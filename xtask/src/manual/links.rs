@@ -1,8 +1,10 @@
 //! Turns links between files of the repository into links between files of the site, and checks them there.
 
+use std::borrow::Cow;
 use std::path::Path;
 
 use anyhow::Result;
+use percent_encoding::percent_decode_str;
 
 use super::contents::Page;
 use crate::files;
@@ -115,20 +117,8 @@ pub(super) fn joined(from: &str, relative: &str) -> String {
     names.join("/")
 }
 
-/// Undoes percent-encoding.
-fn decoded(text: &str) -> String {
-    let mut pieces = text.split('%');
-    let mut bytes = Vec::from(pieces.next().unwrap_or_default());
-    for piece in pieces {
-        match piece
-            .get(..2)
-            .and_then(|it| u8::from_str_radix(it, 16).ok())
-        {
-            Some(byte) => bytes.extend([byte].into_iter().chain(piece[2..].bytes())),
-            None => bytes.extend([b'%'].into_iter().chain(piece.bytes())),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+fn decoded(text: &str) -> Cow<'_, str> {
+    percent_decode_str(text).decode_utf8_lossy()
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@
 mod adapt;
 mod contents;
 mod links;
+mod redirects;
 
 use std::env;
 use std::path::{Path, absolute};
@@ -84,6 +85,7 @@ pub(crate) fn add(sh: &Shell, page: &Path) -> Result<()> {
         files::write(&manual.join(name), html)?;
     }
     copy_assets(&root, &built, &manual)?;
+    redirects::write(&files::read(&book.join("redirects.txt"))?, &manual)?;
 
     let broken = links::broken(page)?;
     ensure!(
@@ -102,10 +104,9 @@ fn copy_assets(root: &Path, built: &Path, manual: &Path) -> Result<()> {
         let script = script.replace("tmp.setAttribute('style', ", "tmp.style.cssText = (");
         files::write(&manual.join(name), script)?;
     }
-    files::copy(
-        &root.join("xtask/book/manual.js"),
-        &manual.join("manual.js"),
-    )?;
+    for name in ["manual.js", "redirect.js"] {
+        files::copy(&root.join("xtask/book").join(name), &manual.join(name))?;
+    }
     files::copy(&root.join("static/icon.svg"), &manual.join("icon.svg"))?;
     let [tokens, style] =
         ["static/tokens.css", "xtask/book/manual.css"].map(|it| files::read(&root.join(it)));

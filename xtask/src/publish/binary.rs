@@ -14,6 +14,11 @@ use xshell::{Shell, cmd};
 use super::{VERSION, archive, dist};
 use crate::{files, page, places, shell};
 
+const README: &str = "\
+To begin, open page/manual/index.html in a browser, and choose one of the four guides.
+请先用浏览器打开 page/manual/index.zh-CN.html，从四篇指南中选一篇开始。
+";
+
 /// `cargo xtask binary [PROGRAM]`. If PROGRAM names an existing binary, it is tested and packed without being built.
 pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     page::expect_in(&places::dist())?;
@@ -69,12 +74,11 @@ fn stage(program: &Path, page: &Path, folder: &Path) -> Result<()> {
     files::copy(program, &folder.join(format!("zablab{EXE_SUFFIX}")))?;
     for (from, to) in [
         ("LICENSE", "LICENSE"),
-        ("docs/cli.md", "cli.md"),
-        ("docs/live.md", "live.md"),
         ("static/examples/two-disks.md", "two-disks.md"),
     ] {
         files::copy(&places::root().join(from), &folder.join(to))?;
     }
+    files::write(&folder.join("README.txt"), README)?;
     dist::copy_page(page, &folder.join("page"))
 }
 
@@ -142,8 +146,7 @@ mod tests {
         let program = format!("zablab{EXE_SUFFIX}");
         let expected = [
             "LICENSE",
-            "cli.md",
-            "live.md",
+            "README.txt",
             "page/LICENSE",
             "page/index.html",
             "two-disks.md",
@@ -153,7 +156,7 @@ mod tests {
 
         let zip = archive::unzipped(&pack(home, "z", home, true).expect("it can be packed"));
         assert!(zip.iter().map(|(name, _)| name).eq(&expected));
-        assert_eq!(zip[6].1, "program");
+        assert_eq!(zip[5].1, "program");
 
         let tar = pack(home, "z", home, false).expect("it can be packed");
         let sh = Shell::new().expect("a shell");

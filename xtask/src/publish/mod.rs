@@ -1,4 +1,4 @@
-//! The tasks behind the workflows in `.github/`, which `docs/publishing.md` describes.
+//! The tasks behind the workflows in `.github/`, which `docs/contributing/publishing.md` describes.
 //!
 //! ```text
 //!   tag      refuses a tag that is not the version in Cargo.toml

@@ -47,7 +47,7 @@ cargo xtask bench-page --parts FILE
   --book       only an article, a frame and the peers, at 1.6 Mbit/s
   --peer FOLDER PAGE CSS
                an embedded lesson beside the file PAGE in FOLDER, which is usable once the selector CSS matches
-  --parts FILE bytes by module of a wasm file with names; docs/figures.md says how to build one
+  --parts FILE bytes by module of a wasm file with names; see docs/contributing/development.md
 ";
 
 /// A long run of five servers without faults. The performance budgets assume a run of this length.

@@ -300,6 +300,18 @@ fn help_links_to_the_manual_and_the_download_beside_the_page() {
         )
         .await;
         assert_sound(&page, &site).await;
+
+        for (old, new) in [
+            ("exams.html", "homework.html#paper-exams"),
+            ("scripts.html#facts", "scripts.html#facts"),
+            ("cli.html#test-and-restore", "backups.html#test-and-restore"),
+        ] {
+            page.go(&format!("{}manual/docs/{old}", site.page())).await;
+            let is_there = format!("location.href.endsWith('/docs/reference/{new}')");
+            page.wait_until(&format!("{is_there} && document.readyState === 'complete'"))
+                .await;
+        }
+        assert_sound(&page, &site).await;
     });
 }
 

@@ -199,7 +199,7 @@ fn after_random_presses_the_page_and_the_judge_agree(extent: Extent) {
 
 #[test]
 fn the_task_in_the_manual_passes_its_check() {
-    let manual = include_str!("../../../../docs/tasks.md");
+    let manual = include_str!("../../../../docs/reference/tasks.md");
     let example = manual.split("````").nth(1).expect("it has an example");
     let files = LessonFiles {
         lesson: example.trim_start_matches("markdown").to_owned(),

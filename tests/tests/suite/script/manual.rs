@@ -1,4 +1,5 @@
-//! Tests the manual of the script language, `docs/scripts.md` and `docs/membership.md`. Its example scripts must run and
+//! Tests the manual of the script language, `docs/reference/scripts.md` and `membership.md`.
+//! Its example scripts must run and
 //! pass, and it must cover every keyword of the language.
 //!
 //! An example that loads a data directory gets the disks that the previous example left. The manual tells a reader how to do
@@ -66,7 +67,7 @@ fn every_declared_fault_has_a_row() {
         };
         assert!(
             page.contains(&start),
-            "docs/scripts.md needs a row that begins with {start}"
+            "docs/reference/scripts.md needs a row that begins with {start}"
         );
     }
 }
@@ -86,7 +87,7 @@ fn every_value_with_a_name_is_in_the_manual() {
 fn page() -> String {
     let read = |name| {
         let file = Path::new(env!("CARGO_MANIFEST_DIR"))
-            .join("../docs")
+            .join("../docs/reference")
             .join(name);
         fs::read_to_string(&file).unwrap_or_else(|e| panic!("{}: {e}", file.display()))
     };

@@ -1,5 +1,5 @@
 //! Short answers to common questions, from `static/courses/questions.md` and its translation.
-//! `docs/scenarios.md` describes the format.
+//! `docs/contributing/bundled-lessons.md` describes the format.
 
 use zablab_store::base::{Lang, Text};
 

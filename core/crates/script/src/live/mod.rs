@@ -2,7 +2,7 @@
 //!
 //! [`Live`] has no socket and no clock. The command line tells it what time it is and what arrived, and carries out its
 //! [`Output`]s. Whatever changes the world is a command, and is appended to the run file. [`RunReplay`] repeats the run from that
-//! text alone, for `zablab run` and for the page. `docs/run-files.md` describes the format.
+//! text alone, for `zablab run` and for the page. `docs/reference/run-files.md` describes the format.
 
 mod cell_notes;
 mod driver;

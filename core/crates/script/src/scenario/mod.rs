@@ -7,7 +7,7 @@
 //! Programs also come from three other sources: [`generate`] makes a random one from a seed, [`mod@shrink`] reduces a failing one
 //! to the smallest that still fails, and [`record`] writes down what a user did in a run.
 //!
-//! Grammar and limits are described in `docs/scripts.md`; [`parser`] is the code for them.
+//! Grammar and limits are described in `docs/reference/scripts.md`; [`parser`] is the code for them.
 
 pub mod ast;
 pub mod book;

@@ -1,8 +1,8 @@
 //! Implements the subset of CSS that is used by the style sheets of the stage: tag, class and descendant selectors, and the
 //! cascade.
 //!
-//! Other rules are ignored. They are for the pointer, the keyboard, dark mode or other parts of the
-//! page.
+//! `:is()` works too. Other rules are ignored, as are all inside `@media`. They are for the
+//! pointer, the keyboard, dark mode or other parts of the page.
 
 use std::rc::Rc;
 

@@ -1,4 +1,6 @@
 //! Resolves CSS variables and colour functions to plain values that every SVG viewer understands.
+//!
+//! A colour is written as `#rrggbb`, `var()`, `light-dark()`, or `color-mix()` with one percentage.
 
 use super::style::split;
 

@@ -27,6 +27,10 @@
 //!
 //! Text is measured with a table of widths, so the same run gives the same picture everywhere. A label uses the longest of its
 //! forms that fits, and is omitted if none does. The classes of the SVG are styled in `static/stage.css`.
+//!
+//! In story mode, `Lab::shot` gives the present shot, and
+//! `shot.animation(1220, 600, Lang::En).at(u32::MAX).to_svg(&shot.line.en)` draws it. That SVG
+//! also needs `static/tokens.css`.
 
 mod animation;
 mod buttons;

@@ -1,4 +1,4 @@
-//! A finished run as JSON, in the shape that `docs/cli.md` describes.
+//! A finished run as JSON, in the shape that `docs/reference/cli.md` describes.
 
 use serde::{Serialize, Serializer};
 use zablab_core::check::Verdict;

@@ -6,6 +6,9 @@
 //! Each kind has a module that generates a random situation, simulates it and describes what happened. None of them predicts
 //! the outcome. Links and homework refer to cases by their seeds, so a kind must keep drawing the same random numbers in the
 //! same order.
+//!
+//! For `Case::new(Kind::Election, 2, 4711)`, the right answer is `case.answers()[case.right()]`,
+//! and `case.lesson()` is its lesson.
 
 mod backups;
 mod commit;

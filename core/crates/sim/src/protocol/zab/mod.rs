@@ -33,7 +33,7 @@
 //! # From a rule to its code
 //! "ZAB on one page" states the protocol as 24 rules. A function that carries out a rule, or a part
 //! of one, names it at the end of its comment, so a search for `Rule: Promise` finds that rule's
-//! code. The names are ZabLab's own. `docs/fidelity.md` lists ZooKeeper's methods for each.
+//! code. The names are ZabLab's own. `docs/reference/fidelity.md` lists ZooKeeper's methods for each.
 //!
 //! # What is volatile, what is durable
 //! The log, the snapshots, `acceptedEpoch` and `currentEpoch` are durable. All fields of
