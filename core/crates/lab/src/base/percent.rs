@@ -1,20 +1,13 @@
 //! Undoes the percent-encoding of addresses.
 
+use percent_encoding::percent_decode_str;
+
 /// Returns `None` for an incomplete escape, or if the result is not UTF-8.
 pub(crate) fn percent_decoded(text: &str) -> Option<String> {
-    let mut bytes = Vec::new();
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        bytes.push(match byte {
-            b'%' => {
-                let digit = |b: Option<u8>| char::from(b?).to_digit(16);
-                let (high, low) = (digit(rest.next())?, digit(rest.next())?);
-                u8::try_from(high << 4 | low).ok()?
-            }
-            plain => plain,
-        });
-    }
-    String::from_utf8(bytes).ok()
+    let plain = percent_decode_str(text).decode_utf8().ok()?;
+    // The library keeps an incomplete escape as it is, and shortens each whole one by two bytes.
+    let escapes = text.matches('%').count();
+    (plain.len() + 2 * escapes == text.len()).then(|| plain.into_owned())
 }
 
 /// Decodes the path in a Markdown link. An author may also have left a `%` unescaped, or used the backslashes of Windows.
@@ -25,4 +18,18 @@ pub(crate) fn decoded_path(path: &str) -> String {
         .unwrap_or(path)
         .trim_end()
         .replace('\\', "/")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_whole_escapes_of_whole_characters_are_decoded() {
+        let plain = percent_decoded("a+%2b%2541%E9%94%81锁");
+        assert_eq!(plain.as_deref(), Some("a++%41锁锁"));
+        for damaged in ["%", "%20%2", "%%41", "%+1", "%zz", "%锁", "%E9%94"] {
+            assert_eq!(percent_decoded(damaged), None, "{damaged}");
+        }
+    }
 }

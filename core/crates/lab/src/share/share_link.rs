@@ -9,6 +9,7 @@
 //! `#at=beat:start&run=…`.
 
 use crate::base::percent::percent_decoded;
+use percent_encoding::percent_encode_byte;
 use zablab_script::scenario::parser::SCRIPT_BYTES_MAX;
 
 /// The maximum number of characters in a link. A longer run is shared as a file.
@@ -91,7 +92,7 @@ pub(crate) fn encoded(script: &str) -> String {
             b' ' => text.push('+'),
             b'\n' => text.push('~'),
             _ if is_plain(byte) => text.push(char::from(byte)),
-            _ => text.push_str(&format!("%{byte:02X}")),
+            _ => text.push_str(percent_encode_byte(byte)),
         }
     }
     text

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde::Serialize;
+use unicode_width::UnicodeWidthStr;
 use zablab_core::base::{Lang, Text};
 use zablab_core::lab::homework::platform::{
     Submission, ZIP_BYTES_MAX, is_from_platform, is_hidden, is_zip, unzip, zip_too_large,
@@ -287,23 +288,17 @@ fn table(rows: &[Row], out_of: usize) -> String {
     let widest = |column: usize| {
         (
             column,
-            lines.iter().map(|it| width(&it[column])).max().unwrap_or(0),
+            lines.iter().map(|it| it[column].width()).max().unwrap_or(0),
         )
     };
     let columns: Vec<(usize, usize)> = (0..head.len()).filter(is_used).map(widest).collect();
     let line = |cells: &[String; 9]| {
         let padded = columns
             .iter()
-            .map(|(at, widest)| cells[*at].clone() + &" ".repeat(widest + 2 - width(&cells[*at])));
+            .map(|(at, widest)| cells[*at].clone() + &" ".repeat(widest + 2 - cells[*at].width()));
         padded.collect::<String>().trim_end().to_owned() + "\n"
     };
     lines.iter().map(line).collect()
-}
-
-/// The width in a terminal, where Chinese, Japanese and Korean characters take two columns.
-fn width(text: &str) -> usize {
-    let is_wide = |it: char| matches!(it, '\u{2e80}'..='\u{d7a3}' | '\u{ff00}'..='\u{ff60}');
-    text.chars().map(|it| 1 + usize::from(is_wide(it))).sum()
 }
 
 fn totals(rows: &[Row], homework: &Homework) -> String {
