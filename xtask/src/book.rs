@@ -23,8 +23,7 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     } else {
         add(sh, &folder, ids)?;
     }
-    println!("-- open {}", folder.join("read/en/index.html").display());
-    Ok(())
+    page::print_way_to(&folder, "read/en/index.html")
 }
 
 /// Writes only the lessons of the tests' samples, which is enough for the development page.
@@ -43,6 +42,9 @@ pub(crate) fn add_sample(sh: &Shell, page: &Path) -> Result<()> {
 
 /// Writes the articles of these lessons, or of all if none is named.
 pub(crate) fn add(sh: &Shell, page: &Path, ids: &[String]) -> Result<()> {
+    if ids.is_empty() {
+        println!("-- playing every lesson for the book, which takes a few minutes");
+    }
     let program = cargo(sh, "run --profile=test --example=write_book");
     program.arg("--").arg(page).args(ids).run()?;
     let sheet = page.join("read/book.css");

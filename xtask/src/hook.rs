@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 
-use crate::{files, lessons, loading, places};
+use crate::{files, lessons, loading, page, places};
 
 /// The output folder that `Trunk.toml` names.
 const DEFAULT_OUTPUT: &str = "target/serve";
@@ -35,7 +35,9 @@ pub(crate) fn run() -> Result<()> {
 
 fn copy_unless_served(page: &Path, dist: &Path) -> Result<()> {
     if files::read(&page.join("index.html"))?.contains(RELOAD) {
-        return Ok(());
+        // Help names this folder in the commands that add the manual and the book. A built page
+        // may be published, and its readers have no use for them.
+        return page::announce(page, "served", DEFAULT_OUTPUT);
     }
     files::clear(dist)?;
     files::copy(page, dist)?;
@@ -59,6 +61,18 @@ mod tests {
         let served = "<script>`${protocol}://${address}${base}.well-known/trunk/ws`</script>";
         assert_eq!(after(served), ["index.html", "zablab.html"]);
         assert_eq!(after("built"), ["index.html"]);
+    }
+
+    #[test]
+    fn only_a_served_page_learns_its_folder() -> Result<()> {
+        for (body, is_served) in [(RELOAD, true), ("built", false)] {
+            let page = folder_with(&[("index.html", &format!("</head>{body}"))]);
+            copy_unless_served(page.path(), folder_with(&[]).path())?;
+            let html = files::read(&page.path().join("index.html"))?;
+            let meta = r#"<meta name="zablab-served" content="target/serve">"#;
+            assert_eq!(html.contains(meta), is_served);
+        }
+        Ok(())
     }
 
     #[test]

@@ -72,6 +72,17 @@ pub(crate) fn announce(folder: &Path, name: &str, address: &str) -> Result<()> {
     files::write(&index, html.replacen("</head>", &(meta + "</head>"), 1))
 }
 
+/// Says how to reach a file that a task has added to the page.
+pub(crate) fn print_way_to(folder: &Path, file: &str) -> Result<()> {
+    // Opened from the disk, the file could not start the simulator.
+    if files::read(&folder.join("index.html"))?.contains("name=\"zablab-served\"") {
+        println!("-- reload the page that trunk serves, and open Help: it now links to {file}");
+    } else {
+        println!("-- open {}", folder.join(file).display());
+    }
+    Ok(())
+}
+
 /// Moves the inline module script of `index.html` into a file of its own.
 fn move_start_script(dist: &Path) -> Result<()> {
     let index = dist.join("index.html");

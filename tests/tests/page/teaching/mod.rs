@@ -13,6 +13,7 @@ mod homework;
 mod images_and_formulas;
 mod saved_answers;
 mod scorm;
+mod served;
 pub(crate) mod share;
 mod snippets;
 pub(crate) mod teachers_lesson;

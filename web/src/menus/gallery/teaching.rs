@@ -5,7 +5,7 @@ use zablab_view::Lang;
 
 use super::gallery_words::Word;
 use crate::teaching::exam::{self, ExamButton};
-use crate::views::help::manual_page;
+use crate::views::help::{how_to_add_manual, manual_page};
 
 const ENGLISH: [&str; 12] = [
     "exam",
@@ -50,13 +50,14 @@ pub(super) fn results(lang: Lang) -> Html {
                 <li>
                     <a
                         class="list-row"
-                        href={manual_page("homework")}
+                        href={manual_page("reference/homework")}
                         target="_blank"
                         data-kind="help-link"
                         data-id="homework"
                     >
                         { homework }
                     </a>
+                    { for how_to_add_manual(lang) }
                 </li>
             </ol>
         </div>

@@ -1,9 +1,9 @@
-//! A summary of the lesson format, with a link to its page in the manual. A saved page and `trunk serve` have only the summary.
+//! A summary of the lesson format, with a link to its page in the manual.
 
 use yew::prelude::*;
 use zablab_view::Lang;
 
-use crate::views::help::manual_page;
+use crate::views::help::{how_to_add_manual, manual_page};
 use crate::widgets::context::{set_to, use_page_context};
 use crate::widgets::sheet::{Sheet, use_sheet};
 
@@ -11,7 +11,8 @@ crate::base::words::words! {
     Format: "Format", "格式";
     Title: "The lesson format", "课程格式";
     Manual: "The whole format, in the manual", "完整说明见手册（英文）";
-    NoManual: "The whole format is in docs/lessons.md.", "完整说明见 docs/lessons.md。";
+    NoManual: "The whole format is in ZabLab’s manual, which this copy does not include.",
+        "完整说明见 ZabLab 使用手册，当前页面未附带手册。";
     AboutTitle: "The title. The text below it opens the lesson.", "标题。下面的文字是课程的开场白。";
     AboutChapter: "A chapter. Playback stops after its commands.", "一章。执行完本章的命令后，播放会暂停。";
     AboutScript: "Commands. Those before the first chapter are the set-up.", "命令。第一章之前的命令是准备工作，不会播放。";
@@ -78,12 +79,13 @@ pub(super) fn FormatHelp() -> Html {
                         role="region"
                         aria-label={Word::Format.get(lang)}
                     >
-                        if let Some(href) = manual_page("lessons") {
+                        if let Some(href) = manual_page("reference/lessons") {
                             <a {href} target="_blank" data-kind="help-link" data-id="format">
                                 { Word::Manual.get(lang) }
                             </a>
                         } else {
                             <p>{ Word::NoManual.get(lang) }</p>
+                            { for how_to_add_manual(lang) }
                         }
                         <dl>{ for PARTS.map(part) }</dl>
                     </div>

@@ -7,6 +7,13 @@ crate::base::words::words! {
     Glossary: "Glossary", "术语表";
     Manual: "Manual", "使用手册";
     AboutManual: "for learners, teachers and operators", "写给学习者、教师和运维人员";
+    Book: "Book", "课程文章";
+    AboutBook: "the lessons as plain HTML files", "每课一个 HTML 文件";
+    GetManual: "To get the manual:", "生成使用手册：";
+    GetBook: "To get the lessons as an HTML book:", "生成课程文章（HTML）：";
+    HowToAdd: "Run the command in the project’s folder, in a second terminal. Then reload this \
+        page, and the link is here. It stays until trunk builds the page again.",
+        "另开一个终端，在项目目录下运行命令，然后刷新本页，这里就会出现链接。trunk 重新构建页面后，需要再运行一次。";
     Download: "Download ZabLab", "下载 ZabLab";
     AboutDownload: "one HTML file that works offline", "单个 HTML 文件，可离线使用";
     Versions: "Versions", "固定版本";

@@ -15,7 +15,7 @@ use crate::widgets::destination::{Destination, LinkTo};
 use crate::widgets::icon::Icon;
 use crate::widgets::sheet::{Sheet, close, use_sheet};
 
-pub(crate) use self::links::manual_page;
+pub(crate) use self::links::{how_to_add_manual, manual_page};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
