@@ -48,8 +48,7 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     };
     page::expect_in(&folder)?;
     add(sh, &folder)?;
-    println!("-- open {}", folder.join("manual/index.html").display());
-    Ok(())
+    page::print_way_to(&folder, "manual/index.html")
 }
 
 /// Adds the manual to a built page, whose Help then links to it.
