@@ -5,6 +5,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 use zablab_core::base::{Instant, Text};
 use zablab_core::live::{RequestFault, add_verdict};
+use zablab_core::scenario::print;
 use zablab_core::world::aim::Leg;
 use zablab_tests::rig::cell_file;
 
@@ -46,4 +47,10 @@ fn binary_values_are_hexadecimal_and_a_long_line_keeps_their_end() {
     for part in [format!(" hex:{two}\n"), format!("0x{two}, version 0")] {
         assert!(printed.contains(&part), "{printed}");
     }
+}
+
+#[test]
+fn one_control_character_does_not_double_a_printed_text() {
+    let text = "a".repeat(100) + "\u{1b}";
+    assert!(print::bytes(text.as_bytes()).len() < 120);
 }

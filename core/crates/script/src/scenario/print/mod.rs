@@ -442,7 +442,11 @@ fn data<T: AsRef<[u8]>>(data: &Option<T>) -> String {
 
 /// Prints data as quoted text if it is text, and otherwise in hexadecimal after `hex:`.
 pub fn bytes(bytes: &[u8]) -> String {
-    value::as_text(bytes).map_or_else(|| hex(bytes), quote)
+    match str::from_utf8(bytes).map(quote) {
+        // A few control characters must not double the size of a text, because scripts are limited.
+        Ok(text) if value::as_text(bytes).is_some() || text.len() < 2 * bytes.len() => text,
+        _ => hex(bytes),
+    }
 }
 
 fn hex(bytes: &[u8]) -> String {
