@@ -1,6 +1,7 @@
 """`zablab explore --program` finds the bugs of real programs without being told where to look."""
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -38,7 +39,8 @@ def graded(folder: Path, lock: str) -> list[Any]:
 
 def saying(cells: list[Any], message: str) -> list[str]:
     outputs = [(cell, Path(cell['output']).read_text('utf-8')) for cell in cells]
-    return summary([cell for cell, output in outputs if output.rstrip().endswith(message)])
+    # A traceback also quotes the source of a message, and kazoo's threads may log after it.
+    return summary([cell for cell, output in outputs if re.search(f'{message}(?!")', output)])
 
 
 def summary(cells: list[Any]) -> list[str]:

@@ -57,6 +57,10 @@ fn fixture_subject() {
                 _ => eprintln!("Exception"),
             }
         }
+        "flakes" => {
+            try_once(&mut socket, &get(1, "/"));
+            assert!(is_first || fs::File::create_new("flaked").is_err());
+        }
         "hangs" => {
             try_once(&mut socket, &create(1, "/a", b""));
             if !is_first {
@@ -173,6 +177,13 @@ fn an_error_that_is_only_printed_fails_a_test_of_the_output() {
             "{map}"
         );
     }
+}
+
+#[test]
+fn a_program_that_fails_once_without_a_fault_does_not_pass() {
+    let map = Folder::new().map("", "flakes", 1);
+    assert_eq!(all(&map, "outcome"), ["holds"; 3]);
+    assert!(map["warning"].to_string().contains("no-fault.txt"), "{map}");
 }
 
 #[test]

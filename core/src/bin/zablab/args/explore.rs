@@ -21,7 +21,7 @@ The exit code is 1 if a run loses a confirmed write or breaks another guarantee.
 With --program, FILE is an optional script that sets up the ensemble. The connect string is in
 ZABLAB_CONNECT and replaces {connect} in the arguments. For each request, one run loses it, one
 loses its reply, and one kills the leader. For a write, one more commits it after its client has
-reconnected. The exit code is 0 only if every fault strikes and the program always exits with 0.
+reconnected. The exit code is 0 only if every cell holds. The map says what it did not try.
 For example:
   zablab explore --out map.svg --program python3 test.py \"{connect}\"";
 const PROGRAM: &str = "Your own program";

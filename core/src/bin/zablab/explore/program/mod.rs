@@ -46,7 +46,7 @@ struct Mapper<'a> {
     keeper: Keeper,
 }
 
-/// Returns true if every cell holds.
+/// Returns true if every cell holds, and both runs without a fault succeed.
 pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliError> {
     let chosen = match &options.cell {
         Some((row, nth)) => Some((Row::parse(row)?, nth)),
@@ -76,6 +76,7 @@ pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliEr
         Duration::from_secs((3 * first.ended.took + waits).as_secs() + 1)
     });
     let second = Run::of(options, mapper.set_up.start()?, None, timeout)?;
+    let failure_without_fault = mapper.failure_of_second_run(&second)?;
     let baseline = Baseline::new(first.requests, second.requests);
     let (mut cells, mut blanks) = (Vec::new(), Vec::new());
     for cell in mapper.cells(&places, &baseline, timeout)? {
@@ -89,13 +90,15 @@ pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliEr
         baseline: &baseline,
         cells: &cells,
         blanks: &blanks,
+        failure_without_fault: failure_without_fault.as_ref(),
         can_delay_commits,
         timeout,
     };
     match report.print(out) {
         // A reader that has seen enough must not turn a failure into a success.
         Ok(()) | Err(CliError::Closed) => {
-            Ok(cells.iter().all(|cell| cell.verdict == Verdict::Holds))
+            let all_hold = cells.iter().all(|cell| cell.verdict == Verdict::Holds);
+            Ok(all_hold && failure_without_fault.is_none())
         }
         Err(error) => Err(error),
     }
@@ -147,6 +150,18 @@ impl Mapper<'_> {
         Err(refusal(Text::joined(lines, "\n", "\n").get(options.lang)))
     }
 
+    fn failure_of_second_run(&self, run: &Run) -> Result<Option<Text>, CliError> {
+        if run.ended.is_success() {
+            return Ok(None);
+        }
+        let kept = self.keeper.keep("no-fault", run)?;
+        Ok(Some(text!(
+            "warning: in a second run without a fault, {exit}, so the map does not pass. See {output}, and look for threads or files that outlive a run.",
+            "警告：在第二次无故障运行中，{exit}，因此故障图不算通过。请查看 {output}，并检查多线程以及上次运行留下的文件。";
+            exit = run.ended.text(), output = kept.output
+        )))
+    }
+
     fn run_with_fault(
         &self,
         place: &Place,
@@ -167,16 +182,14 @@ impl Mapper<'_> {
             };
             let run = Run::of(self.options, live, Some((fault, finder)), limit)?;
             attempts += 1;
-            match run.struck {
-                _ if attempts == ATTEMPTS_MAX => return Ok(run),
-                Err(Miss::ReconnectedTooLate) => {
-                    // A client that waits any longer for a reply gives up its connection.
-                    let patience = base::Duration::from_ms(run.shortest_session_ms * 2 / 3);
-                    delay = patience.clamp(delay, delay.times(3));
-                }
-                // A failure is worth showing, although no fault has caused it.
-                Err(_) if run.ended.is_success() => {}
-                _ => return Ok(run),
+            // A failure is worth showing, even if the fault has missed.
+            if run.struck.is_ok() || !run.ended.is_success() || attempts == ATTEMPTS_MAX {
+                return Ok(run);
+            }
+            if run.struck == Err(Miss::ReconnectedTooLate) {
+                // A client that waits any longer for a reply gives up its connection.
+                let patience = base::Duration::from_ms(run.shortest_session_ms * 2 / 3);
+                delay = patience.clamp(delay, delay.times(3));
             }
         }
     }

@@ -34,6 +34,7 @@ pub struct Report<'a> {
     /// They come row by row, and there is at least one.
     pub cells: &'a [Cell],
     pub blanks: &'a [Blank],
+    pub failure_without_fault: Option<&'a Text>,
     pub can_delay_commits: bool,
     pub timeout: Duration,
 }
@@ -251,6 +252,18 @@ impl Report<'_> {
     }
 
     fn warning(&self) -> Option<Text> {
+        let slow = self.blanks.contains(&Blank::SlowReconnect).then(|| {
+            text!(
+                "warning: some late commits were not tested, because the client reconnected after the commit. Let it reconnect sooner, or raise its session timeout and sync-limit.",
+                "警告：客户端在提交之后才重连，因此有些提交延迟没有测到。请让它更早重连，或调大会话超时和 sync-limit。"
+            )
+        });
+        let all = [self.failure_without_fault.cloned(), slow, self.difference()];
+        let all: Vec<Text> = all.into_iter().flatten().collect();
+        (!all.is_empty()).then(|| Text::joined(all, "\n", "\n"))
+    }
+
+    fn difference(&self) -> Option<Text> {
         let mut differing = self.cells.iter().filter(|cell| cell.difference.is_some());
         let Some(example) = differing.next() else {
             return Some(text!(
