@@ -20,7 +20,7 @@ impl Links<'_> {
     /// The published address for a link as mdBook wrote it on the page `from`. `None` means that only its text is kept,
     /// because it leads to source code, which is not published. A link to a missing file stays, so that [`broken`] finds it.
     pub(super) fn resolve(&self, from: &Page, link: &str) -> Option<String> {
-        if link.starts_with('#') || link.contains(':') {
+        if link.starts_with('#') || has_scheme(link) {
             return Some(link.to_owned());
         }
         let (path, anchor) = link.split_at(link.find(['#', '?']).unwrap_or(link.len()));
@@ -32,23 +32,33 @@ impl Links<'_> {
             path = format!("{stem}.md");
         }
         let up = "../".repeat(from.source.matches('/').count());
-        if let Some(page) = self.pages.iter().find(|it| it.source == path) {
-            Some(format!("{up}{}.html{anchor}", page.name()))
-        } else if let Some(example) = path.strip_prefix("static/examples/") {
-            // The built page includes the examples, and they work only from there.
-            Some(format!("{up}../examples/{example}{anchor}"))
-        } else if let Some(file) = path.strip_prefix("static/scenarios/")
+        if let Some(file) = path.strip_prefix("static/scenarios/")
             && let Some(id) = file.strip_suffix(".md")
             && let Some(query) = anchor.strip_prefix('?')
         {
             // A link to a lesson's file with a query opens the lesson in the page.
             Some(format!("{up}../index.html?s={id}&amp;{query}"))
+        } else if let Some(page) = self.pages.iter().find(|it| it.source == path) {
+            Some(format!("{up}{}.html{anchor}", page.name()))
+        } else if let Some(example) = path.strip_prefix("static/examples/") {
+            // The built page includes the examples, and they work only from there.
+            Some(format!("{up}../examples/{example}{anchor}"))
         } else if is_image(&path) || !self.root.join(&path).exists() {
             Some(link.to_owned())
         } else {
             Some(format!("{}/{path}{anchor}", self.sources.as_ref()?))
         }
     }
+}
+
+/// mdBook drops the query and the anchor after `.md?`, but leaves a link to `.html` alone.
+pub(super) fn with_queries_kept(markdown: &str) -> String {
+    markdown.replace(".md?ui=", ".html?ui=")
+}
+
+/// A colon in the query or the anchor, as in `#at=beat:ready`, does not count.
+fn has_scheme(link: &str) -> bool {
+    link.matches([':', '?', '#']).next() == Some(":")
 }
 
 pub(super) fn is_image(path: &str) -> bool {
@@ -71,7 +81,7 @@ pub(super) fn broken(page: &Path) -> Result<Vec<String>> {
         if tags(&html).any(is_inline) || attributes(&html, "style").next().is_some() {
             wrong.push(format!("{name}: an inline script or style"));
         }
-        let links = attributes(&html, "href").filter(|it| !it.contains(':'));
+        let links = attributes(&html, "href").filter(|it| !has_scheme(it));
         for link in links.chain(attributes(&html, "src")) {
             let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
             let target = page.join(match path.split('?').next() {
@@ -141,6 +151,10 @@ mod tests {
             ("../LICENSE", "../LICENSE.html"),
             ("../static/examples/d.html", "../../examples/d.md"),
             ("../static/examples/e.html", "../../examples/e.html"),
+            (
+                "../static/scenarios/g.html?ui=present#at=beat:h",
+                "../../index.html?s=g&amp;ui=present#at=beat:h",
+            ),
             ("gone.html", "gone.html"),
             ("https://rustup.rs", "https://rustup.rs"),
         ] {

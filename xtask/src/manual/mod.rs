@@ -62,7 +62,7 @@ pub(crate) fn add(sh: &Shell, page: &Path) -> Result<()> {
     for page in &pages {
         files::write(
             &book.join(format!("src/{}.md", page.name())),
-            page.markdown(&root)?,
+            links::with_queries_kept(&page.markdown(&root)?),
         )?;
     }
     let mdbook = tools::provide(sh, &tools::MDBOOK)?;

@@ -301,6 +301,16 @@ fn help_links_to_the_manual_and_the_download_beside_the_page() {
         .await;
         assert_sound(&page, &site).await;
 
+        page.go(&(site.page() + "manual/docs/reference/lectures.html"))
+            .await;
+        for lesson in ["one-write", "leader-dies"] {
+            let link = format!("a[href^='../../../index.html?s={lesson}&ui=present#at=beat:']");
+            assert!(
+                page.count(&link).await > 0,
+                "the plan does not open {lesson}"
+            );
+        }
+
         for (old, new) in [
             ("exams.html", "homework.html#paper-exams"),
             ("scripts.html#facts", "scripts.html#facts"),
