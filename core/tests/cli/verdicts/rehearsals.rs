@@ -33,7 +33,10 @@ fn a_member_with_a_higher_epoch_says_why_it_stays_out() {
     put(&home.join("s3/version-2/acceptedEpoch"), "4");
     run(&home, BOOT).is(1, &[why]).lacks("can win");
     put(&home.join("s3/version-2/currentEpoch"), "4");
-    run(&home, BOOT).is(1, &[why, "can win the next election", "start it first"]);
+    run(&home, BOOT).is(
+        1,
+        &[why, "can win the next election", "every member a copy"],
+    );
     run(&home, "boot s1 s2 s3 --order 3,1,2").is(0, &["server 3: leader"]);
 }
 

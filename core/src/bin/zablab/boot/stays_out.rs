@@ -78,8 +78,9 @@ impl Obstacles {
         let current = host.disk.content(EpochFile::Current.name()).map(epoch_in);
         if matches!(current, Some(Ok(it)) if it > *offered) && peer.ensemble().is_voter(host.id) {
             notes.push("its data can win the next election, and replace that of the others".into());
-            let next = "to keep its data, start it first. To keep that of the others, move its \
-                        version-2 away before any server starts, also that in dataLogDir";
+            let next = "to keep its data, give every member a copy of it. To keep that of the \
+                        others, let it start empty. Either way, move the unwanted version-2 away \
+                        before any server starts, also that in dataLogDir";
             return (notes, Some(next));
         }
         let next = "if the others have the right data, move its version-2 away, also that in \
