@@ -261,6 +261,8 @@ impl Page {
     pub async fn drag(&self, kind: &str, paths: &[&Path]) {
         let files: Vec<String> = paths
             .iter()
+            // The browser cannot read a file whose path is relative.
+            .flat_map(std::path::absolute)
             .map(|path| path.display().to_string())
             .collect();
         let data = json!({ "items": [], "files": files, "dragOperationsMask": 1 });
