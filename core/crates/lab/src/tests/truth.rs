@@ -106,6 +106,8 @@ impl Chapter<'_> {
             return;
         };
         let (tree, own) = (&peer.db().tree, logged(&host.disk));
+        // Before it votes, a server applies its whole log, including what is not committed.
+        let is_replayed = |at| peer.status().phase == Phase::Election && at <= peer.db().last_zxid;
         let mut newest = Newest::new();
         for (at, cell) in self.cells(row) {
             // After a wipe, two different writes can have the same zxid. The znodes that they touch cannot be checked by zxid,
@@ -127,6 +129,9 @@ impl Chapter<'_> {
                 let path = path.as_str();
                 match cell.state {
                     CellState::Applied => {
+                        newest.insert(path.to_owned(), (at, deletes));
+                    }
+                    CellState::Durable if is_replayed(at) => {
                         newest.insert(path.to_owned(), (at, deletes));
                     }
                     CellState::Stray if !shows(tree, path, (at, deletes)) => {
