@@ -61,7 +61,10 @@ pub fn scratch(name: &str) -> PathBuf {
     static COUNT: AtomicUsize = AtomicUsize::new(0);
     let n = COUNT.fetch_add(1, Ordering::Relaxed);
     let run = std::process::id();
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-{run}-{n}"));
+    // `zablab` searches a data directory's neighbours for its log. Each run has its own parent
+    // folder, so that the thousands of folders left by earlier runs do not slow that search.
+    let parent = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("run-{run}"));
+    let folder = parent.join(format!("{name}-{n}"));
     // An earlier run may have had the same process id, as is usual in a container.
     if folder.exists() {
         fs::remove_dir_all(&folder).expect("the folder of an earlier run can be removed");

@@ -18,6 +18,7 @@ mod lesson;
 mod live;
 mod oracle;
 mod output_files;
+mod parallel;
 mod program;
 mod real_clients;
 mod real_servers;

@@ -2,7 +2,6 @@
 //! mismatches, and its tree.
 
 use std::fs;
-use std::thread;
 
 use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
@@ -11,6 +10,7 @@ use sha1_smol::Sha1;
 use super::RELEASES;
 use super::damage::Homes;
 use crate::datadirs::{recordings, unpacked};
+use crate::parallel::side_by_side;
 use crate::program::{differences, zablab};
 
 /// The recorded directories for which the whole tree that the real server served was recorded too.
@@ -75,23 +75,7 @@ fn wrong(release: &str, real: &str) -> Vec<String> {
     let text = fs::read_to_string(recordings().join("matrix.json")).expect("a recorded matrix");
     let cases: Vec<Value> = serde_json::from_str(&text).expect("a matrix is JSON");
     assert!(cases.len() > 200, "only {} cases", cases.len());
-    let share = cases
-        .len()
-        .div_ceil(thread::available_parallelism().map_or(1, usize::from));
-    thread::scope(|scope| {
-        let judge = |cases: &'_ [Value]| -> Vec<String> {
-            let told = |case: &Value| judged(case, release, real).err();
-            cases.iter().filter_map(told).collect()
-        };
-        let parts: Vec<_> = cases
-            .chunks(share)
-            .map(|part| scope.spawn(move || judge(part)))
-            .collect();
-        let parts = parts.into_iter().map(|part| part.join());
-        parts
-            .flat_map(|found| found.expect("a case is judged"))
-            .collect()
-    })
+    side_by_side(&cases, |case| judged(case, release, real))
 }
 
 fn judged(case: &Value, release: &str, real: &str) -> Result<(), String> {

@@ -20,12 +20,12 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::thread;
 
 use serde_json::Value;
 
 use crate::datadirs::test_data;
 use crate::datadirs::{scratch, unpacked};
+use crate::parallel::side_by_side;
 use crate::program::{differences, zablab};
 
 /// The scripts whose final disks are given to real servers.
@@ -312,27 +312,6 @@ fn run_oracle(program: &str, args: impl IntoIterator<Item: AsRef<OsStr>>) -> Res
     serde_json::from_slice(&done.stdout).map_err(|e| {
         let words = String::from_utf8_lossy(&done.stderr);
         format!("{program}: {e}: {words}")
-    })
-}
-
-/// Runs `work` on all items in parallel, and returns the errors.
-fn side_by_side<T: Sync>(
-    items: &[T],
-    work: impl Fn(&T) -> Result<(), String> + Sync,
-) -> Vec<String> {
-    let workers = thread::available_parallelism().map_or(1, usize::from);
-    thread::scope(|scope| {
-        let work = &work;
-        let share = |n| items.iter().skip(n).step_by(workers);
-        let handles: Vec<_> = (0..workers)
-            .map(|n| {
-                scope.spawn(move || share(n).filter_map(|i| work(i).err()).collect::<Vec<_>>())
-            })
-            .collect();
-        let found = handles.into_iter().map(|handle| handle.join());
-        found
-            .flat_map(|found| found.expect("an item is judged"))
-            .collect()
     })
 }
 

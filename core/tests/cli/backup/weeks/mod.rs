@@ -9,6 +9,7 @@ mod verdicts;
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::ops::Range;
 
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_tests::{Extent, sweep};
@@ -16,20 +17,21 @@ use zablab_tests::{Extent, sweep};
 use self::ensemble::{Ensemble, Entry};
 use self::vault::Vault;
 use self::verdicts::Restore;
+use crate::parallel::on_all_cores;
 
 /// How often each kind of event and result occurred.
 type Tally = BTreeMap<&'static str, u32>;
 
-struct Week<'a> {
+struct Week {
     dice: Dice,
     ensemble: Ensemble,
     vault: Vault,
     /// The histories that a restore or the loss of all disks has ended.
     ended: Vec<Vec<Entry>>,
-    tally: &'a mut Tally,
+    tally: Tally,
 }
 
-impl Week<'_> {
+impl Week {
     fn count(&mut self, what: &'static str) {
         *self.tally.entry(what).or_default() += 1;
     }
@@ -145,14 +147,14 @@ impl Week<'_> {
     }
 }
 
-fn live_through(seed: u64, tally: &mut Tally) {
+fn live_through(seed: u64) -> Tally {
     let mut dice = Dice::new(seed, Subject::Generator);
     let mut week = Week {
         ensemble: Ensemble::start(&mut dice, 0, None),
         vault: Vault::new(seed),
         dice,
         ended: Vec::new(),
-        tally,
+        tally: Tally::new(),
     };
     let bad_days = [week.dice.between(1, 5), week.dice.between(1, 14)];
     for day in 0..7 {
@@ -162,12 +164,21 @@ fn live_through(seed: u64, tally: &mut Tally) {
         }
     }
     fs::remove_dir_all(&week.vault.room).expect("ours");
+    week.tally
+}
+
+fn live_through_all(seeds: Range<u64>) -> Tally {
+    let weeks = on_all_cores(&Vec::from_iter(seeds), |seed| live_through(*seed));
+    let mut total = Tally::new();
+    for (what, count) in weeks.into_iter().flatten() {
+        *total.entry(what).or_default() += count;
+    }
+    total
 }
 
 #[test]
 fn two_weeks_give_only_exact_restores_and_true_refusals() {
-    let mut tally = Tally::new();
-    (1_000..1_002).for_each(|seed| live_through(seed, &mut tally));
+    let tally = live_through_all(1_000..1_002);
     assert!(tally["exact"] > 10, "{tally:?}");
 }
 
@@ -176,8 +187,7 @@ sweep!(
     many_weeks_give_only_exact_restores_and_true_refusals
 );
 fn many_weeks_give_only_exact_restores_and_true_refusals(extent: Extent) {
-    let mut tally = Tally::new();
-    (0..extent.seeds(extent.pick(200, 500))).for_each(|seed| live_through(seed, &mut tally));
+    let tally = live_through_all(0..extent.seeds(extent.pick(200, 500)));
     let common = [
         "SNAP",
         "pruned",
