@@ -24,7 +24,7 @@ jobs:
         exclude:
           - parts: ${{ inputs.all && 'none' || 'rustdoc platforms install semver' }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: ${{ inputs.all && 150 || 60 }}
     # As root on Debian, xtask installs the browsers and ZooKeeper itself.
     container:
       image: rust:1-bookworm
