@@ -268,3 +268,19 @@ fn each_correction_has_a_lesson_beside_the_run_without_it() {
     // A pair of lessons shows this one instead: one runs as a release, and the other has the fix.
     assert_eq!(others, [Switch::RestoreIsDurable]);
 }
+
+#[test]
+#[ignore = "slow"]
+fn every_lesson_ends_at_its_last_chapter_with_or_without_a_task() {
+    for id in Lab::lessons() {
+        let mut lab = Lab::open_story(Some(&id));
+        let ends = (0..100).any(|_| {
+            lab.dispatch(match lab.is_asking() {
+                true => Action::Give(Given::Skipped),
+                false => Action::NextChapter,
+            });
+            lab.story_view().is_end
+        });
+        assert!(ends, "{id}");
+    }
+}

@@ -64,7 +64,7 @@ pub struct StoryView {
     /// At a chapter of a lesson, the author's text with its formatting.
     pub prose: Prose,
     /// Whether the reader has finished the lesson: this is its last chapter and no question is open. It is set only for a lesson
-    /// that has an exercise, belongs to a course, or comes from a teacher's file.
+    /// that follows a write, has an exercise, belongs to a course, or comes from a teacher's file.
     pub is_end: bool,
     /// What the main button says; empty for "Continue".
     pub next: Text,
@@ -258,7 +258,8 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         prose: authored
             .map(|authored| authored.prose.clone())
             .unwrap_or_default(),
-        is_end: last && (is_authored || guide.is_some_and(|it| it.challenge.is_some())),
+        is_end: last
+            && (is_authored || guide.is_some_and(|it| it.has_write() || it.challenge.is_some())),
         next: authored
             .map(|authored| authored.next.clone())
             .unwrap_or_default(),
