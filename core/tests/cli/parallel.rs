@@ -1,4 +1,4 @@
-//! Spreads the cases of one test over all cores, because a long test would otherwise end alone.
+//! Spreads the cases of one test over all cores, so that none is idle while a long test finishes.
 
 use std::thread;
 
