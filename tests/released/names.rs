@@ -1595,6 +1595,7 @@ use zablab_core::view::moves::MoveKind as _;
 use zablab_core::view::moves::MovePosition as _;
 use zablab_core::view::moves::Position as _;
 use zablab_core::view::moves::RecoveryPart as _;
+use zablab_core::view::moves::RestorePart as _;
 use zablab_core::view::moves::as_text as _;
 use zablab_core::view::moves::news_for_clients as _;
 use zablab_core::view::moves::of as _;

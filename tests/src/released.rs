@@ -8,7 +8,7 @@ use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
 /// The commit of each release, and the SHA-256 of its archive. Archives never change, so never edit an existing entry.
-pub const RELEASES: [(&str, &str); 5] = [
+pub const RELEASES: [(&str, &str); 6] = [
     (
         "59eb76c",
         "424a5d8c538942500314330297442c7384b01965cbaf8be870fec589f48263fb",
@@ -28,6 +28,10 @@ pub const RELEASES: [(&str, &str); 5] = [
     (
         "80d0e2ea",
         "c4e52f9bc966c3f05ee48619f9a691c2c8ed3a14e1c52486c3e0fb99e1066ea4",
+    ),
+    (
+        "313934a9",
+        "ea35aad75b473a574ee279a1806abda7b77adbb789b031916c09e800f4f9367a",
     ),
 ];
 

@@ -73,6 +73,16 @@ fn render_again(release: &Release, line: &str, then: &Value) -> Result<(), Strin
         .iter()
         .chain(list(&then["pictures"]));
     let before: Vec<_> = paths.map(text).map(|it| (it, release.text(it))).collect();
+    // An article with an origin protects edited pictures, so only their times can tell.
+    let has_origin = before[0].1.contains("ZabLab origin: ");
+    let (protected, before): (Vec<_>, Vec<_>) = before
+        .into_iter()
+        .partition(|(path, _)| has_origin && path.ends_with(".svg"));
+    let time = |path| {
+        let file = fs::metadata(release.root().join(path));
+        file.and_then(|it| it.modified()).expect("it is there")
+    };
+    let times = Vec::from_iter(protected.iter().map(|&(path, _)| (path, time(path))));
     for (path, old) in &before {
         let marked = fs::write(release.root().join(path), format!("{old}\n{STALE}\n"));
         marked.expect("the copy can be written");
@@ -84,6 +94,9 @@ fn render_again(release: &Release, line: &str, then: &Value) -> Result<(), Strin
         &names.collect(),
         &then["documents"],
     )?;
+    if let Some((path, _)) = times.iter().find(|&&(path, old)| time(path) == old) {
+        return Err(format!("{path} was not replaced"));
+    }
     for (path, old) in &before {
         let new = release.text(path);
         if new.contains(STALE) {

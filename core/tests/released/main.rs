@@ -17,6 +17,10 @@ mod lessons;
 mod live;
 mod maps;
 mod names;
+mod pictures;
+#[allow(deprecated)]
+#[path = "../../../tests/released/program_313934a9.rs"]
+mod program_313934a9;
 #[allow(deprecated)]
 #[path = "../../../tests/released/program_59eb76c.rs"]
 mod program_59eb76c;
@@ -33,6 +37,7 @@ mod program_932e9f6c;
 #[path = "../../../tests/released/program_c084987e.rs"]
 mod program_c084987e;
 mod progress;
+mod pruned;
 mod sandboxes;
 mod vaults;
 
@@ -366,7 +371,10 @@ fn follow(address: &str) -> Result<(), String> {
     if let Some(notice) = lab.notice().filter(|it| it.kind != NoticeKind::Limit) {
         return Err(notice.text.en.to_string());
     }
-    if lab.shared().script != shared.script {
+    // Since 0.6.0, a last comment describes the sender's view. It is no part of the run.
+    let end = shared.script.rfind("\n# own ");
+    let script = end.map_or(&*shared.script, |at| &shared.script[..=at]);
+    if lab.shared().script != script {
         return Err("the run in the link is not the one that is shown".to_owned());
     }
     passes(parse(&shared.script).map_err(|error| error.to_string())?)

@@ -39,7 +39,11 @@ fn same_run(_: &Release, _: &str, then: &Value) -> Result<(), String> {
 #[test]
 fn ids_stand_for_the_same_scripts_on_the_command_line() {
     for release in Release::since(RELEASE) {
-        release.assert_each(&["sandbox-3", "sandbox-5", "sandbox-7"], |id| {
+        let mut ids = vec!["sandbox-3", "sandbox-5", "sandbox-7"];
+        if release.root().join("sandboxes/playground-3.md").exists() {
+            ids.extend(["playground-3", "playground-5", "playground-7"]);
+        }
+        release.assert_each(&ids, |id| {
             let now = printed_json(&release, &format!("run {id} --json"))?;
             let then = printed_json(&release, &format!("run sandboxes/{id}.md --json"))?;
             same("the servers", &now["servers"], &then["servers"])?;

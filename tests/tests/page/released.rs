@@ -1,8 +1,10 @@
 //! Links and saved runs of earlier releases open in today's page. `core/tests/released/` checks their contents.
 
+mod stored;
+
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use zablab_core::lab::{Action, Lab, Library};
 use zablab_tests::browser::{Page, Site, View, in_browser};
 use zablab_tests::released::{MAP_SAMPLE, Release};
@@ -200,7 +202,19 @@ fn the_promised_attributes_are_where_the_manual_says() {
 
 /// The entries of a JSON object in the archive of 0.5.0.
 fn entries(file: &str) -> BTreeMap<String, Value> {
-    serde_json::from_str(&Release::unpack("80d0e2ea").text(file)).expect("it is JSON")
+    entries_of("80d0e2ea", file)
+}
+
+fn entries_of(release: &'static str, file: &str) -> BTreeMap<String, Value> {
+    serde_json::from_str(&Release::unpack(release).text(file)).expect("it is JSON")
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("the archive has a text here")
+}
+
+fn object(value: &Value) -> &Map<String, Value> {
+    value.as_object().expect("the archive has an object here")
 }
 
 /// Opens a link and keeps local storage. The blank page between makes a new fragment load too.
@@ -230,10 +244,18 @@ async fn shows_chapter(page: &Page, id: &str, chapter: &str) {
 
 #[test]
 fn released_links_into_the_sandboxes_show_the_same_run() {
-    let links = entries("sandboxes.json");
+    assert_same_runs(
+        "80d0e2ea",
+        &["3/chapter", "3/failover", "5/here", "7/failover"],
+    );
+    assert_same_runs("313934a9", &["3/restore", "5/failover", "7/here"]);
+}
+
+fn assert_same_runs(release: &'static str, names: &[&str]) {
+    let links = entries_of(release, "sandboxes.json");
     in_browser(async |site, browser| {
         let page = browser.blank(&without_motion(View::default())).await;
-        for name in ["3/chapter", "3/failover", "5/here", "7/failover"] {
+        for &name in names {
             let then = &links[name];
             let text = |key: &str| then[key].as_str().expect("it is a text");
             visit(&page, &site, text("link")).await;
@@ -331,5 +353,55 @@ fn a_released_progress_record_is_continued_and_reviewed() {
         shows_chapter(&page, "znodes", chapter("answer", "missed")).await;
         shows(&page, "[data-kind=answer]").await;
         page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_released_sandbox_run_opens_as_a_frame_a_lesson_a_figure_and_an_article() {
+    let runs = entries_of("313934a9", "shared-runs.json");
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        for (name, shown) in [
+            ("frame", "[data-kind=result]"),
+            ("lesson", "html[data-chapter='3/3']"),
+            ("figure", "[data-theme=dark] .live-figure"),
+            ("article", "[data-kind=article] #ch-action-2"),
+        ] {
+            let then = &runs[name];
+            visit(&page, &site, text(&then["link"])).await;
+            shows(&page, shown).await;
+            for (server, state) in object(&then["servers"]) {
+                wait_for_state(&page, server, text(state)).await;
+            }
+            if let Some(title) = then.get("title") {
+                page.wait_until(&format!("document.body.innerText.includes({title})"))
+                    .await;
+            }
+            page.assert_console_clean().await;
+        }
+    });
+}
+
+#[test]
+fn released_links_to_rules_lead_to_them_on_the_sheet_and_beside_the_stage() {
+    let links = entries_of("313934a9", "rules.json");
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        for (place, marked, attribute) in [
+            ("sheet", "dialog[open] :focus", "data-place"),
+            ("stage", "[aria-current]", "data-id"),
+            ("lesson", "[aria-current]", "data-id"),
+        ] {
+            for (at, (link, id)) in object(&links[place]).iter().enumerate() {
+                // Loading the page for each of the links would take a minute.
+                if at == 0 {
+                    visit(&page, &site, link).await;
+                } else {
+                    page.value(&format!("location.hash = {link:?}")).await;
+                }
+                shows(&page, &format!("{marked}[{attribute}={id}]")).await;
+            }
+            page.assert_console_clean().await;
+        }
     });
 }
