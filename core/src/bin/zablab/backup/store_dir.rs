@@ -26,7 +26,7 @@ use super::failures::failed;
 use super::manifest_file::{self, MANIFEST};
 use super::places::create_file;
 use super::source_dir::listed;
-use crate::fsync::fsync;
+use crate::fsync::{fsync, fsync_dir};
 
 /// The capacity of the queues to the digester and the writer.
 const WAITING: usize = 8;
@@ -327,7 +327,7 @@ fn stuck(path: &Path, error: &std::io::Error) -> SourceFault {
 
 /// Syncs a directory, which makes its entries durable. Only Unix supports that, so errors are ignored elsewhere.
 pub fn sync_dir(dir: &Path) -> Result<(), SourceFault> {
-    let synced = File::open(dir).and_then(|dir| fsync(&dir));
+    let synced = File::open(dir).and_then(|dir| fsync_dir(&dir));
     match cfg!(unix) {
         true => synced.map_err(|e| failed(dir, &e)),
         false => Ok(()),
