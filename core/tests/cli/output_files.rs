@@ -142,6 +142,63 @@ fn links_and_permissions_stay() {
 }
 
 #[test]
+fn a_second_hard_link_gets_the_new_content() {
+    let folder = Folder::with(&[("in.md", LESSON), ("a.svg", &"old".repeat(100_000))]);
+    fs::hard_link(folder.path("a.svg"), folder.path("b.svg")).expect("it is linked");
+    folder.run("figure in.md --out a.svg");
+    assert!(folder.read("b.svg").trim_end().ends_with("</svg>"));
+    assert_eq!(folder.files().len(), 4, "no draft is left");
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn an_access_control_list_is_neither_lost_nor_inherited() {
+    use rustix::fs::{XattrFlags, getxattr, setxattr};
+    const ACCESS: &str = "system.posix_acl_access";
+    // This is the kernel's form of `u::rw,u:4242:rw,g::-,m::rw,o::-`.
+    let words = [
+        2_u32, 0x6_0001, !0, 0x6_0002, 4242, 4, !0, 0x6_0010, !0, 0x20, !0,
+    ];
+    let list = words.map(u32::to_le_bytes).concat();
+    for (holder, name) in [("a.svg", ACCESS), ("", "system.posix_acl_default")] {
+        let folder = Folder::with(&[("in.md", LESSON), ("a.svg", "old")]);
+        match setxattr(folder.path(holder), name, &list, XattrFlags::empty()) {
+            Err(rustix::io::Errno::NOTSUP) => {
+                return eprintln!("skipped: this volume has no lists");
+            }
+            set => set.expect("the list is valid"),
+        }
+        let access = || {
+            let mut list = [0_u8; 64];
+            getxattr(folder.path("a.svg"), ACCESS, &mut list[..]).map(|_| list)
+        };
+        let before = access();
+        folder.run("figure in.md --out a.svg");
+        assert_eq!(access(), before, "{name}");
+        assert!(folder.read("a.svg").contains("<svg"));
+    }
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_file_that_a_colleague_replaces_keeps_its_owner() {
+    use std::os::unix::{fs::MetadataExt, process::CommandExt};
+    if !rustix::process::geteuid().is_root() {
+        return eprintln!("skipped: only root can act as a second user");
+    }
+    let folder = Folder::with(&[("in.md", LESSON), ("a.svg", "old")]);
+    // The program may lie in a folder that the colleague cannot enter.
+    folder.shell(r#"cp "$0" zablab; chmod -R a+rwX ."#);
+    let mut figure = std::process::Command::new(folder.path("zablab"));
+    figure
+        .args(["figure", "in.md", "--out", "a.svg"])
+        .current_dir(&folder.0);
+    let done = figure.uid(4242).gid(4242).output().expect("it starts");
+    assert!(folder.read("a.svg").contains("<svg"), "{done:?}");
+    assert_eq!(folder.path("a.svg").metadata().expect("it exists").uid(), 0);
+}
+
+#[test]
 #[cfg(unix)]
 fn pipes_and_redirected_output_get_everything_in_order() {
     let folder = Folder::with(&[("a.txt", HAND_IN)]);

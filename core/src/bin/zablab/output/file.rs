@@ -1,14 +1,14 @@
 //! Writes the output files of all verbs. Only a vault and a restore have their own way.
 //!
 //! A verb asks for a [`Target`] before it starts to work, so that a refusal comes at once. The
-//! content goes into a draft beside the target, which is renamed when it is whole.
+//! content goes into a draft beside the target, which is renamed or copied when it is whole.
 
 use std::fmt::Display;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-use tempfile::{NamedTempFile, TempPath};
+use tempfile::TempPath;
 
 use super::destination::Destination;
 use super::{CliError, protected};
@@ -21,6 +21,12 @@ pub struct Target {
     /// The next step, with which every error ends.
     advice: &'static str,
     is_private: bool,
+}
+
+struct Draft {
+    path: TempPath,
+    /// False if a rename could change who has access, or leave a hard link with the old content.
+    may_rename: bool,
 }
 
 impl Target {
@@ -69,7 +75,7 @@ impl Target {
         fill: impl FnOnce(&mut File) -> io::Result<()>,
     ) -> Result<File, CliError> {
         let (file, draft) = self.fill_draft(fill).map_err(|error| self.error(error))?;
-        self.rename(draft).map(|()| file)
+        self.finish(draft).map(|()| file)
     }
 
     /// Begins a regular file that only its owner can read, and returns it so that it can grow.
@@ -102,12 +108,9 @@ impl Target {
     fn fill_draft(
         &self,
         fill: impl FnOnce(&mut File) -> io::Result<()>,
-    ) -> io::Result<(File, Option<TempPath>)> {
+    ) -> io::Result<(File, Option<Draft>)> {
         let (mut file, draft) = match self.destination.file().map(|file| self.empty_draft(file)) {
-            Some(Ok(draft)) => {
-                let (file, path) = draft.into_parts();
-                (file, Some(path))
-            }
+            Some(Ok((file, draft))) => (file, Some(draft)),
             Some(Err(error)) if !self.falls_back(&error) => return Err(error),
             _ => (self.destination.open()?, None),
         };
@@ -119,7 +122,7 @@ impl Target {
         Ok((file, draft))
     }
 
-    fn empty_draft(&self, file: &Path) -> io::Result<NamedTempFile> {
+    fn empty_draft(&self, file: &Path) -> io::Result<(File, Draft)> {
         fs::create_dir_all(folder_of(file))?;
         let mut options = File::options();
         options.write(true).create_new(true);
@@ -127,35 +130,39 @@ impl Target {
         if self.is_private || file.exists() {
             std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
         }
-        let draft = tempfile::Builder::new()
-            .prefix(".zablab-")
-            .make_in(folder_of(file), |path| options.open(path))?;
-        #[cfg(unix)]
-        if let (Ok(old), false) = (file.metadata(), self.is_private) {
-            use std::os::unix::fs::{MetadataExt, fchown};
-            // Only root may give a file away, and some volumes have no permissions at all.
-            let _ = fchown(&draft, None, Some(old.gid()));
-            let _ = fchown(&draft, Some(old.uid()), None);
-            let _ = draft.as_file().set_permissions(old.permissions());
-        }
-        Ok(draft)
+        let make = || {
+            tempfile::Builder::new()
+                .prefix(".zablab-")
+                .make_in(folder_of(file), |path| options.open(path))
+        };
+        let draft = make()?;
+        let may_rename =
+            self.is_private || !file.exists() || make_alike(draft.as_file(), file).unwrap_or(false);
+        // The old mode without the old list or group may have opened that draft to others.
+        let (file, path) = if may_rename { draft } else { make()? }.into_parts();
+        Ok((file, Draft { path, may_rename }))
     }
 
-    fn rename(&self, draft: Option<TempPath>) -> Result<(), CliError> {
+    fn finish(&self, draft: Option<Draft>) -> Result<(), CliError> {
         let (Some(draft), Some(file)) = (draft, self.destination.file()) else {
             return Ok(());
         };
-        let renamed = draft.persist(file).or_else(|failed| {
-            if !self.falls_back(&failed.error) {
-                return Err(failed.error);
-            }
-            io::copy(
-                &mut File::open(&failed.path)?,
-                &mut self.destination.open()?,
-            )
-            .map(drop)
-        });
-        renamed.map_err(|error| self.error(error))
+        let finished = match draft.may_rename {
+            true => draft.path.persist(file).or_else(|failed| {
+                if !self.falls_back(&failed.error) {
+                    return Err(failed.error);
+                }
+                self.copy_in_place(&failed.path)
+            }),
+            false => self.copy_in_place(&draft.path),
+        };
+        finished.map_err(|error| self.error(error))
+    }
+
+    fn copy_in_place(&self, draft: &Path) -> io::Result<()> {
+        let (mut draft, mut file) = (File::open(draft)?, self.destination.open()?);
+        io::copy(&mut draft, &mut file)?;
+        fsync(&file)
     }
 
     /// A writable file can only be written in place if its folder is read-only, or if it is
@@ -175,7 +182,7 @@ impl Target {
     }
 }
 
-/// Renames no draft until all are whole, so that a full disk leaves no mixture of old and new.
+/// Replaces no file until all drafts are whole, so that a full disk does not mix old and new.
 pub fn write_together(files: &[(Target, impl AsRef<[u8]>)]) -> Result<(), CliError> {
     let mut drafts = Vec::new();
     for (target, content) in files {
@@ -185,7 +192,36 @@ pub fn write_together(files: &[(Target, impl AsRef<[u8]>)]) -> Result<(), CliErr
     }
     drafts
         .into_iter()
-        .try_for_each(|(target, draft)| target.rename(draft))
+        .try_for_each(|(target, draft)| target.finish(draft))
+}
+
+/// Gives the draft the old file's owner and mode. Returns whether it can then take its place.
+#[cfg(target_os = "linux")]
+fn make_alike(draft: &File, old: &Path) -> io::Result<bool> {
+    use std::os::unix::fs::{MetadataExt, fchown};
+    const LIST_BYTES_MAX: usize = 64 << 10;
+    let access = |file: &File| {
+        let lists = ["system.posix_acl_access", "system.nfs4_acl"].map(|name| {
+            let mut list = vec![0; LIST_BYTES_MAX];
+            let length = rustix::fs::fgetxattr(file, name, &mut list[..]).unwrap_or(0);
+            list.truncate(length);
+            list
+        });
+        file.metadata()
+            .map(|it| (it.uid(), it.gid(), it.mode(), lists))
+    };
+    let old = File::options().write(true).open(old)?;
+    let wanted = old.metadata()?;
+    // Only root may give a file away, and some volumes have no permissions at all.
+    let _ = fchown(draft, Some(wanted.uid()), Some(wanted.gid()));
+    let _ = draft.set_permissions(wanted.permissions());
+    Ok(wanted.nlink() <= 1 && access(draft)? == access(&old)?)
+}
+
+/// Access control lists cannot be read here without unsafe code, so any file may have one.
+#[cfg(not(target_os = "linux"))]
+fn make_alike(_: &File, _: &Path) -> io::Result<bool> {
+    Err(ErrorKind::Unsupported.into())
 }
 
 fn folder_of(file: &Path) -> &Path {
