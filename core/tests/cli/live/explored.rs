@@ -56,6 +56,9 @@ fn fixture_subject() {
                 Ok(1..) => println!("Created"),
                 _ => eprintln!("Exception"),
             }
+            println!("End of input");
+            // The test harness would go on to print a duration, which differs between runs.
+            std::process::exit(0);
         }
         "flakes" => {
             try_once(&mut socket, &get(1, "/"));
@@ -177,6 +180,21 @@ fn an_error_that_is_only_printed_fails_a_test_of_the_output() {
             "{map}"
         );
     }
+}
+
+#[test]
+fn a_failure_quotes_a_line_that_the_run_without_a_fault_does_not_print() {
+    let table = text(
+        &Folder::new()
+            .explore("--must-print Created", "prints", 1)
+            .stdout,
+    );
+    let quotes = table.lines().filter(|line| line.starts_with("  | "));
+    assert_eq!(
+        quotes.filter(|line| line.ends_with("Exception")).count(),
+        4,
+        "{table}"
+    );
 }
 
 #[test]

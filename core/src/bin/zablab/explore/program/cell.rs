@@ -10,6 +10,7 @@ use zablab_core::text;
 use super::child::Exit;
 use super::kept::Kept;
 use super::plan::{Place, described};
+use super::printed::Printed;
 use super::run::Run;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,13 +59,14 @@ pub struct Cell {
     pub exit: Exit,
     pub sentence: Text,
     pub last_lines: Vec<String>,
+    pub telling_line: Option<String>,
     /// How its requests up to the fault differ from those of the first run.
     pub difference: Option<Text>,
     pub kept: Option<Kept>,
 }
 
 impl Cell {
-    pub fn of(place: &Place, run: &Run, baseline: &Baseline) -> Self {
+    pub fn of(place: &Place, run: &Run, baseline: &Baseline, usual: &Printed) -> Self {
         let verdict = match run.ended.exit {
             _ if run.struck.is_err() => Verdict::Missed,
             _ if run.ended.is_success() => Verdict::Holds,
@@ -95,6 +97,7 @@ impl Cell {
             exit: run.ended.exit,
             sentence,
             last_lines: run.ended.output.last_lines(),
+            telling_line: run.ended.output.telling_line(usual),
             difference: difference(place, run, baseline),
             kept: None,
         }

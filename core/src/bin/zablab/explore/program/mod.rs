@@ -23,6 +23,7 @@ use self::cell::{Blank, Cell, Verdict};
 use self::child::Exit;
 use self::kept::Keeper;
 use self::plan::{COMMIT_DELAY_MIN, Place, RUNS_MAX, Row};
+use self::printed::Printed;
 use self::report::Report;
 use self::run::Run;
 use super::progress_bar;
@@ -79,7 +80,7 @@ pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliEr
     let failure_without_fault = mapper.failure_of_second_run(&second)?;
     let baseline = Baseline::new(first.requests, second.requests);
     let (mut cells, mut blanks) = (Vec::new(), Vec::new());
-    for cell in mapper.cells(&places, &baseline, timeout)? {
+    for cell in mapper.cells(&places, &baseline, &first.ended.output, timeout)? {
         match cell {
             Ok(cell) => cells.push(cell),
             Err(blank) => blanks.push(blank),
@@ -198,6 +199,7 @@ impl Mapper<'_> {
         &self,
         places: &[Place],
         baseline: &Arc<Baseline>,
+        usual: &Printed,
         timeout: Duration,
     ) -> Result<Vec<Result<Cell, Blank>>, CliError> {
         let Self { options, .. } = self;
@@ -218,7 +220,7 @@ impl Mapper<'_> {
             {
                 return Ok(Err(blank));
             }
-            let mut cell = Cell::of(place, &run, baseline);
+            let mut cell = Cell::of(place, &run, baseline, usual);
             if bar.is_hidden() {
                 let count = format!("[{}/{}]", bar.position(), places.len());
                 tell(

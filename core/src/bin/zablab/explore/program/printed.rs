@@ -1,6 +1,6 @@
 //! Collects what the user's program prints, and searches it for the texts that decide a run.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 use zablab_core::base::Text;
 use zablab_core::text;
@@ -86,6 +86,23 @@ impl Printed {
             .collect()
     }
 
+    /// The last line that `usual` lacks, since that is likely to show what a fault has caused.
+    /// If there is none, it is the last line of all.
+    pub fn telling_line(&self, usual: &Self) -> Option<String> {
+        let [output, usual] =
+            [self, usual].map(|it| String::from_utf8_lossy(&it.bytes()).into_owned());
+        let usual: BTreeSet<&str> = usual.lines().map(str::trim_end).collect();
+        let mut lines = output
+            .lines()
+            .map(str::trim_end)
+            .filter(|line| !line.is_empty());
+        let unusual = lines.clone().rfind(|line| !usual.contains(line));
+        Some(shortened(
+            unusual.or_else(|| lines.next_back())?,
+            SHOWN_WIDTH,
+        ))
+    }
+
     /// A clause that names a text which is missing or forbidden.
     pub fn objection(&self) -> Option<Text> {
         let failed = self
@@ -112,6 +129,27 @@ pub fn quoted(last_lines: &[String]) -> Option<Text> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_telling_line_may_be_far_from_the_end_and_is_otherwise_the_last() {
+        let printed = |text: &str| {
+            let mut printed = Printed::default();
+            printed.add(text.as_bytes());
+            printed
+        };
+        let usual = printed("begun\nsaved\nEOFError\n");
+        let long = format!(
+            "retry\nConnectionLoss\n\n{}",
+            "EOFError\n".repeat(SHOWN_LINES)
+        );
+        for (output, line) in [
+            (&*long, Some("ConnectionLoss")),
+            ("begun\nEOFError\n\n", Some("EOFError")),
+            ("\n", None),
+        ] {
+            assert_eq!(printed(output).telling_line(&usual).as_deref(), line);
+        }
+    }
 
     #[test]
     fn a_text_is_found_across_reads_and_where_the_output_is_not_kept() {

@@ -239,8 +239,8 @@ impl Report<'_> {
             text += &table::wrapped(advice.get(lang), "  ");
         }
         if let Some(line) = cell
-            .last_lines
-            .last()
+            .telling_line
+            .as_ref()
             .filter(|_| self.options.cell.is_none())
         {
             text += &format!("  | {line}\n");
