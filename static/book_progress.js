@@ -1,24 +1,37 @@
 // Remembers the reader of the site's articles, and greets them on the front page. It only appends
-// notes of what happened to the page's progress record. The lab's `teaching/progress/format.rs`
+// notes of what happened beside the page's progress record. The lab's `teaching/progress/format.rs`
 // describes the lines, and decides what they count for.
 {
-  const KEY = 'zablab.progress';
+  const [RECORD, NOTES] = ['zablab.progress', 'zablab.progress-notes'];
   const say = (english, chinese) => document.documentElement.lang === 'en' ? english : chinese;
   const all = (css, inside = document) => [...inside.querySelectorAll(css)];
   const openLesson = () => document.querySelector('main[data-article]')?.dataset.article;
 
-  // The words of each line. There is no record in a frame, with forbidden storage, or if a later
-  // release has written it.
+  const read = key =>
+    (localStorage.getItem(key) ?? '').split('\n').filter(Boolean).map(line => line.split(' '));
+  const write = (key, lines) => lines.length
+    ? localStorage.setItem(key, lines.map(words => `${words.join(' ')}\n`).join(''))
+    : localStorage.removeItem(key);
+  const isNote = ([kind]) => kind === 'read' || kind === 'opened';
+
+  // The words of each line, with the notes last. There is no record in a frame, with forbidden
+  // storage, or if a later release has written it.
   const record = () => {
     try {
-      const text = localStorage.getItem(KEY) ?? '';
-      if (parent !== window || /^zablab-progress (?!1$)/m.test(text)) return;
-      return text.split('\n').filter(Boolean).map(line => line.split(' '));
+      const lines = [...read(RECORD), ...read(NOTES)];
+      const isLater = lines.some(([kind, format]) => kind === 'zablab-progress' && format !== '1');
+      if (parent === window && !isLater) return lines;
     } catch {}
   };
   const store = lines => {
-    try { localStorage.setItem(KEY, lines.map(words => `${words.join(' ')}\n`).join('')); } catch {}
+    try {
+      write(NOTES, lines.filter(isNote));
+      if (read(RECORD).some(isNote)) write(RECORD, lines.filter(words => !isNote(words)));
+    } catch {}
   };
+  // Release 0.6.0 kept its notes inside the record, where they are not safe.
+  if (record() && read(RECORD).some(isNote)) store(record());
+
   const isFinished = (lines, lesson) => lines.some(([kind, id, , part]) =>
     id === lesson && (kind === 'finished' || kind === 'read' && part === 'end'));
   const chapterOf = element => element.closest('section.chapter').dataset.chapter;

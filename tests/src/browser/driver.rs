@@ -169,8 +169,9 @@ impl Browser {
 }
 
 /// A test that opens a lesson again expects its questions again. [`Page::go`] keeps the progress.
-const FORGET_PROGRESS: &str =
-    "(() => { try { localStorage.removeItem('zablab.progress'); } catch {} })()";
+const FORGET_PROGRESS: &str = "(() => { try {
+    for (const key of ['progress', 'progress-notes']) localStorage.removeItem(`zablab.${key}`);
+} catch {} })()";
 
 fn capabilities(program: Option<&Path>, args: &[&str]) -> Map<String, Value> {
     let mut options = json!({ "args": args });

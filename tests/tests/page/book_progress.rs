@@ -6,6 +6,9 @@ use zablab_tests::browser::{Page, Site, View, in_browser};
 use crate::book::press;
 
 const RECORD: &str = "localStorage['zablab.progress']";
+/// The record, followed by the notes of articles.
+const STORED: &str = "(['zablab.progress', 'zablab.progress-notes']
+  .map(key => localStorage[key]).join('') || null)";
 const FILE: &str = "read/en/leader-dies.html";
 const READ: &str = "?s=leader-dies&ui=read";
 const FRONT: &str = "read/en/index.html";
@@ -47,7 +50,7 @@ async fn choose(page: &Page, option: usize) {
 }
 
 async fn wait_for_line(page: &Page, line: &str) {
-    page.wait_until(&format!("{RECORD}?.includes('{line}') || {RECORD}"))
+    page.wait_until(&format!("{STORED}?.includes('{line}') || {STORED}"))
         .await;
 }
 
@@ -98,7 +101,7 @@ fn an_article_is_continued_finished_reviewed_and_started_again() {
             page.click("[data-kind=next]").await;
             wait_for_line(&page, "reviewed").await;
             assert_eq!(
-                page.value(RECORD).await,
+                page.value(STORED).await,
                 "zablab-progress 1\nplace leader-dies returned end\nfinished leader-dies\n\
                  answer leader-dies power-loss 2 reviewed\n"
             );
@@ -136,10 +139,12 @@ fn an_article_keeps_what_another_tab_or_release_has_stored_and_works_without_sto
                 ("place\nfinished purge\nanswer x", "finished purge", true),
             ] {
                 visit(&page, &site, article).await;
+                page.value("delete localStorage['zablab.progress-notes']")
+                    .await;
                 page.value(&format!("{RECORD} = {}", json!(stored))).await;
                 choose(&page, 1).await;
                 page.wait_until(&format!(
-                    "/{kept}/s.test({RECORD}) && /loss 1 right/.test({RECORD}) === {is_noted}"
+                    "/{kept}/s.test({STORED}) && /loss 1 right/.test({STORED}) === {is_noted}"
                 ))
                 .await;
             }
@@ -155,6 +160,28 @@ fn an_article_keeps_what_another_tab_or_release_has_stored_and_works_without_sto
 }
 
 #[test]
+fn old_and_new_notes_survive_a_release_that_drops_unknown_lines() {
+    in_browser(async |site, browser| {
+        let page = browser.blank(&View::default()).await;
+        let known = "zablab-progress 1\nfinished purge\n";
+        let old = format!("{known}read ephemerals java end\n");
+        let save_without_notes = format!("{RECORD} = {}", json!(known));
+        visit(&page, &site, FRONT).await;
+        page.value(&format!("{RECORD} = {}", json!(old))).await;
+        visit(&page, &site, FILE).await;
+        assert_eq!(page.value(RECORD).await, known);
+        choose(&page, 2).await;
+        page.value(&save_without_notes).await;
+        for article in [FILE, READ] {
+            visit(&page, &site, article).await;
+            assert_eq!(page.value(OPEN_OPTIONS).await, json!(["2"]));
+        }
+        visit(&page, &site, FRONT).await;
+        assert_eq!(page.count("[data-finished]").await, 2);
+    });
+}
+
+#[test]
 fn a_link_to_the_end_and_a_teachers_unit_store_no_progress() {
     in_browser(async |site, browser| {
         let page = browser.blank(&View::default()).await;
@@ -162,7 +189,7 @@ fn a_link_to_the_end_and_a_teachers_unit_store_no_progress() {
         visit(&page, &site, &format!("{READ}#at=beat:returned")).await;
         visit(&page, &site, "?lesson=examples/unit.md&ui=read#part=1").await;
         scroll_to(&page, "ch-power-loss").await;
-        assert_eq!(page.value(RECORD).await, json!(null));
+        assert_eq!(page.value(STORED).await, json!(null));
     });
 }
 
@@ -173,7 +200,7 @@ fn a_search_from_the_book_opens_articles_and_returns_to_the_same_line() {
         visit(&page, &site, "read/en/election.html").await;
         page.value("scrollTo(0, 1500)").await;
         wait_for_line(&page, "read election").await;
-        let state = format!("[location.href, scrollY, {RECORD}]");
+        let state = format!("[location.href, scrollY, {STORED}]");
         let before = page.value(&state).await;
         page.click(".site-header nav [href*=search]").await;
         wait_for(&page, "dialog[open] input:focus").await;

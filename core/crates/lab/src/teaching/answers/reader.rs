@@ -8,6 +8,30 @@ use crate::teaching::progress::{LastPlace, LessonPart, Progress};
 use crate::{Action, Activity, Card, Lab};
 
 const KEY: &str = "progress";
+const NOTES_KEY: &str = "progress-notes";
+
+/// Presents the record and the notes of the book's articles as one text.
+struct WithNotes(Rc<dyn Storage>);
+
+impl WithNotes {
+    fn notes(&self) -> Option<String> {
+        self.0.read(NOTES_KEY).filter(|notes| !notes.is_empty())
+    }
+}
+
+impl Storage for WithNotes {
+    fn read(&self, key: &str) -> Option<String> {
+        match (self.0.read(key), self.notes()) {
+            (Some(record), Some(notes)) => Some(format!("{record}\n{notes}")),
+            (record, notes) => record.or(notes),
+        }
+    }
+
+    /// The text includes what the notes say. If they stayed, they would undo a new start.
+    fn write(&self, key: &str, text: &str) -> bool {
+        self.0.write(key, text) && (self.notes().is_none() || self.0.write(NOTES_KEY, ""))
+    }
+}
 
 impl Record for Progress {
     fn reread(&self, stored: &str) -> Option<Self> {
@@ -59,6 +83,7 @@ impl ReaderRecord {
         let migrated = storage
             .as_deref()
             .and_then(|storage| migrate(storage, cards));
+        let storage = storage.map(|storage| Rc::new(WithNotes(storage)) as Rc<dyn Storage>);
         Self {
             saved: Saved::open(storage, KEY.to_owned(), migrated.unwrap_or_default()),
             recalled_at: None,

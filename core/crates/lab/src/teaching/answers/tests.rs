@@ -446,3 +446,23 @@ fn the_notes_of_an_article_do_not_displace_the_progress_of_an_early_release() {
     let finished = ["gossip", "leader-dies"].map(|id| record.progress().is_finished(id));
     assert_eq!(finished, [false, true]);
 }
+
+#[test]
+fn the_notes_under_both_keys_count_and_stay_until_the_record_holds_them() {
+    let (memory, notes) = (
+        Rc::<Memory>::default(),
+        "opened three q1 1 wrong\nread three last end\n",
+    );
+    assert!(memory.write("progress", "zablab-progress 1\nopened three q0 0 right"));
+    let mut tab = Tab::open(Kind::Progress, &memory);
+    assert!(memory.write("progress-notes", notes));
+    memory.is_full.set(true);
+    tab.answer("q1", 1);
+    assert!(memory.text().ends_with(notes));
+    memory.is_full.set(false);
+    tab.answer("q2", 0);
+    assert_eq!(memory.results(Kind::Progress), "rwr");
+    assert!(memory.is_finished());
+    tab.start_again();
+    assert_eq!(memory.text(), "zablab-progress 1\n");
+}

@@ -7,8 +7,10 @@
 //! solved leader-dies
 //! answer leader-dies power-loss 0 missed   the choice or `-`; `right`, `missed` or `reviewed`
 //! ```
-//! The book's files have no simulator, so `static/book_progress.js` appends notes, even where there
-//! is no first line yet. Reading applies them in order, and the next save leaves them out.
+//! The book's files have no simulator, so `static/book_progress.js` only keeps notes. They have a
+//! key of their own, because release 0.5.0 shares the storage and drops unknown lines.
+//! Release 0.6.0 appended them to the record, even where it had no first line yet. Reading applies
+//! the notes of both places in order, and the next save turns them into the lines above.
 //!
 //! ```text
 //! read election votes 3                    as in `place`
