@@ -8,7 +8,6 @@ use zablab_lab::answers::{ArticleEvent, ReaderEvent};
 use zablab_lab::navigation::Event;
 
 use super::App;
-use crate::teaching::homework::Assigned;
 use crate::widgets::unsaved::Unsaved;
 
 impl App {
@@ -74,9 +73,12 @@ impl App {
                 self.record.progress().to_string(),
             )
         };
-        let file = (self.homework.assigned().and_then(Assigned::unsaved_file))
-            .or_else(|| self.unit.unsaved_file(lang))
-            .or_else(|| self.record.is_unsaved().then(progress));
+        let file = (self
+            .homework
+            .assigned()
+            .and_then(|it| it.unsaved_file(lang)))
+        .or_else(|| self.unit.unsaved_file(lang))
+        .or_else(|| self.record.is_unsaved().then(progress));
         html! {
             if let Some((name, text)) = file {
                 <Unsaved {lang} {name} {text} />

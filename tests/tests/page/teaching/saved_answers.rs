@@ -92,6 +92,28 @@ fn homework_survives_a_second_tab_and_offers_a_file_when_the_storage_is_full() {
 }
 
 #[test]
+fn a_second_homework_in_the_same_tab_has_its_own_answers_and_file() {
+    in_browser(async |site, browser| {
+        let page = browser.blank(&still_view()).await;
+        for (week, letter, answers) in [(1, "b", "answers: B -"), (2, "a", "answers: A -")] {
+            let lesson = HOMEWORK.replacen("# Who leads", &format!("# Week {week}: who leads"), 1);
+            let address = format!("{}#homework=12345-7&{}", site.page(), carried(&lesson));
+            page.go("about:blank").await;
+            begin_homework(&page, &address).await;
+            answer(&page, "2/4", letter).await;
+            page.value(KEEP).await;
+            page.press("homework", "hand-in").await;
+            let file = String::from_utf8(kept(&page).await).expect("it is text");
+            assert!(file.contains(answers), "{file}");
+            let receipt = format!("{}?.textContent", of("sheet", "receipt"));
+            let name = format!("hand-in-Ann-Week-{week}-who-leads-after-the-split.txt");
+            contains(&page, &receipt, &name).await;
+        }
+        contains(&page, &stored("homework"), "answers: B -").await;
+    });
+}
+
+#[test]
 fn skimming_an_article_finishes_nothing() {
     in_browser(async |site, browser| {
         let page = browser

@@ -17,6 +17,8 @@ use crate::browser::host::HomeworkStatus;
 use crate::browser::progress;
 
 const PLACE_HEAD: &str = "zablab-homework";
+/// A file's name has at most 255 bytes, and a Chinese character takes three.
+const TITLE_CHARS_MAX: usize = 60;
 
 pub(crate) struct Assigned {
     homework: Rc<Homework>,
@@ -134,7 +136,12 @@ impl Assigned {
     pub(crate) fn resume(&mut self, place: &str) -> Option<(usize, Option<String>)> {
         let mut lines = place.strip_prefix(&self.place_head())?.lines();
         let (part, chapter) = lines.next()?.split_once(' ')?;
-        self.begin(lines.next()?, None);
+        let name = lines.next()?;
+        // Up to release 0.6.0 the place had no title.
+        if lines.next().is_some_and(|title| title != self.title_line()) {
+            return None;
+        }
+        self.begin(name, None);
         Some((
             part.parse().ok()?,
             Some(chapter.to_owned()).filter(|it| !it.is_empty()),
@@ -148,8 +155,11 @@ impl Assigned {
         let (part, story) = (work.part_in(lab)?, lab.story_view());
         let chapter = story.chapters.get(story.number.wrapping_sub(1));
         let chapter = chapter.filter(|_| !story.own).map_or("", |it| &it.id);
-        let name = work.student().name();
-        Some(format!("{}{part} {chapter}\n{name}", self.place_head()))
+        let (name, title) = (work.student().name(), self.title_line());
+        Some(format!(
+            "{}{part} {chapter}\n{name}\n{title}",
+            self.place_head()
+        ))
     }
 
     pub(crate) fn note(&mut self, lab: &Lab, event: ReaderEvent) {
@@ -171,9 +181,9 @@ impl Assigned {
     }
 
     /// The name and the text of the hand-in, if the browser has not stored the work.
-    pub(crate) fn unsaved_file(&self) -> Option<(String, String)> {
+    pub(crate) fn unsaved_file(&self, lang: Lang) -> Option<(String, String)> {
         let work = self.answers.as_ref().filter(|it| it.is_unsaved())?.work();
-        Some((name_of_file(work), work.hand_in().to_string()))
+        Some((name_of_file(work, lang), work.hand_in().to_string()))
     }
 
     /// Hands the work in, but asks first if it is unfinished and goes to a platform, which may then close the attempt.
@@ -198,7 +208,7 @@ impl Assigned {
 
     pub(crate) fn save_file(&self, lang: Lang) {
         if let Some(work) = self.work() {
-            download::offer_text(&name_of_file(work), &work.hand_in().to_string(), lang);
+            download::offer_text(&name_of_file(work, lang), &work.hand_in().to_string(), lang);
         }
     }
 
@@ -236,6 +246,10 @@ impl Assigned {
         }
     }
 
+    fn title_line(&self) -> String {
+        self.homework.lesson().title().en.replace('\n', " ")
+    }
+
     fn place_head(&self) -> String {
         format!("{PLACE_HEAD} {:08x}\n", self.homework.version())
     }
@@ -243,6 +257,9 @@ impl Assigned {
 
 /// The name of the file that a student submits. It is a `.txt`, because mail programs and learning platforms accept those
 /// and anybody can open them.
-pub(super) fn name_of_file(work: &Work) -> String {
-    format!("hand-in-{}.txt", file_name(work.student().name()))
+pub(super) fn name_of_file(work: &Work, lang: Lang) -> String {
+    let title = work.parts()[0].title().get(lang);
+    let title: String = title.chars().take(TITLE_CHARS_MAX).collect();
+    let [student, lesson] = [work.student().name(), &title].map(file_name);
+    format!("hand-in-{student}-{lesson}.txt")
 }

@@ -197,7 +197,10 @@ fn receipt(lang: Lang, work: &Work, props: &BarProps, node: NodeRef) -> Html {
     let asks = props.receipt.asks;
     let said = |word: Word| word.get(lang).to_owned();
     let (title, text) = match props.storage {
-        None => (Word::FileSaved, words::send_file(lang, &name_of_file(work))),
+        None => (
+            Word::FileSaved,
+            words::send_file(lang, &name_of_file(work, lang)),
+        ),
         Some(HostStorage::Failed) => (Word::NotHandedIn, said(Word::PlatformLacksIt)),
         Some(_) if asks => (Word::HandInEarly, said(Word::EndsAttempt)),
         Some(HostStorage::Pending) => (Word::HandIn, said(Word::WaitingForPlatform)),

@@ -35,13 +35,19 @@ impl HomeworkAnswers {
         student: Student,
         hosted: Option<&str>,
     ) -> Result<Self, Text> {
-        let key = format!("homework.{:08x}.{}", homework.version(), student.key());
-        let work = Assignment::begin(homework, student, hosted.unwrap_or_default())?;
-        Ok(Self(Saved::open(
-            hosted.is_none().then_some(storage),
-            key,
-            work,
-        )))
+        let prefix = format!("homework.{:08x}.{}", homework.version(), student.key());
+        let [key, untranslated] = homework.titles().map(|title| format!("{prefix}.{title}"));
+        let storage = hosted.is_none().then_some(storage);
+        let stored = |key| storage.as_ref().and_then(|it| it.read(key));
+        // Up to release 0.6.0 the key had no title, so that record may be another homework's.
+        let mut work = Assignment::begin(homework, student, &stored(&prefix).unwrap_or_default())?;
+        if let Some(record) = hosted {
+            // A host keeps one record for each homework, so another title is a corrected one.
+            work.take_over(record);
+        } else if untranslated != key {
+            work.take_over(&stored(&untranslated).unwrap_or_default());
+        }
+        Ok(Self(Saved::open(storage, key, work)))
     }
 
     pub const fn work(&self) -> &Rc<Assignment> {

@@ -10,11 +10,12 @@ use zablab_store::base::rng::Subject;
 use zablab_view::inspect::Operation;
 
 use super::*;
+use crate::content::lesson::{Lesson, LessonFiles};
 use crate::content::task::TaskAction;
 use crate::sweep;
 use crate::sweep::Extent;
 use crate::teaching::course::{Course, CourseFiles, without_waiting};
-use crate::teaching::homework::{Homework, Student};
+use crate::teaching::homework::{Gradebook, Homework, Student};
 use crate::{Action, Activity, Command, CrashKind, Given, Lab, ServerId};
 
 /// Two of its questions are at the same step.
@@ -380,6 +381,88 @@ fn units_with_one_title_keep_each_others_results() {
     tabs[1].start_again();
     let reopened = tabs.map(|tab| UnitAnswers::open(memory.clone(), &tab.course, None));
     assert_eq!(reopened.map(|it| it.record().score().right), [1, 0, 1]);
+}
+
+fn second_week() -> String {
+    LESSON
+        .replace("Three questions", "Week 2")
+        .replace("First?", "Another?")
+}
+
+fn homework(lesson: &str, translation: Option<&str>) -> Homework {
+    let files = LessonFiles {
+        lesson: lesson.to_owned(),
+        translation: translation.map(str::to_owned),
+    };
+    let lesson = Arc::new(Lesson::read(files).expect("it is a lesson"));
+    let homework = Homework::from_fragment("homework=12345-7", &lesson);
+    homework.and_then(Result::ok).expect("it is homework")
+}
+
+/// How many questions and tasks are done when Ann opens the homework.
+fn done(homework: &Homework, memory: &Rc<Memory>, hosted: Option<&str>) -> usize {
+    let student = Student::named("Ann").expect("it is a name");
+    let answers = HomeworkAnswers::open(memory.clone(), homework, student, hosted);
+    answers.expect("it begins").work().progress().of_lesson().0
+}
+
+#[test]
+fn homework_of_one_version_keeps_its_own_work_and_notes_the_others_hand_in() {
+    let (memory, text) = (Rc::default(), second_week());
+    let weeks = [LESSON, &text].map(|it| homework(it, None));
+    assert_eq!(weeks[0].version(), weeks[1].version());
+    Tab::open(Kind::Homework, &memory).attempt(&[5]);
+    let hand_in = memory.text();
+    Tab::with(course("a.md", &text), Kind::Homework, &memory).answer("q0", 1);
+    assert_eq!(weeks.each_ref().map(|it| done(it, &memory, None)), [4, 1]);
+    let notes = [
+        "",
+        "Made for another lesson, or under an earlier title: “Three questions”",
+    ];
+    for (week, note) in weeks.into_iter().zip(notes) {
+        let mut book = Gradebook::new(week);
+        book.add("a.txt", Ok(hand_in.as_bytes()));
+        let row = &book.rows()[0];
+        assert_eq!((row.points(), &*row.note().en), (4, note));
+    }
+}
+
+#[test]
+fn an_old_record_goes_by_its_title_and_that_of_a_host_does_not() {
+    let (memory, text) = (Rc::default(), second_week());
+    let weeks = [LESSON, &text].map(|it| homework(it, None));
+    Tab::open(Kind::Homework, &memory).answer("q0", 1);
+    let record: String = memory.texts.take().into_values().collect();
+    let old_key = format!("homework.{:08x}.ann", weeks[0].version());
+    assert!(memory.write(&old_key, &record));
+    assert_eq!(weeks.each_ref().map(|it| done(it, &memory, None)), [1, 0]);
+    Tab::with(course("a.md", &text), Kind::Homework, &memory).attempt(&[5]);
+    Tab::open(Kind::Homework, &memory).answer("q1", 0);
+    assert_eq!(weeks.each_ref().map(|it| done(it, &memory, None)), [2, 4]);
+    assert_eq!(done(&weeks[0], &memory, Some("")), 0);
+    assert_eq!(done(&weeks[1], &memory, Some(&record)), 1);
+    assert_eq!(memory.read(&old_key), Some(record));
+}
+
+#[test]
+fn homework_keeps_its_work_when_it_gets_a_translation() {
+    let english = "# One question\n## Q0\nText.\n### First?\n- [x] Yes\n- [ ] No\n## End\nText.\n";
+    let chinese =
+        "# 一个问题\n## Q0\n这里是正文。\n### 对吗？\n- [x] 对\n- [ ] 错\n## 结束\n正文。\n";
+    for (own, translation) in [(english, chinese), (chinese, english)] {
+        let text = own.replace(
+            "## Q0",
+            "```zab\nensemble servers=5\nuntil quiet\n```\n## Q0",
+        );
+        let memory = Rc::default();
+        Tab::with(course("a.md", &text), Kind::Homework, &memory).answer("q0", 0);
+        let translated = homework(&text, Some(translation));
+        assert_eq!(translated.titles(), ["One question", "一个问题"]);
+        assert_eq!(done(&translated, &memory, None), 1);
+        let mut book = Gradebook::new(translated);
+        book.add("a.txt", Ok(memory.text().as_bytes()));
+        assert_eq!(book.rows()[0].notes, []);
+    }
 }
 
 #[test]

@@ -201,11 +201,17 @@ impl Gradebook {
 
     fn fill(&mut self, row: &mut GradeRow, hand_in: &HandIn) -> Result<(), Text> {
         let homework = &self.homework;
+        let title: String = hand_in.title.chars().take(100).collect();
         if !homework.is_meant_by(hand_in) {
-            let title: String = hand_in.title.chars().take(100).collect();
             return Err(
                 text!("Made for another lesson: “{title}”", "属于另一节课：“{title}”"; title),
             );
+        }
+        if !homework.is_named_by(hand_in) {
+            row.notes.push(text!(
+                "Made for another lesson, or under an earlier title: “{title}”",
+                "属于另一节课，或用的是旧标题：“{title}”"; title
+            ));
         }
         if hand_in.version != homework.version() {
             row.notes.push(text!(

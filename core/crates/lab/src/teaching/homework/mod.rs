@@ -154,6 +154,18 @@ impl Homework {
         hand_in.version == self.version() || hand_in.title == self.title()
     }
 
+    /// Whether a hand-in has this lesson's title, which tells apart homework of the same version.
+    fn is_named_by(&self, hand_in: &HandIn) -> bool {
+        let named = hand_in.title.to_lowercase();
+        self.titles().iter().any(|it| it.to_lowercase() == named)
+    }
+
+    /// The English title and the Chinese one. Work bears the latter if it was begun before a
+    /// Chinese lesson got its translation.
+    pub(crate) fn titles(&self) -> [String; 2] {
+        [self.title(), student::one_line(&self.lesson.title().zh)]
+    }
+
     fn title(&self) -> String {
         student::one_line(&self.lesson.title().en)
     }

@@ -75,11 +75,13 @@ impl Assignment {
             },
             solved_with: None,
         };
-        work.take_over(kept);
+        if HandIn::read(kept.as_bytes()).is_ok_and(|it| homework.is_named_by(&it)) {
+            work.take_over(kept);
+        }
         Ok(work)
     }
 
-    /// Adds the text of a saved hand-in. Its answers were saved first, so they count.
+    /// Adds the text of a saved hand-in of any title. Its answers were saved first, so they count.
     pub(crate) fn take_over(&mut self, kept: &str) {
         let Ok(kept) = HandIn::read(kept.as_bytes()) else {
             return;
