@@ -30,6 +30,7 @@
 //! - `ledger`: what clients were told about their writes.
 //! - `vault`: the backups, what can be restored from them, and what a disaster cost.
 //! - `findings` and `import`: what a real data directory contains, and what a server recovers from it.
+//! - `directory`: whether a server may start from such a directory, and what to do if not.
 
 #[macro_use]
 extern crate zablab_store;
@@ -39,6 +40,8 @@ pub mod action_outcome;
 pub mod caption;
 mod clients;
 mod describe;
+#[doc(hidden)]
+pub mod directory;
 pub mod disk;
 pub mod figure;
 mod full_view;
@@ -63,13 +66,15 @@ pub mod writes;
 pub use caption::breach;
 pub use clients::followed;
 pub use describe::findings;
+#[doc(inline)]
+pub use directory::next_step;
 pub use full_view::build::FrameInput;
 pub use full_view::frame::Frame;
 pub use full_view::{backup_transfers, frame, lanes, phase, strip};
 pub use inspect::target;
 pub use inspect::target::Target;
 pub use members::machines;
-pub use panels::{difference, guarantee, import, ledger, next_step, status, tree, vault};
+pub use panels::{difference, guarantee, import, ledger, status, tree, vault};
 pub use servers::log_index::LogIndex;
 pub use servers::past_decisions::PastDecisions;
 pub use servers::{cover, log_index, past_decisions};

@@ -559,6 +559,12 @@ impl Lab {
         self.imports.view()
     }
 
+    /// Whether a server would start with the wrong data from this disk of [`Self::imported`].
+    #[doc(hidden)]
+    pub fn import_must_not_start(&self, disk: usize) -> bool {
+        self.imports.must_not_start(disk)
+    }
+
     /// Whether an import is still reading files or recovering disks.
     pub fn is_importing(&self) -> bool {
         self.imports.is_busy()

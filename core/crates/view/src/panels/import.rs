@@ -8,10 +8,10 @@
 //! standalone server does not read them. Whether a member of an ensemble would accept them is
 //! reported separately.
 
-use super::next_step;
 use crate::describe::findings;
+use crate::directory::Judgement;
 use zablab_store::base::Text;
-use zablab_store::storage::epochs::{self, EpochFile};
+use zablab_store::storage::epochs::EpochFile;
 use zablab_store::storage::{Content, FileName, Finding, Image, ReadFiles, Recovery};
 use zablab_store::tree::Database;
 
@@ -43,7 +43,7 @@ pub struct ImportedFileView {
 pub struct ImportVerdictView {
     /// Whether a server starts from these files.
     pub starts: bool,
-    /// A sentence that says from which state the server starts, or why it does not start.
+    /// A sentence that says from which state the server starts, or why it does not or must not start.
     pub text: Text,
     /// The zxid of the last recovered transaction, formatted like `0x93`.
     pub zxid: Option<String>,
@@ -94,12 +94,24 @@ impl ImportVerdictView {
     /// Summarises a recovery. `resume` relaxes the check of the epoch files: the log's epoch may then exceed `currentEpoch`, as
     /// after a crash during synchronisation, as long as it does not exceed `acceptedEpoch`.
     pub fn of(image: &Image, recovery: &Recovery, resume: bool) -> Self {
+        Self::judged(
+            image,
+            recovery,
+            &Judgement::of(image, None, recovery, resume),
+        )
+    }
+
+    /// Like [`Self::of`], for a caller that has the judgement.
+    #[doc(hidden)]
+    pub fn judged(image: &Image, recovery: &Recovery, judgement: &Judgement) -> Self {
         let found = &recovery.report;
         let zxid = crate::disk::ends_of(recovery);
-        let odd_epochs = zxid.and_then(|zxid| epochs::read(image, zxid, resume).err());
         Self {
             starts: zxid.is_some(),
             text: match &recovery.outcome {
+                Ok(_) if let Some(hazard) = judgement.must_not_start() => {
+                    text!("must not start: {why}", "不应启动：{why}"; why = hazard.text())
+                }
                 Ok(database) => starts(database.clone()),
                 Err(why) => {
                     text!("does not start: {why}", "无法启动：{why}"; why = findings::refusal(why))
@@ -113,8 +125,8 @@ impl ImportVerdictView {
             replayed: found.iter().map(replayed).sum(),
             mismatches: found.iter().filter(|f| is_mismatch(f)).count(),
             epochs: [EpochFile::Accepted, EpochFile::Current].map(|file| number(image, file)),
-            epochs_refused: odd_epochs.as_ref().map(findings::epochs),
-            next: next_step::after_recovery(recovery, odd_epochs.as_ref()),
+            epochs_refused: judgement.epochs.as_ref().map(findings::epochs),
+            next: judgement.advice(),
             report: found.iter().map(line).collect(),
         }
     }

@@ -5,7 +5,6 @@ pub mod difference;
 pub mod guarantee;
 pub mod import;
 pub mod ledger;
-pub mod next_step;
 pub mod status;
 pub mod tree;
 pub mod vault;

@@ -55,7 +55,7 @@ pub struct RecoverArgs {
     /// The server is started with -Dzookeeper.multiAddress.enabled=true
     #[arg(long)]
     multi_address: bool,
-    /// Exit with 1 if the files, zoo.cfg or the right to write would stop the server, or a restore is unfinished
+    /// Exit with 1 if the files, zoo.cfg or the right to write would stop the server, or it would serve the wrong data
     #[arg(long)]
     pub check: bool,
     /// Give the tree as it was after this transaction: 1.7 or 0x100000007

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use zablab_core::storage::Image;
+use zablab_core::view::directory::RestoreNote;
 
 use super::numbers::ServerNumbers;
 use crate::output::CliError;
@@ -17,6 +18,7 @@ pub struct BootDisk<'a> {
     /// False if the server runs standalone, or exits because it is not in its own member list.
     pub joins: bool,
     pub image: Arc<Image>,
+    pub restore: Option<RestoreNote>,
     pub notes: Vec<String>,
     /// Whether a real server would refuse to start before reading these files, for example because of a configuration error.
     pub is_refused: bool,
@@ -85,6 +87,7 @@ pub fn read(places: &[ServerDirs]) -> Result<(ServerNumbers, Vec<BootDisk<'_>>),
             config: config.filter(|_| has_ids),
             joins,
             image: Arc::new(Image::new(name, member.dir.files)),
+            restore: member.dir.restore,
             notes,
             is_refused: !refusals.is_empty() || !others.is_empty() || (is_twin && config.is_some()),
         }

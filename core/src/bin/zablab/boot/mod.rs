@@ -5,6 +5,7 @@
 //! quorum. Each later one starts when those before it are serving.
 
 mod alarms;
+mod differences;
 mod disks;
 mod history;
 mod lost;
@@ -22,19 +23,20 @@ use zablab_core::base::{Duration, Instant, ServerId};
 use zablab_core::history::{Keep, Timeline};
 use zablab_core::protocol::zab::state::{Phase, Role};
 use zablab_core::protocol::zab::sync_plan::{SyncMode, SyncPlan};
-use zablab_core::protocol::{Config, Decision, Effect};
+use zablab_core::protocol::{Config, Decision, Effect, Switch};
 use zablab_core::scenario::ast::Action;
 use zablab_core::scenario::{Images, Program};
 use zablab_core::storage::epochs::EpochFile;
 use zablab_core::storage::{Image, ReadFiles, RecoverOptions};
-use zablab_core::tree::DataTree;
 use zablab_core::view::caption::Caption;
+use zablab_core::view::directory::Judgement;
 use zablab_core::view::text;
 use zablab_core::world::host::DownReason;
 use zablab_core::world::step::{Actor, Outcome, Step};
 use zablab_core::world::{Command, Host};
 
 use self::alarms::DigestAlarms;
+use self::differences::Difference;
 use self::disks::BootDisk;
 use self::history::History;
 use self::lost::{LostZnodes, StateBeforeBoot};
@@ -42,7 +44,6 @@ use self::members::MemberLists;
 use self::missing::Replica;
 use self::stays_out::Obstacles;
 use crate::args::BootOptions;
-use crate::output::tree_json::{self, NodeJson};
 use crate::output::{self, CliError};
 use crate::recover;
 use crate::server_files::layout::{self, ServerDirs};
@@ -50,8 +51,6 @@ use zablab_core::view::text::ToPhrase;
 
 /// The longest wait, in simulated time, for the servers to start serving clients.
 const PATIENCE: Duration = Duration::from_s(60);
-/// The maximum number of differing paths that are listed.
-const LISTED_MAX: usize = 20;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -61,6 +60,11 @@ struct Booted {
     nodes: Vec<Option<usize>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     differing_paths: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    differences: Vec<Difference>,
+    /// What to do about the differences.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
     /// What a directory had and the ensemble has lost.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lost: Vec<LostZnodes>,
@@ -83,7 +87,9 @@ struct BootedServer {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     notes: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    next: Option<&'static str>,
+    next: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    must_not_start: Vec<String>,
     #[serde(skip)]
     alarms: DigestAlarms,
 }
@@ -97,7 +103,7 @@ struct BootRun {
     obstacles: Obstacles,
 }
 
-/// Returns true if every server would start and serve the same tree, with no digest mismatch and without losing a
+/// Returns true if every server may start and would serve the same tree, with no digest mismatch and without losing a
 /// confirmed write.
 pub fn run(options: &BootOptions) -> Result<bool, CliError> {
     let places = layout::places(&options.servers(), options.setup.profile())?;
@@ -179,6 +185,7 @@ impl BootRun {
             window: 0,
             ..config.recover_options()
         };
+        let resume = config.switches.on(Switch::ResumeSync);
         let mut room = Self {
             timeline: Timeline::new(Arc::new(config), Keep::NoHistory),
             servers: BTreeMap::new(),
@@ -189,6 +196,7 @@ impl BootRun {
         for BootDisk {
             number,
             image,
+            restore,
             notes,
             ..
         } in disks
@@ -202,7 +210,12 @@ impl BootRun {
             let tree = recover::served(&recovery, recovers.extended_types).map(|db| db.tree);
             room.before
                 .push(StateBeforeBoot::new(id, tree, Arc::clone(&image)));
+            let judgement = Judgement::of(&*image, restore, &recovery, resume);
+            // For other refusals, `recover` has better advice, because it tries repairs.
+            let has_advice = judgement.hazard.is_some() || judgement.epochs.is_some();
             let server = BootedServer {
+                must_not_start: Vec::from_iter(judgement.must_not_start().map(|it| it.text().en)),
+                next: judgement.advice().filter(|_| has_advice).map(|it| it.en),
                 epoch_before: epochs(&*image),
                 notes,
                 ..BootedServer::default()
@@ -374,7 +387,7 @@ impl BootRun {
             let server = self.server(host.id);
             server.notes.extend(server.alarms.in_words());
             server.notes.extend(absence);
-            server.next = next;
+            server.next = server.next.take().or(next);
             server.epoch_after = epochs(&host.disk);
             server.digest_mismatches = process.map(|_| server.alarms.zxids.len().to_string());
             server.mode = process.map(|peer| match peer.role() {
@@ -383,7 +396,7 @@ impl BootRun {
                 _ => "follower",
             });
             server.zxid = process.map(|peer| format!("{:#x}", peer.status().applied));
-            trees.push(process.map(|peer| nodes(&peer.db().tree)));
+            trees.push(process.map(|peer| differences::nodes(&peer.db().tree)));
         }
         let trees_equal = trees.iter().all(|tree| tree.is_some() && *tree == trees[0]);
         let unharmed = |server: &BootedServer| server.digest_mismatches.as_deref() == Some("0");
@@ -411,8 +424,21 @@ impl BootRun {
         let is_whole = !lost.iter().any(|loss| loss.majority);
         let leaders: Vec<ServerId> = leaders.iter().map(|(host, _)| host.id).collect();
         let failure = self.election_failure(&leaders);
+        let may_start = self.servers.values().all(|it| it.must_not_start.is_empty());
+        let numbers = hosts.iter().map(|host| self.members.numbers.real(host.id));
+        let served = numbers
+            .zip(&trees)
+            .filter_map(|(id, tree)| Some((id, tree.as_ref()?)));
+        let differences = Difference::among(served);
         Booted {
-            ok: trees_equal && is_whole && failure.is_none() && self.servers.values().all(unharmed),
+            // A directory that must not start explains a difference, and has its own advice.
+            next: (may_start && !differences.is_empty()).then(differences::advice),
+            differences,
+            ok: may_start
+                && trees_equal
+                && is_whole
+                && failure.is_none()
+                && self.servers.values().all(unharmed),
             lost,
             warnings: failure.into_iter().chain(self.warnings()).collect(),
             trees_equal,
@@ -420,7 +446,7 @@ impl BootRun {
                 .iter()
                 .map(|t| t.as_ref().map(BTreeMap::len))
                 .collect(),
-            differing_paths: differing(&trees),
+            differing_paths: differences::paths(&Vec::from_iter(trees.iter().flatten())),
             servers: self
                 .servers
                 .into_iter()
@@ -470,27 +496,6 @@ fn sent(learner: i64, peer: zablab_core::model::Zxid, plan: &SyncPlan) -> String
     }
 }
 
-fn nodes(tree: &DataTree) -> BTreeMap<String, NodeJson> {
-    tree_json::compared(tree)
-        .map(|(path, node)| (path.to_owned(), tree_json::node(tree, node)))
-        .collect()
-}
-
-/// The paths that differ among the servers that have a tree.
-fn differing(trees: &[Option<BTreeMap<String, NodeJson>>]) -> Vec<String> {
-    let trees: Vec<&BTreeMap<String, NodeJson>> = trees.iter().flatten().collect();
-    let mut paths: Vec<&String> = trees.iter().flat_map(|tree| tree.keys()).collect();
-    paths.sort();
-    paths.dedup();
-    let differs = |path: &&&String| {
-        let mut nodes = trees.iter().map(|tree| tree.get(**path));
-        let first = nodes.next().flatten();
-        nodes.any(|node| node != first)
-    };
-    let found = paths.iter().filter(differs);
-    found.take(LISTED_MAX).map(|path| (*path).clone()).collect()
-}
-
 fn in_words(booted: &Booted) -> String {
     let mut words = String::new();
     for (id, server) in &booted.servers {
@@ -508,7 +513,10 @@ fn in_words(booted: &Booted) -> String {
         {
             words.push_str(&format!("  {line}\n"));
         }
-        words.extend(server.next.map(|it| format!("  what to do: {it}\n")));
+        for why in &server.must_not_start {
+            words.push_str(&format!("  must not start: {why}\n"));
+        }
+        words.extend(server.next.iter().map(|it| format!("  what to do: {it}\n")));
     }
     words.push_str(if booted.trees_equal {
         "the trees are equal\n"
@@ -517,6 +525,21 @@ fn in_words(booted: &Booted) -> String {
     } else {
         "the trees are not equal\n"
     });
+    words.extend(
+        booted
+            .differences
+            .iter()
+            .map(|it| format!("  {}\n", it.in_words())),
+    );
+    words.extend(booted.next.iter().map(|it| format!("  what to do: {it}\n")));
+    let wrong = booted
+        .servers
+        .iter()
+        .filter(|(_, it)| !it.must_not_start.is_empty());
+    let wrong: Vec<i64> = wrong.map(|(id, _)| *id).collect();
+    if !wrong.is_empty() {
+        words.push_str(&format!("{} must not start\n", numbers::servers(&wrong)));
+    }
     words.extend(booted.lost.iter().map(|loss| loss.in_words() + "\n"));
     words.extend(booted.warnings.iter().map(|it| format!("warning: {it}\n")));
     words

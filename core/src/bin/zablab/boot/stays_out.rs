@@ -7,6 +7,7 @@ use zablab_core::protocol::{Decision, HaltReason};
 use zablab_core::storage::ReadFiles;
 use zablab_core::storage::epochs::{EpochFile, epoch_in};
 use zablab_core::view::caption::Caption;
+use zablab_core::view::next_step;
 use zablab_core::view::text::{ToPhrase, Wording};
 use zablab_core::world::Host;
 use zablab_core::world::host::DownReason;
@@ -44,15 +45,11 @@ impl Obstacles {
     }
 
     /// The notes for a server that does not serve, and what to do about it.
-    pub fn in_words(
-        &self,
-        host: &Host,
-        wording: &Wording<'_>,
-    ) -> (Vec<String>, Option<&'static str>) {
+    pub fn in_words(&self, host: &Host, wording: &Wording<'_>) -> (Vec<String>, Option<String>) {
         let Some(peer) = &host.process else {
             let refuses = matches!(host.down, Some(DownReason::Halted(HaltReason::Refused(_))));
             let next = "zablab recover on its directory looks for the smallest repair";
-            return (Vec::new(), refuses.then_some(next));
+            return (Vec::new(), refuses.then(|| next.to_owned()));
         };
         let Some((_, by, decision)) = self.0.get(&host.id) else {
             return (
@@ -74,17 +71,24 @@ impl Obstacles {
             "stays out: it has accepted epoch {accepted}, which is higher than the leader's epoch \
              {offered}"
         )];
+        // Its promise must stand, so the others have to move on to a higher epoch.
+        let rejoin = format!(
+            "stop all members, and raise every lower acceptedEpoch to {accepted}. On this one, {}, \
+             and start it last",
+            next_step::set_aside().en
+        );
         // A vote carries the current epoch, so an epoch that was only accepted wins nothing.
         let current = host.disk.content(EpochFile::Current.name()).map(epoch_in);
         if matches!(current, Some(Ok(it)) if it > *offered) && peer.ensemble().is_voter(host.id) {
             notes.push("its data can win the next election, and replace that of the others".into());
-            let next = "to keep its data, give every member a copy of it. To keep that of the \
-                        others, let it start empty. Either way, move the unwanted version-2 away \
-                        before any server starts, also that in dataLogDir";
+            let next = format!(
+                "to keep its data, give every member a copy of it, and move their old version-2 \
+                 away before any starts, also that in dataLogDir. To keep that of the others, \
+                 {rejoin}"
+            );
             return (notes, Some(next));
         }
-        let next = "if the others have the right data, move its version-2 away, also that in \
-                    dataLogDir, and start it";
+        let next = format!("if the others have the right data, {rejoin}");
         (notes, Some(next))
     }
 }

@@ -1,19 +1,17 @@
 //! Judges whether a recovery that stopped at a transaction has exactly the data that the server had then.
 //!
-//! A fuzzy snapshot may contain later writes (`later`), and damaged files may give a tree that never existed (`digests`). A
+//! A fuzzy snapshot may contain later writes (`later`), and damaged files may give a tree that never existed. A
 //! digest alone cannot decide: it may be missing or wrong, and it covers neither sessions nor the znodes below `/zookeeper`.
 
-mod digests;
 mod later;
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use zablab_core::model::Zxid;
-use zablab_core::storage::{Finding, LastLog, LogScan, ReadFiles, Recovery, scan};
+use zablab_core::storage::{Finding, ReadFiles, Recovery};
 use zablab_core::tree::{Database, TreeRules, Znode, path};
+use zablab_core::view::directory::{LoggedDigests, log_from};
 
-use self::digests::LoggedDigests;
 use self::later::LaterWrites;
 
 pub enum Exactness {
@@ -196,7 +194,7 @@ fn examine(
         unknown.get_or_insert(last);
     }
     check_znodes(db)?;
-    if digests.confirm(db)? {
+    if digests.confirm(db).map_err(Doubt::Digest)? {
         return Ok(Exactness::Proven);
     }
     match (unconfirmed, unknown) {
@@ -227,15 +225,4 @@ pub fn last_write(path: &str, node: &Znode) -> Zxid {
         path::CONFIG => Zxid::ZERO,
         _ => node.stat.mzxid.max(node.stat.pzxid),
     }
-}
-
-/// All records of the logs that a recovery from this snapshot opens, including those that it skips.
-fn log_from(files: &impl ReadFiles, snapshot: Zxid) -> LogScan {
-    let logs = scan::log_files(files);
-    let first = logs.iter().rposition(|(zxid, _)| *zxid <= snapshot);
-    let logs: BTreeMap<_, _> = logs[first.unwrap_or(0)..]
-        .iter()
-        .filter_map(|(_, name)| Some((name.clone(), files.content(name)?.clone())))
-        .collect();
-    scan::records(&logs, Zxid::ZERO, LastLog::MayBeTorn)
 }

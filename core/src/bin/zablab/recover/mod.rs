@@ -8,11 +8,13 @@ pub mod repair;
 use std::fmt::Write;
 
 use serde::Serialize;
+use zablab_core::base::Text;
 use zablab_core::model::Zxid;
 use zablab_core::protocol::{Config, Profile, Switch};
-use zablab_core::storage::epochs::{self, EpochRefusal};
+use zablab_core::storage::epochs;
 use zablab_core::storage::{Finding, RecoverOptions, Recovery};
 use zablab_core::tree::Database;
+use zablab_core::view::directory::Judgement;
 use zablab_core::view::{findings, next_step, text};
 
 use crate::args::RecoverArgs;
@@ -51,6 +53,9 @@ struct RecoveryJson<'a> {
     /// The problems that a server starts with, but that make it fail later or serve the wrong data.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     must_not_start: Vec<String>,
+    /// Whether the way in which the server is set up has any fault.
+    #[serde(skip)]
+    has_faults: bool,
     /// Why the data files prevent a start.
     #[serde(skip)]
     files_error: Option<String>,
@@ -68,8 +73,8 @@ struct RecoveryJson<'a> {
     tree: Option<Dump<'a>>,
 }
 
-/// Recovers a directory and prints the verdict. Returns false if `--check` is given and the server would not start, or if
-/// `--until` gives no exact tree.
+/// Recovers a directory and prints the verdict. Returns false if `--check` is given and the server would not or must
+/// not start, or if `--until` gives no exact tree.
 pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
     let configs = layout::configs(&options.servers(), options.setup.profile())?;
     let faults = configs.first().map_or(&[][..], |config| &config.faults);
@@ -113,15 +118,16 @@ pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
     let mut verdict = verdict(&dir, &rules, &notes, &recovery, served.as_ref(), options);
     verdict.not_exact = not_exact;
     if options.until.is_none() {
-        let profile = options.setup.profile();
-        let last = served.as_ref().map(|db| db.last_zxid);
-        let epochs = last.and_then(|last| odd_epochs(&dir, last, profile));
-        let odd = epochs.as_ref().map(findings::epochs);
+        let resume = options.setup.profile().switches().on(Switch::ResumeSync);
+        let judgement = Judgement::of(&dir, dir.restore, &recovery, resume);
+        let odd = judgement.epochs.as_ref().map(findings::epochs);
         let mend = "make myid and the lines server.N agree".to_owned();
-        verdict.next = next(&dir, &rules, &recovery, profile);
+        verdict.next = next(&dir, &rules, &recovery, &judgement, resume);
         verdict.next = verdict.next.or(stranger.as_ref().map(|_| mend));
         verdict.member_error = odd.map(|why| why.en).or(stranger);
         verdict = verdict.refused(&faults);
+        let hazard = judgement.must_not_start();
+        verdict.must_not_start.extend(hazard.map(|it| it.text().en));
     }
     let starts =
         verdict.started && verdict.member_error.is_none() && verdict.must_not_start.is_empty();
@@ -147,6 +153,7 @@ impl RecoveryJson<'_> {
     /// Marks the server as not starting if it exits on one of the `faults`. The findings about its data files are kept, because
     /// they apply once the faults are fixed.
     fn refused(mut self, faults: &[ConfigFault]) -> Self {
+        self.has_faults = !faults.is_empty();
         let (faults, others): (Vec<_>, Vec<_>) = faults.iter().partition(|it| it.exits);
         self.must_not_start = others.iter().map(ToString::to_string).collect();
         self.next = others.first().map(|it| it.next.clone()).or(self.next);
@@ -173,17 +180,12 @@ fn not_judged(place: &ServerDirs) -> Vec<String> {
     vec![access::not_judged(place), setup.to_owned()]
 }
 
-/// Why the epoch files keep a member of an ensemble from starting. A standalone server does not use them.
-fn odd_epochs(dir: &DataDir, last: Zxid, release: Profile) -> Option<EpochRefusal> {
-    let resume = release.switches().on(Switch::ResumeSync);
-    epochs::read(&dir.files, last, resume).err()
-}
-
 fn next(
     dir: &DataDir,
     rules: &RecoverOptions,
     recovery: &Recovery,
-    release: Profile,
+    judgement: &Judgement,
+    resume: bool,
 ) -> Option<String> {
     if let Some(misplaced) = &dir.misplaced {
         return Some(match misplaced.one_place {
@@ -191,18 +193,20 @@ fn next(
             false => format!("move {} to the other directory", misplaced.name),
         });
     }
-    let epochs = |last| odd_epochs(dir, last, release);
-    if let Ok(db) = &recovery.outcome {
-        return next_step::after_recovery(recovery, epochs(db.last_zxid).as_ref()).map(|it| it.en);
+    if recovery.outcome.is_ok() {
+        return judgement.advice().map(|it| it.en);
     }
     let repair::Advice { words, zxid } = repair::advice(dir, rules, recovery);
-    Some(match zxid.and_then(epochs) {
+    let repair = match zxid.and_then(|last| epochs::read(dir, last, resume).err()) {
         Some(why) => {
             let more = next_step::after_epochs(&why).en;
             format!("{words}. A member of an ensemble needs one more step: {more}")
         }
         None => words,
-    })
+    };
+    judgement
+        .advice_with(Some(Text::same(repair)))
+        .map(|it| it.en)
 }
 
 /// The recovery rules of a release.
@@ -362,7 +366,7 @@ fn tell(options: &RecoverArgs, verdict: &RecoveryJson<'_>, story: &str) -> Resul
     if let Some((zxid, digest)) = verdict.zxid.as_ref().zip(verdict.digest.as_ref()) {
         let what = match (options.until, verdict.started) {
             (Some(_), _) => "the tree at",
-            (None, true) if verdict.must_not_start.is_empty() => "starts at",
+            (None, true) if !verdict.has_faults => "starts at",
             (None, _) => "the files hold the tree at",
         };
         let nodes = verdict.nodes;

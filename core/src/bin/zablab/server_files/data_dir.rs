@@ -24,6 +24,7 @@ use zablab_core::storage::recovery::INITIALIZE;
 use zablab_core::storage::scan::log_files;
 use zablab_core::storage::snapshot::zxid_of;
 use zablab_core::storage::{Content, FileName, MyId, Packing, ReadFiles};
+use zablab_core::view::directory::RestoreNote;
 
 use crate::output::CliError;
 use crate::output::progress::ReadProgress;
@@ -60,6 +61,8 @@ pub struct DataDir {
     pub left_out: Vec<String>,
     /// A file that makes a server with a separate log directory refuse to start.
     pub misplaced: Option<MisplacedFile>,
+    /// It is not among `files`, because no server reads it and it must not change a run.
+    pub restore: Option<RestoreNote>,
     /// The file names, in the order in which the file system lists them.
     listed: Vec<FileName>,
     /// Files that are not loaded yet, except perhaps for their end marker.
@@ -122,6 +125,10 @@ pub fn read(dir: &Path, log_dir: Option<&Path>, reading: LoadMode) -> Result<Dat
     if home(&logs).join("initialize").exists() {
         found.files.insert(INITIALIZE.into(), Content::default());
         found.listed.push(INITIALIZE.into());
+    }
+    match restore_note(&snapshots.join(RestoreNote::FILE)) {
+        Ok(note) => found.restore = note,
+        Err(warning) => found.left_out.push(warning),
     }
     let twins = found.twins();
     found.left_out.extend(twins);
@@ -262,6 +269,21 @@ pub fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, CliError> {
     let read = File::open(&path).and_then(|file| file.take(MyId::BYTES).read_to_end(&mut bytes));
     read.map_err(|e| bad(&path, &e))?;
     Ok(Some((path, MyId::read(&bytes))))
+}
+
+/// Reads the note of a restore, if there is one. The error is only a warning, because a server
+/// does not need the note.
+pub fn restore_note(path: &Path) -> Result<Option<RestoreNote>, String> {
+    if !path.is_file() {
+        return Ok(None);
+    }
+    let mut bytes = Vec::new();
+    let read = File::open(path).and_then(|it| it.take(RestoreNote::BYTES).read_to_end(&mut bytes));
+    let note = read.ok().and_then(|_| RestoreNote::read(&bytes));
+    note.map(Some).ok_or_else(|| {
+        let path = path.display();
+        format!("{path} cannot be read, so an old log that undoes the restore would go unnoticed")
+    })
 }
 
 fn misplaced(dir: &DataDir, prefix: &str, place: &'static str) -> Option<MisplacedFile> {

@@ -52,7 +52,9 @@ pub(crate) fn FilesPanel(props: &Props) -> Html {
             { piece("h2", "", Word::Bring.get(context.lang).into()) }
             { line("shint", Word::How.get(context.lang)) }
             { piece("div", "frow", picks) }
-            { props.view.as_ref().map(|view| brought(&context, view, &plan)).unwrap_or_default() }
+            if let Some(view) = &props.view {
+                { brought(&context, &props.lab, view, &plan) }
+            }
             { taken(&context, props, &durable) }
         </section>
     }
@@ -112,7 +114,12 @@ fn button(
 type DiskAssignment = UseStateHandle<(Vec<Option<usize>>, Vec<String>)>;
 
 /// The imported disks, and the controls that start an ensemble from them.
-fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment) -> Html {
+fn brought(
+    context: &PageContext,
+    lab: &LabHandle,
+    view: &Arc<ImportView>,
+    plan: &DiskAssignment,
+) -> Html {
     let names: Vec<String> = view.disks.iter().map(|disk| disk.name.clone()).collect();
     let chosen = match plan.1 == names {
         true => plan.0.clone(),
@@ -170,11 +177,15 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment)
         ["import", "close"],
     );
     let head = html! { <>{ piece("span", "svcmp", judged) }{ away }</> };
+    let cards = view.disks.iter().enumerate().map(|(at, disk)| {
+        let must_not_start = lab.ask(|lab| lab.import_must_not_start(at));
+        card(context, disk, must_not_start, view.disks.len() == 1)
+    });
     let start = context.ask(Action::UseDisks(chosen.clone()));
     html! {
         <>
             { piece("div", "frow", head) }
-            { for view.disks.iter().map(|disk| card(context, disk, view.disks.len() == 1)) }
+            { for cards }
             { for view.notes.iter().map(|note| line("znote", note.get(context.lang).to_owned())) }
             <div class="fplan" role="group" aria-label={Word::Use.get(context.lang)}>
                 { for chosen.iter().enumerate().map(server) }
@@ -187,11 +198,17 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment)
 
 /// The card of one imported disk: whether a server could start from it, the recovery report, and the disk's files. `alone`
 /// is true if no other disk was imported.
-fn card(context: &PageContext, disk: &ImportedDiskView, alone: bool) -> Html {
+fn card(context: &PageContext, disk: &ImportedDiskView, must_not_start: bool, alone: bool) -> Html {
     let lang = context.lang;
     let bytes = disk.files.iter().map(|file| file.len).sum();
     let verdict = disk.verdict.as_ref();
-    let class = verdict.map_or("", |it| if it.starts { "ok" } else { "bad" });
+    let class = verdict.map_or("", |it| {
+        if it.starts && !must_not_start {
+            "ok"
+        } else {
+            "bad"
+        }
+    });
     let rows = disk.files.iter().map(|file| {
         let cells = html! {
             <>

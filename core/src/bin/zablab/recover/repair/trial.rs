@@ -4,6 +4,7 @@
 use zablab_core::model::Zxid;
 use zablab_core::storage::{Corrupt, FileName, Finding, LogFile, Recovery, StartRefusal, Why};
 use zablab_core::tree::is_poison;
+use zablab_core::view::directory::Judgement;
 
 use super::cause::{loaded_snapshot, may_be_packed, record_of};
 use super::loss::Loss;
@@ -43,7 +44,9 @@ pub fn run(files: &mut Repaired, bytes: &mut u64) -> Trial {
     let logged = recovery.window.back().and_then(|it| it.txn.digest);
     let is_confirmed = logged == Some(db.tree.digest());
     let (mut loss, hole) = Loss::of(files, report, db.last_zxid);
-    if let Some((file, at)) = hole.filter(|_| !is_confirmed) {
+    // A digest does not cover sessions, so it cannot excuse a gap that the check would refuse.
+    let hazard = Judgement::of(&files.dir, None, &recovery, false).hazard;
+    if let Some((file, at)) = hole.filter(|_| !is_confirmed || hazard.is_some()) {
         return Trial::Needs(vec![Step::EndAt(file, at)]);
     }
     let older = snapshot.cloned().map(Step::MoveSnapshot);

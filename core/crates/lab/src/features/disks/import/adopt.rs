@@ -31,7 +31,7 @@ impl Imports {
     ) -> Option<(String, Images)> {
         let shown = self.shown.as_ref()?;
         let known = self.images(run);
-        let chosen = |place: &Option<usize>| self.images.get((*place)?).cloned();
+        let chosen = |place: &Option<usize>| Some(Arc::clone(&self.disks.get((*place)?)?.image));
         let disks: Vec<Option<Arc<Image>>> = plan.iter().take(SERVERS_MAX).map(chosen).collect();
         if disks.iter().all(Option::is_none) {
             let text = text!(
@@ -61,7 +61,8 @@ impl Imports {
     pub(crate) fn images(&self, run: &Run) -> Images {
         let branches = run.reachable_branches();
         let used = branches.flat_map(|branch| loaded(branch).map(|(_, image)| image));
-        let brought = self.restored.values().chain(&self.images);
+        let shown = self.disks.iter().map(|disk| &disk.image);
+        let brought = self.restored.values().chain(shown);
         // If two disks have the same name, one that the run already uses wins. Otherwise the one that was imported first wins.
         by_name(brought.rev().chain(used))
     }

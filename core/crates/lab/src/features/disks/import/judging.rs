@@ -12,7 +12,16 @@ use super::sorting::SortedFiles;
 use super::{ImportView, Purpose};
 use zablab_sim::protocol::{Config, Profile, Switch};
 use zablab_store::storage::{Content, Digesting, Image, RecoverOptions, Recovering};
+use zablab_view::directory::{Judgement, RestoreNote};
 use zablab_view::import::{ImportVerdictView, ImportedDiskView};
+
+/// An imported disk that has been hashed.
+#[derive(Clone, Debug)]
+pub(super) struct HashedDisk {
+    pub(super) image: Arc<Image>,
+    restore: Option<RestoreNote>,
+    pub(super) must_not_start: bool,
+}
 
 /// Imported disks that are being hashed and run through recovery, to find out whether a server could start from each.
 #[derive(Debug)]
@@ -21,7 +30,7 @@ pub(super) struct Judging {
     /// The disks that have been hashed, with their verdicts so far.
     pub(super) view: ImportView,
     /// The files of the hashed disks, in the same order as in `view`.
-    pub(super) images: Vec<Arc<Image>>,
+    pub(super) disks: Vec<HashedDisk>,
     /// The disks that have not been hashed yet.
     raw: VecDeque<ImportedFiles>,
     now: Option<JudgingPhase>,
@@ -37,7 +46,7 @@ impl Clone for Judging {
         Self {
             goal: self.goal.clone(),
             view: self.view.clone(),
-            images: self.images.clone(),
+            disks: self.disks.clone(),
             raw: self.raw.clone(),
             now: None,
             ..*self
@@ -93,7 +102,7 @@ impl Judging {
                 notes: found.notes,
                 plan: plan(found.disks.len()),
             },
-            images: Vec::new(),
+            disks: Vec::new(),
             raw: found.disks.into(),
             now: None,
             done: 0,
@@ -101,15 +110,15 @@ impl Judging {
     }
 
     /// Starts recovering the same disks again, by the rules of another ZooKeeper release.
-    pub(super) fn again(shown: &ImportView, images: &[Arc<Image>], profile: Profile) -> Self {
-        let files = images.iter().flat_map(|image| image.files().values());
+    pub(super) fn again(shown: &ImportView, disks: &[HashedDisk], profile: Profile) -> Self {
+        let files = disks.iter().flat_map(|disk| disk.image.files().values());
         let mut view = shown.clone();
         view.profile = profile;
         view.disks.iter_mut().for_each(|disk| disk.verdict = None);
         Self {
             total: files.map(Content::data_end).sum(),
             view,
-            images: images.to_vec(),
+            disks: disks.to_vec(),
             ..Self::new(SortedFiles::default(), profile)
         }
     }
@@ -128,15 +137,22 @@ impl Judging {
         };
         match self.now.take_if(|_| finished) {
             Some(JudgingPhase::Digest(work)) => {
-                let number = self.raw.pop_front().and_then(|disk| disk.number());
-                let myid = number.and_then(|number| u8::try_from(number).ok());
+                let raw = self.raw.pop_front().unwrap_or_default();
+                let myid = raw.number().and_then(|number| u8::try_from(number).ok());
                 let image = work.finish();
                 self.view.disks.push(ImportedDiskView::of(&image, myid));
-                self.images.push(Arc::new(image));
+                self.disks.push(HashedDisk {
+                    image: Arc::new(image),
+                    restore: raw.restore,
+                    must_not_start: false,
+                });
             }
             Some(JudgingPhase::Recover(at, work)) => {
                 let resume = self.view.profile.switches().on(Switch::ResumeSync);
-                let verdict = ImportVerdictView::of(&self.images[at], &work.finish(), resume);
+                let (disk, recovery) = (&mut self.disks[at], work.finish());
+                let judgement = Judgement::of(&*disk.image, disk.restore, &recovery, resume);
+                disk.must_not_start = judgement.must_not_start().is_some();
+                let verdict = ImportVerdictView::judged(&disk.image, &recovery, &judgement);
                 self.view.disks[at].verdict = Some(verdict);
             }
             None => {}
@@ -155,7 +171,7 @@ impl Judging {
             return None;
         }
         let at = self.view.disks.iter().position(|it| it.verdict.is_none())?;
-        let work = Recovering::new(&*self.images[at], &rules(self.view.profile));
+        let work = Recovering::new(&*self.disks[at].image, &rules(self.view.profile));
         Some(JudgingPhase::Recover(at, Box::new(work)))
     }
 }

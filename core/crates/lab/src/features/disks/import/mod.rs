@@ -20,10 +20,10 @@ use std::sync::Arc;
 use zablab_script::scenario::Images;
 use zablab_sim::protocol::Profile;
 use zablab_store::base::Text;
-use zablab_store::storage::{FileEvent, Image, Unpacking};
+use zablab_store::storage::{FileEvent, Unpacking};
 use zablab_view::import::ImportedDiskView;
 
-use self::judging::Judging;
+use self::judging::{HashedDisk, Judging};
 use self::sorting::{Refused, Sorting};
 use crate::base::notice::{CurrentNotice, NoticeKind};
 use crate::base::work::{Work, WorkKind};
@@ -65,7 +65,7 @@ pub(crate) struct Imports {
     judging: Option<Judging>,
     shown: Option<Arc<ImportView>>,
     /// The files of the disks in `shown`.
-    images: Vec<Arc<Image>>,
+    disks: Vec<HashedDisk>,
     /// The disks that were imported in order to restore a saved run.
     restored: Images,
 }
@@ -154,6 +154,10 @@ impl Imports {
         self.shown.clone()
     }
 
+    pub(crate) fn must_not_start(&self, disk: usize) -> bool {
+        self.disks.get(disk).is_some_and(|it| it.must_not_start)
+    }
+
     pub(crate) const fn is_busy(&self) -> bool {
         self.reading.is_some() || self.judging.is_some()
     }
@@ -169,13 +173,13 @@ impl Imports {
 
     pub(crate) fn close(&mut self) {
         self.stop();
-        (self.shown, self.images) = (None, Vec::new());
+        (self.shown, self.disks) = (None, Vec::new());
     }
 
     /// Recovers the imported disks again, by the rules of another ZooKeeper release.
     pub(crate) fn judge(&mut self, profile: Profile) {
         if let Some(shown) = &self.shown {
-            self.judging = Some(Judging::again(shown, &self.images, profile));
+            self.judging = Some(Judging::again(shown, &self.disks, profile));
         }
     }
 
@@ -204,11 +208,11 @@ impl Imports {
             self.judging = Some(judging);
             return None;
         }
-        let named = adopt::by_name(judging.images.iter());
+        let named = adopt::by_name(judging.disks.iter().map(|disk| &disk.image));
         match judging.goal {
             Purpose::Show => {
                 self.shown = Some(Arc::new(judging.view));
-                self.images = judging.images;
+                self.disks = judging.disks;
                 None
             }
             Purpose::Run(script) => Some(Imported::Script(script, named, judging.view.notes)),

@@ -7,12 +7,15 @@ use super::sorting::{is_of_disk, name_of};
 use zablab_store::base::Text;
 use zablab_store::storage::pairing::{self, Folder, Pairing};
 use zablab_store::storage::{Content, FileName, MyId};
+use zablab_view::directory::RestoreNote;
 
 /// The files of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ImportedFiles {
     pub(super) name: String,
     pub(super) myid: Option<MyId>,
+    /// It is not among `files`, because no server reads it and it must not change a run.
+    pub(super) restore: Option<RestoreNote>,
     pub(super) files: BTreeMap<FileName, Content>,
 }
 

@@ -13,6 +13,7 @@ use zablab_script::scenario::{decode_any, parse};
 use zablab_store::base::{Mix, Order, Text};
 use zablab_store::storage::recovery::INITIALIZE;
 use zablab_store::storage::{Content, MyId};
+use zablab_view::directory::RestoreNote;
 
 /// The limit on the total size of all files in bytes, not counting the zeros at the end of each file.
 pub(super) const CONTENT_MAX: u64 = 64 << 20;
@@ -107,10 +108,11 @@ impl Refused {
     }
 }
 
-/// Whether an import keeps the file at this path: a file that a ZooKeeper server reads, or a script.
+/// Whether an import keeps the file at this path: a file that a ZooKeeper server reads, the note
+/// of a restore, or a script.
 pub(super) fn belongs(path: &str) -> bool {
     let name = base(path);
-    is_of_disk(name) || matches!(name, "myid" | "initialize") || is_script(path)
+    is_of_disk(name) || matches!(name, "myid" | "initialize" | RestoreNote::FILE) || is_script(path)
 }
 
 /// Whether the path names a script. The `._NAME` files in which macOS archives store file attributes are excluded.
@@ -254,7 +256,9 @@ impl Sorting {
                 "initialize" => INITIALIZE,
                 name => name,
             };
-            if name == "myid" && disk.myid.is_none() {
+            if name == RestoreNote::FILE {
+                disk.restore = RestoreNote::read(&content.read(0..RestoreNote::BYTES));
+            } else if name == "myid" && disk.myid.is_none() {
                 disk.myid = Some(MyId::read(&content.read(0..MyId::BYTES)));
             } else if name != "myid" && !disk.files.contains_key(name) {
                 disk.files.insert(name.into(), content);

@@ -8,14 +8,25 @@
 //!
 //! The reason for the refusal is described by `findings`.
 
+use std::collections::BTreeMap;
+
 use zablab_store::base::Text;
-use zablab_store::storage::epochs::EpochRefusal;
+use zablab_store::storage::epochs::{EpochFile, EpochRefusal};
 use zablab_store::storage::log_writer::HEADER_LEN;
 use zablab_store::storage::{Corrupt, Finding, Recovery, StartRefusal, Why};
+
+use super::Judgement;
 
 /// Advice for a server that does not start because of its files, cannot join because of its epochs, or starts with writes
 /// missing.
 pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Option<Text> {
+    let mut judgement = Judgement::of(&BTreeMap::new(), None, recovery, false);
+    judgement.epochs = epochs.cloned();
+    judgement.advice()
+}
+
+/// Advice for a recovery that failed, or `None` if it gave a tree.
+pub(super) fn after_refusal(recovery: &Recovery) -> Option<Text> {
     let too_long = recovery.report.iter().find_map(|finding| match finding {
         Finding::SnapshotCorrupt(corrupt) => longer(corrupt),
         _ => None,
@@ -23,13 +34,7 @@ pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Opt
     match &recovery.outcome {
         Err(StartRefusal::NoUsableSnapshot) if too_long.is_some() => too_long,
         Err(why) => Some(after(why)),
-        Ok(_) => {
-            let hole = |finding: &Finding| matches!(finding, Finding::Gap(_));
-            let has_hole = recovery.report.iter().any(hole);
-            epochs
-                .map(after_epochs)
-                .or_else(|| has_hole.then(other_data))
-        }
+        Ok(_) => None,
     }
 }
 
@@ -67,8 +72,19 @@ pub fn trust_logs() -> Text {
 #[doc(hidden)]
 pub fn other_data() -> Text {
     text!(
-        "if most members are well, move version-2 away and start: the leader sends its data. If not, restore a backup",
-        "如果多数成员正常，把 version-2 移走再启动，Leader 会发来数据；否则从备份恢复"
+        "if most members are well, {aside}, and start: the leader sends its data. If not, restore \
+         a backup",
+        "如果多数成员正常，{aside}再启动，Leader 会发来数据；否则从备份恢复"; aside = set_aside()
+    )
+}
+
+/// How to empty a member. `acceptedEpoch` is a promise and must stay, but with its `currentEpoch`
+/// an empty member could win an election.
+#[doc(hidden)]
+pub fn set_aside() -> Text {
+    text!(
+        "move everything but acceptedEpoch out of version-2, also in dataLogDir",
+        "把 version-2（包括 dataLogDir 下的）中除 acceptedEpoch 以外的文件移走"
     )
 }
 
@@ -83,17 +99,30 @@ fn longer(corrupt: &Corrupt) -> Option<Text> {
     }
 }
 
-/// Advice for epoch files that do not match the data.
+/// Advice for epoch files that do not match the data. None lowers `acceptedEpoch`, because the
+/// member could then follow a leader that it has promised to refuse.
 #[doc(hidden)]
 pub fn after_epochs(why: &EpochRefusal) -> Text {
     match why {
-        EpochRefusal::CurrentBehindLog { .. } => text!(
-            "if this data is meant to be here, move acceptedEpoch and currentEpoch away and start again",
-            "如果数据确实应该在这里，把 acceptedEpoch 和 currentEpoch 移走再启动"
+        EpochRefusal::CurrentBehindLog { log, .. } => text!(
+            "if this data is meant to be here, move currentEpoch away and start again. Keep \
+             acceptedEpoch, but raise it to {log} if it is lower",
+            "如果数据确实应该在这里，把 currentEpoch 移走再启动。保留 acceptedEpoch，\
+             若它小于 {log} 则改为 {log}"; log
         ),
-        EpochRefusal::AcceptedBehindCurrent { .. } | EpochRefusal::Corrupt(_) => text!(
-            "move acceptedEpoch and currentEpoch away and start again: the server takes the epoch of its last transaction",
-            "把 acceptedEpoch 和 currentEpoch 移走再启动：服务器会采用最后一条事务的 epoch"
+        EpochRefusal::AcceptedBehindCurrent { current, .. } => text!(
+            "write {current} into acceptedEpoch and start again",
+            "把 {current} 写入 acceptedEpoch 再启动"; current
+        ),
+        EpochRefusal::Corrupt(it) if it.file.as_deref() == Some(EpochFile::Accepted.name()) => {
+            text!(
+                "write the highest number in any member's epoch files into acceptedEpoch and start again",
+                "把所有成员的 epoch 文件中最大的数写入 acceptedEpoch 再启动"
+            )
+        }
+        EpochRefusal::Corrupt(_) => text!(
+            "move currentEpoch away, keep acceptedEpoch, and start again",
+            "把 currentEpoch 移走，保留 acceptedEpoch，再启动"
         ),
     }
 }

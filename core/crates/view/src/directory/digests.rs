@@ -8,18 +8,20 @@
 
 use std::collections::BTreeMap;
 
-use zablab_core::model::{Txn, TxnBody, Zxid};
-use zablab_core::storage::Finding;
-use zablab_core::tree::{DataTree, Database, path};
+use litemap::LiteMap;
+use zablab_store::base::Gather;
+use zablab_store::model::{Txn, TxnBody, Zxid};
+use zablab_store::storage::{Finding, LastLog, LogScan, ReadFiles, scan};
+use zablab_store::tree::{DataTree, Database, path};
 
-use super::Doubt;
+use super::Hazard;
 
 /// How many transactions can be pending together: the default of `globalOutstandingLimit`.
 const PENDING_MAX: i64 = 1_000;
 
 pub struct LoggedDigests {
     /// By how much the logged digests differed from the tree's during replay.
-    errors: BTreeMap<Zxid, i64>,
+    errors: LiteMap<Zxid, i64>,
     /// The digest in the snapshot, if the tree did not match it.
     of_snapshot: Option<(Zxid, i64)>,
     /// The last transaction so far, if its digest is known.
@@ -32,7 +34,7 @@ pub struct LoggedDigests {
 
 impl LoggedDigests {
     pub fn new(report: &[Finding]) -> Self {
-        let (mut errors, mut of_snapshot) = (BTreeMap::new(), None);
+        let (mut errors, mut of_snapshot) = (LiteMap::new(), None);
         for finding in report {
             match *finding {
                 Finding::DigestMismatch {
@@ -84,24 +86,63 @@ impl LoggedDigests {
     }
 
     /// Returns true if a digest confirms the tree, and false if there is no valid one to compare it with.
-    pub fn confirm(&self, db: &Database) -> Result<bool, Doubt> {
+    /// The error is the zxid of a digest that contradicts the tree.
+    pub fn confirm(&self, db: &Database) -> Result<bool, Zxid> {
         let mut recorded = self.logged.into_iter().chain(self.of_snapshot);
         match recorded.find(|(zxid, _)| *zxid == db.last_zxid) {
             Some((_, digest)) if digest == db.tree.digest() || digest == in_ascii(&db.tree) => {
                 Ok(true)
             }
-            Some((zxid, _)) if !self.is_explained => Err(Doubt::Digest(zxid)),
+            Some((zxid, _)) if !self.is_explained => Err(zxid),
             // The transactions since the last mismatch have no digests, so nothing shows that the tree is right again.
-            None if self.error != 0 && !self.is_explained => Err(Doubt::Digest(
-                self.errors
-                    .keys()
-                    .next_back()
-                    .copied()
-                    .unwrap_or(db.last_zxid),
-            )),
+            None if self.error != 0 && !self.is_explained => {
+                Err(self.errors.last().map_or(db.last_zxid, |(zxid, _)| *zxid))
+            }
             _ => Ok(false),
         }
     }
+}
+
+/// The hazard of a tree that the digests of its transactions contradict. `report` has the findings
+/// since `snapshot` was loaded. A mismatch is harmless if a later digest confirms the tree.
+pub(super) fn mismatch(
+    files: &impl ReadFiles,
+    snapshot: Zxid,
+    report: &[Finding],
+    db: &Database,
+) -> Option<Hazard> {
+    let suspect = report.iter().find_map(|finding| match *finding {
+        Finding::DigestMismatch { zxid, .. } => Some(zxid),
+        // A server that has passed this zxid without meeting it compares no digest at all.
+        Finding::SnapshotDigestNeverMet { zxid } if zxid < db.last_zxid => Some(db.last_zxid),
+        _ => None,
+    })?;
+    let mut digests = LoggedDigests::new(report);
+    // A healthy server may record the digest of a snapshot one transaction too late.
+    digests.of_snapshot = None;
+    let mut file = None;
+    for found in log_from(files, snapshot).map_while(Result::ok) {
+        digests.add(&found.record.txn);
+        if found.record.zxid() == suspect {
+            file = Some(found.file);
+        }
+    }
+    digests.confirm(db).err()?;
+    Some(Hazard::Digest {
+        file: file?,
+        zxid: suspect,
+    })
+}
+
+/// All records of the logs that a recovery from this snapshot opens, including those that it skips.
+pub fn log_from(files: &impl ReadFiles, snapshot: Zxid) -> LogScan {
+    let logs = scan::log_files(files);
+    let first = logs.iter().rposition(|(zxid, _)| *zxid <= snapshot);
+    let logs: BTreeMap<_, _> = logs[first.unwrap_or(0)..]
+        .iter()
+        .filter_map(|(_, name)| Some((name.clone(), files.content(name)?.clone())))
+        .gather();
+    scan::records(&logs, Zxid::ZERO, LastLog::MayBeTorn)
 }
 
 fn changes_root(body: &TxnBody) -> bool {
