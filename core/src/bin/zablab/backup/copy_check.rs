@@ -5,17 +5,21 @@ use std::fs::File;
 use std::io::{self, BufReader, Read};
 use std::path::Path;
 
-use zablab_core::model::Zxid;
-use zablab_core::storage::backup::{FilePart, Manifest, NotRestorable, Source, trial_options};
+use zablab_core::model::{TxnHeader, Zxid};
+use zablab_core::storage::backup::{
+    FilePart, LastRecord, Manifest, NotRestorable, Source, trial_options,
+};
 use zablab_core::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
 use zablab_core::storage::scan::zxid_in_name;
 use zablab_core::storage::{Corrupt, FileName, decode_txn, snapshot};
 use zablab_core::tree::is_poison;
+use zablab_core::view::directory::{Hazard, RestoreNote};
 
 use super::failures::ends_at;
 use super::source_dir::SourceDir;
-use super::{PIECE, snapshot_check};
+use super::{PIECE, advice, snapshot_check};
 use crate::output::CliError;
+use crate::server_files::data_dir::restore_note;
 
 pub enum CopyFault {
     /// This snapshot cannot be loaded. A server would use an older one.
@@ -33,7 +37,10 @@ pub fn check(
     source: &SourceDir,
     names: &[FileName],
 ) -> Result<(), CopyFault> {
+    let restore = restore_note(&source.path(RestoreNote::FILE));
+    let restore = restore.inspect_err(|why| eprintln!("warning: {why}"));
     let mut history = History {
+        restore: restore.unwrap_or_default(),
         source,
         names,
         last: manifest.follows_zxid.unwrap_or(Zxid::ZERO),
@@ -43,6 +50,12 @@ pub fn check(
             .is_some_and(|it| Some(it.zxid) == manifest.follows_zxid),
         needed: None,
     };
+    // An increment without a new record would otherwise vouch for an old log.
+    if let Some(last) = manifest.follows.as_ref().filter(|_| history.started)
+        && let Some(txn) = header_of(last, source)
+    {
+        history.keeps_restore(&last.file, &txn)?;
+    }
     let mut logs: Vec<&FilePart> = manifest
         .files
         .iter()
@@ -101,6 +114,7 @@ pub fn is_still_there(snapshot: &FileName, dir: &Path, source: &SourceDir) -> bo
 struct History<'a> {
     source: &'a SourceDir,
     names: &'a [FileName],
+    restore: Option<RestoreNote>,
     last: Zxid,
     /// False while the records are still those that the snapshot contains.
     started: bool,
@@ -125,6 +139,9 @@ impl History<'_> {
             })?;
             at += payload.len() as u64 + RECORD_FRAME;
             let zxid = txn.header.zxid;
+            if zxid >= self.last {
+                self.keeps_restore(&log.name, &txn.header)?;
+            }
             self.started |= zxid > self.last;
             if self.started {
                 self.follow(zxid, &log.name)?;
@@ -136,11 +153,16 @@ impl History<'_> {
         Ok(())
     }
 
-    fn follow(&mut self, zxid: Zxid, file: &str) -> Result<(), CopyFault> {
+    fn keeps_restore(&self, file: &FileName, txn: &TxnHeader) -> Result<(), CopyFault> {
+        refuse(self.restore.and_then(|note| note.judge(file, txn)))
+    }
+
+    fn follow(&mut self, zxid: Zxid, file: &FileName) -> Result<(), CopyFault> {
         let last = self.last;
-        if zxid != last && !zxid.follows(last) {
+        refuse(Hazard::gap(file, last, zxid))?;
+        if zxid < last {
             return Err(damaged(&format!(
-                "Writes are missing or out of order: {zxid:#x} in {file} comes after {last:#x}."
+                "Writes are out of order: {zxid:#x} in {file} comes after {last:#x}."
             )));
         }
         if zxid.epoch() != last.epoch() {
@@ -198,6 +220,24 @@ fn read_payload(file: &mut BufReader<File>, payload: &mut Vec<u8>) -> io::Result
     file.read_exact(&mut [0])
 }
 
+/// Reads the last transaction of the earlier backups from the server, if it still has that log.
+fn header_of(last: &LastRecord, source: &SourceDir) -> Option<TxnHeader> {
+    let mut file = BufReader::new(File::open(source.path(&last.file)).ok()?);
+    file.seek_relative(last.offset.cast_signed()).ok()?;
+    let mut payload = Vec::new();
+    read_payload(&mut file, &mut payload).ok()?;
+    Some(decode_txn(&payload).ok()?.header)
+}
+
+fn refuse(hazard: Option<Hazard>) -> Result<(), CopyFault> {
+    hazard.map_or(Ok(()), |hazard| {
+        let (why, next) = (hazard.text().en, advice::after(&hazard));
+        Err(CopyFault::History(format!(
+            "A server must not start from these files: {why}. What to do: {next}."
+        )))
+    })
+}
+
 fn has_no_twin(log: &FileName, names: &[FileName]) -> Result<(), CopyFault> {
     let zxid = zxid_in_name(log, "log");
     match names
@@ -212,9 +252,7 @@ fn has_no_twin(log: &FileName, names: &[FileName]) -> Result<(), CopyFault> {
 }
 
 fn damaged(why: &dyn std::fmt::Display) -> CopyFault {
-    CopyFault::History(format!(
-        "{why} Back up another server, or take a full backup after the next snapshot."
-    ))
+    CopyFault::History(format!("{why} What to do: {}.", advice::OTHER_SOURCE))
 }
 
 fn unreadable(path: &Path, error: &io::Error) -> CopyFault {

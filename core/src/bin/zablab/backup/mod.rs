@@ -13,6 +13,7 @@
 //! The directory being backed up is never written to, and its server may be running. An interrupted command leaves nothing under
 //! the final name. If it is run again, a backup resumes, but a restore starts from the beginning.
 
+mod advice;
 mod bar;
 mod chain;
 mod choose;

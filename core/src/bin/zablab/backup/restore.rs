@@ -65,7 +65,7 @@ fn restore_into(
         let tree_only = base.is_some_and(|it| it.fuzzy_to.is_none());
         let mut writer =
             RestoreWriter::new(data.db.clone(), options.keep(), epoch.chosen, tree_only);
-        place(&mut writer, target)?;
+        place(&mut writer, target, epoch.chosen)?;
         (data.db, dropped) = (writer.db, writer.dropped);
     }
     let report = Report {
@@ -122,12 +122,12 @@ fn prepare(target: &Target, point: RestorePoint) -> Result<(), CliError> {
 }
 
 /// Writes the files into the staging directory, and renames that to `version-2`.
-fn place(writer: &mut RestoreWriter, target: &Target) -> Result<(), CliError> {
+fn place(writer: &mut RestoreWriter, target: &Target, epoch: Epoch) -> Result<(), CliError> {
     let (staging, version_2) = (target.dir.join(STAGING), target.dir.join("version-2"));
     make_dirs(&staging)?;
     let written = write(writer, &staging).map_err(|e| words_at(&target.dir, &e));
     // The logs are checked last, because a server that still runs may have written more.
-    if let Err(error) = written.and_then(|()| target.check_logs(writer.db.last_zxid)) {
+    if let Err(error) = written.and_then(|()| target.finish(writer.db.last_zxid, epoch)) {
         // An error is ignored here, because the next restore removes a leftover staging directory.
         let _ = fs::remove_dir_all(&staging);
         return Err(error);
@@ -143,14 +143,14 @@ fn write(writer: &mut RestoreWriter, dir: &Path) -> Result<(), SourceFault> {
     store.settle()
 }
 
-/// Removes the staging directory of an interrupted restore. That holds at most one snapshot and the epoch files, so anything else
-/// in it is the user's.
+/// Removes the staging directory of an interrupted restore. That holds at most one snapshot, the epoch files and the note, so
+/// anything else in it is the user's.
 fn remove_leftover(staging: &Path) -> Result<(), CliError> {
     if !is_there(staging) {
         return Ok(());
     }
     let names = listed(staging, |name| {
-        !matches!(name, "acceptedEpoch" | "currentEpoch")
+        !matches!(name, "acceptedEpoch" | "currentEpoch" | Target::NOTE)
     });
     let is_ours = match &names.map_err(|e| words(&e))?[..] {
         [] => true,

@@ -103,7 +103,8 @@ pub fn run(
         }
     };
     let restorable = why.is_none();
-    let next = next_step(&manifest, holds(&logs, "log."));
+    let next = super::advice::next_step(&manifest, &source);
+    let next = next.as_deref();
     if options.json {
         output::print_json(&BackupJson {
             whole,
@@ -148,27 +149,6 @@ fn newest<'a>(vault: &'a VaultDir, source: &str) -> Option<Chain<'a>> {
         Some(chain)
     });
     own.max_by_key(Chain::taken_ms)
-}
-
-/// Advice for a backup that was given up, if its reason has none.
-fn next_step(manifest: &Manifest, has_log: bool) -> Option<&'static str> {
-    let ManifestState::Broken(why) = &manifest.state else {
-        return None;
-    };
-    Some(match why {
-        BrokenReason::NoSnapshot if has_log => {
-            "if the snapshots are elsewhere, name both directories as DIR:LOGDIR. If there never \
-             was one and the log begins at 0x1 or 0x100000001, give --config a zoo.cfg with \
-             snapshot.trust.empty=true. Otherwise back up another server, or stop this one and \
-             copy its directories"
-        }
-        BrokenReason::NoSnapshot => "check that this is the dataDir of a server that has run",
-        BrokenReason::Uncovered(_) | BrokenReason::Damaged { .. } => {
-            "back up another server, or take a full backup after the next snapshot"
-        }
-        BrokenReason::Vanished(_) | BrokenReason::SourceRestored => "take a new full backup",
-        _ => return None,
-    })
 }
 
 /// Refuses to leave out a log that may be the server's, because the backup would then lack the newest writes.

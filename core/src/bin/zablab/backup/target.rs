@@ -2,19 +2,23 @@
 //! restored snapshot, so an old log there would undo the restore.
 
 use std::collections::BTreeMap;
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use zablab_core::model::Zxid;
+use zablab_core::model::{Epoch, Zxid};
 use zablab_core::protocol::Profile;
 use zablab_core::storage::LastLog;
 use zablab_core::storage::scan::{self, zxid_in_name};
+use zablab_core::view::directory::RestoreNote;
 
 use super::failures::{ends_at, refused, words};
-use super::places::{is_there, to_be};
+use super::places::{create_file, is_there, to_be};
 use super::source_dir::listed;
+use super::store_dir::sync_dir;
+use super::take::now_ms;
 use crate::args::RestoreOptions;
 use crate::output::CliError;
-use crate::server_files::data_dir::{self, version_2};
+use crate::server_files::data_dir::{self, STAGING, version_2};
 use crate::server_files::log_search;
 use crate::server_files::zoo_cfg;
 
@@ -28,6 +32,9 @@ pub struct Target {
 }
 
 impl Target {
+    /// The file that [`Self::finish`] adds.
+    pub const NOTE: &str = RestoreNote::FILE;
+
     pub fn of(options: &RestoreOptions) -> Result<Self, CliError> {
         let config = options.config.as_deref();
         let config = config
@@ -76,6 +83,21 @@ impl Target {
             is_log_named,
             logs,
         })
+    }
+
+    /// Adds the note of the restore to the staging directory, and checks the logs a last time. The
+    /// note travels with copies of `version-2` to the members whose logs cannot be checked here.
+    pub fn finish(&self, zxid: Zxid, epoch: Epoch) -> Result<(), CliError> {
+        let staging = self.dir.join(STAGING);
+        let path = staging.join(Self::NOTE);
+        let note = RestoreNote::new(zxid, epoch, now_ms()).to_string();
+        let written = create_file(&path).and_then(|mut file| {
+            file.write_all(note.as_bytes())?;
+            file.sync_all()
+        });
+        written.map_err(|e| ends_at(&path, &e))?;
+        sync_dir(&staging).map_err(|e| words(&e))?;
+        self.check_logs(zxid)
     }
 
     /// Refuses if the log directory would keep the server from starting with exactly the tree at `zxid`.
