@@ -25,18 +25,22 @@ pub fn unpacked() -> &'static Path {
     UNPACKED.get_or_init(|| {
         let folder = scratch("datadirs");
         for archive in ARCHIVES {
-            let file = recordings().join(format!("{archive}.tar.gz"));
-            let done = Command::new("tar")
-                .arg("-xzf")
-                .arg(&file)
-                .arg("-C")
-                .arg(&folder)
-                .status();
-            let done = done.expect("tar is on this machine");
-            assert!(done.success(), "{} cannot be unpacked", file.display());
+            unpack(archive, &folder);
         }
         folder
     })
+}
+
+pub fn unpack(archive: &str, folder: &Path) {
+    let file = recordings().join(format!("{archive}.tar.gz"));
+    let done = Command::new("tar")
+        .arg("-xzf")
+        .arg(&file)
+        .arg("-C")
+        .arg(folder)
+        .status();
+    let done = done.expect("tar is on this machine");
+    assert!(done.success(), "{} cannot be unpacked", file.display());
 }
 
 /// The names of the recorded directories that hold one server each.

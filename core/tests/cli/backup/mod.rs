@@ -377,8 +377,18 @@ fn a_restore_that_is_killed_leaves_a_whole_directory_or_none(extent: Extent) {
                     .to_string_lossy()
                     .into_owned()
             };
+            // The note of a restore ends with its time, which is all that may differ.
+            let timeless = |path: &Path, bytes: &[u8]| {
+                let mut bytes = bytes.to_vec();
+                if path.ends_with("zablab-restore") {
+                    let time = bytes.iter_mut().rev().skip(1);
+                    time.take_while(|it| it.is_ascii_digit())
+                        .for_each(|it| *it = b'0');
+                }
+                bytes
+            };
             dir.iter()
-                .map(|(path, bytes, _)| (name(path), bytes.clone()))
+                .map(|(path, bytes, _)| (name(path), timeless(path, bytes)))
                 .collect()
         };
         assert!(bytes(&state(&to)) == bytes(&good), "another directory");

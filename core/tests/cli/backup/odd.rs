@@ -369,7 +369,12 @@ fn a_restore_does_not_go_where_a_server_has_its_files() {
     assert!(codes == [0, 2] || codes == [2, 0], "{codes:?}");
     assert_eq!(
         backup_state(&to),
-        ["acceptedEpoch", "currentEpoch", "snapshot.5dc"]
+        [
+            "acceptedEpoch",
+            "currentEpoch",
+            "snapshot.5dc",
+            "zablab-restore"
+        ]
     );
 }
 

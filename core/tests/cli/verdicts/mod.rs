@@ -5,6 +5,7 @@ mod access;
 mod advice;
 pub mod configs;
 mod exact;
+pub mod hazards;
 mod listings;
 mod losses;
 pub mod members;

@@ -132,6 +132,26 @@ fn a_dropped_directory_is_judged_as_the_command_line_judges_it() {
 }
 
 #[test]
+fn a_directory_with_a_gap_must_not_start_but_can_still_be_simulated() {
+    in_browser(async |site, browser| {
+        let scratch = temp_folder();
+        unpack(&recorded("gap.tar.gz"), scratch.path());
+        for (lang, verdict) in [("en", "must not start"), ("zh-CN", "不应启动")] {
+            let view = View::sized(1440, 900).lang(lang);
+            let page = browser.open(&site.page(), "ui=full", "", &view).await;
+            drop_on(&page, &[&scratch.path().join("gap/copy")]).await;
+            wait_judged(&page, 1).await;
+            let card = page.text("[data-kind=brought][data-state=bad]").await;
+            assert!(card.contains(verdict), "{card}");
+            assert_sound(&page, &site).await;
+            page.press("import", "use").await;
+            page.wait_until("document.querySelectorAll('[data-kind=server]').length === 3")
+                .await;
+        }
+    });
+}
+
+#[test]
 fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
     in_browser(async |site, browser| {
         let scratch = temp_folder();

@@ -1,0 +1,248 @@
+//! Every verb, and the page's import, gives the same verdict on files that hold the wrong data.
+
+mod random;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use zablab_core::lab::{Action, Lab, Profile};
+use zablab_core::view::import::ImportVerdictView;
+
+use super::restores::with_old_log;
+use super::{Past, put, run, zxid};
+use crate::datadirs::{recorded, scratch, unpack, unpacked};
+
+const MUST_NOT: &str = "must not start";
+const NOTE: &str = "version-2/zablab-restore";
+
+fn files(dir: &Path) -> Vec<(String, Vec<u8>)> {
+    let entries = fs::read_dir(dir).expect("a folder of the test").flatten();
+    let read = |it: fs::DirEntry| {
+        let name = it.file_name().to_string_lossy().into_owned();
+        (name, fs::read(it.path()).expect("it is listed"))
+    };
+    entries.map(read).collect()
+}
+
+pub fn copy(from: &Path, to: &Path) {
+    for (name, bytes) in files(from) {
+        put(&to.join(name), bytes);
+    }
+}
+
+/// The page's verdict on a data directory, and whether that is `must not start`.
+fn imported(dir: &Path, release: Profile) -> (ImportVerdictView, bool) {
+    let mut lab = Lab::new("ensemble servers=3").expect("it is a script");
+    let id = lab.begin_import(0);
+    for (name, bytes) in files(&dir.join("version-2")) {
+        lab.import_file(id, &format!("zk/version-2/{name}"), bytes.len() as u64);
+        lab.import_bytes(id, 0, &bytes);
+    }
+    lab.end_import(id);
+    while lab.work(500) {}
+    lab.dispatch(Action::Judge(release));
+    while lab.work(500) {}
+    let verdict = lab.imported().and_then(|it| it.disks[0].verdict.clone());
+    (verdict.expect("it is judged"), lab.import_must_not_start(0))
+}
+
+#[track_caller]
+fn no_start(home: &Path, dir: &str, why: &str, advice: &str) {
+    let why = format!("{MUST_NOT}: {why}");
+    run(home, &format!("recover {dir}")).is(0, &["starts at", &why]);
+    run(home, &format!("recover {dir} --check")).is(1, &[&why, advice]);
+    run(home, &format!("boot {dir} {dir} {dir}")).is(1, &[&why, advice]);
+    let (page, must_not_start) = imported(&home.join(dir), Profile::V3_8_0);
+    assert!(
+        page.starts && must_not_start && page.text.en == why,
+        "{page:?}"
+    );
+    assert!(page.next.is_some_and(|it| it.en.contains(advice)));
+}
+
+#[track_caller]
+fn all_accept(home: &Path, dir: &str) {
+    run(home, &format!("recover {dir} --check")).is(0, &[]);
+    run(home, &format!("boot {dir} {dir} {dir}")).is(0, &[]);
+    run(home, &format!("backup full --from {dir} --to good")).is(0, &[]);
+    assert!(!imported(&home.join(dir), Profile::V3_8_0).1);
+}
+
+#[test]
+fn a_copy_without_the_log_before_its_snapshot_is_refused_until_it_has_that_log() {
+    let home = scratch("gap");
+    unpack("gap", &home);
+    let gap = home.join("gap");
+    copy(&gap.join("copy/version-2"), &home.join("zk/version-2"));
+    let why = "the writes between 0x200000076 and 0x20000007a are missing";
+    let advice = "copy the log that comes just before log.20000007a";
+    no_start(&home, "zk", why, advice);
+    let checked = run(&home, "recover zk --check --json").json();
+    assert!(checked["started"] == true && checked["mustNotStart"][0] == why);
+    let booted = run(&home, "boot zk zk zk --json").json();
+    assert_eq!(booted["servers"]["2"]["mustNotStart"][0], why);
+    run(&home, "recover zk --check --as zablab").is(1, &["does not start", advice]);
+    for order in ["snapshot-first", "log-first"] {
+        run(
+            &home,
+            &format!("backup full --from zk --to vault --order {order}"),
+        )
+        .is(
+            1,
+            &[advice, "Do not start a server", "running since before"],
+        );
+    }
+    copy(&gap.join("forgotten"), &home.join("zk/version-2"));
+    all_accept(&home, "zk");
+}
+
+#[test]
+fn a_digest_shows_that_the_end_of_an_epoch_is_missing() {
+    let home = scratch("digest");
+    let mut past = Past::default()
+        .create(zxid(1, 1), "/a", "")
+        .create(zxid(1, 2), "/b", "")
+        .create(zxid(2, 1), "/c", "");
+    for at in 0..3 {
+        past.0[at].digest = Some(past.state(at + 1).tree.digest());
+    }
+    past.0.remove(1);
+    past.write(&home.join("zk"), 1);
+    let why = "the tree does not have the digest that was logged with 0x200000001";
+    no_start(&home, "zk", why, "copy log.200000001, the logs before it");
+}
+
+#[test]
+#[ignore = "slow"]
+fn no_directory_that_a_real_server_left_has_a_hazard() {
+    for name in recorded() {
+        // Only these rules read the files of every release and setting.
+        run(unpacked(), &format!("recover {name} --as zablab"))
+            .is(0, &["starts at"])
+            .lacks(MUST_NOT);
+    }
+}
+
+#[test]
+fn an_old_log_beside_a_copy_of_a_restore_is_refused_only_with_the_note() {
+    let home = with_old_log("zk/data", "far");
+    run(
+        &home,
+        "backup restore --vault vault --to new/one --until 0x3",
+    )
+    .is(0, &[]);
+    all_accept(&home, "new/one");
+    let data = home.join("zk/data/version-2");
+    copy(&home.join("new/one/version-2"), &data);
+    let why = "log.1 has old writes that undo the restore to 0x3";
+    let advice = "move log.1 and all other old logs away";
+    for verb in [
+        "recover --check",
+        "backup incremental --to vault --from",
+        "backup full --to vault --from",
+    ] {
+        run(&home, &format!("{verb} zk/data:far")).is(1, &[why, advice]);
+    }
+    copy(&home.join("far/version-2"), &data);
+    no_start(&home, "zk/data", why, advice);
+    let note = home.join("zk/data").join(NOTE);
+    put(&note, "zxid=");
+    run(&home, "recover --check zk/data").is(0, &["zablab-restore cannot be read"]);
+    fs::remove_file(note).expect("it was written");
+    all_accept(&home, "zk/data");
+}
+
+#[test]
+fn a_log_that_begins_after_the_restore_is_told_by_its_epoch_and_its_time() {
+    let (long_ago, later) = (0, i64::MAX / 2);
+    for (next, time_ms, code) in [
+        (zxid(1, 2), long_ago, 1),
+        (zxid(1, 2), later, 0),
+        (zxid(2, 1), later, 1),
+        (zxid(1_002, 1), long_ago, 0),
+    ] {
+        let home = scratch("noted");
+        let past = Past::default().create(zxid(1, 1), "/a", "");
+        past.write(&home.join("old"), 0);
+        run(&home, "backup full --from old --to vault").is(0, &[]);
+        run(&home, "backup restore --vault vault --to zk").is(0, &[]);
+        let mut past = past.delete(next, "/a");
+        past.0[1].header.time_ms = time_ms;
+        // The snapshot that a server takes at its start does not change the verdict.
+        for snapshot_after in [1, 2] {
+            let files = past.write(&home.join("zk"), snapshot_after);
+            put(&files.join("acceptedEpoch"), "1002");
+            put(&files.join("currentEpoch"), "1002");
+            run(&home, "recover zk --check").is(code, &[]);
+            run(&home, "backup full --from zk --to new").is(code, &[]);
+        }
+    }
+}
+
+#[test]
+fn no_advice_on_epoch_files_lowers_the_promise() {
+    for (accepted, current, advice, raised) in [
+        (
+            "3",
+            "1",
+            "move currentEpoch away and start again. Keep acceptedEpoch",
+            false,
+        ),
+        (
+            "3",
+            "x",
+            "move currentEpoch away, keep acceptedEpoch",
+            false,
+        ),
+        ("3", "4", "write 4 into acceptedEpoch", true),
+        ("x", "4", "write the highest number in any member's", true),
+    ] {
+        let home = scratch("promise");
+        let files = Past::default().create(zxid(2, 1), "/a", "").write(&home, 0);
+        put(&files.join("acceptedEpoch"), accepted);
+        put(&files.join("currentEpoch"), current);
+        run(&home, "recover . --check").is(1, &[advice]);
+        run(&home, "boot . . .").is(1, &[advice]);
+        match raised {
+            true => put(&files.join("acceptedEpoch"), "4"),
+            false => fs::remove_file(files.join("currentEpoch")).expect("it was written"),
+        }
+        run(&home, "boot . . .").is(0, &[if raised { "epochs 5/5" } else { "epochs 4/4" }]);
+    }
+}
+
+/// Three members with the same zxids, of which `odd` comes from another ensemble.
+fn mirrored(odd: u8) -> PathBuf {
+    let home = scratch("mirror");
+    for server in 1..=3 {
+        let colour = if server == odd { "blue" } else { "red" };
+        let past = Past::default().create(zxid(1, 1), "/colour", colour);
+        past.write(&home.join(format!("s{server}")), 0);
+    }
+    home
+}
+
+#[test]
+fn unequal_trees_are_named_with_advice_that_makes_them_equal() {
+    for (odd, others, order) in [(2, "1, 3", "1,3,2"), (3, "1, 2", "1,2,3")] {
+        let home = mirrored(odd);
+        let says = format!("server {odd} differs from that of servers {others} in /colour\n");
+        run(&home, "boot s1 s2 s3").is(1, &[&says, "everything but acceptedEpoch"]);
+        let files = home.join(format!("s{odd}/version-2"));
+        fs::remove_dir_all(&files).expect("it was written");
+        put(&files.join("acceptedEpoch"), "1");
+        run(&home, &format!("boot s1 s2 s3 --order {order}")).is(0, &[]);
+    }
+}
+
+#[test]
+fn a_member_with_a_higher_promise_rejoins_without_breaking_it() {
+    let (home, boot) = (mirrored(3), "boot s1 s2 s3 --order 1,2,3");
+    put(&home.join("s3/version-2/acceptedEpoch"), "7");
+    run(&home, boot).is(1, &["raise every lower acceptedEpoch to 7"]);
+    fs::remove_dir_all(home.join("s3")).expect("it was written");
+    for server in ["s1", "s2", "s3"] {
+        put(&home.join(server).join("version-2/acceptedEpoch"), "7");
+    }
+    run(&home, boot).is(0, &["epochs 8/8"]);
+}
