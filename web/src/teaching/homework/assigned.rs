@@ -17,8 +17,8 @@ use crate::browser::host::HomeworkStatus;
 use crate::browser::progress;
 
 const PLACE_HEAD: &str = "zablab-homework";
-/// A file's name has at most 255 bytes, and a Chinese character takes three.
-const TITLE_CHARS_MAX: usize = 60;
+/// A file's name has at most 255 bytes, and a browser may add a number to it.
+const STEM_BYTES_MAX: usize = 240;
 
 pub(crate) struct Assigned {
     homework: Rc<Homework>,
@@ -259,7 +259,7 @@ impl Assigned {
 /// and anybody can open them.
 pub(super) fn name_of_file(work: &Work, lang: Lang) -> String {
     let title = work.parts()[0].title().get(lang);
-    let title: String = title.chars().take(TITLE_CHARS_MAX).collect();
-    let [student, lesson] = [work.student().name(), &title].map(file_name);
-    format!("hand-in-{student}-{lesson}.txt")
+    let [student, lesson] = [work.student().name(), title].map(file_name);
+    let stem = format!("hand-in-{student}-{lesson}");
+    format!("{}.txt", &stem[..stem.floor_char_boundary(STEM_BYTES_MAX)])
 }
