@@ -87,7 +87,8 @@ fn the_epoch_is_above_that_of_every_backup() {
     fs::write(room.join("vault/inc-3/manifest.json"), "{").expect("ours");
     restore(&room, "full-1").is(0, &["epoch 1009", "inc-3 cannot be read"]);
     fs::remove_file(room.join("vault/inc-3/manifest.json")).expect("ours");
-    restore(&room, "").is(0, &["epoch 1009", "manifest.json is missing"]);
+    restore(&room, "").is(1, &["inc-3 may be the newest"]);
+    restore(&room, "full-2").is(0, &["epoch 1009", "manifest.json is missing"]);
 }
 
 #[test]
@@ -166,7 +167,7 @@ fn the_attempt_on_a_wiped_directory_is_cleared_and_a_vault_is_not_taken_for_stra
     back_up(&room, "full", MONDAY).is(0, &[]);
     told_in(&room, "verify --vault vault").is(0, &[]);
     assert!(
-        run(&room, "inspect vault")
+        run(&room, "recover vault")
             .told
             .contains("full-1 is a backup")
     );

@@ -5,12 +5,16 @@
 //! - `sources` tests different kinds of data directories, `vaults` tests unusable vaults, `bar` tests the progress bar, and
 //!   `odd` tests foreign files in a vault.
 //! - `choosing` and `pruning` test vaults with several chains, and `weeks` a vault's whole life.
+//! - `accidents` tests lost logs and damaged vaults, and `manual` the printed commands.
 #![cfg(unix)]
 
+mod accidents;
 mod bar;
 mod choosing;
+pub mod manual;
 mod nights;
 mod odd;
+mod oldest;
 mod pruning;
 mod sources;
 mod vaults;
@@ -127,6 +131,16 @@ struct Told {
 }
 
 impl Told {
+    fn of(mut program: Command) -> Self {
+        let done = program.output().expect("it starts");
+        Self {
+            command: format!("{program:?}"),
+            code: done.status.code().expect("nobody killed it"),
+            out: String::from_utf8_lossy(&done.stdout).into_owned(),
+            err: String::from_utf8_lossy(&done.stderr).into_owned(),
+        }
+    }
+
     #[track_caller]
     fn is(&self, code: i32, says: &[&str]) -> &Self {
         let all = format!("{}{}", self.out, self.err);
@@ -157,14 +171,8 @@ fn told(options: &[&str]) -> Told {
 }
 
 fn told_by(mut program: Command, options: &[&str]) -> Told {
-    let done = program.arg("backup").args(options).output();
-    let done = done.expect("it starts");
-    Told {
-        command: format!("{program:?}"),
-        code: done.status.code().expect("nobody killed it"),
-        out: String::from_utf8_lossy(&done.stdout).into_owned(),
-        err: String::from_utf8_lossy(&done.stderr).into_owned(),
-    }
+    program.arg("backup").args(options);
+    Told::of(program)
 }
 
 /// Runs a command and kills it after this time. Returns true if it had already finished.

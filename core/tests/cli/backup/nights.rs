@@ -28,11 +28,16 @@ pub fn vault_of(nights: &[(&str, &[&str])]) -> PathBuf {
     room
 }
 
-pub fn back_up(room: &Path, verb: &str, script: &[&str]) -> Told {
+/// Replaces `data` with the disk that the script leaves on the first server.
+pub fn export(room: &Path, script: &[&str]) {
     fs::write(room.join("day.zab"), script.concat()).expect("a file of the test");
     let _ = fs::remove_dir_all(room.join("data"));
     let exported = run(room, "export day.zab --server 1 --out data");
     assert_eq!(exported.code, 0, "{}", exported.told);
+}
+
+pub fn back_up(room: &Path, verb: &str, script: &[&str]) -> Told {
+    export(room, script);
     told_in(room, &format!("{verb} --from data --to vault"))
 }
 

@@ -182,7 +182,8 @@ fn one_bad_manifest_does_not_take_the_others_with_it() {
     assert_eq!(told(&["verify", "--vault", v, "good"]).code, 0);
     assert_eq!(told(&["verify", "--vault", v, "bad"]).code, 2);
     let to = room.join("to");
-    let restored = backup(&["restore", "--vault", v, "--to", text(&to)]);
+    told(&["restore", "--vault", v, "--to", text(&to)]).is(1, &["lost may be the newest"]);
+    let restored = backup(&["restore", "good", "--vault", v, "--to", text(&to)]);
     assert_eq!(
         (&restored["backup"], &restored["zxid"]),
         (&json!("good"), &json!("0x5dc"))

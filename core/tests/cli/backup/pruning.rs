@@ -11,7 +11,7 @@ use super::told_in;
 use crate::program::program;
 
 /// The folders in the vault.
-fn left(room: &Path) -> String {
+pub fn left(room: &Path) -> String {
     let entries = fs::read_dir(room.join("vault"))
         .expect("it exists")
         .flatten();

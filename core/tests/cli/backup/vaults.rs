@@ -14,7 +14,7 @@ use crate::program::program;
 const NOBODY: u32 = 65_534;
 
 /// Runs the command as an unprivileged user, from a copy of the program that anyone may execute.
-fn as_nobody(room: &Path, words: &[&str]) -> Told {
+pub fn as_nobody(room: &Path, words: &[&str]) -> Told {
     use std::os::unix::process::CommandExt;
     let copy = room.join("zablab");
     if !copy.exists() {

@@ -30,7 +30,13 @@ pub fn backed_up_and_restored(homes: &Homes, title: &str) -> Result<PathBuf, Str
         judged["backups"][0]["restorable"], true,
         "{title}: {judged}"
     );
-    let done = zablab("backup", &[], &["restore", "--vault", &vault, "--to", &out]).expect(title);
+    // Data that a digest contradicts is restored only by name.
+    let done = zablab(
+        "backup",
+        &[],
+        &["restore", "full-1", "--vault", &vault, "--to", &out],
+    )
+    .expect(title);
     assert_eq!(done["restored"], true, "{title}: {done}");
     Ok(out.into())
 }

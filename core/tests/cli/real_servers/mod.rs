@@ -9,6 +9,7 @@
 
 mod configs;
 mod differential;
+mod guide;
 mod live;
 mod membership;
 mod mid_write;

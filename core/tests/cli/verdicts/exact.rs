@@ -102,7 +102,9 @@ fn only_the_wrong_digests_of_healthy_servers_are_tolerated() {
         run(&home, "backup restore --vault vault --to point --until 0x4").is(code, &[]);
         assert_eq!(home.join("point").exists(), code == 0);
         run(&home, "backup prune vault --keep 1").is(code, &[]);
-        let end = run(&home, "backup restore --vault vault --to end");
+        run(&home, "backup verify --vault vault").is(code, &[]);
+        run(&home, "backup restore --vault vault --to unnamed").is(code, &[]);
+        let end = run(&home, "backup restore full-1 --vault vault --to end");
         assert_eq!(
             end.is(0, &["is at 0x4"]).told.contains("not exact"),
             code == 1

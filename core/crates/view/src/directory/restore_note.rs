@@ -11,8 +11,8 @@ use super::{Hazard, log_from};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RestoreNote {
-    zxid: Zxid,
-    epoch: Epoch,
+    pub zxid: Zxid,
+    pub epoch: Epoch,
     time_ms: i64,
 }
 

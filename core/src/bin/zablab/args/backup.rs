@@ -7,7 +7,7 @@ use zablab_core::model::{Epoch, Zxid};
 use zablab_core::storage::backup::{CopyOrder, KeepSessions, RestorePoint};
 
 use super::values;
-use crate::server_files::layout::Servers;
+use crate::server_files::layout::{MayLack, Servers};
 
 const MEMORY: &str =
     "A backup and those that it needs are held in memory, and may have 4 GiB at most.";
@@ -21,6 +21,9 @@ pub enum BackupVerb {
         /// The order of copying; log-first is a mistake, to see what it does
         #[arg(long, default_value = "snapshot-first", value_parser = values::copy_order())]
         order: CopyOrder,
+        /// Reach as far back as the server's files allow; this loads the data into memory
+        #[arg(long)]
+        oldest_snapshot: bool,
     },
     /// Back up what came since the newest backup of the same directory
     Incremental {
@@ -106,6 +109,7 @@ impl TakeOptions {
             dirs: self.from.as_slice().to_vec(),
             log_dir: self.log_dir.clone(),
             configs: self.configs.clone(),
+            may_lack: MayLack::LogDir,
             ..Servers::default()
         }
     }
@@ -113,7 +117,7 @@ impl TakeOptions {
 
 #[derive(Debug, Args)]
 pub struct VerifyOptions {
-    /// The backup to test (default: all)
+    /// The backup to test (default: all, or with --until the one that a restore would take)
     #[arg(value_name = "ID")]
     bare_id: Option<String>,
     #[arg(long, hide = true)]

@@ -191,7 +191,7 @@ pub struct ExportOptions {
 
 #[derive(Debug, Args)]
 pub struct InspectOptions {
-    /// Logs, snapshots or data directories
+    /// Logs, snapshots, data directories or vaults
     #[arg(value_name = "FILE|DIR", required = true)]
     pub files: Vec<PathBuf>,
     /// Only records from this zxid on: 1.7 or 0x100000007

@@ -145,6 +145,12 @@ fn size(word: &str) -> Option<u64> {
 /// It never guesses, because a wrong guess restores the wrong data. A time without a zone is refused, and so is one
 /// that occurs twice or never when the clocks change.
 pub fn instant(word: &str) -> Result<i64, String> {
+    if let Some(date) = spelled_date(word) {
+        return Err(format!(
+            "these digits would count as milliseconds since 1970; if you mean a date, write \
+             {date}Z, or your offset from UTC in place of Z"
+        ));
+    }
     // Try the script language's date parser first. It accepts dates up to the end of the year 9999, one day more than `jiff` does.
     if let Some(ms) = word.parse().ok().or_else(|| parse_date(word)) {
         return Ok(ms);
@@ -162,4 +168,21 @@ pub fn instant(word: &str) -> Result<i64, String> {
     };
     // Round up to whole milliseconds, so that a transaction at 1 ms still counts as before a limit of 1.5 ms.
     Ok(time.as_millisecond() + i64::from(time.subsec_nanosecond() % 1_000_000 > 0))
+}
+
+/// The date and time that digits such as 20260301 or 20260301040000 spell. As milliseconds, they
+/// would lie before 1977 or after 2600.
+fn spelled_date(word: &str) -> Option<String> {
+    let is_number = word.bytes().all(|it| it.is_ascii_digit());
+    if !is_number || !word.starts_with("20") || ![8, 10, 12, 14, 17].contains(&word.len()) {
+        return None;
+    }
+    let digits = format!("{word:0<17}");
+    let compact = format!("{}T{}.{}", &digits[..8], &digits[8..14], &digits[14..]);
+    Some(
+        DateTimeParser::new()
+            .parse_datetime(compact)
+            .ok()?
+            .to_string(),
+    )
 }

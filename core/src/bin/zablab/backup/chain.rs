@@ -15,6 +15,9 @@ use super::vault::VaultDir;
 pub struct Chain<'a> {
     /// Oldest first, and never empty. The first is a full backup, unless that is lost.
     pub links: Vec<&'a Manifest>,
+    /// Orders the chains by their completion. A backup counts as no older than its parents, even
+    /// if only a clock that was set back gives its place.
+    pub position: usize,
 }
 
 /// A logged transaction, with its time on the leader's clock.
@@ -41,8 +44,18 @@ pub fn all(vault: &VaultDir) -> Vec<Chain<'_>> {
     let parents: BTreeSet<&BackupId> = whole.clone().flat_map(|it| &it.parent).collect();
     let tips = whole.filter(|backup| !parents.contains(&backup.id));
     let mut chains: Vec<Chain> = tips.map(|tip| Chain::to(vault, tip)).collect();
-    chains.sort_by_cached_key(|chain| (chain.taken_ms(), chain.last(), chain.id()));
+    chains.sort_by_cached_key(|chain| (chain.position, chain.last(), chain.id()));
     chains
+}
+
+/// Each chain up to its last backup of a data directory, in the order of their completion. With
+/// `--parent`, a chain can continue in another directory.
+pub fn of_source<'a>(vault: &'a VaultDir, source: &str) -> Vec<Chain<'a>> {
+    let last = |chain: Chain<'a>| chain.links.into_iter().rfind(|it| it.source == source);
+    let tips = all(vault).into_iter().filter_map(last);
+    let mut own: Vec<Chain> = tips.map(|tip| Chain::to(vault, tip)).collect();
+    own.sort_by_key(|it| it.position);
+    own
 }
 
 /// Groups chains by their data directory, and keeps their order within each group.
@@ -60,7 +73,9 @@ impl<'a> Chain<'a> {
         let mut seen = BTreeSet::new();
         let mut links: Vec<_> = ancestors.take_while(|it| seen.insert(&it.id)).collect();
         links.reverse();
-        Self { links }
+        let positions = links.iter().map(|it| vault.position(&it.id));
+        let position = positions.fold(0, usize::max);
+        Self { links, position }
     }
 
     pub fn root(&self) -> &'a Manifest {
@@ -77,12 +92,6 @@ impl<'a> Chain<'a> {
 
     pub fn source(&self) -> &'a str {
         &self.tip().source
-    }
-
-    /// A backup counts as no older than its parents, even if the clock was set back.
-    pub fn taken_ms(&self) -> i64 {
-        let times = self.links.iter().map(|it| it.taken_ms);
-        times.fold(i64::MIN, i64::max)
     }
 
     /// The zxid after which the log is replayed.
@@ -181,10 +190,8 @@ impl<'a> Chain<'a> {
     }
 
     /// The chain up to the first backup that reaches `zxid`, unless that is the whole chain.
-    pub fn shortened(&self, zxid: Zxid) -> Option<Self> {
-        let len = self.links.iter().position(|it| it.zxid() >= zxid)? + 1;
-        (len < self.links.len()).then(|| Self {
-            links: self.links[..len].to_vec(),
-        })
+    pub fn shortened(&self, vault: &'a VaultDir, zxid: Zxid) -> Option<Self> {
+        let tip = self.links.iter().find(|it| it.zxid() >= zxid)?;
+        (tip.id != *self.id()).then(|| Self::to(vault, tip))
     }
 }

@@ -1,5 +1,5 @@
-//! Finds the chain for a restore that names no backup. The manifests give the candidates, which
-//! are loaded one at a time, newest first, until one restores the point.
+//! Finds the chain for a restore, or for `verify --until`. If no backup is named, the manifests give
+//! the candidates, which are loaded one at a time, newest first, until one restores the point.
 
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{NotThere, RestorePoint};
@@ -7,8 +7,10 @@ use zablab_core::storage::backup::{NotThere, RestorePoint};
 use super::chain::{self, Chain, Presence, Write};
 use super::failures::refused;
 use super::fork::Fork;
+use super::judgement::{self, Doubt};
 use super::moments::{described, utc};
 use super::rebuild::{self, Rebuilt, Refusal};
+use super::typo;
 use super::vault::VaultDir;
 use crate::output::CliError;
 
@@ -20,7 +22,57 @@ pub struct Choice<'a> {
     pub passed_over: Vec<(Chain<'a>, Refusal)>,
 }
 
-pub struct Search<'a> {
+/// `chains` are all chains of the vault.
+pub fn choose<'a>(
+    vault: &'a VaultDir,
+    chains: &[Chain<'a>],
+    named: Option<&String>,
+    point: RestorePoint,
+    progress: bool,
+) -> Result<Choice<'a>, CliError> {
+    let search = Search {
+        vault,
+        point,
+        progress,
+        failed: Vec::new(),
+    };
+    let mut choice = match named {
+        Some(id) => search.only(Chain::to(vault, vault.known(id)?))?,
+        None => search.among(chains)?,
+    };
+    if named.is_none()
+        && let Some(why) = doubt(vault, chains, &choice, point)
+    {
+        let id = choice.chain.id();
+        choice.data = Err(format!("{why}. To restore {id} as it is, name it."));
+    }
+    if let (Err(why), RestorePoint::Zxid(zxid)) = (&mut choice.data, point)
+        && let Some(meant) = typo::meant(zxid, chains)
+    {
+        *why += &format!(" Did you mean {meant:#x}?");
+    }
+    Ok(choice)
+}
+
+/// Why the loaded data may not be what was asked for. A zxid is exact in any backup, and so is a
+/// time that a later write follows. Any other point relies on the backup being complete.
+fn doubt<'a>(
+    vault: &'a VaultDir,
+    chains: &[Chain],
+    choice: &Choice<'a>,
+    point: RestorePoint,
+) -> Option<Doubt<'a>> {
+    let (chain, data, newest) = (&choice.chain, choice.data.as_ref().ok()?, chains.last()?);
+    let doubt = match point {
+        RestorePoint::Zxid(_) => None,
+        RestorePoint::BeforeTime(ms) if chain.reaches(ms) => None,
+        _ if chain.id() == newest.id() => judgement::doubt_about(vault, chain),
+        _ => judgement::doubt_about_log(vault, chain),
+    };
+    doubt.or(data.warning.as_ref().map(|_| Doubt::Inexact(chain.id())))
+}
+
+struct Search<'a> {
     vault: &'a VaultDir,
     point: RestorePoint,
     progress: bool,
@@ -28,17 +80,8 @@ pub struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    pub const fn new(vault: &'a VaultDir, point: RestorePoint, progress: bool) -> Self {
-        Self {
-            vault,
-            point,
-            progress,
-            failed: Vec::new(),
-        }
-    }
-
     /// Tries this chain and no other.
-    pub fn only(self, chain: Chain<'a>) -> Result<Choice<'a>, CliError> {
+    fn only(self, chain: Chain<'a>) -> Result<Choice<'a>, CliError> {
         let failure = match rebuild::at(self.vault, &chain, self.point, self.progress) {
             Ok(data) => return Ok(self.choice(chain, Ok(data))),
             Err(why) => (chain, why),
@@ -47,9 +90,15 @@ impl<'a> Search<'a> {
     }
 
     /// Fails if the choice would be a guess.
-    pub fn among(self, chains: &[Chain<'a>]) -> Result<Choice<'a>, CliError> {
+    fn among(self, chains: &[Chain<'a>]) -> Result<Choice<'a>, CliError> {
         let newest = chains.last();
-        let newest = newest.ok_or_else(|| refused("this vault has no whole backup"))?;
+        let newest = newest.ok_or_else(|| {
+            let unreadable = self.vault.unreadable().last().map(|it| format!("; {it}"));
+            refused(&format!(
+                "this vault has no whole backup{}",
+                unreadable.unwrap_or_default()
+            ))
+        })?;
         one_source(chains, self.point)?;
         let candidates = candidates(chains, self.point);
         one_history(&candidates, self.point)?;
@@ -70,6 +119,7 @@ impl<'a> Search<'a> {
         // A zxid that no transaction has stands for the last one before it. But a chain may lack
         // it because the directory went back, and then an older chain has it.
         let mut lower: Option<(Chain, Rebuilt)> = None;
+        let mut unknown_epoch = None;
         for chain in candidates {
             let is_same_history = |(newer, data): &(Chain, Rebuilt)| {
                 chain.presence(zxid) != Presence::Held
@@ -85,6 +135,9 @@ impl<'a> Search<'a> {
                     return Ok(self.choice(chain, Ok(data)));
                 }
                 Ok(found) => lower = lower.or(Some(found)),
+                Err(it @ (_, Refusal::NoSuchEpoch { .. })) => {
+                    unknown_epoch = unknown_epoch.or(Some(it))
+                }
                 Err(failure) => self.failed.push(failure),
             }
         }
@@ -93,6 +146,9 @@ impl<'a> Search<'a> {
         }
         if let Some((chain, data)) = lower {
             return Ok(self.choice(chain, Ok(data)));
+        }
+        if let Some(failure) = unknown_epoch {
+            return self.give_up(failure);
         }
         let earlier = chains.iter().filter(|it| it.last() < zxid);
         let later = chains.iter().filter(|it| it.first() > zxid);
@@ -117,9 +173,7 @@ impl<'a> Search<'a> {
         chain: &Chain,
         data: &Rebuilt,
     ) -> Result<(), CliError> {
-        let mut older = candidates
-            .iter()
-            .filter(|it| it.taken_ms() < chain.taken_ms());
+        let mut older = candidates.iter().filter(|it| it.position < chain.position);
         if data.last_ms.is_none()
             && let Some(older) = older.find(|it| Fork::between(it, chain).is_some())
             && let Ok(Rebuilt { db, .. }) = rebuild::at(self.vault, older, self.point, false)
@@ -161,7 +215,9 @@ impl<'a> Search<'a> {
         if let Some(failure) = self.failed.pop() {
             return self.give_up(failure);
         }
-        let oldest = chains.iter().min_by_key(|it| it.root().taken_ms);
+        let oldest = chains
+            .iter()
+            .min_by_key(|it| self.vault.position(&it.root().id));
         Ok(self.too_early(oldest.unwrap_or(&chains[0])))
     }
 
@@ -208,7 +264,7 @@ impl<'a> Search<'a> {
             Ok(data) => Ok((chain, data)),
             Err(why) => Err((chain, why)),
         };
-        match (at(chain.clone()), chain.shortened(needed)) {
+        match (at(chain.clone()), chain.shortened(self.vault, needed)) {
             (Err(failure @ (_, Refusal::Damaged(_) | Refusal::TooLarge(_))), Some(shorter)) => {
                 let found = at(shorter)?;
                 self.failed.push(failure);
@@ -220,7 +276,8 @@ impl<'a> Search<'a> {
 
     fn too_early(self, oldest: &Chain<'a>) -> Choice<'a> {
         let why = format!(
-            "The earliest point is {}.",
+            "The earliest point is {}. If the server still has older files, `backup full \
+             --oldest-snapshot` reaches further back.",
             described(oldest, oldest.first())
         );
         self.choice(oldest.clone(), Err(why))

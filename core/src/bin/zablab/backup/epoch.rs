@@ -8,7 +8,7 @@ use std::path::Path;
 
 use zablab_core::model::Epoch;
 use zablab_core::storage::Content;
-use zablab_core::storage::backup::Sum;
+use zablab_core::storage::backup::{Manifest, Sum};
 use zablab_core::storage::epochs::{EpochFile, epoch_in};
 
 use super::failures::refused;
@@ -17,7 +17,7 @@ use crate::output::CliError;
 
 /// How far the default lies above the vault's highest epoch. An outage causes elections that no
 /// backup has seen. There are enough epochs for two million restores.
-pub const MARGIN: i64 = 1_000;
+const MARGIN: i64 = 1_000;
 const FILES: [EpochFile; 2] = [EpochFile::Accepted, EpochFile::Current];
 const FILE_MAX: u64 = 4 << 10;
 
@@ -71,6 +71,19 @@ pub fn highest(vault: &VaultDir) -> Epoch {
         epochs.extend(found.map(|(epoch, _)| epoch));
     }
     epochs.into_iter().fold(Epoch(0), Epoch::max)
+}
+
+/// The highest epoch that a server had reached at one backup.
+pub fn of_backup(vault: &VaultDir, backup: &Manifest) -> Epoch {
+    let dir = vault.dir_of(&backup.id);
+    let found = FILES.iter().filter_map(|file| read(&dir.join(file.name())));
+    found.fold(backup.zxid().epoch(), |highest, (it, _)| highest.max(it))
+}
+
+/// Whether elections hardly explain such a rise. An epoch that was chosen by hand for a restore
+/// may be a little below the default.
+pub const fn suggests_restore(was: Epoch, is: Epoch) -> bool {
+    is.0.saturating_sub(was.0) >= MARGIN / 2
 }
 
 /// The number in an epoch file, and the file's SHA-256.

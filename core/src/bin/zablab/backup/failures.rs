@@ -1,6 +1,7 @@
 //! Helpers that turn file system errors into messages that name the path.
 
 use std::fmt::Display;
+use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use zablab_core::storage::backup::SourceFault;
@@ -10,6 +11,14 @@ use crate::output::CliError;
 /// Wraps an error as a [`SourceFault`] whose message names the path.
 pub fn failed(path: &Path, why: &dyn Display) -> SourceFault {
     SourceFault::Failed(format!("{}: {why}", path.display()).into())
+}
+
+/// Like `failed`, but tells a lack of space from other errors.
+pub fn not_written(path: &Path, error: &io::Error) -> SourceFault {
+    match error.kind() {
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => SourceFault::Full,
+        _ => failed(path, error),
+    }
 }
 
 /// Builds the error that ends the command, with a message that names `path`.

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 use zablab_core::model::Zxid;
 
 use super::chain::{Chain, Presence, Write};
-use super::epoch::MARGIN;
+use super::epoch;
+use super::log_state::LogState;
 use super::vault::VaultDir;
 
 /// Two chains of one directory that have different histories.
@@ -93,8 +94,16 @@ fn first_reused(older: &Chain, newer: &Chain) -> Option<Zxid> {
     by_time.chain(by_sum.map(|it| it.zxid)).min()
 }
 
+/// A backup without the log's volume ends early, although the directory has lost nothing.
+pub fn shows_history(vault: &VaultDir, chain: &Chain) -> bool {
+    !matches!(vault.log_state(chain.id()), Some(LogState::Unmounted(_)))
+}
+
 /// Says how the directory went back between a chain and the next one, if it did.
 pub fn went_back(vault: &VaultDir, older: &Chain, next: &Chain) -> Option<String> {
+    if !shows_history(vault, next) {
+        return None;
+    }
     if let Some(fork) = Fork::between(older, next) {
         return Some(fork.in_words());
     }
@@ -105,10 +114,9 @@ pub fn went_back(vault: &VaultDir, older: &Chain, next: &Chain) -> Option<String
     {
         return Some(format!("the directory went back after {id}"));
     }
-    // Once a restored server has written a snapshot, only its epoch shows the restore. One that
-    // was chosen by hand may be a little below the default.
+    // Once a restored server has written a snapshot, only its epoch shows the restore.
     let (was, is) = (older.last().epoch(), next.base().epoch());
-    (is.0 - was.0 >= MARGIN / 2).then(|| {
+    epoch::suggests_restore(was, is).then(|| {
         format!("the directory probably went back: after {id}, its epoch rose from {was} to {is}")
     })
 }
@@ -117,15 +125,15 @@ pub fn went_back(vault: &VaultDir, older: &Chain, next: &Chain) -> Option<String
 /// directory has given up that write since, or the chain lacks writes of an earlier backup.
 pub fn concerning(vault: &VaultDir, chains: &[Chain], chain: &Chain, zxid: Zxid) -> Option<String> {
     let others = chains.iter().filter(|it| it.source() == chain.source());
-    let taken = chain.taken_ms();
-    let later = others.clone().filter(|it| it.taken_ms() > taken);
-    let earlier = others.rev().filter(|it| it.taken_ms() < taken);
+    let others = others.filter(|it| shows_history(vault, it) && shows_history(vault, chain));
+    let later = others.clone().filter(|it| it.position > chain.position);
+    let earlier = others.rev().filter(|it| it.position < chain.position);
     // The backups that showed where the histories part may have been pruned.
     let own = chains
         .iter()
         .rfind(|it| it.root().id == chain.root().id)
         .unwrap_or(chain);
-    let next = later.clone().find(|it| it.taken_ms() > own.taken_ms());
+    let next = later.clone().find(|it| it.position > own.position);
     let unlocated = next.filter(|next| Fork::between(own, next).is_none());
     let mut since = later.filter_map(|it| Fork::between(chain, it).filter(|it| zxid > it.after));
     let mut before =

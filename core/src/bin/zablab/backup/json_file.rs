@@ -1,17 +1,17 @@
 //! Writes and reads the JSON files of a vault. Each says its format, and that of a later release
 //! is refused.
 
-use std::fs;
 use std::io::{ErrorKind, Write};
 use std::path::Path;
+use std::{fmt, fs};
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use zablab_core::storage::backup::SourceFault;
 
-use super::failures::failed;
-use super::places::create_file;
+use super::failures::not_written;
+use super::places::{create_file, let_all_read};
 use super::store_dir::sync_dir;
 use crate::fsync::fsync;
 
@@ -25,32 +25,65 @@ struct InFile<'a, T> {
     content: &'a T,
 }
 
+/// Why a file cannot be used.
+pub enum Unreadable {
+    Denied,
+    Invalid(String),
+}
+
+impl fmt::Display for Unreadable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Denied => "Permission denied; give all files of the vault to its owner",
+            Self::Invalid(why) => why,
+        })
+    }
+}
+
 /// Writes atomically: to `NAME.tmp`, which is synced and then renamed.
 pub fn write(dir: &Path, name: &str, content: &impl Serialize) -> Result<(), SourceFault> {
+    write_with(dir, name, content, |_| {})
+}
+
+/// For the files that hold none of a server's data, and that every user of the vault needs.
+pub fn write_for_all_readers(
+    dir: &Path,
+    name: &str,
+    content: &impl Serialize,
+) -> Result<(), SourceFault> {
+    write_with(dir, name, content, let_all_read)
+}
+
+fn write_with(
+    dir: &Path,
+    name: &str,
+    content: &impl Serialize,
+    set_access: fn(&fs::File),
+) -> Result<(), SourceFault> {
     let (path, tmp) = (dir.join(name), dir.join(format!("{name}.tmp")));
     let format = NOW;
-    let text = serde_json::to_vec_pretty(&InFile { format, content });
-    let text = text.map_err(|e| failed(&path, &e))?;
     let written = create_file(&tmp).and_then(|mut file| {
-        file.write_all(&text)?;
+        set_access(&file);
+        file.write_all(&serde_json::to_vec_pretty(&InFile { format, content })?)?;
         fsync(&file)
     });
     let placed = written.and_then(|()| fs::rename(&tmp, &path));
-    placed.map_err(|e| match e.kind() {
-        ErrorKind::StorageFull => SourceFault::Full,
-        _ => failed(&path, &e),
-    })?;
+    placed.map_err(|e| not_written(&path, &e))?;
     sync_dir(dir)
 }
 
-/// Returns the content, `None` if there is no such file, or the reason why it is invalid.
-pub fn read<T: DeserializeOwned>(dir: &Path, name: &str) -> Result<Option<T>, String> {
-    let text = match fs::read(dir.join(name)) {
-        Ok(text) => text,
-        Err(e) if e.kind() == ErrorKind::NotFound => return Ok(None),
-        Err(e) => return Err(e.to_string()),
-    };
-    let mut value: Value = serde_json::from_slice(&text).map_err(|e| e.to_string())?;
+/// Returns `None` if there is no such file.
+pub fn read<T: DeserializeOwned>(dir: &Path, name: &str) -> Result<Option<T>, Unreadable> {
+    match fs::read(dir.join(name)) {
+        Ok(text) => parse(&text).map(Some).map_err(Unreadable::Invalid),
+        Err(e) if e.kind() == ErrorKind::NotFound => Ok(None),
+        Err(e) if e.kind() == ErrorKind::PermissionDenied => Err(Unreadable::Denied),
+        Err(e) => Err(Unreadable::Invalid(e.to_string())),
+    }
+}
+
+fn parse<T: DeserializeOwned>(text: &[u8]) -> Result<T, String> {
+    let mut value: Value = serde_json::from_slice(text).map_err(|e| e.to_string())?;
     let format = value.as_object_mut().and_then(|all| all.remove("format"));
     match format.as_ref().and_then(Value::as_u64) {
         Some(NOW) => serde_json::from_value(value).map_err(|e| e.to_string()),

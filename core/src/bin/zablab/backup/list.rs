@@ -1,13 +1,14 @@
-//! `backup list`: prints the backups and what they cover. It reads only the manifests.
+//! `backup list`: prints the backups and what they cover. It reads only the manifests, and the
+//! lengths of the files.
 
 use serde::Serialize;
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{BackupId, Manifest, ManifestState};
 
 use super::chain::{self, Chain};
-use super::fork;
 use super::moments::{described, utc};
 use super::vault::{UnreadableBackup, VaultDir};
+use super::{fork, judgement};
 use crate::args::ListOptions;
 use crate::output::{self, CliError};
 
@@ -17,6 +18,8 @@ struct Listing<'a> {
     unreadable: &'a [UnreadableBackup],
     chains: Vec<ListedChain<'a>>,
     gaps: Vec<Gap<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
     #[serde(skip)]
     text: String,
 }
@@ -60,7 +63,7 @@ impl<'a> Point<'a> {
     }
 }
 
-/// It checks nothing, so it always returns true.
+/// It only describes the vault, so it always returns true.
 pub fn list(options: &ListOptions) -> Result<bool, CliError> {
     let vault = VaultDir::read(options.vault.path())?;
     let mut listing = Listing {
@@ -73,13 +76,51 @@ pub fn list(options: &ListOptions) -> Result<bool, CliError> {
         listing.text += &format!("{name:<12} not readable: {why}\n");
     }
     for chains in chain::by_source(&chain::all(&vault)) {
+        for chain in &chains {
+            let lost = judgement::lost_file(&vault, chain);
+            let lost = lost.map(|why| format!("{} cannot be restored: {why}", chain.id()));
+            listing.warnings.extend(lost);
+            listing
+                .warnings
+                .extend(judgement::log_warning(&vault, chain));
+        }
         listing.add_source(&vault, chains);
+    }
+    let doubts = judgement::doubts(&vault);
+    listing
+        .warnings
+        .extend(doubts.iter().map(ToString::to_string));
+    for warning in &listing.warnings {
+        listing.text += &format!("warning: {warning}\n");
     }
     match options.json {
         true => output::print_json(&listing)?,
         false => output::print(&listing.text)?,
     }
     Ok(true)
+}
+
+/// Says where the backups of a directory do not form one history.
+pub fn holes(vault: &VaultDir) -> Vec<String> {
+    let mut listing = Listing::default();
+    for chains in chain::by_source(&chain::all(vault)) {
+        listing.add_source(vault, chains);
+    }
+    let gaps = listing.gaps.iter().map(
+        |Gap {
+             after,
+             before,
+             went_back,
+             ..
+         }| match went_back {
+            true => format!("the directory went back after {}", after.backup),
+            false => format!(
+                "writes between {} and {} may be missing",
+                after.zxid, before.zxid
+            ),
+        },
+    );
+    gaps.collect()
 }
 
 impl<'a> Listing<'a> {

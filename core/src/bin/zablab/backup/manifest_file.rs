@@ -6,8 +6,8 @@
 use std::fs;
 use std::path::{Component, Path};
 
-use serde_json::Value;
-use zablab_core::storage::backup::{Manifest, SourceFault};
+use serde::Deserialize;
+use zablab_core::storage::backup::{BackupId, Manifest, SourceFault};
 
 use super::json_file;
 
@@ -21,7 +21,8 @@ pub fn write(dir: &Path, manifest: &Manifest) -> Result<(), SourceFault> {
 
 /// Returns the manifest of a directory, `None` if it has none, or the reason why it is invalid.
 pub fn read(dir: &Path) -> Result<Option<Manifest>, String> {
-    let Some(manifest) = json_file::read::<Manifest>(dir, MANIFEST)? else {
+    let Some(manifest) = json_file::read::<Manifest>(dir, MANIFEST).map_err(|e| e.to_string())?
+    else {
         return Ok(None);
     };
     if let Some(name) = manifest.names().find(|name| !is_plain(name)) {
@@ -30,10 +31,17 @@ pub fn read(dir: &Path) -> Result<Option<Manifest>, String> {
     Ok(Some(manifest))
 }
 
-/// The parent that a manifest names, even if [`read`] refuses it, as it does a later format.
-pub fn parent(dir: &Path) -> Option<String> {
-    let manifest: Value = serde_json::from_slice(&fs::read(dir.join(MANIFEST)).ok()?).ok()?;
-    manifest["parent"].as_str().map(str::to_owned)
+/// The fields that place a backup among the others.
+#[derive(Deserialize)]
+pub struct Outline {
+    pub source: String,
+    pub parent: Option<BackupId>,
+    pub taken_ms: i64,
+}
+
+/// This may succeed where [`read`] refuses a manifest, as it does a later format.
+pub fn outline(dir: &Path) -> Option<Outline> {
+    serde_json::from_slice(&fs::read(dir.join(MANIFEST)).ok()?).ok()
 }
 
 /// Returns true for the name of a log, a snapshot or an epoch file that has no directory part.

@@ -15,16 +15,21 @@
 
 mod advice;
 mod bar;
+mod catalog;
 mod chain;
 mod choose;
+pub mod contents;
 mod copy_check;
 mod epoch;
 mod failures;
 mod fork;
 mod json_file;
+mod judgement;
 mod list;
+mod log_state;
 mod manifest_file;
 mod moments;
+mod oldest;
 mod places;
 mod prune;
 mod pruned;
@@ -33,16 +38,20 @@ mod removal;
 mod restore;
 mod restore_report;
 mod retention;
+mod server;
 mod snapshot_check;
 mod source_dir;
 mod store_dir;
 mod take;
+mod take_report;
 mod target;
+mod typo;
 mod vault;
 mod verify;
 
-use zablab_core::storage::backup::{BackupExtent, CopyOrder};
+use zablab_core::storage::backup::{BackupExtent, CopyOrder, Way};
 
+use self::take::Request;
 use crate::args::BackupVerb;
 use crate::output::CliError;
 
@@ -52,13 +61,24 @@ const PIECE: u64 = 256 << 10;
 /// Runs the subcommand. Returns false if a backup was given up, failed its verification or could not be restored.
 pub fn run(verb: &BackupVerb) -> Result<bool, CliError> {
     match verb {
-        BackupVerb::Full { options, order } => take::run(options, BackupExtent::Full, *order, None),
-        BackupVerb::Incremental { options, parent } => take::run(
+        BackupVerb::Full {
             options,
-            BackupExtent::Incremental,
-            CopyOrder::SnapshotFirst,
-            parent.as_deref(),
-        ),
+            order,
+            oldest_snapshot,
+        } => take::run(&Request {
+            options,
+            kind: BackupExtent::Full,
+            way: Way::Copy(*order),
+            parent: None,
+            oldest_snapshot: *oldest_snapshot,
+        }),
+        BackupVerb::Incremental { options, parent } => take::run(&Request {
+            options,
+            kind: BackupExtent::Incremental,
+            way: Way::Copy(CopyOrder::SnapshotFirst),
+            parent: parent.as_deref(),
+            oldest_snapshot: false,
+        }),
         BackupVerb::Verify(options) => verify::verify(options),
         BackupVerb::Restore(options) => restore::restore(options),
         BackupVerb::List(options) => list::list(options),

@@ -28,3 +28,18 @@ pub fn described(chain: &Chain, zxid: Zxid) -> String {
     };
     format!("{zxid:#x} ({time})")
 }
+
+/// A length of time, rounded down to the largest unit of which it has two or more.
+pub fn span(ms: u64) -> String {
+    let units = [
+        (86_400_000, "days"),
+        (3_600_000, "hours"),
+        (60_000, "minutes"),
+        (1_000, "seconds"),
+    ];
+    let (size, unit) = units
+        .into_iter()
+        .find(|(size, _)| ms / size >= 2)
+        .unwrap_or((1, "ms"));
+    format!("{} {unit}", ms / size)
+}

@@ -12,21 +12,56 @@ use super::failures::{ends_at, refused, words};
 use super::store_dir::sync_dir;
 use crate::output::CliError;
 
-/// Creates or truncates a file. A new one is accessible only to its owner.
+/// Creates or replaces a file, which only the owner of its directory may access.
 pub fn create_file(path: &Path) -> io::Result<File> {
-    let mut options = OpenOptions::new();
-    options.write(true).create(true).truncate(true);
-    private_file(&mut options);
-    options.open(path)
+    create_new(path).or_else(|e| match e.kind() {
+        ErrorKind::AlreadyExists => fs::remove_file(path).and_then(|()| create_new(path)),
+        _ => Err(e),
+    })
 }
 
 /// Opens or creates a lock file without truncating it.
 pub fn open_lock(path: &Path) -> io::Result<File> {
-    let mut options = OpenOptions::new();
-    options.write(true).create(true).truncate(false);
-    private_file(&mut options);
-    options.open(path)
+    create_new(path).or_else(|e| match e.kind() {
+        ErrorKind::AlreadyExists => OpenOptions::new().write(true).open(path),
+        _ => Err(e),
+    })
 }
+
+/// This follows no symbolic link, so root never gives away a file outside the vault.
+fn create_new(path: &Path) -> io::Result<File> {
+    let mut options = OpenOptions::new();
+    options.write(true).create_new(true);
+    private_file(&mut options);
+    let file = options.open(path)?;
+    inherit_owner(path);
+    Ok(file)
+}
+
+/// Gives a new file or folder to the owner of its directory, so that one command by root does not
+/// lock the owner of a vault out. Other users may not do that, so a failure is ignored.
+#[cfg(unix)]
+pub fn inherit_owner(path: &Path) {
+    use std::os::unix::fs::{MetadataExt, lchown};
+    if let (Some(Ok(dir)), Ok(own)) = (path.parent().map(fs::metadata), path.symlink_metadata())
+        && dir.uid() != own.uid()
+    {
+        let _ = lchown(path, Some(dir.uid()), Some(dir.gid()));
+    }
+}
+
+#[cfg(not(unix))]
+pub fn inherit_owner(_path: &Path) {}
+
+/// Some file systems have no modes, so a failure is ignored.
+#[cfg(unix)]
+pub fn let_all_read(file: &File) {
+    use std::os::unix::fs::PermissionsExt;
+    let _ = file.set_permissions(fs::Permissions::from_mode(0o644));
+}
+
+#[cfg(not(unix))]
+pub fn let_all_read(_file: &File) {}
 
 #[cfg(unix)]
 fn private_file(options: &mut OpenOptions) {

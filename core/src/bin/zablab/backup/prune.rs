@@ -1,12 +1,13 @@
 //! `backup prune`: deletes the backups that [`Plan`] does not keep, and says why the others stay.
 
 use serde::Serialize;
-use zablab_core::storage::backup::Manifest;
+use zablab_core::storage::backup::{Manifest, SourceFault};
 
 use super::failures::{refused, words_at};
+use super::pruned::Pruned;
 use super::retention::{BackupSet, Plan};
 use super::vault::{UnreadableBackup, VaultDir};
-use super::{epoch, removal};
+use super::{epoch, judgement, removal};
 use crate::args::PruneOptions;
 use crate::output::{self, CliError};
 
@@ -17,6 +18,8 @@ struct PruneJson<'a> {
     bytes: u64,
     kept: Vec<KeptSet<'a>>,
     unreadable: &'a [UnreadableBackup],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    doubts: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -26,7 +29,7 @@ struct KeptSet<'a> {
     why: &'a [String],
 }
 
-/// Returns false if a backup that should stay failed its verification.
+/// Returns false if a backup that should stay failed its verification, or the newest is in doubt.
 pub fn prune(options: &PruneOptions) -> Result<bool, CliError> {
     // The vault is read first, so that no lock file is left in a directory that is no vault.
     let mut vault = VaultDir::read(options.vault.path())?;
@@ -34,11 +37,7 @@ pub fn prune(options: &PruneOptions) -> Result<bool, CliError> {
     if !options.dry_run {
         vault = VaultDir::change(options.vault.path())?;
     }
-    let before = vault.pruned().map_err(|why| {
-        refused(&format!(
-            "{why}; get it back from a copy of the vault, or move it away"
-        ))
-    })?;
+    let before = vault.pruned().map_err(|why| refused(why))?;
     let plan = Plan::of(&vault, options);
     let going = plan.sets.iter().filter(|set| set.reasons.is_empty());
     let going: Vec<&Manifest> = going.flat_map(|set| set.backups.clone()).collect();
@@ -52,16 +51,24 @@ pub fn prune(options: &PruneOptions) -> Result<bool, CliError> {
         pruned
             .went_back_after
             .extend(plan.went_back_after.iter().cloned());
-        pruned
-            .write(vault.dir())
-            .map_err(|e| words_at(vault.dir(), &e))?;
-        // An increment goes before its parent, so that every remaining chain is whole.
-        for backup in going.iter().rev() {
-            removal::remove(&vault, &backup.id)?;
+        delete(&vault, &going, &pruned)?;
+    }
+    let doubts = Vec::from_iter(judgement::doubts(&vault).iter().map(ToString::to_string));
+    tell(options, &vault, &plan, &going, &doubts)?;
+    Ok(doubts.is_empty() && plan.sets.iter().all(|set| set.verified != Some(false)))
+}
+
+/// Saves `pruned` as early as possible. On a full disk, some backups must first make room for it.
+fn delete(vault: &VaultDir, going: &[&Manifest], pruned: &Pruned) -> Result<(), CliError> {
+    // An increment goes before its parent, so that every remaining chain is whole.
+    let mut going = going.iter().rev();
+    while let Err(fault) = pruned.write(vault.dir()) {
+        match going.next().filter(|_| fault == SourceFault::Full) {
+            Some(backup) => removal::remove(vault, &backup.id)?,
+            None => return Err(words_at(vault.dir(), &fault)),
         }
     }
-    tell(options, &vault, &plan, &going)?;
-    Ok(plan.sets.iter().all(|set| set.verified != Some(false)))
+    going.try_for_each(|backup| removal::remove(vault, &backup.id))
 }
 
 fn tell(
@@ -69,6 +76,7 @@ fn tell(
     vault: &VaultDir,
     plan: &Plan,
     going: &[&Manifest],
+    doubts: &[String],
 ) -> Result<(), CliError> {
     let bytes = going
         .iter()
@@ -87,6 +95,7 @@ fn tell(
             bytes,
             kept: kept.collect(),
             unreadable: vault.unreadable(),
+            doubts,
         });
     }
     let (kept, removed, freed) = match options.dry_run {
@@ -103,7 +112,9 @@ fn tell(
     for UnreadableBackup { name, why } in vault.unreadable() {
         text += &format!("{kept} {name}: it cannot be read: {why}\n");
     }
-    output::print(&format!("{text}{freed} {bytes} bytes\n"))
+    text += &format!("{freed} {bytes} bytes\n");
+    text.extend(doubts.iter().map(|it| format!("failed: {it}\n")));
+    output::print(&text)
 }
 
 fn ids<'a>(backups: &[&'a Manifest]) -> Vec<&'a str> {

@@ -7,7 +7,7 @@ use std::path::Path;
 use serde::{Deserialize, Serialize};
 use zablab_core::storage::backup::{BackupId, SourceFault};
 
-use super::json_file;
+use super::json_file::{self, Unreadable};
 
 const FILE: &str = "_pruned.json";
 
@@ -23,16 +23,17 @@ pub struct Pruned {
 
 impl Pruned {
     pub fn read(vault: &Path) -> Result<Self, String> {
-        match json_file::read(vault, FILE) {
-            Ok(found) => Ok(found.unwrap_or_default()),
-            Err(why) => Err(format!(
-                "{} cannot be read: {why}",
-                vault.join(FILE).display()
-            )),
-        }
+        let found = json_file::read(vault, FILE).map(Option::unwrap_or_default);
+        found.map_err(|why| {
+            let next = match why {
+                Unreadable::Denied => "",
+                Unreadable::Invalid(_) => "; get it back from a copy of the vault, or move it away",
+            };
+            format!("{} cannot be read: {why}{next}", vault.join(FILE).display())
+        })
     }
 
     pub fn write(&self, vault: &Path) -> Result<(), SourceFault> {
-        json_file::write(vault, FILE, self)
+        json_file::write_for_all_readers(vault, FILE, self)
     }
 }

@@ -41,6 +41,11 @@ pub enum Refusal {
         around: [Option<Write>; 2],
     },
     Outside(NotThere),
+    /// The chain goes on after `before` in an epoch beyond that of `asked`.
+    NoSuchEpoch {
+        asked: Zxid,
+        before: Zxid,
+    },
     InexactPoint(Doubt),
     InexactEnd(Doubt),
 }
@@ -58,6 +63,12 @@ impl fmt::Display for Refusal {
             Self::TooLarge(why) => why.fmt(f),
             Self::TooEarly { first, .. } => NotThere::Before { first: *first }.fmt(f),
             Self::Outside(why) => why.fmt(f),
+            Self::NoSuchEpoch { asked, before } => write!(
+                f,
+                "{asked:#x} is in epoch {}, of which the backup has no transaction. The last point \
+                 before it is {before:#x}.",
+                asked.epoch()
+            ),
             Self::InexactPoint(why) => write!(f, "The data is not exact there: {why}."),
             Self::InexactEnd(why) => write!(
                 f,
@@ -188,9 +199,18 @@ pub fn until(files: &Files, chain: &Chain, zxid: Zxid) -> Result<Rebuilt, Refusa
     }
     let mut rest = logged(files, ends).map_while(Result::ok).peekable();
     let last_ms = rest.next_if(|it| it.zxid == ends).map(|it| it.ms);
-    if ends < zxid && !rest.next().is_some_and(|it| it.zxid.follows(ends)) {
+    if ends < zxid {
+        let next = rest.next().filter(|it| it.zxid.follows(ends));
         let promised = zxid;
-        return Err(NotRestorable::Torn { ends, promised }.into());
+        let next = next.ok_or(NotRestorable::Torn { ends, promised })?.zxid;
+        // The empty tree has the zxid 0, but no transaction of epoch 0.
+        if ![ends, next]
+            .iter()
+            .any(|it| *it != Zxid::ZERO && it.epoch() == zxid.epoch())
+        {
+            let (asked, before) = (zxid, ends);
+            return Err(Refusal::NoSuchEpoch { asked, before });
+        }
     }
     Ok(Rebuilt {
         db,

@@ -11,8 +11,8 @@ use zablab_core::model::{Epoch, Zxid};
 use zablab_core::storage::backup::{NotThere, RestorePoint, RestoreWriter, SourceFault};
 
 use super::PIECE;
-use super::chain::{self, Chain};
-use super::choose::Search;
+use super::chain;
+use super::choose::choose;
 use super::epoch::{self, NewEpoch};
 use super::failures::{ends_at, refused, words, words_at};
 use super::places::{give_to_owner, is_inside, is_there, make_dirs, remove_made};
@@ -47,11 +47,7 @@ fn restore_into(
     let epoch = epoch::choose(vault, options.epoch)?;
     let _lock = hold(&target.dir)?;
     prepare(target, point)?;
-    let search = Search::new(vault, point, options.progress);
-    let mut choice = match options.id() {
-        Some(id) => search.only(Chain::to(vault, vault.known(id)?))?,
-        None => search.among(&chains)?,
-    };
+    let mut choice = choose(vault, &chains, options.id(), point, options.progress)?;
     choice.data = choice
         .data
         .and_then(|data| match misfit(epoch, data.db.last_zxid) {

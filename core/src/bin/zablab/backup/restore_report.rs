@@ -8,11 +8,11 @@ use zablab_core::storage::backup::RestorePoint;
 use super::chain::Chain;
 use super::choose::Choice;
 use super::epoch::NewEpoch;
-use super::fork;
 use super::moments::{described, utc};
 use super::places::is_of_one_owner;
 use super::target::Target;
 use super::vault::VaultDir;
+use super::{fork, judgement};
 use crate::output::{self, CliError};
 
 #[derive(Serialize)]
@@ -114,34 +114,12 @@ impl Report<'_> {
     }
 
     fn warnings(&self) -> Vec<String> {
-        let mut all = Vec::new();
-        for backup in self.vault.unreadable() {
-            all.push(format!("{} cannot be read: {}", backup.name, backup.why));
-        }
-        for (chain, why) in &self.choice.passed_over {
-            all.push(format!("{} was passed over. {why}", chain.id()));
-        }
-        let (chain, Ok(data)) = (&self.choice.chain, &self.choice.data) else {
-            return all;
-        };
-        let (id, reached) = (chain.id(), data.db.last_zxid);
-        all.extend(data.warning.clone());
-        match self.point {
-            RestorePoint::Zxid(zxid) if zxid != reached => all.push(format!(
-                "{id} has no transaction {zxid:#x}; the last one before it is {reached:#x}"
-            )),
-            RestorePoint::BeforeTime(ms) if reached == chain.last() => {
-                all.push(ends_before(self.chains, chain, ms));
-            }
-            RestorePoint::BeforeTime(ms) => all.extend(out_of_order(chain, reached, ms)),
-            _ => {}
-        }
-        all.extend(fork::concerning(self.vault, self.chains, chain, reached));
+        let mut all = warnings(self.vault, self.chains, self.choice, self.point);
         let NewEpoch {
             chosen,
             vault_highest,
         } = self.epoch;
-        if chosen <= vault_highest {
+        if self.choice.data.is_ok() && chosen <= vault_highest {
             all.push(format!(
                 "epoch {chosen} is not above {vault_highest}, the highest in the vault: zxids may \
                  be used twice, and a member with old data can undo the restore"
@@ -184,6 +162,39 @@ impl Report<'_> {
         steps.extend(afterwards.map(str::to_owned));
         steps
     }
+}
+
+/// What somebody who restores this choice should know.
+pub fn warnings(
+    vault: &VaultDir,
+    chains: &[Chain],
+    choice: &Choice,
+    point: RestorePoint,
+) -> Vec<String> {
+    let mut all = Vec::from_iter(vault.unreadable().iter().map(ToString::to_string));
+    if choice.chain.tip().is_whole() {
+        all.extend(judgement::log_warning(vault, &choice.chain));
+    }
+    for (chain, why) in &choice.passed_over {
+        all.push(format!("{} was passed over. {why}", chain.id()));
+    }
+    let (chain, Ok(data)) = (&choice.chain, &choice.data) else {
+        return all;
+    };
+    let (id, reached) = (chain.id(), data.db.last_zxid);
+    all.extend(data.warning.clone());
+    match point {
+        RestorePoint::Zxid(zxid) if zxid != reached => all.push(format!(
+            "{id} has no transaction {zxid:#x}; the last one before it is {reached:#x}"
+        )),
+        RestorePoint::BeforeTime(ms) if reached == chain.last() => {
+            all.push(ends_before(chains, chain, ms));
+        }
+        RestorePoint::BeforeTime(ms) => all.extend(out_of_order(chain, reached, ms)),
+        _ => {}
+    }
+    all.extend(fork::concerning(vault, chains, chain, reached));
+    all
 }
 
 fn ends_before(chains: &[Chain], chain: &Chain, ms: i64) -> String {

@@ -6,10 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_core::storage::backup::{BackupId, Manifest, RestorePoint};
 
 use super::chain::{self, Chain};
+use super::fork::{self, Fork};
+use super::judgement::{self, Doubt};
+use super::log_state::LogState;
 use super::rebuild::{self, Refusal};
+use super::removal;
 use super::vault::VaultDir;
-use super::{fork, manifest_file, removal};
 use crate::args::PruneOptions;
+use crate::server_files::data_dir::holds;
 
 pub struct BackupSet<'a> {
     /// Each backup comes after its parent.
@@ -19,6 +23,15 @@ pub struct BackupSet<'a> {
     /// Whether all its chains can be restored, once that has been tried.
     pub verified: Option<bool>,
     chains: Vec<Chain<'a>>,
+}
+
+impl BackupSet<'_> {
+    /// Whether the server wrote nothing from this full backup until that of `newer`.
+    fn is_repeated_by(&self, newer: &Self) -> bool {
+        let (zxid, newer) = (newer.backups[0].zxid(), &newer.chains[0]);
+        let is_same = |it: &Chain| it.last() == zxid && Fork::between(it, newer).is_none();
+        self.backups[0].zxid() == zxid && self.chains.iter().all(is_same)
+    }
 }
 
 pub struct Plan<'a> {
@@ -55,6 +68,7 @@ impl<'a> Plan<'a> {
         for source in BTreeSet::from_iter(vault.backups().map(|it| &it.source)) {
             plan.keep_newest(&chains, source, options.keep);
         }
+        chains.retain(|it| fork::shows_history(vault, it));
         for chains in chain::by_source(&chains) {
             plan.keep_earlier_histories(&chains);
         }
@@ -68,13 +82,33 @@ impl<'a> Plan<'a> {
             .iter()
             .filter(|it| it.links.iter().any(|link| link.source == source));
         let sets: Vec<usize> = own.map(|it| self.set_of[&**it.id()]).collect();
+        // `furthest` is the kept set that reaches furthest back.
+        let (mut furthest, mut copies) = (None::<usize>, Vec::new());
         for &at in BTreeSet::from_iter(&sets).into_iter().rev() {
+            if wanted == 0 {
+                break;
+            }
+            let set = &self.sets[at];
+            let twin = furthest
+                .map(|it| &self.sets[it])
+                .filter(|it| set.is_repeated_by(it));
+            let may_lack_log = |it| LogState::of(self.vault, it) == LogState::Unnamed;
+            let counts = twin.is_none() && !set.chains.iter().all(may_lack_log);
+            if twin.is_some_and(|it| it.chains[0].first() <= set.chains[0].first()) {
+                copies.push(at);
+            } else if self.keep_and_verify(at) {
+                wanted -= usize::from(counts);
+                furthest = Some(at);
+            }
+        }
+        // The backups of an idle or stopped server get only the places that history leaves free.
+        for at in copies {
             if wanted > 0 && self.keep_and_verify(at) {
                 wanted -= 1;
             }
         }
         // An older set has the newest writes if its increment was resumed, or given `--parent`.
-        if let Some(&at) = sets.last().filter(|at| self.sets[**at].verified.is_none()) {
+        if let Some(&at) = sets.last().filter(|at| self.sets[**at].reasons.is_empty()) {
             self.keep_and_verify(at);
             self.sets[at]
                 .reasons
@@ -102,6 +136,13 @@ impl<'a> Plan<'a> {
     /// A set that fails stays too, because its earlier points may still be restorable.
     fn keep_and_verify(&mut self, at: usize) -> bool {
         let set = &mut self.sets[at];
+        let without_log = |it| judgement::doubt_about_log(self.vault, it);
+        if let Some(doubt) = set.chains.last().and_then(without_log) {
+            if set.reasons.is_empty() {
+                set.reasons.push(format!("not counted: {doubt}"));
+            }
+            return false;
+        }
         *set.verified.get_or_insert_with(|| {
             let failure = set.chains.iter().find_map(|chain| {
                 match rebuild::at(self.vault, chain, RestorePoint::End, self.progress) {
@@ -112,6 +153,8 @@ impl<'a> Plan<'a> {
             });
             let is_good = failure.is_none();
             set.reasons.push(failure.unwrap_or("verified".to_owned()));
+            let warning = |it| judgement::log_warning(self.vault, it);
+            set.reasons.extend(set.chains.last().and_then(warning));
             is_good
         })
     }
@@ -128,12 +171,28 @@ impl<'a> Plan<'a> {
                 None => set.backups.iter().find_map(foreign),
             });
         }
-        for backup in self.vault.unreadable() {
-            let parent = manifest_file::parent(&self.vault.dir().join(&backup.name));
-            if let Some(&at) = parent.and_then(|it| self.set_of.get(&*it)) {
-                self.sets[at]
-                    .reasons
-                    .push(format!("{} needs it", backup.name));
+        let vault = self.vault;
+        for entry in vault
+            .unreadable()
+            .iter()
+            .filter_map(|it| vault.entry(it.id()))
+        {
+            let id = &entry.id;
+            if let Some(&at) = entry.parent.as_ref().and_then(|it| self.set_of.get(&**it)) {
+                self.sets[at].reasons.push(format!("{id} needs it"));
+            } else if entry.source.is_none() && !holds(&vault.dir().join(&**id), "snapshot.") {
+                self.keep_before(vault.position(id), &format!("{id} may need it"));
+            }
+        }
+        if let Some(why) = vault.catalog_fault() {
+            self.keep_before(usize::MAX, &Doubt::OrderUnknown(why).to_string());
+        }
+    }
+
+    fn keep_before(&mut self, position: usize, reason: &str) {
+        for set in self.sets.iter_mut().filter(|it| it.reasons.is_empty()) {
+            if self.vault.position(&set.backups[0].id) < position {
+                set.reasons.push(reason.to_owned());
             }
         }
     }
@@ -148,8 +207,7 @@ fn sets(vault: &VaultDir) -> Vec<BackupSet<'_>> {
             .filter(|it| vault.get(it).is_some());
         children.entry(parent).or_default().push(backup);
     }
-    let mut roots = children.remove(&None).unwrap_or_default();
-    roots.sort_by_key(|it| (it.taken_ms, it.zxid()));
+    let roots = children.remove(&None).unwrap_or_default();
     let sets = roots.into_iter().map(|root| {
         let (mut backups, mut at) = (vec![root], 0);
         while let Some(&parent) = backups.get(at) {

@@ -22,6 +22,8 @@ pub struct SourceDir {
     logs: PathBuf,
     /// Snapshots that are not listed, because they cannot be loaded.
     skipped: Vec<FileName>,
+    /// Snapshots after this zxid are not listed.
+    newest: Zxid,
     /// The snapshot of the empty tree, if it stands in for one that the server never wrote.
     implied: BTreeMap<FileName, Content>,
     /// The file that was read last, kept open for the next read.
@@ -37,6 +39,7 @@ impl SourceDir {
             snapshots,
             logs,
             skipped: Vec::new(),
+            newest: Zxid(i64::MAX),
             implied: BTreeMap::new(),
             open,
             keeps_open: true,
@@ -73,6 +76,10 @@ impl SourceDir {
         self.skipped.push(snapshot);
     }
 
+    pub const fn skip_snapshots_after(&mut self, zxid: Zxid) {
+        self.newest = zxid;
+    }
+
     pub fn path(&self, name: &str) -> PathBuf {
         match name.starts_with("log.") {
             true => self.logs.join(name),
@@ -98,7 +105,10 @@ impl Source for SourceDir {
         // A snapshot that is not a regular file is left out, because a server skips it too. A log that is not a regular file
         // stays in the list, because it makes a server fail.
         names.retain(|name| self.path(name).is_file() && !self.skipped.contains(name));
-        names.extend(listed(&self.logs, |name| name.starts_with("log."))?);
+        names.retain(|name| snapshot::zxid_of(name) <= self.newest);
+        if self.logs.try_exists().unwrap_or(true) {
+            names.extend(listed(&self.logs, |name| name.starts_with("log."))?);
+        }
         names.extend(self.implied.keys().cloned());
         names.sort();
         Ok(names)

@@ -1,14 +1,11 @@
 //! `backup full` and `backup incremental`: takes a new backup, or resumes an interrupted one.
 
-use std::fs;
-use std::path::Path;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use serde::Serialize;
-use zablab_core::protocol::Profile;
+use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{
-    BackupExtent, BackupId, BrokenReason, CopyOrder, CopyResult, Heading, Manifest, ManifestState,
-    Source, Stopped, Taking, Way, chain_of,
+    BackupExtent, BackupId, BrokenReason, CopyResult, Heading, Manifest, ManifestState, Source,
+    Stopped, Taking, Way, chain_of,
 };
 
 use super::PIECE;
@@ -16,154 +13,83 @@ use super::bar::CopyProgress;
 use super::chain::{self, Chain};
 use super::copy_check::{self, CopyFault};
 use super::failures::{ends_at, refused, words, words_at};
-use super::fork;
-use super::places::apart;
+use super::log_state::LogState;
+use super::server::Server;
 use super::source_dir::SourceDir;
 use super::store_dir::StoreDir;
+use super::take_report::Report;
 use super::vault::{VaultDir, check_name};
+use super::{advice, judgement, oldest};
 use crate::args::TakeOptions;
-use crate::output::{self, CliError};
-use crate::server_files::data_dir::{holds, version_2};
-use crate::server_files::layout::{self, ServerDirs};
-use crate::server_files::log_search;
+use crate::output::CliError;
 
 /// How many bytes are copied between two saves of the manifest. The save waits until the current file is complete. With
 /// `--rate`, the manifest is saved after every file instead. Saving regularly limits how much a resumed backup has to copy
 /// again.
 const NOTED_EVERY: u64 = 256 << 20;
 
-/// What is printed with `--json`.
-#[derive(Serialize)]
-struct BackupJson<'a> {
-    whole: bool,
-    resumed: bool,
-    zxid: String,
-    bytes: u64,
-    why: Option<String>,
-    /// What to do about it, unless `why` says so.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    next: Option<&'a str>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    warnings: Vec<String>,
-    backup: &'a Manifest,
+pub struct Request<'a> {
+    pub options: &'a TakeOptions,
+    pub kind: BackupExtent,
+    pub way: Way,
+    pub parent: Option<&'a str>,
+    pub oldest_snapshot: bool,
 }
 
-/// Returns true if the backup was completed and can be restored.
-pub fn run(
-    options: &TakeOptions,
-    kind: BackupExtent,
-    order: CopyOrder,
-    parent_id: Option<&str>,
-) -> Result<bool, CliError> {
-    let place = layout::places(&options.server(), Profile::V3_8_0)?.remove(0);
-    place.print_notes();
-    log_is_known(&place)?;
-    let snapshots = version_2(&place.dir)?;
-    let logs = place.log_dir.as_deref();
-    let logs = logs.map_or(Ok(snapshots.clone()), version_2)?;
-    let mut source = SourceDir::new(snapshots.clone(), logs.clone());
-    let log_dir = place.log_dir.as_deref().unwrap_or(&logs);
-    apart(&options.to, &[&place.dir, log_dir, &snapshots, &logs])?;
+/// Returns true if the backup was completed, and restores its server's data.
+pub fn run(request: &Request) -> Result<bool, CliError> {
+    let options = request.options;
+    let server = Server::of(options)?;
     options.id.as_deref().map_or(Ok(()), check_name)?;
-    tell_of_logs(&source, &snapshots, &logs)?;
-    if place
-        .config
-        .as_ref()
-        .is_some_and(|config| config.trust_empty)
-    {
+    let mut source = server.files();
+    // This also finds an unreadable directory before anything is written.
+    source.names().map_err(|fault| words(&fault))?;
+    if server.dirs.config.as_ref().is_some_and(|it| it.trust_empty) {
         source.trust_empty().map_err(|fault| words(&fault))?;
     }
-    // The canonical path identifies the source, however the user has spelled it.
-    let place = fs::canonicalize(&snapshots).map_err(|e| ends_at(&snapshots, &e))?;
-    let place = place.display().to_string();
-    if kind == BackupExtent::Incremental && !options.to.exists() {
+    if request.kind == BackupExtent::Incremental && !options.to.exists() {
         let why = "there is no such vault, and nothing to go on from: take a full one";
         return Err(ends_at(&options.to, &why));
     }
-    let mut vault = VaultDir::change(&options.to)?;
-    let (mut work, resumed) = begin(
-        options,
-        kind,
-        Way::Copy(order),
-        parent_id,
-        &mut vault,
-        &place,
-    )?;
-    let manifest = work.complete(&mut source, options)?;
-    let whole = manifest.is_whole();
-    let warnings = warnings(&vault, &manifest);
-    warnings.iter().for_each(|it| eprintln!("warning: {it}"));
-    let why = match &manifest.state {
-        ManifestState::Broken(why) => Some(why.to_string()),
-        ManifestState::Whole | ManifestState::Taking { .. } => {
-            vault.settle(&manifest.id).map_err(|e| words(&e))?;
-            // A backup that is too large for a restore is kept, because its files can still be copied back by hand.
-            let too_long = VaultDir::read(&options.to)?.too_long(&manifest.id);
-            too_long.inspect(|why| eprintln!("{why}"))
-        }
+    let base = match request.oldest_snapshot {
+        true => oldest::snapshot(&server)?,
+        false => None,
     };
-    let restorable = why.is_none();
-    let next = super::advice::next_step(&manifest, &source);
-    let next = next.as_deref();
-    if options.json {
-        output::print_json(&BackupJson {
-            whole,
-            resumed,
-            zxid: format!("{:#x}", manifest.zxid().0),
-            bytes: manifest.bytes(),
-            why,
-            next,
-            warnings,
-            backup: &manifest,
-        })?;
-    } else {
-        output::print(&in_words(
-            &manifest,
-            resumed,
-            why.as_deref().filter(|_| !whole),
-        ))?;
-        if let Some(next) = next {
-            output::print(&format!("what to do: {next}\n"))?;
-        }
+    let above = options.to.parent();
+    let made = above.filter(|it| !it.as_os_str().is_empty() && !it.exists());
+    let mut vault = VaultDir::change(&options.to)?;
+    let (mut work, resumed) = begin(request, &mut vault, &server.name)?;
+    let manifest = match work.given_up_for_its_parents(&vault) {
+        Some(manifest) => manifest,
+        None => work.complete(&mut source, base, options)?,
+    };
+    let chain = Chain::to(&vault, &manifest);
+    let log = manifest
+        .is_whole()
+        .then(|| LogState::of_new(&vault, &chain, &server));
+    if let Some(log) = &log {
+        vault.record(&manifest, log, server.log_dir_name())?;
     }
-    Ok(restorable)
-}
-
-/// `vault` was read before the backup `new` was completed.
-fn warnings(vault: &VaultDir, new: &Manifest) -> Vec<String> {
-    let mut all = Vec::from_iter(vault.pruned().err().cloned());
-    if new.is_whole()
-        && let Some(before) = newest(vault, &new.source)
-    {
-        all.extend(fork::went_back(vault, &before, &Chain::to(vault, new)));
+    work.save(&manifest)?;
+    let mut too_long = None;
+    if manifest.is_whole() {
+        vault.settle(&manifest.id).map_err(|e| words(&e))?;
+        // A backup that is too large for a restore is kept, because its files can still be copied
+        // back by hand.
+        too_long = VaultDir::read(&options.to)?.too_long(&manifest.id);
     }
-    all
-}
-
-/// The chain up to the newest whole backup of a data directory.
-fn newest<'a>(vault: &'a VaultDir, source: &str) -> Option<Chain<'a>> {
-    // With `--parent`, a chain can continue in another directory.
-    let own = chain::all(vault).into_iter().filter_map(|mut chain| {
-        let last = chain.links.iter().rposition(|it| it.source == source)?;
-        chain.links.truncate(last + 1);
-        Some(chain)
-    });
-    own.max_by_key(Chain::taken_ms)
-}
-
-/// Refuses to leave out a log that may be the server's, because the backup would then lack the newest writes.
-fn log_is_known(place: &ServerDirs) -> Result<(), CliError> {
-    let searched = place.log_dir.is_none() && !place.is_at_home();
-    if searched
-        && !holds(&version_2(&place.dir)?, "log.")
-        && !log_search::candidates(&place.dir).is_empty()
-    {
-        return Err(ends_at(
-            &place.dir,
-            &"name its log directory with --log-dir or --config",
-        ));
-    }
-    Ok(())
+    let next = advice::next_step(&manifest, &source);
+    let report = Report {
+        vault: &vault,
+        chain,
+        resumed,
+        made,
+        log,
+        too_long,
+        next: next.as_deref(),
+    };
+    report.print(options.json)?;
+    Ok(report.failure().is_none())
 }
 
 /// A backup in progress, and the directory that it is written to.
@@ -173,13 +99,17 @@ struct RunningBackup {
 }
 
 fn begin(
-    options: &TakeOptions,
-    kind: BackupExtent,
-    way: Way,
-    parent_id: Option<&str>,
+    request: &Request,
     vault: &mut VaultDir,
     source: &str,
 ) -> Result<(RunningBackup, bool), CliError> {
+    let Request {
+        options,
+        kind,
+        way,
+        parent: parent_id,
+        ..
+    } = *request;
     let known = match &options.id {
         Some(id) => vault.get(id),
         None => vault.interrupted(kind, way, source, parent_id),
@@ -252,7 +182,7 @@ fn parent<'a>(
 ) -> Result<&'a Manifest, CliError> {
     let found = match id {
         Some(id) => vault.get(id).filter(|backup| backup.is_whole()),
-        None => newest(vault, source).map(|chain| chain.tip()),
+        None => chain::of_source(vault, source).last().map(Chain::tip),
     };
     let found = found.ok_or_else(|| match id {
         Some(id) => refused(&format!("there is no whole backup {id} to go on from")),
@@ -270,24 +200,47 @@ fn nothing_before(source: &str) -> CliError {
 }
 
 impl RunningBackup {
-    /// Copies and checks all files, and returns the final manifest. That is saved only after the check, so an interrupted command
-    /// never leaves an unchecked backup that counts as whole.
+    /// The final manifest of an increment whose chain has lost a file, so that it could never be
+    /// restored.
+    fn given_up_for_its_parents(&self, vault: &VaultDir) -> Option<Manifest> {
+        let mut manifest = self.taking.manifest(now_ms());
+        let parent = manifest.parent.as_ref()?;
+        let why = match vault.links(parent) {
+            Ok(_) => {
+                judgement::lost_file(vault, &Chain::to(vault, vault.get(parent)?))?.to_string()
+            }
+            Err(_) => format!("The chain of {parent} has lost a backup."),
+        };
+        let why = format!("{why} Take a full backup.");
+        manifest.state = ManifestState::Broken(BrokenReason::FailedCheck(why.into()));
+        Some(manifest)
+    }
+
+    /// Copies and checks all files, and returns the final manifest. The caller saves that, so an
+    /// interrupted command never leaves an unchecked backup that counts as whole. `base` is the
+    /// snapshot to start from, if that is not the newest.
     fn complete(
         &mut self,
         source: &mut SourceDir,
+        base: Option<Zxid>,
         options: &TakeOptions,
     ) -> Result<Manifest, CliError> {
         // The backup need not reach a snapshot that the server writes from now on.
         let names = source.names().map_err(|e| words(&e))?;
         let so_far = self.taking.manifest(now_ms());
-        if let Some(base) = &so_far.snapshot
-            && !copy_check::is_still_there(&base.file, self.store.dir(), source)
+        if let Some(copied) = &so_far.snapshot
+            && !copy_check::is_still_there(&copied.file, self.store.dir(), source)
         {
             eprintln!(
                 "the server no longer has this {}, so the backup begins again",
-                base.file
+                copied.file
             );
             self.start_again(so_far)?;
+        } else if base.is_some() && base != so_far.snapshot.as_ref().map(|it| it.zxid) {
+            self.start_again(so_far)?;
+        }
+        if let Some(base) = base {
+            source.skip_snapshots_after(base);
         }
         loop {
             self.copy(source, options)?;
@@ -310,7 +263,6 @@ impl RunningBackup {
                     continue;
                 }
             }
-            self.save(&manifest)?;
             return Ok(manifest);
         }
     }
@@ -385,46 +337,6 @@ impl RunningBackup {
         noted
             .and_then(|()| self.store.settle())
             .map_err(|fault| words(&fault))
-    }
-}
-
-/// Warns if the log directory has no logs, or if the snapshot directory holds logs that will not be copied. The backup would then
-/// lack the newest writes, and no later check can detect that.
-fn tell_of_logs(source: &SourceDir, snapshots: &Path, logs: &Path) -> Result<(), CliError> {
-    let names = source.names().map_err(|e| words(&e))?;
-    if !names.iter().any(|name| name.starts_with("log.")) {
-        let dir = logs.display();
-        eprintln!(
-            "no log lies in {dir}. That is normal until a new or restored server writes; if it \
-             keeps its log elsewhere, name that with --log-dir"
-        );
-    }
-    let left_out = |found: &fs::DirEntry| found.file_name().to_string_lossy().starts_with("log.");
-    if fs::canonicalize(snapshots).ok() != fs::canonicalize(logs).ok()
-        && let Ok(mut found) = fs::read_dir(snapshots)
-        && found.any(|found| found.is_ok_and(|found| left_out(&found)))
-    {
-        let dir = snapshots.display();
-        eprintln!("the logs in {dir} are left out: with --log-dir they lie there alone");
-    }
-    Ok(())
-}
-
-fn in_words(manifest: &Manifest, resumed: bool, why: Option<&str>) -> String {
-    let id = &manifest.id;
-    let again = if resumed { ", resumed" } else { "" };
-    match why {
-        Some(why) => format!("{id}{again} was given up. {why}\n"),
-        None => {
-            let base = manifest.snapshot.as_ref().map(|it| it.zxid);
-            let log = match (manifest.log().filter(|it| Some(it.last) >= base), base) {
-                (Some(log), _) => format!("transactions {:#x}..{:#x}", log.first, log.last),
-                (None, Some(zxid)) => format!("the snapshot of {zxid:#x}"),
-                (None, None) => "no new transaction".to_owned(),
-            };
-            let (files, bytes) = (manifest.files.len(), manifest.bytes());
-            format!("{id}{again}: {files} files, {bytes} bytes, {log}\n")
-        }
     }
 }
 

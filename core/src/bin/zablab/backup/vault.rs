@@ -6,15 +6,17 @@
 //!                  b3.beginning/  manifest.json               not begun: it becomes b3.taking
 //!           .busy  _pruning/                                  being deleted
 //!                  _pruned.json                               what is known of deleted backups
+//!                  _catalog.json                              the order of the backups
 //! ```
 //! A backup is renamed to its final name once all its files are on disk. A process that changes the vault holds the
 //! lock, and writes the name of its backup into `.busy`. A complete backup that was interrupted just before the
 //! rename is renamed when the vault is next opened for writing.
 //!
 //! Only files that this program created are ever removed. A directory with an unreadable manifest is reported and left
-//! alone, and does not affect the other backups.
+//! alone.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::fs::{self, File, TryLockError};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -26,9 +28,12 @@ use zablab_core::storage::backup::{
     chain_of,
 };
 
-use super::failures::{ends_at, failed, refused, words};
+use super::catalog::{Catalog, Entry};
+use super::failures::{ends_at, failed, refused, words, words_at};
+use super::json_file::Unreadable;
+use super::log_state::LogState;
 use super::manifest_file::{self, MANIFEST, UNFINISHED};
-use super::places::{create_file, is_there, make_dirs, open_lock};
+use super::places::{create_file, inherit_owner, is_there, make_dirs, open_lock};
 use super::pruned::Pruned;
 use super::source_dir::{SourceDir, listed};
 use super::store_dir::sync_dir;
@@ -49,12 +54,17 @@ const LOCK_WAIT: Duration = Duration::from_millis(25);
 
 pub struct VaultDir {
     dir: PathBuf,
-    /// The backups, sorted by start time.
+    /// The backups, oldest first.
     backups: Vec<StoredBackup>,
     /// The position of each backup in `backups`.
     index: BTreeMap<BackupId, usize>,
     unreadable: Vec<UnreadableBackup>,
     pruned: Result<Pruned, String>,
+    /// It lists every backup, also those that the file does not.
+    catalog: Catalog,
+    catalog_fault: Option<Unreadable>,
+    /// The position of each backup in the catalog.
+    positions: BTreeMap<BackupId, usize>,
     /// The backup that another process is taking right now.
     busy: Option<String>,
     lock: Option<File>,
@@ -71,6 +81,18 @@ struct StoredBackup {
 pub struct UnreadableBackup {
     pub name: String,
     pub why: String,
+}
+
+impl UnreadableBackup {
+    pub fn id(&self) -> &str {
+        self.name.strip_suffix(TAKING).unwrap_or(&self.name)
+    }
+}
+
+impl fmt::Display for UnreadableBackup {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} cannot be read: {}", self.name, self.why)
+    }
 }
 
 impl VaultDir {
@@ -123,6 +145,9 @@ impl VaultDir {
             index: BTreeMap::new(),
             unreadable: Vec::new(),
             pruned: Ok(Pruned::default()),
+            catalog: Catalog::default(),
+            catalog_fault: None,
+            positions: BTreeMap::new(),
             busy: None,
             lock: None,
         };
@@ -138,12 +163,73 @@ impl VaultDir {
         for dir in dirs {
             vault.look_at(dir);
         }
-        let order = |kept: &StoredBackup| (kept.manifest.started_ms, kept.manifest.id.clone());
-        vault.backups.sort_by_key(order);
-        vault.index = vault.backups().map(|it| it.id.clone()).zip(0..).collect();
-        // This is read last, so that it has the backups that were pruned meanwhile.
+        // These are read last, so that they have the backups that were taken or pruned meanwhile.
+        match Catalog::read(dir) {
+            Ok(catalog) => vault.catalog = catalog,
+            Err(why) => vault.catalog_fault = Some(why),
+        }
         vault.pruned = Pruned::read(dir);
+        vault.put_in_order();
+        vault.note_lost_backups();
         Ok(vault)
+    }
+
+    fn put_in_order(&mut self) {
+        let mut readable: Vec<&Manifest> = self.backups().collect();
+        readable.sort_by_key(|it| it.zxid());
+        let mut found = Vec::new();
+        // A backup that never got its name was never reported as taken.
+        for backup in self.unreadable.iter().filter(|it| it.id() == it.name) {
+            let id = BackupId::from(backup.id());
+            let outline = manifest_file::outline(&self.dir.join(&*id));
+            let child = self.backups().find(|it| it.parent.as_ref() == Some(&id));
+            // Of a backup and a copy of its folder, the readable one counts as the newer.
+            let ms = outline.as_ref().map(|it| it.taken_ms.saturating_sub(1));
+            let (source, parent) = outline.map_or((None, None), |it| (Some(it.source), it.parent));
+            let entry = Entry {
+                id,
+                source,
+                parent,
+                log: None,
+            };
+            found.push((entry, ms.or(child.map(|it| it.started_ms))));
+        }
+        found.extend(
+            readable
+                .iter()
+                .map(|it| (Entry::of(it, None), Some(it.taken_ms))),
+        );
+        self.catalog.complete(found);
+        let listed = self.catalog.backups.iter();
+        self.positions = listed.map(|it| it.id.clone()).zip(0..).collect();
+        self.backups
+            .sort_by_key(|it| self.positions[&it.manifest.id]);
+        self.index = self.backups().map(|it| it.id.clone()).zip(0..).collect();
+    }
+
+    /// Reports the listed backups that have no manifest. Users may delete old folders by hand, so
+    /// a missing folder counts only if a restore would take an older backup in its place.
+    fn note_lost_backups(&mut self) {
+        let whole = self.backups().filter(|it| it.is_whole());
+        let newest: BTreeMap<String, usize> = whole
+            .map(|it| (it.source.clone(), self.position(&it.id)))
+            .collect();
+        for (at, Entry { id, source, .. }) in self.catalog.backups.iter().enumerate() {
+            if self.get(id).is_some()
+                || self.was_pruned(id)
+                || self.unreadable.iter().any(|it| it.id() == &**id)
+            {
+                continue;
+            }
+            let in_its_place = source.as_ref().and_then(|it| newest.get(it));
+            let why = match self.folder_of(id) {
+                Some(dir) if !is_there(&dir.join(MANIFEST)) => format!("{MANIFEST} is missing"),
+                None if in_its_place.is_some_and(|it| *it < at) => "its folder is gone".to_owned(),
+                _ => continue,
+            };
+            let name = id.to_string();
+            self.unreadable.push(UnreadableBackup { name, why });
+        }
     }
 
     fn look_at(&mut self, dir: PathBuf) {
@@ -165,6 +251,8 @@ impl VaultDir {
                 self.index.insert(manifest.id.clone(), self.backups.len());
                 return self.backups.push(StoredBackup { manifest, dir });
             }
+            // The root of a volume has folders such as `lost+found`, which only root may read.
+            Err(_) if check_name(name.strip_suffix(TAKING).unwrap_or(&name)).is_err() => return,
             Err(why) => format!("{MANIFEST}: {why}"),
         };
         self.unreadable.push(UnreadableBackup { name, why });
@@ -215,8 +303,53 @@ impl VaultDir {
     }
 
     pub fn dir_of(&self, id: &str) -> PathBuf {
+        // A backup that was begun after the vault was opened has not been renamed yet.
         self.kept(id)
-            .map_or_else(|| self.dir.join(id), |kept| kept.dir.clone())
+            .map_or_else(|| self.taking_dir(id), |kept| kept.dir.clone())
+    }
+
+    pub const fn catalog(&self) -> &Catalog {
+        &self.catalog
+    }
+
+    pub const fn catalog_fault(&self) -> Option<&Unreadable> {
+        self.catalog_fault.as_ref()
+    }
+
+    /// A backup that was begun after the vault was opened comes last.
+    pub fn position(&self, id: &str) -> usize {
+        self.positions.get(id).copied().unwrap_or(usize::MAX)
+    }
+
+    pub fn entry(&self, id: &str) -> Option<&Entry> {
+        self.catalog.backups.get(self.position(id))
+    }
+
+    pub fn log_state(&self, id: &str) -> Option<&LogState> {
+        self.entry(id)?.log.as_ref()
+    }
+
+    /// Lists a backup as the newest. That comes before its manifest says "whole", so that a killed
+    /// process leaves no whole backup without its place and its warning.
+    pub fn record(&self, new: &Manifest, log: &LogState, log_dir: String) -> Result<(), CliError> {
+        let mut catalog = self.catalog.clone();
+        catalog.backups.retain(|it| {
+            let is_incomplete = self.get(&it.id).is_some_and(|it| !it.is_whole());
+            it.id != new.id && !is_incomplete && self.folder_of(&it.id).is_some()
+        });
+        catalog.backups.push(Entry::of(new, Some(log.clone())));
+        catalog
+            .log_dirs
+            .extend((*log == LogState::Found).then_some(log_dir));
+        catalog
+            .write(&self.dir)
+            .map_err(|e| words_at(&self.dir, &e))
+    }
+
+    /// The temporary name is tried first, because another process may be renaming the folder.
+    fn folder_of(&self, id: &str) -> Option<PathBuf> {
+        let names = [self.taking_dir(id), self.dir.join(id)];
+        names.into_iter().find(|it| is_there(it))
     }
 
     pub fn pruned(&self) -> Result<&Pruned, &String> {
@@ -257,7 +390,7 @@ impl VaultDir {
         };
         let taken = self.backups.len() + self.pruned().map_or(0, |it| it.names.len());
         let names = (taken + 1..).map(|n| format!("{word}-{n}"));
-        let mut names = names.filter(|name| !self.was_pruned(name));
+        let mut names = names.filter(|it| !self.was_pruned(it) && self.entry(it).is_none());
         let free = |name: &String| {
             let ends = ["", TAKING, BEGINNING].iter();
             !ends
@@ -316,6 +449,7 @@ impl VaultDir {
             fs::remove_dir(&beginning).map_err(|e| ends_at(&beginning, &e))?;
         }
         make_dirs(&beginning)?;
+        inherit_owner(&beginning);
         manifest_file::write(&beginning, manifest).map_err(|e| words(&e))?;
         fs::rename(&beginning, &taking).map_err(|e| ends_at(&taking, &e))?;
         sync_dir(&self.dir).map_err(|e| words(&e))?;
@@ -360,7 +494,7 @@ impl VaultDir {
         let mut unreadable = self.unreadable.iter();
         let unreadable = unreadable.find(|one| one.name == id);
         self.get(id).ok_or_else(|| match unreadable {
-            Some(one) => refused(&format!("{id} cannot be read: {}", one.why)),
+            Some(one) => refused(&one.to_string()),
             None if self.was_pruned(id) => refused(&format!("the backup {id} was pruned")),
             None => refused(&format!("there is no backup {id} in this vault")),
         })

@@ -1,11 +1,15 @@
 //! `backup verify`: tries a restore in memory, and prints which zxids each backup can reach.
 
 use serde::Serialize;
-use zablab_core::storage::backup::{BackupId, Manifest, TrialResult, Warning};
+use zablab_core::model::Zxid;
+use zablab_core::storage::backup::{BackupId, Manifest, RestorePoint, TrialResult, Warning};
 
-use super::chain::Chain;
+use super::chain::{self, Chain};
+use super::choose::choose;
 use super::failures::refused;
-use super::rebuild::{self, Refusal, Trial};
+use super::judgement::{self, Doubt};
+use super::rebuild::{self, Trial};
+use super::restore_report;
 use super::vault::{UnreadableBackup, VaultDir};
 use crate::args::VerifyOptions;
 use crate::output::{self, CliError};
@@ -21,6 +25,8 @@ struct VerifiedBackup {
     txns: u64,
     why: Option<String>,
     warnings: Vec<String>,
+    #[serde(skip)]
+    is_inexact: bool,
 }
 
 #[derive(Serialize)]
@@ -28,15 +34,19 @@ struct JudgedAll {
     backups: Vec<VerifiedBackup>,
     /// Backups that are still being taken, and so are not verified.
     taking: Vec<BackupId>,
+    /// Why a restore would not take the newest backup unless it is named.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    doubts: Vec<String>,
 }
 
-/// Verifies the named backup or, if none is named, all backups except one that is being taken right now. Returns true if
-/// each of them can be restored, and can reach `--until` if that is given.
+/// Verifies the named backup, or the one that a restore to `--until` would take, or else all except
+/// one that is being taken right now. Returns true if each of them can be restored.
 pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
     let vault = VaultDir::read(&options.vault)?;
     let mut all = JudgedAll {
         backups: Vec::new(),
         taking: Vec::new(),
+        doubts: Vec::new(),
     };
     let mut tell = |judged: VerifiedBackup| {
         if !options.json {
@@ -45,7 +55,9 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
         all.backups.push(judged);
         Ok::<(), CliError>(())
     };
-    if let Some(id) = options.id() {
+    if let Some(zxid) = options.until {
+        tell(judged_at(&vault, zxid, options)?)?;
+    } else if let Some(id) = options.id() {
         let backup = vault.known(id)?;
         if let Some(why) = vault.too_long(&backup.id) {
             return Err(refused(&why));
@@ -65,6 +77,19 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
         for backup in vault.backups().filter(|backup| vault.is_busy(backup)) {
             all.taking.push(backup.id.clone());
         }
+        let mut doubts = judgement::doubts(&vault);
+        for mut chains in chain::by_source(&chain::all(&vault)) {
+            let is_inexact =
+                |id: &&BackupId| all.backups.iter().any(|it| it.id == **id && it.is_inexact);
+            doubts.extend(
+                chains
+                    .pop()
+                    .map(|it| it.id())
+                    .filter(is_inexact)
+                    .map(Doubt::Inexact),
+            );
+        }
+        all.doubts = doubts.iter().map(ToString::to_string).collect();
     }
     if options.json {
         output::print_json(&all)?;
@@ -76,8 +101,38 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
         if !failed.is_empty() && all.backups.len() > 1 {
             output::print(&format!("failed: {}\n", failed.join(", ")))?;
         }
+        for doubt in &all.doubts {
+            output::print(&format!("failed: {doubt}\n"))?;
+        }
     }
-    Ok(all.backups.iter().all(|judged| judged.restorable))
+    Ok(all.doubts.is_empty() && all.backups.iter().all(|judged| judged.restorable))
+}
+
+/// The verdict is that of a restore. A trial of the whole chain adds its range of points.
+fn judged_at(
+    vault: &VaultDir,
+    zxid: Zxid,
+    options: &VerifyOptions,
+) -> Result<VerifiedBackup, CliError> {
+    let (chains, point) = (chain::all(vault), RestorePoint::Zxid(zxid));
+    let choice = choose(vault, &chains, options.id(), point, options.progress)?;
+    let mut warnings = restore_report::warnings(vault, &chains, &choice, point);
+    // The tree is freed before the next one is built.
+    let reached = choice
+        .data
+        .map(|it| (format!("{:#x}", it.db.last_zxid), it.db.tree.len()));
+    let mut judged = judged(vault, choice.chain.tip(), options);
+    warnings.retain(|it| !judged.warnings.contains(it));
+    judged.warnings.extend(warnings);
+    if let (Ok((zxid, nodes)), Some(why)) = (&reached, &judged.why) {
+        judged
+            .warnings
+            .push(format!("Its end cannot be restored. {why}"));
+        judged.first.get_or_insert(zxid.clone());
+        (judged.last, judged.nodes, judged.digest) = (Some(zxid.clone()), Some(*nodes), None);
+    }
+    (judged.restorable, judged.why) = (reached.is_ok(), reached.err());
+    Ok(judged)
 }
 
 fn judged(vault: &VaultDir, backup: &Manifest, options: &VerifyOptions) -> VerifiedBackup {
@@ -100,12 +155,15 @@ fn judged(vault: &VaultDir, backup: &Manifest, options: &VerifyOptions) -> Verif
         verdict.warnings.retain(|it| !lacks_digest(it));
     }
     let mut judged = VerifiedBackup::of(id, &verdict);
-    match (options.until.map_or(end, at), options.until) {
-        (Ok(warning), _) => judged.warnings.extend(warning),
-        (Err(Refusal::TooEarly { .. } | Refusal::Outside(_)), Some(until)) => {
-            judged.why = Some(format!("{until:#x} is not among its points"));
+    judged
+        .warnings
+        .extend(judgement::log_warning(vault, &chain));
+    match end {
+        Ok(warning) => {
+            judged.is_inexact = warning.is_some();
+            judged.warnings.extend(warning);
         }
-        (Err(why), _) => judged.why = Some(why.to_string()),
+        Err(why) => judged.why = Some(why.to_string()),
     }
     judged.restorable = judged.why.is_none();
     judged
@@ -124,6 +182,7 @@ impl VerifiedBackup {
             txns: 0,
             why: Some(why),
             warnings: Vec::new(),
+            is_inexact: false,
         }
     }
 
@@ -138,6 +197,7 @@ impl VerifiedBackup {
             digest: range.map(|range| range.digest.to_string()),
             nodes: range.map(|range| range.nodes),
             txns: verdict.txns,
+            is_inexact: false,
             why,
             warnings: verdict.warnings.iter().map(ToString::to_string).collect(),
         }

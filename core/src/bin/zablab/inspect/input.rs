@@ -21,15 +21,18 @@ pub struct Input {
     pub ends: Content,
     /// A pipe can be read only once, so it is loaded whole.
     is_loaded: bool,
+    /// Whether a whole vault was named, whose files overlap and are too many to list each.
+    pub is_of_vault: bool,
 }
 
 impl Input {
-    pub fn open(path: PathBuf) -> Result<Self, CliError> {
+    pub fn open(path: PathBuf, is_of_vault: bool) -> Result<Self, CliError> {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let mut input = Self {
             name: name.as_ref().into(),
             ends: Content::default(),
             is_loaded: !path.is_file(),
+            is_of_vault,
             path,
         };
         input.ends = match input.is_loaded {

@@ -1,22 +1,36 @@
 //! Lists the records of a transaction log, and goes on past a damaged one where it can.
 
-use zablab_core::storage::{Found, LogFile, Stop, Why};
+use std::collections::BTreeSet;
+
+use zablab_core::model::Zxid;
+use zablab_core::storage::{Content, Found, LogFile, Stop, Why};
 use zablab_core::view::{findings, text};
 
 use super::InspectFilter;
 use super::input::Input;
 use super::printer::{Line, Printer, Verdict};
+use crate::backup::contents::offset_in_log;
 use crate::output::CliError;
 use crate::output::values::ZnodeValue;
 
+/// `seen` has the zxids and checksums of the records that were printed from a vault.
 pub fn print(
     input: &Input,
     filter: &InspectFilter<'_>,
+    seen: &mut BTreeSet<(Zxid, u32)>,
     printer: &mut Printer,
 ) -> Result<Verdict, CliError> {
     let content = input.content()?;
-    let len = content.data_end();
-    let mut log = match LogFile::open(input.name.clone(), content) {
+    let from = offset_in_log(&input.path);
+    let opened = match from {
+        0 => LogFile::open(input.name.clone(), content),
+        _ => Ok(LogFile::resume(
+            input.name.clone(),
+            moved(&content, from),
+            from,
+        )),
+    };
+    let mut log = match opened {
         Ok(log) => log,
         Err(corrupt) => {
             return Ok(Verdict {
@@ -25,6 +39,7 @@ pub fn print(
             });
         }
     };
+    let len = log.data_end();
     let (mut records, mut damaged) = (0_u64, 0_u64);
     let mut is_whole = false;
     let end = loop {
@@ -33,7 +48,9 @@ pub fn print(
         let (why, may_go_on) = match log.next_record() {
             Ok(Ok(found)) => {
                 records += 1;
-                if filter.takes_record(&found) {
+                if filter.takes_record(&found)
+                    && (!input.is_of_vault || seen.insert((found.record.zxid(), found.checksum)))
+                {
                     printer.line(&record(&found, filter))?;
                 }
                 continue;
@@ -76,6 +93,13 @@ pub fn print(
     };
     let text = format!("{records} records; {damaged}{end}");
     Ok(Verdict { text, is_whole })
+}
+
+/// Puts the bytes of an increment where they were in the server's log, so that offsets agree.
+fn moved(part: &Content, to: u64) -> Content {
+    let mut log = Content::default();
+    log.write(to, &part.read(0..part.len()));
+    log
 }
 
 fn record(found: &Found, filter: &InspectFilter<'_>) -> Line {

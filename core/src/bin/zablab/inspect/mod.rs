@@ -7,6 +7,7 @@ mod log;
 mod printer;
 mod snapshot;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use zablab_core::base::SessionId;
@@ -19,6 +20,7 @@ use zablab_core::tree::{NodeOwner, Znode};
 use self::input::Input;
 use self::printer::{Format, Printer};
 use crate::args::InspectOptions;
+use crate::backup::contents;
 use crate::output::{CliError, values};
 use crate::server_files::data_dir;
 use crate::server_files::layout::ServerDirs;
@@ -31,14 +33,23 @@ struct InspectFilter<'a> {
     session: Option<SessionId>,
 }
 
-/// Returns true if no file is damaged or ends inside a record.
+/// Returns true if no file is damaged or ends inside a record, and no vault lacks any.
 pub fn run(options: &InspectOptions) -> Result<bool, CliError> {
     let filter = InspectFilter::of(options)?;
     // Every file is opened first, so that a mistyped name does not leave half a JSON document behind.
     let mut inputs = Vec::new();
+    let (mut are_whole, mut warnings) = (true, Vec::new());
     for named in &options.files {
-        for path in files_of(named)? {
-            inputs.push(Input::open(path)?);
+        let (files, is_of_vault) = match contents::of_vault(named) {
+            Some(vault) => {
+                are_whole &= vault.faults.is_empty();
+                warnings.extend(vault.notes.into_iter().chain(vault.faults));
+                (vault.files, true)
+            }
+            None => (files_of(named)?, false),
+        };
+        for path in files {
+            inputs.push(Input::open(path, is_of_vault)?);
         }
     }
     let mut printer = Printer::begin(match options.json {
@@ -46,20 +57,21 @@ pub fn run(options: &InspectOptions) -> Result<bool, CliError> {
         false if options.whole_values || options.path.is_some() => Format::TextWithWholeValues,
         false => Format::Text,
     })?;
-    let mut are_whole = true;
+    let mut seen = BTreeSet::new();
     for input in &inputs {
         let file = input.path.display().to_string();
         let verdict = if input.is_snapshot() {
-            printer.begin_file(&file, "snapshot")?;
+            printer.begin_file(&file, "snapshot", input.is_of_vault)?;
             snapshot::print(input, &filter, &mut printer)?
         } else {
-            printer.begin_file(&file, "log")?;
-            log::print(input, &filter, &mut printer)?
+            printer.begin_file(&file, "log", input.is_of_vault)?;
+            log::print(input, &filter, &mut seen, &mut printer)?
         };
         printer.end_file(&verdict)?;
         are_whole &= verdict.is_whole;
     }
     printer.end()?;
+    warnings.iter().for_each(|it| eprintln!("warning: {it}"));
     Ok(are_whole)
 }
 

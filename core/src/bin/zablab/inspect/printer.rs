@@ -47,6 +47,8 @@ pub struct Printer {
     /// True while the JSON array that is open has no element yet.
     is_first: bool,
     has_cut_value: bool,
+    /// The heading of the current file, while it waits for a line to stand above.
+    heading: Option<String>,
 }
 
 impl Printer {
@@ -62,13 +64,18 @@ impl Printer {
             progress: ReadProgress::new(""),
             is_first: true,
             has_cut_value: false,
+            heading: None,
         })
     }
 
-    pub fn begin_file(&mut self, file: &str, kind: &str) -> Result<(), CliError> {
+    /// If `may_omit`, the text leaves the file out unless it has a line or is damaged.
+    pub fn begin_file(&mut self, file: &str, kind: &str, may_omit: bool) -> Result<(), CliError> {
         self.progress.begin(file);
         if self.format != Format::Json {
-            self.out.text(&format!("== {file}\n"))?;
+            self.heading = Some(format!("== {file}\n"));
+            if !may_omit {
+                self.print_heading()?;
+            }
             return self.out.flush();
         }
         self.separate()?;
@@ -91,6 +98,7 @@ impl Printer {
             self.separate()?;
             return self.out.json(line);
         }
+        self.print_heading()?;
         let offset = line.offset.map(|offset| offset.to_string());
         for column in [&offset, &line.zxid, &line.checksum].into_iter().flatten() {
             self.out.text(column)?;
@@ -114,7 +122,8 @@ impl Printer {
             self.out.json(&verdict.text)?;
             self.out
                 .text(&format!(r#","whole":{}}}"#, verdict.is_whole))?;
-        } else {
+        } else if self.heading.is_none() || !verdict.is_whole {
+            self.print_heading()?;
             self.out.text(&format!("{}\n", verdict.text))?;
         }
         self.out.flush()
@@ -129,6 +138,10 @@ impl Printer {
             eprintln!("long values are cut: --whole-values or --path prints them whole");
         }
         Ok(())
+    }
+
+    fn print_heading(&mut self) -> Result<(), CliError> {
+        self.heading.take().map_or(Ok(()), |it| self.out.text(&it))
     }
 
     fn separate(&mut self) -> Result<(), CliError> {

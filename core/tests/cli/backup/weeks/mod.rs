@@ -1,8 +1,10 @@
 //! Lives through random weeks of an ensemble and its vault with the command line.
 //!
 //! This file plays the weeks. `ensemble` records the writes, `vault` takes and prunes the backups,
-//! and `verdicts` compares each restore with what the test knows.
+//! and `verdicts` compares each restore with what the test knows. `accidents` plays other weeks,
+//! in which only the manual's crontab runs.
 
+mod accidents;
 mod ensemble;
 mod vault;
 mod verdicts;
@@ -167,8 +169,8 @@ fn live_through(seed: u64) -> Tally {
     week.tally
 }
 
-fn live_through_all(seeds: Range<u64>) -> Tally {
-    let weeks = on_all_cores(&Vec::from_iter(seeds), |seed| live_through(*seed));
+fn add_up(seeds: Range<u64>, week: fn(u64) -> Tally) -> Tally {
+    let weeks = on_all_cores(&Vec::from_iter(seeds), |seed| week(*seed));
     let mut total = Tally::new();
     for (what, count) in weeks.into_iter().flatten() {
         *total.entry(what).or_default() += count;
@@ -178,7 +180,7 @@ fn live_through_all(seeds: Range<u64>) -> Tally {
 
 #[test]
 fn two_weeks_give_only_exact_restores_and_true_refusals() {
-    let tally = live_through_all(1_000..1_002);
+    let tally = add_up(1_000..1_002, live_through);
     assert!(tally["exact"] > 10, "{tally:?}");
 }
 
@@ -187,7 +189,7 @@ sweep!(
     many_weeks_give_only_exact_restores_and_true_refusals
 );
 fn many_weeks_give_only_exact_restores_and_true_refusals(extent: Extent) {
-    let tally = live_through_all(0..extent.seeds(extent.pick(200, 500)));
+    let tally = add_up(0..extent.seeds(extent.pick(200, 500)), live_through);
     let common = [
         "SNAP",
         "pruned",

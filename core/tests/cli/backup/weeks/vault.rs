@@ -31,6 +31,8 @@ pub struct Backup {
     pub logged: BTreeSet<Zxid>,
     pub full_taken_ms: i64,
     pub is_damaged: bool,
+    /// It was taken, but reported as lacking its log.
+    pub has_failed: bool,
     is_last_of_its_history: bool,
 }
 
@@ -67,7 +69,7 @@ impl Vault {
     pub fn take(&mut self, verb: &str, ensemble: &Ensemble, on_disk: &[Entry]) -> bool {
         ensemble.export(&self.room.join("data/version-2"));
         let before = self.backups.last().cloned();
-        let done = self.run(&format!("{verb} --from data"));
+        let done = self.run(&format!("{verb} --from data --log-dir data"));
         self.note_new_backup(ensemble, on_disk);
         if let (0, Some(before), Some(new)) = (done.code, before, self.backups.last()) {
             assert_ne!(new.id, before.id, "{done:?}");
@@ -76,7 +78,11 @@ impl Vault {
                 false => assert!(new.last >= before.last, "{done:?}"),
             }
         }
-        done.code == 0
+        let is_taken = done.code < 2 && done.json()["whole"] == true;
+        if let Some(new) = self.backups.last().filter(|_| is_taken) {
+            assert_eq!(done.code, i32::from(new.has_failed), "{done:?}");
+        }
+        is_taken
     }
 
     /// Kills a backup once it has copied a file. A short one may be complete by then.
@@ -85,7 +91,14 @@ impl Vault {
         let before = self.manifests();
         let mut command = Command::new(program());
         command.args([
-            "backup", verb, "--from", "data", "--to", "vault", "--rate", "20K",
+            "backup",
+            verb,
+            "--from",
+            "data:data",
+            "--to",
+            "vault",
+            "--rate",
+            "20K",
         ]);
         command
             .current_dir(&self.room)
@@ -145,7 +158,12 @@ impl Vault {
         let logs = scan::records(image(&source).files(), first, LastLog::MayBeTorn);
         let mut logged = parent.map_or(BTreeSet::new(), |it| it.logged.clone());
         logged.extend(logs.flatten().map(|it| it.record.zxid()));
+        let catalog = fs::read(self.room.join("vault/_catalog.json")).expect("it was written");
+        let catalog: Value = serde_json::from_slice(&catalog).expect("it is JSON");
+        let entry = catalog["backups"].as_array().and_then(|it| it.last());
+        let has_failed = entry.expect("it is listed")["log"].is_object();
         let new = Backup {
+            has_failed,
             chain: [
                 parent.map_or(Vec::new(), |it| it.chain.clone()),
                 vec![id.clone()],
@@ -162,6 +180,12 @@ impl Vault {
         };
         let epoch = fs::read_to_string(source.join("acceptedEpoch")).expect("it has started");
         self.epoch = self.epoch.max(epoch.parse().expect("it is a number"));
+        // Only a server that has really lost writes may raise that alarm.
+        let has_lost_writes = self.backups.iter().any(|it| !it.is_continued_by(&new));
+        assert!(
+            !has_failed || (has_lost_writes && new.logged.is_empty()),
+            "{catalog}"
+        );
         if let Some(before) = self.backups.last_mut() {
             before.is_last_of_its_history = new.last < before.last;
         }
@@ -196,25 +220,40 @@ impl Vault {
             self.backups.clone(),
         );
         assert!(
-            done.code == 0 || (done.code == 1 && all.iter().any(|it| it.is_damaged)),
+            done.code == 0
+                || (done.code == 1
+                    && (all.iter().any(|it| it.is_damaged) || all[all.len() - 1].has_failed)),
             "{done:?}"
         );
         let left = self.manifests();
         let stays = |backup: &Backup| left.iter().any(|it| it.1["id"] == backup.id);
         let newest = &all[all.len() - 1];
         let is_one_history = all.windows(2).all(|it| it[0].is_continued_by(&it[1]));
-        let mut good = 0;
+        // `good` counts the kept sets, and `states` those that are no copy of a newer one.
+        let (mut good, mut states) = (0, Vec::<&Backup>::new());
         for full in all.iter().rev().filter(|it| it.chain.len() == 1) {
             let set: Vec<&Backup> = all.iter().filter(|it| it.chain[0] == full.id).collect();
             assert!(set.iter().all(|it| stays(it) == stays(full)), "{done:?}");
             let is_needed = |it: &&Backup| it.id == newest.id || it.is_last_of_its_history;
-            if good < keep || set.iter().any(is_needed) {
+            let is_copy = states.last().is_some_and(|newer| {
+                set.iter()
+                    .all(|it| it.last == newer.last && it.history == newer.history)
+            });
+            if (states.len() < keep && !is_copy) || set.iter().any(is_needed) {
                 assert!(stays(full), "{} is gone: {done:?}", full.id);
-            } else if is_one_history && self.epoch < 1_000 && self.pruned.is_empty() {
+            } else if states.len() >= keep
+                && is_one_history
+                && self.epoch < 1_000
+                && self.pruned.is_empty()
+            {
                 assert!(!stays(full), "{} stays: {done:?}", full.id);
             }
-            good += usize::from(set.iter().all(|it| !it.is_damaged));
+            if set.iter().all(|it| !it.is_damaged) && !set[set.len() - 1].has_failed {
+                good += usize::from(stays(full));
+                states.extend((!is_copy).then_some(full));
+            }
         }
+        assert!(good >= keep || all.iter().all(stays), "{done:?}");
         self.pruned
             .extend(self.backups.extract_if(.., |it| !stays(it)).map(|it| it.id));
         self.backups.len() < all.len()

@@ -72,8 +72,8 @@ impl Restore {
             Self::run(vault, ""),
             &vault.backups[vault.backups.len() - 1],
         );
-        it.check(it.done.code == i32::from(newest.is_damaged));
-        if !newest.is_damaged {
+        it.check(it.done.code == i32::from(newest.is_damaged || newest.has_failed));
+        if it.done.code == 0 {
             it.check(it.entry() == newest.history.last());
             it.check(it.says("went back") || vault.backups.iter().all(|it| it.last <= newest.last));
         }
@@ -143,7 +143,7 @@ impl Restore {
     }
 }
 
-fn values(recovered: &Value) -> Values {
+pub fn values(recovered: &Value) -> Values {
     let znodes = recovered["tree"].as_object().expect("it has a tree").iter();
     let value = |znode: &Value| {
         let text = znode["data"].as_str().expect("it has a value");

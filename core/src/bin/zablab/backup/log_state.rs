@@ -1,0 +1,177 @@
+//! Decides what it means that a backup found no log. A new, restored or freshly synchronized
+//! server has none, but otherwise the backup lacks all writes since the last snapshot. Only the
+//! server's directories can tell these apart, so the result is kept in the vault's catalog.
+
+use serde::{Deserialize, Serialize};
+use zablab_core::model::{Epoch, Zxid};
+use zablab_core::storage::backup::{BackupId, Source};
+use zablab_core::storage::snapshot;
+
+use super::chain::{self, Chain};
+use super::server::Server;
+use super::vault::VaultDir;
+use super::{copy_check, epoch};
+
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum LogState {
+    Found,
+    /// The log's place is known, and nothing shows that the server has logged a write.
+    Empty,
+    /// The log's place is not known, so it may lie elsewhere.
+    Unnamed,
+    /// The same, although an earlier backup has warned of it.
+    StillUnnamed,
+    /// The folder of the log, which every server creates at its start, does not exist.
+    Unmounted(String),
+    /// The log that this earlier backup copied is gone, and no restore explains that.
+    LostSince(BackupId),
+}
+
+impl LogState {
+    /// The state of a backup that has just been copied from `server`.
+    pub fn of_new(vault: &VaultDir, new: &Chain, server: &Server) -> Self {
+        if has_current_log(new) {
+            return Self::Found;
+        }
+        let has_not_started = server.restored == Some((new.last(), epoch_of(vault, new)));
+        let known_dirs = &vault.catalog().log_dirs;
+        if let Some(dir) = server
+            .missing_log_dir(known_dirs)
+            .filter(|_| !has_not_started)
+        {
+            return Self::Unmounted(dir);
+        }
+        let earlier = chain::of_source(vault, new.source());
+        let trusted = earlier
+            .iter()
+            .rfind(|it| !Self::of(vault, it).lacks_writes());
+        if let Some(before) = trusted.filter(|it| is_behind(vault, new, it)) {
+            return Self::LostSince(before.id().clone());
+        }
+        // After a SNAP, the log ends before the snapshot.
+        if server.has_log() {
+            return Self::Found;
+        }
+        let entries = vault.catalog().backups.iter();
+        let mut entries =
+            entries.filter(|it| it.id != *new.id() && it.source.as_deref() == Some(new.source()));
+        let lost = match earlier.iter().rfind(|it| has_current_log(it)) {
+            Some(before) => (!may_be_replaced(vault, new, before, server)).then(|| before.id()),
+            // The backups that had a log may be unreadable.
+            None if new.last() == Zxid::ZERO && server.restored.is_none() => entries
+                .clone()
+                .rfind(|it| it.log == Some(Self::Found))
+                .map(|it| &it.id),
+            None => None,
+        };
+        if let Some(before) = lost {
+            return Self::LostSince(before.clone());
+        }
+        // Earlier releases did not record where they found the log.
+        let unrecorded = |it: &&Chain| vault.log_state(it.id()).is_none();
+        let unrecorded = earlier.iter().rfind(unrecorded);
+        if server.is_log_named
+            || known_dirs.contains(&server.log_dir_name())
+            || unrecorded.is_some_and(|it| it.logs().next().is_some())
+        {
+            return Self::Empty;
+        }
+        let has_warned =
+            entries.any(|it| matches!(it.log, Some(Self::Unnamed | Self::StillUnnamed)));
+        match has_warned || unrecorded.is_some() {
+            true => Self::StillUnnamed,
+            false => Self::Unnamed,
+        }
+    }
+
+    /// The state of a stored chain. For that of an earlier release, the manifests must suffice.
+    pub fn of(vault: &VaultDir, chain: &Chain) -> Self {
+        if let Some(recorded) = vault
+            .log_state(chain.id())
+            .filter(|_| !has_current_log(chain))
+        {
+            return recorded.clone();
+        }
+        if chain.logs().next().is_some() {
+            return Self::Found;
+        }
+        let mut earlier = vault.backups().filter(|it| {
+            vault.position(&it.id) < chain.position && it.source == chain.source() && it.is_whole()
+        });
+        match earlier.clone().rfind(|it| it.end().is_some()) {
+            Some(before) if is_behind(vault, chain, &Chain::to(vault, before)) => {
+                Self::LostSince(before.id.clone())
+            }
+            None if earlier.next().is_some() => Self::StillUnnamed,
+            _ => Self::Unnamed,
+        }
+    }
+
+    /// Whether the backup must be assumed to lack writes of its server.
+    pub const fn lacks_writes(&self) -> bool {
+        !matches!(self, Self::Found | Self::Empty | Self::Unnamed)
+    }
+
+    pub fn warning(&self, id: &str) -> Option<String> {
+        let name_it = "name the log's place with --config or --log-dir";
+        let mount_it = "Check that the log's volume is mounted";
+        let rest = match self {
+            Self::Found => return None,
+            Self::Empty => "That is normal until a new or restored server writes".to_owned(),
+            Self::Unnamed => format!(
+                "That is normal only until a new or restored server writes. Further such backups \
+                 fail until you {name_it}"
+            ),
+            Self::StillUnnamed => format!("An earlier backup had none either, so {name_it}"),
+            Self::Unmounted(dir) => format!("{dir} did not exist. {mount_it}"),
+            Self::LostSince(earlier) => format!(
+                "The directory has lost files since the earlier {earlier}. {mount_it}, and \
+                 {name_it}"
+            ),
+        };
+        Some(format!(
+            "{id} has no log after its snapshot, so it lacks any later write. {rest}"
+        ))
+    }
+}
+
+/// An older log may be a leftover, such as one that lies under a mount point.
+fn has_current_log(chain: &Chain) -> bool {
+    chain.logs().any(|log| log.last.zxid >= chain.base())
+}
+
+fn epoch_of(vault: &VaultDir, chain: &Chain) -> Epoch {
+    epoch::of_backup(vault, chain.tip())
+}
+
+/// A restored server ends earlier too, but it has a higher epoch.
+fn is_behind(vault: &VaultDir, new: &Chain, before: &Chain) -> bool {
+    new.last() < before.last() && epoch_of(vault, new) <= epoch_of(vault, before)
+}
+
+/// Whether a restore, or a wipe and a SNAP, can explain that the log of `before` is gone. This is
+/// needed because an election or a snapshot since then hides a loss from [`is_behind`].
+fn may_be_replaced(vault: &VaultDir, new: &Chain, before: &Chain, server: &Server) -> bool {
+    let was = epoch_of(vault, before);
+    if epoch::suggests_restore(was, epoch_of(vault, new))
+        || server.restored.is_some_and(|(_, epoch)| epoch > was)
+    {
+        return true;
+    }
+    let (files, copied) = (server.files(), vault.dir_of(&before.root().id));
+    let names = files.names().unwrap_or_default();
+    let snapshots = Vec::from_iter(names.iter().map(|it| snapshot::zxid_of(it)));
+    let of_writes = snapshots
+        .iter()
+        .filter(|it| **it > Zxid::ZERO && !it.is_epoch_start());
+    // A wiped server writes the empty snapshot again, so only the others can be old.
+    let base = before
+        .root()
+        .snapshot
+        .as_ref()
+        .filter(|it| it.zxid > Zxid::ZERO);
+    let has_old = base.is_some_and(|it| copy_check::is_still_there(&it.file, &copied, &files));
+    let has_purged = of_writes.count() > 1 && !snapshots.contains(&Zxid::ZERO);
+    new.last() > Zxid::ZERO && !has_old && !has_purged
+}

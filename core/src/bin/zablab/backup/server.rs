@@ -1,0 +1,109 @@
+//! Locates the directories of the server that is backed up, and says what is known of its log.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use zablab_core::model::{Epoch, Zxid};
+use zablab_core::protocol::Profile;
+use zablab_core::view::directory::RestoreNote;
+
+use super::failures::ends_at;
+use super::places::{apart, to_be};
+use super::source_dir::SourceDir;
+use crate::args::TakeOptions;
+use crate::output::CliError;
+use crate::server_files::data_dir::{holds, restore_note, version_2};
+use crate::server_files::layout::{self, ServerDirs};
+use crate::server_files::log_search;
+
+pub struct Server {
+    /// The canonical path of the snapshots, which identifies the source however it was spelled.
+    pub name: String,
+    pub dirs: ServerDirs,
+    /// Whether an option says where the log is.
+    pub is_log_named: bool,
+    /// What a restore has noted in the directory.
+    pub restored: Option<(Zxid, Epoch)>,
+    snapshots: PathBuf,
+    /// It need not exist if it comes from `zoo.cfg`.
+    logs: PathBuf,
+}
+
+impl Server {
+    pub fn of(options: &TakeOptions) -> Result<Self, CliError> {
+        let dirs = layout::places(&options.server(), Profile::V3_8_0)?.remove(0);
+        dirs.print_notes();
+        log_is_known(&dirs)?;
+        let snapshots = version_2(&dirs.dir)?;
+        let logs = match &dirs.log_dir {
+            Some(dir) if dir.exists() => version_2(dir)?,
+            Some(dir) => dir.clone(),
+            None => snapshots.clone(),
+        };
+        let own = [&dirs.dir, &snapshots, &logs]
+            .into_iter()
+            .chain(&dirs.log_dir);
+        let own: Vec<&Path> = own.map(PathBuf::as_path).filter(|it| it.exists()).collect();
+        apart(&options.to, &own)?;
+        let real = fs::canonicalize(&snapshots).map_err(|e| ends_at(&snapshots, &e))?;
+        if to_be(&logs)? != real && holds(&snapshots, "log.") {
+            let dir = snapshots.display();
+            eprintln!("the logs in {dir} are left out: with --log-dir they lie there alone");
+        }
+        let config = dirs.config.as_ref();
+        let has_one_dir =
+            config.is_some_and(|it| it.log_dir.is_none() || it.log_dir == it.data_dir);
+        // The check of the copied files warns of an unreadable note.
+        let note = restore_note(&snapshots.join(RestoreNote::FILE));
+        Ok(Self {
+            name: real.display().to_string(),
+            is_log_named: dirs.log_dir.is_some() || has_one_dir,
+            restored: note.ok().flatten().map(|it| (it.zxid, it.epoch)),
+            dirs,
+            snapshots,
+            logs,
+        })
+    }
+
+    pub fn files(&self) -> SourceDir {
+        SourceDir::new(self.snapshots.clone(), self.logs.clone())
+    }
+
+    pub fn has_log(&self) -> bool {
+        holds(&self.logs, "log.")
+    }
+
+    pub fn log_dir_name(&self) -> String {
+        canonical(&self.logs)
+    }
+
+    /// The log's `version-2`, if it should exist and does not. A copy of a log need not lie in
+    /// such a folder, so this relies on `zoo.cfg` or on where earlier backups found the log.
+    pub fn missing_log_dir(&self, known: &BTreeSet<String>) -> Option<String> {
+        let dir = self.dirs.log_dir.as_ref()?.join("version-2");
+        let config = self.dirs.config.as_ref();
+        let is_configured = config.is_some_and(|it| it.log_dir == self.dirs.log_dir);
+        let name = canonical(&dir);
+        (!dir.is_dir() && (is_configured || known.contains(&name))).then_some(name)
+    }
+}
+
+fn canonical(dir: &Path) -> String {
+    to_be(dir).as_deref().unwrap_or(dir).display().to_string()
+}
+
+/// Refuses to leave out a log that may be the server's, because the backup would then lack the newest writes.
+fn log_is_known(place: &ServerDirs) -> Result<(), CliError> {
+    let searched = place.log_dir.is_none() && !place.is_at_home();
+    if searched
+        && !holds(&version_2(&place.dir)?, "log.")
+        && !log_search::candidates(&place.dir).is_empty()
+    {
+        return Err(ends_at(
+            &place.dir,
+            &"name its log directory with --log-dir or --config",
+        ));
+    }
+    Ok(())
+}
