@@ -13,13 +13,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_tests::source::{File, code_of, files, places, uses};
 
 /// Folders in which no modules may use each other in a cycle.
-const WITHOUT_CYCLES: [&str; 17] = [
+const WITHOUT_CYCLES: [&str; 20] = [
     "core/crates/store/src",
     "core/crates/store/src/storage",
     "core/crates/store/src/storage/data_dir",
     "core/crates/sim/src",
     "core/crates/view/src",
-    "core/crates/view/src/full_view",
+    "core/crates/view/src/facts",
+    "core/crates/view/src/words",
+    "core/crates/view/src/telling",
+    "core/crates/view/src/panels/full_view",
     "core/crates/view/src/panels",
     "core/crates/script/src",
     "core/crates/lab/src",
@@ -32,6 +35,8 @@ const WITHOUT_CYCLES: [&str; 17] = [
     "core/crates/lab/src/playing/controls",
     "web/src",
 ];
+const VIEW: &str = "core/crates/view/src";
+const VIEW_LAYERS: [&str; 6] = ["facts", "words", "telling", "panels", "stage", "figure"];
 const CHECKS: &str = "core/crates/sim/src/check/";
 /// The protocol's modules that the invariant checker may use. They only define messages and states.
 const CHECKED: [&str; 2] = ["packet", "state"];
@@ -155,6 +160,47 @@ fn re_exports(files: &[File], folder: &str) -> BTreeMap<String, String> {
         modules.extend(names.map(|it| (it.to_owned(), module.to_owned())));
     }
     modules
+}
+
+#[test]
+fn a_layer_of_the_view_uses_only_earlier_ones_and_facts_have_no_sentence() {
+    let (mut wrong, mut seen) = (Vec::new(), BTreeSet::new());
+    for file in engine() {
+        let module = file.module_below(VIEW);
+        let Some(layer) = module.first() else {
+            continue;
+        };
+        let own = VIEW_LAYERS.iter().position(|it| it == layer);
+        let own = own.unwrap_or_else(|| panic!("{} is in no layer", file.path));
+        seen.insert(own);
+        // Any other name at the crate's root is a re-export, which would hide its layer.
+        let allowed = [&VIEW_LAYERS[..=own], &["Lang", "Text"]].concat();
+        let code = code_of(&file.text);
+        let code = without_inline_tests(&code);
+        let mut used = uses(code, &vec!["super"; module.len()].join("::"));
+        // In a module within the file, that many `super`s do not reach the crate's root.
+        used.retain(|(_, path)| VIEW_LAYERS.contains(&&*path[0]));
+        for (offset, path) in used.into_iter().chain(uses(code, "crate")) {
+            if !allowed.contains(&&*path[0]) {
+                wrong.push(format!("{}: uses {}", file.at(offset), path[0]));
+            }
+        }
+        let wordings = [
+            "text!",
+            "phrase!",
+            "say!",
+            "said!",
+            "sentence!",
+            "Text::",
+            "Phrase",
+        ];
+        let worded = wordings.iter().flat_map(|it| places(code, it));
+        for (offset, _) in worded.filter(|_| *layer == "facts") {
+            wrong.push(format!("{}: a sentence belongs in words/", file.at(offset)));
+        }
+    }
+    assert_eq!(seen.len(), VIEW_LAYERS.len());
+    none(&wrong);
 }
 
 #[test]

@@ -12,8 +12,8 @@
 //!
 //! In ZooKeeper, this is like comparing the `DataTree` of two servers with `zkCli`.
 
-use crate::full_view::frame::Zx;
-use crate::text::znode::{self, DataView, acl_line, preview, process};
+use crate::panels::full_view::frame::Zx;
+use crate::words::text::znode::{self, DataView, acl_line, preview, process};
 use zablab_sim::check::Monitor;
 use zablab_sim::world::World;
 use zablab_store::base::ServerId;

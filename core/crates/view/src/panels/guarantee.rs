@@ -3,7 +3,7 @@
 //! reports.
 
 use crate::Text;
-use crate::full_view::frame::InvariantView;
+use crate::panels::full_view::frame::InvariantView;
 use crate::panels::ledger::LedgerView;
 use zablab_sim::check::Property;
 

@@ -8,8 +8,8 @@
 //! standalone server does not read them. Whether a member of an ensemble would accept them is
 //! reported separately.
 
-use crate::describe::findings;
-use crate::directory::Judgement;
+use crate::words::describe::findings;
+use crate::words::directory::Judgement;
 use zablab_store::base::Text;
 use zablab_store::storage::epochs::EpochFile;
 use zablab_store::storage::{Content, FileName, Finding, Image, ReadFiles, Recovery};
@@ -105,7 +105,7 @@ impl ImportVerdictView {
     #[doc(hidden)]
     pub fn judged(image: &Image, recovery: &Recovery, judgement: &Judgement) -> Self {
         let found = &recovery.report;
-        let zxid = crate::disk::ends_of(recovery);
+        let zxid = crate::panels::disk::ends_of(recovery);
         Self {
             starts: zxid.is_some(),
             text: match &recovery.outcome {

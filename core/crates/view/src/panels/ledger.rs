@@ -12,17 +12,17 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::caption;
-use crate::full_view::frame::{CellState, Slot, Zx};
-use crate::servers::log_index::LogIndex;
-use crate::writes::{Place, Told, WriteState, Writes};
+use crate::facts::servers::log_index::LogIndex;
+use crate::facts::writes::{Place, Told, WriteState, Writes};
+use crate::panels::full_view::frame::{CellState, Slot, Zx};
+use crate::words::caption;
 use zablab_sim::world::{Client, Invocation, RequestOutcome, World};
 use zablab_store::base::{ClientId, Gather, Instant, Order, ServerId};
 use zablab_store::model::{ErrorCode, Record, Request, Zxid};
 
 #[expect(deprecated)]
-pub use crate::writes::deprecated::{has_won, in_column, overruled};
-pub use crate::writes::{Fate, Gone};
+pub use crate::facts::writes::deprecated::{has_won, in_column, overruled};
+pub use crate::facts::writes::{Fate, Gone};
 
 /// The maximum number of rows in a view.
 pub const ROWS: usize = 200;

@@ -11,8 +11,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::describe::wire;
-use crate::members::machines;
+use crate::facts::members::machines;
+use crate::words::describe::wire;
 use zablab_sim::protocol::Profile;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::connections::ServerConnection;

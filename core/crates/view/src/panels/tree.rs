@@ -13,8 +13,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::full_view::frame::Zx;
-use crate::text::znode::{self, DataView, NodeKind, process};
+use crate::panels::full_view::frame::Zx;
+use crate::words::text::znode::{self, DataView, NodeKind, process};
 use zablab_sim::protocol::Effect;
 use zablab_sim::world::{Actor, Outcome, Step, World};
 use zablab_store::base::ServerId;

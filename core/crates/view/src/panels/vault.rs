@@ -8,8 +8,8 @@
 
 use std::sync::Arc;
 
-use crate::caption;
-use crate::full_view::frame::{GapView, Zx};
+use crate::panels::full_view::frame::{GapView, Zx};
+use crate::words::caption;
 use zablab_sim::check::DisasterCost;
 use zablab_sim::world::World;
 pub use zablab_sim::world::vault::BackupKind;

@@ -4,8 +4,8 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::Text;
-use crate::clients::followed::Follow;
-use crate::moves::Focus;
+use crate::panels::clients::followed::Follow;
+use crate::telling::moves::Focus;
 use zablab_sim::history::Timeline;
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Record, Zxid};

@@ -6,7 +6,8 @@ use super::layout::geometry::{Area, area, point, within};
 use super::layout::vault::VaultColumns;
 use super::marks::Mark;
 use super::svg::Label;
-use crate::{Lang, Target};
+use crate::Lang;
+use crate::panels::inspect::target::Target;
 use zablab_sim::world::End;
 use zablab_store::base::{Order, ServerId};
 

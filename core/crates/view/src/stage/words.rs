@@ -4,19 +4,18 @@ use super::facts::files::{SnapshotFile, SnapshotState};
 use super::facts::members::SiteFaults;
 use super::facts::scene::{Counted, DiskActivity};
 use super::facts::state::{DiskCondition, RecordLook, ShownRole};
-use crate::moves::RecoveryPart;
-use crate::moves::notation::{numbered_member_list, numbers, short_member_list};
-use crate::moves::recovery::precedes_all_writes;
-use crate::servers::ranges::ZxidRanges;
-use crate::value;
-use crate::{Text, caption};
+use crate::facts::servers::ranges::ZxidRanges;
+use crate::telling::moves::RecoveryPart;
+use crate::telling::moves::notation::{numbered_member_list, numbers, short_member_list};
+use crate::telling::moves::recovery::precedes_all_writes;
+use crate::words::caption;
+pub(crate) use crate::words::describe::message::message;
+use crate::words::value;
+use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Criterion;
-use zablab_sim::protocol::zab::{Packet, state};
-use zablab_sim::protocol::{ClientPacket, HaltReason, ServerPacket};
-use zablab_sim::world::Payload;
 use zablab_store::base::Lang;
 use zablab_store::model::txn::TxnBody;
-use zablab_store::model::{Ensemble, ErrorCode, Members, Record, Zxid};
+use zablab_store::model::{Ensemble, Members, Record, Zxid};
 use zablab_store::phrase::{Notation, Phrase, ToPhrase};
 use zablab_store::storage::StartRefusal;
 use zablab_store::storage::epochs::EpochRefusal;
@@ -54,75 +53,6 @@ pub(crate) fn ranges(all: &ZxidRanges, zxids: Notation) -> Vec<String> {
     texts.extend((first != last).then(|| format!("..{}", last.counter())));
     texts.push(last.counter().to_string());
     texts
-}
-
-/// The name of a message and its detail, such as an epoch. Ranges of zxids are not included, because the caller adds them when it
-/// merges messages.
-pub(crate) fn message(payload: &Payload) -> (Text, Phrase) {
-    let wire = || Text::same(payload.word().to_ascii_uppercase());
-    let epoch = |epoch| format!("e{epoch}").phrase();
-    let packet = match payload {
-        Payload::Peer(packet) => packet,
-        Payload::ToServer(ClientPacket::Request { request, .. }) => {
-            return (Text::same(request.word()), Phrase::default());
-        }
-        Payload::ToClient(ServerPacket::Reply { reply, txn, .. }) => {
-            let name = match (reply.outcome(), txn) {
-                (ErrorCode::Ok, Some(_)) => Text::same("OK"),
-                (ErrorCode::Ok, None) => text!("answer", "响应"),
-                (error, _) => Text::same(error.name()),
-            };
-            return (name, Phrase::default());
-        }
-        Payload::ToClient(ServerPacket::Connected {
-            timeout_ms,
-            read_only,
-            ..
-        }) => {
-            let name = match *timeout_ms > 0 {
-                true if *read_only => text!("read-only session", "只读会话"),
-                true => text!("session", "会话"),
-                false => text!("expired", "已过期"),
-            };
-            return (name, Phrase::default());
-        }
-        Payload::ToClient(ServerPacket::Event(event)) => {
-            return (Text::same(event.kind.name()), Phrase::default());
-        }
-        Payload::ToServer(ClientPacket::Connect { .. }) => return (wire(), Phrase::default()),
-    };
-    let about = match packet {
-        Packet::Notification { vote, state, .. } => {
-            let about = match state {
-                state::Role::Looking if vote.leader.0 == 0 => phrase!("for nobody", "不投给任何人"),
-                state::Role::Looking => phrase!("for {it}", "投给 {it}"; it = vote.leader),
-                _ => {
-                    return (
-                        text!("{it} leads", "{it} 已当选"; it = vote.leader),
-                        Phrase::default(),
-                    );
-                }
-            };
-            return (text!("vote", "选票"), about);
-        }
-        Packet::FollowerInfo { accepted, .. } | Packet::ObserverInfo { accepted, .. } => {
-            epoch(*accepted)
-        }
-        Packet::LeaderInfo { epoch: new } | Packet::NewLeader { epoch: new, .. } => epoch(*new),
-        Packet::Ack { zxid } if zxid.is_epoch_start() => epoch(zxid.epoch()),
-        Packet::AckEpoch {
-            current: Some(current),
-            last_zxid,
-        } if current.0 > 0 => {
-            phrase!("(e{current}, {it})", "(e{current}, {it})"; current, it = last_zxid.on_page())
-        }
-        Packet::AckEpoch { last_zxid, .. } if last_zxid.counter() > 0 => {
-            phrase!("has {it}", "已有 {it}"; it = last_zxid.on_page())
-        }
-        Packet::Trunc { zxid } => phrase!("to {it}", "到 {it}"; it = zxid.on_page()),
-        _ => Phrase::default(),
-    };
-    (wire(), about)
 }
 
 /// Stands for a value that would give an answer away.

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use crate::Lang;
-use crate::clients::{self, ClientState, ClockView};
+use crate::panels::clients::{self, ClientState, ClockView};
 use crate::stage::facts::client_side::{ClientScene, SessionFacts};
 use crate::stage::facts::lock::LockStanding;
 use crate::stage::facts::people::StatusTone;
 use crate::stage::facts::scene::Scene;
 use crate::stage::marks::client_status;
 use crate::stage::shot::Shot;
-use crate::value;
+use crate::words::value;
 use zablab_sim::world::{Recipe, RecipeState};
 use zablab_store::base::{Order, SessionId};
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -329,7 +329,7 @@ impl<'a> Content<'a> {
                     &running.path.phrase(),
                     client.has_ended(),
                 ));
-                texts.push(crate::caption::recipe_state(state).phrase());
+                texts.push(crate::words::caption::recipe_state(state).phrase());
                 let leads = state == RecipeState::Leading && !client.has_ended();
                 return Some(self.status("recipe", if leads { Good } else { Neutral }, &texts));
             }
@@ -400,7 +400,7 @@ impl<'a> Content<'a> {
             None => crate::stage::facts::people::status(asked, story),
         };
         let names = [
-            crate::caption::request(&asked.request),
+            crate::words::caption::request(&asked.request),
             asked.request.word().to_owned(),
         ];
         let result = results.first()?;

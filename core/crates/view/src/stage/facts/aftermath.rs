@@ -5,7 +5,7 @@ use super::people::StatusTone;
 use super::replay::MoveFindings;
 use super::scene::Scene;
 use super::state::ShownRole;
-use crate::moves::decisions;
+use crate::facts::decisions;
 use zablab_sim::protocol::Decision;
 use zablab_sim::world::{Cause, End};
 use zablab_store::base::ClientId;

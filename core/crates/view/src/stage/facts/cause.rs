@@ -11,8 +11,9 @@
 //! The highlight is hidden while a question is open, and ends when all committed writes are safe again.
 
 use super::restore;
-use crate::moves::notation::short_member_list;
-use crate::{Text, panels::guarantee};
+use crate::Text;
+use crate::panels::guarantee;
+use crate::telling::moves::notation::short_member_list;
 use zablab_sim::check::assumption::{BrokenAssumption, Damage, DamageKind};
 use zablab_sim::check::verdict::{INVARIANTS, Property, Violation};
 use zablab_sim::history::Timeline;

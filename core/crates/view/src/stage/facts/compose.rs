@@ -15,10 +15,10 @@ use super::state::{ClientFacts, RecordLook, Server, ServerWrite, ShownRole, Stat
 use super::transfer::VaultTransfer;
 use super::znodes;
 use super::znodes::ZNODES;
-use crate::moves::{Move, MoveKind, RecoveryPart};
+use crate::facts::writes::{WriteId, Writes};
 use crate::stage::story::{Story, Which};
 use crate::stage::words;
-use crate::writes::{WriteId, Writes};
+use crate::telling::moves::{Move, MoveKind, RecoveryPart};
 use zablab_sim::protocol::Effect;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::world::{Actor, Cause, End, Outcome, Payload, Step};

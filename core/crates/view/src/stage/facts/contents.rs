@@ -8,8 +8,8 @@ use std::sync::Arc;
 use litemap::LiteMap;
 
 use super::files::{SnapshotFile, SnapshotState};
-use crate::servers::ranges::ZxidRanges;
-use crate::writes::Writes;
+use crate::facts::servers::ranges::ZxidRanges;
+use crate::facts::writes::Writes;
 use zablab_sim::check::Monitor;
 use zablab_sim::world::vault::Backup;
 use zablab_store::model::{Record, Zxid};

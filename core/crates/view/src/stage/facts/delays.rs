@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::sends::{DeliveryState, Send, is_worth_drawing, joined};
-use crate::describe::wire::{MessageFate, pace};
+use crate::words::describe::wire::{MessageFate, pace};
 use zablab_sim::world::{Cause, Command, End, Message, Outcome, Step, World};
 use zablab_store::base::{Duration, Instant};
 

@@ -5,8 +5,8 @@
 
 use litemap::LiteMap;
 
-use crate::servers::log_index;
-use crate::servers::past_decisions::fuzzy_end;
+use crate::facts::servers::log_index;
+use crate::facts::servers::past_decisions::fuzzy_end;
 use zablab_sim::protocol::Config;
 use zablab_sim::world::Host;
 use zablab_store::base::{Order, ServerId};

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::scene::{Count, Counted, Scene};
 use super::state::{Server, ShownRole, State};
-use crate::members::quorum;
+use crate::facts::members::quorum;
 use zablab_sim::protocol::Site;
 use zablab_sim::world::{End, World};
 use zablab_store::base::ServerId;

@@ -3,11 +3,12 @@
 //! If not all fit, those named in `show` come first, and then those that acted last.
 
 use super::state::{ClientFacts, State};
-use crate::clients::{self, ClientState, ClockView, OutcomeView};
+use crate::Text;
+use crate::panels::clients::{self, ClientState, ClockView, OutcomeView};
 use crate::stage::story::{NamedWrite, Story, Which};
 use crate::stage::words;
-use crate::value;
-use crate::{Text, caption};
+use crate::words::caption;
+use crate::words::value;
 use zablab_sim::world::{End, ExternalStore, Invocation, Recipe, RecipeState, RequestOutcome};
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, ReplyBody};

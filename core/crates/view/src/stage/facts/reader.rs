@@ -11,12 +11,13 @@ use super::state::{
     State, VoteState,
 };
 use super::vault::VaultFacts;
-use crate::clients;
-use crate::servers::log_index::LogIndex;
-use crate::servers::server_row::InLog;
-use crate::text::znode::owner_of;
-use crate::writes::{Fate, Gone, Place, WriteId, Writes};
-use crate::{members::quorum, servers::cover};
+use crate::facts::members::quorum;
+use crate::facts::servers::cover;
+use crate::facts::servers::log_index::LogIndex;
+use crate::facts::servers::server_row::InLog;
+use crate::facts::writes::{Fate, Gone, Place, WriteId, Writes};
+use crate::panels::clients;
+use crate::words::text::znode::owner_of;
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::connections::ServerConnection;

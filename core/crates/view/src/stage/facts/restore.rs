@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use super::files::SnapshotFile;
 use super::znodes::{self, ZNODES};
-use crate::moves::RestorePart;
-use crate::moves::recovery::SINGLY;
-use crate::moves::restore::{BackupReplay, vault_events};
+use crate::telling::moves::RestorePart;
+use crate::telling::moves::recovery::SINGLY;
+use crate::telling::moves::restore::{BackupReplay, vault_events};
 use zablab_sim::history::Timeline;
 use zablab_sim::world::vault::Declared;
 use zablab_sim::world::{Command, Step, VaultEvent, World};

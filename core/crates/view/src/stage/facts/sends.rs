@@ -7,8 +7,9 @@ use litemap::LiteMap;
 
 use super::state::State;
 use crate::Text;
-use crate::moves::{MoveKind, decisions};
+use crate::facts::decisions;
 use crate::stage::words;
+use crate::telling::moves::MoveKind;
 use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::{ClientPacket, Decision, ServerPacket};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::vault::VaultFacts;
-use crate::moves::restore::vault_events;
-use crate::servers::ranges::ZxidRanges;
+use crate::facts::servers::ranges::ZxidRanges;
+use crate::telling::moves::restore::vault_events;
 use zablab_sim::world::{BackupKind, Cause, Command, Step, VaultEvent};
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::Zxid;

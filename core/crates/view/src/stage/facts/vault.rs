@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use super::contents::BackupContents;
 use super::restore::Restore;
-use crate::servers::cover::percent_copied;
-use crate::writes::Writes;
+use crate::facts::servers::cover::percent_copied;
+use crate::facts::writes::Writes;
 use zablab_sim::check::Monitor;
 use zablab_sim::world::vault::{self, BackupKind, CopyState};
 use zablab_store::base::{Instant, Order, ServerId};

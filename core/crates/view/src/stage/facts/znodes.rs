@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::scene::Scene;
 use super::state::{RecordLook, Server, ShownRole};
-use crate::value;
+use crate::words::value;
 use zablab_store::base::{ClientId, SessionId};
 
 use zablab_store::model::{Record, TxnBody};

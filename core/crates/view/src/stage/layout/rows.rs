@@ -13,7 +13,7 @@
 
 use super::outline::Outline;
 use super::vault_rows;
-use crate::servers::ranges::ZxidRanges;
+use crate::facts::servers::ranges::ZxidRanges;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::story::Which;

@@ -1,10 +1,10 @@
 //! What the vault's open chain asks of the log rows: which of its zxids must be told apart, and
 //! where a row should end. The costs are on the scale of those in [`super::rows`].
 
-use crate::moves::RestorePart;
-use crate::moves::recovery::SINGLY;
 use crate::stage::facts::scene::Scene;
 use crate::stage::facts::vault::BackupFacts;
+use crate::telling::moves::RestorePart;
+use crate::telling::moves::recovery::SINGLY;
 use zablab_store::base::Order;
 use zablab_store::model::Zxid;
 

@@ -1,11 +1,11 @@
 //! Draws the messages that a delay holds up: in a row beside their receiver, behind a clock.
 
 use super::{Layer, MarkCollector};
-use crate::outcome::lasting;
 use crate::stage::draw::{Shape, StageIcon};
 use crate::stage::facts::delays::WaitingLine;
 use crate::stage::layout::geometry::{Area, Route, point, within};
 use crate::stage::tag::MessageLabel;
+use crate::words::outcome::lasting;
 use zablab_store::phrase::Phrase;
 
 const BETWEEN: f32 = 2.0;

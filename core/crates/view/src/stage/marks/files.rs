@@ -1,8 +1,6 @@
 //! The marks for the files on a disk: the snapshots beside the log, their znodes if there is room, and the file names.
 
 use super::{Entrance, Layer, MarkCollector, fitting};
-use crate::moves::RecoveryPart;
-use crate::moves::recovery::precedes_all_writes;
 use crate::stage::draw::{Shape, SnapshotShape, StageIcon, TextBox, Words};
 use crate::stage::facts::files::{SnapshotFile, SnapshotState};
 use crate::stage::facts::scene::DiskActivity;
@@ -14,6 +12,8 @@ use crate::stage::layout::width::{bold, regular};
 use crate::stage::svg::TextAnchor;
 use crate::stage::timing::LOSS;
 use crate::stage::words;
+use crate::telling::moves::RecoveryPart;
+use crate::telling::moves::recovery::precedes_all_writes;
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::world::End;
 use zablab_store::base::Order;

@@ -2,6 +2,7 @@
 //! the servers that an explanation refers to.
 
 use super::{Entrance, Layer, MarkCollector, fitting};
+use crate::facts::writes::WriteId;
 use crate::stage::draw::{Shape, Words};
 use crate::stage::layout::geometry::{Area, area, point, within};
 use crate::stage::layout::vault::VaultColumns;
@@ -9,7 +10,6 @@ use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::{NamedWrite, Which};
 use crate::stage::svg::TextAnchor;
 use crate::stage::words;
-use crate::writes::WriteId;
 
 impl MarkCollector<'_> {
     pub(super) fn margins(&mut self) {

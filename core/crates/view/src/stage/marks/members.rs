@@ -7,7 +7,6 @@
 //! ```
 
 use super::{Layer, MarkCollector, fitting};
-use crate::moves::notation;
 use crate::stage::draw::{Shape, Words};
 use crate::stage::facts::members::{Lists, MemberList, SiteFaults};
 use crate::stage::layout::columns::ServerColumn;
@@ -15,6 +14,7 @@ use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::bold;
 use crate::stage::svg::TextAnchor;
 use crate::stage::words;
+use crate::telling::moves::notation;
 use zablab_sim::protocol::Site;
 use zablab_sim::world::End;
 

@@ -2,7 +2,7 @@
 //! box.
 
 use crate::Lang;
-use crate::servers::ranges::ZxidRanges;
+use crate::facts::servers::ranges::ZxidRanges;
 use crate::stage::facts::scene::{Activity, Scene};
 use crate::stage::facts::state::{RecordLook, Server, ServerWrite};
 use crate::stage::layout::rows::Rows;

@@ -8,7 +8,7 @@ use super::backup::backup_name;
 use super::vault_records::snapshot_key;
 use super::{Entrance, Layer, MarkCollector};
 use crate::Lang;
-use crate::servers::ranges::ZxidRanges;
+use crate::facts::servers::ranges::ZxidRanges;
 use crate::stage::draw::{CopyBox, CopyLook, Shape};
 use crate::stage::facts::files::SnapshotFile;
 use crate::stage::facts::transfer::{Cargo, VaultTransfer};

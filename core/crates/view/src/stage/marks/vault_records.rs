@@ -1,13 +1,13 @@
 //! Draws the snapshot and the records of the vault's open chain, and the records that it lacks.
 
 use super::{Layer, MarkCollector};
-use crate::moves::RestorePart;
-use crate::servers::ranges::ZxidRanges;
+use crate::facts::servers::ranges::ZxidRanges;
 use crate::stage::draw::{CopyBox, CopyLook, Shape};
 use crate::stage::facts::vault::{BackupFacts, BackupStatus};
 use crate::stage::layout::geometry::{Area, area};
 use crate::stage::layout::vault::{Band, VaultColumns};
 use crate::stage::words;
+use crate::telling::moves::RestorePart;
 use zablab_sim::world::BackupKind;
 use zablab_store::model::Zxid;
 use zablab_store::phrase::Notation;

@@ -1,4 +1,0 @@
-//! Words for things that several views name: a message, and a finding of recovery.
-
-pub mod findings;
-pub(crate) mod wire;

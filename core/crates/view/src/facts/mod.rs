@@ -1,0 +1,12 @@
+//! Decides what is true of a run. Nothing here is worded, so that all views agree on it.
+
+pub(crate) mod breaks;
+pub(crate) mod committed;
+pub(crate) mod lists;
+pub(crate) mod members;
+pub(crate) mod servers;
+pub(crate) mod service;
+mod step;
+pub mod writes;
+
+pub(crate) use step::decisions;

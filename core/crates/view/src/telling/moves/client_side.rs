@@ -1,0 +1,356 @@
+//! The moves of the client's view: requests, changes of the tree, replies, notifications, sessions and faults.
+//!
+//! Replication makes no move here. Steps keep their order, so every move ends at a moment that the run really had.
+//!
+//! A request and its reply are one move. In a task, the request, its commit and its reply are three.
+
+use std::ops::Range;
+
+use super::classifying::{decided, expired, interruption, interrupts};
+use super::folding::WAY_MAX;
+use super::{Move, MoveKind, MovePosition, line};
+use crate::facts::committed::Committed;
+use crate::words::caption::{self, Caption, SubjectNames};
+use crate::words::text::znode::owner_of;
+use zablab_sim::history::{Timeline, classify};
+use zablab_sim::protocol::{ClientPacket, Decision};
+use zablab_sim::world::{Cause, End, Payload, Recipe, Step, World};
+use zablab_store::base::{ClientId, Instant, StepId};
+use zablab_store::model::{Record, Request, TxnBody};
+use zablab_store::phrase::{Phrase, ToPhrase};
+
+/// Events that are further apart get a move each, so that the wait between them can be seen.
+const TOGETHER_MS: u64 = 200;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum EventKind {
+    Connected,
+    Request,
+    Commit,
+    Reply,
+    /// A recipe reaches another state.
+    Progress,
+    /// A watch fires with this event, such as `NodeDeleted /lock`.
+    Notified(String),
+    /// The loss of a connection or a session, or a write to the external store.
+    News,
+    NewLeader,
+    Fault,
+    Quiet,
+}
+
+/// One or more steps that a client can notice, under one sentence.
+struct Event {
+    kind: EventKind,
+    at: Instant,
+    told: Vec<StepId>,
+    clients: Vec<End>,
+    commits: usize,
+    phrase: Phrase,
+}
+
+/// The moves of the steps in `span`, with their sentences. With `is_detailed`, a request, its commit and its reply are three
+/// moves, so that the reader can cause a fault between them.
+pub(crate) fn moves(
+    timeline: &Timeline,
+    span: Range<u64>,
+    stops: &[u64],
+    is_detailed: bool,
+) -> (Vec<Move>, Vec<Phrase>) {
+    let (events, steps) = events(timeline, &span);
+    let (mut events, mut steps) = (events.into_iter().peekable(), steps.into_iter().peekable());
+    let time_after = |steps: u64| {
+        timeline
+            .index(steps.saturating_sub(1))
+            .map_or(Instant::ZERO, |it| it.at)
+    };
+    let (mut moves, mut start) = ((Vec::new(), Vec::new()), span.start);
+    for stop in stops
+        .iter()
+        .copied()
+        .filter(|it| *it < span.end)
+        .chain([span.end])
+    {
+        if stop <= start {
+            continue;
+        }
+        let way = std::iter::from_fn(|| events.next_if(|it| it.told[0].0 < stop)).collect();
+        let mut way = folded(way, is_detailed, timeline.world());
+        if way.is_empty() {
+            way.push(Event::quiet(time_after(start), time_after(stop)));
+        }
+        let count = way.len();
+        moves.extend(way.into_iter().enumerate().map(|(nth, it)| {
+            let end = it
+                .told
+                .last()
+                .filter(|_| nth + 1 < count)
+                .map_or(stop, |it| it.0 + 1);
+            let done = Move {
+                at: it.at,
+                position: MovePosition::after(end),
+                steps: std::iter::from_fn(|| steps.next_if(|it| it.0 < end)).collect(),
+                told: it.told,
+                kind: if it.kind == EventKind::Fault {
+                    MoveKind::Fault
+                } else {
+                    MoveKind::Plain
+                },
+                line: it.phrase.text(),
+            };
+            (done, it.phrase)
+        }));
+        start = stop;
+    }
+    moves
+}
+
+/// What the steps in `span` meant for the clients: the first reply or other news, and then the last two.
+pub fn news_for_clients(timeline: &Timeline, span: Range<u64>) -> Vec<Phrase> {
+    use EventKind::{Connected, News, Notified, Progress, Reply};
+    let mut all = events(timeline, &span).0;
+    all.retain(|it| matches!(it.kind, Connected | News | Notified(_) | Progress | Reply));
+    let mut all = folded(all, true, timeline.world());
+    // A notification can overtake the reply to the write that caused it.
+    if let Some(reply) = all
+        .iter()
+        .position(|it| !matches!(it.kind, Notified(_) | Connected))
+    {
+        all[..=reply].rotate_right(1);
+    }
+    if all.len() > 3 {
+        all.drain(1..all.len() - 2);
+    }
+    all.into_iter().map(|it| it.phrase).collect()
+}
+
+/// The application's request that reaches a server in this step. Those of the client library have negative cxids.
+pub(crate) fn arriving_request(step: &Step) -> Option<(ClientId, &Request)> {
+    let Cause::Delivered(message) = &step.cause else {
+        return None;
+    };
+    match (message.from, &message.payload) {
+        (End::Client(id), Payload::ToServer(ClientPacket::Request { cxid: 0.., request })) => {
+            Some((id, request))
+        }
+        _ => None,
+    }
+}
+
+/// The events in `span`, and all of its steps except heartbeats.
+fn events(timeline: &Timeline, span: &Range<u64>) -> (Vec<Event>, Vec<StepId>) {
+    let (mut events, mut steps) = (Vec::new(), Vec::new());
+    let (mut committed, mut walk) = (
+        Committed::at(timeline, span.start),
+        timeline.walk(span.start),
+    );
+    let mut repeated: Vec<Caption> = Vec::new();
+    while walk.at() < span.end
+        && let Some(step) = walk.next(timeline)
+    {
+        if step.id.0 < span.start || classify::is_background(&step) {
+            continue;
+        }
+        let world = walk.world();
+        steps.push(step.id);
+        let written = committed.follow(&step, world);
+        // A lock holder keeps writing to the store, and a client without a server keeps trying. Once is enough to tell.
+        let mut said = caption::captions(&step, world);
+        said.retain(|it| !repeated.contains(it));
+        for caption in &said {
+            match caption {
+                Caption::Stored { .. } | Caption::Disconnected(_) => repeated.push(caption.clone()),
+                Caption::Connected { client, .. } => {
+                    repeated.retain(|it| !matches!(it, Caption::Disconnected(it) if it == client))
+                }
+                _ => {}
+            }
+        }
+        let event = described(&step, &said, written.last().map(|it| &***it), world);
+        events.extend(event.map(|(kind, client, phrase)| Event {
+            kind,
+            at: step.at,
+            told: vec![step.id],
+            clients: Vec::from_iter(client),
+            commits: written.len(),
+            phrase,
+        }));
+    }
+    (events, steps)
+}
+
+/// The kind of event that a step is, the client that it concerns, and its sentence.
+fn described(
+    step: &Step,
+    said: &[Caption],
+    written: Option<&Record>,
+    world: &World,
+) -> Option<(EventKind, Option<End>, Phrase)> {
+    let name = |id: ClientId| SubjectNames::of(&[End::Client(id)], world).text;
+    if interrupts(step) {
+        return Some((EventKind::Fault, None, interruption(said)?.phrase()));
+    }
+    if let Some(id) = expired(step, world).next() {
+        let phrase = phrase!(
+            "The ensemble has not heard from {client} for a whole session timeout, so the session expires.",
+            "集群在整个会话超时期间都没有收到{client}的消息，所以会话过期。"; client = name(id)
+        );
+        return Some((EventKind::News, None, phrase));
+    }
+    if said
+        .iter()
+        .any(|it| matches!(decided(it), Some(Decision::Established { .. })))
+    {
+        let phrase = phrase!(
+            "The ensemble has a new leader, and can serve clients.",
+            "集群选出了新的 Leader，可以服务客户端了。"
+        );
+        return Some((EventKind::NewLeader, None, phrase));
+    }
+    if let Some(record) = written {
+        let (body, writer) = (
+            &record.txn.body,
+            owner_of(world, record.txn.header.request().0),
+        );
+        let (kind, phrase) = match (body, writer) {
+            (TxnBody::CloseSession { .. }, Some(writer)) => (
+                EventKind::News,
+                phrase!(
+                    "The session of {client} ends, so ZooKeeper deletes its ephemeral znodes.",
+                    "{client}的会话结束，所以 ZooKeeper 删除它的临时节点。"; client = name(writer.id)
+                ),
+            ),
+            _ => (
+                EventKind::Commit,
+                phrase!(
+                    "The request {what} takes effect in the tree.", "请求 {what} 在数据树中生效。"; what = caption::transaction(body)
+                ),
+            ),
+        };
+        return Some((kind, writer.map(|it| End::Client(it.id)), phrase));
+    }
+    if let Some((id, request)) = arriving_request(step) {
+        let phrase = phrase!("{client} sends {request}.", "{client}发送 {request}。"; client = name(id), request = caption::request(request));
+        return Some((EventKind::Request, Some(End::Client(id)), phrase));
+    }
+    let noticed = said.iter().rev().filter_map(|it| Some((kind_of(it)?, it)));
+    let (kind, caption) = noticed.max_by_key(|(_, it)| it.weight())?;
+    Some((kind, step.actor.end(), caption.phrase()))
+}
+
+fn kind_of(caption: &Caption) -> Option<EventKind> {
+    Some(match caption {
+        Caption::Connected { .. } => EventKind::Connected,
+        Caption::Told { .. } | Caption::Exists { .. } => EventKind::Reply,
+        Caption::Recipe { recipe, .. } if !matches!(recipe, Recipe::Write { .. }) => {
+            EventKind::Progress
+        }
+        Caption::Notified { event, .. } => {
+            EventKind::Notified(caption::subject(event.kind.name(), Some(&event.path)))
+        }
+        Caption::Unknown { .. }
+        | Caption::NeverSent { .. }
+        | Caption::NoServer { .. }
+        | Caption::Asked { server: None, .. }
+        | Caption::Stored { .. }
+        | Caption::Expired(_)
+        | Caption::GaveUpSession(_)
+        | Caption::Disconnected(_) => EventKind::News,
+        _ => return None,
+    })
+}
+
+/// Joins the events between two stops into moves. A long way leaves out the reads, and then sums up the writes.
+fn folded(way: Vec<Event>, is_detailed: bool, world: &World) -> Vec<Event> {
+    use EventKind::{Commit, Connected, Fault, Notified, Progress, Reply, Request};
+    let mut way = joined(way, world, &|it, next| {
+        next.at.since(it.at).as_ms() <= TOGETHER_MS
+            && match (&it.kind, &next.kind) {
+                (Connected | Notified(_), _) => it.kind == next.kind,
+                (Request, Request) => !is_detailed,
+                (Request | Commit, Commit | Reply | Progress) => {
+                    !is_detailed && it.clients == next.clients
+                }
+                _ => false,
+            }
+    });
+    if way.len() > WAY_MAX && !is_detailed {
+        way = joined(way, world, &|it, next| {
+            matches!(it.kind, Request | Reply) && it.commits == 0 && next.kind != Fault
+        });
+    }
+    if way.len() > WAY_MAX && !is_detailed {
+        way = joined(way, world, &|it, next| {
+            matches!(
+                (&it.kind, &next.kind),
+                (Commit | Reply, Commit | Reply | Progress)
+            )
+        });
+    }
+    way
+}
+
+fn joined(
+    way: Vec<Event>,
+    world: &World,
+    belong_together: &dyn Fn(&Event, &Event) -> bool,
+) -> Vec<Event> {
+    let mut all: Vec<Event> = Vec::new();
+    for next in way {
+        match all.last_mut() {
+            Some(last) if belong_together(last, &next) => last.absorb(next, world),
+            _ => all.push(next),
+        }
+    }
+    all
+}
+
+impl Event {
+    fn quiet(since: Instant, at: Instant) -> Self {
+        let phrase = match at.since(since) {
+            passed if passed.as_ms() < 50 => phrase!(
+                "No client gets a reply or a notification.",
+                "没有客户端收到响应或通知。"
+            ),
+            passed => {
+                phrase!("{time} pass without a reply or a notification.", "过去了 {time}，其间没有响应，也没有通知。"; time = line::time(passed))
+            }
+        };
+        Self {
+            kind: EventKind::Quiet,
+            at,
+            told: Vec::new(),
+            clients: Vec::new(),
+            commits: 0,
+            phrase,
+        }
+    }
+
+    fn absorb(&mut self, next: Self, world: &World) {
+        self.clients
+            .retain(|it| self.kind == next.kind && !next.clients.contains(it));
+        self.clients.extend(next.clients);
+        self.told.extend(next.told);
+        self.commits += next.commits;
+        let (who, are_several) = (
+            SubjectNames::of(&self.clients, world).text,
+            self.clients.len() > 1,
+        );
+        self.phrase = match &next.kind {
+            EventKind::Connected if are_several => {
+                phrase!("{who} connect, each with its own session.", "{who}连上集群，各有各的会话。"; who)
+            }
+            EventKind::Request if are_several => {
+                phrase!("{who} send their requests.", "{who}各自发出请求。"; who)
+            }
+            EventKind::Notified(event) if are_several => {
+                phrase!("{who} are notified: {event}.", "{who}收到通知：{event}。"; who, event)
+            }
+            EventKind::Commit | EventKind::Reply if self.commits > 1 => {
+                phrase!("{n} writes take effect, one after the other.", "{n} 次写入依次生效。"; n = self.commits)
+            }
+            _ => next.phrase,
+        };
+        self.kind = next.kind;
+    }
+}

@@ -1,0 +1,328 @@
+//! Collects the facts from which the sentence for a move (simulation steps of one kind that are shown together) is written: who
+//! acts, which writes are involved, and what the protocol decides.
+
+use std::sync::Arc;
+
+use crate::facts::breaks::FaultyMessage;
+use crate::facts::decisions;
+use crate::facts::lists::{ListChange, ListsInStep};
+use crate::words::caption;
+use crate::words::rules::ComparedPromise;
+use zablab_sim::protocol::decision::LeaveReason;
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::protocol::zab::{Packet, Phase};
+use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket};
+use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step};
+use zablab_store::base::{Instant, Order, ServerId};
+use zablab_store::model::{Ensemble, Epoch, Record, Request, Zxid};
+
+/// The facts from which the sentence that describes a move is made.
+#[derive(Clone, Debug, Default)]
+pub(super) struct MoveFacts {
+    pub(super) steps: usize,
+    /// The move's first step, for sentences that describe a single event.
+    pub(super) first: Option<Step>,
+    /// The time of the last step.
+    pub(super) until: Instant,
+    pub(super) actors: Vec<End>,
+    pub(super) senders: Vec<End>,
+    /// The lowest and the highest zxid that the messages are about.
+    pub(super) zxids: Option<(Zxid, Zxid)>,
+    /// The last request that arrived, from a client or forwarded.
+    pub(super) request: Option<Arc<Request>>,
+    /// Whether the move has a request or a reply other than for a write, such as a read.
+    pub(super) has_reads: bool,
+    /// What the last proposal does, such as `create /p`.
+    pub(super) proposed: String,
+    /// The leader that assigned zxids in this move, with the first and last of them.
+    pub(super) numbered: Option<(ServerId, Zxid, Zxid)>,
+    /// The first and last write that a leader commits, and the number of ACKs for the last.
+    pub(super) committed: Option<(Zxid, Zxid, usize)>,
+    pub(super) elected: Option<ServerId>,
+    pub(super) promises: Vec<ComparedPromise>,
+    pub(super) established: Option<Epoch>,
+    /// The leader, as known by the last server in this move that knew one.
+    pub(super) leader: Option<ServerId>,
+    /// The followers and observers in this move that were not serving clients yet. `serving` lists those that begin to serve.
+    pub(super) learners: Vec<End>,
+    pub(super) serving: Vec<End>,
+    /// The clients that get a session in this move.
+    pub(super) connected: Vec<End>,
+    /// Whether any step is by a server that is not in broadcast yet.
+    pub(super) catches_up: bool,
+    /// Whether a server gives up on another because a timeout expired.
+    pub(super) timed_out: bool,
+    /// The member lists of the last server that acts in this move.
+    pub(super) lists: Option<ListsInStep>,
+    /// How the move changes a member list (proposed, activated or dropped), and that list. `changed` has the servers that make
+    /// this change.
+    pub(super) list_change: Option<(ListChange, Ensemble)>,
+    pub(super) changed: Vec<End>,
+    /// Whether a commit's quorum includes ACKs from servers that have been removed from the member list. That happens for a
+    /// write that was proposed during the reconfiguration.
+    pub(super) counts_old_members: bool,
+    /// Whether this move was merged from moves of servers with different member lists.
+    pub(super) spans_lists: bool,
+    /// The leaders that assign zxids in this move. `committers` has the leaders that commit.
+    pub(super) proposers: Vec<End>,
+    pub(super) committers: Vec<End>,
+    /// The successor that a leader designates when a reconfiguration removes that leader from the voters.
+    pub(super) successor: Option<ServerId>,
+    /// Whether a restore of all servers has ended since the last other fault and the last chapter.
+    pub(super) follows_restore: bool,
+    /// Whether the move is in the part of the run that the reader has made.
+    pub(super) is_unplanned: bool,
+    /// Whether an earlier move there has told the same of other servers.
+    pub(super) is_remainder: bool,
+    /// Whether the move is part of a routine handshake, with a leader that serves already.
+    pub(super) rejoins: bool,
+    /// Whether a DIFF, TRUNC or SNAP arrives, and not only the writes that follow it.
+    pub(super) begins_sync: bool,
+    pub(super) broken_by: Option<FaultyMessage>,
+    /// The `actors` that take part in an election.
+    pub(super) looking: Vec<End>,
+    /// In an election, the groups of servers that can reach each other.
+    pub(super) sides: Vec<Vec<ServerId>>,
+    /// The servers that refuse a client, because it has seen a later zxid than they have.
+    pub(super) refusers: Vec<End>,
+    /// In a move of an incremental backup, the last zxid of its parent.
+    pub(super) parent_end: Option<Zxid>,
+    /// The first and last record that is proposed, fsynced or applied.
+    records: Option<(Zxid, Zxid)>,
+    /// Whether any of the `records` only opens or closes a session. `has_data` is true if any of them does something else.
+    has_sessions: bool,
+    has_data: bool,
+}
+
+/// The writes that a move is about.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct MoveWrites {
+    pub(super) first: Zxid,
+    pub(super) last: Zxid,
+    /// Whether all of these writes only open or close sessions.
+    pub(super) are_of_sessions: bool,
+}
+
+impl MoveWrites {
+    pub(super) fn contains(self, zxid: Zxid) -> bool {
+        (self.first..=self.last).contains(&zxid)
+    }
+}
+
+impl MoveFacts {
+    pub(super) fn add(&mut self, step: &Step) {
+        self.steps += 1;
+        self.until = self.until.max(step.at);
+        self.first.get_or_insert_with(|| step.clone());
+        note(&mut self.actors, step.actor.end());
+        if step
+            .before
+            .iter()
+            .chain(&step.after)
+            .any(|it| it.role == Role::Looking)
+        {
+            note(&mut self.looking, step.actor.end());
+        }
+        match &step.cause {
+            Cause::Delivered(message) => self.add_message(message),
+            Cause::Synced { records, .. } => records.iter().for_each(|it| self.add_record(it)),
+            _ => {}
+        }
+        if let Some(before) = step.before.filter(|it| it.phase != Phase::Broadcast) {
+            self.catches_up = true;
+            if matches!(before.role, Role::Following | Role::Observing) {
+                note(&mut self.learners, step.actor.end());
+                if step.after.is_some_and(|it| it.phase == Phase::Broadcast) {
+                    note(&mut self.serving, step.actor.end());
+                }
+            }
+        }
+        self.leader = step.after.and_then(|it| it.leader).or(self.leader);
+        for outcome in &step.outcomes {
+            match (outcome, step.actor) {
+                (Outcome::Effect(Effect::Propose(record)), Actor::Server(leader)) => {
+                    let first = self.numbered.map_or(record.zxid(), |(_, first, _)| first);
+                    self.numbered = Some((leader, first, record.zxid()));
+                    note(&mut self.proposers, step.actor.end());
+                    self.add_proposal(record);
+                }
+                (Outcome::Effect(Effect::Apply(record)), _) => self.add_record(record),
+                _ => {}
+            }
+        }
+        for decision in decisions(step) {
+            self.add_decision(decision, step);
+        }
+    }
+
+    pub(super) fn add_lists(&mut self, step: &Step, lists: &ListsInStep) {
+        self.lists = Some(lists.clone());
+        let has_left = |id: &ServerId| !lists.after.active.ensemble.contains(*id);
+        self.counts_old_members |= decisions(step).any(
+            |it| matches!(it, Decision::QuorumOfAcks { acks, .. } if acks.iter().any(has_left)),
+        );
+        let Some(change) = lists.change() else {
+            return;
+        };
+        let members = match change {
+            ListChange::Noted => lists.after.change(),
+            ListChange::Activated => Some(&*lists.after.active),
+            ListChange::Dropped => lists.before.change(),
+        };
+        let own = members.map(|it| (change, it.ensemble.clone()));
+        if self.list_change.is_none() || self.list_change == own {
+            self.list_change = own;
+            note(&mut self.changed, step.actor.end());
+        }
+    }
+
+    fn add_message(&mut self, message: &Message) {
+        note(&mut self.senders, Some(message.from));
+        self.zxids = widened(self.zxids, message.payload.zxid().map(|it| (it, it)));
+        match &message.payload {
+            Payload::ToServer(ClientPacket::Request { request, .. })
+            | Payload::Peer(Packet::Request { request, .. }) => {
+                self.has_reads |= !request.is_write();
+                self.request = Some(Arc::clone(request));
+            }
+            Payload::ToClient(ServerPacket::Reply { txn, .. }) => self.has_reads |= txn.is_none(),
+            Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) if *timeout_ms > 0 => {
+                note(&mut self.connected, Some(message.to));
+            }
+            Payload::Peer(Packet::Proposal(record)) => self.add_proposal(record),
+            Payload::Peer(Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) => {
+                self.begins_sync = true
+            }
+            _ => {}
+        }
+    }
+
+    fn add_proposal(&mut self, record: &Record) {
+        self.proposed = caption::subject(record.txn.body.word(), record.txn.body.path());
+        self.add_record(record);
+    }
+
+    fn add_record(&mut self, record: &Record) {
+        self.records = widened(self.records, Some((record.zxid(), record.zxid())));
+        // Closing a session that owns ephemeral znodes counts as a data change.
+        match record.txn.body.is_of_session() && record.txn.body.paths().is_empty() {
+            true => self.has_sessions = true,
+            false => self.has_data = true,
+        }
+    }
+
+    fn add_decision(&mut self, decision: &Decision, step: &Step) {
+        match decision {
+            Decision::QuorumOfAcks { zxid, acks } => {
+                let first = self.committed.map_or(*zxid, |(first, ..)| first);
+                self.committed = Some((first, *zxid, acks.len()));
+                note(&mut self.committers, step.actor.end());
+            }
+            Decision::Elected { leader, .. } | Decision::JoinedEstablished { leader, .. } => {
+                self.elected = Some(*leader)
+            }
+            Decision::RefusedStaleServer { .. } => note(&mut self.refusers, step.actor.end()),
+            Decision::NamedSuccessor { successor } => self.successor = Some(*successor),
+            Decision::Established { epoch, .. } => self.established = Some(*epoch),
+            Decision::WentLooking { why } | Decision::DroppedLearner { why, .. } => {
+                let has_waited = matches!(
+                    why,
+                    LeaveReason::Silence | LeaveReason::NoQuorum | LeaveReason::SlowAck
+                );
+                self.timed_out |= has_waited && matches!(step.cause, Cause::Timer(_));
+            }
+            _ => {}
+        }
+    }
+
+    /// The writes that the move's messages, records and fsyncs are about.
+    pub(super) fn writes(&self) -> Option<MoveWrites> {
+        let (first, last) = widened(self.zxids, self.records)?;
+        Some(MoveWrites {
+            first,
+            last,
+            are_of_sessions: self.has_sessions && !self.has_data,
+        })
+    }
+
+    /// Whether the move happens before the first write, when there is nothing to catch up on.
+    pub(super) fn is_of_first_epoch(&self) -> bool {
+        let status = self.first.as_ref().and_then(|it| it.after);
+        status.is_some_and(|it| it.accepted <= Epoch(1) && it.logged.counter() == 0)
+            && self.records.is_none()
+    }
+
+    /// Whether both moves have the same actors, senders and number of ACKs, and do the same to the member lists.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        let commits = |it: &Self| it.committed.map(|(.., acks)| acks);
+        self.actors == other.actors
+            && self.senders == other.senders
+            && commits(self) == commits(other)
+            && self.list_change == other.list_change
+    }
+
+    /// Adds the facts of a later move.
+    pub(super) fn append(&mut self, later: &Self) {
+        self.steps += later.steps;
+        self.until = self.until.max(later.until);
+        for (ends, more) in [
+            (&mut self.actors, &later.actors),
+            (&mut self.senders, &later.senders),
+            (&mut self.learners, &later.learners),
+            (&mut self.serving, &later.serving),
+            (&mut self.connected, &later.connected),
+            (&mut self.proposers, &later.proposers),
+            (&mut self.committers, &later.committers),
+            (&mut self.refusers, &later.refusers),
+            (&mut self.looking, &later.looking),
+        ] {
+            more.iter().for_each(|end| note(ends, Some(*end)));
+        }
+        self.zxids = widened(self.zxids, later.zxids);
+        self.records = widened(self.records, later.records);
+        if let Some((first, last, acks)) = later.committed {
+            self.committed = Some((self.committed.map_or(first, |it| it.0), last, acks));
+        }
+        if let Some((leader, first, last)) = later.numbered {
+            self.numbered = Some((leader, self.numbered.map_or(first, |it| it.1), last));
+            self.proposed.clone_from(&later.proposed);
+        }
+        self.elected = later.elected.or(self.elected);
+        let differ = |(own, other): (&ListsInStep, &ListsInStep)| {
+            own.after.active.ensemble != other.after.active.ensemble
+        };
+        self.spans_lists |= later.spans_lists
+            || self
+                .lists
+                .as_ref()
+                .zip(later.lists.as_ref())
+                .is_some_and(differ);
+        self.lists = self.lists.take().or_else(|| later.lists.clone());
+        if self.established.is_none() {
+            self.established = later.established;
+            // If the later move is by servers with a different member list, they may have a different leader. Keep the leader
+            // that this move's followers and observers are synchronising with.
+            let is_aside = self.spans_lists && !self.learners.is_empty() && !later.catches_up;
+            self.leader = later.leader.filter(|_| !is_aside).or(self.leader);
+        }
+        if self.sides.is_empty() {
+            self.sides.clone_from(&later.sides);
+        }
+        self.has_sessions |= later.has_sessions;
+        self.has_data |= later.has_data;
+    }
+}
+
+fn widened(one: Option<(Zxid, Zxid)>, other: Option<(Zxid, Zxid)>) -> Option<(Zxid, Zxid)> {
+    match (one, other) {
+        (Some(one), Some(other)) => Some((one.0.min(other.0), one.1.max(other.1))),
+        _ => one.or(other),
+    }
+}
+
+fn note(ends: &mut Vec<End>, end: Option<End>) {
+    if let Some(end) = end.filter(|it| !ends.contains(it)) {
+        ends.push(end);
+        ends.order();
+    }
+}

@@ -1,0 +1,770 @@
+//! Sorts the simulation's steps into moves. A move is a group of steps that playback shows at once and describes in one sentence.
+//!
+//! Each step has a `MoveSubject`, its kind of event, such as "an ACK reaches leader S3". The step joins the newest move with that
+//! subject, unless this would show the step before one of its causes. Otherwise it starts a new move.
+
+use std::collections::VecDeque;
+
+use litemap::LiteMap;
+
+use super::classifying::{self, StepDisplay, Subjects};
+use super::facts::MoveFacts;
+use super::folding::{self, Focus, WAY_MAX};
+use super::lighting::{Lighting, MoveRules};
+use super::recovery::{self, RecoveryMove};
+use super::restore::{BackupReplay, vault_events};
+use super::subject::{FoldableActivity, MoveSubject};
+use super::unplanned::{Unplanned, changes_tally};
+use super::{Move, MoveKind, MovePosition, line, together};
+use crate::facts::breaks::FaultyMessage;
+use crate::facts::committed::serving;
+use crate::facts::lists::ListsInStep;
+use crate::facts::servers::cover;
+use crate::words::caption::{self, Caption};
+use crate::words::rules::ComparedPromise;
+use zablab_sim::history::classify;
+use zablab_sim::protocol::{Decision, Effect};
+use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, VaultEvent, World};
+use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
+use zablab_store::model::Zxid;
+use zablab_store::phrase::Phrase;
+
+/// The number of extra moves, beyond `WAY_MAX`, that are allowed between two playback stops (such as chapters) in order to
+/// show recoveries stage by stage. A recovery that does not fit is shown as one move, unless the `Focus` is strict.
+const RECOVERY_ROOM: usize = 6;
+/// A trial restore is told in fewer moves if more than this many would lead to a chapter.
+const WAY_WITH_TRIALS: usize = 12;
+
+/// Builds the moves of a run, one step at a time.
+#[derive(Clone, Debug)]
+pub(super) struct Grouping<'a> {
+    focus: &'a Focus,
+    subjects: Subjects,
+    /// The latest point at which playback stops, such as a chapter: the number of steps before that point, and the time of
+    /// the step just before it.
+    stop: (u64, Option<Instant>),
+    /// The time of the last step.
+    now: Instant,
+    drafts: Vec<OpenMove>,
+    /// The index of the earliest move that a new step may join. It advances at each fault and chapter, so that no move spans one.
+    floor: usize,
+    /// For each server or client, the index in `drafts` of the move that holds its last step.
+    last_move: LiteMap<Actor, usize>,
+    /// Steps that need no sentence of their own, such as sending a message. Each waits here until a move shows one of its
+    /// effects, and then joins that move.
+    waiting: LiteMap<Actor, VecDeque<WaitingStep>>,
+    /// For each step that has been assigned to a move, which move that is.
+    places: LiteMap<StepId, PlaceInMove>,
+    /// For each client, the last step in which a server closed its connection.
+    closed_by: LiteMap<ClientId, CausingStep>,
+    /// For each step in which a server starts, the stages of its recovery, such as loading a snapshot.
+    recoveries: LiteMap<StepId, Vec<RecoveryMove>>,
+    replays: LiteMap<StepId, BackupReplay>,
+    follows_restore: bool,
+    unplanned: Option<Unplanned>,
+    /// Whether the steps have reached that part of the run.
+    is_unplanned: bool,
+    /// The last move after which the picture must be a state that the run really had.
+    exact: Option<usize>,
+    /// Whether a waiting step changes a tally, so that the next move must be exact.
+    has_new_tally: bool,
+    /// Whether the reader has given a command since the last move began.
+    has_new_action: bool,
+    /// The step of the reader's newest request.
+    request: Option<Step>,
+}
+
+/// A move whose steps are still being collected.
+#[derive(Clone, Debug)]
+pub(super) struct OpenMove {
+    at: Instant,
+    steps: Vec<StepId>,
+    told: Vec<StepId>,
+    kind: MoveKind,
+    pub(super) subject: MoveSubject,
+    /// The write that the move's messages are about. Different writes get different moves, because "S1 and S2 acknowledge writes
+    /// 3 and 4" would be false if each server acknowledged only one of them.
+    write: Option<Zxid>,
+    /// Whether this is the first move after a fault or a chapter.
+    is_first: bool,
+    /// Whether this is the first move after a command of the reader.
+    begins_action: bool,
+    /// If playback stops after this move, for example at a chapter, the number of steps up to that point.
+    stop: Option<u64>,
+    pub(super) facts: MoveFacts,
+}
+
+impl OpenMove {
+    /// Merges the following move into this one.
+    pub(super) fn absorb(&mut self, later: Self) {
+        self.steps.extend(later.steps);
+        self.told.extend(later.told);
+        self.facts.append(&later.facts);
+        self.stop = later.stop;
+    }
+
+    /// Takes over the steps of a neighbouring move that is not shown.
+    pub(super) fn take_steps(&mut self, other: Self) {
+        self.steps.extend(other.steps);
+        self.stop = self.stop.or(other.stop);
+    }
+
+    /// Whether this move shows a fault, or the message or fsync that a server was handling when it failed.
+    pub(super) const fn is_fault(&self) -> bool {
+        matches!(self.kind, MoveKind::Fault | MoveKind::BeforeFault)
+    }
+
+    /// The topic under which the move can be merged with others, or `None` if it is never merged, as for a fault, a read or
+    /// a membership change.
+    pub(super) fn topic(&self) -> Option<FoldableActivity> {
+        self.subject
+            .topic(&self.facts)
+            .filter(|_| !self.is_fault() && self.facts.list_change.is_none())
+    }
+
+    /// If this move is caused by a timeout, returns an extra move to put before it, in which the user sees the timeout count
+    /// down.
+    fn silence(&self) -> Option<Self> {
+        let client = match self.subject {
+            MoveSubject::Expiry(client) => Some(client),
+            _ => None,
+        };
+        (self.facts.timed_out || client.is_some()).then(|| Self {
+            steps: Vec::new(),
+            kind: MoveKind::Silence,
+            subject: MoveSubject::Silence(client),
+            stop: None,
+            ..self.clone()
+        })
+    }
+
+    /// Returns one move for each stage of a server's recovery, to be played before `self`. `self` is changed to report only the
+    /// end of the recovery.
+    fn split(&mut self, parts: Vec<RecoveryMove>) -> Vec<Self> {
+        if let (MoveSubject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
+            self.subject = MoveSubject::EndOfRecovery(*zxid);
+        }
+        let part = |it: RecoveryMove| self.part(MoveKind::Recovery(it.what), it.line);
+        parts.into_iter().map(part).collect()
+    }
+
+    /// A move that shows an early stage of this move's step.
+    fn part(&self, kind: MoveKind, line: Phrase) -> Self {
+        Self {
+            steps: Vec::new(),
+            kind,
+            subject: MoveSubject::PartOfRecovery(line),
+            stop: None,
+            ..self.clone()
+        }
+    }
+
+    /// The moves of a replay, to be played before `self`. A trial gets at most `room` of them.
+    fn replay(&self, replay: &BackupReplay, focus: &Focus, room: usize) -> Vec<Self> {
+        let parts = match () {
+            () if focus.is_strict => replay.parts(usize::MAX),
+            () if !replay.is_trial() => replay.parts(recovery::SINGLY),
+            () => {
+                let mut choices = (0..=recovery::SINGLY).map(|singly| replay.parts(singly));
+                choices.rfind(|it| it.len() <= room).unwrap_or_default()
+            }
+        };
+        parts
+            .into_iter()
+            .map(|(what, line)| self.part(MoveKind::Restore(what), line))
+            .collect()
+    }
+
+    /// Whether the move `next` describes the same event on the same servers as this move, only for another write.
+    fn continues_with(&self, next: &Self) -> bool {
+        let are_writes = self.write.is_some() && next.write.is_some();
+        (are_writes || matches!(self.subject, MoveSubject::CatchUp(..)))
+            && !next.is_first
+            && !next.is_fault()
+            && self.subject == next.subject
+            && self.facts.is_like(&next.facts)
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+struct PlaceInMove {
+    index: usize,
+    /// Whether the move's sentence describes this step. If so, and the step sends a message, only a later move may describe that
+    /// message's arrival.
+    is_told: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct WaitingStep {
+    step: StepId,
+    origin: Option<CausingStep>,
+}
+
+/// The step of another server or client that caused a given step.
+#[derive(Clone, Copy, Debug)]
+enum CausingStep {
+    /// The causing step sent the message that arrives, or closed this client's connection.
+    Sent(Actor, StepId),
+    /// The other actor opened or closed a connection. The exact step is not recorded, so all earlier steps of that actor count as
+    /// causes.
+    Signalled(Actor, StepId),
+}
+
+impl<'a> Grouping<'a> {
+    /// Starts grouping at the point in the run where `steps` steps have already happened.
+    pub(super) fn new(steps: u64, focus: &'a Focus, unplanned: Option<Unplanned>) -> Self {
+        Self {
+            focus,
+            subjects: Subjects::default(),
+            stop: (steps, None),
+            now: Instant::ZERO,
+            drafts: Vec::new(),
+            floor: 0,
+            last_move: LiteMap::new(),
+            waiting: LiteMap::new(),
+            places: LiteMap::new(),
+            closed_by: LiteMap::new(),
+            recoveries: LiteMap::new(),
+            replays: LiteMap::new(),
+            follows_restore: false,
+            unplanned,
+            is_unplanned: false,
+            exact: None,
+            has_new_tally: false,
+            has_new_action: false,
+            request: None,
+        }
+    }
+
+    /// Reads a step from before the span that is being grouped. The step only provides context and is added to no move.
+    pub(super) fn skip(&mut self, step: &Step, lists: Option<&ListsInStep>, world: &World) {
+        self.stop.1 = Some(step.at);
+        if !classify::is_background(step) {
+            self.subjects.read(step, lists, world, self.focus);
+        }
+    }
+
+    /// Adds the next step of the run. `world` may be from that step or any later one.
+    pub(super) fn add(
+        &mut self,
+        step: &Step,
+        lists: Option<&ListsInStep>,
+        broken_by: Option<FaultyMessage>,
+        world: &World,
+    ) {
+        self.now = step.at;
+        self.is_unplanned = self.unplanned.is_some_and(|it| it.from <= step.id.0);
+        if classify::is_background(step) {
+            return;
+        }
+        for outcome in &step.outcomes {
+            if let Outcome::Effect(Effect::CloseClient { client, .. }) = outcome {
+                self.closed_by
+                    .insert(*client, CausingStep::Sent(step.actor, step.id));
+            }
+        }
+        let own = WaitingStep {
+            step: step.id,
+            origin: self.origin(step),
+        };
+        let mut reading = self.subjects.read(step, lists, world, self.focus);
+        if self.is_unplanned {
+            reading = self.read_unplanned(step, reading, broken_by.is_some(), world);
+        }
+        if let (StepDisplay::Interrupts(_), Some(subject)) =
+            (&reading, classifying::opening(step, world))
+        {
+            let place = self.open(subject, MoveKind::BeforeFault, step.at);
+            let earlier = self.take_all();
+            self.put(earlier, place);
+            self.tell(step, None, place);
+        }
+        let actor = acts(step, world);
+        self.waiting.entry(actor).or_default().push_back(own);
+        let (taken, place) = match reading {
+            StepDisplay::LeadsUp => return,
+            StepDisplay::Interrupts(subject) => {
+                let place = self.open(subject, MoveKind::Fault, step.at);
+                self.floor = place + 1;
+                self.follows_restore =
+                    vault_events(step).any(|it| matches!(it, VaultEvent::Restored { .. }));
+                (self.take_all(), place)
+            }
+            StepDisplay::Shows(subject) => self.place(step, actor, subject, world),
+        };
+        self.has_new_tally = false;
+        // A lesson that cuts off a client is about its request, which the usual sentence names.
+        self.drafts[place].facts.broken_by =
+            broken_by.filter(|_| self.is_unplanned || step.before.is_some());
+        self.put(taken, place);
+        self.tell(step, lists, place);
+        self.places.insert(
+            step.id,
+            PlaceInMove {
+                index: place,
+                is_told: true,
+            },
+        );
+    }
+
+    /// Adapts how a step is shown to a run that the reader has made.
+    fn read_unplanned(
+        &mut self,
+        step: &Step,
+        reading: StepDisplay,
+        breaks: bool,
+        world: &World,
+    ) -> StepDisplay {
+        let subject = match &reading {
+            StepDisplay::Shows(subject) => Some(subject),
+            _ => None,
+        };
+        self.has_new_tally |= changes_tally(step, subject);
+        self.has_new_action |= matches!(step.cause, Cause::Command(_));
+        if matches!(&step.cause, Cause::Command(it) if matches!(**it, Command::Invoke { .. })) {
+            self.request = Some(step.clone());
+        }
+        match reading {
+            StepDisplay::Interrupts(_) => reading,
+            _ if breaks && let Some(it) = caption::captions(step, world).pop() => {
+                StepDisplay::Shows(MoveSubject::Alone(it))
+            }
+            StepDisplay::Shows(subject) if self.is_routine(&subject, step.at, world) => {
+                StepDisplay::LeadsUp
+            }
+            _ => reading,
+        }
+    }
+
+    /// Whether a move for this step would add nothing to the earlier moves.
+    fn is_routine(&self, subject: &MoveSubject, at: Instant, world: &World) -> bool {
+        let ignores_vote = |it: &MoveSubject| {
+            matches!(
+                it,
+                MoveSubject::Alone(Caption::Decided(_, Decision::IgnoredOldRound { .. }))
+            )
+        };
+        match subject {
+            MoveSubject::KeptVote | MoveSubject::QuorumOfVotes(_) | MoveSubject::Elected(_) => {
+                let place = self.like((subject, None), at, self.floor, world);
+                place.is_some_and(|it| it + 1 < self.drafts.len())
+            }
+            // After the commit, one more copy decides nothing.
+            MoveSubject::Fsync(_, last) => {
+                let commits = |it: &OpenMove| it.facts.committed.is_some_and(|it| it.1 >= *last);
+                let place = self.like((subject, None), at, self.floor, world);
+                place.is_some_and(|it| self.drafts[it..].iter().any(commits))
+            }
+            // A write ends with its answer, unless an ACK was held up.
+            MoveSubject::LateAck(_) => self.drafts[self.floor..].last().is_some_and(|it| {
+                matches!(it.subject, MoveSubject::Answer(_)) && at <= it.at + spread(world)
+            }),
+            _ if ignores_vote(subject) => self.drafts[self.floor..]
+                .iter()
+                .any(|it| ignores_vote(&it.subject)),
+            MoveSubject::Alone(Caption::Decided(_, Decision::RefusedStaleServer { .. })) => self
+                .drafts[self.floor..]
+                .iter()
+                .any(|it| it.subject == *subject),
+            _ => false,
+        }
+    }
+
+    /// Finds or opens the move that tells a step. Returns the steps that go there, and its index.
+    fn place(
+        &mut self,
+        step: &Step,
+        actor: Actor,
+        subject: MoveSubject,
+        world: &World,
+    ) -> (Vec<(Actor, StepId)>, usize) {
+        let (mut taken, after_causes) = self.take_causes(actor, step.id);
+        let write = match &step.cause {
+            Cause::Delivered(message) if subject.is_of_writes() => message.payload.zxid(),
+            _ => None,
+        };
+        let is_exact = self.has_new_tally || self.has_new_action;
+        let last = self.drafts.len().saturating_sub(1);
+        let earliest = match self.exact {
+            _ if self.has_new_action || self.is_unplanned && subject.is_counted_ack() => last + 1,
+            _ if is_exact => last,
+            // An exact move may grow only as long as no other move follows it.
+            Some(exact) => last.min(exact + 1),
+            None => 0,
+        };
+        let like = |earliest| self.like((&subject, write), step.at, earliest, world);
+        let place = like(earliest.max(after_causes));
+        // A delayed PROPOSAL may come long after the others.
+        let is_same = |it: &OpenMove| it.write == write && it.subject == subject;
+        let is_late = || {
+            matches!(subject, MoveSubject::Proposal(_))
+                && self.drafts.iter().rev().take(WAY_MAX).any(is_same)
+        };
+        let is_remainder = self.is_unplanned && place.is_none() && (like(0).is_some() || is_late());
+        let place = place.unwrap_or_else(|| self.open(subject, MoveKind::Plain, step.at));
+        self.drafts[place].facts.is_remainder |= is_remainder;
+        self.drafts[place].write = write;
+        if is_exact || self.exact == Some(place) {
+            self.exact = Some(place);
+            taken.extend(self.take_all());
+        }
+        (taken, place)
+    }
+
+    /// If the step begins a move, stores what that move needs to know about the other servers.
+    /// `world` must be the state right after the step.
+    pub(super) fn note_ensemble(&mut self, step: &Step, world: &World) {
+        let Some(draft) = self.drafts.last_mut().filter(|it| it.told == [step.id]) else {
+            return;
+        };
+        if !draft.facts.looking.is_empty() {
+            draft.facts.sides = cover::groups(world);
+        }
+        draft.facts.rejoins = self.is_unplanned
+            && self.unplanned.is_some_and(|it| !it.shows_routine)
+            && draft.facts.established.is_none()
+            && draft
+                .facts
+                .leader
+                .is_some_and(|it| serving(world, it).is_some());
+    }
+
+    /// Stores what a leader compares in this step. `world` must be the state right after it.
+    pub(super) fn note_promise(&mut self, step: &Step, world: &World) {
+        if let Actor::Server(id) = step.actor
+            && let Some(peer) = &world.host(id).process
+            && let Some(promise) = ComparedPromise::of(step, peer)
+            && let Some(place) = self.places.get(&step.id)
+        {
+            self.drafts[place.index].facts.promises.push(promise);
+        }
+    }
+
+    /// If a server starts in this step, stores the stages of its recovery. They are read from the server's disk, so `world` must
+    /// be the state right after the step.
+    pub(super) fn note_recovery(&mut self, step: &Step, world: &World) {
+        if let (Cause::Boot, Actor::Server(id), true) =
+            (&step.cause, step.actor, self.focus.recoveries)
+        {
+            let parts = recovery::parts(world.host(id), world.config());
+            self.recoveries.insert(step.id, parts);
+        }
+    }
+
+    /// Stores what the sentences about a backup need from the vault. `world` must be the state
+    /// right after the step, because the backup may be deleted later.
+    pub(super) fn note_vault(&mut self, step: &Step, world: &World) {
+        if let Some(replay) = BackupReplay::of(step, world) {
+            self.replays.insert(step.id, replay);
+        }
+        let backup = vault_events(step).find_map(|it| world.vault().get(it.backup()));
+        if let Some((backup, draft)) = backup.zip(self.drafts.last_mut())
+            && draft.told == [step.id]
+        {
+            draft.facts.parent_end = backup.manifest.follows_zxid;
+        }
+    }
+
+    /// Marks a point at which playback stops, such as a chapter. All waiting steps go into the last move, and later steps may
+    /// only join new moves. If there has been no move since the previous stop, an idle move is added, so that every stop ends a
+    /// move.
+    pub(super) fn stop_at(&mut self, steps: u64) {
+        let (last_stop, since) = self.stop;
+        if steps <= last_stop {
+            return;
+        }
+        // A pause can end right after a request. A task has its own text for that moment.
+        if let Some(step) = self.request.take().filter(|it| it.id.0 + 1 == steps)
+            && let Cause::Command(command) = &step.cause
+            && self.has_new_action
+            && self.unplanned.is_some_and(|it| !it.shows_routine)
+        {
+            let subject = MoveSubject::Alone(Caption::Command(command.clone()));
+            let place = self.open(subject, MoveKind::Plain, step.at);
+            self.tell(&step, None, place);
+        }
+        if self.drafts.last().is_none_or(|it| it.stop.is_some()) {
+            let since = since.unwrap_or(Instant::ZERO);
+            self.open(
+                MoveSubject::Quiet(self.now.since(since)),
+                MoveKind::Plain,
+                self.now,
+            );
+        }
+        let (last, rest) = (self.drafts.len() - 1, self.take_all());
+        self.put(rest, last);
+        self.drafts[last].stop = Some(steps);
+        self.floor = last + 1;
+        self.follows_restore = false;
+        self.stop = (steps, Some(self.now));
+    }
+
+    /// Returns the moves up to the last stop. Consecutive moves that differ only in their write are
+    /// merged.
+    pub(super) fn finish(
+        mut self,
+        lighting: &Lighting,
+        world: &World,
+    ) -> (Vec<Move>, Vec<Phrase>, Vec<MoveRules>) {
+        let (mut drafts, mut way) = (Vec::<OpenMove>::new(), Vec::<OpenMove>::new());
+        let mut all = self.drafts.into_iter().peekable();
+        while let Some(draft) = all.next() {
+            // Each action is folded by itself, so that later ones take no detail from it.
+            let ends_action = all
+                .peek()
+                .is_some_and(|it| it.begins_action && !(draft.is_fault() && it.at == draft.at));
+            let ends_way = draft.stop.is_some() || ends_action;
+            match way.last_mut() {
+                Some(last) if last.continues_with(&draft) => last.absorb(draft),
+                // For a long transfer, only the latest progress is described.
+                Some(last) if last.subject.goes_on_with(&draft.subject) => {
+                    last.subject = draft.subject.clone();
+                    last.absorb(draft);
+                }
+                Some(last)
+                    if !self.focus.is_strict
+                        && (last.at, last.kind) == (draft.at, draft.kind)
+                        && let Some(subject) = together::joined(&last.subject, &draft.subject) =>
+                {
+                    last.subject = subject;
+                    last.absorb(draft);
+                }
+                _ => way.push(draft),
+            }
+            if ends_way {
+                let mut waited = Vec::new();
+                let mut folded = folding::fold(std::mem::take(&mut way), self.focus);
+                if !self.focus.is_strict {
+                    folded = together::with_short_backups(folded);
+                }
+                let mut room = (WAY_MAX + RECOVERY_ROOM).saturating_sub(folded.len());
+                let mut room_for_trials = WAY_WITH_TRIALS.saturating_sub(folded.len());
+                for mut draft in folded {
+                    let is_folded = matches!(draft.subject, MoveSubject::Folded(_));
+                    let kind = if is_folded {
+                        MoveKind::Folded
+                    } else {
+                        draft.kind
+                    };
+                    // If a leader times out several followers in a row, show the countdown only once.
+                    let silence = draft.silence().filter(|it| {
+                        kind == MoveKind::Plain
+                            && it.facts.actors != waited
+                            && !it.facts.is_remainder
+                    });
+                    waited = silence
+                        .as_ref()
+                        .map_or(waited, |it| it.facts.actors.clone());
+                    let first_part = drafts.len();
+                    drafts.extend(silence);
+                    if let [step] = draft.told[..]
+                        && let Some(parts) = self.recoveries.remove(&step)
+                        && !is_folded
+                        && (self.focus.is_strict || parts.len() <= room)
+                    {
+                        room = room.saturating_sub(parts.len());
+                        drafts.extend(draft.split(parts));
+                    }
+                    if let [step] = draft.told[..]
+                        && let Some(replay) = self.replays.remove(&step)
+                    {
+                        let parts = draft.replay(&replay, self.focus, room_for_trials);
+                        room_for_trials = room_for_trials.saturating_sub(parts.len());
+                        drafts.extend(parts);
+                    }
+                    if let Some(part) = drafts.get_mut(first_part)
+                        && draft.facts.is_unplanned
+                    {
+                        // The run stands just before the told step, so the picture must not lag.
+                        let told = draft.told[0];
+                        part.steps
+                            .extend(draft.steps.extract_if(.., |it| *it < told));
+                    }
+                    drafts.push(OpenMove { kind, ..draft });
+                }
+            }
+        }
+        let positions = positions(&drafts);
+        let done = |(mut draft, position): (OpenMove, MovePosition)| {
+            draft.steps.order();
+            draft.told.order();
+            let phrase = line::of(&draft.subject, &draft.facts, world);
+            let done = Move {
+                at: draft.at,
+                position,
+                line: phrase.text(),
+                steps: draft.steps,
+                told: draft.told,
+                kind: draft.kind,
+            };
+            let rules = lighting.of(&draft.subject, &done);
+            (done, phrase, rules)
+        };
+        drafts.into_iter().zip(positions).map(done).collect()
+    }
+
+    fn open(&mut self, subject: MoveSubject, kind: MoveKind, at: Instant) -> usize {
+        let mut facts = MoveFacts::default();
+        facts.follows_restore = self.follows_restore;
+        facts.is_unplanned = self.is_unplanned;
+        self.drafts.push(OpenMove {
+            at,
+            steps: Vec::new(),
+            told: Vec::new(),
+            kind,
+            subject,
+            write: None,
+            is_first: self.drafts.len() == self.floor,
+            begins_action: std::mem::take(&mut self.has_new_action),
+            stop: None,
+            facts,
+        });
+        self.drafts.len() - 1
+    }
+
+    fn tell(&mut self, step: &Step, lists: Option<&ListsInStep>, place: usize) {
+        self.drafts[place].told.push(step.id);
+        self.drafts[place].facts.add(step);
+        lists
+            .into_iter()
+            .for_each(|it| self.drafts[place].facts.add_lists(step, it));
+    }
+
+    /// Finds the newest move, at index `earliest` or later, with this subject and write. A move that began much earlier than
+    /// `at` does not qualify, because a delayed message would then seem to arrive together with those that were on time.
+    fn like(
+        &self,
+        (subject, write): (&MoveSubject, Option<Zxid>),
+        at: Instant,
+        earliest: usize,
+        world: &World,
+    ) -> Option<usize> {
+        if !subject.is_gathered() {
+            return None;
+        }
+        let is_recent = |place: &usize| at <= self.drafts[*place].at + spread(world);
+        let mut recent = (earliest..self.drafts.len()).rev().take_while(is_recent);
+        recent.find(|place| {
+            (&self.drafts[*place].subject, self.drafts[*place].write) == (subject, write)
+        })
+    }
+
+    /// Removes `step`, and all waiting steps that led to it, from `waiting`. Returns them, and the index of the earliest move
+    /// that they can join without being shown before their causes.
+    fn take_causes(&mut self, actor: Actor, step: StepId) -> (Vec<(Actor, StepId)>, usize) {
+        let mut taken = Vec::new();
+        let mut earliest = self.floor;
+        let mut wanted = vec![(actor, step)];
+        while let Some((actor, up_to)) = wanted.pop() {
+            let queue = self.waiting.entry(actor).or_default();
+            while let Some(waiting) = queue.pop_front_if(|it| it.step <= up_to) {
+                taken.push((actor, waiting.step));
+                earliest = earliest.max(self.last_move.get(&actor).copied().unwrap_or(0));
+                let is_told = waiting.step == step;
+                let (from, cause, first) = match waiting.origin {
+                    Some(CausingStep::Sent(from, sent)) => {
+                        let first =
+                            |it: &PlaceInMove| it.index + usize::from(it.is_told && is_told);
+                        (from, sent, self.places.get(&sent).map(first))
+                    }
+                    Some(CausingStep::Signalled(from, now)) => {
+                        (from, now, self.last_move.get(&from).copied())
+                    }
+                    None => continue,
+                };
+                earliest = earliest.max(first.unwrap_or(0));
+                wanted.push((from, cause));
+            }
+        }
+        (taken, earliest)
+    }
+
+    fn origin(&self, step: &Step) -> Option<CausingStep> {
+        match &step.cause {
+            Cause::Delivered(message) | Cause::Dropped(message) | Cause::Passes(message) => {
+                Some(CausingStep::Sent(message.from.into(), message.step))
+            }
+            Cause::Opened(peer) | Cause::Closed(peer) => {
+                Some(CausingStep::Signalled(Actor::Server(*peer), step.id))
+            }
+            Cause::ClientDisconnected(client) if step.actor == Actor::Client(*client) => {
+                self.closed_by.get(client).copied()
+            }
+            Cause::ClientDisconnected(client) => {
+                Some(CausingStep::Signalled(Actor::Client(*client), step.id))
+            }
+            _ => None,
+        }
+    }
+
+    fn take_all(&mut self) -> Vec<(Actor, StepId)> {
+        let queues = std::mem::take(&mut self.waiting).into_iter();
+        let steps =
+            queues.flat_map(|(actor, queue)| queue.into_iter().map(move |it| (actor, it.step)));
+        steps.collect()
+    }
+
+    fn put(&mut self, steps: Vec<(Actor, StepId)>, place: usize) {
+        for (actor, step) in steps {
+            self.drafts[place].steps.push(step);
+            self.last_move.insert(actor, place);
+            self.places.insert(
+                step,
+                PlaceInMove {
+                    index: place,
+                    is_told: false,
+                },
+            );
+        }
+    }
+}
+
+/// Computes the playback position after each move, which is right after the newest step shown so far. Positions must be
+/// distinct, so if several moves would share one, only the last move gets it. The earlier ones are placed one step before
+/// it, with `MovePosition::part` counting 1, 2, and so on.
+fn positions(drafts: &[OpenMove]) -> Vec<MovePosition> {
+    let mut newest = 0;
+    let end = |draft: &OpenMove| {
+        let first_told = draft.told.iter().min();
+        let own = draft.steps.iter().chain(first_told).map(|it| it.0 + 1);
+        newest = own.chain(draft.stop).fold(newest, u64::max);
+        newest
+    };
+    let ends: Vec<u64> = drafts.iter().map(end).collect();
+    let mut last = MovePosition::default();
+    let position = |(at, draft): (usize, &OpenMove)| {
+        let steps = ends[at] - 1;
+        last = match draft.kind.is_part() || ends.get(at + 1) == Some(&ends[at]) {
+            true if last.steps == steps => MovePosition {
+                steps,
+                part: last.part + 1,
+            },
+            true => MovePosition { steps, part: 1 },
+            false => MovePosition::after(ends[at]),
+        };
+        last
+    };
+    drafts.iter().enumerate().map(position).collect()
+}
+
+/// The server or client that this step belongs to. Grouping never reorders the steps of one server or client. A user's
+/// command to a client counts as a step of that client.
+pub(crate) fn acts(step: &Step, world: &World) -> Actor {
+    let Cause::Command(command) = &step.cause else {
+        return step.actor;
+    };
+    match &**command {
+        Command::Client { name, .. }
+        | Command::Invoke { client: name, .. }
+        | Command::Outside { client: name, .. } => world
+            .client_named(name)
+            .map_or(step.actor, |client| Actor::Client(client.id)),
+        _ => step.actor,
+    }
+}
+
+/// How far apart in time the steps of one move may be: twice the sum of the longest message latency and the longest fsync.
+fn spread(world: &World) -> Duration {
+    let config = world.config();
+    (config.latency.hi + config.fsync.hi).times(2)
+}

@@ -1,0 +1,72 @@
+//! The sentences for a DIFF or SNAP, with the zxids that the leader has compared.
+
+use crate::telling::moves::subject::MoveSubject;
+use crate::words::caption::{Caption, z};
+use zablab_sim::protocol::Decision;
+use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncReason};
+use zablab_store::phrase::Phrase;
+
+pub(super) fn of(subject: &MoveSubject) -> Option<Phrase> {
+    let MoveSubject::CatchUp(
+        learner,
+        Caption::Decided(leader, decision) | Caption::DecidedByHalf(leader, decision),
+    ) = subject
+    else {
+        return None;
+    };
+    let Decision::PlannedSync { peer, plan, .. } = decision else {
+        return None;
+    };
+    let (peer, last) = (z(*peer), z(plan.zxid));
+    let compared = phrase!(
+        "{learner} is at {peer}, and {leader} at {last}.",
+        "{learner} 停在 {peer}，{leader} 已到 {last}。";
+        learner, peer, leader, last
+    );
+    let why = match (plan.mode, plan.reason) {
+        // The caption of the decision has both zxids already.
+        (SyncMode::Trunc, _) => return None,
+        (SyncMode::Diff, _) => {
+            return Some(phrase!(
+                "{compared} So {leader} sends {missing} (DIFF).",
+                "{compared}所以 {leader} 补发{missing}（DIFF）。";
+                compared, leader,
+                missing = match plan.count {
+                    1 => phrase!("the missing write", "缺少的那次写入"),
+                    n => phrase!("the {n} missing writes", "缺少的 {n} 次写入"; n),
+                }
+            ));
+        }
+        (_, SyncReason::Nothing) => phrase!(
+            "{leader} is at {last}, but {learner} has nothing to continue from",
+            "{leader} 已到 {last}，{learner} 却没有可接续的日志";
+            leader, last, learner
+        ),
+        (_, SyncReason::OtherEpoch { entry }) => phrase!(
+            "{learner} has {peer} where {leader} has {entry}. TRUNC cannot cross epochs",
+            "{learner} 有 {peer}，{leader} 的日志在这里却是 {entry}。TRUNC 不能跨越 epoch";
+            learner, peer, leader, entry = z(entry)
+        ),
+        (
+            _,
+            SyncReason::TooOld {
+                disk: NoDiskLog::TooLong,
+                ..
+            },
+        ) => phrase!(
+            "{compared} The missing logs exceed a third of the snapshot",
+            "{compared}要补的日志超过快照大小的三分之一";
+            compared
+        ),
+        _ => phrase!(
+            "{compared} The log of {leader} cannot continue from {peer}",
+            "{compared}{leader} 的日志接不上 {peer}";
+            compared, leader, peer
+        ),
+    };
+    Some(phrase!(
+        "{why}, so {learner} gets a full copy (SNAP).",
+        "{why}，所以 {learner} 需要全量同步（SNAP）。";
+        why, learner
+    ))
+}

@@ -1,0 +1,229 @@
+//! Groups the steps of a simulation run into moves, which a user can follow one at a time.
+//!
+//! A step is a single event, such as one message arriving at one server. A move is a group of steps that playback shows at once:
+//! the arrivals of one broadcast, the answers to it, the fsyncs of the same records, one comparison of votes, or one fault. Each
+//! move has one sentence that says what happens and why.
+//!
+//! Moves are built by five modules, in this order:
+//!
+//! - `classifying` gives each step its kind of event. Steps of the same kind can share a move.
+//! - `grouping` assigns each step to a move, so that no step is shown before its causes.
+//! - `folding` merges the moves that the [`Focus`] does not show in detail.
+//! - `line` writes the sentence for each move.
+//! - `lighting` chooses the rule of ZAB that each move lights.
+//!
+//! Similar steps are grouped even if unrelated steps happened between them. So the moves are a reordering of the run in which
+//! each server and client keeps the order of its own steps, and no message arrives before it is sent. A step that only sends
+//! something goes into the first move that shows one of its effects. Heartbeats and other background steps
+//! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
+//! In a run that the reader has made, `unplanned` limits this reordering.
+//!
+//! A single step can also take several moves to show. For example, a starting server loads a snapshot in one move and replays its
+//! log in the next. A [`MovePosition`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
+//! next step.
+
+mod classifying;
+pub(crate) mod client_side;
+mod facts;
+mod folding;
+mod grouping;
+mod lighting;
+mod line;
+pub(crate) mod notation;
+pub(crate) mod recovery;
+pub(crate) mod restore;
+mod subject;
+mod together;
+mod unplanned;
+
+use std::ops::Range;
+
+pub(crate) use classifying::{dropped, expired};
+#[doc(hidden)]
+pub use client_side::news_for_clients;
+pub use folding::Focus;
+pub(crate) use grouping::acts;
+pub(crate) use lighting::MoveRules;
+pub use recovery::RecoveryPart;
+pub use restore::RestorePart;
+pub(crate) use unplanned::Unplanned;
+
+use crate::facts::breaks::BreakTracker;
+use crate::facts::lists::ListTracker;
+use crate::words::rules::RuleTracker;
+use crate::words::text::TextLine;
+use grouping::Grouping;
+use lighting::Lighting;
+use zablab_sim::history::{Beat, Timeline};
+use zablab_store::base::{Instant, StepId, Text};
+use zablab_store::phrase::{Notation, Phrase};
+
+/// How many steps before the requested range are read too, because a sentence may refer to a decision made in those steps.
+const LEAD_IN: u64 = 512;
+
+/// A group of similar steps that is shown at once and described by one sentence, such as all arrivals of one broadcast.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Move {
+    /// The time of the first event that the move's sentence describes.
+    pub at: Instant,
+    /// The position in the run after this move. Positions increase from move to move.
+    pub position: MovePosition,
+    /// The move's steps, in the order of the run.
+    pub steps: Vec<StepId>,
+    /// The steps that the move's sentence describes. The other steps only lead up to these.
+    pub told: Vec<StepId>,
+    /// Whether the move shows the steps in `told` in full, only one stage of them, or as a summary.
+    pub kind: MoveKind,
+    /// What happens and why, in at most 25 words. Only sentences about backups may be longer.
+    pub line: Text,
+}
+
+/// Whether a move shows its simulation steps in full, only one stage of them, or as a summary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MoveKind {
+    /// The move shows its steps completely.
+    Plain,
+    /// The move is a fault, or another event that may affect all servers. All earlier steps are in this move or in earlier ones.
+    Fault,
+    /// The move shows timeouts running down. The steps in which they expire are in the next move.
+    Silence,
+    /// The move shows a message arriving, or an fsync finishing, at a server that fails in the same step. The next move shows the
+    /// failure.
+    BeforeFault,
+    /// The move shows one stage of a server's recovery. The whole start is a single simulation step, which counts as completed
+    /// only in the move after the last stage.
+    Recovery(RecoveryPart),
+    /// The move summarizes several moves that the [`Focus`] does not show in detail.
+    Folded,
+    /// The move shows one stage of a restore or a trial restore, which is a single step too.
+    Restore(RestorePart),
+}
+
+impl MoveKind {
+    /// Whether the move shows an early stage of a simulation step, such as a timeout counting down. A later move completes that
+    /// step.
+    pub const fn is_part(self) -> bool {
+        matches!(
+            self,
+            Self::Silence | Self::BeforeFault | Self::Recovery(_) | Self::Restore(_)
+        )
+    }
+}
+
+/// A place in a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct MovePosition {
+    /// The number of completed steps.
+    pub steps: u64,
+    /// How many moves of the next step have been shown. It is 0 unless that step takes several moves to show, as a recovery does.
+    pub part: u32,
+}
+
+impl MovePosition {
+    /// The position right after this number of steps.
+    pub const fn after(steps: u64) -> Self {
+        Self { steps, part: 0 }
+    }
+}
+
+/// Replays a whole run and returns its moves in full detail. No move spans a chapter boundary.
+pub fn of(timeline: &Timeline) -> Vec<Move> {
+    whole(timeline).0
+}
+
+fn whole(timeline: &Timeline) -> (Vec<Move>, Vec<Phrase>, Vec<MoveRules>) {
+    let chapters = timeline.recording().beats.iter().map(|it| it.at_step);
+    let stops: Vec<u64> = chapters.collect();
+    with_phrases(
+        timeline,
+        0..timeline.len(),
+        &stops,
+        &Focus::EVERYTHING,
+        None,
+    )
+}
+
+/// The moves of the steps in `span`. `stops` are ascending step counts at which a move must end.
+pub fn within(timeline: &Timeline, span: Range<u64>, stops: &[u64], focus: &Focus) -> Vec<Move> {
+    with_phrases(timeline, span, stops, focus, None).0
+}
+
+/// Like [`within`], with the sentence and the rules of each move for another wording.
+pub(crate) fn with_phrases(
+    timeline: &Timeline,
+    span: Range<u64>,
+    stops: &[u64],
+    focus: &Focus,
+    unplanned: Option<Unplanned>,
+) -> (Vec<Move>, Vec<Phrase>, Vec<MoveRules>) {
+    let world = timeline.world();
+    let mut grouping = Grouping::new(span.start, focus, unplanned);
+    let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
+    let first = span.start.saturating_sub(LEAD_IN);
+    let mut walk = timeline.walk(first);
+    let mut tracker = ListTracker::new(walk.world());
+    let mut breaks = BreakTracker::new(walk.world());
+    let (mut rules, mut lighting) = (RuleTracker::new(walk.world()), Lighting::default());
+    while walk.at() < span.end
+        && let Some(step) = walk.next(timeline)
+    {
+        let lists = tracker.pass(&step, walk.world());
+        let broken_by = breaks.pass(&step, walk.world());
+        match step.id.0 >= first {
+            true => lighting.note(&step, rules.pass(&step, walk.world())),
+            false => rules.skip(&step, walk.world()),
+        }
+        if step.id.0 >= span.start {
+            while let Some(stop) = stops.next_if(|it| **it <= step.id.0) {
+                grouping.stop_at(*stop);
+            }
+            grouping.add(&step, lists.as_ref(), broken_by, world);
+            grouping.note_ensemble(&step, walk.world());
+            grouping.note_promise(&step, walk.world());
+            grouping.note_recovery(&step, walk.world());
+            grouping.note_vault(&step, walk.world());
+        } else if step.id.0 >= first {
+            grouping.skip(&step, lists.as_ref(), world);
+        }
+    }
+    grouping.stop_at(span.end);
+    grouping.finish(&lighting, world)
+}
+
+/// Formats the moves one per line, with zxids in script notation and the chapters in between.
+pub fn transcript(timeline: &Timeline) -> String {
+    let (moves, phrases, _) = whole(timeline);
+    let lines = phrases.iter().map(|it| it.english(Notation::Script));
+    listed(&moves, lines, &timeline.recording().beats)
+}
+
+#[deprecated(note = "it also changes data that looks like a zxid: use `transcript`")]
+#[expect(deprecated)]
+pub fn as_text(moves: &[Move], chapters: &[Beat]) -> String {
+    let lines = moves
+        .iter()
+        .map(|it| crate::words::text::in_script(&it.line));
+    listed(moves, lines, chapters)
+}
+
+fn listed(moves: &[Move], lines: impl Iterator<Item = String>, chapters: &[Beat]) -> String {
+    let mut chapters = chapters.iter().peekable();
+    let mut text = String::new();
+    for (it, line) in moves.iter().zip(lines) {
+        let is_before = |chapter: &&Beat| MovePosition::after(chapter.at_step) < it.position;
+        while let Some(chapter) = chapters.next_if(is_before) {
+            text.push_str(&format!("           > beat {}\n", chapter.name));
+        }
+        let line = TextLine {
+            at: it.at,
+            text: line,
+        };
+        text.push_str(&format!("{line}\n"));
+    }
+    text.extend(chapters.map(|chapter| format!("           > beat {}\n", chapter.name)));
+    text
+}
+
+// The earlier names, kept for compatibility.
+#[doc(hidden)]
+pub use self::{MoveKind as Kind, MovePosition as Position};

@@ -1,0 +1,12 @@
+//! Puts a single step, fact or rule into words, in both languages.
+
+pub mod caption;
+pub(crate) mod describe;
+pub mod directory;
+#[doc(hidden)]
+pub mod outcome;
+#[doc(hidden)]
+pub mod rules;
+pub mod text;
+#[doc(hidden)]
+pub mod value;

@@ -1,0 +1,368 @@
+//! What became of the writes that were open at an earlier moment of a run, and why.
+
+use zablab_sim::world::{Client, ClientState, End, Invocation, RequestOutcome, World};
+use zablab_store::base::{Order, ServerId};
+use zablab_store::model::ErrorCode;
+use zablab_store::phrase::Phrase;
+
+use super::{Service, lasting};
+use crate::facts::members::quorum;
+use crate::facts::servers::log_index::LogIndex;
+use crate::facts::writes::{Fate, Gone, Told, WriteId, WriteState, Writes};
+use crate::words::caption::SubjectNames;
+
+/// How many of each client's newest requests are looked at, so that the cost does not grow with the run.
+const NEWEST: usize = 24;
+
+/// The present state of the clients' writes that were undecided at an earlier moment, were sent after it, or have changed their
+/// fate since. The oldest comes first.
+#[derive(Clone, Debug)]
+pub struct OpenWrites(Vec<WriteState>);
+
+impl OpenWrites {
+    pub fn between(then: &Writes<'_>, now: &Writes<'_>, logs: &mut LogIndex) -> Self {
+        let mut asked = Vec::new();
+        for client in now.world().clients() {
+            let count = client.history.len();
+            for entry in count.saturating_sub(NEWEST)..count {
+                let it = &client.history[entry];
+                if it.request.is_write() {
+                    asked.push((it.invoked, WriteId::request(client.id, entry as u32)));
+                }
+            }
+        }
+        asked.order();
+        let open = asked.into_iter().filter_map(|(_, id)| {
+            let state = now.state(id, logs);
+            let before = then.invocation(id).map(|_| then.state(id, logs));
+            let was_settled = before.is_some_and(|it| {
+                it.told != Told::Waiting
+                    && match it.fate {
+                        Fate::OnItsWay | Fate::Open | Fate::AtRisk => false,
+                        Fate::Lost(_) | Fate::Dropped(_) => {
+                            state.fate.gone().is_some() && it.durable_on == state.durable_on
+                        }
+                        fate => fate == state.fate,
+                    }
+            });
+            (!was_settled).then_some(state)
+        });
+        Self(open.collect())
+    }
+
+    /// The write that a summary describes: the newest that was not simply confirmed, or else the newest. While the ensemble takes
+    /// writes, one that is merely in progress comes last.
+    pub fn main(&self, service: Service) -> Option<&WriteState> {
+        self.0.iter().max_by_key(|it| {
+            let is_in_progress = it.told == Told::Waiting && service.takes_writes();
+            (
+                !is_in_progress,
+                it.fate != Fate::Kept,
+                !matches!(it.told, Told::Ok(_)),
+            )
+        })
+    }
+
+    pub(crate) fn newest_of_each_client(&self) -> Vec<&WriteState> {
+        let client = |it: &WriteState| match it.id {
+            WriteId::Request { client, .. } => Some(client),
+            _ => None,
+        };
+        let mut newest: Vec<&WriteState> = Vec::new();
+        for write in &self.0 {
+            newest.retain(|it| client(it) != client(write));
+            newest.push(write);
+        }
+        newest
+    }
+
+    /// Counts the writes, if there are several.
+    pub fn tally(&self) -> Option<Phrase> {
+        let is_committed = |it: &&WriteState| matches!(it.fate, Fate::Kept | Fate::AtRisk);
+        let (n, all) = (self.0.iter().filter(is_committed).count(), self.0.len());
+        (all > 1).then(|| {
+            phrase!("Committed: {n} of {all} recent writes.", "最近 {all} 次写入中有 {n} 次已提交。"; n, all)
+        })
+    }
+}
+
+/// One write of a client, to be described.
+pub struct WriteOutcome<'a> {
+    state: &'a WriteState,
+    writes: &'a Writes<'a>,
+    client: &'a Client,
+    asked: &'a Invocation,
+}
+
+impl<'a> WriteOutcome<'a> {
+    /// `None` if no client has asked for the write.
+    pub fn of(state: &'a WriteState, writes: &'a Writes<'a>) -> Option<Self> {
+        let WriteId::Request { client, .. } = state.id else {
+            return None;
+        };
+        Some(Self {
+            asked: writes.invocation(state.id)?,
+            client: &writes.world().clients()[usize::from(client.0)],
+            state,
+            writes,
+        })
+    }
+
+    pub fn verdict(&self) -> Phrase {
+        match (self.state.fate, self.state.told) {
+            (_, Told::Refused(_)) => phrase!("The write is refused.", "写入被拒绝。"),
+            (Fate::Lost(Gone::Declared), _) => {
+                phrase!(
+                    "The restore gave up the write.",
+                    "恢复备份时放弃了这次写入。"
+                )
+            }
+            _ if let Some(backup) = self.only_in_backup() => phrase!(
+                "The servers have lost the write, but {backup} holds it.",
+                "服务器丢了这次写入，但{backup}里还有。"; backup
+            ),
+            (Fate::Lost(_), Told::Ok(_)) => phrase!(
+                "The write is lost, although its client got an OK.",
+                "写入丢了，尽管客户端收到过成功响应。"
+            ),
+            (Fate::Lost(_) | Fate::Dropped(_) | Fate::NeverProposed, _) => {
+                phrase!("The write is lost.", "写入丢了。")
+            }
+            (Fate::Kept, Told::Ok(_)) => phrase!("The write is committed.", "写入已提交。"),
+            (Fate::Kept, _) => phrase!(
+                "The write is committed, without an OK.",
+                "写入已提交，只是没有得到响应。"
+            ),
+            (Fate::AtRisk, _) => phrase!(
+                "The write is committed, but it can still be lost.",
+                "写入已提交，但仍可能丢失。"
+            ),
+            (Fate::Open, _) if self.is_on_majority() => phrase!(
+                "The write is stored, but not committed yet.",
+                "写入已落盘，但尚未提交。"
+            ),
+            (Fate::Open, _) => phrase!("The write is not decided yet.", "写入的去留未定。"),
+            (Fate::NotSent, Told::Waiting) => {
+                phrase!("The write is not sent yet.", "写入还没有发出去。")
+            }
+            (Fate::NotSent, _) => phrase!("The write was never sent.", "写入没有发出去。"),
+            (Fate::OnItsWay, _) => phrase!("The write is on its way.", "写入还在路上。"),
+        }
+    }
+
+    /// What the write's client was told, and when.
+    pub fn reply(&self) -> Phrase {
+        let (client, request) = (Phrase::client(&self.client.name), &self.asked.request);
+        let path = request.path().unwrap_or(request.word());
+        match (self.state.told, &self.asked.outcome) {
+            (Told::Refused(error), _) => {
+                phrase!("{client} got {error} for {path}.", "{client}写 {path}，收到 {error}。"; client, error, path)
+            }
+            (_, RequestOutcome::Told { at, .. }) => phrase!(
+                "{client} got the OK for {path} after {time}.", "{client}写 {path}，{time}后收到成功响应。";
+                client, path, time = lasting(at.since(self.asked.invoked))
+            ),
+            (_, RequestOutcome::Pending) => {
+                phrase!("{client} still waits for {path}.", "{client}写 {path}，仍在等待。"; client, path)
+            }
+            _ => {
+                phrase!("{client} got no answer for {path}.", "{client}写 {path}，没有收到响应。"; client, path)
+            }
+        }
+    }
+
+    /// Why the write has its fate. `at_fault` is its state when the last fault struck.
+    pub fn reason(&self, at_fault: Option<&WriteState>) -> Option<Phrase> {
+        let (state, world) = (self.state, self.writes.world());
+        let names = |ids: &[ServerId]| server_names(ids, world);
+        let who = names(&state.durable_on).with("has", "have");
+        let places = at_fault.iter().flat_map(|it| &it.places);
+        let survivors = places.filter(|it| it.is_held() && world.host(it.server).is_up());
+        let survivors: Vec<ServerId> = survivors.map(|it| it.server).collect();
+        let on_disk = state.places.iter().filter(|place| place.durable);
+        let on_disk: Vec<ServerId> = on_disk.map(|place| place.server).collect();
+        let mut uncounted = on_disk.clone();
+        uncounted.retain(|server| !state.lists.counts(*server));
+        Some(match (state.fate, state.told) {
+            (_, Told::Refused(ErrorCode::NodeExists)) => {
+                phrase!("The znode exists already.", "这个 znode 已经存在。")
+            }
+            (_, Told::Refused(ErrorCode::NoNode)) => phrase!(
+                "The znode or its parent does not exist.",
+                "这个 znode 或它的父节点不存在。"
+            ),
+            (_, Told::Refused(_)) | (Fate::OnItsWay, _) => return None,
+            (Fate::NotSent, Told::Expired) => phrase!(
+                "Its client has no session any more.",
+                "客户端已经没有会话了。"
+            ),
+            (Fate::NotSent, _) if self.client.paused => {
+                phrase!("Its client is frozen.", "客户端被冻结了。")
+            }
+            (Fate::NotSent, _) => phrase!(
+                "No server has accepted its connection.",
+                "没有服务器接受它的连接。"
+            ),
+            (Fate::NeverProposed, _) => {
+                phrase!("No leader proposed it.", "没有 Leader 为它发起提案。")
+            }
+            (Fate::Dropped(Gone::Overruled { leader, .. }), _) => phrase!(
+                "The new leader, {leader}, began without it, so every copy has to be discarded.",
+                "新 Leader {leader} 上任时没有这次写入，所以它的副本都要丢弃。"; leader
+            ),
+            (Fate::Lost(gone) | Fate::Dropped(gone), _) if self.only_in_backup().is_some() => {
+                phrase!("The reason is that {why}.", "原因是{why}。"; why = gone.text())
+            }
+            (Fate::Lost(gone) | Fate::Dropped(gone), _) => {
+                phrase!("It is gone because {why}.", "写入之所以丢失，是因为{why}。"; why = gone.text())
+            }
+            (Fate::Kept, Told::Unknown) if !survivors.is_empty() => phrase!(
+                "At the time of the fault {who} already had it, and now a majority has it on disk.",
+                "故障发生时 {who} 已经收到它，现在过半的服务器已落盘。"; who = names(&survivors).text
+            ),
+            _ if !uncounted.is_empty() && self.is_on_majority() => phrase!(
+                "{who} it on disk: a majority. {others} it too, but no vote.",
+                "{who} 已落盘，达到过半。{others} 也已落盘，但没有投票权。";
+                who, others = names(&uncounted).with("has", "have")
+            ),
+            _ if !uncounted.is_empty() => phrase!(
+                "{all} it on disk, but only voting members count. {others} not among them, so that is no majority.",
+                "{all} 已落盘，但 {others} 不是有投票权的成员，不计入，所以没有过半。";
+                all = names(&on_disk).with("has", "have"), others = names(&uncounted).with("is", "are")
+            ),
+            _ if state.durable_on.is_empty() => {
+                phrase!("No server has it on disk.", "还没有服务器落盘。")
+            }
+            _ if self.is_on_majority() => {
+                phrase!("{who} it on disk: a majority.", "{who} 已落盘，达到过半。"; who)
+            }
+            _ => {
+                phrase!("Only {who} it on disk, which is no majority.", "只有 {who} 落盘，没有过半。"; who)
+            }
+        })
+    }
+
+    /// If this write has failed, but its client's previous write to the same path is still there, a verdict that tells them apart.
+    pub fn verdict_of_retry(&self, logs: &mut LogIndex) -> Option<Phrase> {
+        let WriteId::Request { client, entry } = self.state.id else {
+            return None;
+        };
+        let has_failed = matches!(self.state.fate, Fate::NeverProposed | Fate::Dropped(_));
+        let path = self
+            .asked
+            .request
+            .path()
+            .filter(|_| has_failed && self.only_in_backup().is_none())?;
+        let mut earlier = (0..entry).rev().take(NEWEST).filter(|it| {
+            let request = &self.client.history[*it as usize].request;
+            request.is_write() && request.path() == Some(path)
+        });
+        let stands = earlier.any(|it| {
+            let state = self.writes.of_request(client, it, logs);
+            matches!(state.fate, Fate::Kept | Fate::AtRisk | Fate::Open)
+                && !matches!(state.told, Told::Refused(_))
+        });
+        stands.then(|| phrase!(
+            "This write is lost, but the earlier one to {path} is not.", "这次写入丢了，但之前对 {path} 的写入还在。"; path
+        ))
+    }
+
+    pub(crate) fn client(&self) -> Phrase {
+        Phrase::client(&self.client.name)
+    }
+
+    /// The fate and its reason in one sentence, which says whose write it is.
+    pub(crate) fn summary(&self, before: &World) -> Phrase {
+        let holders = server_names(&self.state.durable_on, self.writes.world());
+        let (who, is_held) = (
+            holders.with("has", "have"),
+            !self.state.durable_on.is_empty(),
+        );
+        let fate = match (self.state.fate, self.state.told) {
+            (_, Told::Refused(error)) => {
+                phrase!("is refused with {error}", "被拒绝，错误是 {error}"; error)
+            }
+            _ if let Some(how) = self.stuck(before) => how,
+            (Fate::NotSent, Told::Expired) => phrase!(
+                "was not sent, because its session is over",
+                "没有发出去，因为会话已经结束"
+            ),
+            (Fate::NotSent, _) if self.client.state == ClientState::Connecting => phrase!(
+                "was not sent, because no server accepts that client",
+                "没有发出去，因为没有服务器接受它的连接"
+            ),
+            (Fate::NotSent, _) => phrase!("has not been sent", "没有发出去"),
+            (Fate::OnItsWay, _) => phrase!("is on its way", "还在路上"),
+            (Fate::NeverProposed, _) => phrase!(
+                "reached no leader that could propose it",
+                "没能送到可以发起提案的 Leader"
+            ),
+            (Fate::Kept, _) => {
+                phrase!("is committed, and {who} it: a majority", "已提交，{who} 已落盘，达到过半"; who)
+            }
+            (Fate::AtRisk, _) => phrase!(
+                "is committed, but can still be lost",
+                "已提交，但仍可能丢失"
+            ),
+            (Fate::Open, _) if self.is_on_majority() => {
+                phrase!("is stored, but not committed yet", "已落盘，但尚未提交")
+            }
+            (Fate::Open | Fate::Dropped(_), _) if is_held && !self.is_on_majority() => phrase!(
+                "is only on {who}, which is no majority", "只在 {who} 上落盘，没有过半"; who = holders.text
+            ),
+            (Fate::Open, _) => phrase!("is not decided yet", "去留未定"),
+            (Fate::Lost(gone) | Fate::Dropped(gone), _) => {
+                phrase!("does not count, because {why}", "不再有效，因为{why}"; why = gone.text())
+            }
+        };
+        phrase!("The write of {client} {fate}.", "{client}的写入{fate}。"; client = self.client(), fate)
+    }
+
+    /// A predicate that says which server kept the write from the leader that it had `before`.
+    pub(crate) fn stuck(&self, before: &World) -> Option<Phrase> {
+        let server = self
+            .asked
+            .server
+            .filter(|_| self.state.fate == Fate::NeverProposed)?;
+        let world = self.writes.world();
+        let is_out = |id| !world.host(id).is_up() || world.host(id).paused;
+        if is_out(server) {
+            return Some(
+                phrase!("was sent to {server}, which has stopped", "发给了 {server}，但这台服务器已经停了"; server),
+            );
+        }
+        let leader = before.host(server).process.as_ref()?.status().leader?;
+        (is_out(leader) || world.is_cut(End::Server(server), End::Server(leader))).then(|| {
+            phrase!(
+                "was sent to {server}, which lost contact with its leader, {leader}",
+                "发给了 {server}，但 {server} 与当时的 Leader {leader} 失去了联系"; server, leader
+            )
+        })
+    }
+
+    fn only_in_backup(&self) -> Option<Phrase> {
+        self.state.fate.gone()?;
+        backups_with(self.state.id, self.writes)
+            .pop()
+            .map(Phrase::backup)
+    }
+
+    fn is_on_majority(&self) -> bool {
+        let mut lists = quorum::distinct(&self.state.lists);
+        lists.all(|it| it.is_quorum(self.state.durable_on.iter().copied()))
+    }
+}
+
+/// The backups that hold a write, unless they are known to be useless for a restore.
+pub(crate) fn backups_with<'a>(id: WriteId, writes: &Writes<'a>) -> Vec<&'a str> {
+    let vault = writes.world().vault();
+    let holders = vault.iter().filter(|(name, backup)| {
+        backup.counts() && writes.is_in_backup(id, backup) && vault.chain(name).is_ok()
+    });
+    holders.map(|(name, _)| &**name).collect()
+}
+
+pub(crate) fn server_names(ids: &[ServerId], world: &World) -> SubjectNames {
+    let ends: Vec<End> = ids.iter().copied().map(End::Server).collect();
+    SubjectNames::of(&ends, world)
+}
