@@ -17,6 +17,7 @@ use super::source_dir::listed;
 use super::store_dir::sync_dir;
 use super::take::now_ms;
 use crate::args::RestoreOptions;
+use crate::fsync::fsync;
 use crate::output::CliError;
 use crate::server_files::data_dir::{self, STAGING, version_2};
 use crate::server_files::log_search;
@@ -93,7 +94,7 @@ impl Target {
         let note = RestoreNote::new(zxid, epoch, now_ms()).to_string();
         let written = create_file(&path).and_then(|mut file| {
             file.write_all(note.as_bytes())?;
-            file.sync_all()
+            fsync(&file)
         });
         written.map_err(|e| ends_at(&path, &e))?;
         sync_dir(&staging).map_err(|e| words(&e))?;
