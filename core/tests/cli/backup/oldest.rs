@@ -33,15 +33,13 @@ fn the_history_stays_in_order_if_a_later_backup_reaches_further_back() {
 fn it_stops_at_a_snap_that_the_zxids_do_not_show() {
     // S1 misses the end of epoch 1, and its log goes on with the first zxid of epoch 2.
     let script = [
-        &START
-            .replace("servers=3", "commit-log=2 profile=3.8.0")
-            .replace("client a", "client a server=3"),
+        "ensemble commit-log=2 snap-count=4 profile=3.9.4\nuntil quiet\nclient a server=3\n",
         "a create /first\nuntil quiet\ncrash 1 process\n",
-        ORDERS,
-        "snapshot 2\nsnapshot 3\nrun 1s\na set /order-1 \"sent\"\nuntil quiet\n\
-         crash 2 process\ncrash 3 process\nrestart 2\nrestart 3\nuntil leader\nrun 1s\n\
-         restart 1\nuntil synced 1\nexpect sync 1 SNAP\nrun 3s\n",
+        "repeat 12 {\na create /missed-$i\nuntil quiet\n}\n",
+        "crash 2 process\nrun 3s\nrestart 2\nrun 5s\nrestart 1\nuntil sync 1 SNAP\nrun 3s\n",
         "repeat 2 {\na set /first \"$i\"\nuntil quiet\nsnapshot 1\nrun 1s\n}\n",
+        // Only a real release keeps its old files after a SNAP, and it has these defects too.
+        "expect property AckAfterDurable false\nexpect property NewLeaderAck false\n",
     ];
     // Without the snapshot that came by SNAP, only the replayed tree shows the missing writes.
     for (accident, base, why) in [

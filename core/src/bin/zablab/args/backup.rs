@@ -7,7 +7,7 @@ use zablab_core::model::{Epoch, Zxid};
 use zablab_core::storage::backup::{CopyOrder, KeepSessions, RestorePoint};
 
 use super::values;
-use crate::server_files::layout::{MayLack, Servers};
+use crate::server_files::layout::Servers;
 
 const MEMORY: &str =
     "A backup and those that it needs are held in memory, and may have 4 GiB at most.";
@@ -109,7 +109,6 @@ impl TakeOptions {
             dirs: self.from.as_slice().to_vec(),
             log_dir: self.log_dir.clone(),
             configs: self.configs.clone(),
-            may_lack: MayLack::LogDir,
             ..Servers::default()
         }
     }

@@ -14,7 +14,7 @@ use super::source_dir::SourceDir;
 use crate::args::TakeOptions;
 use crate::output::CliError;
 use crate::server_files::data_dir::{holds, restore_note, version_2};
-use crate::server_files::layout::{self, ServerDirs};
+use crate::server_files::layout::{self, MayLack, ServerDirs, Servers};
 use crate::server_files::log_search;
 
 pub struct Server {
@@ -32,7 +32,7 @@ pub struct Server {
 
 impl Server {
     pub fn of(options: &TakeOptions) -> Result<Self, CliError> {
-        let dirs = layout::places(&options.server(), Profile::V3_8_0)?.remove(0);
+        let dirs = locate(options)?;
         dirs.print_notes();
         log_is_known(&dirs)?;
         let snapshots = version_2(&dirs.dir)?;
@@ -87,6 +87,24 @@ impl Server {
         let name = canonical(&dir);
         (!dir.is_dir() && (is_configured || known.contains(&name))).then_some(name)
     }
+}
+
+/// A `dataLogDir` that does not exist may lie on an unmounted volume, and the snapshots are still
+/// worth saving. If there are none, or if the path is misspelled, it is bad input.
+fn locate(options: &TakeOptions) -> Result<ServerDirs, CliError> {
+    let find = |may_lack| {
+        let server = Servers {
+            may_lack,
+            ..options.server()
+        };
+        layout::places(&server, Profile::V3_8_0).map(|mut all| all.remove(0))
+    };
+    let may_be_unmounted = |dirs: &ServerDirs| {
+        dirs.config.iter().all(|it| it.misread.is_empty())
+            && version_2(&dirs.dir).is_ok_and(|it| holds(&it, "snapshot."))
+    };
+    let without_log = || find(MayLack::LogDir).ok().filter(may_be_unmounted);
+    find(MayLack::Neither).or_else(|error| without_log().ok_or(error))
 }
 
 fn canonical(dir: &Path) -> String {

@@ -77,6 +77,12 @@ pub fn run(request: &Request) -> Result<bool, CliError> {
         // A backup that is too large for a restore is kept, because its files can still be copied
         // back by hand.
         too_long = VaultDir::read(&options.to)?.too_long(&manifest.id);
+    } else if !server.has_log() {
+        eprintln!(
+            "no log lies in {}. Check that its volume is mounted, or name its place with --config \
+             or --log-dir",
+            server.log_dir_name()
+        );
     }
     let next = advice::next_step(&manifest, &source);
     let report = Report {

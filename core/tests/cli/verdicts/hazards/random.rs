@@ -174,8 +174,7 @@ fn remove_each_log(home: &Path, seen: &mut Seen) {
                 let vault = format!("vault-{dir}-{name}");
                 let taken = run(home, &format!("backup full --from {dir} --to {vault}"));
                 let verified = run(home, &format!("backup verify --vault {vault}"));
-                let is_noticed = verified.code == 1 || verified.told.contains("is not exact");
-                assert!(taken.code == 1 || is_noticed, "{title}");
+                assert!(taken.code == 1 || verified.code == 1, "{title}");
             } else if let rest = recovered()
                 && rest["zxid"] == whole["zxid"]
             {
