@@ -396,3 +396,23 @@ fn a_write_is_found_in_a_multi_and_by_its_sequential_name() {
     }
     folder.zablab("explore . --write /job-0000000002", 2);
 }
+
+#[test]
+fn a_quorum_by_groups_or_weights_is_available_and_is_not_called_a_majority() {
+    for settings in [
+        "servers=3 groups=1,2,3 weights=1:3 stopped=2,3",
+        "servers=9 groups=1,2,3/4,5,6/7,8,9 stopped=3,6,7,8,9",
+    ] {
+        let folder = Folder::with(&WRITE.replace("servers=3", settings));
+        let map = folder.zablab("explore run.zab --fault connection", 0);
+        assert!(
+            map.contains("OK and kept") && !map.contains("Unavailable"),
+            "{map}"
+        );
+        let run = folder.zablab("run run.zab", 0);
+        assert!(
+            run.contains("voters: a quorum") && !run.contains("voters: a majority"),
+            "{run}"
+        );
+    }
+}

@@ -6,6 +6,7 @@ mod moves;
 mod outside_clients;
 mod paper;
 mod run_file;
+mod service;
 mod stage;
 mod stage_backups;
 mod stage_clients;

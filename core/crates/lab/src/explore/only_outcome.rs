@@ -1,7 +1,7 @@
 //! Says why all runs of a map end alike, because such a map has no border to learn from.
 
-use zablab_sim::world::{End, World};
-use zablab_store::base::{ServerId, Text};
+use zablab_store::base::Text;
+use zablab_view::outcome::Service;
 use zablab_view::writes::{Fate, Told, WriteId};
 
 use super::effect::{outcome_of, refusal};
@@ -68,7 +68,7 @@ fn of_write(grid: &Grid, id: WriteId, outcome: Outcome) -> Text {
             text!("no server accepts the client", "没有服务器接受这个客户端")
         }
         (Outcome::Dropped | Outcome::Unavailable, Some(server))
-            if !reaches_quorum(start.world(), server) =>
+            if !Service::is_within_reach(start.world(), server) =>
         {
             text!("the write goes to {server}, which already reaches no quorum", "写入发给了 {server}，而它本来就连不上过半的服务器"; server)
         }
@@ -88,15 +88,4 @@ fn any_fault_suffices() -> Text {
         "any one of these faults is enough to cause that",
         "其中任何一个故障都足以导致这个结果"
     )
-}
-
-fn reaches_quorum(world: &World, from: ServerId) -> bool {
-    let running = world
-        .hosts()
-        .iter()
-        .filter(|host| host.is_up() && !host.paused);
-    let is_linked = |id: &ServerId| !world.is_cut(End::Server(from), End::Server(*id));
-    world
-        .ensemble()
-        .is_quorum(running.map(|host| host.id).filter(is_linked))
 }

@@ -2,9 +2,9 @@
 
 use zablab_sim::history::Timeline;
 use zablab_sim::history::classify::{self, Milestone};
-use zablab_sim::protocol::zab::state::{Phase, Role};
-use zablab_sim::world::{Cause, Outcome, Step, World};
-use zablab_store::base::{ServerId, StepLog};
+use zablab_sim::world::{Cause, Outcome, Step};
+use zablab_store::base::StepLog;
+use zablab_view::outcome::Service;
 
 /// The milestones so far, each with the number of steps up to and including it.
 #[derive(Clone, Debug, Default)]
@@ -21,7 +21,10 @@ impl Milestones {
         self.found
             .extend(milestones.map(|milestone| (shown, milestone)));
         if stands_elsewhere(step) {
-            let serves = serves(timeline.world());
+            let serves = matches!(
+                Service::of(timeline.world()),
+                Service::Led(_) | Service::SplitBrain(..)
+            );
             if serves != self.serves {
                 self.serves = serves;
                 let milestone = if serves {
@@ -61,21 +64,4 @@ pub(super) fn stands_elsewhere(step: &Step) -> bool {
     let moved = step.before.as_ref().map(place) != step.after.as_ref().map(place);
     let died = |o: &Outcome| matches!(o, Outcome::Died { .. });
     moved || matches!(step.cause, Cause::Command(_)) || step.outcomes.iter().any(died)
-}
-
-/// Whether some leader is serving clients, and is backed by a quorum of servers that are serving too.
-fn serves(world: &World) -> bool {
-    let status = |id: ServerId| {
-        let process = world.host(id).process.as_ref()?;
-        Some(process.status())
-    };
-    world.hosts().iter().any(|host| {
-        let (leader, ensemble) = (host.id, host.ensemble());
-        let leads =
-            status(leader).is_some_and(|s| s.role == Role::Leading && s.phase == Phase::Broadcast);
-        let behind = |id: &ServerId| {
-            status(*id).is_some_and(|s| s.phase == Phase::Broadcast && s.leader == Some(leader))
-        };
-        leads && ensemble.is_quorum(ensemble.servers().filter(behind))
-    })
 }

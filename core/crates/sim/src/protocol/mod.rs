@@ -16,6 +16,8 @@ pub mod decision;
 pub mod framing;
 pub mod machine;
 pub mod membership;
+#[doc(hidden)]
+pub mod quorum;
 pub mod rules;
 pub mod switch;
 pub mod wire;

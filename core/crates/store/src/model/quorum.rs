@@ -65,7 +65,7 @@ impl Ensemble {
     }
 
     /// True if the voters in `set` form a quorum. This is always the correct rule. The deliberately broken one, which applies
-    /// when the user turns the `strict-quorum` switch off, is in `Peer::is_quorum_of`.
+    /// when the user turns the `strict-quorum` switch off, is in the protocol's `quorum::may_lead`.
     pub fn is_quorum(&self, set: impl IntoIterator<Item = ServerId>) -> bool {
         match &self.quorum {
             Quorum::Majority => {

@@ -1,5 +1,7 @@
-//! Whether an ensemble can commit a write, and what is missing if it cannot.
+//! Whether an ensemble can commit a write, and what is missing if it cannot. Every view asks
+//! here, and the answer follows the protocol's own rule with its groups, weights and switches.
 
+use zablab_sim::protocol::quorum::{may_commit, may_lead};
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::world::{End, Host, World};
 use zablab_store::base::ServerId;
@@ -38,17 +40,22 @@ impl Service {
             (Some(leader), None) => return Self::Led(leader.id),
             (None, _) => {}
         }
-        let voters = || running().filter(|it| world.ensemble().is_voter(it.id));
-        let reach = |from: &Host| {
-            let is_near = |to: &&Host| !world.is_cut(End::Server(from.id), End::Server(to.id));
-            voters().filter(is_near).count()
-        };
-        let needed = quorum::disks_needed(world);
-        match (voters().count(), voters().map(reach).max().unwrap_or(0)) {
-            (count, _) if count < needed => Self::TooFew(count),
-            (_, most) if most < needed => Self::Partitioned(most),
-            _ => Self::NoLeader,
+        let voters = running().map(|it| it.id);
+        let voters = Vec::from_iter(voters.filter(|id| world.ensemble().is_voter(*id)));
+        if !is_enough(world, &voters) {
+            return Self::TooFew(voters.len());
         }
+        if voters.iter().any(|id| Self::is_within_reach(world, *id)) {
+            return Self::NoLeader;
+        }
+        let sizes = voters.iter().map(|id| voters_reached(world, *id).len());
+        Self::Partitioned(sizes.max().unwrap_or(0))
+    }
+
+    /// Whether a server's links lead to enough running voters to elect a leader and to commit.
+    #[doc(hidden)]
+    pub fn is_within_reach(world: &World, from: ServerId) -> bool {
+        is_enough(world, &voters_reached(world, from))
     }
 
     pub const fn takes_writes(self) -> bool {
@@ -65,10 +72,55 @@ pub(crate) fn leads(host: &Host) -> bool {
     status.is_some_and(|it| (it.role, it.phase) == (Role::Leading, Phase::Broadcast))
 }
 
+/// The running servers whose links to `from` are whole. They include `from` if it runs.
+pub(crate) fn reached(world: &World, from: ServerId) -> impl Iterator<Item = &Host> {
+    let is_linked = move |it: &Host| !world.is_cut(End::Server(from), End::Server(it.id));
+    world
+        .hosts()
+        .iter()
+        .filter(move |it| runs(it) && is_linked(it))
+}
+
+fn voters_reached(world: &World, from: ServerId) -> Vec<ServerId> {
+    let all = reached(world, from).map(|it| it.id);
+    all.filter(|id| world.ensemble().is_voter(*id)).collect()
+}
+
+fn is_enough(world: &World, set: &[ServerId]) -> bool {
+    let (config, list) = (world.config(), world.ensemble());
+    may_commit(config, list, set) && (may_lead(config, list, set) || !config.protocol.has_leader())
+}
+
 fn can_commit(world: &World, host: &Host) -> bool {
-    leads(host) && {
-        let followers = quorum::followers(world, host.id);
-        let mut lists = quorum::distinct(quorum::lists_of(world, host.id));
-        lists.all(|it| quorum::count_in(it, &followers) >= quorum::disks_needed_in(world, it))
-    }
+    leads(host)
+        && commits_with(
+            world,
+            host.id,
+            &Vec::from_iter(quorum::followers(world, host.id)),
+        )
+}
+
+/// Whether the ACKs of `set` would let `leader` commit.
+pub(crate) fn commits_with(world: &World, leader: ServerId, set: &[ServerId]) -> bool {
+    let mut lists = quorum::lists_of(world, leader).lists();
+    lists.all(|list| may_commit(world.config(), list, set))
+}
+
+/// Whether a leader has enough followers not to step down. Under `wait-for-all`, that is fewer than
+/// it needs to commit.
+pub(crate) fn stays_leader(world: &World, leader: ServerId) -> bool {
+    let followers = Vec::from_iter(quorum::followers(world, leader));
+    let mut lists = quorum::lists_of(world, leader).lists();
+    lists.all(|list| may_lead(world.config(), list, &followers))
+}
+
+/// Two established leaders with different member lists, each followed by a quorum of its own list.
+pub(crate) fn two_ensembles(world: &World) -> Option<[ServerId; 2]> {
+    let mut leaders = world
+        .hosts()
+        .iter()
+        .filter(|it| leads(it) && stays_leader(world, it.id));
+    let first = leaders.next()?;
+    let second = leaders.find(|host| host.ensemble() != first.ensemble())?;
+    Some([first.id, second.id])
 }

@@ -19,6 +19,7 @@ use crate::protocol::config::Config;
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::{Effect, HaltReason, Timer};
 use crate::protocol::membership::Membership;
+use crate::protocol::quorum;
 use crate::protocol::rules::Protocol;
 use crate::protocol::switch::Switch;
 use zablab_store::base::{Duration, Instant, Ordered, ServerId, SessionId};
@@ -257,10 +258,7 @@ impl Peer {
 
     /// True if a write can be committed once these servers have acknowledged it.
     fn may_carry_out(&self, proposal: &Outstanding, have: &[ServerId]) -> bool {
-        let is_enough = |list| match self.config.protocol {
-            Protocol::Zab => self.counts_as_quorum(list, have),
-            believed => believed.is_enough(list, have),
-        };
+        let is_enough = |list| quorum::may_commit(&self.config, list, have);
         match &proposal.joint {
             Some(joint) => joint.lists().all(is_enough),
             None => is_enough(self.ensemble()),
@@ -363,8 +361,11 @@ impl Peer {
             .outstanding
             .first()
             .and_then(|(_, it)| it.joint.clone());
-        let can_commit =
-            |joint: Membership| joint.lists().all(|it| self.is_quorum_of(it, &present));
+        let can_commit = |joint: Membership| {
+            joint
+                .lists()
+                .all(|it| quorum::may_lead(&self.config, it, &present))
+        };
         if !self.is_quorum(&present) || !joint.is_none_or(can_commit) {
             // If this leader has named a successor, its followers left because of the reconfiguration and did not fail.
             let why = self

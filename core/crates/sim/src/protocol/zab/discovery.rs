@@ -16,9 +16,10 @@ use super::state::Phase;
 use super::synchronization::LearnerState;
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::{Effect, Timer};
+use crate::protocol::quorum;
 use crate::protocol::switch::Switch;
 use zablab_store::base::ServerId;
-use zablab_store::model::{Ensemble, Epoch, Zxid};
+use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::epochs::EpochFile;
 
 impl Peer {
@@ -188,7 +189,7 @@ impl Peer {
     }
 
     fn is_discovery_quorum(&self, set: &[ServerId]) -> bool {
-        let agrees = |list| self.counts_as_quorum(list, set);
+        let agrees = |list| quorum::has_answered(&self.config, list, set);
         match self.config.profile.discovers_with_pending_list() {
             true => self.membership.lists().all(agrees),
             false => agrees(self.ensemble()),
@@ -273,14 +274,5 @@ impl Peer {
         learning.phase = Phase::Synchronization;
         cx.out
             .send(learning.leader, Packet::AckEpoch { current, last_zxid });
-    }
-
-    /// True if the leader treats the servers in `set` as a quorum of `list`. If `Switch::ObserversDoNotCount` is off, this
-    /// deliberately reproduces a bug: observers count like voters.
-    pub(super) fn counts_as_quorum(&self, list: &Ensemble, set: &[ServerId]) -> bool {
-        if self.config.switches.on(Switch::ObserversDoNotCount) {
-            return self.is_quorum_of(list, set);
-        }
-        set.len() > list.voters.len() / 2
     }
 }

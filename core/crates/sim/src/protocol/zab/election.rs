@@ -25,9 +25,10 @@ use super::peer::{Cx, Peer};
 use super::state::Role;
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::{Effect, Timer};
+use crate::protocol::quorum;
 use crate::protocol::switch::{Switch, Switches};
 use zablab_store::base::{Duration, ServerId};
-use zablab_store::model::{Ensemble, Epoch, Zxid};
+use zablab_store::model::{Epoch, Zxid};
 
 /// How long a server waits for a better vote after a quorum has agreed. ZooKeeper: `finalizeWait`.
 const FINALIZE_WAIT: Duration = Duration::from_ms(200);
@@ -514,7 +515,7 @@ impl Peer {
             votes.get(&leader).is_some_and(|h| h.state == Role::Leading)
         };
         if leader != self.id && self.config.profile.joins_despite_pending_list() {
-            return confirmed && self.is_quorum_of(self.ensemble(), &same);
+            return confirmed && quorum::may_lead(&self.config, self.ensemble(), &same);
         }
         confirmed && self.is_quorum(&same)
     }
@@ -534,15 +535,6 @@ impl Peer {
     pub(super) fn is_quorum(&self, set: &[ServerId]) -> bool {
         self.membership
             .lists()
-            .all(|list| self.is_quorum_of(list, set))
-    }
-
-    /// True if `set` is a quorum of `list`. If `Switch::StrictQuorum` is off, exactly half of the voters is wrongly accepted too.
-    pub(super) fn is_quorum_of(&self, list: &Ensemble, set: &[ServerId]) -> bool {
-        if self.config.switches.on(Switch::StrictQuorum) {
-            return list.is_quorum(set.iter().copied());
-        }
-        let voters = &list.voters;
-        set.iter().filter(|id| voters.contains(id)).count() * 2 >= voters.len()
+            .all(|list| quorum::may_lead(&self.config, list, set))
     }
 }

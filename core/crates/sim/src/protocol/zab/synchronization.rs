@@ -15,6 +15,7 @@ use super::state::Phase;
 use super::sync_plan::{self, NoDiskLog, SyncMode};
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::{Effect, Timer};
+use crate::protocol::quorum;
 use crate::protocol::switch::{Switch, Switches};
 use zablab_store::base::{Duration, Instant, Queue, ServerId};
 use zablab_store::model::{Record, Zxid};
@@ -202,7 +203,7 @@ impl Peer {
             return;
         };
         let acks: Vec<ServerId> = leading.newleader_acks.iter().copied().collect();
-        let agrees = |list| self.counts_as_quorum(list, &acks);
+        let agrees = |list| quorum::has_answered(&self.config, list, &acks);
         if leading.phase != Phase::Synchronization || !self.membership.lists().all(agrees) {
             return;
         }

@@ -1,4 +1,6 @@
-//! Computes quorum sizes for display. A quorum is a majority, unless the run turns off `strict-quorum` or uses a protocol other
+//! Computes quorum sizes for display; only `Service` judges whether a set of servers is enough.
+//!
+//! A quorum is a majority, unless the run turns off `strict-quorum` or uses a protocol other
 //! than ZAB.
 //!
 //! This is the number that the servers actually wait for, even if it is too low to be safe. The invariant checks and the Writes
@@ -9,11 +11,11 @@
 use std::collections::BTreeSet;
 
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::state::{Phase, Role};
+use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::{Membership, Protocol, Switch};
 use zablab_sim::world::{End, Host, World};
 use zablab_store::base::{Gather, ServerId};
-use zablab_store::model::Ensemble;
+use zablab_store::model::{Ensemble, Quorum};
 
 /// The member lists (active and pending) that a server uses for its quorums. They are read from its files, so the server may be
 /// down.
@@ -61,13 +63,6 @@ pub(crate) fn count_in<'a>(
     servers.into_iter().filter(|id| list.is_voter(**id)).count()
 }
 
-/// Whether a quorum of each of the leader's member lists still follows it.
-pub(crate) fn is_followed(world: &World, leader: ServerId) -> bool {
-    let followers = followers(world, leader);
-    let mut lists = distinct(lists_of(world, leader));
-    lists.all(|list| count_in(list, &followers) >= votes_needed_in(world, list))
-}
-
 /// The voters of the leader's member lists that follow it and that it can reach. This includes the leader itself if it is a
 /// voter.
 pub(crate) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
@@ -101,15 +96,10 @@ pub(crate) fn is_counted(world: &World, server: ServerId) -> bool {
     lists_of(world, leader.unwrap_or(server)).counts(server)
 }
 
-/// Detects a split brain: two established leaders with different member lists, each followed by a quorum of its own list.
-pub(crate) fn two_ensembles(world: &World) -> Option<[ServerId; 2]> {
-    let leads = |host: &&Host| {
-        let status = host.process.as_ref().map(Peer::status);
-        status.is_some_and(|it| (it.role, it.phase) == (Role::Leading, Phase::Broadcast))
-    };
-    let leaders = world.hosts().iter().filter(leads);
-    let mut leaders = leaders.filter(|host| is_followed(world, host.id));
-    let first = leaders.next()?;
-    let second = leaders.find(|host| host.ensemble() != first.ensemble())?;
-    Some([first.id, second.id])
+/// Whether it matters which servers acknowledge a write, so that no number says what is enough.
+pub(crate) fn goes_by_weight(world: &World) -> bool {
+    let config = world.config();
+    world.ensemble().quorum != Quorum::Majority
+        && config.protocol == Protocol::Zab
+        && config.switches.on(Switch::StrictQuorum)
 }

@@ -15,9 +15,9 @@ use super::id::WriteId;
 use super::notes::{Leader, key};
 use super::place::Place;
 use crate::facts::members::machines;
-use crate::facts::members::quorum;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::servers::stamp::Stamp;
+use crate::facts::service;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::{Membership, Protocol};
@@ -419,7 +419,7 @@ impl<'a> Writes<'a> {
             status.is_some_and(|it| {
                 (it.role, it.phase, it.current) == (Role::Leading, Phase::Broadcast, zxid.epoch())
                     && it.applied >= zxid
-                    && quorum::is_followed(self.world, host.id)
+                    && service::stays_leader(self.world, host.id)
             })
         })
     }

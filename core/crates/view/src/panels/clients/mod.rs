@@ -15,8 +15,8 @@ pub mod followed;
 
 use serde::Serialize;
 
-use crate::facts::members::quorum;
 use crate::facts::servers::log_index::LogIndex;
+use crate::facts::service;
 use crate::facts::writes::{Gone, Told, WriteId, Writes};
 use crate::words::caption;
 use crate::words::value;
@@ -275,7 +275,7 @@ fn happened(step: Option<&Step>, what: impl Fn(&Outcome) -> bool) -> bool {
 /// connected to. Otherwise `None`.
 fn own_leader<'a>(world: &'a World, client: &world::Client) -> Option<&'a Leading> {
     let peer = |id: ServerId| world.host(id).process.as_ref();
-    let leaders = quorum::two_ensembles(world)?;
+    let leaders = service::two_ensembles(world)?;
     let leader = peer(client.server?)?.status().leader;
     match peer(leader.filter(|it| leaders.contains(it))?)?.part() {
         RoleState::Leading(leading) => Some(leading),

@@ -12,6 +12,7 @@ use crate::facts::members::machines;
 use crate::facts::members::quorum;
 use crate::facts::servers::cover;
 use crate::facts::servers::log_index::LogIndex;
+use crate::facts::service;
 use crate::facts::writes::{Fate, Gone, Told, WriteState, Writes};
 use crate::panels::clients;
 use crate::panels::clients::followed::{Followed, ReadView};
@@ -266,7 +267,7 @@ fn columns(
         .collect();
     leaders.order();
     leaders.dedup();
-    if quorum::two_ensembles(world).is_some() {
+    if service::two_ensembles(world).is_some() {
         // In a split brain, two leaders can have the same epoch. No leader is shown for such an epoch.
         let all = leaders.clone();
         leaders.retain(|(epoch, _)| all.iter().filter(|it| it.0 == *epoch).count() == 1);

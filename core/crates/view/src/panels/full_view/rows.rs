@@ -6,6 +6,7 @@ use crate::facts::members::quorum;
 use crate::facts::servers::cover;
 use crate::facts::servers::log_index::{LogIndex, Tail};
 use crate::facts::servers::server_row::{Cell, DiskRow, Power, ServerRow, SnapshotView, VoteView};
+use crate::facts::service;
 use crate::facts::writes::{WriteState, Writes};
 use crate::words::describe::findings;
 use zablab_sim::protocol::machine::HaltReason;
@@ -99,7 +100,7 @@ impl<'a> RowSource<'a> {
             .filter(|s| !alone && s.role == Role::Leading && s.phase == Phase::Broadcast)
             .map(|_| quorum::followers(world, host.id));
         let differs = host.ensemble().voters != world.ensemble().voters
-            || quorum::two_ensembles(world).is_some();
+            || service::two_ensembles(world).is_some();
         ServerRow {
             id: host.id,
             observer: host.ensemble().observers.contains(&host.id),
@@ -111,7 +112,7 @@ impl<'a> RowSource<'a> {
             role: status.map(|s| s.role),
             phase: status.map(|s| s.phase),
             leader: status.and_then(|s| s.leader),
-            claims: in_step.is_some() && !quorum::is_followed(world, host.id),
+            claims: in_step.is_some() && !service::stays_leader(world, host.id),
             alone,
             accepted: accepted.0,
             current: current.0,

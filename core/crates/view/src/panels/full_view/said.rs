@@ -1,7 +1,7 @@
 //! The caption for one instant of the full view: the state of the ensemble, and what just happened.
 
 use super::frame::CaptionView;
-use crate::facts::members::quorum;
+use crate::facts::service;
 use crate::words::caption::{self, Caption};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::{Phase, Role};
@@ -36,7 +36,7 @@ fn heading(world: &World) -> Text {
             "没有 Leader，各服务器独自工作"
         );
     }
-    if let Some([a, b]) = quorum::two_ensembles(world) {
+    if let Some([a, b]) = service::two_ensembles(world) {
         return text!("Two ensembles, led by {a} and {b}", "两个集群，Leader 分别是 {a} 和 {b}"; a, b);
     }
     let running = world.hosts().iter();
@@ -45,7 +45,7 @@ fn heading(world: &World) -> Text {
         .filter(|(s, _)| s.role == Role::Leading)
         .max_by_key(|(s, _)| (s.phase, s.accepted));
     match leader {
-        Some((s, id)) if s.phase == Phase::Broadcast && !quorum::is_followed(world, id) => text!(
+        Some((s, id)) if s.phase == Phase::Broadcast && !service::stays_leader(world, id) => text!(
             "Epoch e{current}, {id} claims to lead", "epoch e{current}，{id} 自认 Leader"; current = s.current, id
         ),
         Some((s, id)) if s.phase == Phase::Broadcast => text!(

@@ -8,7 +8,7 @@ use litemap::LiteMap;
 
 use super::{DiagramRole, Era};
 use crate::facts::members::machines;
-use crate::facts::members::quorum;
+use crate::facts::service;
 use crate::panels::full_view::frame::{Phase, Role};
 use zablab_sim::history::{StepIndex, classify};
 use zablab_sim::world::{Host, Message, World};
@@ -97,7 +97,7 @@ fn standing(host: &Host, world: &World) -> DiagramRole {
                     && other.current > status.current
             });
             let has_own_ensemble =
-                || quorum::two_ensembles(world).is_some_and(|it| it.contains(&host.id));
+                || service::two_ensembles(world).is_some_and(|it| it.contains(&host.id));
             if overtaken && !has_own_ensemble() {
                 DiagramRole::Claims
             } else {
@@ -111,7 +111,7 @@ fn standing(host: &Host, world: &World) -> DiagramRole {
 /// in the most advanced phase, then the one with the newest epoch.
 pub(super) fn era(world: &World) -> Era {
     // A frozen leader still counts while the others follow it.
-    let leads = |id| quorum::is_followed(world, id);
+    let leads = |id| service::stays_leader(world, id);
     let has_leader = world.config().protocol.has_leader();
     let running = world.hosts().iter().filter(|_| has_leader);
     let running = running.filter(|host| !host.paused || leads(host.id));

@@ -22,6 +22,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 
 use crate::facts::decisions;
 use crate::facts::members::{machines, quorum};
+use crate::facts::service;
 use crate::facts::writes::WriteId;
 use crate::words::caption::{self, Caption, SubjectNames};
 use crate::words::describe::message::message as message_name;
@@ -441,15 +442,19 @@ impl<'a> ActionOutcome<'a> {
     }
 
     fn last_majority(&self) -> Option<Phrase> {
-        let spare = |world: &World| match Service::of(world) {
-            Service::Led(leader) => {
-                let voters = quorum::count_in(world.ensemble(), &quorum::followers(world, leader));
-                voters.checked_sub(quorum::disks_needed(world))
-            }
-            _ => None,
+        let can_spare_one = |world: &World| {
+            let Service::Led(leader) = Service::of(world) else {
+                return None;
+            };
+            let all = quorum::followers(world, leader);
+            let without = |one| Vec::from_iter(all.iter().copied().filter(|it| *it != one));
+            Some(
+                all.iter()
+                    .any(|one| service::commits_with(world, leader, &without(*one))),
+            )
         };
         let is_fault = self.command.class() == CommandClass::Fault;
-        (is_fault && spare(&self.before)? > 0 && spare(self.now)? == 0).then(|| {
+        (is_fault && can_spare_one(&self.before)? && !can_spare_one(self.now)?).then(|| {
             phrase!(
                 "Each remaining voter is now needed for a write.",
                 "现在写入离不开剩下的任何一台投票服务器。"

@@ -3,7 +3,9 @@
 use super::log::{LiveEvent, LiveLog, steady_writer};
 use super::strip::length_of;
 use crate::Text;
-use crate::facts::members::machines;
+use crate::facts::members::{machines, quorum};
+use crate::facts::service::{self, Service};
+use zablab_sim::protocol::Protocol;
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::world::command::CommandClass;
@@ -79,18 +81,9 @@ fn recent_loss(log: &LiveLog, steps: u64) -> Option<Text> {
     )
 }
 
-/// The servers that run and can exchange messages with `from`, including itself.
-fn reached(world: &World, from: ServerId) -> impl Iterator<Item = &Host> {
-    let runs = |it: &Host| it.is_up() && !it.paused;
-    let hosts = world.hosts().iter();
-    hosts.filter(move |it| {
-        runs(world.host(from)) && runs(it) && !world.is_cut(End::Server(from), End::Server(it.id))
-    })
-}
-
 /// The servers that serve under `leader` and still reach it.
 fn working_with(world: &World, leader: ServerId) -> impl Iterator<Item = ServerId> {
-    reached(world, leader).filter_map(move |host| {
+    service::reached(world, leader).filter_map(move |host| {
         let status = host.process.as_ref()?.status();
         (status.phase == Phase::Broadcast && status.leader == Some(leader)).then_some(host.id)
     })
@@ -98,25 +91,26 @@ fn working_with(world: &World, leader: ServerId) -> impl Iterator<Item = ServerI
 
 /// The leader that can commit, and the number of servers that work with it.
 fn leader(world: &World) -> Option<(ServerId, usize)> {
-    let mut hosts = world.hosts().iter();
-    let id = hosts
-        .find(|it| it.ensemble().is_quorum(working_with(world, it.id)))?
-        .id;
-    Some((id, working_with(world, id).count()))
+    let (Service::Led(id) | Service::SplitBrain(id, _)) = Service::of(world) else {
+        return None;
+    };
+    let serving = Vec::from_iter(working_with(world, id));
+    // A new leader can commit a moment before its followers serve clients.
+    Some(match service::commits_with(world, id, &serving) {
+        true => (id, serving.len()),
+        false => (id, quorum::followers(world, id).len()),
+    })
 }
 
 fn without_leader(world: &World) -> Text {
-    let can_lead = |host: &&Host| {
-        host.ensemble()
-            .is_quorum(reached(world, host.id).map(|it| it.id))
-    };
-    let mut candidates = world
-        .hosts()
-        .iter()
-        .filter(can_lead)
-        .filter_map(|it| Some(it.process.as_ref()?.status()))
-        .peekable();
-    if candidates.peek().is_none() {
+    let can_lead = |it: &&Host| service::runs(it) && Service::is_within_reach(world, it.id);
+    let candidates = world.hosts().iter().filter(can_lead);
+    let mut candidates = candidates.filter_map(|it| Some(it.process.as_ref()?.status()));
+    if let service @ (Service::TooFew(_) | Service::Partitioned(_)) = Service::of(world) {
+        // A majority may well be running if the run needs something else.
+        if quorum::goes_by_weight(world) || world.config().protocol != Protocol::Zab {
+            return service.sentence(world).text();
+        }
         text!(
             "No majority of the servers runs and is connected, so nothing can be committed.",
             "正在运行且彼此连通的服务器没有过半，无法提交任何写入。"

@@ -145,6 +145,13 @@ pub(super) fn sentence(caption: &Caption) -> Phrase {
         ),
         Caption::Quorum {
             zxid, acks, voters, ..
+        } if acks * 2 < *voters => phrase!(
+            "ACKs for {zxid} are in from {acks} of {voters} voters: a quorum by groups and weights.",
+            "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，按分组和权重计算已够法定人数。";
+            acks, voters, zxid = z(*zxid)
+        ),
+        Caption::Quorum {
+            zxid, acks, voters, ..
         } => phrase!(
             "ACKs for {zxid} are in from {acks} of {voters} voters: a majority.",
             "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，过半。";

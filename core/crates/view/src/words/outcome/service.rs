@@ -13,6 +13,12 @@ impl Service {
         let serves = |it: &&Host| runs(it) && it.process.as_ref().is_some_and(|it| it.serves());
         let (count, all) = (machines.clone().filter(serves).count(), machines.count());
         let needed = match quorum::disks_needed(world) {
+            _ if quorum::goes_by_weight(world) => {
+                phrase!(
+                    "by groups and weights, that is no quorum",
+                    "按分组和权重计算，不够法定人数"
+                )
+            }
             n if n == list.majority_size() => phrase!("a majority is {n}", "过半需要 {n} 台"; n),
             n => phrase!("a write needs {n}", "写入需要 {n} 台"; n),
         };
