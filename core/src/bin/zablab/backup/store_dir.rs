@@ -22,7 +22,7 @@ use std::thread::JoinHandle;
 use zablab_core::storage::FileName;
 use zablab_core::storage::backup::{Digester, FilePart, Manifest, SourceFault, Store, Sum};
 
-use super::failures::failed;
+use super::failures::{failed, not_written};
 use super::manifest_file::{self, MANIFEST};
 use super::places::create_file;
 use super::source_dir::listed;
@@ -257,7 +257,7 @@ fn write_all(
                         since: 0,
                     })
                 }
-                Err(e) => return Err(stuck(&path, &e)),
+                Err(e) => return Err(not_written(&path, &e)),
             },
             WriterCommand::Write(bytes) => {
                 if let Some(open) = &mut open {
@@ -288,7 +288,7 @@ fn write_all(
 impl FileInProgress {
     fn write(&mut self, bytes: &[u8], force: &SyncSender<Force>) -> Result<(), SourceFault> {
         let written = self.file.write_all(bytes);
-        written.map_err(|e| stuck(&self.path, &e))?;
+        written.map_err(|e| not_written(&self.path, &e))?;
         self.since += bytes.len() as u64;
         if self.since >= FORCED_EVERY
             && let Ok(same) = self.file.try_clone()
@@ -304,7 +304,7 @@ impl FileInProgress {
 fn force_all(files: &Receiver<Force>, dir: &Path) -> Result<(), SourceFault> {
     while let Ok(next) = files.recv() {
         match next {
-            Force::File(path, file) => fsync(&file).map_err(|e| stuck(&path, &e))?,
+            Force::File(path, file) => fsync(&file).map_err(|e| not_written(&path, &e))?,
             Force::Note(manifest) => {
                 sync_dir(dir)?;
                 manifest_file::write(dir, &manifest)?;
@@ -316,13 +316,6 @@ fn force_all(files: &Receiver<Force>, dir: &Path) -> Result<(), SourceFault> {
         }
     }
     Ok(())
-}
-
-fn stuck(path: &Path, error: &std::io::Error) -> SourceFault {
-    match error.kind() {
-        ErrorKind::StorageFull => SourceFault::Full,
-        _ => failed(path, error),
-    }
 }
 
 /// Syncs a directory, which makes its entries durable. Only Unix supports that, so errors are ignored elsewhere.
