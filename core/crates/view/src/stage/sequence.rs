@@ -17,7 +17,7 @@ use super::story::{Layouts, Overlay, Presentation, StageLayout, Story};
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Notes, Writes};
 use crate::telling::live::{LiveEvent, LiveLog};
-use crate::telling::moves::{self, Move, MoveKind, MovePosition, MoveRules};
+use crate::telling::moves::{self, Move, MoveKind, MovePosition, MoveRules, MoveTopic, ToldMoves};
 use crate::words::caption;
 use crate::words::rules::Lit;
 use zablab_sim::history::Timeline;
@@ -28,9 +28,7 @@ use zablab_store::phrase::Phrase;
 #[derive(Clone, Debug)]
 pub struct Stage {
     span: Range<u64>,
-    moves: Vec<Move>,
-    phrases: Vec<Phrase>,
-    rules: Vec<MoveRules>,
+    told: ToldMoves,
     scenes: Vec<Arc<Scene>>,
     outline: Arc<Outline>,
 }
@@ -57,34 +55,27 @@ impl Stage {
         stops: &[u64],
         (story, layouts): (Story, &Layouts),
     ) -> Self {
-        let (mut moves, mut phrases, mut rules) = (Vec::new(), Vec::new(), Vec::new());
+        let mut told = ToldMoves::default();
         let unplanned = layouts.unplanned_from.map(|from| moves::Unplanned {
             from,
             shows_routine: layouts.is_detailed,
         });
         for (part, layout) in layouts.parts(&span) {
-            let (more, said) = match layout {
+            told.append(match layout {
                 StageLayout::Servers => {
-                    let (more, said, fired) =
-                        moves::with_phrases(timeline, part, stops, &story.focus, unplanned);
-                    rules.extend(fired);
-                    (more, said)
+                    moves::with_phrases(timeline, part, stops, &story.focus, unplanned)
                 }
                 StageLayout::Clients => {
                     moves::client_side::moves(timeline, part, stops, layouts.is_detailed)
                 }
-            };
-            moves.extend(more);
-            phrases.extend(said);
-            // The client's view shows no step of the protocol, so its moves light nothing.
-            rules.resize(moves.len(), MoveRules::default());
+            });
         }
         let mut replay = StageReplay::new(timeline, notes, &story);
-        let found = replay.run(&span, stops, &moves);
+        let found = replay.run(&span, stops, &told.moves);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
         let mut scenes = compose::scenes(
             (found, replay.traffic),
-            (span.start, &moves),
+            (span.start, &told.moves),
             &story,
             &writes,
         );
@@ -97,14 +88,12 @@ impl Stage {
             }
         }
         let outline = Outline::of(&scenes, story, timeline, &span);
-        for (it, phrase) in moves.iter_mut().zip(&phrases) {
+        for (it, phrase) in told.moves.iter_mut().zip(&told.phrases) {
             it.line = phrase.worded(&outline.wording());
         }
         Self {
             span,
-            moves,
-            phrases,
-            rules,
+            told,
             scenes,
             outline: Arc::new(outline),
         }
@@ -175,9 +164,12 @@ impl Stage {
         }
         Some(Self {
             span,
-            moves,
-            phrases: vec![Phrase::default()],
-            rules: vec![MoveRules::default()],
+            told: ToldMoves {
+                moves,
+                phrases: vec![Phrase::default()],
+                rules: vec![MoveRules::default()],
+                topics: vec![MoveTopic::default()],
+            },
             scenes,
             outline: Arc::new(outline),
         })
@@ -195,18 +187,18 @@ impl Stage {
     }
 
     pub fn moves(&self) -> &[Move] {
-        &self.moves
+        &self.told.moves
     }
 
     /// The sentence of each move before it is formatted, by which moves can be compared.
     pub fn phrases(&self) -> &[Phrase] {
-        &self.phrases
+        &self.told.phrases
     }
 
     /// The rules of ZAB that move number `moves`, counted from 1, carries out.
     #[doc(hidden)]
     pub fn lit(&self, moves: usize) -> Lit {
-        let rules = moves.checked_sub(1).map(|at| &self.rules[at]);
+        let rules = moves.checked_sub(1).map(|at| &self.told.rules[at]);
         rules.map_or_else(Lit::default, |it| it.worded(&self.outline.wording()))
     }
 
@@ -232,16 +224,20 @@ impl Stage {
 
     /// The position in the run after this number of moves.
     pub fn position(&self, moves: usize) -> MovePosition {
-        let last = moves.checked_sub(1).map(|at| self.moves[at].position);
+        let last = moves.checked_sub(1).map(|at| self.told.moves[at].position);
         last.unwrap_or(MovePosition::after(self.span.start))
     }
 
     /// The animation of move number `moves`, counted from 1. A move is a group of similar steps. For 0, the result is the initial
     /// state without motion.
     pub fn shot(&self, moves: usize, overlay: Overlay) -> Shot {
-        let line = moves.checked_sub(1).map(|at| self.moves[at].line.clone());
+        let line = moves
+            .checked_sub(1)
+            .map(|at| self.told.moves[at].line.clone());
+        let topic = moves.checked_sub(1).map(|at| self.told.topics[at].clone());
         Shot {
             line: line.unwrap_or_default(),
+            topic: topic.unwrap_or_default(),
             before: Arc::clone(&self.scenes[moves.saturating_sub(1)]),
             after: Arc::clone(&self.scenes[moves]),
             outline: Arc::clone(&self.outline),

@@ -13,6 +13,7 @@ use super::layout::plan::StagePlan;
 use super::story::{Overlay, Presentation, StageLayout};
 use super::table::{self, Table};
 use super::timing::Timing;
+use crate::telling::moves::MoveTopic;
 use crate::{Lang, Text};
 
 /// One move with the states before and after it, ready to be laid out.
@@ -20,6 +21,7 @@ use crate::{Lang, Text};
 pub struct Shot {
     /// The sentence that says what happens in the move, and why. It is empty for the first scene.
     pub line: Text,
+    pub(crate) topic: MoveTopic,
     pub(crate) before: Arc<Scene>,
     pub(crate) after: Arc<Scene>,
     pub(crate) outline: Arc<Outline>,
@@ -124,6 +126,12 @@ impl Shot {
         };
         shot.overlay.asks = true;
         shot
+    }
+
+    /// What the move is about.
+    #[doc(hidden)]
+    pub const fn topic(&self) -> &MoveTopic {
+        &self.topic
     }
 
     /// How the line writes zxids.

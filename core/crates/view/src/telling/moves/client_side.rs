@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use super::classifying::{decided, expired, interruption, interrupts};
 use super::folding::WAY_MAX;
-use super::{Move, MoveKind, MovePosition, line};
+use super::{Move, MoveKind, MovePosition, MoveRules, MoveTopic, ToldMoves, line};
 use crate::facts::committed::Committed;
 use crate::words::caption::{self, Caption, SubjectNames};
 use crate::words::text::znode::owner_of;
@@ -23,7 +23,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 const TOGETHER_MS: u64 = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum EventKind {
+pub(super) enum EventKind {
     Connected,
     Request,
     Commit,
@@ -47,6 +47,7 @@ struct Event {
     clients: Vec<End>,
     commits: usize,
     phrase: Phrase,
+    topic: MoveTopic,
 }
 
 /// The moves of the steps in `span`, with their sentences. With `is_detailed`, a request, its commit and its reply are three
@@ -56,7 +57,7 @@ pub(crate) fn moves(
     span: Range<u64>,
     stops: &[u64],
     is_detailed: bool,
-) -> (Vec<Move>, Vec<Phrase>) {
+) -> ToldMoves {
     let (events, steps) = events(timeline, &span);
     let (mut events, mut steps) = (events.into_iter().peekable(), steps.into_iter().peekable());
     let time_after = |steps: u64| {
@@ -64,7 +65,7 @@ pub(crate) fn moves(
             .index(steps.saturating_sub(1))
             .map_or(Instant::ZERO, |it| it.at)
     };
-    let (mut moves, mut start) = ((Vec::new(), Vec::new()), span.start);
+    let (mut moves, mut start) = (ToldMoves::default(), span.start);
     for stop in stops
         .iter()
         .copied()
@@ -80,7 +81,7 @@ pub(crate) fn moves(
             way.push(Event::quiet(time_after(start), time_after(stop)));
         }
         let count = way.len();
-        moves.extend(way.into_iter().enumerate().map(|(nth, it)| {
+        for (nth, it) in way.into_iter().enumerate() {
             let end = it
                 .told
                 .last()
@@ -98,8 +99,9 @@ pub(crate) fn moves(
                 },
                 line: it.phrase.text(),
             };
-            (done, it.phrase)
-        }));
+            // The client's view shows no step of the protocol, so its moves light nothing.
+            moves.push(done, it.phrase, MoveRules::default(), it.topic);
+        }
         start = stop;
     }
     moves
@@ -166,8 +168,10 @@ fn events(timeline: &Timeline, span: &Range<u64>) -> (Vec<Event>, Vec<StepId>) {
                 _ => {}
             }
         }
-        let event = described(&step, &said, written.last().map(|it| &***it), world);
+        let record = written.last().map(|it| &***it);
+        let event = described(&step, &said, record, world);
         events.extend(event.map(|(kind, client, phrase)| Event {
+            topic: MoveTopic::for_clients(&kind, &step, &said, record, world),
             kind,
             at: step.at,
             told: vec![step.id],
@@ -322,6 +326,7 @@ impl Event {
             told: Vec::new(),
             clients: Vec::new(),
             commits: 0,
+            topic: MoveTopic::default(),
             phrase,
         }
     }
@@ -351,6 +356,7 @@ impl Event {
             }
             _ => next.phrase,
         };
+        self.topic.absorb(next.topic);
         self.kind = next.kind;
     }
 }

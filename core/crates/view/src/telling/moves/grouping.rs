@@ -10,12 +10,12 @@ use litemap::LiteMap;
 use super::classifying::{self, StepDisplay, Subjects};
 use super::facts::MoveFacts;
 use super::folding::{self, Focus, WAY_MAX};
-use super::lighting::{Lighting, MoveRules};
+use super::lighting::Lighting;
 use super::recovery::{self, RecoveryMove};
 use super::restore::{BackupReplay, vault_events};
 use super::subject::{FoldableActivity, MoveSubject};
 use super::unplanned::{Unplanned, changes_tally};
-use super::{Move, MoveKind, MovePosition, line, together};
+use super::{Move, MoveKind, MovePosition, MoveTopic, ToldMoves, line, together};
 use crate::facts::breaks::FaultyMessage;
 use crate::facts::committed::serving;
 use crate::facts::lists::ListsInStep;
@@ -501,11 +501,7 @@ impl<'a> Grouping<'a> {
 
     /// Returns the moves up to the last stop. Consecutive moves that differ only in their write are
     /// merged.
-    pub(super) fn finish(
-        mut self,
-        lighting: &Lighting,
-        world: &World,
-    ) -> (Vec<Move>, Vec<Phrase>, Vec<MoveRules>) {
+    pub(super) fn finish(mut self, lighting: &Lighting, world: &World) -> ToldMoves {
         let (mut drafts, mut way) = (Vec::<OpenMove>::new(), Vec::<OpenMove>::new());
         let mut all = self.drafts.into_iter().peekable();
         while let Some(draft) = all.next() {
@@ -585,7 +581,8 @@ impl<'a> Grouping<'a> {
             }
         }
         let positions = positions(&drafts);
-        let done = |(mut draft, position): (OpenMove, MovePosition)| {
+        let mut told = ToldMoves::default();
+        for (mut draft, position) in drafts.into_iter().zip(positions) {
             draft.steps.order();
             draft.told.order();
             let phrase = line::of(&draft.subject, &draft.facts, world);
@@ -598,9 +595,10 @@ impl<'a> Grouping<'a> {
                 kind: draft.kind,
             };
             let rules = lighting.of(&draft.subject, &done);
-            (done, phrase, rules)
-        };
-        drafts.into_iter().zip(positions).map(done).collect()
+            let topic = MoveTopic::of(&draft.subject, &draft.facts, draft.kind, world);
+            told.push(done, phrase, rules, topic);
+        }
+        told
     }
 
     fn open(&mut self, subject: MoveSubject, kind: MoveKind, at: Instant) -> usize {

@@ -4,13 +4,14 @@
 //! the arrivals of one broadcast, the answers to it, the fsyncs of the same records, one comparison of votes, or one fault. Each
 //! move has one sentence that says what happens and why.
 //!
-//! Moves are built by five modules, in this order:
+//! Moves are built by six modules, in this order:
 //!
 //! - `classifying` gives each step its kind of event. Steps of the same kind can share a move.
 //! - `grouping` assigns each step to a move, so that no step is shown before its causes.
 //! - `folding` merges the moves that the [`Focus`] does not show in detail.
 //! - `line` writes the sentence for each move.
 //! - `lighting` chooses the rule of ZAB that each move lights.
+//! - `topic` says what each move is about, for code that chooses between moves.
 //!
 //! Similar steps are grouped even if unrelated steps happened between them. So the moves are a reordering of the run in which
 //! each server and client keeps the order of its own steps, and no message arrives before it is sent. A step that only sends
@@ -34,6 +35,7 @@ pub(crate) mod recovery;
 pub(crate) mod restore;
 mod subject;
 mod together;
+mod topic;
 mod unplanned;
 
 use std::ops::Range;
@@ -46,6 +48,8 @@ pub(crate) use grouping::acts;
 pub(crate) use lighting::MoveRules;
 pub use recovery::RecoveryPart;
 pub use restore::RestorePart;
+#[doc(hidden)]
+pub use topic::{MoveEvent, MoveTopic};
 pub(crate) use unplanned::Unplanned;
 
 use crate::facts::breaks::BreakTracker;
@@ -126,12 +130,38 @@ impl MovePosition {
     }
 }
 
-/// Replays a whole run and returns its moves in full detail. No move spans a chapter boundary.
-pub fn of(timeline: &Timeline) -> Vec<Move> {
-    whole(timeline).0
+/// Moves with what belongs to each of them. The lists are parallel, because programs can construct
+/// a [`Move`], so it cannot gain a field.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ToldMoves {
+    pub(crate) moves: Vec<Move>,
+    pub(crate) phrases: Vec<Phrase>,
+    pub(crate) rules: Vec<MoveRules>,
+    pub(crate) topics: Vec<MoveTopic>,
 }
 
-fn whole(timeline: &Timeline) -> (Vec<Move>, Vec<Phrase>, Vec<MoveRules>) {
+impl ToldMoves {
+    fn push(&mut self, done: Move, phrase: Phrase, rules: MoveRules, topic: MoveTopic) {
+        self.moves.push(done);
+        self.phrases.push(phrase);
+        self.rules.push(rules);
+        self.topics.push(topic);
+    }
+
+    pub(crate) fn append(&mut self, later: Self) {
+        self.moves.extend(later.moves);
+        self.phrases.extend(later.phrases);
+        self.rules.extend(later.rules);
+        self.topics.extend(later.topics);
+    }
+}
+
+/// Replays a whole run and returns its moves in full detail. No move spans a chapter boundary.
+pub fn of(timeline: &Timeline) -> Vec<Move> {
+    whole(timeline).moves
+}
+
+fn whole(timeline: &Timeline) -> ToldMoves {
     let chapters = timeline.recording().beats.iter().map(|it| it.at_step);
     let stops: Vec<u64> = chapters.collect();
     with_phrases(
@@ -145,17 +175,17 @@ fn whole(timeline: &Timeline) -> (Vec<Move>, Vec<Phrase>, Vec<MoveRules>) {
 
 /// The moves of the steps in `span`. `stops` are ascending step counts at which a move must end.
 pub fn within(timeline: &Timeline, span: Range<u64>, stops: &[u64], focus: &Focus) -> Vec<Move> {
-    with_phrases(timeline, span, stops, focus, None).0
+    with_phrases(timeline, span, stops, focus, None).moves
 }
 
-/// Like [`within`], with the sentence and the rules of each move for another wording.
+/// Like [`within`], with the sentence, the rules and the topic of each move.
 pub(crate) fn with_phrases(
     timeline: &Timeline,
     span: Range<u64>,
     stops: &[u64],
     focus: &Focus,
     unplanned: Option<Unplanned>,
-) -> (Vec<Move>, Vec<Phrase>, Vec<MoveRules>) {
+) -> ToldMoves {
     let world = timeline.world();
     let mut grouping = Grouping::new(span.start, focus, unplanned);
     let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
@@ -192,7 +222,7 @@ pub(crate) fn with_phrases(
 
 /// Formats the moves one per line, with zxids in script notation and the chapters in between.
 pub fn transcript(timeline: &Timeline) -> String {
-    let (moves, phrases, _) = whole(timeline);
+    let ToldMoves { moves, phrases, .. } = whole(timeline);
     let lines = phrases.iter().map(|it| it.english(Notation::Script));
     listed(&moves, lines, &timeline.recording().beats)
 }
