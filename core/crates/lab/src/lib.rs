@@ -67,6 +67,8 @@ pub use base::anchor;
 pub use base::unit;
 pub use content::glossary;
 pub use content::lesson;
+#[doc(hidden)]
+pub use content::lesson::inferred::speaks_of_marks;
 pub use content::task;
 pub use features::action;
 pub use features::editor;

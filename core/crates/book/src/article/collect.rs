@@ -158,6 +158,8 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
             last_stage = Some(shown);
             (!is_known).then_some(Picture::Stage(moment))
         };
+        // A chapter without a text of its own borrows a move's sentence, which names nothing.
+        let own_text = Some(&part.moment.text).filter(|_| !prose.is_empty());
         let earlier_moves = moves.len().saturating_sub(MOVES_MAX);
         chapters.push(Chapter {
             id: details.id.clone(),
@@ -176,8 +178,8 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
             still,
             names: Names::of(&[
                 &part.name.en,
-                &part.moment.text.en,
-                &part.moment.text.zh,
+                own_text.map_or("", |it| &it.en),
+                own_text.map_or("", |it| &it.zh),
                 question.map_or("", |it| &it.stem.en),
                 &details.shown,
             ]),

@@ -1,6 +1,7 @@
 //! Finds the servers, znodes, writes and backups that a chapter names, in either language.
 
-use zablab_view::stage::SvgGroup;
+use zablab_lab::speaks_of_marks;
+use zablab_view::stage::{Animation, SvgGroup};
 
 pub(crate) struct Names(String);
 
@@ -20,7 +21,7 @@ impl Names {
     }
 
     /// A server stands out by its name square. All of its records would leave nothing to recede.
-    pub(super) fn cover(&self, group: &SvgGroup) -> bool {
+    pub(super) fn cover(&self, group: &SvgGroup, stage: &Animation) -> bool {
         let id = attribute(group, "data-id");
         let of_backup = group
             .key
@@ -28,16 +29,13 @@ impl Names {
             .and_then(|it| it.split('/').next());
         let is_named = match attribute(group, "data-kind") {
             "server" | "client" | "file" => self.has(id),
-            "snapshot" | "backup-snapshot" => self.0.contains("napshot") || self.0.contains("快照"),
-            "watch" => self.0.contains("atch") || self.0.contains("监听"),
             "entry" => self.has(id) || self.has(attribute(group, "data-zxids")),
-            _ => false,
+            kind => speaks_of_marks(&self.0, kind),
         };
         let path = group.key.split_once("znode").map(|(_, path)| path);
-        let mut labels = group.content.split(['>', '<', ' ', ':']);
         is_named
             || path.or(of_backup).is_some_and(|it| self.has(it))
-            || labels.any(|it| it.len() > 1 && it.starts_with('/') && self.has(it))
+            || stage.paths_on(group).any(|it| self.has(it))
     }
 }
 

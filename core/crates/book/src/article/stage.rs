@@ -117,8 +117,7 @@ impl Painter {
             return None;
         }
         // The chart takes the place of the network, and would hide that it is cut.
-        let is_needed = |group: &SvgGroup| has_class(group, &["cut-link", "partition", "site"]);
-        if stage.at(u32::MAX).groups.iter().any(is_needed) {
+        if stage.divides_network() {
             return None;
         }
         ChartParts::within(stage, &shots).filter(|chart| chart.height <= CHART_HEIGHT_MAX)
@@ -163,7 +162,9 @@ impl Painter {
         let (groups, area) = (stage.at(u32::MAX).groups, stage.area());
         let (width, mut height) = (area.width.round() as u32, area.height.round() as u32);
         let question = chapter.question.as_ref();
-        let ink = Ink {
+        let mut ink = Ink {
+            stage,
+            has_faded: false,
             previous: &self.previous[side],
             names: &chapter.names,
             question,
@@ -183,8 +184,8 @@ impl Painter {
             }
             None => ink.markup(&groups),
         };
+        self.has_faded |= ink.has_faded;
         self.previous[side] = groups;
-        self.has_faded |= inside.contains("ink-same");
         Node::Stage(Stage {
             width,
             height,
@@ -206,6 +207,8 @@ impl Painter {
 
 /// Decides how strongly each group of one picture is drawn.
 struct Ink<'a> {
+    stage: &'a Animation,
+    has_faded: bool,
     previous: &'a [SvgGroup],
     names: &'a Names,
     question: Option<&'a Question>,
@@ -213,7 +216,7 @@ struct Ink<'a> {
 }
 
 impl Ink<'_> {
-    fn markup(&self, groups: &[SvgGroup]) -> String {
+    fn markup(&mut self, groups: &[SvgGroup]) -> String {
         // If nothing stood out, the whole picture would only look pale.
         let has_news = groups.iter().any(|group| !self.previous.contains(group));
         let classed = groups
@@ -227,6 +230,7 @@ impl Ink<'_> {
         let all: Vec<_> = classed
             .chain(added.map(|group| ("ink-answered", group)))
             .collect();
+        self.has_faded |= all.iter().any(|(class, _)| *class == "ink-same");
         let mut svg = String::new();
         for alike in all.chunk_by(|one, next| one.0 == next.0) {
             svg.extend([r#"<g class=""#, alike[0].0, r#"">"#]);
@@ -246,10 +250,13 @@ impl Ink<'_> {
                 return "ink-joined";
             }
         }
-        let is_evidence =
-            self.question.is_some() && has_class(group, &["record", "znode", "snapshot", "card"]);
+        let is_evidence = self.question.is_some() && self.stage.shows_data(group);
         let stays = is_evidence || matches!(kind, "pointed" | "message");
-        if has_news && !stays && self.previous.contains(group) && !self.names.cover(group) {
+        if has_news
+            && !stays
+            && self.previous.contains(group)
+            && !self.names.cover(group, self.stage)
+        {
             "ink-same"
         } else {
             "ink-new"
@@ -259,11 +266,6 @@ impl Ink<'_> {
 
 fn has_key(groups: &[SvgGroup], wanted: &SvgGroup) -> bool {
     groups.iter().any(|group| group.key == wanted.key)
-}
-
-fn has_class(group: &SvgGroup, classes: &[&str]) -> bool {
-    let mut values = group.content.split("class=\"").skip(1);
-    values.any(|value| classes.iter().any(|class| value.starts_with(class)))
 }
 
 /// The `data-` attributes are left out, because they name the parts of the live stage.

@@ -41,7 +41,7 @@ impl Anchor {
         let text = text.trim();
         match text.split_once([':', '=']) {
             Some(("beat", name)) if !name.is_empty() => return Some(Self::Beat(name.to_owned())),
-            Some(("commit", zxid)) => return entry(zxid).map(Self::Commit),
+            Some(("commit", zxid)) => return written_zxid(zxid).map(Self::Commit),
             Some(("crash", which)) => return crash(which),
             Some(("t", place)) if let Some((steps, part)) = place.split_once('.') => {
                 return Some(Self::Part(steps.parse().ok()?, part.parse().ok()?));
@@ -56,7 +56,7 @@ impl Anchor {
         if let Some(at) = instant(text) {
             return Some(Self::Time(at));
         }
-        if let Some(zxid) = entry(text) {
+        if let Some(zxid) = written_zxid(text) {
             return Some(Self::Commit(zxid));
         }
         let is_name = |c: char| c.is_alphanumeric() || "-_.".contains(c);
@@ -66,7 +66,7 @@ impl Anchor {
 }
 
 /// Parses a zxid: `1.3`, `e1·3`, `e1.3` or hexadecimal.
-fn entry(text: &str) -> Option<Zxid> {
+pub(crate) fn written_zxid(text: &str) -> Option<Zxid> {
     let text = text.strip_prefix('e').unwrap_or(text).replace('·', ".");
     parse_zxid(&text)
 }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use zablab_store::base::Text;
 use zablab_view::figure::FigureMoment;
+use zablab_view::moves::MoveTopic;
 
 use super::Lab;
 use super::figure::Storyboard;
@@ -68,6 +69,8 @@ pub struct ChapterDetails {
     pub button: Text,
     /// The moves since the previous chapter.
     pub moves: Vec<FigureMoment>,
+    /// One for each of `moves`.
+    pub(crate) topics: Vec<MoveTopic>,
     pub still: Option<ChapterStill>,
     /// The words of the setting `show`.
     pub shown: String,
@@ -152,6 +155,7 @@ impl Handout {
                 still: board.lab.clone().show_still(),
                 shown: chapter.map(|it| it.spotlight.clone()).unwrap_or_default(),
                 moves: way.map_or_else(Vec::new, |(staging, step)| staging.moves_after(step)),
+                topics: way.map_or_else(Vec::new, |(staging, step)| staging.topics_after(step)),
                 consoles: board.lab.consoles(),
                 predicts_map,
             });

@@ -7,8 +7,8 @@ use zablab_view::figure::FigureMoment;
 
 use super::Lab;
 use super::figure::present;
-use super::handout::Handout;
-use crate::content::lesson::{Lesson, LessonProblem};
+use super::handout::{ChapterDetails, Handout};
+use crate::content::lesson::{Lesson, LessonProblem, named_topic};
 use crate::playing::controls::{self, moves};
 use crate::playing::staging::Staging;
 use crate::playing::still::{Candidates, Still};
@@ -36,6 +36,7 @@ impl Lab {
             chapter: lesson.chapters.get(&beat.name)?,
             question: question.map(|it| &it.stem),
             moves: &staging.moves_after(since),
+            topics: &staging.topics_after(since),
             end: &present(self),
         };
         let setting = lesson.article_text().picture_of(&beat.name);
@@ -86,7 +87,7 @@ impl Handout {
                     "A question's picture shows the moment that it asks about. Write “end” or “last”.",
                     "问题旁的图只能是提问的那一刻。请写 end 或 last。"
                 ),
-                _ => no_move(&setting.words, &details.moves),
+                _ => no_move(&setting.words, details),
             };
             Some(LessonProblem { in_translation: false, line: setting.line, is_error: false, what })
         });
@@ -94,16 +95,17 @@ impl Handout {
     }
 }
 
-fn no_move(words: &str, moves: &[FigureMoment]) -> Text {
+fn no_move(words: &str, chapter: &ChapterDetails) -> Text {
     let mut what = text!(
-        "No step of this chapter says “{words}”. Write “end”, “last”, or words from one of its steps.",
-        "这一章没有哪一步含有“{words}”。请写 end、last，或照抄某一步里的几个字。";
+        "No step of this chapter fits “{words}”. Write “end”, “last”, or a step's topic or words.",
+        "这一章没有哪一步符合“{words}”。请写 end、last，或照抄某一步的主题或几个字。";
         words
     );
-    for FigureMoment { line, .. } in moves.iter().take(30) {
+    for (FigureMoment { line, .. }, topic) in chapter.moves.iter().zip(&chapter.topics).take(30) {
+        let topic = named_topic::spelled(topic).map_or_else(String::new, |it| format!(" [{it}]"));
         what = Text::new(
-            format!("{} “{}”", what.en, line.en),
-            format!("{}“{}”", what.zh, line.zh),
+            format!("{}{topic} “{}”", what.en, line.en),
+            format!("{}{topic}“{}”", what.zh, line.zh),
         );
     }
     what

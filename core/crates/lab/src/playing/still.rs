@@ -1,31 +1,17 @@
 //! Chooses the move that a chapter's still picture shows.
 //!
 //! A chapter's text mostly describes its end, so an earlier move needs a clear reason. Only the
-//! texts that are shown with English controls are read, so both languages get the same picture.
+//! texts that are shown with English controls are read, so both languages get the same picture. They
+//! are compared with the topics of the moves. A move's sentence is read only to find a quote.
 
 use zablab_sim::world::End;
 use zablab_store::base::Text;
 use zablab_view::figure::FigureMoment;
+use zablab_view::moves::{MoveEvent, MoveTopic};
 use zablab_view::stage::{DeliveryState, Scene, Send, ServerWrite, StageLayout};
 
-use crate::content::lesson::LessonChapter;
-
-/// Events that leave little to see afterwards: how a chapter's words for one begin, and what the
-/// sentence of its move contains. Of two that a chapter names, the upper one wins.
-pub(crate) const EVENTS: [(&str, &str); 8] = [
-    ("verif fails works 验证", "trial restore of"),
-    ("refus reject 拒绝", " refuse"),
-    ("replay 重放", " replays "),
-    ("loads 加载", " loads "),
-    ("decides tie 胜出", "higher "),
-    ("expire 过期", "ends the session"),
-    ("notifi 通知", "is notified"),
-    ("copies hot cold 复制 热备 冷备", " copies "),
-];
-
-/// The words that a sentence shares with a chapter by chance.
-const COMMON: &str = "after again because before client does each every from have into more only \
-    server than that their them then there they this what which with write your";
+use crate::content::lesson::inferred::{self, mentions, words};
+use crate::content::lesson::{LessonChapter, letters, named_topic};
 
 /// What a chapter's still picture shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -42,6 +28,8 @@ pub(crate) struct Candidates<'a> {
     pub(crate) chapter: &'a LessonChapter,
     pub(crate) question: Option<&'a Text>,
     pub(crate) moves: &'a [FigureMoment],
+    /// One for each of `moves`.
+    pub(crate) topics: &'a [MoveTopic],
     pub(crate) end: &'a FigureMoment,
 }
 
@@ -52,11 +40,15 @@ impl Candidates<'_> {
         let has_it = |it: &FigureMoment| {
             letters(&it.line.en).contains(&wanted) || letters(&it.line.zh).contains(&wanted)
         };
+        // A quote comes first, because a released lesson may quote a word that is also a topic.
+        let quoted = self.moves.iter().rposition(has_it);
+        let is_named = |it: &MoveTopic| named_topic::names(setting, it);
+        let at = quoted.or_else(|| self.topics.iter().rposition(is_named));
         match &*wanted {
             "" => None,
             "end" => Some(Still::AtRest),
             "last" => Some(Still::LastMove),
-            _ => Some(self.of_move(self.moves.iter().rposition(has_it)?))
+            _ => Some(self.of_move(at?))
                 .filter(|it| self.question.is_none() || *it == Still::LastMove),
         }
     }
@@ -101,55 +93,49 @@ impl Candidates<'_> {
             .iter()
             .rposition(is_unsettled)
             .map_or(0, |at| at + 1);
-        let best = |first: usize, fits: &dyn Fn(&FigureMoment) -> bool| {
-            let fitting = (first..self.moves.len()).filter(|at| fits(&self.moves[*at]));
+        let best = |first: usize, fits: &dyn Fn(usize) -> bool| {
+            let fitting = (first..self.moves.len()).filter(|at| fits(*at));
             fitting.max_by_key(|at| {
-                // A comparison of votes ends with the field that decides it.
-                let line = &self.moves[*at].line.en;
-                line.split_once("higher ")
-                    .map(|(_, field)| shared(heading, field))
+                // Of several comparisons of votes, the heading means the one whose field it names.
+                let topic = &self.topics[*at];
+                let is_meant = || topic.names.iter().any(|it| mentions(heading, it));
+                topic.has(MoveEvent::Vote).then(is_meant)
             })
         };
         let named_by = |text: &str, first: usize| {
-            let has_message = |moment: &FigureMoment| {
+            let has_message = |at: usize| {
                 let arrives = |it: &&Send| it.course == DeliveryState::Arrives && !it.is_earlier;
                 let mut names =
                     words(text).filter(|it| it.len() > 2 && *it == it.to_ascii_uppercase());
                 names.any(|name| {
-                    let mut sends = moment.shot.scene().sends.iter().filter(arrives);
+                    let mut sends = self.moves[at].shot.scene().sends.iter().filter(arrives);
                     sends.any(|it| {
-                        it.word.eq_ignore_ascii_case(name)
-                            || words(&moment.line.en).any(|it| it == name)
+                        it.word.eq_ignore_ascii_case(name) || self.topics[at].has_name(name)
                     })
                 })
             };
-            let mut events = EVENTS.iter().filter(|(names, _)| mentions(text, names));
             best(first, &has_message).or_else(|| {
-                events.find_map(|(_, told)| best(first, &|it| it.line.en.contains(told)))
+                inferred::fleeting_events(text)
+                    .find_map(|event| best(first, &|at| self.topics[at].has(event)))
             })
         };
         named_by(heading, 0).or_else(|| named_by(text, settled).filter(|_| !self.end_fits(text)))
     }
 
-    /// Whether the chapter speaks of what its last move draws and says.
+    /// Whether the chapter speaks of what its last move draws or is about.
     fn end_fits(&self, text: &str) -> bool {
-        let FigureMoment {
-            shot, line, beside, ..
-        } = self.end;
+        let FigureMoment { shot, beside, .. } = self.end;
         let shots = beside.iter().map(|(_, other)| other).chain([shot]);
         let mut sends = shots
             .flat_map(|it| &it.scene().sends)
             .filter(|it| !it.is_earlier)
             .peekable();
-        let is_told = shared(text, &line.en) > 0;
+        let mut events = self.topics.last().into_iter().flat_map(|it| &it.events);
+        let is_told = events.any(|it| inferred::speaks_of(text, *it));
         let matters = |it: &Send| match it.word {
             // What is lost or still travels belongs to the state, and a question may be about it.
             _ if it.course != DeliveryState::Arrives => true,
-            "notification" => mentions(text, "vot ballot elect 票 选举"),
-            "connect" | "connected" => mentions(text, "connect reconnect session refus 连 会话"),
-            "ack" if mentions(text, "acknowledg majorit quorum 确认") => true,
-            "proposal" => mentions(text, "propos 提议"),
-            "diff" | "snap" | "trunc" if mentions(text, "sent send cop suppl 同步") => true,
+            name if let Some(is_meant) = inferred::speaks_of_message(text, name) => is_meant,
             _ if matches!((it.from, it.to), (End::Client(_), _) | (_, End::Client(_))) => true,
             name => words(text).any(|it| it.trim_end_matches('s').eq_ignore_ascii_case(name)),
         };
@@ -172,31 +158,4 @@ fn are_servers_alike(one: &Scene, other: &Scene) -> bool {
                 .map(held)
                 .eq(other.records.iter().map(held))
     })
-}
-
-/// Leaves out what an author would copy inexactly: case, spaces and punctuation.
-fn letters(text: &str) -> String {
-    text.to_ascii_lowercase()
-        .replace(|it: char| !it.is_alphanumeric(), "")
-}
-
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|it: char| !it.is_ascii_alphanumeric())
-}
-
-/// Whether a word of `text` has one of these beginnings. Chinese has no spaces between its words.
-fn mentions(text: &str, beginnings: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    beginnings.split(' ').any(|start| {
-        words(&text).any(|it| it.starts_with(start)) || !start.is_ascii() && text.contains(start)
-    })
-}
-
-/// How many words of `text` a move's sentence has too, whatever their endings.
-fn shared(text: &str, sentence: &str) -> usize {
-    let text = text.to_ascii_lowercase();
-    let stems = words(&text).filter_map(|it| it.get(..4));
-    stems
-        .filter(|it| !mentions(COMMON, it) && mentions(sentence, it))
-        .count()
 }

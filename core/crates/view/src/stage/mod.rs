@@ -36,6 +36,7 @@ mod animation;
 mod buttons;
 mod change;
 mod client_view;
+mod contents;
 pub(crate) mod draw;
 mod facts;
 pub(crate) mod layout;

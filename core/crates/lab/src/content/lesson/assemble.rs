@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::article_text::{ArticleText, PictureSetting};
 use super::check::AnswerClaims;
+use super::drawn::Drawn;
 use super::guide::{Choice, Guide, Question};
 use super::markdown::is_chinese;
 use super::outline::{self, LessonOutline, Section};
@@ -13,7 +14,7 @@ use super::script::{LessonScript, beat_of};
 use super::settings::{Setting, Settings};
 use super::task_block::TaskLines;
 use super::translation::{language, read_translation, tags};
-use super::{Lesson, LessonChapter, LessonFiles, LessonSource};
+use super::{Lesson, LessonChapter, LessonFiles, LessonSource, inferred};
 use zablab_script::scenario::Program;
 use zablab_script::scenario::parser::is_name;
 use zablab_store::base::{Gather, Text};
@@ -84,6 +85,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
     whole.lines.extend(outline.checks.lines.iter().cloned());
     let program = whole.parse_leniently(&mut assembly.problems);
     assembly.add_top(top, program.as_ref());
+    let drawn = Drawn::read(settings, &mut assembly.problems);
     if assembly.problems.has_error() {
         return Err(assembly.problems.sorted());
     }
@@ -113,7 +115,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
     }
     Ok(Lesson {
         script: assembly.script.text().into(),
-        wording: wording(&assembly.lesson, &assembly.guide, &about),
+        drawn: drawn.unwrap_or_else(|| inferred::drawn(&assembly.lesson, &assembly.guide, &about)),
         guide: Some(assembly.guide),
         source: LessonSource {
             files,
@@ -132,28 +134,6 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<LessonProblem>> {
         },
         ..assembly.lesson
     })
-}
-
-/// Joins the lesson's English texts in lower case. This string is searched for terms such as "epoch" to decide what the stage
-/// shows. If the lesson has such a term in Chinese, its English equivalent is appended.
-fn wording(lesson: &Lesson, guide: &Guide, about: &Text) -> String {
-    let chapters = lesson.chapters.values();
-    let mut texts = vec![&lesson.title, about];
-    texts.extend(chapters.flat_map(|it| [&it.name, &it.caption, &it.next]));
-    for question in &guide.questions {
-        texts.extend([&question.stem, &question.hint, &question.head]);
-        texts.extend(question.answers.iter().flat_map(|it| [&it.text, &it.why]));
-    }
-    texts.extend(lesson.beside.iter().flat_map(|it| &it.names));
-    texts.extend(&guide.challenge);
-    let mut wording: String = texts.iter().flat_map(|it| [&*it.en, " "]).collect();
-    wording.make_ascii_lowercase();
-    for (zh, en) in [("纪元", " epoch"), ("快照", " snapshot")] {
-        if wording.contains(zh) {
-            wording.push_str(en);
-        }
-    }
-    wording
 }
 
 impl Assembly {

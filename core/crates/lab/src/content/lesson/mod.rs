@@ -10,6 +10,7 @@ mod assemble;
 mod check;
 pub(crate) mod comments;
 mod dollars;
+pub(crate) mod drawn;
 pub(crate) mod events;
 mod file;
 #[cfg(feature = "embedded")]
@@ -21,9 +22,11 @@ mod head;
 pub(crate) mod house_rules;
 mod html;
 mod images;
+pub(crate) mod inferred;
 mod introduction;
 mod map_block;
 mod markdown;
+pub(crate) mod named_topic;
 mod outline;
 mod passage;
 mod problem;
@@ -42,7 +45,7 @@ mod translation;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub(crate) use self::settings::RULE_PREFIX;
+pub(crate) use self::settings::{RULE_PREFIX, letters};
 use crate::content::group::Group;
 pub use check::{Checked, OTHER_SEEDS};
 pub use file::{is_markdown, original_name, text_of, too_large, translation_names};
@@ -105,8 +108,7 @@ pub struct Lesson {
     pub(crate) lock: Option<Arc<str>>,
     /// The chapters by their names in the script.
     pub(crate) chapters: BTreeMap<String, LessonChapter>,
-    /// The lesson's English texts in lower case. The picture shows epochs, snapshots and files only if the texts mention them.
-    pub(crate) wording: String,
+    pub(crate) drawn: drawn::Drawn,
     pub(crate) beside: Option<OtherRules>,
     /// If the lesson shows a ZooKeeper bug, the id of the bundled lesson that has the same chapters with the bug fixed.
     pub(crate) corrected: Option<String>,

@@ -50,6 +50,7 @@ impl SettingScope {
                 "deepens",
                 "start",
                 "bare",
+                "draw",
                 "shuffle",
                 "layout",
                 "lock",
@@ -241,6 +242,12 @@ impl Settings {
         }
         matches!(&*value, "yes" | "true")
     }
+}
+
+/// Leaves out what an author would copy inexactly: case, spaces and punctuation.
+pub(crate) fn letters(text: &str) -> String {
+    text.to_ascii_lowercase()
+        .replace(|it: char| !it.is_alphanumeric(), "")
 }
 
 fn unknown(key: &str, place: SettingScope) -> Text {

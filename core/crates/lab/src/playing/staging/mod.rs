@@ -17,7 +17,7 @@ use std::sync::Arc;
 use zablab_store::base::{StepId, Text};
 use zablab_view::LogIndex;
 use zablab_view::figure::FigureMoment;
-use zablab_view::moves::MovePosition;
+use zablab_view::moves::{MovePosition, MoveTopic};
 use zablab_view::rules::Lit;
 use zablab_view::stage::{Overlay, Presentation, Shot, Stage};
 
@@ -268,6 +268,13 @@ impl Staging {
             }
         };
         self.told_after(step).map(moment).collect()
+    }
+
+    /// The topics of [`Self::moves_after`].
+    pub(crate) fn topics_after(&self, step: u64) -> Vec<MoveTopic> {
+        self.told_after(step)
+            .map(|at| self.turns.topic(at))
+            .collect()
     }
 
     /// The indices of [`Self::moves_after`].

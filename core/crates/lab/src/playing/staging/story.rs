@@ -13,6 +13,7 @@ use zablab_view::stage::{NamedWrite, Story, Which};
 use super::StageInput;
 use crate::content::group::Group;
 use crate::content::lesson::RULE_PREFIX;
+use crate::content::lesson::drawn::Detail;
 use crate::content::lesson::guide::Guide;
 use crate::playing::reader::writes_in_spotlight;
 
@@ -59,7 +60,7 @@ impl StageInput<'_> {
             (chapter.at_step, paths.collect())
         };
         story.mentions = timeline.recording().beats.iter().map(mentioned).collect();
-        let texts = &source.wording;
+        let drawn = &source.drawn;
         if self.run.shown() == 0 {
             let chapters = timeline.recording().beats.iter();
             let pointed = chapters.map(|it| (it.at_step, self.things_shown_at(it)));
@@ -75,19 +76,19 @@ impl StageInput<'_> {
                 .pointed
                 .extend(rounds.map(|it| (0, vec![it.to_owned()])));
         }
-        if texts.contains(" file") || !story.pointed.is_empty() {
-            story.lists_files_of = self.server_with_files(texts.contains(" file"));
+        if drawn.has(Detail::Files) || !story.pointed.is_empty() {
+            story.lists_files_of = self.server_with_files(drawn.has(Detail::Files));
         }
         (story.shows_epochs, story.shows_snapshots) =
-            (texts.contains("epoch"), texts.contains("snapshot"));
-        story.shows_trees = texts.contains(" tree");
+            (drawn.has(Detail::Epochs), drawn.has(Detail::Snapshots));
+        story.shows_trees = drawn.has(Detail::Trees);
         // The epoch part of zxids is never hidden while two runs are compared. One of them may reach a second epoch, and both
         // must format zxids alike.
         story.hides_epoch = lesson.is_some()
             && !self.reader.uses_script_names
             && !self.beside.is_shown()
             && !story.shows_epochs
-            && !texts.contains('·');
+            && !drawn.has(Detail::Zxids);
         let mut questions = self.reader.questions();
         story.has_brackets = questions.any(|it| !it.joins.is_empty());
         story.is_bare = source.is_bare;
@@ -97,7 +98,7 @@ impl StageInput<'_> {
             Some(Group::Backup)
         } else {
             // For most lesson groups, the group decides which events are animated in detail. `Zab` and `Persistence` are
-            // treated like no group, so that keywords in the lesson's text decide instead.
+            // treated like no group, so that the lesson's details decide instead.
             self.reader
                 .group()
                 .filter(|it| !matches!(it, Group::Zab | Group::Persistence))
@@ -117,23 +118,27 @@ impl StageInput<'_> {
         focus.catch_ups = !is_of_data && group != Some(Group::Start);
         // Recovery is shown in detail only in lessons about it. In other lessons a restart merely brings a server back.
         focus.recoveries = story.shows_snapshots
-            || texts.contains("replay")
+            || drawn.has(Detail::Recoveries)
             || matches!(group, Some(Group::Disks | Group::Sandbox) | None)
                 && self.reader.group() != Some(Group::Zab)
-            || texts.contains("checksum");
+            || drawn.has(Detail::Checksums);
         focus.preparations = group == Some(Group::Reads);
         // A lesson on files, backups or operations shows protocol messages only for the writes that it highlights, and for the
-        // phases that its texts mention.
+        // phases among its details.
         let is_for_operators = matches!(
             self.reader.group(),
             Some(Group::Persistence | Group::Operations)
         );
         if lesson.is_none() && (is_of_backups || is_for_operators) {
             focus.writes = Some(zxids);
-            focus.elections &= texts.contains("vote");
-            let mut words = texts.split(|it: char| !it.is_ascii_alphabetic());
-            focus.catch_ups &= words.any(|it| matches!(it, "diff" | "trunc" | "snap"));
-            focus.recoveries &= !is_of_backups || texts.contains("replay");
+            focus.elections &= drawn.has(Detail::Elections);
+            focus.catch_ups &= drawn.has(Detail::CatchUps);
+            focus.recoveries &= !is_of_backups || drawn.has(Detail::Recoveries);
+        }
+        // A passing mention does not overrule the lesson's group, but the author's setting does.
+        if drawn.is_authored {
+            focus.elections |= drawn.has(Detail::Elections);
+            focus.catch_ups |= drawn.has(Detail::CatchUps);
         }
         // In an exercise, all writes and elections are animated in detail, so that the student can inject a fault at any point in
         // them.
@@ -152,8 +157,8 @@ impl StageInput<'_> {
     }
 
     /// Picks the server whose files the stage lists. That is the server whose log or epoch file a chapter highlights (snapshots
-    /// are drawn anyway). Failing that, if the texts mention files, it is the first server that loses a whole file.
-    fn server_with_files(&self, speaks_of_files: bool) -> Option<ServerId> {
+    /// are drawn anyway). Failing that, if the lesson draws files, it is the first server that loses a whole file.
+    fn server_with_files(&self, draws_files: bool) -> Option<ServerId> {
         let timeline = &self.run.branches().first()?.whole().timeline;
         let recording = timeline.recording();
         let mut shown = recording
@@ -179,7 +184,7 @@ impl StageInput<'_> {
             }
             command => command.class().damage() == Some(DamageKind::Deleted),
         });
-        named.or_else(|| speaks_of_files.then(|| losses.next()?.command.server())?)
+        named.or_else(|| draws_files.then(|| losses.next()?.command.server())?)
     }
 
     /// Returns the writes that chapters highlight with their `show` setting. A write is highlighted during the steps that lead to

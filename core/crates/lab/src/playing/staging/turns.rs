@@ -8,7 +8,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use zablab_store::base::{Instant, Order, StepId, Text};
-use zablab_view::moves::{Move, MovePosition};
+use zablab_view::moves::{Move, MovePosition, MoveTopic};
 use zablab_view::rules::Lit;
 use zablab_view::stage::{Layouts, Overlay, Presentation, Shot, Stage};
 
@@ -199,6 +199,17 @@ impl Turns {
             true => (0, self.stage.lit(before.0 + 1)),
             false => (1, self.other.as_ref()?.lit(before.1 + 1)),
         })
+    }
+
+    /// The topic of the move that the turn's line describes, which may be of either run.
+    pub(super) fn topic(&self, at: usize) -> MoveTopic {
+        let (before, now) = (self.all[at.saturating_sub(1)].moves, self.all[at].moves);
+        let (own, other) = self.shots(at, Overlay::default());
+        other
+            .filter(|_| before.0 == now.0)
+            .unwrap_or(own)
+            .topic()
+            .clone()
     }
 
     pub(super) fn steps_of_runs(&self, at: usize) -> [u64; 2] {

@@ -4,6 +4,7 @@ mod activities;
 mod answers;
 mod beside;
 mod class;
+mod drawn;
 mod firing;
 mod firing_truth;
 mod free_play;

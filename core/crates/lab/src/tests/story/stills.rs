@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
-use crate::content::lesson::{Lesson, LessonFiles};
-use crate::playing::still::EVENTS;
+use zablab_store::base::Text;
+
+use crate::content::lesson::{Lesson, LessonFiles, inferred, named_topic};
+use crate::playing::still::Candidates;
 use crate::{Action, Handout, Lab, Library, Still};
 
 fn lesson(heading: &str, setting: &str, question: &str) -> Arc<Lesson> {
@@ -58,10 +60,73 @@ fn a_heading_chooses_the_move_and_a_setting_overrides_it() {
 }
 
 #[test]
+fn a_topic_names_a_move_in_any_spelling() {
+    for (message, settings) in [
+        (
+            "proposal",
+            [
+                "proposal S2 e1·2",
+                "Proposal s2, 1.2",
+                "PROPOSAL /x S2 E1.2",
+            ],
+        ),
+        (
+            "diff",
+            ["catch-up DIFF", "Catch up diff", "catchup S1（DIFF）"],
+        ),
+    ] {
+        for setting in settings {
+            let lesson = lesson("All agree", &format!("picture: {setting}"), "");
+            assert_eq!(Handout::picture_problems(&lesson), []);
+            let (kind, messages) = shown(&lesson);
+            assert!(
+                matches!(kind, Still::Earlier(_)) && messages.contains(&message),
+                "{setting}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_quote_wins_over_a_topic_and_no_other_choice_reads_a_sentence() {
+    let lesson = lesson("S1 replays its log", "", "");
+    let mut details = Handout::of_lesson(&lesson, None)
+        .expect("it runs")
+        .details
+        .remove(1);
+    let mut choices = |first_line: Text| {
+        details
+            .moves
+            .iter_mut()
+            .for_each(|it| it.line = Text::default());
+        details.moves[0].line = first_line;
+        let candidates = Candidates {
+            chapter: &lesson.chapters[&details.id],
+            question: None,
+            moves: &details.moves,
+            topics: &details.topics,
+            end: details.moves.last().expect("it has moves"),
+        };
+        (candidates.named("replay"), candidates.best())
+    };
+    let replay = shown(&lesson).0;
+    assert!(matches!(replay, Still::Earlier(1..)));
+    assert_eq!(choices(Text::default()), (Some(replay), replay));
+    for line in [
+        Text::new("It replays all.", ""),
+        Text::new("", "重放（replay）"),
+    ] {
+        assert_eq!(choices(line), (Some(Still::Earlier(0)), replay));
+    }
+}
+
+#[test]
 fn a_setting_without_effect_is_reported_with_its_line() {
     for (setting, question, advice) in [
         ("picture: SNAP arrives", "", "(DIFF)"),
         ("picture:", "", "No step"),
+        ("picture: proposal e1·9", "", "[proposal S2 e1·2"),
+        ("picture: crash S2", "", "[crash S1]"),
         (
             "picture: DIFF",
             "### Why?\n- [x] So\n- [ ] Not so\n",
@@ -78,7 +143,7 @@ fn a_setting_without_effect_is_reported_with_its_line() {
 #[test]
 #[ignore = "slow"]
 fn the_stills_of_the_courses_are_those_of_the_live_stage() {
-    let (library, mut sentences, mut earlier) = (Library::default(), String::new(), 0);
+    let (library, mut topics, mut earlier) = (Library::default(), Vec::new(), 0);
     for card in library.cards().iter().filter(|it| it.group.is_course()) {
         let lesson = library.lesson(&card.id).expect("it is bundled");
         let handout = Handout::of_lesson(&lesson, None).expect("it runs");
@@ -103,11 +168,44 @@ fn the_stills_of_the_courses_are_those_of_the_live_stage() {
                 (drawn.steps, &drawn.sends),
                 "{place}"
             );
-            sentences.extend(details.moves.iter().map(|it| &*it.line.en));
+            topics.extend(details.topics.iter().cloned());
         }
     }
     assert!(earlier >= 10, "{earlier}");
-    for (_, words) in EVENTS {
-        assert!(sentences.contains(words), "no move says “{words}” any more");
+    for (event, _) in inferred::FLEETING {
+        assert!(
+            topics.iter().any(|it| it.has(event)),
+            "no move shows {event:?}"
+        );
+    }
+    for topic in &topics {
+        let setting = named_topic::spelled(topic);
+        assert!(
+            setting.is_none_or(|it| named_topic::names(&it, topic)),
+            "{topic:?}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn bundled_lessons_name_topics_and_quote_no_sentence() {
+    let library = Library::default();
+    for card in library.cards().iter() {
+        let lesson = library.lesson(&card.id).expect("it is bundled");
+        let settings = lesson.article_text().pictures.iter();
+        for setting in settings.filter(|it| !matches!(&*it.words, "end" | "last")) {
+            let handout = Handout::of_lesson(&lesson, None).expect("it runs");
+            let place = format!("{}#{}", card.id, setting.chapter);
+            let mut chapters = handout.details.iter();
+            let details = chapters.find(|it| it.id == setting.chapter).expect(&place);
+            let mut topics = details.topics.iter();
+            let named = topics.rposition(|it| named_topic::names(&setting.words, it));
+            let shown = match details.still.as_ref().expect(&place).kind {
+                Still::Earlier(at) => at,
+                _ => details.moves.len() - 1,
+            };
+            assert_eq!(named, Some(shown), "{place}");
+        }
     }
 }

@@ -1,0 +1,39 @@
+//! Says what the groups of a move's final picture show, so that nothing has to search their SVG.
+
+use super::animation::Animation;
+use super::change::RenderedMark;
+use super::draw::Shape;
+use super::svg::SvgGroup;
+
+impl Animation {
+    /// Whether the picture has a cut link, a partition or the frame of a site.
+    #[doc(hidden)]
+    pub fn divides_network(&self) -> bool {
+        self.final_marks()
+            .any(|it| matches!(it.shape, Shape::Arc(_) | Shape::Partition | Shape::Site(_)))
+    }
+
+    /// Whether the group is a record, a znode, a snapshot, or a card such as that of a file.
+    #[doc(hidden)]
+    pub fn shows_data(&self, group: &SvgGroup) -> bool {
+        use Shape::{Card, Copy, Entry, Node, Snapshot, ZnodeCard};
+        matches!(
+            self.mark_of(group).map(|it| &it.mark.shape),
+            Some(Entry(_) | Copy(_) | Node(_) | ZnodeCard(_) | Snapshot(_) | Card(_))
+        )
+    }
+
+    /// The paths of znodes with which the group is labelled.
+    #[doc(hidden)]
+    pub fn paths_on(&self, group: &SvgGroup) -> impl Iterator<Item = &str> {
+        let labels = self.mark_of(group).into_iter().flat_map(|it| &it.labels);
+        labels
+            .flat_map(|it| it.text.split([' ', ':']))
+            .filter(|it| it.len() > 1 && it.starts_with('/'))
+    }
+
+    fn mark_of(&self, group: &SvgGroup) -> Option<&RenderedMark> {
+        let mut marks = self.changes.iter().flat_map(|it| &it.to);
+        marks.find(|it| it.mark.key == group.key)
+    }
+}
