@@ -294,7 +294,7 @@ fn chinese_texts_use_the_terms_of_engineers() {
     // recognition.
     let readers = [
         "/glossary/mod.rs",
-        "/lesson/assemble.rs",
+        "/lesson/inferred.rs",
         "/search",
         "tests",
         "CHANGELOG",

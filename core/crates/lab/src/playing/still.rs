@@ -1,8 +1,8 @@
 //! Chooses the move that a chapter's still picture shows.
 //!
 //! A chapter's text mostly describes its end, so an earlier move needs a clear reason. Only the
-//! texts that are shown with English controls are read, so both languages get the same picture. They
-//! are compared with the topics of the moves. A move's sentence is read only to find a quote.
+//! texts that are shown with English controls are read, so both languages get the same picture.
+//! They are compared with the topics of the moves. A sentence is read only to find a quote.
 
 use zablab_sim::world::End;
 use zablab_store::base::Text;

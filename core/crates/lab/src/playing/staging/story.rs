@@ -157,7 +157,8 @@ impl StageInput<'_> {
     }
 
     /// Picks the server whose files the stage lists. That is the server whose log or epoch file a chapter highlights (snapshots
-    /// are drawn anyway). Failing that, if the lesson draws files, it is the first server that loses a whole file.
+    /// are drawn anyway). Failing that, if the lesson draws files, it is the first server that
+    /// loses a whole file.
     fn server_with_files(&self, draws_files: bool) -> Option<ServerId> {
         let timeline = &self.run.branches().first()?.whole().timeline;
         let recording = timeline.recording();
