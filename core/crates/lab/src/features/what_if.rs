@@ -71,7 +71,7 @@ impl Fork {
         match change {
             PastChange::Lost(message) => Self::at_message(branch, message, |packet, said| {
                 let name = text!("{said} lost", "{said} 丢失"; said);
-                (Command::Lose(packet), name)
+                (Command::LoseAfterEarlier(packet), name)
             }),
             PastChange::Late(message, by) => Self::at_message(branch, message, |packet, said| {
                 let name = text!("{said} late by {by}", "{said} 延迟 {by}"; said, by);

@@ -39,7 +39,10 @@ impl Run {
             // A request is lost or delayed by a command just before it.
             earlier.last().filter(|armed| {
                 armed.at_step + 1 == last.at_step
-                    && matches!(*armed.command, Command::Lose(_) | Command::Late { .. })
+                    && matches!(
+                        *armed.command,
+                        Command::Lose(_) | Command::LoseAfterEarlier(_) | Command::Late { .. }
+                    )
                     && matches!(*last.command, Command::Invoke { .. })
             })
         };

@@ -55,7 +55,7 @@ fn fault(action: &Action) -> Option<&'static str> {
         Command::Partition(_) => "partition",
         Command::Heal(_) => "heal",
         Command::Slow { .. } => "slow",
-        Command::Lose(_) => "lose",
+        Command::Lose(_) | Command::LoseAfterEarlier(_) => "lose",
         Command::Late { .. } => "late",
         other => other.as_fault()?.fault.name,
     })

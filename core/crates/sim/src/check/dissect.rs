@@ -151,6 +151,7 @@ impl Monitor {
             | Outcome::Unknown { .. }
             | Outcome::TurnedAway { .. }
             | Outcome::GaveUpSession { .. }
+            | Outcome::Struck { .. }
             | Outcome::Expired { .. }
             | Outcome::Notified { .. }
             | Outcome::Recipe { .. }

@@ -166,7 +166,9 @@ pub fn outcome(outcome: &Outcome) -> Classification {
     match outcome {
         Outcome::Effect(effect) => of_effect(effect),
         Outcome::Refused(_) => class(Disk, Event),
-        Outcome::Sent(message) | Outcome::Lost(message) => of_message(message),
+        Outcome::Sent(message) | Outcome::Lost(message) | Outcome::Struck { message, .. } => {
+            of_message(message)
+        }
         Outcome::Died { lost: None, .. } => class(Fault, Weight::Milestone),
         Outcome::Died { lost: Some(_), .. } => class(Disk, Weight::Milestone),
         Outcome::Told { txn, .. } => class(Client, if txn.is_some() { Phase } else { Event }),

@@ -137,6 +137,7 @@ impl StepIndex {
                 | Outcome::Unknown { .. }
                 | Outcome::TurnedAway { .. }
                 | Outcome::GaveUpSession { .. }
+                | Outcome::Struck { .. }
                 | Outcome::Expired { .. }
                 | Outcome::Recipe { .. }
                 | Outcome::Stored { .. }

@@ -25,6 +25,8 @@ pub struct AimedFault {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AimedEffect {
     Lose(Leg),
+    /// The packets that are already on the connection arrive.
+    LoseAfterEarlier(Leg),
     Late(Leg, Duration),
     /// The server crashes just before it would send the reply.
     Crash(CrashKind),
@@ -103,6 +105,7 @@ impl World {
         };
         self.fire_aimed(id, cxid, |effect| match effect {
             AimedEffect::Lose(it) if it == leg => Some(TrapEffect::Lost),
+            AimedEffect::LoseAfterEarlier(it) if it == leg => Some(TrapEffect::LostAfterEarlier),
             AimedEffect::Late(it, by) if it == leg => Some(TrapEffect::Late(by)),
             _ => None,
         })

@@ -178,6 +178,9 @@ pub enum Command {
     /// From now on, messages and fsyncs take this long.
     #[doc(hidden)]
     Delays { latency: Range, fsync: Range },
+    /// Like [`Self::Lose`], but the packets that are already on the connection arrive.
+    #[doc(hidden)]
+    LoseAfterEarlier(PacketMatch),
 }
 
 /// When a kernel writes back what nobody has synced.
@@ -269,7 +272,8 @@ impl Command {
             Self::Heal(Some((a, b))) => Other(Repair, Link(a, b)),
             Self::Partition(_) => Other(Fault, AllLinks),
             Self::Heal(None) => Other(Repair, AllLinks),
-            Self::Lose(packet) | Self::Late { packet, .. } => Other(Fault, Packet(packet)),
+            Self::Lose(packet) | Self::LoseAfterEarlier(packet) | Self::Late { packet, .. } =>
+                Other(Fault, Packet(packet)),
             Self::Aim(_) => Other(Fault, Affected::Other),
 
             Self::Site { change, .. } => match change {

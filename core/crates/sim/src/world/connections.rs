@@ -492,10 +492,13 @@ impl World {
         let latency = self.latency(from, to) + fate.delay();
         let due = self.line_arrival(id, to, latency);
         let message = self.message(from, to, line.conn, payload, due);
+        outcomes.extend(fate.outcome(&message));
         if cut || line.dead || fate.is_loss() {
             outcomes.push(Outcome::Lost(Arc::clone(&message)));
             if cut && !line.dead {
                 self.hold_back(from, to, Event::Deliver(message));
+            } else if !line.dead && fate == TrapEffect::LostAfterEarlier {
+                self.break_line_at(id, line, due);
             } else if !line.dead {
                 self.break_line(id, line, outcomes);
             }
@@ -567,6 +570,21 @@ impl World {
         let at = self.now + self.latency(client, server);
         self.agenda
             .plan(at, Event::ClientGone(line.server, id, conn));
+        self.kill_line(id, line.server);
+    }
+
+    /// Like [`Self::break_link_at`], for a client's connection.
+    fn break_line_at(&mut self, id: ClientId, line: Connection, due: Instant) {
+        let (client, server) = (End::Client(id), End::Server(line.server));
+        let last = line.last_arrival.into_iter().fold(due, Ord::max);
+        let at = last + self.latency(client, server);
+        self.pass(server, client, at, Event::ClientClosed(id, line.conn));
+        self.pass(
+            client,
+            server,
+            at,
+            Event::ClientGone(line.server, id, line.conn),
+        );
         self.kill_line(id, line.server);
     }
 

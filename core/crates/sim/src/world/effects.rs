@@ -13,7 +13,7 @@ use super::host::DownReason;
 use super::links::network::Channel;
 use super::message::{End, Message, Payload};
 use super::step::{Cause, Outcome};
-use super::traps::Sprung;
+use super::traps::{Sprung, TrapEffect};
 use super::world::World;
 use crate::protocol::config::Range;
 use crate::protocol::zab::Packet;
@@ -256,10 +256,13 @@ impl World {
             self.transfer_time(&payload),
         );
         let message = self.message(a, b, conn, payload, due);
+        outcomes.extend(trap.outcome(&message));
         if cut || dead || trap.is_loss() {
             outcomes.push(Outcome::Lost(Arc::clone(&message)));
             if cut && !dead {
                 self.hold_back(a, b, Event::Deliver(message));
+            } else if !dead && trap == TrapEffect::LostAfterEarlier && channel == Channel::Quorum {
+                self.break_link_at(from, to, due);
             } else if !dead {
                 self.break_link(from, to, channel, outcomes);
             }

@@ -12,11 +12,11 @@ use super::links::network::{Channel, Conn, HeldEvent};
 use super::message::{End, Message};
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
-use super::traps::CrashTrap;
+use super::traps::{CrashTrap, TrapEffect};
 use super::world::World;
 use crate::protocol::zab::Peer;
 use crate::protocol::{Input, Timer};
-use zablab_store::base::{ConnId, Duration, ServerId, SessionId};
+use zablab_store::base::{ConnId, Duration, Instant, ServerId, SessionId};
 use zablab_store::storage::Unsynced;
 use zablab_store::storage::{Disk, damage, epochs};
 
@@ -185,8 +185,11 @@ impl World {
                 let (a, b) = self.two_ends(a, b)?;
                 self.network.set_slow(a, b, *by);
             }
-            Command::Lose(packet) => self.set_packet_trap(packet, None)?,
-            Command::Late { packet, by } => self.set_packet_trap(packet, Some(*by))?,
+            Command::Lose(packet) => self.set_packet_trap(packet, TrapEffect::Lost)?,
+            Command::LoseAfterEarlier(packet) => {
+                self.set_packet_trap(packet, TrapEffect::LostAfterEarlier)?
+            }
+            Command::Late { packet, by } => self.set_packet_trap(packet, TrapEffect::Late(*by))?,
             Command::Disk { server, fault } => self.disk_fault(*server, fault)?,
             Command::WriteBack { server, mode } => self.write_back(*server, *mode)?,
             Command::Clock { server, by_ms } => {
@@ -394,7 +397,7 @@ impl World {
             lost = Some(disk.crash_power_keeping(keep, dice));
             let host = self.host_mut(id);
             host.unsynced.clear();
-            host.disk_free_at = zablab_store::base::Instant::ZERO;
+            host.disk_free_at = Instant::ZERO;
             self.agenda
                 .drop_events(|e| matches!(e, Event::Synced(d) if d.server == id));
         }
@@ -511,6 +514,22 @@ impl World {
                 self.tell_closed(to, from, id);
             }
         }
+    }
+
+    /// Breaks a quorum connection at a lost packet that was `due` at this time. Both ends learn of
+    /// it only afterwards, so the earlier packets arrive.
+    pub(super) fn break_link_at(&mut self, from: ServerId, to: ServerId, due: Instant) {
+        let Some(conn) = self.network.open_conn(from, to).copied() else {
+            return;
+        };
+        let broken = Conn { dead: true, ..conn };
+        self.network
+            .conns
+            .insert((conn.learner, conn.leader), broken);
+        self.network
+            .arrive(to, from, Channel::Quorum, due, Duration::ZERO);
+        self.tell_closed(from, to, conn.id);
+        self.tell_closed(to, from, conn.id);
     }
 
     // --- quorum connections ---

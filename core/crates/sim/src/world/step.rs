@@ -12,7 +12,7 @@ use super::recipe::{Recipe, Standing};
 use super::vault::VaultEvent;
 use crate::protocol::zab::state::Status;
 use crate::protocol::{Effect, Timer};
-use zablab_store::base::{ClientId, FsyncId, Instant, Mix, ServerId, StepId};
+use zablab_store::base::{ClientId, Duration, FsyncId, Instant, Mix, ServerId, StepId};
 use zablab_store::model::{Record, Zxid};
 use zablab_store::storage::PowerLoss;
 
@@ -173,6 +173,13 @@ pub enum Outcome {
     },
     /// A client ended its session by itself, after 4/3 of its timeout without a sign of any server.
     GaveUpSession { client: ClientId },
+    /// An armed `lose` or `late` has hit this message, which the next outcome sends or loses.
+    #[doc(hidden)]
+    Struck {
+        message: Arc<Message>,
+        /// `None` for a loss.
+        delay: Option<Duration>,
+    },
 }
 
 /// One event of the simulation run, with everything that it caused.
@@ -247,8 +254,8 @@ fn mix_outcome(digest: Mix, outcome: &Outcome) -> Mix {
         }
         // Nothing to hash: this outcome only explains why a connection closed, and the closing was hashed as the step's cause.
         Outcome::TurnedAway { .. } => digest,
-        // This only explains the step, and saved runs have digests without it.
-        Outcome::GaveUpSession { .. } => digest,
+        // These only explain the step, and saved runs have digests without them.
+        Outcome::GaveUpSession { .. } | Outcome::Struck { .. } => digest,
         Outcome::Expired { client, entries } => {
             digest.add(6 << 48 | u64::from(client.0) << 32 | entries.len() as u64)
         }

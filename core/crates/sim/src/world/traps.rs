@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use super::aim::AimedFault;
 use super::command::{Command, CrashKind, CrashPoint, PacketMatch};
-use super::message::{End, Payload};
+use super::message::{End, Message, Payload};
 use super::refusal::Refusal;
 use super::step::{Cause, Outcome};
 use super::world::World;
@@ -47,8 +47,7 @@ pub struct PacketTrap {
     pub zxid: Option<Zxid>,
     /// The number of matching packets to let through before the trap fires.
     pub pass: u32,
-    /// The delay, or `None` if the packet is lost.
-    pub delay: Option<Duration>,
+    pub effect: TrapEffect,
 }
 
 /// What a trap does to a packet.
@@ -58,18 +57,27 @@ pub enum TrapEffect {
     Pass,
     Late(Duration),
     Lost,
+    /// The connection breaks only behind the packets that are already on it.
+    LostAfterEarlier,
 }
 
 impl TrapEffect {
     pub(super) fn delay(self) -> Duration {
         match self {
             Self::Late(by) => by,
-            Self::Pass | Self::Lost => Duration::ZERO,
+            Self::Pass | Self::Lost | Self::LostAfterEarlier => Duration::ZERO,
         }
     }
 
     pub(super) fn is_loss(self) -> bool {
-        self == Self::Lost
+        matches!(self, Self::Lost | Self::LostAfterEarlier)
+    }
+
+    pub(super) fn outcome(self, message: &Arc<Message>) -> Option<Outcome> {
+        (self != Self::Pass).then(|| Outcome::Struck {
+            message: Arc::clone(message),
+            delay: (!self.is_loss()).then(|| self.delay()),
+        })
     }
 }
 
@@ -308,10 +316,7 @@ impl Traps {
             self.packets[found].trap.pass = left;
             return TrapEffect::Pass;
         }
-        match self.account.strike(self.packets.remove(found)).delay {
-            Some(by) => TrapEffect::Late(by),
-            None => TrapEffect::Lost,
-        }
+        self.account.strike(self.packets.remove(found)).effect
     }
 }
 
@@ -378,9 +383,13 @@ impl World {
                 zxid: trap.zxid,
                 nth: trap.pass + 1,
             };
-            match trap.delay {
-                Some(by) => Command::Late { packet, by },
-                None => Command::Lose(packet),
+            match trap.effect {
+                TrapEffect::Lost => Command::Lose(packet),
+                TrapEffect::LostAfterEarlier => Command::LoseAfterEarlier(packet),
+                effect => Command::Late {
+                    packet,
+                    by: effect.delay(),
+                },
             }
         });
         let aimed = self
@@ -397,7 +406,7 @@ impl World {
     pub(super) fn set_packet_trap(
         &mut self,
         packet: &PacketMatch,
-        delay: Option<Duration>,
+        effect: TrapEffect,
     ) -> Result<(), Refusal> {
         let (from, to) = self.two_ends(&packet.from, &packet.to)?;
         self.traps.set_packet(PacketTrap {
@@ -406,7 +415,7 @@ impl World {
             word: packet.word.clone(),
             zxid: packet.zxid,
             pass: packet.nth.saturating_sub(1),
-            delay,
+            effect,
         });
         Ok(())
     }

@@ -72,6 +72,7 @@ pub fn command(verb: &str, args: &mut Args, scope: &Scope) -> Result<Option<Comm
             )?;
             Command::Slow { a, b, by }
         }
+        "lose" if earlier_arrive(args)? => Command::LoseAfterEarlier(packet(args, scope)?),
         "lose" => Command::Lose(packet(args, scope)?),
         "late" => late(args, scope)?,
         "delays" => Command::Delays {
@@ -138,6 +139,7 @@ fn aimed(verb: &str, args: &mut Args, scope: &Scope) -> Result<AimedFault, Scrip
     };
     let leg = value::choice(&args.word(what)?, what, legs)?;
     let effect = match verb {
+        "lose" if earlier_arrive(args)? => AimedEffect::LoseAfterEarlier(leg),
         "lose" => AimedEffect::Lose(leg),
         "late" => AimedEffect::Late(leg, delay(args)?),
         _ => AimedEffect::Crash(crash_kind(args)?),
@@ -298,6 +300,13 @@ fn packet(args: &mut Args, scope: &Scope) -> Result<PacketMatch, ScriptError> {
     Ok(PacketMatch {
         nth: nth(args)?,
         ..message
+    })
+}
+
+fn earlier_arrive(args: &mut Args) -> Result<bool, ScriptError> {
+    args.option("earlier").map_or(Ok(false), |piece| {
+        let what = sentence!("arrive or lost", "arrive 或 lost");
+        value::choice(&piece, what, &[("arrive", true), ("lost", false)])
     })
 }
 

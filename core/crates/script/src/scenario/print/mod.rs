@@ -270,6 +270,7 @@ pub fn command(command: &Command) -> String {
         Command::Heal(Some((a, b))) => format!("heal {} {}", end(a), end(b)),
         Command::Slow { a, b, by } => format!("slow {} {} {by}", end(a), end(b)),
         Command::Lose(p) => nth(format!("lose {}", packet(p)), p),
+        Command::LoseAfterEarlier(p) => nth(format!("lose {} earlier=arrive", packet(p)), p),
         Command::Late { packet: p, by } => nth(format!("late {} {by}", packet(p)), p),
         Command::Snapshot(s) => format!("snapshot {}", s.0),
         Command::Purge { server, retain } => format!("purge {} retain={retain}", server.0),
@@ -285,6 +286,7 @@ pub fn command(command: &Command) -> String {
 fn aimed(fault: &AimedFault) -> String {
     let mut line = OptionLine(match fault.effect {
         AimedEffect::Lose(leg) => format!("lose next {}", leg.word()),
+        AimedEffect::LoseAfterEarlier(leg) => format!("lose next {} earlier=arrive", leg.word()),
         AimedEffect::Late(leg, by) => format!("late next {} {by}", leg.word()),
         AimedEffect::Crash(kind) => format!("crash next reply {}", kind.word()),
     });

@@ -173,7 +173,9 @@ impl Peer {
         }
     }
 
-    fn initial_vote(&self) -> Vote {
+    /// The vote with which this server would stand for election now.
+    #[doc(hidden)]
+    pub fn initial_vote(&self) -> Vote {
         if !self.ensemble().is_voter(self.id) {
             return Vote::NOBODY;
         }
@@ -238,10 +240,12 @@ impl Peer {
         let agreeing = election.agreeing(self.round);
         // During a reconfiguration there are two member lists. Report on the one in which the votes are not a quorum.
         let mut lists = self.membership.lists();
-        let short = lists.find(|list| !list.is_quorum(agreeing.iter().copied()));
+        let short = lists.find(|list| !quorum::may_lead(&self.config, list, &agreeing));
         let ensemble = short.unwrap_or(&self.membership.active.ensemble);
         let votes = agreeing.iter().filter(|id| ensemble.is_voter(**id)).count();
-        let is_news = std::mem::replace(&mut election.reported, votes) != votes;
+        // The votes can be enough and still elect nobody: if some come from servers that already
+        // follow the candidate, the candidate itself must say that it leads.
+        let is_news = std::mem::replace(&mut election.reported, votes) != votes && short.is_some();
         cx.out
             .decide(match is_news && self.membership.counts(self.id) {
                 true => Decision::TooFewVotes {
@@ -523,7 +527,8 @@ impl Peer {
     /// Whether the new vote is better. ZooKeeper: `totalOrderPredicate`.
     ///
     /// Rule: Prefer.
-    fn beats(&self, new: Vote, old: Vote) -> bool {
+    #[doc(hidden)]
+    pub fn beats(&self, new: Vote, old: Vote) -> bool {
         if self.ensemble().weight(new.leader) == 0 {
             return false;
         }

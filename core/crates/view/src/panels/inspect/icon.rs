@@ -53,7 +53,10 @@ fn of_command(command: &Command) -> MenuIcon {
             CrashKind::Process => MenuIcon::Kill,
             _ => MenuIcon::Power,
         },
-        Command::Lose(_) | Command::Aim(_) | Command::Expire { .. } => MenuIcon::Kill,
+        Command::Lose(_)
+        | Command::LoseAfterEarlier(_)
+        | Command::Aim(_)
+        | Command::Expire { .. } => MenuIcon::Kill,
         Command::Start(_) | Command::Restart(_) => MenuIcon::Restart,
         Command::Pause(_) | Command::PauseClient { .. } => MenuIcon::Freeze,
         Command::Resume(_) | Command::ResumeClient { .. } => MenuIcon::Resume,

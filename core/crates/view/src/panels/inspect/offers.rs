@@ -291,7 +291,11 @@ fn link(a: ServerId, b: ServerId, look: &InspectContext<'_>) -> Offers {
             let big = word.to_ascii_uppercase();
             let label = text!("Lose the next {big} {from}→{to}", "丢失下一条 {from}→{to} 的 {big}"; big, from, to);
             let id = format!("lose-{word}-{from}-{to}");
-            all.push(Offer::command(&id, label, Command::Lose(packet)));
+            all.push(Offer::command(
+                &id,
+                label,
+                Command::LoseAfterEarlier(packet),
+            ));
         }
     }
     Offers::new(text!("Link", "链路"), all)

@@ -91,7 +91,7 @@ impl<'a> ActionOutcome<'a> {
                 }
                 None => caption(),
             },
-            Command::Lose(_) | Command::Late { .. } => {
+            Command::Lose(_) | Command::LoseAfterEarlier(_) | Command::Late { .. } => {
                 self.fault_of(command).unwrap_or_else(caption)
             }
             Command::CrashAt {
@@ -177,7 +177,7 @@ impl<'a> ActionOutcome<'a> {
 
     fn fault_of(&self, command: &Command) -> Option<Phrase> {
         Some(match command {
-            Command::Lose(packet) => phrase!(
+            Command::Lose(packet) | Command::LoseAfterEarlier(packet) => phrase!(
                 "{message} was lost, and TCP cannot skip a message, so the connection broke.",
                 "{message} 丢失，而 TCP 不能跳过消息，所以连接断开了。"; message = self.caught(packet)?
             ),
@@ -246,7 +246,9 @@ impl<'a> ActionOutcome<'a> {
             })
         };
         match self.command {
-            Command::Lose(packet) | Command::Late { packet, .. }
+            Command::Lose(packet)
+            | Command::LoseAfterEarlier(packet)
+            | Command::Late { packet, .. }
                 if self.caught(packet).is_none() =>
             {
                 Some(phrase!(

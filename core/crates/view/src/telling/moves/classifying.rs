@@ -510,6 +510,7 @@ pub(super) fn interrupts(step: &Step) -> bool {
                 | Command::Delays { .. }
                 | Command::PowerLoss { .. }
                 | Command::Lose(_)
+                | Command::LoseAfterEarlier(_)
                 | Command::Late { .. }
         ),
         Cause::Operator => true,

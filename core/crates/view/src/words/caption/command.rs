@@ -215,7 +215,7 @@ pub(super) fn sentence(command: &Command) -> Phrase {
             "The link between {a} and {b} is slower by {by}.", "{a} 与 {b} 之间的链路变慢 {by}。";
             a = end(a), b = end(b), by
         ),
-        Command::Lose(p) => phrase!(
+        Command::Lose(p) | Command::LoseAfterEarlier(p) => phrase!(
             "The next {word} from {from} to {to} will be lost.", "{from} 发给 {to} 的下一条 {word} 将丢失。";
             word = p.word, from = end(&p.from), to = end(&p.to)
         ),

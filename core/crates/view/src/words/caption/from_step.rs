@@ -280,6 +280,7 @@ impl<'a> Teller<'a> {
             // For `CopiedBack`, the user command that caused it already has a caption. A write that the disk `Refused` is
             // captioned in the later step in which the server learns of the failure.
             Outcome::Vault(VaultEvent::CopiedBack { .. }) | Outcome::Refused(_) => {}
+            Outcome::Struck { .. } => {}
             #[expect(deprecated)]
             Outcome::Copied { .. } => {}
             Outcome::Vault(event) => self.say(Caption::Vault(event.clone())),

@@ -38,7 +38,7 @@ pub(super) fn aimed(fault: &AimedFault) -> Phrase {
         }
     };
     match fault.effect {
-        AimedEffect::Lose(leg) => {
+        AimedEffect::Lose(leg) | AimedEffect::LoseAfterEarlier(leg) => {
             phrase!("{packet} will be lost.", "{packet}将丢失。"; packet = packet(leg))
         }
         AimedEffect::Late(leg, by) => {
