@@ -6,10 +6,13 @@
 //! removing a single cause is not enough, a minimal set is blamed. A breach that remains with all of them removed is a bug in
 //! ZabLab, and is reported without a cause.
 //!
-//! Any change can shift the timing, so that a breach disappears by chance. So if several bug fixes each prevent the breach, the
-//! one whose replay matches the original run for longest is chosen. A fix can also avoid a defect without repairing it: one that
-//! leads to a SNAP avoids every defect of a DIFF. So the fixes that are related to the violated property are tried first.
+//! Any change can shift the timing, so that a breach disappears by chance. So a bug fix is named
+//! only if it also prevents the breach under other timings that reproduce it. A fix can also avoid
+//! a defect without repairing it: one that leads to a SNAP avoids every defect of a DIFF. So the
+//! fixes that are related to the violated property are tried first. Among them, one that exists
+//! for this property wins, and then the one whose replay matches the original run for longest.
 
+use std::cell::OnceCell;
 use std::sync::Arc;
 
 use super::assumption::{self, BrokenAssumption, Damage, DamageKind};
@@ -17,13 +20,27 @@ use super::monitor::Monitor;
 use super::verdict::{Property, Violation};
 use crate::protocol::{Config, Profile, Switch};
 use crate::world::{Command, World};
-use zablab_store::base::ServerId;
+use zablab_store::base::{Order, ServerId};
 
 /// Limits the work of finding a violation's cause. The work is estimated as the number of steps up to the violation times
 /// the number of possible causes. Above this limit, no replays are made, and the monitor's first guess is reported untested.
 pub const STEPS_MAX: u64 = 1_000_000;
 /// A replay may run for twice as many steps as the original run took to violate the property, plus this many.
 const STEPS_BEYOND: u64 = 10_000;
+
+/// A bug fix is tested under up to this many timings besides the run's own. With fewer than the
+/// minimum, it counts as untested.
+const TIMINGS: usize = 7;
+const TIMINGS_MIN: usize = 2;
+/// How many timings are tried in order to find those that reproduce the violation.
+const TIMINGS_TRIED: u64 = 40;
+
+/// Other random delays and disk losses, from the command with the index `from` on.
+#[derive(Clone, Copy, Debug)]
+struct Timing {
+    seed: u64,
+    from: u64,
+}
 
 /// One thing that may have caused the violation of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +64,8 @@ pub struct Trial {
     /// The run's digest (a hash of all steps so far) after each step, which shows where two replays diverge.
     digests: Vec<u64>,
     is_broken: bool,
+    timing: Option<Timing>,
+    commands: u64,
 }
 
 /// A callback that replays the run with the configuration and the commands that the [`Trial`] allows. It skips commands that have
@@ -66,6 +85,15 @@ impl Trial {
             }
         }
         Arc::new(config)
+    }
+
+    /// The command that varies the timing. Call this before each command of the run. Seeding anew
+    /// each time gives a power loss the same luck with and without a fix that adds an fsync.
+    #[doc(hidden)]
+    pub fn reseed(&mut self) -> Option<Command> {
+        self.commands += 1;
+        let timing = self.timing.filter(|it| it.from < self.commands)?;
+        Some(Command::Reseed(timing.seed << 32 | self.commands))
     }
 
     /// Whether the replay should perform this command. Call this once for each command of the run, in order.
@@ -117,6 +145,7 @@ impl Monitor {
                 done: &done[..done.partition_point(|it| it.at <= violation.at)],
                 had_power_loss: assumptions.had_power_loss_by(violation.at),
                 replay,
+                timings: OnceCell::new(),
             };
             let cause = search.cause();
             self.findings.verdicts.explain(property, cause);
@@ -144,6 +173,7 @@ struct CauseSearch<'a> {
     done: &'a [Damage],
     had_power_loss: bool,
     replay: Replay<'a>,
+    timings: OnceCell<Vec<Timing>>,
 }
 
 impl CauseSearch<'_> {
@@ -161,7 +191,7 @@ impl CauseSearch<'_> {
         if is_clear || is_of_lists || self.violation.at.0 * all.len() as u64 > STEPS_MAX {
             return suspect;
         }
-        let unchanged = self.play(&[]);
+        let unchanged = self.play(&[], None);
         if !unchanged.is_broken {
             // The replay does not reproduce the violation even with nothing removed, so the suspected cause cannot be tested.
             // That would need the original script, which is not available.
@@ -186,8 +216,12 @@ impl CauseSearch<'_> {
             .or_else(|| self.latest_cure(&unrelated, &unchanged))
             .or_else(|| self.first_cure(&round(4)))
             .or_else(|| unrelated.first().and_then(|_| self.joint_cure(&switches)))
-            .or_else(|| self.joint_cure(&all))?;
-        Some(self.named(&cause))
+            .or_else(|| self.joint_cure(&all));
+        match cause {
+            Some(cause) => Some(self.named(&cause)),
+            // A breach that only other timings leave unexplained is no sign of a bug in this run.
+            None => suspect.filter(|_| !self.play(&all, None).is_broken),
+        }
     }
 
     /// Lists the possible causes, which exclude the faults that ZooKeeper must survive. Damage comes first: the suspected damage,
@@ -250,17 +284,18 @@ impl CauseSearch<'_> {
         Some(vec![*cure])
     }
 
-    /// Among the candidate causes whose removal prevents the violation, picks the one whose replay matches the original run for
-    /// longest.
+    /// Among the candidate causes whose removal prevents the violation, picks the likeliest.
     fn latest_cure(&self, candidates: &[Factor], unchanged: &Trial) -> Option<Vec<Factor>> {
         let name = self.violation.property.name();
         let cures = candidates.iter().filter_map(|&factor| {
-            let trial = self.play(&[factor]);
+            let trial = self.play(&[factor], None);
             let guards_it = matches!(factor, Factor::SwitchOff(it) if it.card().property == name);
-            (!trial.is_broken).then(|| ((trial.steps_in_common(unchanged), guards_it), factor))
+            (!trial.is_broken).then(|| ((guards_it, trial.steps_in_common(unchanged)), factor))
         });
-        let (_, cure) = cures.max_by_key(|(rank, _)| *rank)?;
-        Some(vec![cure])
+        let mut cures: Vec<_> = cures.collect();
+        cures.order_by_key(|(rank, _)| *rank);
+        let mut likeliest_first = cures.into_iter().rev().map(|(_, factor)| vec![factor]);
+        likeliest_first.find(|it| self.is_no_luck(it))
     }
 
     /// Finds a minimal set of two or more candidates whose joint removal prevents the violation.
@@ -297,10 +332,39 @@ impl CauseSearch<'_> {
     }
 
     fn cures(&self, without: &[Factor]) -> bool {
-        !self.play(without).is_broken
+        !self.play(without, None).is_broken && self.is_no_luck(without)
     }
 
-    fn play(&self, without: &[Factor]) -> Trial {
+    /// Whether bug fixes that prevent the violation in this run do so under other timings too.
+    fn is_no_luck(&self, without: &[Factor]) -> bool {
+        let is_fix = |it: &Factor| matches!(it, Factor::SwitchOff(_) | Factor::Release);
+        // Damage is reported as a fact and not as a cure, and a sole suspect has no rival.
+        if !without.iter().any(is_fix) || self.factors().len() == 1 {
+            return true;
+        }
+        let timings = self.timings.get_or_init(|| self.reproducing_timings());
+        let holds = |it: &Timing| !self.play(without, Some(*it)).is_broken;
+        timings.len() >= TIMINGS_MIN && timings.iter().all(holds)
+    }
+
+    /// The first half of the attempts varies the whole run. A violation that needs a narrow race
+    /// seldom survives that, so the others keep more and more of the run's beginning.
+    fn reproducing_timings(&self) -> Vec<Timing> {
+        let (commands, half) = (self.play(&[], None).commands, TIMINGS_TRIED / 2);
+        let affordable = STEPS_MAX / self.violation.at.0.max(1);
+        let all = (0..TIMINGS_TRIED.min(affordable)).map(|seed| {
+            let varied = commands >> seed.saturating_sub(half).div_ceil(3);
+            Timing {
+                seed,
+                from: commands.saturating_sub(varied.max(1)),
+            }
+        });
+        all.filter(|it| self.play(&[], Some(*it)).is_broken)
+            .take(TIMINGS)
+            .collect()
+    }
+
+    fn play(&self, without: &[Factor], timing: Option<Timing>) -> Trial {
         let mut trial = Trial {
             without: without.to_vec(),
             property: self.violation.property,
@@ -308,6 +372,8 @@ impl CauseSearch<'_> {
             damages_left: self.done.len(),
             digests: Vec::new(),
             is_broken: false,
+            timing,
+            commands: 0,
         };
         (self.replay)(&mut trial);
         trial

@@ -38,6 +38,11 @@ impl TrialRun<'_> {
         for recorded in &recording.commands {
             self.up_to(recorded.at, recorded.at_step)?;
             self.world.advance_to(recorded.at);
+            if let Some(reseed) = self.trial.reseed()
+                && let Ok(step) = self.world.perform(&reseed.into())
+            {
+                self.observe(&step)?;
+            }
             if self.trial.admits(&recorded.command)
                 && let Ok(step) = self.world.perform(&recorded.command)
             {

@@ -29,6 +29,15 @@ impl Runner {
 
     fn play_trial(mut self, trial: &mut Trial) {
         while self.end.is_none() && trial.observe(self.world(), self.timeline.monitor()) {
+            let action = self
+                .line()
+                .filter(|_| self.wait.is_none())
+                .map(|line| &line.action);
+            if matches!(action, Some(Action::Perform(_)))
+                && let Some(reseed) = trial.reseed()
+            {
+                self.timeline.perform(reseed).ok();
+            }
             let is_done = match (self.wait, self.line().map(|line| &line.action)) {
                 (Some(wait), _) => self.go_on(wait, &mut ()).is_ok(),
                 (None, Some(Action::Perform(command))) if !trial.admits(command) => false,

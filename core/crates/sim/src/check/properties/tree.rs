@@ -92,7 +92,21 @@ pub(in crate::check) fn digest_when_serving(
     let first = ghost.sessions_ended.min(place);
     let mut before = (first..place).rev().map(|p| &ghost.committed[p]);
     let last = before.find_map(|r| Some((r.zxid(), r.txn.digest?)));
-    last.is_some_and(|(zxid, expected)| compare_digest(findings, server, zxid, expected, database))
+    let Some((zxid, expected)) = last else {
+        return false;
+    };
+    let is_lost = ghost
+        .established
+        .last()
+        .is_some_and(|(epoch, established)| {
+            zxid.epoch() < *epoch && !ghost.began_with(established, zxid)
+        });
+    if is_lost && database.tree.digest() != expected {
+        let what = BreachDetail::ServesWithoutLostWrite { server, zxid };
+        findings.report(Property::S15, Some(server), &[], what);
+        return true;
+    }
+    compare_digest(findings, server, zxid, expected, database)
 }
 
 /// Compares the tree digest with the one that the leader put into `last`, the last transaction applied in this step (property

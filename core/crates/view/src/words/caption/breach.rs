@@ -218,6 +218,12 @@ pub fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
                 server, zxid
             )
         }
+        BreachDetail::ServesWithoutLostWrite { server, zxid } => phrase!(
+            "{server} serves data without the lost write {zxid}. No server notices, because none \
+             compares that write's digest.",
+            "{server} 提供的数据缺少已丢失的 {zxid}。没有服务器会核对这次写入的摘要，所以无人察觉。";
+            server, zxid = z(*zxid)
+        ),
         BreachDetail::EphemeralOutlives {
             server,
             session,
@@ -338,8 +344,8 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
             release = profile.name()
         ),
         BrokenAssumption::SwitchesUntried => text!(
-            "Some corrections are turned off. Whether one of them would have helped was not tried.",
-            "有修正被关闭，但没有试过打开它们是否有用。"
+            "Some corrections are turned off. Whether one of them would have helped is untested.",
+            "有修正被关闭，但打开它们是否有用，尚未得到验证。"
         ),
         BrokenAssumption::ForceSyncOff => text!(
             "forceSync=no: servers send ACKs before the data is on disk.",
