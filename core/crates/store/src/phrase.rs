@@ -332,7 +332,8 @@ impl PhraseWriter<'_> {
         self.has_space |= words.starts_with(' ');
         if let Some((first, last)) = inner.chars().next().zip(inner.chars().next_back()) {
             self.push(inner, Spacing::of(first), Spacing::of(last));
-            (self.has_space, self.starts_sentence) = (words.ends_with(' '), words.ends_with(". "));
+            (self.has_space, self.starts_sentence) =
+                (words.ends_with(' '), self.out.ends_with(". "));
         }
     }
 

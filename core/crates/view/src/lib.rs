@@ -6,7 +6,8 @@
 //!
 //! The crate has six layers, and each uses only those before it:
 //!
-//! 1. `facts`: where each write is, what each server holds, and whether writes can commit.
+//! 1. `facts`: where each write is, what each server holds, whether writes can commit, and the
+//!    incidents of a run.
 //! 2. `words`: captions, the rules of the protocol, and the sentences for facts.
 //! 3. `telling`: moves, which group similar steps under one sentence, and the results of actions.
 //! 4. `panels`: the [`Frame`] of the full view, and the data of panels and menus.
@@ -25,6 +26,8 @@ pub mod stage;
 mod telling;
 mod words;
 
+#[doc(hidden)]
+pub use facts::incidents;
 pub use facts::members::machines;
 pub use facts::servers::log_index::LogIndex;
 pub use facts::servers::past_decisions::PastDecisions;

@@ -15,4 +15,5 @@ mod stage_pictures;
 mod stage_summaries;
 mod stage_vault;
 mod standalone;
+mod telling;
 mod writes;

@@ -41,9 +41,15 @@ impl Candidates<'_> {
             letters(&it.line.en).contains(&wanted) || letters(&it.line.zh).contains(&wanted)
         };
         // A quote comes first, because a released lesson may quote a word that is also a topic.
-        let quoted = self.moves.iter().rposition(has_it);
         let is_named = |it: &MoveTopic| named_topic::names(setting, it);
-        let at = quoted.or_else(|| self.topics.iter().rposition(is_named));
+        let named = self.topics.iter().rposition(is_named);
+        // The topic "ack" is not meant as a quote from "lacks" or "backup".
+        let begins_word = |it: &FigureMoment| {
+            let start = setting.trim().to_ascii_lowercase();
+            mentions(&it.line.en, &start) || mentions(&it.line.zh, &start)
+        };
+        let is_quoted = |it: &FigureMoment| has_it(it) && (named.is_none() || begins_word(it));
+        let at = self.moves.iter().rposition(is_quoted).or(named);
         match &*wanted {
             "" => None,
             "end" => Some(Still::AtRest),

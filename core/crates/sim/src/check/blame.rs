@@ -12,7 +12,7 @@
 //! fixes that are related to the violated property are tried first. Among them, one that exists
 //! for this property wins, and then the one whose replay matches the original run for longest.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::sync::Arc;
 
 use super::assumption::{self, BrokenAssumption, Damage, DamageKind};
@@ -146,6 +146,7 @@ impl Monitor {
                 had_power_loss: assumptions.had_power_loss_by(violation.at),
                 replay,
                 timings: OnceCell::new(),
+                replays: Cell::new(0),
             };
             let cause = search.cause();
             self.findings.verdicts.explain(property, cause);
@@ -174,6 +175,7 @@ struct CauseSearch<'a> {
     had_power_loss: bool,
     replay: Replay<'a>,
     timings: OnceCell<Vec<Timing>>,
+    replays: Cell<u64>,
 }
 
 impl CauseSearch<'_> {
@@ -219,8 +221,10 @@ impl CauseSearch<'_> {
             .or_else(|| self.joint_cure(&all));
         match cause {
             Some(cause) => Some(self.named(&cause)),
+            None if self.play(&all, None).is_broken => None,
             // A breach that only other timings leave unexplained is no sign of a bug in this run.
-            None => suspect.filter(|_| !self.play(&all, None).is_broken),
+            None if switches.is_empty() => suspect,
+            None => Some(BrokenAssumption::SwitchesUntried),
         }
     }
 
@@ -343,7 +347,7 @@ impl CauseSearch<'_> {
             return true;
         }
         let timings = self.timings.get_or_init(|| self.reproducing_timings());
-        let holds = |it: &Timing| !self.play(without, Some(*it)).is_broken;
+        let holds = |it: &Timing| self.has_steps_left() && !self.play(without, Some(*it)).is_broken;
         timings.len() >= TIMINGS_MIN && timings.iter().all(holds)
     }
 
@@ -351,17 +355,22 @@ impl CauseSearch<'_> {
     /// seldom survives that, so the others keep more and more of the run's beginning.
     fn reproducing_timings(&self) -> Vec<Timing> {
         let (commands, half) = (self.play(&[], None).commands, TIMINGS_TRIED / 2);
-        let affordable = STEPS_MAX / self.violation.at.0.max(1);
-        let all = (0..TIMINGS_TRIED.min(affordable)).map(|seed| {
-            let varied = commands >> seed.saturating_sub(half).div_ceil(3);
-            Timing {
-                seed,
-                from: commands.saturating_sub(varied.max(1)),
-            }
-        });
+        let all = (0..TIMINGS_TRIED)
+            .take_while(|_| self.has_steps_left())
+            .map(|seed| {
+                let varied = commands >> seed.saturating_sub(half).div_ceil(3);
+                Timing {
+                    seed,
+                    from: commands.saturating_sub(varied.max(1)),
+                }
+            });
         all.filter(|it| self.play(&[], Some(*it)).is_broken)
             .take(TIMINGS)
             .collect()
+    }
+
+    fn has_steps_left(&self) -> bool {
+        self.replays.get() * self.violation.at.0 < STEPS_MAX
     }
 
     fn play(&self, without: &[Factor], timing: Option<Timing>) -> Trial {
@@ -375,6 +384,7 @@ impl CauseSearch<'_> {
             timing,
             commands: 0,
         };
+        self.replays.update(|it| it + 1);
         (self.replay)(&mut trial);
         trial
     }

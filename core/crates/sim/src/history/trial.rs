@@ -35,12 +35,14 @@ struct TrialRun<'a> {
 
 impl TrialRun<'_> {
     fn commands(&mut self, recording: &Recording) -> Option<()> {
+        let mut added = 0;
         for recorded in &recording.commands {
-            self.up_to(recorded.at, recorded.at_step)?;
+            self.up_to(recorded.at, recorded.at_step + added)?;
             self.world.advance_to(recorded.at);
             if let Some(reseed) = self.trial.reseed()
                 && let Ok(step) = self.world.perform(&reseed.into())
             {
+                added += 1;
                 self.observe(&step)?;
             }
             if self.trial.admits(&recorded.command)

@@ -1,7 +1,7 @@
 //! Decides what is true of a run. Nothing here is worded, so that all views agree on it.
 
-pub(crate) mod breaks;
 pub(crate) mod committed;
+pub mod incidents;
 pub(crate) mod lists;
 pub(crate) mod members;
 pub(crate) mod servers;

@@ -14,6 +14,7 @@ use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
 use super::story::{Layouts, Overlay, Presentation, StageLayout, Story};
+use crate::facts::incidents::Incident;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Notes, Writes};
 use crate::telling::live::{LiveEvent, LiveLog};
@@ -59,6 +60,7 @@ impl Stage {
         let unplanned = layouts.unplanned_from.map(|from| moves::Unplanned {
             from,
             shows_routine: layouts.is_detailed,
+            notes,
         });
         for (part, layout) in layouts.parts(&span) {
             told.append(match layout {
@@ -66,11 +68,12 @@ impl Stage {
                     moves::with_phrases(timeline, part, stops, &story.focus, unplanned)
                 }
                 StageLayout::Clients => {
-                    moves::client_side::moves(timeline, part, stops, layouts.is_detailed)
+                    moves::client_side::moves(timeline, part, stops, layouts.is_detailed, unplanned)
                 }
             });
         }
         let mut replay = StageReplay::new(timeline, notes, &story);
+        replay.traffic.note_incidents(&told.incidents);
         let found = replay.run(&span, stops, &told.moves);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
         let mut scenes = compose::scenes(
@@ -169,6 +172,7 @@ impl Stage {
                 phrases: vec![Phrase::default()],
                 rules: vec![MoveRules::default()],
                 topics: vec![MoveTopic::default()],
+                incidents: vec![Vec::new()],
             },
             scenes,
             outline: Arc::new(outline),
@@ -188,6 +192,12 @@ impl Stage {
 
     pub fn moves(&self) -> &[Move] {
         &self.told.moves
+    }
+
+    /// The incidents that each move tells.
+    #[doc(hidden)]
+    pub fn incidents(&self) -> &[Vec<Incident>] {
+        &self.told.incidents
     }
 
     /// The sentence of each move before it is formatted, by which moves can be compared.

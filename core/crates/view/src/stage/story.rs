@@ -48,7 +48,7 @@ pub struct Layouts {
     pub lock: Option<Arc<str>>,
     /// Whether a request, its commit and its reply are separate moves in the client's view.
     pub is_detailed: bool,
-    /// The number of steps before the part of the run that the reader has made, if there is one.
+    /// The number of steps before the part of the run that no lesson has planned, if there is one.
     #[doc(hidden)]
     pub unplanned_from: Option<u64>,
 }
@@ -137,11 +137,7 @@ pub struct Story {
 impl Default for Story {
     fn default() -> Self {
         Self {
-            focus: Focus {
-                preparations: false,
-                is_strict: false,
-                ..Focus::EVERYTHING
-            },
+            focus: Focus::usual(),
             writes: Vec::new(),
             mentions: Vec::new(),
             pointed: Vec::new(),

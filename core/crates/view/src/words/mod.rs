@@ -3,6 +3,8 @@
 pub mod caption;
 pub(crate) mod describe;
 pub mod directory;
+pub(crate) mod guarantee;
+pub(crate) mod incident;
 #[doc(hidden)]
 pub mod outcome;
 #[doc(hidden)]

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{ArgAction, Args};
+use zablab_core::base::Lang;
 use zablab_core::protocol::Profile;
 use zablab_core::scenario::Show;
 use zablab_core::scenario::generate::Class;
@@ -26,6 +27,9 @@ pub struct RunOptions {
     /// Print moves: like events together, with one line that says why
     #[arg(long)]
     pub moves: bool,
+    /// The language of the moves: en or zh-CN
+    #[arg(long, requires = "moves", value_parser = values::lang)]
+    pub lang: Option<Lang>,
     /// Print every message, disk write and small choice
     #[arg(long, overrides_with = "kinds")]
     verbose: bool,

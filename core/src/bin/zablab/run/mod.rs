@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use serde::Serialize;
+use zablab_core::base::Lang;
 use zablab_core::history::Keep;
 use zablab_core::live::is_run_file;
 use zablab_core::scenario::runner::Options;
@@ -106,7 +107,8 @@ fn collect(dir: &Path, found: &mut Vec<PathBuf>) -> std::io::Result<()> {
 fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, RunReport), CliError> {
     let paths = is_markdown(path).then(|| LessonPaths::of(path));
     let path = paths.as_ref().map_or(path, LessonPaths::lesson);
-    let script = if paths.is_some() || bundled::find(path)?.is_some() {
+    let is_lesson = paths.is_some() || bundled::find(path)?.is_some();
+    let script = if is_lesson {
         output::read_script(path)?
     } else {
         // The file is read only once, because it may be a pipe.
@@ -132,19 +134,28 @@ fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, RunReport), CliE
     if let Progress::Failed(error) = progress {
         return Err(output::bad_script(path, &error));
     }
-    let report = report_of(&runner, options)?;
+    let report = report_of(&runner, options, is_lesson)?;
     blame(path, &runner);
     Ok((runner.passed(), report))
 }
 
 /// The report of a finished run. If the moves are wanted, it has them with `--json`, and they are printed otherwise.
-fn report_of(runner: &Runner, options: &RunOptions) -> Result<RunReport, CliError> {
+fn report_of(
+    runner: &Runner,
+    options: &RunOptions,
+    is_lesson: bool,
+) -> Result<RunReport, CliError> {
     let mut report = RunReport::of(runner);
-    if options.moves {
-        match options.json {
-            true => report.add_moves(&moves::of(runner.timeline())),
-            false => output::print(&moves::transcript(runner.timeline()))?,
-        }
+    let timeline = runner.timeline();
+    if options.moves && options.json {
+        report.add_moves(&moves::of(timeline));
+    } else if options.moves {
+        let told = match is_lesson {
+            true => moves::ToldMoves::of_lesson(timeline),
+            false => moves::ToldMoves::of_run(timeline),
+        };
+        let lang = options.lang.unwrap_or(Lang::En);
+        output::print(&told.transcript(&timeline.recording().beats, lang))?;
     }
     Ok(report)
 }

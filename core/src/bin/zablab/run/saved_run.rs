@@ -25,7 +25,7 @@ pub fn run(path: &Path, text: String, options: &RunOptions) -> Result<(bool, Run
     let (replay, ending) = play(replay, path, options)?;
     let (name, notice) = (path.display(), ending.notice().unwrap_or_default().en);
     let runner = replay.runner().expect("a run that has ended has begun");
-    let mut report = super::report_of(runner, options)?;
+    let mut report = super::report_of(runner, options, false)?;
     match ending {
         Ending::Cut => {
             return Err(CliError::Input(format!(

@@ -43,6 +43,9 @@ impl ReaderState {
         if self.is_sandbox(run) {
             return Some(branch.timeline.recording().beats.first()?.at_step);
         }
+        if run.lesson().is_none() {
+            return Some(0);
+        }
         let is_own = branch.source.is_none() && branch.parent.is_some();
         branch
             .noted_departure()

@@ -302,7 +302,22 @@ fn each_sync_has_a_move_with_its_zxids_and_no_vote_crosses_a_partition() {
         let ready = lab.run().branch().beat("ready").expect("a sandbox");
         let mut untold = syncs(&events(&lab)[ready as usize..]);
         walk(lab, |lab, line| {
-            assert!(line.split_whitespace().count() <= 25, "{line}");
+            // Each incident adds a sentence to the 25 words of a move.
+            let incidents = [
+                "holds up",
+                " lost",
+                "committed",
+                "got OK",
+                "guarantee",
+                "broken",
+            ];
+            let added = line
+                .split(". ")
+                .filter(|it| incidents.iter().any(|word| it.contains(word)));
+            assert!(
+                line.split_whitespace().count() <= 25 * (1 + added.count()),
+                "{line}"
+            );
             if let Some(at) = untold
                 .iter()
                 .position(|it| it.iter().all(|word| line.contains(word)))

@@ -524,10 +524,10 @@ impl Peer {
         confirmed && self.is_quorum(&same)
     }
 
+    #[doc(hidden)]
     /// Whether the new vote is better. ZooKeeper: `totalOrderPredicate`.
     ///
     /// Rule: Prefer.
-    #[doc(hidden)]
     pub fn beats(&self, new: Vote, old: Vote) -> bool {
         if self.ensemble().weight(new.leader) == 0 {
             return false;

@@ -27,6 +27,7 @@ mod id;
 mod leaderless;
 mod notes;
 mod place;
+mod selection;
 mod transit;
 
 use std::cell::OnceCell;

@@ -8,6 +8,7 @@ use litemap::LiteMap;
 use super::state::State;
 use crate::Text;
 use crate::facts::decisions;
+use crate::facts::incidents::{Incident, MessageFault};
 use crate::stage::words;
 use crate::telling::moves::MoveKind;
 use zablab_sim::history::classify::is_background_message;
@@ -95,6 +96,8 @@ pub(crate) struct Traffic {
     losses: LiteMap<u64, usize>,
     /// The messages that were lost in flight when a link was cut, with the move of that cut.
     taken: Vec<(usize, Arc<Message>)>,
+    /// The messages that a sentence calls lost or cut off, with the move of that sentence.
+    told_losses: Vec<(usize, Arc<Message>)>,
     /// Each step that sent a message, with the index of its move.
     senders: Vec<(usize, StepId)>,
     /// The sending step and type of each message whose arrival is described in a move's caption.
@@ -119,6 +122,18 @@ pub(crate) struct MoveInput<'a> {
 }
 
 impl Traffic {
+    pub(crate) fn note_incidents(&mut self, by_move: &[Vec<Incident>]) {
+        for (index, incidents) in (1..).zip(by_move) {
+            for incident in incidents {
+                if let Incident::Struck(fault, message) = incident
+                    && (fault.is_loss() || *fault == MessageFault::Cut)
+                {
+                    self.told_losses.push((index, Arc::clone(message)));
+                }
+            }
+        }
+    }
+
     /// Records which messages this step sent and delivered. `index` is the position of the move that contains the step, and
     /// `is_told` says whether that move's caption describes the step.
     pub(crate) fn note(&mut self, step: &Step, index: usize, is_told: bool) {
@@ -191,6 +206,13 @@ impl Traffic {
             let hit = taken.chain(input.in_flight.unwrap_or_default());
             let hit = hit.filter(|it| is_worth_drawing(it) && self.is_lost(it, input));
             all.extend(hit.map(|it| (Arc::clone(it), DeliveryState::Lost, 0)));
+        }
+        if input.kind == MoveKind::Plain {
+            let told = self
+                .told_losses
+                .iter()
+                .filter(|(index, _)| *index == input.index);
+            all.extend(told.map(|(_, it)| (Arc::clone(it), DeliveryState::Lost, later)));
         }
         let before = std::mem::take(&mut self.under_way);
         let newly = input.in_flight.unwrap_or_default().iter();

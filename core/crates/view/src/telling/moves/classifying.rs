@@ -6,11 +6,11 @@ use litemap::LiteMap;
 use super::Focus;
 use super::subject::MoveSubject;
 use crate::facts::decisions;
+use crate::facts::incidents::StepFacts;
 use crate::facts::lists::{ListChange, ListsInStep};
 use crate::words::caption::{self, Caption};
 use crate::words::text::znode::owner_of;
 use zablab_sim::protocol::decision::LeaveReason;
-use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::protocol::zab::{Packet, Phase};
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
@@ -32,8 +32,6 @@ pub(super) enum StepDisplay {
 /// Classifies steps in order, and remembers the facts that are needed to describe later steps.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Subjects {
-    /// The latest vote of each server.
-    votes: LiteMap<ServerId, Vote>,
     /// For each server that a DIFF, TRUNC or SNAP is on its way to, the caption that says why the leader chose that mode.
     plans: LiteMap<ServerId, Caption>,
     /// For each server, whether its latest snapshot is a background one, written while writes continue. Only those get a sentence
@@ -48,16 +46,16 @@ pub(super) struct Subjects {
 }
 
 impl Subjects {
-    /// Classifies the next step. `lists` are the member lists of the acting server, or `None` if no server acts.
+    /// Classifies the next step.
     pub(super) fn read(
         &mut self,
         step: &Step,
-        lists: Option<&ListsInStep>,
+        facts: &StepFacts,
         world: &World,
         focus: &Focus,
     ) -> StepDisplay {
         let said = caption::captions(step, world);
-        let reading = match self.reading(step, lists, &said, world) {
+        let reading = match self.reading(step, facts, &said, world) {
             StepDisplay::Shows(subject) if self.is_minor(&subject, focus) => StepDisplay::LeadsUp,
             reading => reading,
         };
@@ -95,7 +93,7 @@ impl Subjects {
     fn reading(
         &self,
         step: &Step,
-        lists: Option<&ListsInStep>,
+        facts: &StepFacts,
         said: &[Caption],
         world: &World,
     ) -> StepDisplay {
@@ -104,6 +102,7 @@ impl Subjects {
             let subject = alone(interruption(said));
             return subject.map_or(StepDisplay::LeadsUp, StepDisplay::Interrupts);
         }
+        let lists = facts.lists.as_ref();
         let is_voter =
             matches!(step.actor, Actor::Server(id) if lists.is_some_and(|it| it.counts(id)));
         let subject = match &step.cause {
@@ -112,7 +111,7 @@ impl Subjects {
                 Some(MoveSubject::Expiry(client))
             }
             _ if let Some(subject) = lists.and_then(|it| of_members(step, it)) => Some(subject),
-            _ if is_voter && let Some(subject) = self.adopted(step, world) => Some(subject),
+            _ if is_voter && let Some(subject) = adopted(step, facts) => Some(subject),
             _ if let Some(subject) = looking(step, is_voter) => Some(subject),
             _ if let Some(turn) = turn(said) => alone(Some(turn)),
             Cause::Delivered(message) => self.arrival((step, message), said, lists, is_voter),
@@ -248,32 +247,6 @@ impl Subjects {
         })
     }
 
-    /// Classifies a step in which a voter changes its vote, by the last such change. If the election round begins in the same
-    /// step, the server's vote for itself counts as the previous vote.
-    fn adopted(&self, step: &Step, world: &World) -> Option<MoveSubject> {
-        let config = world.config();
-        let Actor::Server(server) = step.actor else {
-            return None;
-        };
-        let mut own = self.votes.get(&server).copied();
-        let mut change = None;
-        for decision in decisions(step) {
-            match decision {
-                Decision::StartedRound { vote, .. } => own = Some(*vote),
-                Decision::AdoptedVote { vote, .. } => {
-                    change = own.replace(*vote).map(|old| (*vote, old))
-                }
-                _ => {}
-            }
-        }
-        let (new, old) = change?;
-        Some(MoveSubject::Adopted {
-            candidate: new.leader,
-            by: new.differs_by(old, config.switches),
-            is_enough: decisions(step).any(|it| matches!(it, Decision::QuorumOfVotes { .. })),
-        })
-    }
-
     fn ends_plain_snapshot(&self, caption: &Caption) -> bool {
         matches!(caption, Caption::Decided(server, Decision::SnapshotDone { .. }) if self.walks.get(server) == Some(&false))
     }
@@ -284,18 +257,11 @@ impl Subjects {
         };
         for decision in decisions(step) {
             match decision {
-                Decision::StartedRound { vote, .. } | Decision::AdoptedVote { vote, .. } => {
-                    self.votes.insert(server, *vote);
+                Decision::StartedRound { .. } | Decision::AdoptedVote { .. } => {
                     self.too_few.remove(&server);
                 }
                 Decision::TooFewVotes { leader, votes, .. } => {
                     self.too_few.insert(server, (*leader, *votes));
-                }
-                // `JoinedRound` does not say which vote the server now holds, so take the vote that it sends in this step.
-                Decision::JoinedRound { .. } => {
-                    if let Some(vote) = vote_sent(step) {
-                        self.votes.insert(server, vote);
-                    }
                 }
                 Decision::ServesReadOnly => self.refused.retain(|(it, _)| *it != server),
                 Decision::RefusedReadOnly { client, .. }
@@ -381,17 +347,15 @@ fn is_uncounted(step: &Step, from: ServerId, lists: &ListsInStep) -> bool {
     !lists.counts(from) && (!commits(step) || lists.before.active.version == Zxid::ZERO)
 }
 
-fn vote_sent(step: &Step) -> Option<Vote> {
-    step.outcomes
-        .iter()
-        .rev()
-        .find_map(|outcome| match outcome {
-            Outcome::Sent(message) | Outcome::Lost(message) => match message.payload {
-                Payload::Peer(Packet::Notification { vote, .. }) => Some(vote),
-                _ => None,
-            },
-            _ => None,
-        })
+/// The subject for a step in which a voter adopts a better vote of its own round.
+fn adopted(step: &Step, facts: &StepFacts) -> Option<MoveSubject> {
+    decisions(step).find(|it| matches!(it, Decision::AdoptedVote { .. }))?;
+    let change = facts.vote_change?;
+    Some(MoveSubject::Adopted {
+        candidate: change.better.leader,
+        by: change.by,
+        is_enough: decisions(step).any(|it| matches!(it, Decision::QuorumOfVotes { .. })),
+    })
 }
 
 fn recovered(step: &Step) -> Option<MoveSubject> {

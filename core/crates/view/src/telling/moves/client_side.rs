@@ -8,9 +8,11 @@ use std::ops::Range;
 
 use super::classifying::{decided, expired, interruption, interrupts};
 use super::folding::WAY_MAX;
-use super::{Move, MoveKind, MovePosition, MoveRules, MoveTopic, ToldMoves, line};
+use super::{Move, MoveKind, MovePosition, MoveRules, MoveTopic, ToldMoves, Unplanned, line};
 use crate::facts::committed::Committed;
+use crate::facts::incidents::{Discard, FactTracker, Incident};
 use crate::words::caption::{self, Caption, SubjectNames};
+use crate::words::incident;
 use crate::words::text::znode::owner_of;
 use zablab_sim::history::{Timeline, classify};
 use zablab_sim::protocol::{ClientPacket, Decision};
@@ -35,6 +37,8 @@ pub(super) enum EventKind {
     /// The loss of a connection or a session, or a write to the external store.
     News,
     NewLeader,
+    /// The step would need no sentence but for its incidents.
+    Incident,
     Fault,
     Quiet,
 }
@@ -48,6 +52,9 @@ struct Event {
     commits: usize,
     phrase: Phrase,
     topic: MoveTopic,
+    incidents: Vec<Incident>,
+    /// How many of the last incidents are of the step that `phrase` describes.
+    said: usize,
 }
 
 /// The moves of the steps in `span`, with their sentences. With `is_detailed`, a request, its commit and its reply are three
@@ -57,8 +64,9 @@ pub(crate) fn moves(
     span: Range<u64>,
     stops: &[u64],
     is_detailed: bool,
+    unplanned: Option<Unplanned<'_>>,
 ) -> ToldMoves {
-    let (events, steps) = events(timeline, &span);
+    let (events, steps) = events(timeline, &span, unplanned);
     let (mut events, mut steps) = (events.into_iter().peekable(), steps.into_iter().peekable());
     let time_after = |steps: u64| {
         timeline
@@ -87,6 +95,14 @@ pub(crate) fn moves(
                 .last()
                 .filter(|_| nth + 1 < count)
                 .map_or(stop, |it| it.0 + 1);
+            let lead = (it.kind != EventKind::Incident).then_some(it.phrase);
+            let last = it.incidents.len() - it.said;
+            let untold = it
+                .incidents
+                .iter()
+                .enumerate()
+                .filter(|(at, it)| *at < last || !it.is_failed_request());
+            let phrase = incident::told(lead, untold.map(|(_, it)| it).collect(), timeline.world());
             let done = Move {
                 at: it.at,
                 position: MovePosition::after(end),
@@ -97,10 +113,10 @@ pub(crate) fn moves(
                 } else {
                     MoveKind::Plain
                 },
-                line: it.phrase.text(),
+                line: phrase.text(),
             };
             // The client's view shows no step of the protocol, so its moves light nothing.
-            moves.push(done, it.phrase, MoveRules::default(), it.topic);
+            moves.push(done, phrase, MoveRules::default(), it.topic, it.incidents);
         }
         start = stop;
     }
@@ -110,7 +126,7 @@ pub(crate) fn moves(
 /// What the steps in `span` meant for the clients: the first reply or other news, and then the last two.
 pub fn news_for_clients(timeline: &Timeline, span: Range<u64>) -> Vec<Phrase> {
     use EventKind::{Connected, News, Notified, Progress, Reply};
-    let mut all = events(timeline, &span).0;
+    let mut all = events(timeline, &span, None).0;
     all.retain(|it| matches!(it.kind, Connected | News | Notified(_) | Progress | Reply));
     let mut all = folded(all, true, timeline.world());
     // A notification can overtake the reply to the write that caused it.
@@ -140,17 +156,26 @@ pub(crate) fn arriving_request(step: &Step) -> Option<(ClientId, &Request)> {
 }
 
 /// The events in `span`, and all of its steps except heartbeats.
-fn events(timeline: &Timeline, span: &Range<u64>) -> (Vec<Event>, Vec<StepId>) {
+fn events(
+    timeline: &Timeline,
+    span: &Range<u64>,
+    unplanned: Option<Unplanned<'_>>,
+) -> (Vec<Event>, Vec<StepId>) {
     let (mut events, mut steps) = (Vec::new(), Vec::new());
     let (mut committed, mut walk) = (
         Committed::at(timeline, span.start),
         timeline.walk(span.start),
     );
+    let mut tracker = unplanned.map(|it| FactTracker::new(timeline, Some(it.notes), walk.world()));
     let mut repeated: Vec<Caption> = Vec::new();
     while walk.at() < span.end
         && let Some(step) = walk.next(timeline)
     {
-        if step.id.0 < span.start || classify::is_background(&step) {
+        let known = tracker.as_mut().map(|it| it.pass(&step, walk.world()));
+        let mut incidents = known.unwrap_or_default().incidents;
+        incidents
+            .retain(|it| concerns_clients(it) && unplanned.is_some_and(|it| it.from <= step.id.0));
+        if step.id.0 < span.start || classify::is_background(&step) && incidents.is_empty() {
             continue;
         }
         let world = walk.world();
@@ -169,7 +194,9 @@ fn events(timeline: &Timeline, span: &Range<u64>) -> (Vec<Event>, Vec<StepId>) {
             }
         }
         let record = written.last().map(|it| &***it);
-        let event = described(&step, &said, record, world);
+        let only_incidents =
+            || (!incidents.is_empty()).then(|| (EventKind::Incident, None, Phrase::default()));
+        let event = described(&step, &said, record, world).or_else(only_incidents);
         events.extend(event.map(|(kind, client, phrase)| Event {
             topic: MoveTopic::for_clients(&kind, &step, &said, record, world),
             kind,
@@ -177,10 +204,25 @@ fn events(timeline: &Timeline, span: &Range<u64>) -> (Vec<Event>, Vec<StepId>) {
             told: vec![step.id],
             clients: Vec::from_iter(client),
             commits: written.len(),
+            said: incidents.len(),
+            incidents,
             phrase,
         }));
     }
     (events, steps)
+}
+
+fn concerns_clients(incident: &Incident) -> bool {
+    match incident {
+        Incident::Struck(_, it) => !matches!(it.payload, Payload::Peer(_)),
+        Incident::Discarded(it) => matches!(it.how, Discard::Gone(_)),
+        Incident::Breach { .. } | Incident::BadAnswer(_) => true,
+        Incident::DiskFull(..)
+        | Incident::BackupStopped(_)
+        | Incident::ClaimLost(..)
+        | Incident::Won(_)
+        | Incident::OldNews(..) => false,
+    }
 }
 
 /// The kind of event that a step is, the client that it concerns, and its sentence.
@@ -270,7 +312,7 @@ fn folded(way: Vec<Event>, is_detailed: bool, world: &World) -> Vec<Event> {
     let mut way = joined(way, world, &|it, next| {
         next.at.since(it.at).as_ms() <= TOGETHER_MS
             && match (&it.kind, &next.kind) {
-                (Connected | Notified(_), _) => it.kind == next.kind,
+                (Connected | Notified(_) | EventKind::Incident, _) => it.kind == next.kind,
                 (Request, Request) => !is_detailed,
                 (Request | Commit, Commit | Reply | Progress) => {
                     !is_detailed && it.clients == next.clients
@@ -327,6 +369,8 @@ impl Event {
             clients: Vec::new(),
             commits: 0,
             topic: MoveTopic::default(),
+            incidents: Vec::new(),
+            said: 0,
             phrase,
         }
     }
@@ -336,6 +380,8 @@ impl Event {
             .retain(|it| self.kind == next.kind && !next.clients.contains(it));
         self.clients.extend(next.clients);
         self.told.extend(next.told);
+        self.incidents.extend(next.incidents);
+        self.said = 0;
         self.commits += next.commits;
         let (who, are_several) = (
             SubjectNames::of(&self.clients, world).text,
@@ -354,7 +400,10 @@ impl Event {
             EventKind::Commit | EventKind::Reply if self.commits > 1 => {
                 phrase!("{n} writes take effect, one after the other.", "{n} 次写入依次生效。"; n = self.commits)
             }
-            _ => next.phrase,
+            _ => {
+                self.said = next.said;
+                next.phrase
+            }
         };
         self.topic.absorb(next.topic);
         self.kind = next.kind;

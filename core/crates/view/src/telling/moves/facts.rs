@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use crate::facts::breaks::FaultyMessage;
 use crate::facts::decisions;
+use crate::facts::incidents::{FaultyMessage, LeadersCopy, StepFacts, VoteComparison};
 use crate::facts::lists::{ListChange, ListsInStep};
 use crate::words::caption;
 use crate::words::rules::ComparedPromise;
@@ -79,6 +79,19 @@ pub(super) struct MoveFacts {
     /// Whether a DIFF, TRUNC or SNAP arrives, and not only the writes that follow it.
     pub(super) begins_sync: bool,
     pub(super) broken_by: Option<FaultyMessage>,
+    pub(super) has_incidents: bool,
+    /// Whether the move has an incident that keeps it from being folded.
+    pub(super) is_decisive: bool,
+    /// Whether an earlier sentence has told the sending of the messages that arrive.
+    pub(super) is_sending_told: bool,
+    pub(super) vote_change: Option<VoteComparison>,
+    pub(super) leaders_copy: Option<LeadersCopy>,
+    /// The servers whose elections end, each with its choice.
+    pub(super) choices: Vec<(End, ServerId)>,
+    /// The first few steps in which a client's request or its reply arrives.
+    pub(super) exchanges: Vec<Step>,
+    /// In a folded repetition, how often its most frequent event happens.
+    pub(super) repeats: usize,
     /// The `actors` that take part in an election.
     pub(super) looking: Vec<End>,
     /// In an election, the groups of servers that can reach each other.
@@ -87,6 +100,8 @@ pub(super) struct MoveFacts {
     pub(super) refusers: Vec<End>,
     /// In a move of an incremental backup, the last zxid of its parent.
     pub(super) parent_end: Option<Zxid>,
+    /// In a move of a restore, whether no server has an empty disk.
+    pub(super) has_old_files: bool,
     /// The first and last record that is proposed, fsynced or applied.
     records: Option<(Zxid, Zxid)>,
     /// Whether any of the `records` only opens or closes a session. `has_data` is true if any of them does something else.
@@ -124,7 +139,13 @@ impl MoveFacts {
             note(&mut self.looking, step.actor.end());
         }
         match &step.cause {
-            Cause::Delivered(message) => self.add_message(message),
+            Cause::Delivered(message) => {
+                self.add_message(message);
+                if !matches!(message.payload, Payload::Peer(_)) && self.steps <= caption::NAMED_MAX
+                {
+                    self.exchanges.push(step.clone());
+                }
+            }
             Cause::Synced { records, .. } => records.iter().for_each(|it| self.add_record(it)),
             _ => {}
         }
@@ -155,7 +176,15 @@ impl MoveFacts {
         }
     }
 
-    pub(super) fn add_lists(&mut self, step: &Step, lists: &ListsInStep) {
+    pub(super) fn add_known(&mut self, step: &Step, known: &StepFacts) {
+        self.vote_change = known.vote_change;
+        self.leaders_copy = known.leaders_copy;
+        if let Some(lists) = &known.lists {
+            self.add_lists(step, lists);
+        }
+    }
+
+    fn add_lists(&mut self, step: &Step, lists: &ListsInStep) {
         self.lists = Some(lists.clone());
         let has_left = |id: &ServerId| !lists.after.active.ensemble.contains(*id);
         self.counts_old_members |= decisions(step).any(
@@ -219,7 +248,9 @@ impl MoveFacts {
                 note(&mut self.committers, step.actor.end());
             }
             Decision::Elected { leader, .. } | Decision::JoinedEstablished { leader, .. } => {
-                self.elected = Some(*leader)
+                self.elected = Some(*leader);
+                self.choices
+                    .extend(step.actor.end().map(|it| (it, *leader)));
             }
             Decision::RefusedStaleServer { .. } => note(&mut self.refusers, step.actor.end()),
             Decision::NamedSuccessor { successor } => self.successor = Some(*successor),
@@ -308,6 +339,9 @@ impl MoveFacts {
         if self.sides.is_empty() {
             self.sides.clone_from(&later.sides);
         }
+        self.choices.extend(&later.choices);
+        self.has_incidents |= later.has_incidents;
+        self.is_decisive |= later.is_decisive;
         self.has_sessions |= later.has_sessions;
         self.has_data |= later.has_data;
     }

@@ -11,7 +11,7 @@ use std::mem::discriminant;
 
 use super::classifying::decided;
 use super::facts::MoveWrites;
-use super::grouping::OpenMove;
+use super::open_move::OpenMove;
 use super::subject::{FoldableActivity, MoveSubject};
 use zablab_store::model::Zxid;
 
@@ -63,6 +63,15 @@ impl Focus {
         reads: true,
         is_strict: true,
     };
+
+    /// The detail for a run that has no lesson to say what matters.
+    pub(crate) fn usual() -> Self {
+        Self {
+            preparations: false,
+            is_strict: false,
+            ..Self::EVERYTHING
+        }
+    }
 
     /// Returns a `Focus` with slightly less detail for the moves in `way`, or `None` if there is no detail left to drop.
     /// Detail is dropped in this order: the setup, all writes but the first, reads, synchronisations, elections, and the
@@ -202,8 +211,17 @@ fn joined(groups: Vec<(Treatment, usize)>, way: Vec<OpenMove>) -> Vec<OpenMove> 
         let Some(mut first) = drafts.next() else {
             break;
         };
+        if treatment == Treatment::Folded(FoldableActivity::Repetition) {
+            first.facts.repeats = times(&first, &drafts.as_slice()[..count - 1]);
+        }
         for later in drafts.by_ref().take(count - 1) {
+            let are_incidents = [&first, &later]
+                .iter()
+                .all(|it| it.subject == MoveSubject::Incident);
             first.absorb(later);
+            if are_incidents {
+                continue;
+            }
             first.subject = MoveSubject::Folded(match treatment {
                 Treatment::Folded(topic) => topic,
                 Treatment::Shown | Treatment::Skipped => FoldableActivity::Write,
@@ -214,6 +232,11 @@ fn joined(groups: Vec<(Treatment, usize)>, way: Vec<OpenMove>) -> Vec<OpenMove> 
             .into_iter()
             .for_each(|earlier| first.take_steps(earlier));
         match treatment {
+            // The next move may be seconds later, which would misdate the incidents.
+            Treatment::Skipped if first.facts.has_incidents => {
+                first.subject = MoveSubject::Incident;
+                moves.push(first);
+            }
             Treatment::Skipped => skipped = Some(first),
             Treatment::Shown | Treatment::Folded(_) => moves.push(first),
         }
@@ -312,13 +335,28 @@ fn repetitions(way: &[OpenMove]) -> Vec<(Treatment, usize)> {
             }
             () => {}
         }
-        repeats.push(is_again && !draft.is_fault());
+        // In an unplanned run, the end of the repetition is news even if it has happened before.
+        let facts = &draft.facts;
+        let is_news = facts.is_decisive || facts.is_unplanned && facts.established.is_some();
+        repeats.push(is_again && !draft.is_fault() && !is_news);
     }
     let group = |run: &[bool]| match run[0] && run.len() >= REPEATS_MIN {
         true => vec![(Treatment::Folded(FoldableActivity::Repetition), run.len())],
         false => vec![(Treatment::Shown, 1); run.len()],
     };
     repeats.chunk_by(|a, b| a == b).flat_map(group).collect()
+}
+
+/// How often the most frequent event among these moves happens.
+fn times(first: &OpenMove, rest: &[OpenMove]) -> usize {
+    let mut counts = vec![(first, 1)];
+    for draft in rest {
+        match counts.iter_mut().find(|(it, _)| is_like(it, draft)) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((draft, 1)),
+        }
+    }
+    counts.into_iter().map(|(_, count)| count).fold(1, Ord::max)
 }
 
 /// Whether the same servers do the same thing in both moves. Election rounds and epochs are ignored, but the elected leader must

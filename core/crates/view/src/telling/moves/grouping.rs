@@ -10,15 +10,16 @@ use litemap::LiteMap;
 use super::classifying::{self, StepDisplay, Subjects};
 use super::facts::MoveFacts;
 use super::folding::{self, Focus, WAY_MAX};
+use super::incidents::{Importance, IncidentLog};
 use super::lighting::Lighting;
+use super::open_move::{OpenMove, positions};
 use super::recovery::{self, RecoveryMove};
 use super::restore::{BackupReplay, vault_events};
 use super::subject::{FoldableActivity, MoveSubject};
 use super::unplanned::{Unplanned, changes_tally};
-use super::{Move, MoveKind, MovePosition, MoveTopic, ToldMoves, line, together};
-use crate::facts::breaks::FaultyMessage;
+use super::{Move, MoveKind, MoveTopic, ToldMoves, line, together};
 use crate::facts::committed::serving;
-use crate::facts::lists::ListsInStep;
+use crate::facts::incidents::{Incident, StepFacts};
 use crate::facts::servers::cover;
 use crate::words::caption::{self, Caption};
 use crate::words::rules::ComparedPromise;
@@ -27,7 +28,6 @@ use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, VaultEvent, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
-use zablab_store::phrase::Phrase;
 
 /// The number of extra moves, beyond `WAY_MAX`, that are allowed between two playback stops (such as chapters) in order to
 /// show recoveries stage by stage. A recovery that does not fit is shown as one move, unless the `Focus` is strict.
@@ -40,6 +40,7 @@ const WAY_WITH_TRIALS: usize = 12;
 pub(super) struct Grouping<'a> {
     focus: &'a Focus,
     subjects: Subjects,
+    incidents: IncidentLog,
     /// The latest point at which playback stops, such as a chapter: the number of steps before that point, and the time of
     /// the step just before it.
     stop: (u64, Option<Instant>),
@@ -61,7 +62,7 @@ pub(super) struct Grouping<'a> {
     recoveries: LiteMap<StepId, Vec<RecoveryMove>>,
     replays: LiteMap<StepId, BackupReplay>,
     follows_restore: bool,
-    unplanned: Option<Unplanned>,
+    unplanned: Option<Unplanned<'a>>,
     /// Whether the steps have reached that part of the run.
     is_unplanned: bool,
     /// The last move after which the picture must be a state that the run really had.
@@ -72,118 +73,6 @@ pub(super) struct Grouping<'a> {
     has_new_action: bool,
     /// The step of the reader's newest request.
     request: Option<Step>,
-}
-
-/// A move whose steps are still being collected.
-#[derive(Clone, Debug)]
-pub(super) struct OpenMove {
-    at: Instant,
-    steps: Vec<StepId>,
-    told: Vec<StepId>,
-    kind: MoveKind,
-    pub(super) subject: MoveSubject,
-    /// The write that the move's messages are about. Different writes get different moves, because "S1 and S2 acknowledge writes
-    /// 3 and 4" would be false if each server acknowledged only one of them.
-    write: Option<Zxid>,
-    /// Whether this is the first move after a fault or a chapter.
-    is_first: bool,
-    /// Whether this is the first move after a command of the reader.
-    begins_action: bool,
-    /// If playback stops after this move, for example at a chapter, the number of steps up to that point.
-    stop: Option<u64>,
-    pub(super) facts: MoveFacts,
-}
-
-impl OpenMove {
-    /// Merges the following move into this one.
-    pub(super) fn absorb(&mut self, later: Self) {
-        self.steps.extend(later.steps);
-        self.told.extend(later.told);
-        self.facts.append(&later.facts);
-        self.stop = later.stop;
-    }
-
-    /// Takes over the steps of a neighbouring move that is not shown.
-    pub(super) fn take_steps(&mut self, other: Self) {
-        self.steps.extend(other.steps);
-        self.stop = self.stop.or(other.stop);
-    }
-
-    /// Whether this move shows a fault, or the message or fsync that a server was handling when it failed.
-    pub(super) const fn is_fault(&self) -> bool {
-        matches!(self.kind, MoveKind::Fault | MoveKind::BeforeFault)
-    }
-
-    /// The topic under which the move can be merged with others, or `None` if it is never merged, as for a fault, a read or
-    /// a membership change.
-    pub(super) fn topic(&self) -> Option<FoldableActivity> {
-        self.subject
-            .topic(&self.facts)
-            .filter(|_| !self.is_fault() && self.facts.list_change.is_none())
-    }
-
-    /// If this move is caused by a timeout, returns an extra move to put before it, in which the user sees the timeout count
-    /// down.
-    fn silence(&self) -> Option<Self> {
-        let client = match self.subject {
-            MoveSubject::Expiry(client) => Some(client),
-            _ => None,
-        };
-        (self.facts.timed_out || client.is_some()).then(|| Self {
-            steps: Vec::new(),
-            kind: MoveKind::Silence,
-            subject: MoveSubject::Silence(client),
-            stop: None,
-            ..self.clone()
-        })
-    }
-
-    /// Returns one move for each stage of a server's recovery, to be played before `self`. `self` is changed to report only the
-    /// end of the recovery.
-    fn split(&mut self, parts: Vec<RecoveryMove>) -> Vec<Self> {
-        if let (MoveSubject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
-            self.subject = MoveSubject::EndOfRecovery(*zxid);
-        }
-        let part = |it: RecoveryMove| self.part(MoveKind::Recovery(it.what), it.line);
-        parts.into_iter().map(part).collect()
-    }
-
-    /// A move that shows an early stage of this move's step.
-    fn part(&self, kind: MoveKind, line: Phrase) -> Self {
-        Self {
-            steps: Vec::new(),
-            kind,
-            subject: MoveSubject::PartOfRecovery(line),
-            stop: None,
-            ..self.clone()
-        }
-    }
-
-    /// The moves of a replay, to be played before `self`. A trial gets at most `room` of them.
-    fn replay(&self, replay: &BackupReplay, focus: &Focus, room: usize) -> Vec<Self> {
-        let parts = match () {
-            () if focus.is_strict => replay.parts(usize::MAX),
-            () if !replay.is_trial() => replay.parts(recovery::SINGLY),
-            () => {
-                let mut choices = (0..=recovery::SINGLY).map(|singly| replay.parts(singly));
-                choices.rfind(|it| it.len() <= room).unwrap_or_default()
-            }
-        };
-        parts
-            .into_iter()
-            .map(|(what, line)| self.part(MoveKind::Restore(what), line))
-            .collect()
-    }
-
-    /// Whether the move `next` describes the same event on the same servers as this move, only for another write.
-    fn continues_with(&self, next: &Self) -> bool {
-        let are_writes = self.write.is_some() && next.write.is_some();
-        (are_writes || matches!(self.subject, MoveSubject::CatchUp(..)))
-            && !next.is_first
-            && !next.is_fault()
-            && self.subject == next.subject
-            && self.facts.is_like(&next.facts)
-    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -212,10 +101,11 @@ enum CausingStep {
 
 impl<'a> Grouping<'a> {
     /// Starts grouping at the point in the run where `steps` steps have already happened.
-    pub(super) fn new(steps: u64, focus: &'a Focus, unplanned: Option<Unplanned>) -> Self {
+    pub(super) fn new(steps: u64, focus: &'a Focus, unplanned: Option<Unplanned<'a>>) -> Self {
         Self {
             focus,
             subjects: Subjects::default(),
+            incidents: IncidentLog::default(),
             stop: (steps, None),
             now: Instant::ZERO,
             drafts: Vec::new(),
@@ -237,24 +127,23 @@ impl<'a> Grouping<'a> {
     }
 
     /// Reads a step from before the span that is being grouped. The step only provides context and is added to no move.
-    pub(super) fn skip(&mut self, step: &Step, lists: Option<&ListsInStep>, world: &World) {
+    pub(super) fn skip(&mut self, step: &Step, known: &StepFacts, world: &World) {
         self.stop.1 = Some(step.at);
         if !classify::is_background(step) {
-            self.subjects.read(step, lists, world, self.focus);
+            self.subjects.read(step, known, world, self.focus);
         }
     }
 
     /// Adds the next step of the run. `world` may be from that step or any later one.
-    pub(super) fn add(
-        &mut self,
-        step: &Step,
-        lists: Option<&ListsInStep>,
-        broken_by: Option<FaultyMessage>,
-        world: &World,
-    ) {
+    pub(super) fn add(&mut self, step: &Step, known: &StepFacts, world: &World) {
         self.now = step.at;
         self.is_unplanned = self.unplanned.is_some_and(|it| it.from <= step.id.0);
-        if classify::is_background(step) {
+        let mut importance = Importance::Minor;
+        match self.is_unplanned {
+            true => importance = self.incidents.add(step, &known.incidents),
+            false => self.incidents.add_planned(step, &known.incidents),
+        }
+        if classify::is_background(step) && importance == Importance::Minor {
             return;
         }
         for outcome in &step.outcomes {
@@ -267,9 +156,9 @@ impl<'a> Grouping<'a> {
             step: step.id,
             origin: self.origin(step),
         };
-        let mut reading = self.subjects.read(step, lists, world, self.focus);
+        let mut reading = self.subjects.read(step, known, world, self.focus);
         if self.is_unplanned {
-            reading = self.read_unplanned(step, reading, broken_by.is_some(), world);
+            reading = self.read_unplanned(step, reading, known.broken_by.is_some(), world);
         }
         if let (StepDisplay::Interrupts(_), Some(subject)) =
             (&reading, classifying::opening(step, world))
@@ -277,7 +166,7 @@ impl<'a> Grouping<'a> {
             let place = self.open(subject, MoveKind::BeforeFault, step.at);
             let earlier = self.take_all();
             self.put(earlier, place);
-            self.tell(step, None, place);
+            self.tell(step, place);
         }
         let actor = acts(step, world);
         self.waiting.entry(actor).or_default().push_back(own);
@@ -293,11 +182,18 @@ impl<'a> Grouping<'a> {
             StepDisplay::Shows(subject) => self.place(step, actor, subject, world),
         };
         self.has_new_tally = false;
+        let facts = &mut self.drafts[place].facts;
+        facts.is_decisive |=
+            importance == Importance::Decisive || self.is_unplanned && known.broken_by.is_some();
+        facts.has_incidents |= self.is_unplanned && self.incidents.needs_sentence(step.id);
+        facts.add_known(step, known);
         // A lesson that cuts off a client is about its request, which the usual sentence names.
-        self.drafts[place].facts.broken_by =
-            broken_by.filter(|_| self.is_unplanned || step.before.is_some());
+        facts.broken_by = known
+            .broken_by
+            .clone()
+            .filter(|_| self.is_unplanned || step.before.is_some());
         self.put(taken, place);
-        self.tell(step, lists, place);
+        self.tell(step, place);
         self.places.insert(
             step.id,
             PlaceInMove {
@@ -324,12 +220,20 @@ impl<'a> Grouping<'a> {
         if matches!(&step.cause, Cause::Command(it) if matches!(**it, Command::Invoke { .. })) {
             self.request = Some(step.clone());
         }
+        let has_incident = self.incidents.needs_sentence(step.id);
         match reading {
             StepDisplay::Interrupts(_) => reading,
             _ if breaks && let Some(it) = caption::captions(step, world).pop() => {
                 StepDisplay::Shows(MoveSubject::Alone(it))
             }
-            StepDisplay::Shows(subject) if self.is_routine(&subject, step.at, world) => {
+            StepDisplay::LeadsUp | StepDisplay::Shows(MoveSubject::Alone(Caption::Lost(_)))
+                if has_incident =>
+            {
+                StepDisplay::Shows(MoveSubject::Incident)
+            }
+            StepDisplay::Shows(subject)
+                if !has_incident && self.is_routine(&subject, step.at, world) =>
+            {
                 StepDisplay::LeadsUp
             }
             _ => reading,
@@ -383,7 +287,15 @@ impl<'a> Grouping<'a> {
             Cause::Delivered(message) if subject.is_of_writes() => message.payload.zxid(),
             _ => None,
         };
-        let is_exact = self.has_new_tally || self.has_new_action;
+        let is_exact = self.has_new_tally
+            || self.has_new_action
+            || self.is_unplanned && !self.incidents.of(step.id).is_empty();
+        // Requests that are made at once, and that the same fault stops, are one action.
+        self.has_new_action &= subject != MoveSubject::Incident
+            || self
+                .drafts
+                .last()
+                .is_none_or(|it| (&it.subject, it.at) != (&subject, step.at));
         let last = self.drafts.len().saturating_sub(1);
         let earliest = match self.exact {
             _ if self.has_new_action || self.is_unplanned && subject.is_counted_ack() => last + 1,
@@ -393,7 +305,9 @@ impl<'a> Grouping<'a> {
             None => 0,
         };
         let like = |earliest| self.like((&subject, write), step.at, earliest, world);
-        let place = like(earliest.max(after_causes));
+        let place = like(earliest.max(after_causes)).filter(|it| {
+            !self.is_unplanned || self.incidents.are_alike(self.drafts[*it].told[0], step.id)
+        });
         // A delayed PROPOSAL may come long after the others.
         let is_same = |it: &OpenMove| it.write == write && it.subject == subject;
         let is_late = || {
@@ -462,6 +376,10 @@ impl<'a> Grouping<'a> {
             && draft.told == [step.id]
         {
             draft.facts.parent_end = backup.manifest.follows_zxid;
+            draft.facts.has_old_files = world
+                .hosts()
+                .iter()
+                .all(|it| it.is_spare || it.disk.file("currentEpoch").is_some());
         }
     }
 
@@ -481,7 +399,7 @@ impl<'a> Grouping<'a> {
         {
             let subject = MoveSubject::Alone(Caption::Command(command.clone()));
             let place = self.open(subject, MoveKind::Plain, step.at);
-            self.tell(&step, None, place);
+            self.tell(&step, place);
         }
         if self.drafts.last().is_none_or(|it| it.stop.is_some()) {
             let since = since.unwrap_or(Instant::ZERO);
@@ -511,9 +429,18 @@ impl<'a> Grouping<'a> {
                 .is_some_and(|it| it.begins_action && !(draft.is_fault() && it.at == draft.at));
             let ends_way = draft.stop.is_some() || ends_action;
             match way.last_mut() {
-                Some(last) if last.continues_with(&draft) => last.absorb(draft),
+                Some(last)
+                    if last.continues_with(&draft)
+                        && (!draft.facts.is_unplanned
+                            || self.incidents.are_alike(last.told[0], draft.told[0])) =>
+                {
+                    last.absorb(draft)
+                }
                 // For a long transfer, only the latest progress is described.
                 Some(last) if last.subject.goes_on_with(&draft.subject) => {
+                    if draft.facts.is_unplanned {
+                        last.at = draft.at;
+                    }
                     last.subject = draft.subject.clone();
                     last.absorb(draft);
                 }
@@ -585,7 +512,13 @@ impl<'a> Grouping<'a> {
         for (mut draft, position) in drafts.into_iter().zip(positions) {
             draft.steps.order();
             draft.told.order();
-            let phrase = line::of(&draft.subject, &draft.facts, world);
+            let (phrase, incidents) = line::of(&draft, &self.incidents, world);
+            // Of a folded election, the sentence tells only the end.
+            if draft.subject == MoveSubject::Folded(FoldableActivity::Election)
+                && incidents.iter().any(|it| matches!(it, Incident::Won(_)))
+            {
+                draft.at = draft.facts.until;
+            }
             let done = Move {
                 at: draft.at,
                 position,
@@ -594,9 +527,9 @@ impl<'a> Grouping<'a> {
                 told: draft.told,
                 kind: draft.kind,
             };
-            let rules = lighting.of(&draft.subject, &done);
+            let rules = lighting.of(&draft.subject, &done, draft.facts.is_unplanned);
             let topic = MoveTopic::of(&draft.subject, &draft.facts, draft.kind, world);
-            told.push(done, phrase, rules, topic);
+            told.push(done, phrase, rules, topic, incidents);
         }
         told
     }
@@ -620,12 +553,10 @@ impl<'a> Grouping<'a> {
         self.drafts.len() - 1
     }
 
-    fn tell(&mut self, step: &Step, lists: Option<&ListsInStep>, place: usize) {
+    fn tell(&mut self, step: &Step, place: usize) {
         self.drafts[place].told.push(step.id);
         self.drafts[place].facts.add(step);
-        lists
-            .into_iter()
-            .for_each(|it| self.drafts[place].facts.add_lists(step, it));
+        self.drafts[place].facts.is_sending_told |= self.incidents.has_told_sending(step);
     }
 
     /// Finds the newest move, at index `earliest` or later, with this subject and write. A move that began much earlier than
@@ -715,34 +646,6 @@ impl<'a> Grouping<'a> {
             );
         }
     }
-}
-
-/// Computes the playback position after each move, which is right after the newest step shown so far. Positions must be
-/// distinct, so if several moves would share one, only the last move gets it. The earlier ones are placed one step before
-/// it, with `MovePosition::part` counting 1, 2, and so on.
-fn positions(drafts: &[OpenMove]) -> Vec<MovePosition> {
-    let mut newest = 0;
-    let end = |draft: &OpenMove| {
-        let first_told = draft.told.iter().min();
-        let own = draft.steps.iter().chain(first_told).map(|it| it.0 + 1);
-        newest = own.chain(draft.stop).fold(newest, u64::max);
-        newest
-    };
-    let ends: Vec<u64> = drafts.iter().map(end).collect();
-    let mut last = MovePosition::default();
-    let position = |(at, draft): (usize, &OpenMove)| {
-        let steps = ends[at] - 1;
-        last = match draft.kind.is_part() || ends.get(at + 1) == Some(&ends[at]) {
-            true if last.steps == steps => MovePosition {
-                steps,
-                part: last.part + 1,
-            },
-            true => MovePosition { steps, part: 1 },
-            false => MovePosition::after(ends[at]),
-        };
-        last
-    };
-    drafts.iter().enumerate().map(position).collect()
 }
 
 /// The server or client that this step belongs to. Grouping never reorders the steps of one server or client. A user's

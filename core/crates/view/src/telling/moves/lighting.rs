@@ -7,6 +7,7 @@ use super::subject::MoveSubject;
 use super::{Move, MoveKind};
 use crate::words::caption::Caption;
 use crate::words::rules::{Fired, Lit, Rule, Sentence};
+use zablab_sim::protocol::HaltReason;
 use zablab_sim::world::{Cause, Step};
 use zablab_store::base::StepId;
 use zablab_store::phrase::Wording;
@@ -51,8 +52,8 @@ impl Lighting {
         }
     }
 
-    pub(super) fn of(&self, subject: &MoveSubject, shown: &Move) -> MoveRules {
-        let mut fired = self.chosen(subject, shown).cloned();
+    pub(super) fn of(&self, subject: &MoveSubject, shown: &Move, is_unplanned: bool) -> MoveRules {
+        let mut fired = self.chosen(subject, shown, is_unplanned).cloned();
         if let Some(fired) = &mut fired {
             fired.is_waiting |= shown.kind == MoveKind::Silence;
         }
@@ -66,10 +67,19 @@ impl Lighting {
                 }
             }
         }
+        // A recovery that fails has no values to show, but its rule is the one to look up.
+        if is_unplanned
+            && let MoveSubject::Alone(Caption::Halted(
+                _,
+                HaltReason::Refused(_) | HaltReason::Epochs(_),
+            )) = subject
+        {
+            others.push(Rule::Recover);
+        }
         MoveRules { fired, others }
     }
 
-    fn chosen(&self, subject: &MoveSubject, shown: &Move) -> Option<&Fired> {
+    fn chosen(&self, subject: &MoveSubject, shown: &Move, is_unplanned: bool) -> Option<&Fired> {
         let steps = match subject {
             _ if shown.kind == MoveKind::BeforeFault => return None,
             MoveSubject::Quiet(_) => &shown.steps,
@@ -81,17 +91,22 @@ impl Lighting {
         }
         // The last one has the tally that the picture shows after the move.
         let last = |wanted: &dyn Fn(&Fired) -> bool| all.iter().copied().rfind(|it| wanted(it));
-        let fired = sentences(subject).iter().find_map(|sentence| {
+        let candidates = match subject {
+            MoveSubject::LearnerInfo(_) if is_unplanned => &[Sentence::ReportEpoch],
+            _ => sentences(subject),
+        };
+        let fired = candidates.iter().find_map(|sentence| {
             last(&|it| it.sentence == *sentence && !it.is_waiting)
                 .or_else(|| last(&|it| it.sentence == *sentence))
         })?;
         // Settle and a late Offer have no move of their own, so they take over where they matter.
+        // That needs a lesson's text to explain it, so other runs only list them.
         let yields = matches!(
             fired.sentence,
             Sentence::SuspectLeave | Sentence::ResignQuorum | Sentence::ReportEpoch
         );
         last(&|it| it.has_open_writes || it.sentence == Sentence::SettleReload)
-            .filter(|_| yields && shown.kind != MoveKind::Silence)
+            .filter(|_| yields && !is_unplanned && shown.kind != MoveKind::Silence)
             .or(Some(fired))
     }
 }
@@ -141,6 +156,7 @@ fn sentences(subject: &MoveSubject) -> &'static [Sentence] {
         }
         MoveSubject::Alone(caption) => decided(caption).map_or(&[], S::of_decision),
         MoveSubject::LateAck(_)
+        | MoveSubject::Incident
         | MoveSubject::LastAck(_)
         | MoveSubject::Activate { .. }
         | MoveSubject::HandOver(_)

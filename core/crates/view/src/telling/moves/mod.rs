@@ -17,7 +17,7 @@
 //! each server and client keeps the order of its own steps, and no message arrives before it is sent. A step that only sends
 //! something goes into the first move that shows one of its effects. Heartbeats and other background steps
 //! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
-//! In a run that the reader has made, `unplanned` limits this reordering.
+//! Outside a lesson, `unplanned` limits this reordering, and every incident gets a sentence.
 //!
 //! A single step can also take several moves to show. For example, a starting server loads a snapshot in one move and replays its
 //! log in the next. A [`MovePosition`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
@@ -28,9 +28,11 @@ pub(crate) mod client_side;
 mod facts;
 mod folding;
 mod grouping;
+mod incidents;
 mod lighting;
 mod line;
 pub(crate) mod notation;
+mod open_move;
 pub(crate) mod recovery;
 pub(crate) mod restore;
 mod subject;
@@ -52,15 +54,15 @@ pub use restore::RestorePart;
 pub use topic::{MoveEvent, MoveTopic};
 pub(crate) use unplanned::Unplanned;
 
-use crate::facts::breaks::BreakTracker;
-use crate::facts::lists::ListTracker;
-use crate::words::rules::RuleTracker;
+use crate::facts::incidents::{FactTracker, Incident};
+use crate::facts::writes::Notes;
+use crate::words::rules::{Lit, RuleTracker};
 use crate::words::text::TextLine;
 use grouping::Grouping;
 use lighting::Lighting;
 use zablab_sim::history::{Beat, Timeline};
-use zablab_store::base::{Instant, StepId, Text};
-use zablab_store::phrase::{Notation, Phrase};
+use zablab_store::base::{Instant, Lang, StepId, Text};
+use zablab_store::phrase::{Notation, Phrase, Wording};
 
 /// How many steps before the requested range are read too, because a sentence may refer to a decision made in those steps.
 const LEAD_IN: u64 = 512;
@@ -79,6 +81,7 @@ pub struct Move {
     /// Whether the move shows the steps in `told` in full, only one stage of them, or as a summary.
     pub kind: MoveKind,
     /// What happens and why, in at most 25 words. Only sentences about backups may be longer.
+    /// Outside a lesson, a sentence follows for each kind of incident in the move.
     pub line: Text,
 }
 
@@ -133,15 +136,25 @@ impl MovePosition {
 /// Moves with what belongs to each of them. The lists are parallel, because programs can construct
 /// a [`Move`], so it cannot gain a field.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct ToldMoves {
-    pub(crate) moves: Vec<Move>,
+#[doc(hidden)]
+pub struct ToldMoves {
+    pub moves: Vec<Move>,
+    pub incidents: Vec<Vec<Incident>>,
     pub(crate) phrases: Vec<Phrase>,
     pub(crate) rules: Vec<MoveRules>,
     pub(crate) topics: Vec<MoveTopic>,
 }
 
 impl ToldMoves {
-    fn push(&mut self, done: Move, phrase: Phrase, rules: MoveRules, topic: MoveTopic) {
+    fn push(
+        &mut self,
+        done: Move,
+        phrase: Phrase,
+        rules: MoveRules,
+        topic: MoveTopic,
+        incidents: Vec<Incident>,
+    ) {
+        self.incidents.push(incidents);
         self.moves.push(done);
         self.phrases.push(phrase);
         self.rules.push(rules);
@@ -153,24 +166,50 @@ impl ToldMoves {
         self.phrases.extend(later.phrases);
         self.rules.extend(later.rules);
         self.topics.extend(later.topics);
+        self.incidents.extend(later.incidents);
+    }
+
+    /// A whole run in full detail, without the incidents that a lesson's text would tell.
+    pub fn of_lesson(timeline: &Timeline) -> Self {
+        whole(timeline, &Focus::EVERYTHING, None)
+    }
+
+    /// A whole run that is not a lesson, as the stage tells it.
+    pub fn of_run(timeline: &Timeline) -> Self {
+        let notes = &Notes::of(timeline);
+        let unplanned = Unplanned {
+            from: 0,
+            shows_routine: false,
+            notes,
+        };
+        whole(timeline, &Focus::usual(), Some(unplanned))
+    }
+
+    /// The rules of ZAB that the move with this index carries out.
+    pub fn lit(&self, index: usize) -> Lit {
+        self.rules[index].worded(&Wording::default())
+    }
+
+    /// One move per line, with zxids in script notation and the chapters in between.
+    pub fn transcript(&self, chapters: &[Beat], lang: Lang) -> String {
+        let wording = Wording::new(Notation::Script);
+        listed(
+            &self.moves,
+            self.phrases.iter().map(|it| it.get(lang, &wording)),
+            chapters,
+        )
     }
 }
 
 /// Replays a whole run and returns its moves in full detail. No move spans a chapter boundary.
 pub fn of(timeline: &Timeline) -> Vec<Move> {
-    whole(timeline).moves
+    ToldMoves::of_lesson(timeline).moves
 }
 
-fn whole(timeline: &Timeline) -> ToldMoves {
+fn whole(timeline: &Timeline, focus: &Focus, unplanned: Option<Unplanned<'_>>) -> ToldMoves {
     let chapters = timeline.recording().beats.iter().map(|it| it.at_step);
     let stops: Vec<u64> = chapters.collect();
-    with_phrases(
-        timeline,
-        0..timeline.len(),
-        &stops,
-        &Focus::EVERYTHING,
-        None,
-    )
+    with_phrases(timeline, 0..timeline.len(), &stops, focus, unplanned)
 }
 
 /// The moves of the steps in `span`. `stops` are ascending step counts at which a move must end.
@@ -184,21 +223,19 @@ pub(crate) fn with_phrases(
     span: Range<u64>,
     stops: &[u64],
     focus: &Focus,
-    unplanned: Option<Unplanned>,
+    unplanned: Option<Unplanned<'_>>,
 ) -> ToldMoves {
     let world = timeline.world();
     let mut grouping = Grouping::new(span.start, focus, unplanned);
     let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
     let first = span.start.saturating_sub(LEAD_IN);
     let mut walk = timeline.walk(first);
-    let mut tracker = ListTracker::new(walk.world());
-    let mut breaks = BreakTracker::new(walk.world());
+    let mut tracker = FactTracker::new(timeline, unplanned.map(|it| it.notes), walk.world());
     let (mut rules, mut lighting) = (RuleTracker::new(walk.world()), Lighting::default());
     while walk.at() < span.end
         && let Some(step) = walk.next(timeline)
     {
-        let lists = tracker.pass(&step, walk.world());
-        let broken_by = breaks.pass(&step, walk.world());
+        let known = tracker.pass(&step, walk.world());
         match step.id.0 >= first {
             true => lighting.note(&step, rules.pass(&step, walk.world())),
             false => rules.skip(&step, walk.world()),
@@ -207,13 +244,13 @@ pub(crate) fn with_phrases(
             while let Some(stop) = stops.next_if(|it| **it <= step.id.0) {
                 grouping.stop_at(*stop);
             }
-            grouping.add(&step, lists.as_ref(), broken_by, world);
+            grouping.add(&step, &known, world);
             grouping.note_ensemble(&step, walk.world());
             grouping.note_promise(&step, walk.world());
             grouping.note_recovery(&step, walk.world());
             grouping.note_vault(&step, walk.world());
         } else if step.id.0 >= first {
-            grouping.skip(&step, lists.as_ref(), world);
+            grouping.skip(&step, &known, world);
         }
     }
     grouping.stop_at(span.end);
@@ -222,9 +259,7 @@ pub(crate) fn with_phrases(
 
 /// Formats the moves one per line, with zxids in script notation and the chapters in between.
 pub fn transcript(timeline: &Timeline) -> String {
-    let ToldMoves { moves, phrases, .. } = whole(timeline);
-    let lines = phrases.iter().map(|it| it.english(Notation::Script));
-    listed(&moves, lines, &timeline.recording().beats)
+    ToldMoves::of_lesson(timeline).transcript(&timeline.recording().beats, Lang::En)
 }
 
 #[deprecated(note = "it also changes data that looks like a zxid: use `transcript`")]

@@ -94,6 +94,8 @@ pub(super) enum MoveSubject {
     Spread(ServerId),
     /// Any other event. It gets a move of its own, with this caption.
     Alone(Caption),
+    /// The steps would need no sentence but for their incidents.
+    Incident,
     /// The same event happens to these servers at the same instant.
     Together(SharedEvent, Vec<ServerId>),
     /// A timeout runs down: the session timeout of the given client, or the timeouts of servers if there is no client.
@@ -124,6 +126,13 @@ impl MoveSubject {
             (Self::Looking(None), Decision::StartedRound { .. })
                 | (Self::Looking(Some(_)), Decision::WentLooking { .. })
                 | (Self::Adopted { .. }, Decision::AdoptedVote { .. })
+                | (
+                    Self::Alone(
+                        Caption::Decided(_, Decision::JoinedRound { .. })
+                            | Caption::DecidedByHalf(_, Decision::JoinedRound { .. })
+                    ),
+                    Decision::JoinedRound { .. }
+                )
                 | (Self::KeptVote, Decision::KeptVote { .. })
                 | (Self::QuorumOfVotes(_), Decision::QuorumOfVotes { .. })
                 | (Self::Elected(_), Decision::Elected { .. })
@@ -168,7 +177,9 @@ impl MoveSubject {
     pub(super) fn topic(&self, facts: &MoveFacts) -> Option<FoldableActivity> {
         Some(match self {
             Self::Request(_) | Self::Answer(_) if facts.has_reads => return None,
-            _ if facts.is_unplanned && facts.broken_by.is_some() => return None,
+            _ if facts.is_decisive => return None,
+            // Like a session, a repeated incident can merge with neighbours of any topic.
+            Self::Incident => FoldableActivity::Session,
             Self::CatchUp(..) if facts.is_unplanned && facts.begins_sync => return None,
             Self::Fsync(..) if facts.catches_up => FoldableActivity::CatchUp,
             Self::Request(_)

@@ -4,7 +4,7 @@
 //! if a chapter would otherwise have too many moves.
 
 use super::folding::WAY_MAX;
-use super::grouping::OpenMove;
+use super::open_move::OpenMove;
 use super::subject::MoveSubject;
 use crate::words::caption::Caption;
 use zablab_sim::protocol::Decision;

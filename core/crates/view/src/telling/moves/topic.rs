@@ -284,7 +284,9 @@ fn events_of_subject(subject: &MoveSubject, facts: &MoveFacts) -> &'static [Move
             SharedEvent::Restart => &[Event::Start],
             SharedEvent::BeginSnapshot(_) | SharedEvent::EndSnapshot(_) => &[Event::Snapshot],
         },
-        Subject::PartOfRecovery(_) | Subject::Folded(Activity::Repetition) => &[],
+        Subject::Incident | Subject::PartOfRecovery(_) | Subject::Folded(Activity::Repetition) => {
+            &[]
+        }
     }
 }
 
@@ -377,6 +379,7 @@ const fn events_of_command(command: &Command) -> &'static [MoveEvent] {
         | Command::Heal(_)
         | Command::Slow { .. }
         | Command::Lose(_)
+        | Command::LoseAfterEarlier(_)
         | Command::Late { .. } => &[Event::Network],
         Command::Disk { .. }
         | Command::Purge { .. }

@@ -1,20 +1,23 @@
-//! The rules for the part of a run that the reader has made.
+//! The rules for the part of a run that no lesson has planned: a written script, a sandbox, or
+//! what the reader has changed.
 //!
 //! An author has watched the moves of a lesson, and has put its chapters where the picture must be
-//! exact. Nobody has done so for the reader's run, so there no move passes a change of a tally.
+//! exact. Nobody has done so for other runs, so there no move passes a change of a tally.
 
 use super::subject::MoveSubject;
+use crate::facts::writes::Notes;
 use zablab_sim::protocol::Effect;
 use zablab_sim::protocol::zab::Phase;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{Cause, Outcome, Step};
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Unplanned {
-    /// The number of steps before the reader's part.
+pub(crate) struct Unplanned<'a> {
+    /// The number of steps before the unplanned part.
     pub(crate) from: u64,
     /// A task may need a fault between any two messages of a routine handshake.
     pub(crate) shows_routine: bool,
+    pub(crate) notes: &'a Notes,
 }
 
 /// Whether a step may change a count of votes, of a new leader's followers, or of ACKs.

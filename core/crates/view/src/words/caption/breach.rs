@@ -10,16 +10,20 @@ use zablab_sim::check::history::{Contradiction, ContradictionKind, OperationName
 use zablab_sim::check::{REQUESTS_MAX, Unjudged};
 use zablab_sim::world::World;
 use zablab_store::base::{ClientId, ServerId, Text};
-use zablab_store::model::Zxid;
+use zablab_store::model::{Quorum, Zxid};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
-/// Describes the violation. `world` is only used to look up the names of clients.
+/// Describes the violation. `world` only gives the names of clients and the kind of quorum.
 pub fn what(what: &BreachDetail, world: &World) -> Text {
     what_phrase(what, world).text()
 }
 
 /// Like [`what`], for any notation of zxids.
 pub fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
+    let quorum = match world.config().ensemble.quorum {
+        Quorum::Majority => phrase!("a majority", "过半"),
+        _ => phrase!("a quorum", "达到法定人数"),
+    };
     match what {
         BreachDetail::TwoLeaders {
             epoch,
@@ -139,7 +143,7 @@ pub fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
         } => {
             phrase!(
                 "{zxid} is committed, but {held}.{told}", "{zxid} 已提交，但{held}。{told}";
-                zxid = z(*zxid), held = who_holds(holders), told = got_ok(*confirmed)
+                zxid = z(*zxid), held = who_holds(holders, &quorum), told = got_ok(*confirmed)
             )
         }
         BreachDetail::AckBeforeDurable {
@@ -191,9 +195,10 @@ pub fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
             zxid,
             durable,
         } => phrase!(
-            "{leader} committed {zxid} before a majority had it on disk. On disk: {durable}.",
-            "{leader} 提交了 {zxid}，但落盘的服务器没有过半。已落盘：{durable}。";
-            leader, zxid = z(*zxid), durable = if durable.is_empty() { phrase!("none", "无") } else { Text::list(durable).phrase() }
+            "{leader} committed {zxid} before {quorum} had it on disk. On disk: {durable}.",
+            "{leader} 提交了 {zxid}，但落盘的服务器没有{quorum}。已落盘：{durable}。";
+            leader, quorum, zxid = z(*zxid),
+            durable = if durable.is_empty() { phrase!("none", "无") } else { Text::list(durable).phrase() }
         ),
         BreachDetail::Hole {
             server,
@@ -219,9 +224,9 @@ pub fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
             )
         }
         BreachDetail::ServesWithoutLostWrite { server, zxid } => phrase!(
-            "{server} serves data without the lost write {zxid}. No server notices, because none \
-             compares that write's digest.",
-            "{server} 提供的数据缺少已丢失的 {zxid}。没有服务器会核对这次写入的摘要，所以无人察觉。";
+            "{server} serves data without the lost write {zxid}. Only the checker has compared \
+             digests here, and no server.",
+            "{server} 提供的数据缺少已丢失的 {zxid}。这里比较摘要的只是检查器，不是服务器。";
             server, zxid = z(*zxid)
         ),
         BreachDetail::EphemeralOutlives {
@@ -544,18 +549,18 @@ fn tree_differs(server: ServerId, zxid: Zxid, path: &str, how: Difference) -> Ph
 }
 
 /// Names the voters that have a write, in the case where the voters that lack it form a majority.
-fn who_holds(holders: &[ServerId]) -> Phrase {
+fn who_holds(holders: &[ServerId], quorum: &Phrase) -> Phrase {
     match holders {
         [] => phrase!("no server has it", "没有一台服务器存有该事务"),
         [one] => phrase!(
-            "of the voters only {one} has it, and the others are a majority",
-            "只剩 {one} 存有该事务，缺少它的投票服务器已过半";
-            one
+            "of the voters only {one} has it, and the others are {quorum}",
+            "只剩 {one} 存有该事务，缺少它的投票服务器已{quorum}";
+            quorum, one
         ),
         some => phrase!(
-            "of the voters only {some} have it, and the others are a majority",
-            "只剩 {some} 存有该事务，缺少它的投票服务器已过半";
-            some = Text::list(some)
+            "of the voters only {some} have it, and the others are {quorum}",
+            "只剩 {some} 存有该事务，缺少它的投票服务器已{quorum}";
+            quorum, some = Text::list(some)
         ),
     }
 }

@@ -192,7 +192,8 @@ pub(super) fn sentence(command: &Command) -> Phrase {
             "The link between {a} and {b} is cut.", "{a} 与 {b} 之间的链路断开。"; a = end(a), b = end(b)
         ),
         Command::CutOneWay { from, to } => phrase!(
-            "What {from} sends to {to} is lost. The other direction works.", "{from} 发给 {to} 的消息全部丢失，反方向正常。";
+            "The link from {from} to {to} is cut. The other direction works.",
+            "{from} 到 {to} 的链路断开，反方向正常。";
             from = end(from), to = end(to)
         ),
         Command::Partition(groups) => match alone(groups) {

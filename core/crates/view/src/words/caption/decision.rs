@@ -26,6 +26,7 @@ pub(crate) struct Deciders {
     pub(crate) who: SubjectNames,
     /// Why the better of two votes is better.
     pub(crate) why: Option<Text>,
+    pub(crate) candidate: Option<ServerId>,
     /// Whether a changed vote completes a quorum.
     pub(crate) is_enough: bool,
     /// The client whose session has expired.
@@ -127,6 +128,11 @@ decisions! { |decision, s, quorum, all|
     JoinedRound { from, round } => Choice, Citation::of_phase("FastLeaderElection.lookForLeader", Oracle),
         short: phrase!(
             "{from} is already in round {round}, so {s} joins that round.", "{from} 已在第 {round} 轮，{s} 加入这一轮。"; from, round, s
+        ),
+        long: phrase!(
+            "{s} joins round {round}, and changes its vote to {candidate}: {why}.",
+            "{s} 加入第 {round} 轮，改投 {candidate}：{why}。";
+            s = all.who.text, round, candidate = all.candidate?, why = all.why.as_ref()?
         );
     IgnoredOldRound { from, round } => Choice, Citation::of_phase("FastLeaderElection.lookForLeader", Oracle),
         short: phrase!(
@@ -160,7 +166,8 @@ decisions! { |decision, s, quorum, all|
         );
     JoinedEstablished { leader, .. } => Reason, Citation::of_phase("FastLeaderElection.receivedFollowingNotification", Oracle), role: true,
         short: phrase!(
-            "{quorum} already follows {leader}, so {s} tries to join.", "{quorum}的服务器已在跟随 {leader}，{s} 尝试加入。"; quorum, leader, s
+            "{s} has heard from enough servers that {leader} leads, so it tries to join.",
+            "{s} 从足够多的服务器那里听说 {leader} 是 Leader，于是尝试加入。"; leader, s
         );
     RepeatedVote => Choice, Citation::of_phase("FastLeaderElection.sendNotifications", Oracle),
         short: phrase!("{s} has no answer and sends its vote again.", "{s} 没有收到回应，重发选票。"; s);
@@ -413,9 +420,9 @@ decisions! { |decision, s, quorum, all|
 fn planned(s: ServerId, learner: ServerId, peer: Zx, plan: &SyncPlan) -> Phrase {
     let SyncPlan {
         mode,
-        zxid,
         count,
         reason,
+        ..
     } = plan;
     match (mode, count) {
         (SyncMode::Diff, 0) => phrase!(
@@ -427,16 +434,14 @@ fn planned(s: ServerId, learner: ServerId, peer: Zx, plan: &SyncPlan) -> Phrase 
         (SyncMode::Diff, n) => phrase!(
             "{s} has {n} newer writes for {learner} and sends them (DIFF).", "{s} 有 {n} 个较新的写入，补发给 {learner}（DIFF）。"; s, n, learner
         ),
-        (SyncMode::Trunc, 0) => phrase!(
-            "{learner} has {peer}, which {s} does not have. It must cut its log back to {zxid} (TRUNC).",
-            "{learner} 多出 {s} 没有的 {peer}，要把事务日志截断到 {zxid}（TRUNC）。";
-            learner, peer, s, zxid = z(*zxid)
-        ),
-        (SyncMode::Trunc, n) => phrase!(
-            "{learner} has {peer}, which {s} does not have. It must cut its log back to {zxid} (TRUNC), then {n} writes are sent.",
-            "{learner} 多出 {s} 没有的 {peer}，要把事务日志截断到 {zxid}（TRUNC），再补发 {n} 条事务。";
-            learner, peer, s, zxid = z(*zxid), n
-        ),
+        // The decision does not say whether the leader has the write as an open proposal.
+        (SyncMode::Trunc, _) => {
+            let surplus = phrase!(
+                "{learner} has {peer}, which {s} has not committed",
+                "{learner} 多出 {s} 没有提交的 {peer}"; learner, peer, s
+            );
+            truncation(&surplus, plan)
+        }
         (SyncMode::Snap, _) => match reason {
             SyncReason::OtherEpoch { .. } => phrase!(
                 "The log of {learner} took another course in an older epoch, so it gets a full copy (SNAP).",
@@ -456,11 +461,28 @@ fn planned(s: ServerId, learner: ServerId, peer: Zx, plan: &SyncPlan) -> Phrase 
                 "The log of {s} starts too late to continue that of {learner}, so it sends a full copy (SNAP).",
                 "{s} 的日志起点太晚，接不上 {learner} 的日志，所以改为全量同步（SNAP）。"; s, learner
             ),
-            _ => {
-                phrase!("{learner} lacks too much, so it gets a full copy (SNAP).", "{learner} 缺得太多，需要全量同步（SNAP）。"; learner)
-            }
+            // The only other reason for a SNAP is `UnknownEpoch`.
+            _ => phrase!(
+                "{learner} reports {peer}, which is no write but the start of an epoch. {s} cannot \
+                 compare that, and sends a full copy (SNAP).",
+                "{learner} 报告的 {peer} 不是写入，只是 epoch 的起点。{s} 无从比较，于是全量同步（SNAP）。";
+                learner, peer, s
+            ),
         },
     }
+}
+
+/// The sentence for a TRUNC, after a clause on what the follower has too much.
+pub(crate) fn truncation(surplus: &Phrase, plan: &SyncPlan) -> Phrase {
+    let then = match plan.count {
+        0 => Phrase::default(),
+        n => phrase!(", then {n} writes are sent", "，再补发 {n} 条事务"; n),
+    };
+    phrase!(
+        "{surplus}. It must cut its log back to {zxid} (TRUNC){then}.",
+        "{surplus}，要把事务日志截断到 {zxid}（TRUNC）{then}。";
+        surplus, zxid = z(plan.zxid), then
+    )
 }
 
 fn went_looking(s: ServerId, why: LeaveReason) -> Phrase {

@@ -195,6 +195,9 @@ impl<'a> Teller<'a> {
         match &**command {
             // The crash gets its caption from the `Died` outcome.
             Command::Crash { .. } | Command::PowerLoss { at: None, .. } => {}
+            // The request fails at once, which its outcome says.
+            Command::Invoke { .. }
+                if matches!(self.step.outcomes[..], [Outcome::Expired { .. }]) => {}
             Command::Invoke {
                 client,
                 request: asked,

@@ -31,7 +31,7 @@ impl SubjectNames {
         let text = match ends {
             [] => Phrase::default(),
             [only] => name(only),
-            [End::Server(_), ..] if ends.len() > NAMED_MAX => {
+            [End::Server(_), .., End::Server(_)] if ends.len() > NAMED_MAX => {
                 phrase!("{n} servers", "{n} 台服务器"; n = ends.len())
             }
             [others @ .., last] => phrase!(

@@ -254,10 +254,12 @@ rules! {
         "At most the last 500 writes are in memory. If reading older ones from disk costs too much, \
          the leader sends SNAP. Release 3.9.4 also reads the log before the snapshot, which may \
          have a gap. A leader that already serves compares its last committed zxid, and sends its \
-         open proposals before NEWLEADER.",
+         open proposals before NEWLEADER. A server that has led an epoch without a write reports \
+         that epoch with counter 0. It gets DIFF if the leader has a later write, and else SNAP.",
         "内存里至多留最近 500 个写入，更早的要读磁盘，代价太大就改发 SNAP。3.9.4 还会读快照之前的\
          日志，那里可能有缺口。已在服务的 Leader 用最后提交的 zxid 比较，并在 NEWLEADER \
-         之前发出未决提案。";
+         之前发出未决提案。当过 Leader 却没有写入的服务器，报告的 zxid 计数为 0：\
+         现任 Leader 有更晚的写入就发 DIFF，否则发 SNAP。";
 
     Trim, "trim", "截断", Synchronization, Follower {
         TrimTrunc:

@@ -188,20 +188,25 @@ impl StepPrinter<'_> {
         1
     }
 
-    /// Prints a sent message. Consecutive sends of the same payload share one line. Returns the number of sends on that line.
+    /// Prints a sent message. Consecutive sends of the same payload share one line. Returns the number of outcomes used.
     fn sent(&mut self, message: &Message, rest: &[Outcome]) -> usize {
         let what = packet::payload(&message.payload);
         let same = |m: &Message| m.from == message.from && packet::payload(&m.payload) == what;
         let mut to = vec![message.to];
-        to.extend(rest.iter().map_while(|next| match next {
-            Outcome::Sent(m) if same(m) => Some(m.to),
-            _ => None,
-        }));
+        let mut used = 1;
+        for next in rest {
+            match next {
+                Outcome::Sent(m) if same(m) => to.push(m.to),
+                Outcome::Struck { .. } => {}
+                _ => break,
+            }
+            used += 1;
+        }
         self.say(kind::of_message(&message.payload), |p| {
             let names: Vec<String> = to.iter().map(|e| p.end(*e)).collect();
             format!("{} → {} {what}", p.end(message.from), names.join(","))
         });
-        to.len()
+        used
     }
 
     /// Prints a write that failed because the disk is full. Other refused effects get no line.

@@ -3,7 +3,7 @@
 use super::{LineContext, SubjectNames};
 use crate::telling::moves::classifying::dropped;
 use crate::telling::moves::subject::MoveSubject;
-use zablab_sim::world::{Actor, End, Outcome};
+use zablab_sim::world::{Actor, End};
 use zablab_store::phrase::Phrase;
 
 impl LineContext<'_> {
@@ -21,7 +21,6 @@ impl LineContext<'_> {
             from = names(&[cause.message.from]), to = names(&[cause.message.to])
         );
         let dropped: Vec<End> = dropped(step).into_iter().map(End::Server).collect();
-        let is_unknown = |it: &Outcome| matches!(it, Outcome::Unknown { .. });
         let effect = match step.actor {
             Actor::Server(_) if dropped.is_empty() => {
                 phrase!("{who} looks for a leader.", "{who} 重新寻找 Leader。"; who)
@@ -29,8 +28,12 @@ impl LineContext<'_> {
             Actor::Server(_) => {
                 phrase!("{who} drops {it}.", "{who} 不再等待 {it}。"; who, it = names(&dropped))
             }
-            _ if step.outcomes.iter().any(is_unknown) => {
-                phrase!("The client gets no answer.", "客户端无从得知请求的结果。")
+            // The incidents go on to say what becomes of the client's requests.
+            _ if cause.is_lost && !self.incidents.is_empty() => {
+                return Some(phrase!(
+                    "TCP cannot skip a lost message, so the connection breaks.",
+                    "TCP 不能跳过丢失的消息，所以连接断开。"
+                ));
             }
             _ => phrase!("The client must reconnect.", "客户端只能重连。"),
         };

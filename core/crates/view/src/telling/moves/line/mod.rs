@@ -2,6 +2,9 @@
 //! shows at once.
 
 mod breaks;
+mod exchanges;
+mod incidents;
+mod leaving;
 mod members;
 mod promises;
 mod storage;
@@ -9,30 +12,42 @@ mod sync;
 
 use super::classifying::dropped;
 use super::facts::MoveFacts;
+use super::incidents::IncidentLog;
+use super::open_move::OpenMove;
 use super::subject::{FoldableActivity, MoveSubject};
 use super::unplanned::changes_tally;
-use crate::Text;
 use crate::facts::decisions;
+use crate::facts::incidents::Incident;
 use crate::words::caption::decision::{self, Deciders};
 use crate::words::caption::{self, Caption, NAMED_MAX, SubjectNames, z};
-use zablab_sim::protocol::zab::election::Criterion;
+use crate::words::incident::because;
+use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{End, World};
-use zablab_store::base::{ClientId, Duration};
-use zablab_store::model::{Request, Zxid};
+use zablab_store::base::{ClientId, Duration, Order};
+use zablab_store::model::{Quorum, Request, Zxid};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
-/// Writes the sentence for a move from its kind of event, `subject`, and its `facts`.
-pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts, world: &World) -> Phrase {
+/// The sentences for a move, and the incidents that they tell.
+pub(super) fn of(draft: &OpenMove, log: &IncidentLog, world: &World) -> (Phrase, Vec<Incident>) {
+    let incidents = incidents::told_in(draft, log);
+    let facts = &draft.facts;
     let line = LineContext {
         facts,
+        incidents: &incidents,
         world,
         actors: SubjectNames::of(&facts.actors, world),
         senders: SubjectNames::of(&facts.senders, world),
     };
+    (line.with_incidents(&draft.subject), incidents)
+}
+
+fn routine(line: &LineContext<'_>, subject: &MoveSubject) -> Phrase {
     let text = line.of_members(subject);
     let text = text.or_else(|| line.of_break(subject));
-    let text = text.or_else(|| sync::of(subject));
+    let text = text.or_else(|| sync::of(subject, line.facts));
+    let text = text.or_else(|| line.of_leaving(subject));
+    let text = text.or_else(|| line.of_exchanges(subject));
     let text = text.or_else(|| line.of_clients(subject));
     let text = text.or_else(|| line.of_writes(subject));
     let text = text.or_else(|| line.of_recoveries(subject));
@@ -53,6 +68,7 @@ pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts, world: &World) -> Phr
 
 struct LineContext<'a> {
     facts: &'a MoveFacts,
+    incidents: &'a [Incident],
     world: &'a World,
     actors: SubjectNames,
     senders: SubjectNames,
@@ -144,9 +160,13 @@ impl LineContext<'_> {
     fn is_own_ack(&self) -> bool {
         let facts = self.facts;
         facts.is_unplanned
+            && self.world.config().protocol.has_leader()
             && facts.steps == 1
             && !facts.catches_up
-            && facts.first.iter().any(|it| changes_tally(it, None))
+            && facts
+                .first
+                .iter()
+                .any(|it| it.before.is_some() && changes_tally(it, None))
     }
 
     fn of_writes(&self, subject: &MoveSubject) -> Option<Phrase> {
@@ -180,8 +200,9 @@ impl LineContext<'_> {
                 writes, actors
             ),
             (MoveSubject::Fsync(first, last), _) if self.is_own_ack() => phrase!(
-                "An fsync puts {writes} on the leader’s own disk. {actors} counts that like an ACK.",
-                "fsync 把 {writes} 写进了 Leader 自己的磁盘，{actors} 把这也算作一个 ACK。";
+                "An fsync puts the proposed {writes} on the leader’s own disk. {actors} counts \
+                 that like an ACK.",
+                "fsync 把提案 {writes} 写进了 Leader 自己的磁盘，{actors} 把这也算作一个 ACK。";
                 writes = span((*first, *last)), actors
             ),
             (MoveSubject::Proposal(leader), _) => phrase!(
@@ -258,6 +279,23 @@ impl LineContext<'_> {
             MoveSubject::Adopted { by, is_enough, .. } => {
                 (all.why, all.is_enough) = (Some(because(*by, self.world)), *is_enough);
             }
+            MoveSubject::KeptVote
+                if self.facts.is_unplanned && self.facts.steps > self.facts.actors.len() =>
+            {
+                return Some(phrase!(
+                    "{who}, because none of the {n} votes received is better.",
+                    "先后收到的 {n} 张选票都不更优，所以 {who} 保持原票。";
+                    who = self.actors.with("keeps its vote", "keep their votes"), n = self.facts.steps
+                ));
+            }
+            MoveSubject::Alone(_) => {
+                let change = self
+                    .facts
+                    .vote_change
+                    .filter(|it| it.worse != Vote::NOBODY)?;
+                all.candidate = Some(change.better.leader);
+                all.why = Some(because(change.by, self.world));
+            }
             MoveSubject::Expiry(client) => all.client = Some(self.client(*client)),
             _ => {}
         }
@@ -286,6 +324,16 @@ impl LineContext<'_> {
     fn of_epochs(&self, subject: &MoveSubject) -> Option<Phrase> {
         let (actors, senders) = (&self.actors, &self.senders);
         Some(match (subject, self.facts.established) {
+            // By its weight, a leader can be a quorum without any follower.
+            (MoveSubject::Alone(_), Some(epoch))
+                if self.world.ensemble().quorum != Quorum::Majority =>
+            {
+                phrase!(
+                    "By groups and weights, a quorum has the log of {leader}, so epoch e{epoch} begins.",
+                    "按分组和权重计算，拥有 {leader} 日志的服务器已够法定人数，epoch e{epoch} 开始。";
+                    leader = actors.text, epoch
+                )
+            }
             (MoveSubject::LearnerInfo(leader), _) => phrase!(
                 "{who} to {leader} with the last accepted epoch, because a leader must not use a lower one.",
                 "{who} 向 {leader} 报到，并告知自己最后接受的 epoch，因为 Leader 不能使用更低的 epoch。";
@@ -350,6 +398,16 @@ impl LineContext<'_> {
                 "{leader} 等不到 {silent} 的回应，超时在一点点耗尽。";
                 leader = self.actors.text, silent = SubjectNames::of(&silent, self.world).text
             ),
+            // It may have dropped them all, so that it waits for nobody.
+            MoveSubject::Silence(_)
+                if self.facts.is_unplanned && role.is_some_and(|it| it.role == Role::Leading) =>
+            {
+                phrase!(
+                    "{leader} still acts as the leader, until it next counts who answers.",
+                    "{leader} 仍以 Leader 自居，直到下一次清点有谁回应。";
+                    leader = self.actors.text
+                )
+            }
             MoveSubject::Silence(_) if role.is_some_and(|it| it.role == Role::Leading) => phrase!(
                 "{leader} waits for answers that do not come, and its timeout runs down.",
                 "{leader} 等不到回应，超时在一点点耗尽。";
@@ -383,6 +441,16 @@ impl LineContext<'_> {
             FoldableActivity::Election => self.folded_election(),
             FoldableActivity::CatchUp => self.folded_catch_up(),
             FoldableActivity::Refusal => self.folded_refusals(),
+            FoldableActivity::Repetition if self.facts.is_unplanned => phrase!(
+                "{who} the same steps {times}, for {time}.",
+                "{who}把同样的步骤{times}，持续了 {time}。";
+                who = self.actors.with("repeats", "repeat"),
+                times = match self.facts.repeats {
+                    1 => phrase!("once", "又做了一遍"),
+                    n => phrase!("up to {n} times", "重复了至多 {n} 遍"; n),
+                },
+                time = time(self.facts.until.since(self.facts.first.as_ref()?.at))
+            ),
             FoldableActivity::Repetition => phrase!(
                 "The same happens again and again, for {time}.", "同样的事反复发生，持续了 {time}。";
                 time = time(self.facts.until.since(self.facts.first.as_ref()?.at))
@@ -465,7 +533,25 @@ impl LineContext<'_> {
         let mut servers = facts.looking.clone();
         servers.retain(|it| side_of(it) == named.as_ref().and_then(side_of));
         let who = SubjectNames::of(&servers, self.world).with("compares", "compare");
+        let chose = |leader| {
+            facts
+                .choices
+                .iter()
+                .filter(move |it| it.1 == leader)
+                .map(|it| it.0)
+        };
         match facts.elected {
+            // The candidate itself may never count enough votes.
+            Some(leader) if chose(leader).all(|it| it != End::Server(leader)) => {
+                let mut voters = Vec::from_iter(chose(leader));
+                voters.order();
+                voters.dedup();
+                phrase!(
+                    "{who} enough votes for {leader}, and will try to follow it.",
+                    "{who} 看到 {leader} 的票数已经足够，准备跟随它。";
+                    who = SubjectNames::of(&voters, self.world).with("counts", "count"), leader
+                )
+            }
             Some(leader) if servers.is_empty() => phrase!(
                 "The best vote wins: {leader} is to lead.", "最优的选票胜出，由 {leader} 担任 Leader。"; leader
             ),
@@ -478,6 +564,11 @@ impl LineContext<'_> {
                 "No vote crosses the partition, so each side holds its own election.",
                 "选票过不了分区，所以各侧只能各自选举。"
             ),
+            None if facts.is_unplanned
+                && let [End::Server(only)] = servers[..] =>
+            {
+                phrase!("{only} has not found a leader yet.", "{only} 还没有找到 Leader。"; only)
+            }
             None => phrase!(
                 "{who} votes, but the election is not over yet.",
                 "{who} 在比较选票，但选举还没有结束。";
@@ -506,7 +597,7 @@ impl LineContext<'_> {
                 who = learners.with("begins", "begin"), leader
             ),
             _ if let Some(leader) = facts.elected => phrase!(
-                "A server finds that {leader} leads, and reports to it.", "有服务器发现 {leader} 是 Leader，于是向它报到。"; leader
+                "A server hears that {leader} leads, and reports to it.", "有服务器听说 {leader} 是 Leader，于是向它报到。"; leader
             ),
             _ => phrase!(
                 "The servers begin to agree on an epoch and on one log.",
@@ -537,23 +628,4 @@ fn them(zxids: Option<(Zxid, Zxid)>) -> Phrase {
         Some((first, last)) if first != last => phrase!("them", "它们"),
         _ => phrase!("it", "它"),
     }
-}
-
-/// Explains why a vote wins: the criteria that were equal, then the one that decided.
-fn because(deciding: Criterion, world: &World) -> Text {
-    let order = Criterion::order(world.config().switches);
-    let equal = order
-        .into_iter()
-        .take_while(|it| *it != deciding)
-        .map(|it| match it {
-            Criterion::Epoch => text!("same epoch", "epoch 相同"),
-            Criterion::Zxid => text!("same zxid", "zxid 相同"),
-            Criterion::Id => text!("same id", "编号相同"),
-        });
-    let higher = match deciding {
-        Criterion::Epoch => text!("higher epoch", "epoch 更大"),
-        Criterion::Zxid => text!("higher zxid", "zxid 更大"),
-        Criterion::Id => text!("higher id", "编号更大"),
-    };
-    Text::joined(equal.chain([higher]), ", ", "，")
 }

@@ -4,7 +4,7 @@ use super::{LineContext, NAMED_MAX, SubjectNames};
 use crate::telling::moves::subject::MoveSubject;
 use crate::telling::moves::together::SharedEvent;
 use crate::words::caption::{self, Caption, z};
-use zablab_sim::world::{BackupKind, Cause, Command, CrashKind, End, VaultEvent};
+use zablab_sim::world::{BackupKind, Cause, Command, CrashKind, End, Outcome, VaultEvent};
 use zablab_store::base::ServerId;
 use zablab_store::phrase::{Phrase, ToPhrase};
 use zablab_store::storage::backup::{NotRestorable, TrialResult};
@@ -102,6 +102,7 @@ impl LineContext<'_> {
     }
 
     pub(super) fn of_backups(&self, event: &VaultEvent) -> Option<Phrase> {
+        let is_death = |it: &Outcome| matches!(it, Outcome::Died { .. });
         Some(match event {
             VaultEvent::Begun {
                 backup,
@@ -175,8 +176,12 @@ impl LineContext<'_> {
                 )
             }
             VaultEvent::Declared(it) => phrase!(
-                "To restore {backup}, all servers stop. Their data will end at {zxid}, {cost}.",
-                "为了恢复{backup}的数据，所有服务器先停止。数据将到 {zxid} 为止，{cost}。";
+                "To restore {backup}, all servers {stop}. Their data will end at {zxid}, {cost}.",
+                "为了恢复{backup}的数据，所有服务器{stop}。数据将到 {zxid} 为止，{cost}。";
+                stop = match self.facts.first.as_ref()?.outcomes.iter().any(is_death) {
+                    true => phrase!("stop", "先停止"),
+                    false => phrase!("stay down", "保持停机"),
+                },
                 backup = Phrase::backup(&it.backup), zxid = z(it.zxid),
                 cost = match it.lost.len() {
                     0 => phrase!("and no write with an OK is given up", "不会放弃任何已成功的写入"),
@@ -189,9 +194,13 @@ impl LineContext<'_> {
                 "所有服务器同时换用恢复出的文件。数据到 {zxid} 为止，epoch 升为 e{epoch}。";
                 zxid = z(declared.zxid), epoch
             ),
-            VaultEvent::Staged { .. } => phrase!(
+            VaultEvent::Staged { .. } if self.facts.has_old_files => phrase!(
                 "The new files are copied beside the old ones and checked. Nothing is replaced yet.",
                 "新文件先复制到旧文件旁边并通过校验，此时还没有替换任何文件。"
+            ),
+            VaultEvent::Staged { .. } => phrase!(
+                "The new files are copied to the servers and checked. Nothing is replaced yet.",
+                "新文件先复制到各服务器并通过校验，此时还没有替换任何文件。"
             ),
             _ => return None,
         })

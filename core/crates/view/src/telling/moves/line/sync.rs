@@ -1,12 +1,15 @@
-//! The sentences for a DIFF or SNAP, with the zxids that the leader has compared.
+//! The sentences for a DIFF, TRUNC or SNAP, with the zxids that the leader has compared.
 
+use crate::facts::incidents::LeadersCopy;
+use crate::telling::moves::facts::MoveFacts;
 use crate::telling::moves::subject::MoveSubject;
+use crate::words::caption::decision::truncation;
 use crate::words::caption::{Caption, z};
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncReason};
 use zablab_store::phrase::Phrase;
 
-pub(super) fn of(subject: &MoveSubject) -> Option<Phrase> {
+pub(super) fn of(subject: &MoveSubject, facts: &MoveFacts) -> Option<Phrase> {
     let MoveSubject::CatchUp(
         learner,
         Caption::Decided(leader, decision) | Caption::DecidedByHalf(leader, decision),
@@ -24,8 +27,23 @@ pub(super) fn of(subject: &MoveSubject) -> Option<Phrase> {
         learner, peer, leader, last
     );
     let why = match (plan.mode, plan.reason) {
-        // The caption of the decision has both zxids already.
-        (SyncMode::Trunc, _) => return None,
+        (SyncMode::Trunc, _) if facts.leaders_copy == Some(LeadersCopy::OpenProposal) => {
+            return Some(phrase!(
+                "{leader} has not committed {peer} yet. So {learner} must cut its log back to \
+                 {last} (TRUNC), and is sent that write again.",
+                "{leader} 还没有提交 {peer}，所以 {learner} 先把日志截断到 {last}（TRUNC），再重新接收它。";
+                leader, peer, learner, last
+            ));
+        }
+        (SyncMode::Trunc, _) if facts.leaders_copy == Some(LeadersCopy::Missing) => {
+            let surplus = phrase!(
+                "{learner} has {peer}, which {leader} does not have",
+                "{learner} 多出 {leader} 没有的 {peer}"; learner, peer, leader
+            );
+            return Some(truncation(&surplus, plan));
+        }
+        // The caption of the decision says it all.
+        (SyncMode::Trunc, _) | (_, SyncReason::UnknownEpoch { .. }) => return None,
         (SyncMode::Diff, _) => {
             return Some(phrase!(
                 "{compared} So {leader} sends {missing} (DIFF).",

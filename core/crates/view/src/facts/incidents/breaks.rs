@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use super::decisions;
+use crate::facts::decisions;
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
-use zablab_sim::world::{Cause, Command, End, Message, Outcome, Payload, Step, World};
+use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step, World};
 
 /// A message that a `lose` or `late` command has hit.
 #[derive(Clone, Debug)]
@@ -14,58 +14,36 @@ pub(crate) struct FaultyMessage {
     pub(crate) is_lost: bool,
 }
 
-#[derive(Clone, Debug)]
-pub(crate) struct BreakTracker {
-    armed: Vec<Command>,
-    /// The messages that may still end their connections.
-    faulty: Vec<FaultyMessage>,
-}
+/// The messages that may still end their connections.
+#[derive(Debug, Default)]
+pub(super) struct AimedMessages(Vec<FaultyMessage>);
 
-impl BreakTracker {
-    pub(crate) fn new(world: &World) -> Self {
-        Self {
-            armed: world.armed_faults(),
-            faulty: Vec::new(),
-        }
-    }
-
+impl AimedMessages {
     /// Takes in the step that led to `world`. If its server or client gives up a connection because
     /// of a message, returns that message.
-    pub(crate) fn pass(&mut self, step: &Step, world: &World) -> Option<FaultyMessage> {
-        let cause = self.faulty.iter().find(|it| it.explains(step)).cloned();
-        let before = std::mem::replace(&mut self.armed, world.armed_faults());
-        for outcome in step.outcomes.iter().filter(|_| !before.is_empty()) {
-            let (message, is_lost) = match outcome {
-                Outcome::Sent(message) => (Arc::clone(message), false),
-                Outcome::Lost(message) => (Arc::clone(message), true),
-                _ => continue,
-            };
-            let it = FaultyMessage { message, is_lost };
-            if it.aimed_at_by(&before, world) > it.aimed_at_by(&self.armed, world) {
-                self.faulty.push(it);
+    pub(super) fn pass(&mut self, step: &Step, world: &World) -> Option<FaultyMessage> {
+        let cause = self.0.iter().find(|it| it.explains(step)).cloned();
+        for outcome in &step.outcomes {
+            if let Outcome::Struck { message, delay } = outcome {
+                let (message, is_lost) = (Arc::clone(message), delay.is_none());
+                self.0.push(FaultyMessage { message, is_lost });
             }
         }
-        self.faulty.retain(|it| it.still_matters(step, world));
+        self.0.retain(|it| it.still_matters(step, world));
         cause
+    }
+
+    /// Whether a message has to wait for a delayed one that is ahead of it.
+    pub(super) fn holds_up(&self, later: &Message, world: &World) -> bool {
+        self.0.iter().any(|FaultyMessage { message, is_lost }| {
+            !is_lost
+                && (message.conn, message.to, message.due) == (later.conn, later.to, later.due)
+                && world.in_flight().any(|it| it.id == message.id)
+        })
     }
 }
 
 impl FaultyMessage {
-    /// The number of faults that wait for such a message. No event says that one has struck, but
-    /// it is no longer armed afterwards.
-    fn aimed_at_by(&self, armed: &[Command], world: &World) -> usize {
-        let message = &self.message;
-        let matches = |fault: &&Command| match (fault, self.is_lost) {
-            (Command::Lose(packet), true) | (Command::Late { packet, .. }, false) => {
-                packet.word == message.payload.word()
-                    && packet.from == world.endpoint(message.from)
-                    && packet.to == world.endpoint(message.to)
-            }
-            _ => false,
-        };
-        armed.iter().filter(matches).count()
-    }
-
     /// The other end of the connection, if the step happens at one of its ends.
     fn other_end(&self, step: &Step) -> Option<End> {
         let Message { from, to, .. } = *self.message;
@@ -78,7 +56,8 @@ impl FaultyMessage {
     fn still_matters(&self, step: &Step, world: &World) -> bool {
         let message = &self.message;
         let works = |end| match end {
-            End::Server(id) => world.host(id).is_up() && !world.host(id).paused,
+            // A loss has broken the connection before any later fault could.
+            End::Server(id) => self.is_lost || world.host(id).is_up() && !world.host(id).paused,
             End::Client(id) => world.clients()[usize::from(id.0)].server.is_some(),
         };
         let reconnects = message.step != step.id

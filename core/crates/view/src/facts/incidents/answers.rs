@@ -1,0 +1,194 @@
+//! Finds the requests that fail, stay unanswered, or read old data.
+
+use std::mem::discriminant;
+use std::sync::Arc;
+
+use zablab_sim::world::{Cause, Invocation, Outcome, RequestOutcome, Step};
+use zablab_store::base::{ClientId, ServerId};
+use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, TxnBody, Zxid};
+
+use crate::facts::writes::{WriteId, Writes};
+
+#[derive(Clone, Debug)]
+pub struct BadAnswer {
+    pub client: ClientId,
+    /// The index in the client's history.
+    pub entry: u32,
+    pub request: Arc<Request>,
+    pub flaw: AnswerFlaw,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AnswerFlaw {
+    Error(ErrorCode),
+    /// The write `missing` was committed when the server answered, and would have changed that.
+    Stale {
+        server: ServerId,
+        missing: Zxid,
+    },
+    /// The request ends with CONNECTIONLOSS.
+    Unanswered,
+    /// It accompanies `Unanswered` if the write is committed by then.
+    CommittedUnknowingly,
+    SessionExpired,
+}
+
+impl BadAnswer {
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        self.client == other.client
+            && match (self.flaw, other.flaw) {
+                (AnswerFlaw::Error(one), AnswerFlaw::Error(other)) => one == other,
+                (AnswerFlaw::Stale { server, .. }, AnswerFlaw::Stale { server: other, .. }) => {
+                    server == other
+                }
+                (one, other) => discriminant(&one) == discriminant(&other),
+            }
+    }
+}
+
+pub(super) fn of(step: &Step, writes: &Writes<'_>) -> Vec<BadAnswer> {
+    let mut found = Vec::new();
+    for outcome in &step.outcomes {
+        let (client, entries) = match outcome {
+            Outcome::Told { client, entry, .. } => (*client, std::slice::from_ref(entry)),
+            Outcome::Unknown { client, entries } | Outcome::Expired { client, entries } => {
+                (*client, &entries[..])
+            }
+            _ => continue,
+        };
+        for &entry in entries {
+            let id = WriteId::request(client, entry);
+            let Some(asked) = writes.invocation(id) else {
+                continue;
+            };
+            found.extend(
+                flaws(id, asked, step, writes)
+                    .into_iter()
+                    .flatten()
+                    .map(|flaw| BadAnswer {
+                        client,
+                        entry,
+                        request: Arc::clone(&asked.request),
+                        flaw,
+                    }),
+            );
+        }
+    }
+    found
+}
+
+fn flaws(
+    id: WriteId,
+    asked: &Invocation,
+    step: &Step,
+    writes: &Writes<'_>,
+) -> [Option<AnswerFlaw>; 2] {
+    match &asked.outcome {
+        RequestOutcome::Pending => [None; 2],
+        RequestOutcome::Expired { .. } => [Some(AnswerFlaw::SessionExpired), None],
+        RequestOutcome::Unknown { .. } => {
+            let is_committed = writes.record(id).is_some_and(|it| writes.takes_effect(it));
+            [
+                Some(AnswerFlaw::Unanswered),
+                is_committed.then_some(AnswerFlaw::CommittedUnknowingly),
+            ]
+        }
+        RequestOutcome::Told { reply, server, .. } => {
+            let error = match (&*asked.request, reply.outcome()) {
+                (_, ErrorCode::Ok) | (Request::Exists { .. }, ErrorCode::NoNode) => None,
+                (_, error) => Some(AnswerFlaw::Error(error)),
+            };
+            let (server, missing) = (*server, missed_write(&asked.request, reply, step, writes));
+            [
+                error,
+                missing.map(|missing| AnswerFlaw::Stale { server, missing }),
+            ]
+        }
+    }
+}
+
+/// The newest write that was committed before a server answered a read, and that the answer lacks.
+fn missed_write(
+    request: &Request,
+    reply: &Reply,
+    step: &Step,
+    writes: &Writes<'_>,
+) -> Option<Zxid> {
+    let Cause::Delivered(message) = &step.cause else {
+        return None;
+    };
+    let reads = match (request, &reply.body) {
+        (Request::MultiRead(parts), ReplyBody::Multi(results)) => parts
+            .iter()
+            .zip(results)
+            .map(|(part, (error, body))| (part, *error, body))
+            .collect(),
+        _ if request.is_write() => return None,
+        (_, body) => vec![(request, reply.error, body)],
+    };
+    // A later delete undoes what came before it, and a later create undoes a delete.
+    let mut decided: Vec<&str> = Vec::new();
+    for record in writes.committed_after(reply.zxid, message.step.0) {
+        for (path, change) in changes(&record.txn.body).into_iter().rev() {
+            let differs = reads
+                .iter()
+                .filter_map(|it| would_differ(*it, path, change))
+                .max();
+            match differs.filter(|_| !decided.contains(&path) && writes.takes_effect(record)) {
+                Some(true) => return Some(record.zxid()),
+                Some(false) => decided.push(path),
+                None => {}
+            }
+        }
+    }
+    None
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Change {
+    Create,
+    Set,
+    Delete,
+}
+
+/// Whether a read's result disagrees with a change of a znode, or `None` if they are unrelated.
+fn would_differ(
+    (request, error, body): (&Request, ErrorCode, &ReplyBody),
+    written: &str,
+    change: Change,
+) -> Option<bool> {
+    let path = request.path()?;
+    let below = written
+        .strip_prefix(path.trim_end_matches('/'))
+        .and_then(|it| it.strip_prefix('/'));
+    let reads_data = matches!(request, Request::GetData { .. } | Request::Exists { .. });
+    match (error, body) {
+        (ErrorCode::Ok, _) if reads_data => (written == path).then_some(true),
+        _ if change == Change::Set => None,
+        (ErrorCode::NoNode, _) => (written == path).then_some(change == Change::Create),
+        (_, ReplyBody::Children { .. } | ReplyBody::Number(_)) if written == path => {
+            Some(change == Change::Delete)
+        }
+        (_, ReplyBody::Children { names, .. }) => {
+            let child = below.filter(|it| !it.contains('/'))?;
+            Some(names.iter().any(|it| **it == *child) == (change == Change::Delete))
+        }
+        (_, ReplyBody::Number(_)) => below.map(|_| true),
+        _ => None,
+    }
+}
+
+fn changes(body: &TxnBody) -> Vec<(&str, Change)> {
+    let change = match body {
+        TxnBody::Multi(parts) => return parts.iter().flat_map(changes).collect(),
+        TxnBody::Create { .. } | TxnBody::CreateTtl { .. } | TxnBody::CreateContainer { .. } => {
+            Change::Create
+        }
+        TxnBody::SetData { .. } | TxnBody::Reconfig { .. } => Change::Set,
+        TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. } | TxnBody::CloseSession { .. } => {
+            Change::Delete
+        }
+        _ => return Vec::new(),
+    };
+    body.paths().into_iter().map(|it| (it, change)).collect()
+}

@@ -1,0 +1,206 @@
+//! Finds the steps at which a write is gone, or a server gives up its copy of one.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use litemap::LiteMap;
+use zablab_sim::protocol::zab::Packet;
+use zablab_sim::protocol::zab::peer::RoleState;
+use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncReason};
+use zablab_sim::protocol::{Decision, Effect};
+use zablab_sim::world::{Actor, Cause, Outcome, Payload, Step, VaultEvent, World};
+use zablab_store::base::{Gather, ServerId};
+use zablab_store::model::Record;
+
+use crate::facts::decisions;
+use crate::facts::servers::log_index::LogIndex;
+use crate::facts::writes::{Gone, Told, WriteId, WriteState, Writes};
+
+#[derive(Clone, Debug)]
+pub struct DiscardedWrite {
+    pub record: Arc<Record>,
+    pub how: Discard,
+    pub was_committed: bool,
+    /// Whether its client has got OK.
+    pub was_confirmed: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Discard {
+    Gone(Gone),
+    /// This server gives up its copy in a TRUNC or SNAP.
+    CopyOf(ServerId),
+}
+
+impl DiscardedWrite {
+    fn of(state: WriteState, how: Discard) -> Option<Self> {
+        Some(Self {
+            record: state.record.filter(|it| changes_data(it))?,
+            how,
+            was_committed: state.fate.was_committed(),
+            was_confirmed: matches!(state.told, Told::Ok(_)),
+        })
+    }
+
+    pub(crate) const fn standing(&self) -> (bool, bool) {
+        (self.was_committed, self.was_confirmed)
+    }
+}
+
+/// What a leader has of the last write that it tells a follower to cut off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LeadersCopy {
+    Missing,
+    /// The follower is sent the write again.
+    OpenProposal,
+    /// A defect has kept it out of the leader's history.
+    OnlyLogged,
+}
+
+#[derive(Default)]
+pub(super) struct Discards {
+    logs: LogIndex,
+    gone: BTreeSet<WriteId>,
+    /// For each server, what its leader had of its last write at its last sync.
+    tails: LiteMap<ServerId, LeadersCopy>,
+}
+
+impl Discards {
+    pub(super) fn new(writes: Option<&Writes<'_>>) -> Self {
+        let mut discards = Self::default();
+        if let Some(writes) = writes {
+            discards.newly_gone(writes);
+        }
+        discards
+    }
+
+    /// Returns what the acting server's leader had at their last sync.
+    pub(super) fn note_plans(&mut self, step: &Step, world: &World) -> Option<LeadersCopy> {
+        let Actor::Server(id) = step.actor else {
+            return None;
+        };
+        for decision in decisions(step) {
+            if let Decision::PlannedSync {
+                learner,
+                peer,
+                plan,
+            } = decision
+            {
+                let (host, tmp_counts) =
+                    (world.host(id), world.config().recover_options().tmp_counts);
+                let is_open = host.process.iter().any(|it| match it.part() {
+                    RoleState::Leading(it) => {
+                        it.outstanding.values().any(|it| it.record.zxid() == *peer)
+                    }
+                    _ => false,
+                });
+                let mut is_logged = || {
+                    self.logs
+                        .whole(id, &host.disk, tmp_counts)
+                        .find(*peer)
+                        .next()
+                        .is_some()
+                };
+                let copy = match plan.mode {
+                    SyncMode::Trunc if is_open => LeadersCopy::OpenProposal,
+                    SyncMode::Trunc if is_logged() => LeadersCopy::OnlyLogged,
+                    _ => LeadersCopy::Missing,
+                };
+                self.tails.insert(*learner, copy);
+            }
+        }
+        self.tails.get(&id).copied()
+    }
+
+    pub(super) fn pass(&mut self, step: &Step, writes: &Writes<'_>) -> Vec<DiscardedWrite> {
+        if !may_discard(step) {
+            return self.overruled_proposals(step, writes);
+        }
+        let mut found = self.copies(step, writes).unwrap_or_default();
+        found.extend(self.newly_gone(writes));
+        found
+    }
+
+    /// A deposed leader that has not noticed yet proposes writes that are gone from the start.
+    fn overruled_proposals(&mut self, step: &Step, writes: &Writes<'_>) -> Vec<DiscardedWrite> {
+        let mut found = Vec::new();
+        for outcome in &step.outcomes {
+            if let Outcome::Effect(Effect::Propose(record)) = outcome
+                && let Some(gone) = writes.overruled(record)
+            {
+                self.gone.insert(writes.id_of(record));
+                found.extend(changes_data(record).then(|| DiscardedWrite {
+                    record: Arc::clone(record),
+                    how: Discard::Gone(gone),
+                    was_committed: false,
+                    was_confirmed: false,
+                }));
+            }
+        }
+        found
+    }
+
+    fn newly_gone(&mut self, writes: &Writes<'_>) -> Vec<DiscardedWrite> {
+        let all = writes.all_gone(&mut self.logs);
+        let known = std::mem::replace(&mut self.gone, all.iter().map(|it| it.id).gather());
+        let new = all.into_iter().filter(|it| !known.contains(&it.id));
+        new.filter_map(|it| {
+            let how = Discard::Gone(it.fate.gone()?);
+            DiscardedWrite::of(it, how)
+        })
+        .collect()
+    }
+
+    fn copies(&mut self, step: &Step, writes: &Writes<'_>) -> Option<Vec<DiscardedWrite>> {
+        let Actor::Server(server) = step.actor else {
+            return None;
+        };
+        let end = decisions(step).find_map(|it| match *it {
+            Decision::Truncated { to: zxid } | Decision::LoadedSnap { zxid } => Some(zxid),
+            _ => None,
+        });
+        let end = end.filter(|_| self.tails.get(&server) != Some(&LeadersCopy::OpenProposal))?;
+        let sync = writes.recall().plan(step.before?.leader?, server)?;
+        let end = match sync.plan.reason {
+            SyncReason::OtherEpoch { entry } => entry,
+            _ => end,
+        };
+        // A server that asks for a full copy reports no zxid.
+        let own = sync.peer.max(step.before?.applied);
+        let only_here = writes.only_in(own, end);
+        let states = only_here.map(|id| writes.state(id, &mut self.logs));
+        Some(
+            states
+                .filter_map(|it| DiscardedWrite::of(it, Discard::CopyOf(server)))
+                .collect(),
+        )
+    }
+}
+
+/// Judging the writes reads every disk, so it is done only where a copy can vanish or be overruled.
+fn may_discard(step: &Step) -> bool {
+    let by_outcome = step.outcomes.iter().any(|outcome| match outcome {
+        Outcome::Effect(Effect::Decide(decision)) => matches!(
+            decision,
+            Decision::Established { .. }
+                | Decision::Truncated { .. }
+                | Decision::LoadedSnap { .. }
+                | Decision::WentLooking { .. }
+                | Decision::Recovered { .. }
+                | Decision::Restored { .. }
+        ),
+        Outcome::Lost(it) => {
+            it.step != step.id && matches!(it.payload, Payload::Peer(Packet::Proposal(_)))
+        }
+        Outcome::Died { .. }
+        | Outcome::Effect(Effect::Halt(_))
+        | Outcome::Vault(VaultEvent::Restored { .. }) => true,
+        _ => false,
+    });
+    by_outcome || matches!(&step.cause, Cause::Command(it) if it.class().damage().is_some())
+}
+
+/// Nobody misses the transaction of a session or of a failed request.
+fn changes_data(record: &Record) -> bool {
+    !record.txn.body.is_of_session() && !record.txn.body.is_error()
+}

@@ -1,0 +1,66 @@
+//! Selects writes by their fate, without asking every disk about every write of a long run.
+
+use std::sync::Arc;
+
+use zablab_store::model::{Record, Zxid};
+
+use super::{Fate, Gone, WriteId, WriteState, Writes};
+use crate::facts::servers::log_index::LogIndex;
+
+impl<'a> Writes<'a> {
+    /// The writes that are lost or dropped, by ascending zxid. Without a leader no history is the
+    /// valid one, so there are none.
+    pub(crate) fn all_gone(&self, logs: &mut LogIndex) -> Vec<WriteState> {
+        let all = self.transactions().filter(|_| self.has_leader());
+        let all: Vec<_> = all.flat_map(|it| self.with_zxid(it.zxid())).collect();
+        let (mut gone, mut has_later_kept) = (Vec::new(), false);
+        for record in all.into_iter().rev() {
+            // A history that has a write also has the committed ones before it.
+            let is_reused = self.with_zxid(record.zxid()).nth(1).is_some();
+            if has_later_kept && !is_reused && self.is_in_history(record) {
+                continue;
+            }
+            let state = self.state(self.id_of(record), logs);
+            has_later_kept |= matches!(state.fate, Fate::Kept | Fate::AtRisk);
+            gone.extend(state.fate.gone().map(|_| state));
+        }
+        gone.reverse();
+        gone
+    }
+
+    /// The writes of the history that ends at `own` which the one that ends at `other` lacks.
+    pub(crate) fn only_in(&self, own: Zxid, other: Zxid) -> impl Iterator<Item = WriteId> {
+        let all = self.transactions().map(|it| self.txn(it));
+        all.filter(move |it| self.leads_to(it, own) && !self.leads_to(it, other))
+            .map(|it| it.id)
+    }
+
+    /// The writes above `zxid` that the first `steps` steps have committed, newest first.
+    pub(crate) fn committed_after(
+        &self,
+        zxid: Zxid,
+        steps: u64,
+    ) -> impl Iterator<Item = &'a Arc<Record>> {
+        let newest = self.notes.commit_order(steps).iter().rev();
+        let later = newest.take_while(move |(_, key)| key.0 > zxid && self.has_leader());
+        later.filter_map(|(_, (_, stamp))| self.record(self.notes.id_of(*stamp)))
+    }
+
+    pub(crate) fn takes_effect(&self, record: &'a Arc<Record>) -> bool {
+        !record.txn.body.is_error() && self.is_in_history(record)
+    }
+
+    /// Says so if the newest leader began without this transaction. This reads no disk.
+    pub(crate) fn overruled(&self, record: &'a Arc<Record>) -> Option<Gone> {
+        let (epoch, leader) = self.txn(record).overruled?;
+        Some(Gone::Overruled {
+            leader,
+            epoch: epoch.0,
+        })
+    }
+
+    fn is_in_history(&self, record: &'a Arc<Record>) -> bool {
+        let txn = self.txn(record);
+        txn.is_committed && txn.overruled.is_none()
+    }
+}

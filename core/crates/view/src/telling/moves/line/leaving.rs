@@ -1,0 +1,53 @@
+//! The sentences for a leader that drops several servers or sessions at once, or steps down.
+
+use zablab_sim::protocol::Decision;
+use zablab_sim::protocol::decision::LeaveReason;
+use zablab_sim::world::End;
+use zablab_store::model::Quorum;
+use zablab_store::phrase::Phrase;
+
+use super::{LineContext, SubjectNames};
+use crate::telling::moves::classifying::{decided, dropped, expired};
+use crate::telling::moves::subject::MoveSubject;
+
+impl LineContext<'_> {
+    pub(super) fn of_leaving(&self, subject: &MoveSubject) -> Option<Phrase> {
+        let (step, leader) = (self.facts.first.as_ref()?, &self.actors.text);
+        let several =
+            |all: Vec<End>| (all.len() > 1).then(|| SubjectNames::of(&all, self.world).text);
+        let decision = match subject {
+            MoveSubject::Expiry(_) => {
+                let clients = Vec::from_iter(expired(step, self.world).map(End::Client));
+                let who = match clients.len() {
+                    n @ 5.. => phrase!("{n} clients", " {n} 个客户端"; n),
+                    _ => several(clients)?,
+                };
+                return Some(phrase!(
+                    "{leader} ends the sessions of {who}, which deletes their ephemeral znodes.",
+                    "{leader} 判定{who}的会话过期，它们的临时节点将被删除。"; leader, who
+                ));
+            }
+            MoveSubject::Alone(caption) => decided(caption)?,
+            _ => return None,
+        };
+        let list = &self.facts.lists.as_ref()?.before.active.ensemble;
+        Some(match decision {
+            Decision::DroppedLearner { .. } if self.facts.timed_out => phrase!(
+                "{leader} drops {who}: their answers have not come in time.",
+                "{leader} 断开 {who}：没有按时收到它们的回应。";
+                leader, who = several(dropped(step).into_iter().map(End::Server).collect())?
+            ),
+            // The usual sentence speaks of a majority, and of what the followers do. But a leader
+            // only knows what it hears, and they may well follow it across a cut.
+            Decision::WentLooking {
+                why: LeaveReason::NoQuorum,
+            } if self.facts.is_unplanned || list.quorum != Quorum::Majority => {
+                phrase!(
+                    "{leader} hears from too few followers for a quorum, and steps down.",
+                    "{leader} 收到的回应凑不够法定人数，于是退位。"; leader
+                )
+            }
+            _ => return None,
+        })
+    }
+}
