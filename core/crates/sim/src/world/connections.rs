@@ -495,10 +495,10 @@ impl World {
         outcomes.extend(fate.outcome(&message));
         if cut || line.dead || fate.is_loss() {
             outcomes.push(Outcome::Lost(Arc::clone(&message)));
-            if cut && !line.dead {
-                self.hold_back(from, to, Event::Deliver(message));
-            } else if !line.dead && fate == TrapEffect::LostAfterEarlier {
+            if !line.dead && fate == TrapEffect::LostAfterEarlier {
                 self.break_line_at(id, line, due);
+            } else if cut && !line.dead {
+                self.hold_back(from, to, Event::Deliver(message));
             } else if !line.dead {
                 self.break_line(id, line, outcomes);
             }

@@ -259,10 +259,10 @@ impl World {
         outcomes.extend(trap.outcome(&message));
         if cut || dead || trap.is_loss() {
             outcomes.push(Outcome::Lost(Arc::clone(&message)));
-            if cut && !dead {
-                self.hold_back(a, b, Event::Deliver(message));
-            } else if !dead && trap == TrapEffect::LostAfterEarlier && channel == Channel::Quorum {
+            if !dead && trap == TrapEffect::LostAfterEarlier && channel == Channel::Quorum {
                 self.break_link_at(from, to, due);
+            } else if cut && !dead {
+                self.hold_back(a, b, Event::Deliver(message));
             } else if !dead {
                 self.break_link(from, to, channel, outcomes);
             }

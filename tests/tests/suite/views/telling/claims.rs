@@ -135,7 +135,8 @@ fn struck(run: &Played<'_>, step: &Step, fault: MessageFault, message: &Message)
     let later = &run.steps[step.id.0 as usize + 1..];
     let arrival = later.iter().position(|it| {
         matches!(&it.cause, Cause::Delivered(it)
-            if it.id == message.id || it.sent > message.sent && it.step == message.step && key(it) == key(message))
+            if it.id == message.id
+                || it.sent > message.sent && it.step == message.step && key(it) == key(message))
     });
     let waits_while = |is_hindered: &dyn Fn(&World) -> bool| {
         is_hindered(world)
@@ -235,7 +236,8 @@ fn discarded(run: &Played<'_>, step: &Step, write: &DiscardedWrite) -> Verdict {
     let mut requests = world.clients().iter().flat_map(|it| &it.history);
     let got_ok = requests.any(|it| {
         (it.session, it.cxid) == record.txn.header.request()
-            && matches!(&it.outcome, RequestOutcome::Told { reply, .. } if reply.outcome() == ErrorCode::Ok)
+            && matches!(&it.outcome, RequestOutcome::Told { reply, .. }
+                if reply.outcome() == ErrorCode::Ok)
     });
     ensure!(write.was_confirmed == got_ok, record.zxid());
     if run.has_one_history(step) && !write.was_committed {
@@ -363,7 +365,8 @@ fn won(run: &Played<'_>, step: &Step, victory: &Victory) -> Verdict {
             all.any(|it| matches!(it, Decision::StartedRound { vote: own, .. } if *own == vote));
         let is_sent = |it: &Outcome| {
             matches!(it, Outcome::Sent(it)
-            if matches!(it.payload, Payload::Peer(Packet::Notification { vote: sent, .. }) if sent == vote))
+            if matches!(it.payload, Payload::Peer(Packet::Notification { vote: sent, .. })
+                if sent == vote))
         };
         ensure!(
             stood

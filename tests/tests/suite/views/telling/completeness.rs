@@ -6,12 +6,12 @@ use zablab_core::check::Property;
 use zablab_core::model::{ErrorCode, Request, TxnBody};
 use zablab_core::protocol::{ClientPacket, Decision, Effect, ServerPacket};
 use zablab_core::world::aim::AimedEffect;
-use zablab_core::world::{Actor, Command, Message, Outcome, Payload, RequestOutcome, Step};
+use zablab_core::world::{Actor, Command, End, Message, Outcome, Payload, RequestOutcome, Step};
 use zablab_view::incidents::{Discard, Incident};
 use zablab_view::moves::ToldMoves;
 
 use super::claims::{is_stale, kind, shows};
-use super::{Played, Verdict, decisions, effects, ensure, log_of};
+use super::{Played, Verdict, decisions, effects, ensure};
 
 pub(super) fn wins(step: &Step) -> bool {
     decisions(step).any(|it| {
@@ -88,8 +88,8 @@ fn faults(run: &Played<'_>, step: &Step, own: &[Incident], struck: &BTreeSet<u64
                             .any(|it| matches!(it, Effect::Close(_) | Effect::CloseClient { .. })));
                 ensure!(hangs_up || struck.contains(&it.id), it.payload.word());
             }
-            Outcome::Refused(_) => {
-                ensure!(has(&["full"]));
+            Outcome::Refused(_) if let Actor::Server(id) = step.actor => {
+                ensure!(has(&["full"]) || !run.after(step).host(id).disk.is_full());
             }
             _ => {}
         }
@@ -115,7 +115,8 @@ fn answers(run: &Played<'_>, step: &Step, own: &[Incident]) -> Verdict {
             }
             let has = |wanted: &str| {
                 own.iter().filter(|it| kind(it) == wanted).any(|it| {
-                    matches!(it, Incident::BadAnswer(it) if (it.client, it.entry as usize) == (client.id, entry))
+                    matches!(it, Incident::BadAnswer(it)
+                        if (it.client, it.entry as usize) == (client.id, entry))
                 })
             };
             let is_told = match &asked.outcome {
@@ -167,27 +168,44 @@ fn writes(run: &Played<'_>, step: &Step, so_far: &[Vec<Incident>]) -> Verdict {
     // A persistent znode that nobody has touched again shows whether a tree has its write.
     let lasting = proposed.iter().filter(|record| {
         matches!(&record.txn.body, TxnBody::Create { path, ephemeral: false, .. }
-            if proposed.iter().filter(|it| it.txn.body.paths().contains(&path.as_str())).count() == 1)
+            if proposed.iter().filter(|it| it.txn.body.paths().contains(&path.as_str()))
+                .count() == 1)
     });
     for record in lasting.filter(|it| !shows(&after.db().tree, it)) {
         if is_established {
-            // A defect can leave a write in the log but out of the tree, which is told as a breach.
-            let is_logged = log_of(run.after(step), id)
-                .iter()
-                .any(|it| it.hash == record.hash);
+            // A defect can keep a write of the history out of the trees, which is told as a breach.
+            let monitor = run.timeline.monitor();
+            let is_in_history = monitor
+                .verdicts()
+                .of(Property::S14)
+                .violation()
+                .is_some_and(|it| it.at <= step.id)
+                && monitor.overruled(record.zxid(), step.id.0 + 1).is_none();
             // With a reused epoch, the other servers' history may still prevail.
             let is_reused = record.zxid().epoch() >= after.status().current;
             ensure!(
-                is_logged
+                is_in_history
                     || is_reused
                     || told_of(record.hash).any(|it| matches!(it, Discard::Gone(_))),
                 record.zxid()
             );
         } else if shows(&before.db().tree, record) {
-            let leader = before.status().leader.ok_or("no leader")?;
-            let comes_again = log_of(run.after(step), leader)
+            let mut sent = run
+                .steps
                 .iter()
-                .any(|it| it.hash == record.hash);
+                .rev()
+                .flat_map(|it| &it.outcomes)
+                .filter_map(|it| match it {
+                    Outcome::Sent(it) | Outcome::Lost(it) if it.to == End::Server(id) => Some(it),
+                    _ => None,
+                });
+            let order = sent
+                .clone()
+                .find(|it| it.step < step.id && matches!(it.payload.word(), "trunc" | "snap"));
+            let comes_again = sent.any(|it| {
+                order.is_some_and(|order| it.id > order.id && it.conn == order.conn)
+                    && it.payload.zxid() == Some(record.zxid())
+            });
             ensure!(
                 comes_again || told_of(record.hash).any(|it| it == Discard::CopyOf(id)),
                 record.zxid()

@@ -24,7 +24,7 @@ pub(super) fn script(seed: u64) -> Vec<String> {
     let (settings, count) = *dice.pick(&ENSEMBLES);
     let mut text = format!("ensemble {settings} seed={seed}");
     if dice.chance(1, 4) {
-        text += &format!(" off={}", dice.pick(&Switch::ALL[..]).card().name);
+        text += &format!(" off={}", dice.pick(Switch::ALL).card().name);
     }
     let [a, b] = [0; 2].map(|_| dice.between(1, count));
     text += &format!("\nrun 500ms\nclient a server={a}\nclient b server={b}\nrun 500ms\n");

@@ -111,7 +111,7 @@ fn log_of(world: &World, id: ServerId) -> Vec<Arc<Record>> {
     all.map_while(|it| Some(it.ok()?.record)).collect()
 }
 
-/// Checks a whole run, and adds the kinds of incident and of sentence that it has checked to `seen`.
+/// Checks a whole run, and adds the kinds of incident and sentence that it has checked to `seen`.
 fn check(timeline: &Timeline, seen: &mut BTreeSet<&'static str>) -> Verdict {
     let (run, told) = (Played::of(timeline), ToldMoves::of_run(timeline));
     for (shown, incidents) in told.moves.iter().zip(&told.incidents) {

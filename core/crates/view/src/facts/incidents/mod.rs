@@ -160,7 +160,7 @@ impl<'a> FactTracker<'a> {
         incidents.extend(messages::struck(step, world, &self.aimed));
         if !is_background(step) {
             incidents.extend(news::outdated(step, world));
-            incidents.extend(refused_writes(step));
+            incidents.extend(refused_writes(step, world));
             incidents.extend(
                 step.outcomes
                     .iter()
@@ -200,7 +200,7 @@ fn aborted_work(outcome: &Outcome, world: &World) -> Option<Incident> {
     }
 }
 
-fn refused_writes(step: &Step) -> Option<Incident> {
+fn refused_writes(step: &Step, world: &World) -> Option<Incident> {
     let Actor::Server(server) = step.actor else {
         return None;
     };
@@ -213,7 +213,12 @@ fn refused_writes(step: &Step) -> Option<Incident> {
         Outcome::Refused(_) => Some(RefusedWrite::Other),
         _ => None,
     });
-    Some(Incident::DiskFull(server, what?))
+    // Until a process learns of a failed write, it skips further ones on a repaired disk too.
+    world
+        .host(server)
+        .disk
+        .is_full()
+        .then_some(Incident::DiskFull(server, what?))
 }
 
 fn breaches(step: StepId, monitor: &Monitor) -> impl Iterator<Item = Incident> {

@@ -198,7 +198,10 @@ pub fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
             "{leader} committed {zxid} before {quorum} had it on disk. On disk: {durable}.",
             "{leader} 提交了 {zxid}，但落盘的服务器没有{quorum}。已落盘：{durable}。";
             leader, quorum, zxid = z(*zxid),
-            durable = if durable.is_empty() { phrase!("none", "无") } else { Text::list(durable).phrase() }
+            durable = match durable.is_empty() {
+                true => phrase!("none", "无"),
+                false => Text::list(durable).phrase(),
+            }
         ),
         BreachDetail::Hole {
             server,

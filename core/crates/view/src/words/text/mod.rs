@@ -188,7 +188,8 @@ impl StepPrinter<'_> {
         1
     }
 
-    /// Prints a sent message. Consecutive sends of the same payload share one line. Returns the number of outcomes used.
+    /// Prints a sent message. Consecutive sends of the same payload share one line. Returns the
+    /// number of outcomes used.
     fn sent(&mut self, message: &Message, rest: &[Outcome]) -> usize {
         let what = packet::payload(&message.payload);
         let same = |m: &Message| m.from == message.from && packet::payload(&m.payload) == what;

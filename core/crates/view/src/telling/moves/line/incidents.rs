@@ -93,7 +93,10 @@ impl LineContext<'_> {
                 .iter()
                 .any(|it| !matches!(it.cause, Cause::Command(_) | Cause::Operator)) =>
             {
-                return phrase!("{server} is about to reply. {line}", "{server} 正要响应客户端。{line}"; server, line);
+                return phrase!(
+                    "{server} is about to reply. {line}",
+                    "{server} 正要响应客户端。{line}"; server, line
+                );
             }
             MoveSubject::Alone(it) => matches!(
                 decided(it),

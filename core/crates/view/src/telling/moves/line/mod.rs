@@ -285,7 +285,8 @@ impl LineContext<'_> {
                 return Some(phrase!(
                     "{who}, because none of the {n} votes received is better.",
                     "先后收到的 {n} 张选票都不更优，所以 {who} 保持原票。";
-                    who = self.actors.with("keeps its vote", "keep their votes"), n = self.facts.steps
+                    who = self.actors.with("keeps its vote", "keep their votes"),
+                    n = self.facts.steps
                 ));
             }
             MoveSubject::Alone(_) => {
@@ -329,7 +330,8 @@ impl LineContext<'_> {
                 if self.world.ensemble().quorum != Quorum::Majority =>
             {
                 phrase!(
-                    "By groups and weights, a quorum has the log of {leader}, so epoch e{epoch} begins.",
+                    "By groups and weights, a quorum has the log of {leader}, so \
+                 epoch e{epoch} begins.",
                     "按分组和权重计算，拥有 {leader} 日志的服务器已够法定人数，epoch e{epoch} 开始。";
                     leader = actors.text, epoch
                 )
@@ -597,7 +599,8 @@ impl LineContext<'_> {
                 who = learners.with("begins", "begin"), leader
             ),
             _ if let Some(leader) = facts.elected => phrase!(
-                "A server hears that {leader} leads, and reports to it.", "有服务器听说 {leader} 是 Leader，于是向它报到。"; leader
+                "A server hears that {leader} leads, and reports to it.",
+                "有服务器听说 {leader} 是 Leader，于是向它报到。"; leader
             ),
             _ => phrase!(
                 "The servers begin to agree on an epoch and on one log.",
