@@ -14,6 +14,7 @@ mod stage_members;
 mod stage_pictures;
 mod stage_summaries;
 mod stage_vault;
+mod stage_wires;
 mod standalone;
 mod telling;
 mod writes;

@@ -4,13 +4,28 @@
 //! unresponsive. When it resumes, the held events happen at once and in order. In a client, the application thread continues before
 //! the thread that reads the socket. The client's recipe (such as a lock) therefore acts first, on what it knew before the pause.
 
+use std::sync::Arc;
+
 use super::agenda::Event;
-use super::message::End;
+use super::message::{End, Message};
 use super::refusal::Refusal;
 use super::world::{World, receiver};
 use zablab_store::base::{ClientId, Queue, ServerId};
 
 impl World {
+    /// The messages that have reached a paused process, which has not read them yet.
+    #[doc(hidden)]
+    pub fn unread(&self) -> impl Iterator<Item = &Arc<Message>> {
+        let of_servers = self.hosts.iter().flat_map(|it| it.held.iter());
+        let of_clients = self.clients.iter().flat_map(|it| it.held.iter());
+        of_servers
+            .chain(of_clients)
+            .filter_map(|event| match event {
+                Event::Deliver(message) => Some(message),
+                _ => None,
+            })
+    }
+
     pub(super) fn is_paused(&self, end: End) -> bool {
         match end {
             End::Server(id) => self.host(id).paused,

@@ -153,7 +153,7 @@ impl Animation {
             }
         }
         for wire in &self.wires {
-            all.extend(wire.route.covered());
+            all.extend(wire.path.route.covered());
         }
         all
     }

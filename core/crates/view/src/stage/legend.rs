@@ -331,6 +331,7 @@ fn sample(shape: Shape) -> (Shape, Area) {
         Shape::Bubble(_, class) => Shape::Bubble(String::new(), class),
         Shape::Link { is_broken, .. } => Shape::Link {
             lane: 5.0,
+            is_slow: false,
             is_broken,
         },
         Shape::ZnodeCard(card) => Shape::ZnodeCard(ZnodeCard {

@@ -74,7 +74,7 @@ impl Stage {
         }
         let mut replay = StageReplay::new(timeline, notes, &story);
         replay.traffic.note_incidents(&told.incidents);
-        let found = replay.run(&span, stops, &told.moves);
+        let found = replay.run(&span, stops, &told.moves, layouts.unplanned_from);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
         let mut scenes = compose::scenes(
             (found, replay.traffic),

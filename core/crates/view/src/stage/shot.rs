@@ -115,7 +115,7 @@ impl Shot {
         }
         (outline.has_counts, outline.has_hints) = (false, false);
         scene.waiting.clear();
-        outline.has_delays = false;
+        scene.flights = None;
         let after = Arc::new(scene);
         let mut shot = Self {
             line: Text::default(),

@@ -5,6 +5,7 @@ use super::layout::rows::{ROWS_MAX, Rows};
 use super::marks::{Pile, client_status, delay_words, role_words, store_words};
 use super::shot::Shot;
 use super::vault_table;
+use super::wires::markers;
 use super::words;
 use crate::Lang;
 
@@ -144,6 +145,21 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
             names
                 .chain([outline.label(&delay_words(line)[0], lang)])
                 .collect(),
+        );
+    }
+    for ((a, b), by) in &scene.state.slow_links {
+        let link = format!("{} – {}", scene.name_of(*b), scene.name_of(*a));
+        add(&link, vec![say!(lang, "slower by {by}", "慢 {by}"; by)]);
+    }
+    for flight in scene.flights.iter().flatten() {
+        let [from, to] = [flight.send.from, flight.send.to].map(|it| scene.name_of(it));
+        let state = match flight.is_held {
+            true => lang.pick("waits at the cut", "停在断开处"),
+            false => lang.pick("on its way", "在途"),
+        };
+        add(
+            &format!("{from} → {to}"),
+            vec![markers::name(flight, outline, lang), state.to_owned()],
         );
     }
     for site in &outline.sites {

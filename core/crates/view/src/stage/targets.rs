@@ -119,10 +119,13 @@ impl Animation {
         })
     }
 
-    /// The clickable target for the link between a follower and its leader. The lines of these links overlap, so each target is
-    /// placed at the follower's end of its line.
+    /// The clickable target for the link between a follower and its leader. The wires are too close
+    /// at the leader, so each target is placed at the follower's end.
     fn link(&self, mark: &Mark) -> Option<Pressable> {
         let Some(End::Server(from)) = mark.owner else {
+            return None;
+        };
+        let Shape::Link { lane, .. } = mark.shape else {
             return None;
         };
         let to = ServerId(mark.key.split_once("/link/S")?.1.parse().ok()?);
@@ -134,11 +137,11 @@ impl Animation {
         let bend = Area::around(point(mark.area.x + toward * size * 0.2, y), size, size);
         let along =
             mark.area.x + toward * (self.columns.server(from)?.width - 2.0 * size).max(0.0) * 0.7;
-        let line = Area::around(point(along, self.plan.lane_y(0)), 0.0, size * 0.8);
+        let line = Area::around(point(along, lane), 0.0, size * 0.8);
         let signs = self
             .final_marks()
             .filter(|it| matches!(it.shape, Shape::CutSign(..) | Shape::Tag(_)));
-        let mut places = [around_both(bend, line), bend].into_iter();
+        let mut places = [around_both(bend, line), bend, line.inset(-size / 2.0, 0.0)].into_iter();
         places.find_map(|place| {
             let is_free = !signs.clone().any(|it| it.area.overlaps(place));
             self.link_at((from, to), place).filter(|_| is_free)
@@ -167,9 +170,16 @@ impl Animation {
 
     fn messages(&self) -> impl Iterator<Item = Pressable> {
         let lang: Lang = self.plan.lang;
-        self.wires
-            .iter()
-            .filter_map(move |wire| Some(message(wire.send.id, wire.label()?, lang)))
+        self.wires.iter().filter_map(move |wire| {
+            Some(message(
+                wire.send.id,
+                &Label {
+                    text: wire.name.clone(),
+                    ..wire.label()?.clone()
+                },
+                lang,
+            ))
+        })
     }
 }
 

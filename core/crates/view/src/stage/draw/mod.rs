@@ -41,6 +41,7 @@ pub(crate) enum Shape {
     Link {
         lane: f32,
         is_broken: bool,
+        is_slow: bool,
     },
     /// A cut link between opposite corners of its box. Its middle is this far above the straight line.
     Arc(f32),
@@ -187,21 +188,22 @@ impl Shape {
                 ));
             }
             Self::Bubble(name, class) => machine::bubble(c, place, (name, class), m),
-            Self::Link { lane, is_broken } => {
+            Self::Link {
+                lane,
+                is_broken,
+                is_slow,
+            } => {
                 let route = Route {
                     from: top_left,
                     to: point(place.right(), place.bottom()),
                     lane: *lane,
                     radius: m.lane * 0.9,
                 };
-                c.path(
-                    &route,
-                    if *is_broken {
-                        "connection connection-broken"
-                    } else {
-                        "connection"
-                    },
-                );
+                match (is_broken, is_slow) {
+                    (true, _) => c.path(&route, "connection connection-broken"),
+                    (false, true) => c.line(&route.wavy(), "connection connection-slow"),
+                    (false, false) => c.path(&route, "connection"),
+                }
             }
             Self::Arc(rise) => {
                 let (bend, end) = (

@@ -123,6 +123,7 @@ pub(crate) fn scenes(
             named,
             named_zxids: Vec::new(),
             client_side: None,
+            flights: found.flights.take(),
             waiting: std::mem::take(&mut found.waiting),
             slots: ZnodeSlots::default(),
             paths,

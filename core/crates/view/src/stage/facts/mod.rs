@@ -8,6 +8,7 @@ pub(crate) mod compose;
 pub(crate) mod contents;
 pub(crate) mod delays;
 pub(crate) mod files;
+pub(crate) mod flights;
 pub(crate) mod lingering;
 pub(crate) mod listing;
 pub(crate) mod lock;

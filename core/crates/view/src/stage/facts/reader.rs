@@ -24,8 +24,8 @@ use zablab_sim::protocol::zab::connections::ServerConnection;
 use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::state::{self, Phase};
 use zablab_sim::world::host::DownReason;
-use zablab_sim::world::{self, ExternalStore, Host, World};
-use zablab_store::base::{ClientId, ServerId};
+use zablab_sim::world::{self, End, ExternalStore, Host, World};
+use zablab_store::base::{ClientId, Duration, ServerId};
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::storage::{ReadFiles, epochs};
 
@@ -169,6 +169,7 @@ impl StateBuilder<'_> {
             clients,
             sides: cover::groups(world),
             cuts: world.cuts().collect(),
+            slow_links: slow_links(world),
             one_way_cuts: (world.cuts().flat_map(|(a, b)| [(a, b), (b, a)]))
                 .filter(|(from, to)| !world.is_cut_from(*to, *from))
                 .collect(),
@@ -315,4 +316,17 @@ fn quorums(peer: &Peer) -> Option<Quorums> {
             .map(|(zxid, it)| (*zxid, voters(&mut it.acks.iter())))
             .collect(),
     })
+}
+
+fn slow_links(world: &World) -> Vec<((End, End), Duration)> {
+    let servers = world.hosts().iter().map(|it| End::Server(it.id));
+    let clients = world.clients().iter().map(|it| End::Client(it.id));
+    let pairs = servers
+        .clone()
+        .chain(clients)
+        .flat_map(|a| servers.clone().map(move |b| (a, b)));
+    let links = pairs
+        .filter(|(a, b)| a > b)
+        .map(|(a, b)| ((a, b), world.slowness(a, b)));
+    links.filter(|(_, by)| *by > Duration::ZERO).collect()
 }

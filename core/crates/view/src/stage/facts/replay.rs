@@ -1,6 +1,7 @@
 //! Replays a run and collects one `MoveFindings` per move. It holds the state of each server and client that acted in the move,
 //! read after that actor's last step in the move.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -8,6 +9,7 @@ use litemap::LiteMap;
 
 use super::delays::{Delays, WaitingLine};
 use super::files::FileCache;
+use super::flights::{Flights, InFlight};
 use super::reader::{self, StateBuilder};
 use super::restore::{self, Rebuild, Restore};
 use super::sends::Traffic;
@@ -24,7 +26,7 @@ use zablab_sim::world::vault::{VaultFault, VaultOrder};
 use zablab_sim::world::{
     Actor, Cause, Command, ExternalStore, Message, Outcome, Payload, Step, World,
 };
-use zablab_store::base::{Duration, Instant, Order, ServerId, StepId};
+use zablab_store::base::{Duration, Gather, Instant, Order, ServerId, StepId};
 use zablab_store::model::Record;
 use zablab_store::tree::DataTree;
 
@@ -38,6 +40,7 @@ pub(crate) struct MoveFindings {
     pub(crate) is_stop: bool,
     pub(crate) in_flight: Option<Vec<Arc<Message>>>,
     pub(crate) waiting: Vec<WaitingLine>,
+    pub(crate) flights: Option<Vec<InFlight>>,
     /// The time of the last step.
     ends_at: Instant,
     pub(crate) servers: Vec<Arc<Server>>,
@@ -93,6 +96,7 @@ impl<'a> StageReplay<'a> {
         span: &Range<u64>,
         stops: &[u64],
         moves: &[Move],
+        unplanned_from: Option<u64>,
     ) -> Vec<MoveFindings> {
         let timeline = self.timeline;
         let mut found: Vec<MoveFindings> =
@@ -121,6 +125,7 @@ impl<'a> StageReplay<'a> {
         let mut walk = timeline.walk(span.start);
         while walk.at() < span.start && walk.next(timeline).is_some() {}
         let mut delays = Delays::at(walk.world());
+        let mut flights = unplanned_from.map(|_| Flights::at(walk.world()));
         found[0].ends_at = walk.world().now();
         loop {
             for index in wholes.remove(&walk.at()).unwrap_or_default() {
@@ -139,6 +144,13 @@ impl<'a> StageReplay<'a> {
                         .max(it.ends_at)
                         .max(it.told.last().map_or(now, |step| step.at));
                     it.waiting = delays.lines(index, now);
+                    let steps = index
+                        .checked_sub(1)
+                        .map_or(span.start, |at| moves[at].position.steps);
+                    let delayed: BTreeSet<u64> =
+                        it.waiting.iter().flat_map(|it| &it.ids).copied().gather();
+                    let flights = flights.as_ref().filter(|_| unplanned_from < Some(steps));
+                    it.flights = flights.map(|it| it.after(index, &|id| delayed.contains(&id)));
                 }
                 return found;
             };
@@ -148,6 +160,9 @@ impl<'a> StageReplay<'a> {
                 (moves.partition_point(|it| it.position.steps <= step.id.0) + 1).min(moves.len())
             });
             delays.note(&step, passing, walk.world());
+            if let Some(flights) = &mut flights {
+                flights.note(&step, passing, walk.world());
+            }
             found[passing].ends_at = step.at;
             let Some(index) = own else {
                 continue;

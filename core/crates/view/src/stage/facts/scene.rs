@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::chain::OpenChain;
 use super::client_side::ClientScene;
 use super::delays::WaitingLine;
+use super::flights::InFlight;
 use super::listing::ListedFile;
 use super::members::Lists;
 use super::people::Person;
@@ -41,6 +42,8 @@ pub struct Scene {
     /// The messages to draw: those that arrive or are lost in this move, and those that are still in flight.
     pub sends: Vec<Send>,
     pub(crate) waiting: Vec<WaitingLine>,
+    /// All other messages in flight. `None` in a lesson's own chapters, which draw only `sends`.
+    pub(crate) flights: Option<Vec<InFlight>>,
     /// What each server did in the move, in the order of `state.servers`.
     pub(crate) activities: Vec<Activity>,
     /// The clients, most recently active first.

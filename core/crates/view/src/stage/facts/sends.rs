@@ -68,6 +68,10 @@ pub struct Send {
 }
 
 impl Send {
+    pub(crate) fn shares_link(&self, other: &Self) -> bool {
+        [(self.from, self.to), (self.to, self.from)].contains(&(other.from, other.to))
+    }
+
     pub(crate) const fn is_between_servers(&self) -> bool {
         matches!((self.from, self.to), (End::Server(_), End::Server(_)))
     }

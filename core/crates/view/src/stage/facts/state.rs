@@ -18,7 +18,7 @@ use crate::panels::clients::ClientView;
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::world::{self, End, ExternalStore};
-use zablab_store::base::{ClientId, ServerId};
+use zablab_store::base::{ClientId, Duration, ServerId};
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::tree::DataTree;
 
@@ -35,6 +35,8 @@ pub struct State {
     pub cuts: Vec<(End, End)>,
     /// Those of `cuts` that still work in the other direction, each as sender and receiver.
     pub(crate) one_way_cuts: Vec<(End, End)>,
+    /// The slow links, each as a server or client and a server, with their extra latency.
+    pub(crate) slow_links: Vec<((End, End), Duration)>,
     pub(crate) vault: Arc<VaultFacts>,
     /// The store outside ZooKeeper that lock holders write to, or `None` until the run uses it.
     pub(crate) store: Option<ExternalStore>,

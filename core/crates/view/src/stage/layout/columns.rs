@@ -9,7 +9,6 @@
 //! shows only its counter or no text, a tree is an icon, a ballot names only its candidate, and a list of three voters is `#3`. With
 //! five servers on a phone, only one shows two votes side by side. In a box narrower than 295 pixels, text is below 11 pixels.
 
-use super::geometry::{Point, Route, point, within};
 use super::outline::Outline;
 use super::plan::StagePlan;
 use super::seats::{Seat, seats};
@@ -18,7 +17,6 @@ use crate::stage::facts::scene::{Activity, Scene};
 use crate::stage::facts::state::{Server, ShownRole};
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Criterion;
-use zablab_sim::world::End;
 use zablab_store::base::{ClientId, Order, ServerId};
 
 /// The minimum width of a column that shows a comparison of votes.
@@ -52,7 +50,9 @@ pub(crate) struct ServerColumn {
     /// Whether the column is widened to show the server's files.
     pub(crate) is_open: bool,
     /// Whether the server's name square has a crown or a ring, so that message arrows must end higher.
-    is_tall: bool,
+    pub(super) is_tall: bool,
+    /// The leader that the server follows.
+    pub(super) follows: Option<ServerId>,
 }
 
 /// Why a server wants more than an even share of the width.
@@ -276,6 +276,11 @@ impl StageColumns {
                 token,
                 is_open: wide.contains(&(*id, Want::Files)),
                 is_tall,
+                follows: scene
+                    .servers()
+                    .find(|(it, _)| it.id == *id)
+                    .and_then(|(it, _)| it.follows)
+                    .filter(|it| it != id),
             });
             x += width + m.gap;
         }
@@ -288,6 +293,7 @@ impl StageColumns {
     pub(crate) fn widened_like(&self, other: &Self) -> Self {
         let widened = |own: &ServerColumn| ServerColumn {
             is_tall: own.is_tall,
+            follows: own.follows,
             ..*other.server(own.id).unwrap_or(own)
         };
         Self {
@@ -317,75 +323,10 @@ impl StageColumns {
             last.map_or(0.0, |it| it.x + it.width),
         )
     }
-
-    /// The route of a message arrow between two endpoints. A client's messages use the same lane as the line for its connection,
-    /// so that they travel along that line.
-    pub(crate) fn route(
-        &self,
-        plan: &StagePlan,
-        (from, to): (End, End),
-        lane: usize,
-    ) -> Option<Route> {
-        if plan.lanes == 0 {
-            return None;
-        }
-        let middle = |end: End| match end {
-            End::Server(id) => self.server(id).map(ServerColumn::middle),
-            End::Client(id) => self.client(id).map(|it| it.area.center().x),
-        };
-        let is_clients = matches!(from, End::Client(_)) || matches!(to, End::Client(_));
-        let port = |end: End, other: f32| match end {
-            End::Server(id) => self
-                .server(id)
-                .map(|it| it.port(plan, other, is_clients, lane)),
-            End::Client(id) => self.client(id).map(|seat| match plan.clients_above {
-                Some(_) => point(
-                    seat.area.center().x,
-                    seat.area.bottom() + seat.area.height * 0.3,
-                ),
-                None => point(seat.area.center().x, seat.area.y - 3.0),
-            }),
-        };
-        let (left, right) = (
-            middle(from)?.min(middle(to)?),
-            middle(from)?.max(middle(to)?),
-        );
-        let passes_others = self
-            .servers
-            .iter()
-            .any(|it| left < it.middle() && it.middle() < right);
-        let client_lane = if passes_others || plan.clients_above.is_some() {
-            plan.client_lane
-        } else {
-            0
-        };
-        Some(Route {
-            from: port(from, middle(to)?)?,
-            to: port(to, middle(from)?)?,
-            lane: plan.lane_y(if is_clients { client_lane } else { lane }),
-            radius: plan.metrics.lane * 0.9,
-        })
-    }
 }
 
 impl ServerColumn {
     pub(crate) fn middle(&self) -> f32 {
         self.x + self.width / 2.0
-    }
-
-    /// The point at which a message arrow attaches to this server. `other` is the x position of the arrow's other end.
-    /// Arrows of different lanes end side by side, so that their heads do not overlap.
-    fn port(&self, plan: &StagePlan, other: f32, is_clients: bool, lane: usize) -> Point {
-        let toward = within(other - self.middle(), -1.0, 1.0);
-        let shift = if is_clients {
-            0.4 * toward
-        } else {
-            -0.3 * toward * lane as f32
-        };
-        let above = if self.is_tall { 0.76 } else { 0.5 };
-        point(
-            self.middle() + shift * self.token,
-            plan.memory_top - above * self.token - 3.0,
-        )
     }
 }

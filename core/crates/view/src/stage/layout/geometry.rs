@@ -169,18 +169,19 @@ impl Route {
         self.pieces().map(around).collect()
     }
 
-    pub(crate) fn length(&self) -> f32 {
-        self.pieces().map(|(.., length)| length).sum()
+    /// The route with small waves along its horizontal part.
+    pub(crate) fn wavy(&self) -> Vec<Point> {
+        const WAVE: [f32; 6] = [0.0, 1.7, 1.7, 0.0, -1.7, -1.7];
+        let points =
+            (0..(self.length() / 2.0) as usize).map(|nth| match self.at(nth as f32 * 2.0) {
+                it if it.y == self.lane => point(it.x, it.y + WAVE[nth % WAVE.len()]),
+                it => it,
+            });
+        points.chain([self.to]).collect()
     }
 
-    /// Whether the horizontal parts of the two routes are at the same height and overlap by more than `distance`.
-    pub(crate) fn shares_lane(&self, other: &Self, distance: f32) -> bool {
-        let (left, right) = (
-            |it: &Self| it.from.x.min(it.to.x),
-            |it: &Self| it.from.x.max(it.to.x),
-        );
-        self.lane == other.lane
-            && right(self).min(right(other)) - left(self).max(left(other)) > distance
+    pub(crate) fn length(&self) -> f32 {
+        self.pieces().map(|(.., length)| length).sum()
     }
 
     /// The point at this distance along the route.

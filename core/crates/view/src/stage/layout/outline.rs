@@ -4,7 +4,6 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::bundles::lanes_needed;
 use super::columns::opened;
 use super::needs::{Needs, VaultRole};
 use super::rows::{ROWS_MAX, Rows};
@@ -70,7 +69,6 @@ pub(crate) struct Outline {
     pub(crate) has_files: bool,
     pub(crate) has_vault: bool,
     pub(crate) has_backups: bool,
-    pub(crate) has_delays: bool,
     /// Whether a snapshot in the vault has znodes to list.
     pub(crate) has_saved_tree: bool,
     pub(crate) has_partitions: bool,
@@ -179,10 +177,7 @@ impl Outline {
             rows: if story.is_sandbox() { SANDBOX_ROWS } else { 2 },
             least_rows: 2,
             chapters: Vec::new(),
-            lanes: scenes
-                .iter()
-                .map(|it| lanes_needed(&it.sends, &order))
-                .fold(1, usize::max),
+            lanes: order.len().div_ceil(2).clamp(1, 3),
             has_snapshots: story.shows_snapshots
                 || (has_saved_tree || moves_snapshot) && !story.is_bare
                 || recovers
@@ -205,7 +200,6 @@ impl Outline {
             listed: story.lists_files_of.zip(files),
             has_expiry: activities().any(|it| !it.expires.is_empty()),
             has_backups,
-            has_delays: scenes.iter().any(|it| !it.waiting.is_empty()),
             needs_clients_above: false,
             has_footer: has_backups || !causes.is_empty(),
             causes,
@@ -302,7 +296,6 @@ impl Outline {
         self.has_store |= other.has_store;
         self.has_vault |= other.has_vault;
         self.has_backups |= other.has_backups;
-        self.has_delays |= other.has_delays;
         self.needs_clients_above |= other.needs_clients_above;
         self.has_saved_tree |= other.has_saved_tree;
         let has_room = !self.has_vault && !self.has_store;

@@ -136,10 +136,11 @@ pub(crate) struct StagePlan {
     /// The width of the panel at the right edge that shows the backup vault, the external store or a list of files. It is zero if
     /// there is no such panel.
     pub(crate) side: f32,
-    /// The number of lanes (horizontal tracks above the servers) for messages between servers. `client_lane` is the index of the
-    /// lane for client messages, counted from the bottom. Without lanes, no links or messages are drawn.
+    /// The height above the servers, in rows of labels. The [tracks](super::routes) of all wires
+    /// share it. Without lanes, no links or messages are drawn.
     pub(crate) lanes: usize,
-    pub(crate) client_lane: usize,
+    /// How many tracks lie above those of the servers, for clients whose wires pass other servers.
+    pub(crate) client_tracks: usize,
     pub(crate) rows: usize,
     pub(crate) row: f32,
     /// How much higher than the others the lowest row is.
@@ -402,11 +403,7 @@ impl StagePlan {
         let wants_client_lane =
             parts.wires && has_clients && (stand_above || outline.has_far_clients);
         let (mut lanes, mut own_lane, mut rows) = (
-            if parts.wires {
-                (outline.lanes + usize::from(outline.has_delays)).min(2)
-            } else {
-                0
-            },
+            if parts.wires { outline.lanes } else { 0 },
             usize::from(wants_client_lane),
             outline.rows,
         );
@@ -418,6 +415,9 @@ impl StagePlan {
             () => least_memory,
         };
         let free = |lanes: usize| height - fixed - lanes as f32 * m.lane;
+        if free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
+            lanes = lanes.min(2);
+        }
         if lanes > 1 && free(lanes + own_lane) < memory + rows as f32 * (m.row.0 + 10.0) {
             own_lane = 0;
         }
@@ -426,6 +426,10 @@ impl StagePlan {
         if prefers_rows && free(lanes + own_lane) < memory + rows as f32 * m.row.0 + BASE_MAX {
             (lanes, own_lane) = (lanes.min(1), 0);
         }
+        // A list of files is as high as the disks, so it needs their rows at full height.
+        if outline.listed.is_some() && free(lanes + own_lane) < m.memory.1 + rows as f32 * m.row.1 {
+            lanes = lanes.min(1);
+        }
         while free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
             match () {
                 () if parts.vault_rows > 0 && rows <= VAULT_ROWS + 1 && memory > least_memory => {
@@ -433,6 +437,7 @@ impl StagePlan {
                 }
                 () if rows > 4 => rows -= 1,
                 () if lanes + own_lane > 2 => own_lane = 0,
+                () if lanes > 1 && !outline.story.is_sandbox() => (lanes, own_lane) = (1, 0),
                 () if rows > parts.rows.max(3) => rows -= 1,
                 () if memory > least_memory
                     && !outline.has_comparisons
@@ -481,12 +486,8 @@ impl StagePlan {
             left,
             right,
             side,
-            lanes,
-            client_lane: if own_lane > 0 || stand_above {
-                (lanes + own_lane).saturating_sub(1)
-            } else {
-                0
-            },
+            lanes: lanes + own_lane,
+            client_tracks: usize::from(wants_client_lane) * outline.clients.len().min(2),
             rows,
             row,
             base,
@@ -520,7 +521,7 @@ impl StagePlan {
     pub(crate) fn network_top(&self) -> f32 {
         match self.lanes {
             0 => self.memory_top - self.metrics.token * CROWN - 6.0,
-            lanes => self.lane_y((lanes - 1).max(self.client_lane)) - self.metrics.tag / 2.0,
+            lanes => self.lane_y(lanes - 1) - self.metrics.tag / 2.0,
         }
     }
 

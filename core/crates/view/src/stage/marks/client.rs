@@ -69,7 +69,7 @@ impl MarkCollector<'_> {
                     .data = Some(("read-only", person.name_in_script.clone(), ""));
             }
             if let Some(server) = person.server.map(End::Server)
-                && let Some(route) = self.columns.route(plan, (end, server), 0)
+                && let Some(route) = self.columns.route(plan, (end, server))
                 && !self.has_arc((end, server))
             {
                 let is_broken =
@@ -77,7 +77,7 @@ impl MarkCollector<'_> {
                 self.link(
                     None,
                     &format!("client{}/link/{server:?}", person.id.0),
-                    route,
+                    (route, (end, server)),
                     is_broken,
                 );
             }
@@ -153,7 +153,15 @@ impl MarkCollector<'_> {
     }
 
     /// Adds the thin line that shows a connection.
-    pub(super) fn link(&mut self, owner: Option<End>, name: &str, route: Route, is_broken: bool) {
+    pub(super) fn link(
+        &mut self,
+        owner: Option<End>,
+        name: &str,
+        (route, (a, b)): (Route, (End, End)),
+        is_broken: bool,
+    ) {
+        let mut slow = self.scene.state.slow_links.iter();
+        let is_slow = slow.any(|(it, _)| *it == (a.max(b), a.min(b)));
         let ends = area(
             route.from.x,
             route.from.y,
@@ -166,6 +174,7 @@ impl MarkCollector<'_> {
             (Layer::Machine, ends),
             Shape::Link {
                 lane: route.lane,
+                is_slow,
                 is_broken,
             },
         );

@@ -1,4 +1,4 @@
-//! The marks of cut links. Working links share their lanes, so each cut link gets an arc of its own, with a sign on it.
+//! The marks of cut links. Two followers have no wire, so each cut link gets an arc with a sign.
 
 use super::{Layer, MarkCollector};
 use crate::stage::draw::{Shape, StageIcon};
@@ -18,7 +18,7 @@ impl MarkCollector<'_> {
         let (plan, size) = (self.plan, self.plan.metrics.tag * 0.72);
         let ((left, right), mut signs) = (self.columns.extent(), Vec::<Area>::new());
         for ends in self.cuts.clone() {
-            let Some(route) = self.columns.route(plan, ends, 0) else {
+            let Some(route) = self.columns.route(plan, ends) else {
                 continue;
             };
             let (from, to) = (route.from, route.to);

@@ -67,10 +67,25 @@ impl MarkCollector<'_> {
                     .iter()
                     .map(|it| it.width(&plan.metrics) + BETWEEN)
                     .sum();
-                let (route, place) = (0..plan.lanes).rev().find_map(|lane| {
-                    let route = self.columns.route(plan, line.ends, lane)?;
-                    Some((route, self.waiting_place(route, width, form, &taken)?))
-                })?;
+                let path = self.columns.path_of(plan, &line.sends[0])?;
+                // Beyond its own stretch, a row would hide the messages on the close wires below.
+                let is_crowded = self.scene.flights.is_some() && self.columns.servers.len() > 3;
+                if is_crowded
+                    && form < Form::Icons
+                    && width > (path.stretch.1 - path.stretch.0).abs() * 1.3
+                {
+                    return None;
+                }
+                let (route, level) = (path.route, path.rest_y(plan.metrics.tag));
+                let place = self.waiting_place(
+                    Route {
+                        lane: level,
+                        ..route
+                    },
+                    width,
+                    form,
+                    &taken,
+                )?;
                 Some((tags, route, place))
             });
             if let Some((tags, route, place)) = found {
@@ -177,7 +192,7 @@ impl MarkCollector<'_> {
         for (nth, tag) in tags.into_iter().enumerate() {
             let width = tag.width(&m);
             let place = Area::around(
-                point(x + back * (width + BETWEEN) / 2.0, route.lane),
+                point(x + back * (width + BETWEEN) / 2.0, row.center().y),
                 width,
                 m.tag,
             );

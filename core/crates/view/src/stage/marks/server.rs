@@ -107,11 +107,11 @@ impl MarkCollector<'_> {
             return;
         };
         let ends = (End::Server(server.id), End::Server(leader));
-        if let Some(route) = self.columns.route(plan, ends, 0)
+        if let Some(route) = self.columns.route(plan, ends)
             && !self.has_arc(ends)
         {
             let is_broken = state.is_down(ends.1) || state.is_cut(ends.0, ends.1);
-            self.link(owner, &format!("link/{leader}"), route, is_broken);
+            self.link(owner, &format!("link/{leader}"), (route, ends), is_broken);
         }
     }
 

@@ -1,18 +1,24 @@
 //! Draws each message as an arrow (a wire) with a label (a tag). The tag is filled while it travels. Afterwards the arrow stays
 //! with an outlined tag, so the picture is still readable when paused.
 //!
-//! When the motion has ended, each wire has its own tag if there is room. Otherwise each bundle of similar messages has one tag.
+//! That is for the messages that the move is about. Outside a lesson's own chapters, every other
+//! message in flight has a small marker on its wire.
+
+mod labels;
+pub(crate) mod markers;
 
 use std::rc::Rc;
+
+use zablab_store::base::Order;
 
 use super::draw::{StageIcon, arrowhead};
 use super::facts::scene::Scene;
 use super::facts::sends::{DeliveryState, Send};
-use super::layout::bundles::{bundles, lanes_needed};
 use super::layout::columns::StageColumns;
-use super::layout::geometry::{Area, Coarse, Fine, Point, Route, mix, point, within};
+use super::layout::geometry::{Area, Coarse, Fine, Point, mix, point, within};
 use super::layout::outline::Outline;
 use super::layout::plan::StagePlan;
+use super::layout::routes::LinkPath;
 use super::svg::{Canvas, Label, SvgGroup};
 use super::tag::MessageLabel;
 use super::timing::{REST, Timing};
@@ -24,13 +30,14 @@ const HALFWAY: f32 = 0.5;
 #[derive(Clone, Debug)]
 pub(crate) struct Wire {
     pub(crate) send: Send,
-    pub(crate) route: Route,
+    pub(crate) path: LinkPath,
+    /// What a screen reader calls the message, however short its label is.
+    pub(crate) name: String,
+    /// The number of messages, if this is a marker.
+    count: Option<usize>,
     /// The distances along the route at which the message starts and stops moving. `times` holds the corresponding times.
     distances: (f32, f32),
     pub(crate) times: (f32, f32),
-    /// The time at which the arrow's final label starts to fade in. That is when the last message of its bundle (a group of
-    /// similar messages) arrives.
-    rests_from: f32,
     line: Rc<str>,
     /// The SVG for the end of the arrow: an arrowhead, a cross for a lost message, or the dotted rest of the way for one in
     /// flight.
@@ -47,49 +54,34 @@ pub(crate) fn of(
     (outline, timing): (&Outline, &Timing),
     taken: &[Label],
 ) -> Vec<Wire> {
-    let mut wires: Vec<Wire> = Vec::new();
-    if plan.lanes == 0 {
-        return wires;
-    }
     let mut taken: Vec<Area> = taken.iter().map(|it| it.area).collect();
-    let order = outline.drawn_in(scene);
-    let mut sends = scene.sends.clone();
-    sends.retain(|it| !scene.holds_up(it));
-    // Delayed messages have the highest lane to themselves.
-    let lanes = (plan.lanes - usize::from(!scene.waiting.is_empty())).max(1);
-    // Omit the messages left over from an earlier animation if there are too few lanes (horizontal tracks for arrows).
-    let has_room = lanes_needed(&sends, &order) <= plan.lanes;
-    sends.retain(|it| has_room || !it.is_earlier);
-    let bundles = bundles(&sends, &order, lanes);
-    let mut members: Vec<std::ops::Range<usize>> = Vec::new();
-    for bundle in &bundles {
-        let first = wires.len();
-        let routed = bundle
-            .sends
-            .iter()
-            .filter_map(|it| Some((*it, columns.route(plan, (it.from, it.to), bundle.lane)?)));
-        // Omit a message that is still in flight if its arrow would overlap the arrow of a message that arrives or is lost now.
-        let is_taken = |route: &Route| {
-            let told = wires
+    let earlier = markers::placed(before, (plan, columns), outline, &mut taken.clone());
+    let markers = markers::placed(scene, (plan, columns), outline, &mut taken);
+    let mut wires: Vec<Wire> = Vec::new();
+    for send in scene.sends.iter().filter(|it| !scene.holds_up(it)) {
+        let is_marked = scene.flights.is_some() && send.course == DeliveryState::UnderWay
+            || markers.iter().any(|it| it.has(send));
+        // With many servers, a lesson's wire has room for one label only.
+        let is_crowded_out = send.course == DeliveryState::UnderWay
+            && columns.servers.len() > 3
+            && scene
+                .sends
                 .iter()
-                .filter(|it| it.send.course != DeliveryState::UnderWay);
-            told.into_iter()
-                .any(|it| it.route.shares_lane(route, plan.metrics.token))
+                .any(|it| it.course != send.course && it.shares_link(send));
+        let Some(path) = columns
+            .path_of(plan, send)
+            .filter(|_| !is_marked && !is_crowded_out)
+        else {
+            continue;
         };
-        let routed: Vec<_> = routed
-            .filter(|(send, route)| send.course != DeliveryState::UnderWay || !is_taken(route))
-            .collect();
-        wires.extend(
-            routed
-                .into_iter()
-                .map(|(send, route)| Wire::new(send, route, (plan, columns), outline)),
-        );
-        members.push(first..wires.len());
-    }
-    // A message that has waited goes on from its place beside the receiver.
-    for wire in wires.iter_mut().filter(|it| before.holds_up(&it.send)) {
+        let wire = wires.push_mut(Wire::new(send, path, (plan, columns), outline));
+        // A message that has waited goes on from its place.
         let stop = wire.distances.1;
-        wire.distances.0 = (stop - 2.0 * wire.flying.1).max(stop * HALFWAY);
+        if before.holds_up(send) {
+            wire.distances.0 = (stop - 2.0 * wire.flying.1).max(stop * HALFWAY);
+        } else if let Some(marker) = earlier.iter().find(|it| it.has(send)) {
+            wire.distances.0 = marker.distance_on(&path.route).min(stop);
+        }
     }
     for (phase, (start, flight)) in timing.phases.into_iter().enumerate() {
         let own = wires
@@ -111,169 +103,32 @@ pub(crate) fn of(
         .filter(|it| it.send.course == DeliveryState::Lost);
     let size = plan.metrics.tag * 0.8;
     let crosses: Vec<Area> = lost
-        .map(|it| Area::around(it.route.at(it.distances.1), size, size))
+        .map(|it| Area::around(it.path.route.at(it.distances.1), size, size))
         .collect();
     taken.extend(crosses);
-    for (bundle, members) in bundles.iter().zip(members) {
-        name(
-            &mut wires[members],
-            bundle.is_mixed,
-            (plan, outline),
-            &mut taken,
-        );
-    }
+    labels::place(&mut wires, (plan, outline), &mut taken);
     wires
         .iter_mut()
         .filter(|it| it.send.is_earlier)
         .for_each(Wire::hurry);
     // Omit a message that is still in flight if there was no room for its label, since an unlabeled arrow says nothing.
     wires.retain(|it| it.send.course != DeliveryState::UnderWay || it.resting.is_some());
-    wires
-}
-
-/// Places the final labels for a group of similar messages so that they overlap nothing.
-fn name(
-    wires: &mut [Wire],
-    is_mixed: bool,
-    (plan, outline): (&StagePlan, &Outline),
-    taken: &mut Vec<Area>,
-) {
-    let (m, rests_from) = (
-        &plan.metrics,
-        wires.iter().map(|it| it.times.1).fold(0.0, f32::max),
-    );
-    wires.iter_mut().for_each(|it| it.rests_from = rests_from);
-    let Some(first) = wires.first() else {
-        return;
-    };
-    let ends = |it: &Wire| match it.send.course {
-        DeliveryState::Lost => [it.route.from.x, it.route.at(it.distances.1).x],
-        _ => [it.route.from.x, it.route.to.x],
-    };
-    let mut legs: Vec<f32> = Vec::new();
-    // Put the label on the part of the arrow that the message has traveled, so that a lost message does not seem to have arrived.
-    let some_arrive = wires
+    wires.order_by_key(|it| it.send.course != DeliveryState::UnderWay);
+    let marked = markers
         .iter()
-        .any(|it| it.send.course == DeliveryState::Arrives);
-    let is_lost = !some_arrive && first.send.course == DeliveryState::Lost;
-    for x in wires
-        .iter()
-        .filter(|it| !some_arrive || it.send.course == DeliveryState::Arrives)
-        .flat_map(ends)
-    {
-        if legs.iter().all(|it| (it - x).abs() > m.token) {
-            legs.insert(legs.partition_point(|it| *it < x), x);
-        }
-    }
-    let is_under_way = first.send.course == DeliveryState::UnderWay;
-    let fans_in = wires.iter().any(|it| it.send.from != first.send.from);
-    let is_star = !fans_in || wires.iter().all(|it| it.send.to == first.send.to);
-    let need = MessageLabel::of(&first.send, false, (plan, outline)).width(m) + m.lane * 1.2;
-    let has_room = is_star
-        && wires.iter().all(|it| it.send.course == first.send.course)
-        && wires.len() <= 4
-        && legs.len() > wires.len()
-        && legs.windows(2).all(|it| it[1] - it[0] > need);
-    let widest = legs.windows(2).fold((0.0, legs[0]), |best, it| {
-        match it[1] - it[0] > best.0 + 1.0 {
-            true => (it[1] - it[0], (it[0] + it[1]) / 2.0),
-            false => best,
-        }
-    });
-    let for_all = if widest.0 > need * 0.7 {
-        widest.1
-    } else {
-        (legs[0] + legs[legs.len() - 1]) / 2.0
-    };
-    let tagged = if has_room || is_under_way {
-        wires.len()
-    } else {
-        1
-    };
-    for (nth, wire) in wires.iter_mut().take(tagged).enumerate() {
-        let [from, to] = ends(wire);
-        let (own, hub) = if fans_in { (from, to) } else { (to, from) };
-        let beside = legs
-            .iter()
-            .filter(|it| (*it - own) * (hub - own) > 0.0 && (*it - own).abs() > m.token);
-        let next = beside.fold(hub, |best, it| {
-            if (it - own).abs() < (best - own).abs() {
-                *it
-            } else {
-                best
-            }
-        });
-        let wanted = match () {
-            () if is_under_way => wire.route.at(wire.distances.1).x,
-            // The middle of a long arrow may be above a server that the message only passes.
-            () if has_room && !fans_in && outline.story.is_sandbox() => {
-                let reach = need / 2.0 + m.lane;
-                own + within((next - own) / 2.0, -reach, reach)
-            }
-            () if has_room => (own + next) / 2.0,
-            () if is_lost && (to - from).abs() < need => {
-                to - within(to - from, -1.0, 1.0) * (need - m.lane * 0.3) / 2.0
-            }
-            // The arrow is shorter than its label, so put the label beside it.
-            () if legs.len() == 1 => {
-                legs[0] + within(plan.width / 2.0 - legs[0], -1.0, 1.0) * need / 2.0
-            }
-            () => for_all,
-        };
-        // The messages of the discovery phase have long names. If the full label would cover a short arrow completely, leave
-        // out the message's details.
-        let is_long = matches!(wire.send.word, "followerinfo" | "observerinfo" | "ackepoch");
-        let hides_wire = is_long && need - m.lane * 0.6 > (to - from).abs();
-        for is_short in [is_mixed && !has_room || hides_wire, true] {
-            let tag = MessageLabel::of(&wire.send, is_short, (plan, outline));
-            let reach = match () {
-                () if is_under_way => (to - from).abs() / 2.0,
-                () if nth == 0 => plan.width,
-                () => m.tag,
-            };
-            if let Some(place) = free_place(
-                point(wanted, wire.route.lane),
-                (tag.width(m), reach),
-                plan,
-                taken,
-            ) {
-                taken.push(place);
-                wire.resting = Some((tag.draw(place, is_under_way, m), tag.label(place, m)));
-                break;
-            }
-        }
-    }
-}
-
-/// The free area for a label that is nearest to `wanted`, at most `reach` to its left or right.
-fn free_place(
-    wanted: Point,
-    (width, reach): (f32, f32),
-    plan: &StagePlan,
-    taken: &[Area],
-) -> Option<Area> {
-    let shifts = (0..=(reach / 3.0) as u32).flat_map(|it| [it as f32 * 3.0, it as f32 * -3.0]);
-    let at = |shift: f32| {
-        let x = within(
-            wanted.x + shift,
-            width / 2.0 + 1.0,
-            plan.width - width / 2.0 - 1.0,
-        );
-        Area::around(point(x, wanted.y), width, plan.metrics.tag)
-    };
-    let is_free = |place: &Area| {
-        place.right() <= plan.width && !taken.iter().any(|it| it.overlaps(place.inset(-3.0, 0.0)))
-    };
-    shifts.map(at).find(is_free)
+        .map(|it| it.wire((before, &earlier), timing, plan));
+    // What is still in flight lies below the arrows.
+    marked.chain(wires).collect()
 }
 
 impl Wire {
     fn new(
         send: &Send,
-        route: Route,
+        path: LinkPath,
         (plan, columns): (&StagePlan, &StageColumns),
         outline: &Outline,
     ) -> Self {
+        let route = path.route;
         let (m, length) = (&plan.metrics, route.length());
         let start = if send.resumes { length * HALFWAY } else { 0.0 };
         let crossed = columns
@@ -318,10 +173,11 @@ impl Wire {
         let width = tag.width(m);
         Self {
             send: send.clone(),
-            route,
+            path,
+            name: tag.text.clone(),
+            count: None,
             distances: (start.min(stop), stop),
             times: (0.0, 0.0),
-            rests_from: 0.0,
             line: line.content(),
             end: end.content(),
             flying: (
@@ -334,7 +190,7 @@ impl Wire {
 
     /// Skips the animation, so that the wire is in its final state from the start.
     pub(crate) const fn hurry(&mut self) {
-        (self.times, self.rests_from) = ((-REST, -REST), -REST);
+        self.times = (-REST, -REST);
     }
 
     pub(crate) fn label(&self) -> Option<&Label> {
@@ -343,7 +199,7 @@ impl Wire {
 
     /// The time at which the wire's animation ends.
     pub(crate) fn end_time(&self) -> f32 {
-        self.rests_from + REST
+        self.times.1 + REST
     }
 
     /// The SVG groups for the wire's line, its end and its tag at time `ms`. They are painted in separate layers.
@@ -370,6 +226,10 @@ impl Wire {
                 DeliveryState::Lost if is_done => "lost",
                 _ => "flies",
             };
+            let group = match self.count {
+                Some(count) => group.with("data-count", count),
+                None => group,
+            };
             group
                 .with("data-kind", "message")
                 .with("data-id", send.id)
@@ -394,7 +254,7 @@ impl Wire {
             };
             let (size, at) = (
                 within(0.35 + distance / 50.0, 0.0, 1.0).min(arriving),
-                self.route.at(distance),
+                self.path.route.at(distance),
             );
             let half = self.flying.1 * size / 2.0 + 1.0;
             let at = point(within(at.x, half, width - half), at.y);
@@ -413,7 +273,7 @@ impl Wire {
                 let shown = if send.course == DeliveryState::UnderWay {
                     1.0
                 } else {
-                    (ms - self.rests_from) / REST
+                    (ms - self.times.1) / REST
                 };
                 [
                     Some(line),
