@@ -42,7 +42,7 @@ impl Family {
             .children
             .range::<str, _>((after, Bound::Unbounded))
             .next()?;
-        let path = format!("{}/{name}", self.path);
+        let path = [&self.path, "/", name].concat();
         self.last = Some(name.clone());
         Some(path)
     }
@@ -75,11 +75,13 @@ impl TreeWalk {
             };
             see(&path, node);
             self.visited += 1;
-            self.open.push(Family {
-                path,
-                children: node.children.clone(),
-                last: None,
-            });
+            if !node.children.is_empty() {
+                self.open.push(Family {
+                    path,
+                    children: node.children.clone(),
+                    last: None,
+                });
+            }
         }
         true
     }

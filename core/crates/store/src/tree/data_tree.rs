@@ -274,17 +274,27 @@ impl DataTree {
 
     /// Inserts a node, replacing any existing node at `path`, and returns the tree's shared copy of the path. It does not
     /// add the node to its parent's children.
-    pub(super) fn put(&mut self, path: &str, mut node: Znode) -> Arc<str> {
-        node.refresh_digest(path);
+    pub(super) fn put(&mut self, path: &str, node: Znode) -> Arc<str> {
         let key: Arc<str> = match self.remove_node(path) {
             Some((key, _)) => key,
             None => path.into(),
         };
+        self.put_new(key.clone(), node);
+        key
+    }
+
+    /// Like [`Self::put`], for a path that the tree is known to lack.
+    pub(super) fn put_new(&mut self, key: Arc<str>, mut node: Znode) {
+        node.refresh_digest(&key);
         self.count(0, node.digest);
         self.quotas += usize::from(quota::is_below(&key));
         self.enlist(&key, node.stat.owner());
-        self.nodes.insert_mut(key.clone(), node);
-        key
+        self.nodes.insert_mut(key, node);
+    }
+
+    /// The digest does not cover the names of children, so they can be changed freely.
+    pub(super) fn children_mut(&mut self, path: &str) -> Option<&mut PathSet> {
+        self.nodes.get_mut(path).map(|node| &mut node.children)
     }
 
     /// Removes only the node itself. Its parent still lists it as a child, and its own children stay in the tree.
@@ -299,13 +309,13 @@ impl DataTree {
         Some((key, node))
     }
 
-    /// Adds a node to its parent's children. The digest does not cover child names, so it needs no update.
+    /// Adds a node to its parent's children.
     fn attach(&mut self, path: &str) {
         if let Some((parent, name)) = path::split(path)
             && !name.is_empty()
-            && let Some(parent) = self.nodes.get_mut(parent)
+            && let Some(children) = self.children_mut(parent)
         {
-            parent.children.insert_mut(name.into());
+            children.insert_mut(name.into());
         }
     }
 

@@ -36,6 +36,7 @@ pub mod znode;
 
 mod apply;
 mod digest;
+mod loading;
 mod pending;
 mod quota;
 #[cfg(test)]
@@ -46,6 +47,7 @@ pub use apply::{Applied, Change, NodeChange, is_poison};
 pub use auth::AuthId;
 pub use data_tree::DataTree;
 pub use database::Database;
+pub(crate) use loading::TreeLoader;
 pub use path::BadPath;
 pub use prepare::{Prep, PrepContext};
 pub use quota::is_local;

@@ -11,7 +11,8 @@ use crate::storage::content::Content;
 use crate::storage::corrupt::{Corrupt, Why};
 use crate::storage::fields::{FieldReader, Name};
 use crate::storage::op::FileName;
-use crate::tree::{Database, NodeOwner, TreeRules, Znode};
+use crate::tree::path::split;
+use crate::tree::{Database, NodeOwner, TreeLoader, TreeRules, Znode};
 
 /// How a snapshot is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -35,6 +36,7 @@ pub struct SnapshotReader {
     longest: i32,
     done: bool,
     loaded: LoadedSnapshot,
+    loader: TreeLoader,
 }
 
 impl SnapshotReader {
@@ -60,6 +62,7 @@ impl SnapshotReader {
             rules,
             longest: 0,
             done: false,
+            loader: TreeLoader::default(),
             loaded: LoadedSnapshot {
                 database,
                 digest: None,
@@ -94,7 +97,12 @@ impl SnapshotReader {
 
     /// Reads about `bytes` more bytes. Returns true when the snapshot is fully loaded.
     pub fn advance(&mut self, bytes: u64) -> Result<bool, Corrupt> {
-        let until = self.items.position().saturating_add(bytes);
+        let read = self.read_until(self.items.position().saturating_add(bytes));
+        self.loader.flush(&mut self.loaded.database.tree);
+        read.map(|()| self.done)
+    }
+
+    fn read_until(&mut self, until: u64) -> Result<(), Corrupt> {
         while !self.done && self.items.position() <= until {
             let at = self.items.position();
             let read = self.items.next_item();
@@ -107,7 +115,7 @@ impl SnapshotReader {
             });
             taken.map_err(|corrupt| corrupt.within(&self.name, 0))?;
         }
-        Ok(self.done)
+        Ok(())
     }
 
     pub fn finish(self) -> LoadedSnapshot {
@@ -115,9 +123,9 @@ impl SnapshotReader {
     }
 
     fn take(&mut self, item: Item) -> Result<(), Why> {
-        let loaded = &mut self.loaded;
+        let (loaded, loader) = (&mut self.loaded, &mut self.loader);
         match item {
-            Item::End => finish(&mut loaded.database, self.rules.tree)?,
+            Item::End => finish(&mut loaded.database, loader, self.rules.tree)?,
             Item::Digest {
                 zxid,
                 version: DIGEST_VERSION,
@@ -129,7 +137,12 @@ impl SnapshotReader {
                 if self.longest > self.rules.longest {
                     return Err(Why::Length(self.longest));
                 }
-                put(&mut loaded.database, item, self.rules.extended_types)?;
+                put(
+                    &mut loaded.database,
+                    loader,
+                    item,
+                    self.rules.extended_types,
+                )?;
             }
         }
         Ok(())
@@ -182,8 +195,9 @@ pub fn read_stream(bytes: &[u8], zxid: Zxid, rules: TreeRules) -> Result<Databas
     let mut r = FieldReader::new(bytes);
     let mut db = Database::empty();
     db.last_zxid = zxid;
-    let put = |db: &mut Database, r: &FieldReader<'_, '_>, item| {
-        put(db, item, false).map_err(|why| r.refuse(why))
+    let mut loader = TreeLoader::default();
+    let mut put = |db: &mut Database, r: &FieldReader<'_, '_>, item| {
+        put(db, &mut loader, item, false).map_err(|why| r.refuse(why))
     };
     for _ in 0..r.int(Name::Sessions)? {
         let item = items::session(&mut r)?;
@@ -199,7 +213,7 @@ pub fn read_stream(bytes: &[u8], zxid: Zxid, rules: TreeRules) -> Result<Databas
             item => put(&mut db, &r, item)?,
         }
     }
-    finish(&mut db, rules).map_err(|why| r.refuse(why))?;
+    finish(&mut db, &mut loader, rules).map_err(|why| r.refuse(why))?;
     Ok(db)
 }
 
@@ -212,21 +226,26 @@ fn data_len(item: &Item) -> i32 {
 }
 
 /// Adds a session, an ACL or a node to the database.
-fn put(db: &mut Database, item: Item, extended: bool) -> Result<(), Why> {
+fn put(db: &mut Database, loader: &mut TreeLoader, item: Item, extended: bool) -> Result<(), Why> {
     match item {
         Item::Session(session, timeout_ms) => db.sessions.insert_mut(session, timeout_ms),
         Item::List(id, list) => db.tree.acls_mut().insert_raw(id, list.into()),
-        Item::Node(path, node) => place(db, path, node, extended)?,
+        Item::Node(path, node) => place(db, loader, path, node, extended)?,
         _ => {}
     }
     Ok(())
 }
 
 /// Inserts a node. Its parent must already exist.
-fn place(db: &mut Database, path: String, node: Znode, extended: bool) -> Result<(), Why> {
-    let parent = path.rfind('/').map(|slash| &path[..slash]);
-    let has_place = match parent {
-        Some(parent) => db.tree.node(parent).is_some(),
+fn place(
+    db: &mut Database,
+    loader: &mut TreeLoader,
+    path: String,
+    node: Znode,
+    extended: bool,
+) -> Result<(), Why> {
+    let has_place = match split(&path) {
+        Some((parent, _)) => loader.open(&mut db.tree, parent),
         None => path.is_empty(),
     };
     if !has_place {
@@ -236,12 +255,13 @@ fn place(db: &mut Database, path: String, node: Znode, extended: bool) -> Result
     if extended && !path.is_empty() && NodeOwner::is_unknown(owner) {
         return Err(Why::Owner(owner));
     }
-    db.tree.insert_raw(&path, node);
+    loader.insert(&mut db.tree, &path, node);
     Ok(())
 }
 
 /// Completes the tree after the last node. Fails if there is no root.
-fn finish(db: &mut Database, rules: TreeRules) -> Result<(), Why> {
+fn finish(db: &mut Database, loader: &mut TreeLoader, rules: TreeRules) -> Result<(), Why> {
+    loader.flush(&mut db.tree);
     if db.tree.is_empty() {
         return Err(Why::Path(String::new()));
     }
