@@ -263,7 +263,7 @@ impl LabJobs {
             imports,
         } = context;
         if let Some(next) = saved.left.front() {
-            match ScriptRun::start(&next.script, imports.images(&player.run)) {
+            match ScriptRun::start_saved(&next.script, imports.images(&player.run)) {
                 Ok(script) => self.job = Some(LabJob::Restore(Box::new(script), saved)),
                 Err(_) => player.status.say(NoticeKind::Refused, unreadable()),
             }

@@ -2,7 +2,10 @@
 
 use std::sync::Arc;
 
-use zablab_script::scenario::{Images, Options, Position, Progress, Runner, ScriptError, parse};
+use zablab_script::scenario::parser::parse_saved;
+use zablab_script::scenario::{
+    Images, Options, Position, Program, Progress, Runner, ScriptError, parse,
+};
 use zablab_sim::history::Keep;
 use zablab_store::base::Text;
 
@@ -38,18 +41,27 @@ pub(crate) enum Slice {
 impl ScriptRun {
     /// Parses a script and prepares to run it. `images` are the disks that it may load.
     pub(crate) fn start(script: &str, images: Images) -> Result<Self, ScriptError> {
-        let program = Arc::new(parse(script)?);
+        Ok(Self::of(parse(script)?, script, images))
+    }
+
+    /// Like [`Self::start`], for a branch of a saved run.
+    pub(crate) fn start_saved(script: &str, images: Images) -> Result<Self, ScriptError> {
+        Ok(Self::of(parse_saved(script)?, script, images))
+    }
+
+    fn of(program: Program, script: &str, images: Images) -> Self {
+        let program = Arc::new(program);
         let images = with_aliases(images, &program);
         let options = Options {
             keep: Keep::Everything,
             ..Options::default()
         };
-        Ok(Self {
+        Self {
             runner: Runner::new(program, options).with_images(images),
             index: BranchIndex::default(),
             script: script.into(),
             note: None,
-        })
+        }
     }
 
     /// Goes on for at most `steps` steps.

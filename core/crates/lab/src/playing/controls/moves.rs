@@ -82,6 +82,12 @@ pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     if last == Some(staging.index()) && direction == Direction::Forward {
         return;
     }
+    if staging.is_near_edge(&player.run) {
+        player.stage_at(staging.position());
+    }
+    let Some(staging) = player.staging() else {
+        return;
+    };
     let (previous, next) = (staging.previous_move(), staging.next_move());
     let (position, continues_earlier) = (staging.position(), staging.continues_earlier());
     match (direction, previous, next) {

@@ -9,6 +9,7 @@
 
 mod seen;
 mod story;
+mod stretch;
 mod turns;
 
 use std::ops::Range;
@@ -357,6 +358,11 @@ impl Staging {
         Some(self.at + 1).filter(|it| *it < self.turns.all.len())
     }
 
+    /// Whether the reader has come so near to an end of the built moves that more are wanted.
+    pub(crate) fn is_near_edge(&self, run: &Run) -> bool {
+        !self.turns.covers_step(run, self.position().steps)
+    }
+
     /// Whether the run has steps before the range for which animations are currently built.
     pub(crate) fn continues_earlier(&self) -> bool {
         self.turns.continues_earlier
@@ -370,7 +376,7 @@ impl Staging {
         end: u64,
     ) -> Option<(usize, usize)> {
         let from = self.position();
-        self.turns = Arc::clone(&self.turns).with_stop(input, end);
+        self.turns = Arc::clone(&self.turns).with_way(input, from.steps, end);
         let all = &self.turns.all;
         self.at = all.partition_point(|it| it.position <= from) - 1;
         let last = self

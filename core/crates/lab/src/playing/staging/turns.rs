@@ -12,6 +12,7 @@ use zablab_view::moves::{Move, MovePosition, MoveTopic};
 use zablab_view::rules::Lit;
 use zablab_view::stage::{Layouts, Overlay, Presentation, Shot, Stage};
 
+use super::stretch::stretch;
 use super::{Seen, StageInput};
 use crate::content::lesson::Lesson;
 use crate::playing::beside::SideBySide;
@@ -19,8 +20,6 @@ use crate::playing::reader::ReaderState;
 use crate::run::Run;
 use zablab_store::phrase::Phrase;
 
-/// The animations of a long run are built for this many steps at a time, so that a key press never waits for the whole run.
-const STRETCH: u64 = 20_000;
 /// How many moves ahead to look for one that occurs in both of the compared runs.
 const LOOK_AHEAD: usize = 8;
 
@@ -92,7 +91,7 @@ impl Turns {
     ) -> (Arc<Self>, usize) {
         let (source, span) = (
             TurnsKey::of(input.run, input.reader, input.beside),
-            stretch(input.run, position.steps),
+            stretch(input.run, position.steps, position.steps),
         );
         let mut stops = Vec::new();
         // If the reader has added to the run, keep the boundaries between the earlier animations, so that going back shows the
@@ -104,36 +103,63 @@ impl Turns {
             let is_own = input.run.branch().source.is_none() && kept.source.lesson == source.lesson;
             // The later chapters of a lesson mean nothing in a run that has left it.
             let shared = match kept.source.branch == source.branch {
+                true if kept.source == source => position.steps.max(kept.span().end.max(1) - 1),
                 true => position.steps,
                 false => position.steps.min(input.run.branch().from),
             };
-            stops.extend(kept.stops.iter().filter(|it| is_own && **it <= shared));
+            let is_kept = |it: &&u64| is_own && **it > kept.span().start && **it <= shared;
+            stops.extend(kept.stops.iter().filter(is_kept));
         }
-        let is_usable = |it: &Arc<Self>| it.source == source && it.stage.span() == span;
+        let is_usable = |it: &Arc<Self>| it.source == source && it.covers(&span);
         let turns = kept
             .filter(is_usable)
-            .unwrap_or_else(|| Arc::new(Self::new(input, span.clone(), stops)));
+            .unwrap_or_else(|| Arc::new(Self::new(input, span, stops)));
         let whole = MovePosition::after(position.steps);
         if let Some(at) = turns.find(position).or_else(|| turns.find(whole)) {
             return (turns, at);
         }
-        let turns = Self::new(input, span, [&turns.stops[..], &[position.steps]].concat());
+        let stops = [&turns.stops[..], &[position.steps]].concat();
+        let turns = Self::new(input, turns.span(), stops);
         let at = turns.find(whole).unwrap_or(0);
         (Arc::new(turns), at)
     }
 
-    /// Regroups the steps so that an animation ends exactly at position `steps`. Nothing changes if that is outside the covered
-    /// range.
-    pub(super) fn with_stop(self: Arc<Self>, input: &mut StageInput, steps: u64) -> Arc<Self> {
-        let span = self.stage.span();
-        match self.stops.contains(&steps) || !span.contains(&steps) {
+    /// Regroups the steps so that the moves lead from step `from` to one that ends exactly at `to`.
+    /// If one stretch cannot hold that way, they lead as far as it goes.
+    pub(super) fn with_way(
+        self: Arc<Self>,
+        input: &mut StageInput,
+        from: u64,
+        to: u64,
+    ) -> Arc<Self> {
+        let (span, way) = (self.span(), stretch(input.run, from, to));
+        let mut stops = [&self.stops[..], &[to]].concat();
+        if to > span.end && way.end > span.end && self.covers_step(input.run, from) {
+            stops.retain(|it| *it != span.end);
+            return Arc::new(Self::new(input, span.start..way.end, stops));
+        }
+        match self.stops.contains(&to) || !span.contains(&to) {
             true => self,
-            false => Arc::new(Self::new(input, span, [&self.stops[..], &[steps]].concat())),
+            false => Arc::new(Self::new(input, span, stops)),
         }
     }
 
+    fn span(&self) -> Range<u64> {
+        self.stage.span()
+    }
+
+    fn covers(&self, steps: &Range<u64>) -> bool {
+        self.span().start <= steps.start && steps.end <= self.span().end
+    }
+
+    /// Whether these turns include all that are wanted before and after a step.
+    pub(super) fn covers_step(&self, run: &Run, steps: u64) -> bool {
+        self.covers(&stretch(run, steps, steps))
+    }
+
     pub(super) fn with_stops(input: &mut StageInput, stops: Vec<u64>) -> Self {
-        Self::new(input, stretch(input.run, input.run.at()), stops)
+        let at = input.run.at();
+        Self::new(input, stretch(input.run, at, at), stops)
     }
 
     fn new(input: &mut StageInput, span: Range<u64>, mut stops: Vec<u64>) -> Self {
@@ -426,35 +452,4 @@ fn of_one_run(name: &Text, line: &Text) -> Text {
             .to_owned()
     });
     text!("({name}) {line}", "（{name}）{line}"; name, line)
-}
-
-/// Returns the range of at most [`STRETCH`] steps that contains a step. These ranges are aligned to the first chapter, where the
-/// reader starts watching.
-fn stretch(run: &Run, steps: u64) -> Range<u64> {
-    let timeline = &run.branch().whole().timeline;
-    let first = timeline
-        .recording()
-        .beats
-        .first()
-        .map_or(0, |it| it.at_step);
-    let (origin, end) = if steps < first {
-        (0, first)
-    } else {
-        (first, timeline.len())
-    };
-    // Steady writing after the last chapter is played live, so its thousands of steps need no moves.
-    let period = run.branch().index.live.period(steps);
-    let last = timeline.recording().beats.last().map_or(0, |it| it.at_step);
-    let origin = if period.start > last {
-        period.start
-    } else {
-        origin
-    };
-    let end = if period.end > last {
-        end.min(period.end)
-    } else {
-        end
-    };
-    let start = origin + (steps - origin) / STRETCH * STRETCH;
-    start..end.min(start + STRETCH)
 }

@@ -11,6 +11,7 @@ mod free_play;
 mod improvising;
 mod lesson;
 mod lesson_check;
+mod long_lecture;
 mod map;
 mod map_lessons;
 mod menus;

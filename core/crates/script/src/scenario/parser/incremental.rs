@@ -23,6 +23,7 @@ impl LineParser {
         let mut parser = match self.scope.take() {
             None => Parser::new(text),
             Some(scope) => Parser {
+                commands_max: super::COMMANDS_MAX,
                 lines: ScriptLines::new(text),
                 scope,
                 found: Vec::new(),

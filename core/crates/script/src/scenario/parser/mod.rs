@@ -106,17 +106,31 @@ fn unreserved_fault_verbs<'a>() -> impl Iterator<Item = &'a str> + Clone {
 }
 
 pub fn parse(text: &str) -> Result<Program, ScriptError> {
+    parse_within(text, SCRIPT_BYTES_MAX, COMMANDS_MAX)
+}
+
+/// Parses the script of a saved run. A reader's actions have no limit, so it can be longer than
+/// one that anybody writes. These limits lie above what a browser stores.
+#[doc(hidden)]
+pub fn parse_saved(text: &str) -> Result<Program, ScriptError> {
+    parse_within(text, 256 * SCRIPT_BYTES_MAX, 256 * COMMANDS_MAX)
+}
+
+fn parse_within(text: &str, bytes_max: usize, commands_max: usize) -> Result<Program, ScriptError> {
     incremental::refuse_run_file(text.as_bytes())?;
     let start = Position { line: 1, column: 1 };
-    if text.len() > SCRIPT_BYTES_MAX {
+    if text.len() > bytes_max {
         let problem = Problem::Limit {
             what: text!("bytes in a script", "字节（脚本长度）"),
-            max: SCRIPT_BYTES_MAX as u64,
+            max: bytes_max as u64,
         };
         return Err(ScriptError::new(start, problem));
     }
     let text = typed::as_meant(text);
-    let mut parser = Parser::new(&text);
+    let mut parser = Parser {
+        commands_max,
+        ..Parser::new(&text)
+    };
     parser
         .all_lines()
         .map_err(|it| parser.explained(it, &text))?;
@@ -169,6 +183,7 @@ struct Parser<'a> {
     lines: ScriptLines<'a>,
     scope: Scope,
     found: Vec<Line>,
+    commands_max: usize,
     seen_any: bool,
     is_in_multi: bool,
 }
@@ -188,6 +203,7 @@ impl<'a> Parser<'a> {
                 rules: BTreeSet::new(),
             },
             found: Vec::new(),
+            commands_max: COMMANDS_MAX,
             seen_any: false,
             is_in_multi: false,
         }
@@ -261,10 +277,10 @@ impl<'a> Parser<'a> {
         if first.quoted {
             return Err(first.expected(expected::VERB));
         }
-        if self.found.len() >= COMMANDS_MAX {
+        if self.found.len() >= self.commands_max {
             let problem = Problem::Limit {
                 what: text!("commands in a script", "条脚本命令"),
-                max: COMMANDS_MAX as u64,
+                max: self.commands_max as u64,
             };
             return Err(ScriptError::new(first.at, problem));
         }
