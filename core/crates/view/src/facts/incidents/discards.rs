@@ -9,7 +9,7 @@ use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncReason};
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Actor, Cause, Outcome, Payload, Step, VaultEvent, World};
-use zablab_store::base::{Gather, ServerId};
+use zablab_store::base::ServerId;
 use zablab_store::model::Record;
 
 use crate::facts::decisions;
@@ -141,9 +141,9 @@ impl Discards {
     }
 
     fn newly_gone(&mut self, writes: &Writes<'_>) -> Vec<DiscardedWrite> {
-        let all = writes.all_gone(&mut self.logs);
-        let known = std::mem::replace(&mut self.gone, all.iter().map(|it| it.id).gather());
-        let new = all.into_iter().filter(|it| !known.contains(&it.id));
+        let new = writes
+            .newly_gone(&mut self.gone, &mut self.logs)
+            .into_iter();
         new.filter_map(|it| {
             let how = Discard::Gone(it.fate.gone()?);
             DiscardedWrite::of(it, how)

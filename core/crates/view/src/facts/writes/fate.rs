@@ -163,7 +163,7 @@ pub(super) struct NumberedWrite<'a> {
     /// The step count at which a server proposed the write.
     proposed_in: Option<u64>,
     was_committed: bool,
-    is_given_up: bool,
+    pub(super) is_given_up: bool,
     /// Whether the write was committed and no restore has discarded it.
     pub(super) is_committed: bool,
     /// The epoch and id of the newest leader, if its initial history does not contain this write.

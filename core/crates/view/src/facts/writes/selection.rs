@@ -1,5 +1,6 @@
 //! Selects writes by their fate, without asking every disk about every write of a long run.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use zablab_store::base::ServerId;
@@ -9,24 +10,37 @@ use super::{Fate, Gone, WriteId, WriteState, Writes};
 use crate::facts::servers::log_index::LogIndex;
 
 impl<'a> Writes<'a> {
-    /// The writes that are lost or dropped, by ascending zxid. Without a leader no history is the
-    /// valid one, so there are none.
-    pub(crate) fn all_gone(&self, logs: &mut LogIndex) -> Vec<WriteState> {
+    /// Updates the set of writes that are lost or dropped, and returns those that it lacked, by
+    /// ascending zxid. Without a leader no history is the valid one, so there are none.
+    pub(crate) fn newly_gone(
+        &self,
+        known: &mut BTreeSet<WriteId>,
+        logs: &mut LogIndex,
+    ) -> Vec<WriteState> {
         let all = self.transactions().filter(|_| self.has_leader());
         let all: Vec<_> = all.flat_map(|it| self.with_zxid(it.zxid())).collect();
-        let (mut gone, mut has_later_kept) = (Vec::new(), false);
+        let (mut new, mut has_later_kept) = (Vec::new(), false);
         for record in all.into_iter().rev() {
-            // A history that has a write also has the committed ones before it.
-            let is_reused = self.with_zxid(record.zxid()).nth(1).is_some();
-            if has_later_kept && !is_reused && self.is_in_history(record) {
+            let txn = self.txn(record);
+            let is_settled = match txn.is_given_up || txn.overruled.is_some() {
+                // A restore can give up thousands of writes, and each is looked for only once.
+                true => known.contains(&txn.id),
+                // A history that has a write also has the committed ones before it.
+                false => has_later_kept && txn.is_committed && !known.contains(&txn.id),
+            };
+            if is_settled && self.with_zxid(txn.zxid).nth(1).is_none() {
                 continue;
             }
-            let state = self.state(self.id_of(record), logs);
+            let state = self.state(txn.id, logs);
             has_later_kept |= matches!(state.fate, Fate::Kept | Fate::AtRisk);
-            gone.extend(state.fate.gone().map(|_| state));
+            match state.fate.gone() {
+                Some(_) if known.insert(txn.id) => new.push(state),
+                Some(_) => {}
+                None => _ = known.remove(&txn.id),
+            }
         }
-        gone.reverse();
-        gone
+        new.reverse();
+        new
     }
 
     /// The number of steps after which this leader had begun its epoch.
