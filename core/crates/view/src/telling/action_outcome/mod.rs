@@ -334,18 +334,28 @@ impl<'a> ActionOutcome<'a> {
         }
         let logged = |world: &World| status(world, server).map(|status| status.logged);
         let is_idle = logged(&self.before) == logged(self.now);
-        match self.command {
-            Command::Disk { fault: DiskFault::Ok, .. } => None,
-            Command::Disk { fault: DiskFault::Lying, .. } => Some(phrase!(
-                "A lying disk does harm only at a power loss.", "磁盘谎报落盘，要到断电时才会造成损失。"
-            )),
-            Command::Disk { fault: DiskFault::Full | DiskFault::Slow(_), .. } => is_idle.then(|| phrase!(
-                "{server} has not had to log a new write since.", "此后 {server} 还没有新的事务要写入日志。"; server
-            )),
-            Command::Wipe(_) if self.servers(|id| self.wipes(id))?.is_plural => None,
-            Command::Disk { .. } | Command::Wipe(_) | Command::Copy { .. } | Command::EditMembers { .. } => Some(phrase!(
+        let changed_files = || {
+            Some(phrase!(
                 "{server} will find the changed files at its next start.", "{server} 下次启动时才会读到改动后的文件。"; server
-            )),
+            ))
+        };
+        match self.command {
+            Command::Disk { fault, .. } => match fault {
+                DiskFault::Ok => None,
+                DiskFault::Lying => Some(phrase!(
+                    "A lying disk does harm only at a power loss.", "磁盘谎报落盘，要到断电时才会造成损失。"
+                )),
+                DiskFault::Full | DiskFault::Slow(_) => is_idle.then(|| phrase!(
+                    "{server} has not had to log a new write since.", "此后 {server} 还没有新的事务要写入日志。"; server
+                )),
+                DiskFault::Tear
+                | DiskFault::Initialize
+                | DiskFault::Epoch(_)
+                | DiskFault::Flip { .. }
+                | DiskFault::Delete { .. } => changed_files(),
+            },
+            Command::Wipe(_) if self.servers(|id| self.wipes(id))?.is_plural => None,
+            Command::Wipe(_) | Command::Copy { .. } | Command::EditMembers { .. } => changed_files(),
             _ => None,
         }
     }
