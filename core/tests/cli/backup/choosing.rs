@@ -92,6 +92,26 @@ fn the_epoch_is_above_that_of_every_backup() {
 }
 
 #[test]
+fn a_second_restore_does_not_reuse_the_epoch_of_the_first() {
+    let room = vault_of(&[("full", MONDAY), ("full", TUESDAY)]);
+    restore(&room, "").is(0, &["epoch 1004"]);
+    fs::write(room.join("zoo.cfg"), "dataDir=out\n").expect("ours");
+    let says = ["Epoch says 1004", "--epoch above", "such as 2004"];
+    told_in(&room, "restore --vault vault --to new --config zoo.cfg").is(2, &says);
+    assert!(!room.join("new").exists());
+    let (restored, aside) = (room.join("out/version-2"), room.join("out/version-2.old"));
+    fs::rename(&restored, &aside).expect("ours");
+    told_in(&room, "restore --vault vault --to out").is(2, &says);
+    told_in(&room, "restore --vault vault --to out --epoch 2004").is(0, &["epoch 2004"]);
+    // The data from before any restore is no obstacle.
+    fs::remove_dir_all(&restored).expect("ours");
+    for file in ["acceptedEpoch", "currentEpoch"] {
+        fs::write(aside.join(file), "1003").expect("ours");
+    }
+    told_in(&room, "restore --vault vault --to out").is(0, &["epoch 1004"]);
+}
+
+#[test]
 fn a_time_beyond_the_end_gets_a_warning() {
     let room = vault_of(&[("full", MONDAY)]);
     restore(&room, "--before 9000-01-01T00:00Z").is(

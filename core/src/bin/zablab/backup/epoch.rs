@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::Read;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use zablab_core::model::Epoch;
 use zablab_core::storage::Content;
@@ -45,6 +45,25 @@ pub fn choose(vault: &VaultDir, given: Option<Epoch>) -> Result<NewEpoch, CliErr
         chosen: given.unwrap_or(above(step)),
         vault_highest,
     })
+}
+
+/// Refuses an epoch that the server has reached in one of these `version-2` folders, as it has
+/// after an earlier restore. Choosing a higher one here could give each member another.
+pub fn check_unused(chosen: Epoch, old_data: &[PathBuf]) -> Result<(), CliError> {
+    let files = old_data
+        .iter()
+        .flat_map(|dir| FILES.map(|file| dir.join(file.name())));
+    let epochs = files.filter_map(|path| Some((read(&path)?.0, path)));
+    match epochs.max_by_key(|(epoch, _)| *epoch) {
+        Some((used, path)) if used >= chosen => Err(refused(&format!(
+            "nothing was restored, because {} says {used}, and this vault gives epoch {chosen}: \
+             zxids would be used twice\n\
+             what to do: give an --epoch above every member's acceptedEpoch, such as {}",
+            path.display(),
+            used.0.saturating_add(MARGIN)
+        ))),
+        _ => Ok(()),
+    }
 }
 
 /// The highest epoch of any backup, including those that are incomplete, unreadable or pruned.

@@ -47,6 +47,9 @@ fn restore_into(
     let epoch = epoch::choose(vault, options.epoch)?;
     let _lock = hold(&target.dir)?;
     prepare(target, point)?;
+    if options.epoch.is_none() {
+        epoch::check_unused(epoch.chosen, &target.old_data())?;
+    }
     let mut choice = choose(vault, &chains, options.id(), point, options.progress)?;
     choice.data = choice
         .data
@@ -74,7 +77,10 @@ fn restore_into(
         dropped,
     };
     report.print(options.json)?;
-    Ok(choice.data.is_ok())
+    let is_restored = choice.data.is_ok();
+    // The process ends next, which frees a large tree much faster than dropping it.
+    std::mem::forget(choice.data);
+    Ok(is_restored)
 }
 
 /// Why no server could run with this epoch and zxid.

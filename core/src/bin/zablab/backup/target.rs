@@ -30,6 +30,8 @@ pub struct Target {
     pub is_log_named: bool,
     /// The folders whose logs the server may read. They need not exist.
     logs: Vec<PathBuf>,
+    /// The `dataDir` of the configuration, which `dir` need not be.
+    data_dir: Option<PathBuf>,
 }
 
 impl Target {
@@ -83,7 +85,22 @@ impl Target {
             dir,
             is_log_named,
             logs,
+            data_dir,
         })
+    }
+
+    /// The server's `version-2`, and the copies of it that have been set aside under longer names.
+    pub fn old_data(&self) -> Vec<PathBuf> {
+        let dirs = [Some(&self.dir), self.data_dir.as_ref()]
+            .into_iter()
+            .flatten();
+        let entries = dirs
+            .filter_map(|dir| dir.read_dir().ok())
+            .flatten()
+            .flatten();
+        let is_old = |name: &str| name.starts_with("version-2") && name != STAGING;
+        let old = entries.filter(|it| is_old(&it.file_name().to_string_lossy()));
+        old.map(|it| it.path()).collect()
     }
 
     /// Adds the note of the restore to the staging directory, and checks the logs a last time. The
