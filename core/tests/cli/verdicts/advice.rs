@@ -23,16 +23,16 @@ fn a_misread_path_is_explained_by_its_cause() {
     let comment = ["the comment is part of the path", "a line of its own"];
     for key in ["dataDir", "dataLogDir"] {
         for (value, code, says) in [
-            ("data # snapshots", 0, &comment[..]),
-            ("data#snapshots", 0, &comment),
-            ("data\t// snapshots", 0, &comment),
+            ("data # snapshots", 1, &comment[..]),
+            ("data#snapshots", 1, &comment),
+            ("data\t// snapshots", 1, &comment),
             ("data # 快照", 2, &comment),
             ("data\u{3000}#스냅샷", 2, &comment),
-            ("\"data\"", 0, &["remove the quotes"]),
+            ("\"data\"", 1, &["remove the quotes"]),
             ("data\u{a0}", 2, &["an invisible space"]),
-            ("${ZK_HOME}/data", 0, &["in full"]),
-            (r"C:\zk\one", 0, &["backslash", "\"C:zkone\"", "write / or"]),
-            (r"C:\\zk\temp", 0, &["backslash"]),
+            ("${ZK_HOME}/data", 1, &["in full"]),
+            (r"C:\zk\one", 1, &["backslash", "\"C:zkone\"", "write / or"]),
+            (r"C:\\zk\temp", 1, &["backslash"]),
             (r"D:\数据", 2, &["backslash"]),
         ] {
             let home = server(&format!("{key}={value}"));

@@ -404,6 +404,12 @@ fn read(place: &ServerDirs, reading: LoadMode) -> Result<ServerFolder, CliError>
     if let Some(config) = &place.config {
         notes.extend(config.notes.iter().cloned());
         faults.extend(config.faults.iter().cloned());
+        let is_used = |path: &PathBuf| *path == place.dir || Some(path) == place.log_dir.as_ref();
+        let misread = config.misread.iter();
+        for path in misread.filter(|it| is_used(&it.path) && !it.path.is_dir()) {
+            notes.retain(|note| *note != path.to_string());
+            faults.push(path.starts_empty());
+        }
         let (own_faults, own_notes) = config.findings_for(myid);
         faults.extend(own_faults);
         notes.extend(own_notes);

@@ -63,6 +63,15 @@ impl MisreadPath {
             fault,
         })
     }
+
+    /// The fault of a data directory that does not exist, which a server would create empty.
+    pub fn starts_empty(&self) -> ConfigFault {
+        ConfigFault {
+            why: format!("{}, where there is no data", self.fault.why),
+            exits: false,
+            ..self.fault.clone()
+        }
+    }
 }
 
 impl fmt::Display for MisreadPath {
