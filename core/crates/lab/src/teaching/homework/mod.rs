@@ -24,6 +24,7 @@ use std::sync::Arc;
 
 use zablab_store::base::Text;
 
+use crate::content::lesson::comments::without_comments;
 use crate::content::lesson::guide::Question;
 use crate::content::lesson::script::beat_of;
 use crate::content::lesson::{Lesson, LessonFiles};
@@ -74,7 +75,7 @@ impl Homework {
                 "这节课没有可评分的内容。请添加问题、带目标的任务，或者“practice: 5”这样的一行。"
             ));
         }
-        let shared = read(rewrite::without_solution(lesson.files()))?;
+        let shared = read(rewrite::without_solution(&without_comments(lesson.files())))?;
         Self::with(Arc::new(shared), Variants::of(lesson).holding)
     }
 

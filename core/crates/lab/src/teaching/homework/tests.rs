@@ -214,6 +214,26 @@ fn the_link_carries_the_variants_and_no_solution() {
     assert_link_carries_variants_and_no_solution(CHINESE_EXAMPLE);
 }
 
+#[test]
+fn the_link_carries_no_comment_and_hand_ins_from_a_link_that_did_still_fit() {
+    let commented = lesson(&format!("{EXAMPLE}\n<!-- Most of them pick B. -->\n"));
+    let homework = Homework::of(&commented).expect("it has questions");
+    let carried = LessonFiles::from_fragment(&homework.fragment()).and_then(Result::ok);
+    assert!(
+        !carried
+            .expect("it is whole")
+            .lesson
+            .contains("Most of them")
+    );
+    let earlier = read(rewrite::without_solution(commented.files())).expect("it is a lesson");
+    assert!(earlier.files().lesson.contains("Most of them"));
+    let earlier = Homework::with(Arc::new(earlier), homework.variants.clone());
+    assert_eq!(
+        perfect(&earlier.expect("it is homework"), "Li"),
+        perfect(&homework, "Li")
+    );
+}
+
 fn assert_link_carries_variants_and_no_solution(example: &str) {
     let mut files = lesson(
         &example
