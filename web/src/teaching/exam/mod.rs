@@ -234,6 +234,7 @@ impl Component for ExamForm {
         let (state, status) = match self.left() {
             _ if plan.kinds.is_empty() => ("empty", Word::ChooseKind.get(lang).to_owned()),
             0 if self.exam.repeats() > 0 => ("ready", words::repeats(lang, self.exam.repeats())),
+            0 if self.exam.shared() > 0 => ("ready", words::shared(lang, self.exam.shared())),
             0 => ("ready", Word::KeyIsLast.get(lang).to_owned()),
             _ => ("working", Word::Working.get(lang).to_owned()),
         };

@@ -56,4 +56,7 @@ crate::base::words::plurals! {
     repeats(n: usize): "{n} question is much like an earlier one on its sheet. Choose more kinds or fewer questions."
         | "{n} questions are much like earlier ones on their sheet. Choose more kinds or fewer questions.",
         "同一套试卷里有 {n} 道题与前面的题目雷同，请多选几种题型，或减少题数。";
+    shared(n: usize): "{n} question is much the same in two variants. Choose a higher level or fewer variants."
+        | "{n} questions are much the same in two variants. Choose a higher level or fewer variants.",
+        "有 {n} 道题在两套试卷里雷同，请提高难度，或减少套数。";
 }

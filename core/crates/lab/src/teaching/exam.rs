@@ -85,6 +85,16 @@ impl Exam {
         self.variants().map(of_variant).max().unwrap_or(0)
     }
 
+    /// The number of positions at which two variants ask the same case.
+    #[doc(hidden)]
+    pub fn shared(&self) -> usize {
+        let is_shared = |at: &usize| {
+            let all: Vec<&ExamQuestion> = self.variants().filter_map(|it| it.get(*at)).collect();
+            (0..all.len()).any(|one| all[..one].iter().any(|it| it.case.is_like(&all[one].case)))
+        };
+        (0..self.plan.questions).filter(is_shared).count()
+    }
+
     /// Generates the next question. Returns false if the exam is complete.
     pub fn work(&mut self) -> bool {
         let ExamPlan {
@@ -173,7 +183,7 @@ mod tests {
         };
         let exam = exam(&plan);
         let variants: Vec<&[ExamQuestion]> = exam.variants().collect();
-        assert_eq!((variants.len(), exam.repeats()), (3, 0));
+        assert_eq!((variants.len(), exam.repeats(), exam.shared()), (3, 0, 0));
         for (at, (kind, level)) in PracticeKind::ALL
             .into_iter()
             .zip([1, 1, 2, 2, 3, 3])
@@ -199,6 +209,22 @@ mod tests {
                     .to_svg("");
                 assert!(!picture.contains(&case.summary().en), "{case}");
             }
+        }
+    }
+
+    #[test]
+    fn a_case_that_two_variants_share_is_counted_once_for_its_position() {
+        let mut exam = exam(&ExamPlan {
+            kinds: vec![PracticeKind::Election],
+            questions: 2,
+            variants: 3,
+            level: Some(2),
+            seed: 1,
+        });
+        assert_eq!(exam.shared(), 0);
+        for later in [3, 5] {
+            exam.questions[later] = exam.questions[1].clone();
+            assert_eq!(exam.shared(), 1);
         }
     }
 
