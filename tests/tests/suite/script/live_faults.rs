@@ -20,7 +20,7 @@ fn every_kind_of_armed_fault_is_named_until_it_strikes_and_when_it_does() {
         "crash 2 process at=after-fsync zxid=1.3",
         "crash 2 power keep=none at=after-write zxid=1.3",
     ] {
-        let mut rig = Rig::new("until quiet");
+        let mut rig = Rig::new("ensemble tick=2s\nuntil quiet");
         let socket = rig.connect(1);
         rig.run(&format!("expect not struck\n{fault}"));
         rig.live.received(socket, &frames::create(1, "/a", b""));

@@ -76,7 +76,7 @@ fn a_word_waits_for_a_paused_server_and_conf_needs_a_quorum() {
 fn each_difference_from_a_real_servers_defaults_is_named_once() {
     let mut rig = Rig::new("until quiet");
     let sockets: Vec<u64> = (0..60).map(|_| rig.connect(1)).collect();
-    assert_eq!(rig.warnings, [""; 0]);
+    assert_eq!(rig.warnings.len(), 1);
     rig.connect(1);
     rig.connect(1);
     for socket in &sockets[58..] {
@@ -84,10 +84,18 @@ fn each_difference_from_a_real_servers_defaults_is_named_once() {
         ask(&mut rig, *socket, &request(1, 21, &body));
         ask(&mut rig, *socket, &request(2, 102, &[sized(b"")]));
     }
-    assert_eq!(rig.warnings.len(), 3);
-    for (warning, word) in rig.warnings.iter().zip(["maxClientCnxns", "TTL", "SASL"]) {
+    let words = ["than the 10000 ms", "maxClientCnxns", "TTL", "SASL"];
+    assert_eq!(rig.warnings.len(), words.len());
+    for (warning, word) in rig.warnings.iter().zip(words) {
         assert!(warning.contains(word), "{warning}");
     }
+}
+
+#[test]
+fn the_usual_limit_of_a_session_timeout_gets_no_warning() {
+    let mut rig = Rig::new("ensemble tick=2s\nuntil quiet");
+    rig.connect(1);
+    assert_eq!(rig.warnings, [""; 0]);
 }
 
 #[test]

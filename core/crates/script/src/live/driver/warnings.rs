@@ -12,6 +12,8 @@ use zablab_store::model::request::CreateOp;
 
 /// ZooKeeper's default for `maxClientCnxns`, which counts the connections from one address.
 const REAL_CONNECTIONS_MAX: usize = 60;
+/// The longest session timeout with the usual `tickTime` of 2 s.
+const REAL_TIMEOUT_MAX_MS: i32 = 40_000;
 const SASL_OP: i32 = 102;
 
 #[derive(Clone, Debug)]
@@ -40,6 +42,7 @@ impl Warnings {
             return;
         };
         if let Command::Outside { action, .. } = &**command {
+            self.tell_once(short_timeout(action, world), outputs);
             self.tell_once(
                 leniency(action, world).or_else(|| escape(action, world)),
                 outputs,
@@ -92,6 +95,23 @@ impl Live {
         }
         (!lines.is_empty()).then(|| lines.join("\n"))
     }
+}
+
+/// A script's default tick suits the stage, but limits the timeouts more than programs expect.
+fn short_timeout(action: &OutsideAction, world: &World) -> Option<Text> {
+    let OutsideAction::Connect { request, .. } = action else {
+        return None;
+    };
+    let config = world.config();
+    let (_, max) = config.session_timeouts();
+    let is_chosen = config.session_timeout[1].is_some();
+    (!is_chosen && max < request.timeout_ms.min(REAL_TIMEOUT_MAX_MS)).then(|| {
+        text!(
+            "Warning: a client asks for a longer session timeout than the {max} ms that it gets. For the usual limit of 40 s, set up with tick=2s.",
+            "警告：客户端请求的会话超时被缩短为 {max} ms。要使用常见的 40 s 上限，请在初始化脚本中写 tick=2s。";
+            max
+        )
+    })
 }
 
 fn leniency(action: &OutsideAction, world: &World) -> Option<Text> {
