@@ -7,10 +7,11 @@
   const all = (css, inside = document) => [...inside.querySelectorAll(css)];
   root.classList.add('has-script');
 
-  // The theme is shared with the page. A browser may forbid storage.
+  // The theme is shared with the page, unless the address names one. A browser may forbid storage.
+  const namedTheme = new URLSearchParams(location.search).get('theme');
   try {
-    const stored = localStorage.getItem('zablab.theme');
-    if (stored === 'light' || stored === 'dark') root.dataset.theme = stored;
+    const chosen = namedTheme ?? localStorage.getItem('zablab.theme');
+    if (chosen === 'light' || chosen === 'dark') root.dataset.theme = chosen;
   } catch {}
   const theme = () =>
     root.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');

@@ -29,6 +29,23 @@
     scrollBy(0, topOf(document.getElementById(id) ?? document.body) + Number(pixels));
   });
 
+  // A frame names its chapter as the page does, because a jump to `#ch-…` would scroll its host too.
+  addEventListener('DOMContentLoaded', () => {
+    const [, id] = location.hash.match(/^#at=beat:(.+)/) ?? [];
+    const chapter = id && document.getElementById(`ch-${id}`);
+    const { scrollPaddingTop } = getComputedStyle(document.documentElement);
+    if (chapter) scrollBy(0, topOf(chapter) - parseFloat(scrollPaddingTop));
+  });
+  // A theme that the address names holds for the rest of the site too.
+  addEventListener('click', ({ target }) => {
+    const [link, { theme }] = [target.closest('a[href]'), document.documentElement.dataset];
+    if (!theme || link?.origin !== location.origin || link.pathname === location.pathname) return;
+    if (!new URLSearchParams(location.search).has('theme')) return;
+    const query = new URLSearchParams(link.search);
+    query.set('theme', theme);
+    link.search = query;
+  });
+
   const NOTICE_MS = 3000;
   let timer;
   const copy = async url => {

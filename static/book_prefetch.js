@@ -2,7 +2,7 @@
 // The article runs the page's own download.js, and its frames take the wasm from there.
 {
   const READING_MS = 3000;
-  const page = new URL('..', document.currentScript.src);
+  const page = new URL('../index.html', document.currentScript.src);
   const low = { priority: 'low' };
   let hasHeardFrame = false;
   const isWanted = () => page.protocol !== 'file:' && !navigator.connection?.saveData

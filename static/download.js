@@ -41,26 +41,48 @@
     const wasm = isGzip ? body.pipeThrough(new DecompressionStream('gzip')) : body;
     return WebAssembly.compileStreaming(new Response(wasm, { headers: { 'Content-Type': type } }));
   };
-  const download = async () => {
+  const download = async signal => {
     // On a slow line, the wasm would take half of the bandwidth from the chapter of first.js.
     await Promise.race([window.zablabChapter, new Promise(done => setTimeout(done, 2000))]);
     // Only the real request tells whether the host compresses this file, perhaps better than gzip.
     const plain = new AbortController();
+    signal?.addEventListener('abort', () => plain.abort());
     const response = await request(address, plain.signal);
     // IIS refuses a file whose type it does not know, and an error page may be compressed too.
     const isCompressed = response.ok && response.headers.has('Content-Encoding');
     if (isCompressed || !meta.dataset.gzipBytes) return compile(response);
     plain.abort();
     try {
-      const module = await compile(await request(`${address}.gz`));
+      const module = await compile(await request(`${address}.gz`, signal));
       // Saving the page as one file fetches this address, and should find it in the cache.
       meta.content = `${address}.gz`;
       return module;
     } catch {
       // The timer does not fire in a frame that has been removed.
       await new Promise(done => setTimeout(done));
-      return compile(await request(address));
+      return compile(await request(address, signal));
     }
+  };
+  // A reader can reload a frame, but not the prefetch that it waits for. So that one starts anew
+  // when nothing arrives, and has more patience each time.
+  const prefetch = async (patienceMs = 10000) => {
+    const stalled = new AbortController();
+    let timer;
+    const wait = () => {
+      clearTimeout(timer);
+      if (progress < 1) timer = setTimeout(() => stalled.abort(), patienceMs);
+    };
+    addEventListener('zablab-progress', wait);
+    report(0);
+    try {
+      return await download(stalled.signal);
+    } catch (error) {
+      if (!stalled.signal.aborted) throw error;
+    } finally {
+      removeEventListener('zablab-progress', wait);
+      clearTimeout(timer);
+    }
+    return prefetch(2 * patienceMs);
   };
 
   function* framesIn(frame) {
@@ -92,7 +114,7 @@
 
   const load = async () => {
     const frame = [...framesIn(top)].find(offersModule);
-    if (!frame) return offer(download());
+    if (!frame) return offer(meta.dataset.priority === 'low' ? prefetch() : download());
     const theirs = frame.zablabOffer.meta;
     const module = await moduleOf(frame);
     if (!module) return load();

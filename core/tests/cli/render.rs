@@ -58,7 +58,7 @@ fn pictures_are_stills_unless_the_site_is_named() {
         "two-disks.md --site https://HOST/z/index.html?s=x",
         "two-disks.html",
     );
-    let frame = "\"https://HOST/z/?ui=figure&amp;lang=en#at=beat:two-disks&amp;lesson=";
+    let frame = "\"https://HOST/z/index.html?ui=figure&amp;lang=en#at=beat:two-disks&amp;lesson=";
     assert!(live.contains("<script>") && live.contains(frame));
     assert!(!live.contains("fetch("), "only the site fetches ahead");
     let linked = render(

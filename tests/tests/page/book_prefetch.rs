@@ -6,13 +6,16 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use crate::book::{FIGURE, IS_LIVE, IS_LOADING, press};
 use crate::dist;
 
-/// Notes the article's requests, and holds its timers back until `stay()` is called.
+/// Notes the article's requests, and holds its timers back until `stay()` or `stall()` is called.
 const PROBE: &str = "if (window === top) {
     const [timers, realFetch, realTimeout] = [[], fetch, setTimeout];
     window.priorities = [];
     onmessage = ({ data }) => window.hasPainted ||= data.zablab.painted;
     window.fetch = (file, options) => (priorities.push(options.priority), realFetch(file, options));
-    window.setTimeout = (run, ms) => ms === 3000 ? timers.push(run) : realTimeout(run, ms);
+    window.setTimeout = (run, ms) => {
+        if (ms === 10000) window.stall = run;
+        else return ms === 3000 ? timers.push(run) : realTimeout(run, ms);
+    };
     window.stay = () => timers.splice(0).map(run => run()).length;
 }";
 const SAVE_DATA: &str = "Object.defineProperty(navigator.connection, 'saveData', { value: true })";
@@ -69,6 +72,26 @@ fn presses_during_and_after_the_download_share_it_without_a_cache() {
         assert_eq!(gate.downloads(), 1);
         assert_eq!(page.value("[...new Set(priorities)]").await, json!(["low"]));
         page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_stalled_prefetch_starts_anew_for_the_picture_that_waits() {
+    in_browser(async |_, browser| {
+        let (site, gate) = Site::gated(&dist());
+        let page = open(&browser, &site).await;
+        stay_and_scroll(&page).await;
+        page.wait_until("zablabOffer.progress() > 0.1").await;
+        press_picture(&page, IS_LOADING).await;
+        let requests = page.value("(stall(), priorities.length)").await;
+        page.wait_until(&format!(
+            "priorities.length > {requests} && zablabOffer.progress() > 0.1"
+        ))
+        .await;
+        assert_eq!(gate.downloads(), 2);
+        gate.open();
+        page.wait_until(IS_LIVE).await;
+        assert_eq!(gate.downloads(), 2);
     });
 }
 

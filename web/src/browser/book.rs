@@ -1,5 +1,9 @@
-//! Leads a reader who has come from a file of the book, for the search or the list, back into it.
+//! Finds the files of the book: for a reader who has come from one, for the search or the list, and
+//! for a frame.
 
+use js_sys::{JSON, Reflect};
+use wasm_bindgen::JsValue;
+use web_sys::Url;
 use zablab_book::site::catalogue::has_article;
 use zablab_lab::navigation::Key;
 use zablab_view::Lang;
@@ -17,6 +21,21 @@ pub(crate) fn way_back() -> Option<String> {
 pub(crate) fn article(lesson: &str, chapter: &str) -> Option<String> {
     way_back().filter(|_| has_article(lesson))?;
     file(lesson, "#ch-", chapter)
+}
+
+/// The absolute address of a bundled lesson's article, if it has been written beside this page.
+pub(crate) fn written_article(lesson: &str, lang: Lang) -> Option<String> {
+    // The build notes the two titles of each lesson there, and then whether it has an article.
+    let noted = gloo_utils::document().get_element_by_id("first-lessons")?;
+    let noted = JSON::parse(&noted.text_content()?).ok()?;
+    let get = |inside: JsValue, key: &str| Reflect::get(&inside, &key.into()).ok();
+    let is_written = ["lessons", lesson, "2"].into_iter().try_fold(noted, get)?;
+    let file = document::in_book(lesson, lang).filter(|_| is_written.is_truthy())?;
+    Some(
+        Url::new_with_base(&file, address::in_bar().page())
+            .ok()?
+            .href(),
+    )
 }
 
 /// Anyone can write the name into a link, so it must not be able to leave the book's folder.

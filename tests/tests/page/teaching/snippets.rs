@@ -2,9 +2,11 @@
 
 use std::fs;
 
+use serde_json::json;
 use tempfile::TempDir;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 
+use super::share::copy_page;
 use crate::{dist, of};
 
 /// Keeps the latest value of everything that the frame has reported.
@@ -72,6 +74,72 @@ fn a_frame_in_an_article_grows_with_its_text_but_not_beyond_the_window() {
         page.value(wish).await;
         assert_eq!(page.value(height).await, 810);
         page.assert_console_clean().await;
+    });
+}
+
+/// The frame of the article that Share offers at this address.
+async fn article_frame(page: &Page) -> String {
+    page.press("tool", "share").await;
+    page.press("share-choice", "read").await;
+    page.press("share-choice", "dark").await;
+    offered(page, "article").await
+}
+
+#[test]
+fn a_framed_article_is_the_books_file_at_its_chapter_and_in_its_theme() {
+    in_browser(async |_, browser| {
+        let folder = temp_folder();
+        copy_page(folder.path());
+        let (site, view) = (Site::lenient(folder.path()), View::default().lang("zh-CN"));
+        let (query, at) = ("s=leader-dies&ui=story", "at=beat:power-loss");
+        let page = browser.open(&site.page(), query, at, &view).await;
+        let frame = article_frame(&page).await;
+        let file = format!(
+            "\"{}read/zh/leader-dies.html?theme=dark#{at}\"",
+            site.page()
+        );
+        assert!(frame.contains(&file), "{frame}");
+
+        // On one origin, the test can look into the frame, and the frame could scroll its host.
+        let html = format!(
+            "<!DOCTYPE html><link rel=icon href=data:,><p style='height: 700px'></p>{frame}"
+        );
+        fs::write(folder.path().join("host.html"), html).expect("it is written");
+        page.go(&(site.page() + "host.html")).await;
+        page.wait_until(
+            "Math.round(frames[0].document.getElementById('ch-power-loss') \
+             ?.getBoundingClientRect().top) === 56",
+        )
+        .await;
+        let theme = "frames[0].document.documentElement?.dataset.theme";
+        let fetched = "frames[0].performance.getEntries().some(it => it.name.includes('.wasm'))";
+        let seen = page.value(&format!("[scrollY, {theme}, {fetched}]")).await;
+        assert_eq!(seen, json!([0, "dark", false]));
+        page.value("frames[0].document.querySelector('.site-brand').click()")
+            .await;
+        page.wait_until(&format!(
+            "frames[0].location.pathname.endsWith('/index.html') && {theme} === 'dark'"
+        ))
+        .await;
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_framed_article_stays_in_the_page_if_the_book_lacks_it() {
+    in_browser(async |_, browser| {
+        let folder = temp_folder();
+        copy_page(folder.path());
+        let index = folder.path().join("index.html");
+        let html = fs::read_to_string(&index).expect("it was copied");
+        fs::write(index, html.replace(",true]", ",false]")).expect("it is written");
+        let (site, view) = (Site::new(folder.path()), View::default());
+        let page = browser.open(&site.page(), "s=leader-dies", "", &view).await;
+        let frame = article_frame(&page).await;
+        assert!(
+            frame.contains("ui=read") && !frame.contains("read/"),
+            "{frame}"
+        );
     });
 }
 

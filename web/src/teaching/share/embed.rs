@@ -1,12 +1,14 @@
 //! The rows of the Share dialog that put a frame into another page.
 
 use yew::prelude::*;
+use zablab_lab::Lab;
 use zablab_lab::navigation::{Address, Key, Theme, Ui};
 
 use super::rows::Rows;
 use super::snippets::{self, FIGURE_HEIGHT, HEIGHT};
-use super::subject::Content;
+use super::subject::{Content, Subject};
 use super::words::Word;
+use crate::browser::book::written_article;
 use crate::sources::link::LinkOptions;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -44,11 +46,14 @@ pub(super) fn rows(
         FrameKind::Figure => (Ui::Embed, "figure", FIGURE_HEIGHT),
         _ => (Ui::Embed, Ui::Embed.word(), HEIGHT),
     };
-    let address = Address::parse(&subject.address(LinkOptions {
+    let in_page = Address::parse(&subject.address(LinkOptions {
         ui: Some(ui),
         ..subject.wanted
-    }))
-    .with(Key::Ui, word)
+    }));
+    let file = (ui == Ui::Read).then(|| article_file(subject, &in_page));
+    let address = (file
+        .flatten()
+        .unwrap_or_else(|| in_page.with(Key::Ui, word)))
     .with(Key::Theme, (**theme != Theme::Auto).then_some(theme.word()))
     .to_string();
     let frame = snippets::article(&address, &subject.title, height);
@@ -82,4 +87,20 @@ pub(super) fn rows(
             }
         </>
     }
+}
+
+/// The book's file that shows the same as the page does at this address, but without a download of
+/// the simulator. Only a bundled lesson by itself has one.
+fn article_file(subject: &Subject, in_page: &Address) -> Option<Address> {
+    let lesson = in_page
+        .get(Key::Scenario)
+        .filter(|_| !in_page.has(Key::Run))?;
+    let file = written_article(&lesson, subject.lang())?;
+    let passed = || {
+        let story = subject.lab.ask(Lab::story_view);
+        Some(story.chapters.get(story.number.checked_sub(1)?)?.id.clone())
+    };
+    let chapter = in_page.at().and_then(|_| in_page.chapter().or_else(passed));
+    let chapter = chapter.filter(|_| !subject.wanted.begin);
+    Some(Address::parse(&file).with_chapter(chapter.as_deref()))
 }

@@ -9,8 +9,10 @@ use zablab_view::Lang;
 use crate::article::Links;
 use crate::rules::anchor;
 
-/// The page, as seen from a document of the site.
-pub(super) const PAGE: &str = "../../";
+/// The page's folder, as seen from a document of the site.
+pub(super) const FOLDER: &str = "../../";
+/// Links name the file, because not every host serves a folder's `index.html` in its place.
+pub(super) const PAGE: &str = "../../index.html";
 
 /// The address at which the page is served.
 #[derive(Clone, Debug)]
@@ -22,9 +24,7 @@ impl FromStr for SiteAddress {
     /// A query or a fragment is dropped, so the address can be copied from any open lesson.
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let address = text.trim().split(['?', '#']).next().unwrap_or_default();
-        let address = address
-            .trim_end_matches("/index.html")
-            .trim_end_matches('/');
+        let address = address.trim_end_matches('/');
         match address.split_once("://") {
             Some(("http" | "https", rest)) if !rest.starts_with('/') && !rest.contains(' ') => {
                 let end = if rest.ends_with(".html") { "" } else { "/" };
@@ -40,8 +40,12 @@ impl SiteAddress {
         &self.0
     }
 
+    pub(super) fn folder(&self) -> &str {
+        self.0.trim_end_matches("index.html")
+    }
+
     pub(super) fn of_document(&self, name: &str, lang: Lang) -> String {
-        format!("{}read/{}/{name}.html", self.0, folder(lang))
+        format!("{}read/{}/{name}.html", self.folder(), folder(lang))
     }
 }
 

@@ -3,7 +3,7 @@
 use zablab_view::Lang;
 
 use super::LANGS;
-use super::addresses::{PAGE, SiteAddress, folder};
+use super::addresses::{FOLDER, SiteAddress, folder};
 use crate::article::definitions;
 use crate::tree::{Element, Node, element};
 
@@ -42,7 +42,7 @@ impl Document<'_> {
             related("stylesheet", "../book.css"),
             // It is not deferred, because it applies the stored theme before anything is painted.
             element("script").with("src", "../book.js"),
-            related("icon", &format!("{PAGE}icon.svg")),
+            related("icon", &format!("{FOLDER}icon.svg")),
             meta("name", "description", self.description),
             meta("property", "og:type", kind),
             meta("property", "og:site_name", "ZabLab"),
@@ -62,7 +62,7 @@ impl Document<'_> {
                 meta(
                     "property",
                     "og:image",
-                    &format!("{}read/preview.png", site.page()),
+                    &format!("{}read/preview.png", site.folder()),
                 ),
                 meta("name", "twitter:card", "summary_large_image"),
             ]);

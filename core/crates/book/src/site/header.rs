@@ -2,7 +2,7 @@
 
 use zablab_view::Lang;
 
-use super::addresses::{PAGE, in_page};
+use super::addresses::{FOLDER, in_page};
 use super::catalogue::questions_title;
 use super::document::Document;
 use super::link;
@@ -102,7 +102,7 @@ fn menu(document: &Document, has_manual: bool) -> Element {
     let lecture = in_view(document, "present").child(lang.pick("Lecture mode", "课堂投影"));
     let theme = element("button").with("type", "button").class("site-theme");
     let manual = link(format!(
-        "{PAGE}manual/index{}.html",
+        "{FOLDER}manual/index{}.html",
         lang.pick("", ".zh-CN")
     ));
     let entries = element("div")

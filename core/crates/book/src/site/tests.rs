@@ -42,13 +42,15 @@ fn leads_somewhere(files: &BTreeMap<String, String>, from: &str, link: &str) -> 
         html.is_some_and(|html| id.is_empty() || html.contains(&format!(" id=\"{id}\"")))
     };
     let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
-    if let Some(query) = path.strip_prefix("../../?s=") {
+    if let Some(query) = path.strip_prefix("../../index.html?s=") {
         let id = query.split('&').next().unwrap_or_default();
         let anchor = anchor.replace("at=beat:", "ch-").replace("task=on", "task");
         return id == "playground-3" || has(&format!("en/{id}.html"), &anchor);
     }
     match path.strip_prefix("../") {
-        Some(rest) => rest.starts_with("../?") || rest == "../icon.svg" || has(rest, anchor),
+        Some(rest) => {
+            rest.starts_with("../index.html?") || rest == "../icon.svg" || has(rest, anchor)
+        }
         None if path.is_empty() => has(from, anchor),
         None => path.starts_with("https:") || has(&format!("{}{path}", &from[..3]), anchor),
     }
@@ -120,7 +122,7 @@ fn the_address_of_the_site_gives_a_sitemap_and_a_preview() {
         "\"og:image\" content=\"https://HOST/z/read/preview.png\"",
         "href=\"https://HOST/z/read/zh/leader-dies.html\" hreflang=\"zh-CN\"",
         // The next lesson has no file in this book.
-        "href=\"../../?s=ok-and-lost&amp;ui=read&amp;lang=en\"",
+        "href=\"../../index.html?s=ok-and-lost&amp;ui=read&amp;lang=en\"",
     ] {
         assert!(files["en/leader-dies.html"].contains(part), "{part}");
     }
