@@ -2,6 +2,7 @@
 //!
 //! - `playing`: the cost of a frame during playback, and the cost of a paused page.
 //! - `acts`: the response time of user actions, such as seeking and editing.
+//! - `lecture`: the same in a sandbox, after few and after many writes.
 //! - `map`: the time until a failure map is complete.
 //! - `engine`: the speed of the same simulation in wasm and as native code.
 //! - `visit`: the loading time on a first visit.
@@ -18,6 +19,7 @@ mod book;
 mod counters;
 mod engine;
 mod figure;
+mod lecture;
 mod map;
 mod parts;
 mod peers;
@@ -204,6 +206,7 @@ async fn measure(wish: Wish) {
         tell(playing::paused(&bench).await);
         tell(engine::against_native(&bench).await);
         tell(acts::figures(&bench).await);
+        tell(lecture::figures(&bench).await);
         tell(map::figures(&bench).await);
     }
     let missed = figures.iter().filter(|figure| figure.is_missed()).count();

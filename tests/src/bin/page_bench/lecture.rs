@@ -1,0 +1,101 @@
+//! Measures the sandbox's actions after a short lecture and after one that is ten times as long.
+
+use zablab_tests::browser::{Page, View};
+
+use super::Bench;
+use super::counters::{self, cost};
+use super::figure::{Figure, median};
+
+const ROUNDS: usize = 5;
+const BUDGET_MS: f64 = 100.0;
+const SANDBOX: &str = "zablab 1\nensemble servers=3\nuntil leader\nuntil quiet\n\
+    client a server=1 timeout=10s\nuntil quiet\nbeat ready\n";
+const BACKUP: &str = "backup full from=1 as=b1 rate=64M\n";
+
+/// The presses of one round, each with the name of its figure, if it has one.
+const PRESSES: [(&str, &str, &str); 9] = [
+    ("a power loss", "power", "S3"),
+    ("Back", "move", "back"),
+    ("a step", "move", "next"),
+    ("\"Why?\"", "story", "details"),
+    ("", "story", "undo"),
+    ("", "target", "vault"),
+    ("", "verb", "restore"),
+    ("a restore", "verb", "restore-jointly-b1"),
+    ("", "story", "undo"),
+];
+
+pub(crate) async fn figures(bench: &Bench) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    for writes in [240, 2_400] {
+        let name = format!("{writes} steady writes");
+        figures.extend(after(bench, &name, &steady(writes)).await);
+    }
+    // A script has at most 2,000 commands.
+    for writes in [90, 900] {
+        let name = format!("{writes} single writes");
+        figures.extend(after(bench, &name, &one_by_one(writes)).await);
+    }
+    figures
+}
+
+/// The backup is taken halfway, so that the restore gives up half of the writes.
+fn steady(writes: usize) -> String {
+    let half = format!("run {}s\n", writes / 8);
+    format!("a recipe write /n\n{half}{BACKUP}{half}a stop\nrun 1s\n")
+}
+
+fn one_by_one(writes: usize) -> String {
+    let write = |n: usize| format!("a create /n{n}\nrun 250ms\n");
+    let [before, after] = [0..writes / 2, writes / 2..writes].map(|it| it.map(write));
+    String::from_iter(before.chain([BACKUP.to_owned()]).chain(after))
+}
+
+async fn after(bench: &Bench, name: &str, actions: &str) -> Vec<Figure> {
+    let script = [SANDBOX, actions].concat();
+    let hash = format!(
+        "at=999999&run={}",
+        script.replace(' ', "+").replace('\n', "~")
+    );
+    // Without motion, an action shows its result at once, so all of its work is counted.
+    let view = View {
+        reduced_motion: true,
+        ..View::default()
+    };
+    let page = bench
+        .browser
+        .open(&bench.base, "ui=story", &hash, &view)
+        .await;
+    page.wait_until(&format!("{} !== null", of("target", "backup-b1")))
+        .await;
+    counters::start(&page).await;
+    bench.slow_down(&page).await;
+    let mut times = PRESSES.map(|_| Vec::new());
+    for _ in 0..ROUNDS {
+        for ((_, kind, id), times) in PRESSES.iter().zip(&mut times) {
+            times.extend(press(&page, kind, id).await);
+        }
+    }
+    // An earlier release may lack a control.
+    let all = PRESSES.iter().map(|(action, ..)| action).zip(times);
+    all.filter(|(action, times)| !action.is_empty() && !times.is_empty())
+        .map(|(action, times)| {
+            Figure::new(format!("after {name}: {action}"), median(&times), "ms")
+                .within(BUDGET_MS, BUDGET_MS)
+        })
+        .collect()
+}
+
+fn of(kind: &str, id: &str) -> String {
+    format!("document.querySelector('[data-kind={kind}][data-id={id}]')")
+}
+
+/// The milliseconds until the result of a press is drawn, or `None` if there is no such control.
+async fn press(page: &Page, kind: &str, id: &str) -> Option<f64> {
+    let control = of(kind, id);
+    if page.value(&format!("{control} === null")).await == true {
+        return None;
+    }
+    let click = format!("{control}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
+    Some(cost(page, &click).await)
+}
