@@ -101,6 +101,11 @@ impl SendersView {
             .map(|last| last.at_step + 1);
         let (steps, part) = (player.run.at(), self.part);
         player.stage_with_stops(MovePosition { steps, part }, self.stops);
+        // The way of a long replay leads beyond the moves around the link's step.
+        let built = player.staging().and_then(|it| it.stops().last().copied());
+        if let Some(until) = self.until.filter(|it| Some(*it) > built) {
+            player.stage_way(player.position(), until);
+        }
         if let Some((until, staging)) = self.until.zip(player.staging()) {
             let last = staging.move_reaching(until).max(staging.index());
             player

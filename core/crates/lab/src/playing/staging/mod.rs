@@ -360,7 +360,9 @@ impl Staging {
 
     /// Whether the reader has come so near to an end of the built moves that more are wanted.
     pub(crate) fn is_near_edge(&self, run: &Run) -> bool {
-        !self.turns.covers_step(run, self.position().steps)
+        // The last step of a stretch already belongs to the next, but Back must stay in this one.
+        let steps = self.position().steps;
+        steps < self.turns.span().end && !self.turns.covers_step(run, steps)
     }
 
     /// Whether the run has steps before the range for which animations are currently built.

@@ -144,7 +144,7 @@ impl Turns {
         }
     }
 
-    fn span(&self) -> Range<u64> {
+    pub(super) fn span(&self) -> Range<u64> {
         self.stage.span()
     }
 

@@ -7,6 +7,7 @@ use zablab_view::inspect::Operation;
 use zablab_view::moves::MovePosition;
 
 use super::menus::offers;
+use super::sharing::opened;
 use super::*;
 use crate::ReplayAction;
 
@@ -85,6 +86,28 @@ fn stepping_through_a_long_run_shows_the_moves_that_its_replay_has() {
             );
         }
     }
+}
+
+#[test]
+fn a_link_from_a_paused_replay_leads_on_to_the_end() {
+    let mut sender = lecture(0);
+    let end = sender.run().at();
+    sender.dispatch(Action::Replay(ReplayAction::PlayFromStart));
+    sender.dispatch(Action::Hold);
+    let reader = opened(&sender, &sender.shared_as_seen().fragment());
+    assert_eq!(reader.position(), sender.position());
+    assert_eq!(reader.player().end_of_way(), Some(end));
+}
+
+#[test]
+fn back_undoes_the_step_onto_the_first_chapter() {
+    let mut lab = Lab::open_story(Some("playground-3"));
+    let chapter = lab.run().at();
+    lab.dispatch(Action::Seek(1));
+    let way = walk(&mut lab, Direction::Forward, chapter);
+    let (direction, watch) = (Direction::Back, false);
+    lab.dispatch(Action::Move { direction, watch });
+    assert_eq!(lab.position(), way[way.len() - 2].0);
 }
 
 #[test]

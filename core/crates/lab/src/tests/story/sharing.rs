@@ -11,7 +11,7 @@ use crate::navigation::{Address, exact_moment};
 
 const SANDBOXES: [&str; 2] = ["playground-3", "sandbox-5"];
 
-fn opened(sender: &Lab, fragment: &str) -> Lab {
+pub(super) fn opened(sender: &Lab, fragment: &str) -> Lab {
     let mut lab = Lab::open_story(sender.scenario().as_deref());
     let action = Shared::action(fragment, sender.scenario()).expect("it has a run");
     lab.dispatch(action.expect("it can be read"));
