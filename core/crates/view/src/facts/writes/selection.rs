@@ -20,9 +20,12 @@ impl<'a> Writes<'a> {
         let all = self.transactions().filter(|_| self.has_leader());
         let all: Vec<_> = all.flat_map(|it| self.with_zxid(it.zxid())).collect();
         let (mut new, mut has_later_kept) = (Vec::new(), false);
+        // Only a leader with old data can bring back what a restore has given up.
+        let led_since = self.notes.leaders(self.steps()).last().map(|(at, _)| *at);
+        let awaits_leader = led_since < self.notes.restored_in(self.steps());
         for record in all.into_iter().rev() {
             let txn = self.txn(record);
-            let is_settled = match txn.is_given_up || txn.overruled.is_some() {
+            let is_settled = match txn.overruled.is_some() || txn.is_given_up && awaits_leader {
                 // A restore can give up thousands of writes, and each is looked for only once.
                 true => known.contains(&txn.id),
                 // A history that has a write also has the committed ones before it.
