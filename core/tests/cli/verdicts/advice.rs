@@ -45,6 +45,8 @@ fn a_misread_path_is_explained_by_its_cause() {
         }
     }
     let home = server("dataDir=data # snapshots");
+    fs::create_dir(home.join("data # snapshots")).expect("it is new");
+    check(&home).is(1, &["must not start", "where there is no data"]);
     Past::default().write(&home.join("data # snapshots"), 0);
     check(&home).is(0, &comment);
     run(&home, BACKUP).is(0, &comment);

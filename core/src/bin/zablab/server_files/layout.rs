@@ -406,7 +406,7 @@ fn read(place: &ServerDirs, reading: LoadMode) -> Result<ServerFolder, CliError>
         faults.extend(config.faults.iter().cloned());
         let is_used = |path: &PathBuf| *path == place.dir || Some(path) == place.log_dir.as_ref();
         let misread = config.misread.iter();
-        for path in misread.filter(|it| is_used(&it.path) && !it.path.is_dir()) {
+        for path in misread.filter(|it| is_used(&it.path) && !it.path.join("version-2").is_dir()) {
             notes.retain(|note| *note != path.to_string());
             faults.push(path.starts_empty());
         }

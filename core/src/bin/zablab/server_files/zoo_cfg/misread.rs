@@ -64,7 +64,7 @@ impl MisreadPath {
         })
     }
 
-    /// The fault of a data directory that does not exist, which a server would create empty.
+    /// The fault of a data directory in which no server has run yet, and which it would find empty.
     pub fn starts_empty(&self) -> ConfigFault {
         ConfigFault {
             why: format!("{}, where there is no data", self.fault.why),
