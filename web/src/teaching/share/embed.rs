@@ -101,6 +101,6 @@ fn article_file(subject: &Subject, in_page: &Address) -> Option<Address> {
         Some(story.chapters.get(story.number.checked_sub(1)?)?.id.clone())
     };
     let chapter = in_page.at().and_then(|_| in_page.chapter().or_else(passed));
-    let chapter = chapter.filter(|_| !subject.wanted.begin);
+    let chapter = chapter.filter(|it| !it.is_empty() && !subject.wanted.begin);
     Some(Address::parse(&file).with_chapter(chapter.as_deref()))
 }
