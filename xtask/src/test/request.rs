@@ -134,7 +134,7 @@ impl Request {
     /// How long the run takes on two cores, unless it is an unusual choice of parts.
     pub(super) fn duration(&self) -> Option<&'static str> {
         match self.parts[..] {
-            [Part::Quick] => Some("about 9 minutes the first time after `serve`, and then 4"),
+            [Part::Quick] => Some("about 13 minutes the first time after `serve`, and then 4"),
             _ if !self.has_parts_of_ci() => None,
             _ if self.all => Some("over two hours"),
             _ => Some("about an hour"),
