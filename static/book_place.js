@@ -29,7 +29,7 @@
     scrollBy(0, topOf(document.getElementById(id) ?? document.body) + Number(pixels));
   });
 
-  // A frame names its chapter as the page does, because a jump to `#ch-…` would scroll its host too.
+  // A frame names its chapter as the page does, because `#ch-…` would scroll its host too.
   addEventListener('DOMContentLoaded', () => {
     const [, id] = location.hash.match(/^#at=beat:(.+)/) ?? [];
     const chapter = id && document.getElementById(`ch-${id}`);

@@ -26,6 +26,7 @@ pub(crate) fn article(lesson: &str, chapter: &str) -> Option<String> {
 /// The absolute address of a bundled lesson's article, if it has been written beside this page.
 pub(crate) fn written_article(lesson: &str, lang: Lang) -> Option<String> {
     // The build notes the two titles of each lesson there, and then whether it has an article.
+    // The element is in the head, because the page replaces the body.
     let noted = gloo_utils::document().get_element_by_id("first-lessons")?;
     let noted = JSON::parse(&noted.text_content()?).ok()?;
     let get = |inside: JsValue, key: &str| Reflect::get(&inside, &key.into()).ok();
