@@ -18,8 +18,9 @@ use super::znode::Znode;
 pub(crate) struct TreeLoader {
     /// The parent of the last node, with the children that have been taken out of it.
     open: Option<(String, RedBlackTreeSetSync<Arc<str>>)>,
-    /// A node that is listed twice loses its children's names, which then prove nothing.
-    has_duplicates: bool,
+    /// Whether a node was listed twice, before its parent, or under a path that no server writes.
+    /// A parent may then lack the name of a child that exists, so a new name proves nothing.
+    is_irregular: bool,
 }
 
 impl TreeLoader {
@@ -36,7 +37,7 @@ impl TreeLoader {
     pub(crate) fn insert(&mut self, tree: &mut DataTree, path: &str, node: Znode) {
         if let Some((parent, name)) = path::split(path)
             && !name.is_empty()
-            && !self.has_duplicates
+            && !self.is_irregular
             && self.open(tree, parent)
             && let Some((_, children)) = &mut self.open
         {
@@ -48,7 +49,8 @@ impl TreeLoader {
             }
         }
         self.flush(tree);
-        self.has_duplicates |= tree.node(path).is_some();
+        // In a regular snapshot, only the root gets here.
+        self.is_irregular |= !tree.is_empty();
         tree.insert_raw(path, node);
     }
 
@@ -64,26 +66,53 @@ impl TreeLoader {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
 
     use super::*;
     use crate::tree::{AclId, NodeStat};
 
+    fn assert_same_as_single_insertions<'a>(paths: impl IntoIterator<Item = &'a str>) {
+        let (mut loaded, mut expected) = (DataTree::empty(), DataTree::empty());
+        let mut loader = TreeLoader::default();
+        for (owner, path) in (0..).zip([""].into_iter().chain(paths)) {
+            let stat = NodeStat {
+                ephemeral_owner: owner % 3,
+                ..NodeStat::default()
+            };
+            let node = Znode::new(Some(Arc::from([owner as u8])), AclId::OPEN, stat);
+            loader.insert(&mut loaded, path, node.clone());
+            expected.insert_raw(path, node);
+        }
+        loader.flush(&mut loaded);
+        assert_eq!(loaded, expected);
+    }
+
+    #[test]
+    fn a_node_listed_before_and_after_its_parent_counts_once() {
+        assert_same_as_single_insertions(["/a/b", "/a", "/a/b"]);
+        assert_same_as_single_insertions(["///a", "//", "///a"]);
+    }
+
     proptest! {
+        #![proptest_config(ProptestConfig {
+            rng_seed: RngSeed::Fixed(1),
+            ..ProptestConfig::with_cases(3_000)
+        })]
+
         /// So few names give duplicates, orphans and paths that no server would write.
         #[test]
         fn the_loader_builds_the_same_tree_as_single_insertions(
             paths in prop::collection::vec("(/[abc]?){0,3}", 0..40),
         ) {
-            let (mut loaded, mut expected) = (DataTree::empty(), DataTree::empty());
-            let mut loader = TreeLoader::default();
-            for (owner, path) in (0..).zip(["".to_owned()].iter().chain(&paths)) {
-                let stat = NodeStat { ephemeral_owner: owner % 3, ..NodeStat::default() };
-                let node = Znode::new(Some(Arc::from([owner as u8])), AclId::OPEN, stat);
-                loader.insert(&mut loaded, path, node.clone());
-                expected.insert_raw(path, node);
-            }
-            loader.flush(&mut loaded);
-            prop_assert_eq!(loaded, expected);
+            assert_same_as_single_insertions(paths.iter().map(String::as_str));
+        }
+
+        /// The first irregular path ends the quick way, so these lists are mostly regular.
+        #[test]
+        fn it_does_so_for_short_lists_of_ordinary_paths(
+            paths in prop::collection::vec("(/[ab]){1,2}", 0..7),
+        ) {
+            assert_same_as_single_insertions(paths.iter().map(String::as_str));
         }
     }
 }
