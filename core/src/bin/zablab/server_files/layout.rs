@@ -22,7 +22,7 @@ use zablab_core::storage::{Finding, MyId, ReadFiles, RecoverOptions, Recovery, S
 use super::data_dir::{self, DataDir, LoadMode, STAGING, holds};
 use super::log_search::{self, Log};
 use super::strays;
-use super::zoo_cfg::{self, ConfigFault, ZooCfg};
+use super::zoo_cfg::{self, ConfigFault, MisreadPath, ZooCfg};
 use crate::output::CliError;
 use crate::output::progress::ReadProgress;
 
@@ -294,9 +294,18 @@ impl ServerDirs {
         self.config.as_ref().is_some_and(|it| self.is_dir_of(it))
     }
 
-    /// The notes of the search, and those on data that the server misses.
-    fn all_notes(&self) -> Vec<String> {
-        let misread = self.config.iter().flat_map(|config| &config.misread);
+    fn misread(&self) -> impl Iterator<Item = &MisreadPath> {
+        self.config.iter().flat_map(|config| &config.misread)
+    }
+
+    /// Whether the server would start from this misread path, in which no server has run yet.
+    fn starts_empty_in(&self, MisreadPath { path, .. }: &MisreadPath) -> bool {
+        let is_used = *path == self.dir || Some(path) == self.log_dir.as_ref();
+        is_used && !path.join("version-2").is_dir()
+    }
+
+    /// The notes of the search, and those on the given paths and on data that the server misses.
+    fn all_notes<'a>(&self, misread: impl Iterator<Item = &'a MisreadPath>) -> Vec<String> {
         let dirs: Vec<&PathBuf> = std::iter::once(&self.dir).chain(&self.log_dir).collect();
         let mut notes = self.notes.clone();
         notes.extend(misread.map(ToString::to_string));
@@ -306,7 +315,9 @@ impl ServerDirs {
 
     /// Prints the notes to standard error, for a command whose output has no place for them.
     pub fn print_notes(&self) {
-        self.all_notes().iter().for_each(|note| eprintln!("{note}"));
+        for note in self.all_notes(self.misread()) {
+            eprintln!("{note}");
+        }
     }
 
     /// Combines the recovery settings of the command line with those of the configuration.
@@ -385,7 +396,9 @@ fn fill_refused(dir: &mut DataDir, recovery: &Recovery) -> Result<bool, CliError
 }
 
 fn read(place: &ServerDirs, reading: LoadMode) -> Result<ServerFolder, CliError> {
-    let mut notes = place.all_notes();
+    let (empty, others): (Vec<_>, Vec<_>) =
+        place.misread().partition(|it| place.starts_empty_in(it));
+    let mut notes = place.all_notes(others.into_iter());
     let mut read = data_dir::read(&place.dir, place.log_dir.as_deref(), reading)?;
     let has = |prefix: &str| read.files.keys().any(|name| name.starts_with(prefix));
     if has("snapshot.") && !has("log.") {
@@ -404,12 +417,7 @@ fn read(place: &ServerDirs, reading: LoadMode) -> Result<ServerFolder, CliError>
     if let Some(config) = &place.config {
         notes.extend(config.notes.iter().cloned());
         faults.extend(config.faults.iter().cloned());
-        let is_used = |path: &PathBuf| *path == place.dir || Some(path) == place.log_dir.as_ref();
-        let misread = config.misread.iter();
-        for path in misread.filter(|it| is_used(&it.path) && !it.path.join("version-2").is_dir()) {
-            notes.retain(|note| *note != path.to_string());
-            faults.push(path.starts_empty());
-        }
+        faults.extend(empty.into_iter().map(MisreadPath::starts_empty));
         let (own_faults, own_notes) = config.findings_for(myid);
         faults.extend(own_faults);
         notes.extend(own_notes);

@@ -20,7 +20,7 @@ use zablab_core::scenario::decode_any;
 
 pub use self::members::ConfiguredMembers;
 use self::members::{ConfiguredServer, is_of_members};
-use self::misread::MisreadPath;
+pub use self::misread::MisreadPath;
 pub use self::ports::Ports;
 use self::properties::{ConfigEntry, MARK, Properties, as_typed};
 use crate::output::CliError;
