@@ -346,6 +346,12 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "failed",
             lost_acks,
         ),
+        // No fault lasts, but the leader has not yet noticed that it is alone.
+        (
+            "crash 1 process; crash 2 power; restart 1; restart 2; a create /x; run 15ms",
+            "waiting",
+            "crash 1 process; crash 2 power",
+        ),
         // Two of three voters are enough.
         ("crash 1 process; a create /x; step 2", "waiting", ""),
         ("lose 3 1 proposal; a create /x; step 2", "waiting", ""),

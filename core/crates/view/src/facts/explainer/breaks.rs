@@ -1,6 +1,8 @@
-//! Remembers the lost messages that have broken a connection between two servers. The state of a
-//! later moment shows only that somebody is disconnected or votes, and not what began it.
+//! Remembers the lost messages and the crashes that have broken a connection between two servers.
+//! The state of a later moment shows only that somebody is disconnected or votes, and not what
+//! began it.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -23,7 +25,11 @@ struct Break {
 }
 
 #[derive(Default)]
-pub(super) struct Breaks(Vec<Break>);
+pub(super) struct Breaks {
+    losses: Vec<Break>,
+    /// The last step count at which each server was down, unless it has served since.
+    down_at: BTreeMap<ServerId, u64>,
+}
 
 impl Breaks {
     /// `world` is the state after the step that has these incidents.
@@ -33,14 +39,21 @@ impl Breaks {
                 && let (End::Server(from), End::Server(to)) = (message.from, message.to)
                 && message.payload.word() != "notification"
             {
-                self.0.push(Break {
+                self.losses.push(Break {
                     message: Arc::clone(message),
                     ends: [(from, false), (to, false)],
                     steps: world.steps()..u64::MAX,
                 });
             }
         }
-        for open in self.0.iter_mut().filter(|it| it.steps.end == u64::MAX) {
+        for host in world.hosts() {
+            match host.process.as_ref().map(Peer::serves) {
+                None => _ = self.down_at.insert(host.id, world.steps()),
+                Some(true) => _ = self.down_at.remove(&host.id),
+                Some(false) => {}
+            }
+        }
+        for open in self.losses.iter_mut().filter(|it| it.steps.end == u64::MAX) {
             if world.is_cut(open.message.from, open.message.to) {
                 open.steps.end = world.steps();
             }
@@ -56,6 +69,18 @@ impl Breaks {
 }
 
 impl Explainer<'_> {
+    /// Names the crashes of the restarted voters whose ACKs a leader lacks.
+    pub(super) fn blame_restarts(self, answer: &mut Answer, breaks: &Breaks) {
+        for id in answer.wait.missing_followers(self.writes.world()) {
+            if let Some(at) = breaks.down_at.get(&id) {
+                let world = self.timeline.world_at(*at);
+                let causes = actions::behind(&[Obstacle::Down.at(id)], self.timeline, &world);
+                answer.is_cause_known |= !causes.is_empty();
+                actions::add(&mut answer.actions, causes);
+            }
+        }
+    }
+
     /// Names the losses whose breaks had a part in the moment of the answer.
     pub(super) fn blame_breaks(self, answer: &mut Answer, breaks: &Breaks) {
         let wait = &answer.wait;
@@ -75,7 +100,7 @@ impl Explainer<'_> {
             _ => at,
         };
         let overlaps = |it: &&Break| it.steps.start <= at && from < it.steps.end;
-        for Break { message, .. } in breaks.0.iter().filter(overlaps) {
+        for Break { message, .. } in breaks.losses.iter().filter(overlaps) {
             let (world, ends) = (self.timeline.world_at(at), [message.from, message.to]);
             let is_named = wait.question.subject().is_some_and(|it| ends.contains(&it))
                 || wait.hindrances.iter().any(|it| {

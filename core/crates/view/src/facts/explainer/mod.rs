@@ -35,6 +35,7 @@ impl Explainer<'_> {
         all.extend(self.newest_victory(&incidents));
         for answer in &mut all {
             self.blame_breaks(answer, &breaks);
+            self.blame_restarts(answer, &breaks);
         }
         all.extend(plain);
         all
@@ -67,10 +68,11 @@ impl Explainer<'_> {
             _ => self.last_step(it.party, world),
         });
         let mut obstacles = wait.hindrances.iter().map(|it| &it.obstacle);
+        let has_fault = obstacles.any(|it| implies_fault(it, world))
+            || !wait.missing_followers(world).is_empty();
         Answer {
             steps: [subject.and_then(|it| self.last_step(it, world)), evidence],
-            is_cause_known: !wait.hindrances.is_empty()
-                && (!actions.is_empty() || !obstacles.any(|it| implies_fault(it, world))),
+            is_cause_known: !wait.hindrances.is_empty() && (!actions.is_empty() || !has_fault),
             setting: None,
             scripted: Vec::new(),
             actions,
@@ -92,6 +94,7 @@ impl Explainer<'_> {
         let mut walk = timeline.walk(since);
         while walk.at() < since && walk.next(timeline).is_some() {}
         let mut tracker = FactTracker::new(timeline, Some(self.writes.notes()), walk.world());
+        breaks.note(&[], walk.world());
         while walk.at() < self.writes.world().steps()
             && let Some(step) = walk.next(timeline)
         {

@@ -137,6 +137,26 @@ impl Wait {
         requests.chain(servers::all(world)).collect()
     }
 
+    /// The voters that do not serve while a leader needs their ACKs. A leader begins with a quorum
+    /// of followers, so a fault has taken one of them away, unless the members are changing.
+    pub(super) fn missing_followers(&self, world: &World) -> Vec<ServerId> {
+        let Need::Quorum {
+            server,
+            purpose: Purpose::Acks(_),
+            ..
+        } = self.need
+        else {
+            return Vec::new();
+        };
+        let leader = world.host(server).process.as_ref();
+        let is_changing = leader.is_some_and(|it| it.membership().change().is_some());
+        let missing = |it: &Hindrance| match (it.party, &it.obstacle) {
+            (End::Server(id), Obstacle::NotServing) if !is_changing => Some(id),
+            _ => None,
+        };
+        self.hindrances.iter().filter_map(missing).collect()
+    }
+
     pub(super) fn new(question: Question, need: Need, all: Vec<Hindrance>) -> Self {
         let mut hindrances: Vec<Hindrance> = Vec::new();
         for it in all {
