@@ -59,7 +59,7 @@ pub(super) const fn kind(incident: &Incident) -> &'static str {
         Incident::DiskFull(..) => "full",
         Incident::Discarded(it) => match it.how {
             Discard::Gone(Gone::NoDisk) => "no copy",
-            Discard::Gone(_) => "left out",
+            Discard::Gone(_) | Discard::UndoneOn(_) => "left out",
             Discard::CopyOf(_) => "copy",
         },
         Incident::Breach { .. } => "breach",
@@ -218,6 +218,17 @@ fn discarded(run: &Played<'_>, step: &Step, write: &DiscardedWrite) -> Verdict {
                     .claimants(record.zxid(), world.steps())
                     .count()
                     > 1
+            );
+        }
+        Discard::UndoneOn(id) => {
+            let own = (run.up_to(step).iter()).filter(|it| it.actor == Actor::Server(id));
+            let has_loaded = own
+                .flat_map(decisions)
+                .any(|it| matches!(it, Decision::Restored { zxid, .. } if *zxid < record.zxid()));
+            ensure!(has_loaded && is_logged(world, id), record.zxid());
+            ensure!(
+                !world.hosts().iter().any(|it| is_in_tree(it.id)),
+                record.zxid()
             );
         }
         Discard::CopyOf(id) => {

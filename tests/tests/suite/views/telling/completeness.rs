@@ -186,7 +186,8 @@ fn writes(run: &Played<'_>, step: &Step, so_far: &[Vec<Incident>]) -> Verdict {
             ensure!(
                 is_in_history
                     || is_reused
-                    || told_of(record.hash).any(|it| matches!(it, Discard::Gone(_))),
+                    || told_of(record.hash)
+                        .any(|it| matches!(it, Discard::Gone(_) | Discard::UndoneOn(_))),
                 record.zxid()
             );
         } else if shows(&before.db().tree, record) {

@@ -166,8 +166,9 @@ sweep!(
 );
 fn a_run_of_the_swarm_is_told_truly_and_wholly(extent: Extent) {
     let mut faults = Vec::new();
-    // These runs have three servers that refuse clients, and a leader that has joined another.
-    let rare = [7_300_099, 7_300_130];
+    // These runs have three servers that refuse clients, a leader that has joined another, and a
+    // log record that a loaded backup has undone.
+    let rare = [7_300_099, 7_300_130, 910_309];
     for seed in seeds(extent.seeds(150)).chain(rare) {
         let (runner, _) = match seed % 3 {
             0 => generate::play(seed, Class::A),

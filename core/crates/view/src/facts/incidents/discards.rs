@@ -30,6 +30,8 @@ pub enum Discard {
     Gone(Gone),
     /// This server gives up its copy in a TRUNC or SNAP.
     CopyOf(ServerId),
+    /// The write is gone because this server has loaded a backup, although its log has the record.
+    UndoneOn(ServerId),
 }
 
 impl DiscardedWrite {
@@ -145,7 +147,10 @@ impl Discards {
             .newly_gone(&mut self.gone, &mut self.logs)
             .into_iter();
         new.filter_map(|it| {
-            let how = Discard::Gone(it.fate.gone()?);
+            let gone = it.fate.gone()?;
+            let record = it.record.as_ref().filter(|_| gone == Gone::NoDisk);
+            let server = record.and_then(|it| writes.undone_but_logged(it, &mut self.logs));
+            let how = server.map_or(Discard::Gone(gone), Discard::UndoneOn);
             DiscardedWrite::of(it, how)
         })
         .collect()
@@ -168,7 +173,10 @@ impl Discards {
         // A server that asks for a full copy reports no zxid.
         let own = sync.peer.max(step.before?.applied);
         let only_here = writes.only_in(own, end);
-        let states = only_here.map(|id| writes.state(id, &mut self.logs));
+        let states = only_here.filter_map(|id| {
+            let state = writes.state(id, &mut self.logs);
+            (!writes.may_be_skipped_by(server, state.zxid?, &mut self.logs)).then_some(state)
+        });
         Some(
             states
                 .filter_map(|it| DiscardedWrite::of(it, Discard::CopyOf(server)))

@@ -346,6 +346,12 @@ impl Notes {
             .and_then(|(_, (_, zxids))| *zxids)
     }
 
+    /// Whether any server has ever loaded a backup in place of the write with this zxid.
+    pub(super) fn was_undone(&self, zxid: Zxid, steps: u64) -> bool {
+        let mut ranges = self.undone.up_to(steps).iter().filter_map(|(_, it)| it.1);
+        ranges.any(|(after, to)| after < zxid && zxid <= to)
+    }
+
     pub(super) fn restored_in(&self, steps: u64) -> Option<u64> {
         self.given_up.up_to(steps).last().map(|(at, _)| *at)
     }

@@ -8,6 +8,7 @@ use zablab_store::model::{Record, Zxid};
 
 use super::{Fate, Gone, WriteId, WriteState, Writes};
 use crate::facts::servers::log_index::LogIndex;
+use crate::facts::servers::stamp::Stamp;
 
 impl<'a> Writes<'a> {
     /// Updates the set of writes that are lost or dropped, and returns those that it lacked, by
@@ -44,6 +45,35 @@ impl<'a> Writes<'a> {
         }
         new.reverse();
         new
+    }
+
+    /// A server that has loaded a backup in place of this write, and still has its log record.
+    pub(crate) fn undone_but_logged(
+        &self,
+        record: &Record,
+        logs: &mut LogIndex,
+    ) -> Option<ServerId> {
+        let zxid = record.zxid();
+        self.world.hosts().iter().map(|it| it.id).find(|id| {
+            let undone = self.notes.undone(*id, self.steps());
+            undone.is_some_and(|(after, to)| after < zxid && zxid <= to)
+                && (self.holder(*id, logs).logged(zxid))
+                    .is_some_and(|it| it.stamp == Stamp::of(record))
+        })
+    }
+
+    /// Whether a server may have passed this zxid without its write. A loaded backup keeps the
+    /// zxids that it has undone, and so does each full copy of it. Only a log then proves a copy.
+    pub(crate) fn may_be_skipped_by(
+        &self,
+        server: ServerId,
+        zxid: Zxid,
+        logs: &mut LogIndex,
+    ) -> bool {
+        self.notes.was_undone(zxid, self.steps()) && {
+            let holder = self.holder(server, logs);
+            holder.logged(zxid).is_none() && !holder.cut.contains(&zxid)
+        }
     }
 
     /// The number of steps after which this leader had begun its epoch.

@@ -215,7 +215,7 @@ fn events(
 fn concerns_clients(incident: &Incident) -> bool {
     match incident {
         Incident::Struck(_, it) => !matches!(it.payload, Payload::Peer(_)),
-        Incident::Discarded(it) => matches!(it.how, Discard::Gone(_)),
+        Incident::Discarded(it) => matches!(it.how, Discard::Gone(_) | Discard::UndoneOn(_)),
         Incident::Breach { .. } | Incident::BadAnswer(_) => true,
         Incident::DiskFull(..)
         | Incident::BackupStopped(_)

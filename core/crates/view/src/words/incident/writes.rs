@@ -36,6 +36,10 @@ pub(super) fn sentence(all: &[&DiscardedWrite]) -> Phrase {
         Discard::CopyOf(server) => {
             phrase!("{server} discards {writes}", "{server} 丢弃{writes}"; server, writes)
         }
+        Discard::UndoneOn(server) => phrase!(
+            "{server} has loaded a backup without {writes}",
+            "{server} 已载入备份，备份里没有{writes}"; server, writes
+        ),
         Discard::Gone(Gone::Overruled { leader, epoch }) => phrase!(
             "Epoch e{epoch} of {leader} has begun without {writes}",
             "{leader} 已开启 epoch e{epoch}，它的历史里没有{writes}"; leader, epoch, writes
