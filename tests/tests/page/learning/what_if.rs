@@ -129,3 +129,19 @@ fn a_question_that_counts_for_a_score_locks_the_menus_until_it_is_closed() {
         assert!(cut_power_of_s2(&page).await.contains("a majority is 2"));
     });
 }
+
+#[test]
+fn why_is_not_offered_before_a_scored_question() {
+    in_browser(async |site, browser| {
+        for (query, hash, is_offered) in [
+            ("s=leader-dies", "at=beat:copies", true),
+            ("lesson=examples/unit.md", "part=1&at=beat:copies", false),
+        ] {
+            let view = without_motion(View::default());
+            let page = browser.open(&site.page(), query, hash, &view).await;
+            cut_power_of_s2(&page).await;
+            let folds = page.count(".asked-why").await;
+            assert_eq!(folds > 0, is_offered, "{query}");
+        }
+    });
+}
