@@ -352,6 +352,12 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "waiting",
             "crash 1 process; crash 2 power",
         ),
+        (
+            "crash 1 process; restart 1; until quiet; disk 1 full; a create /a; run 1s; \
+             disk 1 ok; crash 2 power; restart 1; restart 2; a create /x; run 15ms",
+            "waiting",
+            "disk 1 full; crash 2 power",
+        ),
         // Two of three voters are enough.
         ("crash 1 process; a create /x; step 2", "waiting", ""),
         ("lose 3 1 proposal; a create /x; step 2", "waiting", ""),

@@ -31,7 +31,7 @@ fn longest(run: &Run, steps: u64) -> Range<u64> {
     } else {
         (first, timeline.len())
     };
-    // Steady writing after the last chapter is played live, so its thousands of steps need no moves.
+    // Steady writing after the last chapter is played live, so its many steps need no moves.
     let period = run.branch().index.live.period(steps);
     let last = chapters.last().map_or(0, |it| it.at_step);
     let origin = if period.start > last {

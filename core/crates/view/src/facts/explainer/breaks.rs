@@ -13,7 +13,7 @@ use zablab_store::base::ServerId;
 use super::Explainer;
 use crate::facts::incidents::{Incident, MessageFault};
 use crate::facts::service::Service;
-use crate::facts::why::{Answer, Obstacle, Question, Transit, actions};
+use crate::facts::why::{Answer, Obstacle, Question, Transit, actions, hindrance};
 use crate::facts::writes::WriteId;
 
 struct Break {
@@ -69,12 +69,16 @@ impl Breaks {
 }
 
 impl Explainer<'_> {
-    /// Names the crashes of the restarted voters whose ACKs a leader lacks.
+    /// Names what has stopped the restarted voters whose ACKs a leader lacks now.
     pub(super) fn blame_restarts(self, answer: &mut Answer, breaks: &Breaks) {
+        if answer.wait.question.is_of_past() {
+            return;
+        }
         for id in answer.wait.missing_followers(self.writes.world()) {
             if let Some(at) = breaks.down_at.get(&id) {
                 let world = self.timeline.world_at(*at);
-                let causes = actions::behind(&[Obstacle::Down.at(id)], self.timeline, &world);
+                let stop = hindrance::stopped(&world, End::Server(id));
+                let causes = actions::behind(stop.as_slice(), self.timeline, &world);
                 answer.is_cause_known |= !causes.is_empty();
                 actions::add(&mut answer.actions, causes);
             }

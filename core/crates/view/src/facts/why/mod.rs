@@ -137,7 +137,7 @@ impl Wait {
         requests.chain(servers::all(world)).collect()
     }
 
-    /// The voters that do not serve while a leader needs their ACKs. A leader begins with a quorum
+    /// The voters that do not follow a leader that needs their ACKs. A leader begins with a quorum
     /// of followers, so a fault has taken one of them away, unless the members are changing.
     pub(super) fn missing_followers(&self, world: &World) -> Vec<ServerId> {
         let Need::Quorum {
@@ -150,8 +150,12 @@ impl Wait {
         };
         let leader = world.host(server).process.as_ref();
         let is_changing = leader.is_some_and(|it| it.membership().change().is_some());
+        let is_syncing = |id: ServerId| {
+            let peer = world.host(id).process.as_ref();
+            peer.is_some_and(|it| it.status().leader == Some(server))
+        };
         let missing = |it: &Hindrance| match (it.party, &it.obstacle) {
-            (End::Server(id), Obstacle::NotServing) if !is_changing => Some(id),
+            (End::Server(id), Obstacle::NotServing) if !is_changing && !is_syncing(id) => Some(id),
             _ => None,
         };
         self.hindrances.iter().filter_map(missing).collect()

@@ -346,10 +346,11 @@ impl Notes {
             .and_then(|(_, (_, zxids))| *zxids)
     }
 
-    /// Whether any server has ever loaded a backup in place of the write with this zxid.
-    pub(super) fn was_undone(&self, zxid: Zxid, steps: u64) -> bool {
-        let mut ranges = self.undone.up_to(steps).iter().filter_map(|(_, it)| it.1);
-        ranges.any(|(after, to)| after < zxid && zxid <= to)
+    /// The servers that have ever loaded a backup in place of the write with this zxid.
+    pub(super) fn undone_on(&self, zxid: Zxid, steps: u64) -> impl Iterator<Item = ServerId> {
+        let all = self.undone.up_to(steps).iter().map(|(_, it)| *it);
+        all.filter(move |(_, range)| range.is_some_and(|(after, to)| after < zxid && zxid <= to))
+            .map(|(server, _)| server)
     }
 
     pub(super) fn restored_in(&self, steps: u64) -> Option<u64> {

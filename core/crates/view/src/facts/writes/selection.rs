@@ -54,11 +54,9 @@ impl<'a> Writes<'a> {
         logs: &mut LogIndex,
     ) -> Option<ServerId> {
         let zxid = record.zxid();
-        self.world.hosts().iter().map(|it| it.id).find(|id| {
-            let undone = self.notes.undone(*id, self.steps());
-            undone.is_some_and(|(after, to)| after < zxid && zxid <= to)
-                && (self.holder(*id, logs).logged(zxid))
-                    .is_some_and(|it| it.stamp == Stamp::of(record))
+        self.notes.undone_on(zxid, self.steps()).find(|id| {
+            let logged = self.holder(*id, logs).logged(zxid);
+            logged.is_some_and(|it| it.stamp == Stamp::of(record))
         })
     }
 
@@ -70,7 +68,7 @@ impl<'a> Writes<'a> {
         zxid: Zxid,
         logs: &mut LogIndex,
     ) -> bool {
-        self.notes.was_undone(zxid, self.steps()) && {
+        self.notes.undone_on(zxid, self.steps()).next().is_some() && {
             let holder = self.holder(server, logs);
             holder.logged(zxid).is_none() && !holder.cut.contains(&zxid)
         }

@@ -37,8 +37,8 @@ pub(super) fn sentence(all: &[&DiscardedWrite]) -> Phrase {
             phrase!("{server} discards {writes}", "{server} 丢弃{writes}"; server, writes)
         }
         Discard::UndoneOn(server) => phrase!(
-            "{server} has loaded a backup without {writes}",
-            "{server} 已载入备份，备份里没有{writes}"; server, writes
+            "The backup loaded on {server} has undone the last copy of {writes}",
+            "{server} 载入的备份撤销了{writes}的最后一份副本"; server, writes
         ),
         Discard::Gone(Gone::Overruled { leader, epoch }) => phrase!(
             "Epoch e{epoch} of {leader} has begun without {writes}",
