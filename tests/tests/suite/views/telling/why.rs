@@ -352,11 +352,14 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "waiting",
             "crash 1 process; crash 2 power",
         ),
+        // S1 has last stopped because of its damaged log, and not in the crash.
         (
-            "crash 1 process; restart 1; until quiet; disk 1 full; a create /a; run 1s; \
-             disk 1 ok; crash 2 power; restart 1; restart 2; a create /x; run 15ms",
+            &format!(
+                "crash 1 process; {flip}; restart 1; run 1s; {flip}; crash 2 power; restart 1; \
+                 restart 2; a create /x; run 15ms"
+            ),
             "waiting",
-            "disk 1 full; crash 2 power",
+            &format!("{flip}; crash 2 power"),
         ),
         // Two of three voters are enough.
         ("crash 1 process; a create /x; step 2", "waiting", ""),
