@@ -239,6 +239,9 @@ fn in_a_lecture_hall_a_key_shows_the_answer() {
                 .await;
             assert!(page.text(".keysof").await.contains("., B"));
             page.press("sheet-close", "help").await;
+            // For a frame or two, the focus stays in the closed dialog, which keeps keys to itself.
+            page.wait_until("document.activeElement.closest('dialog') === null")
+                .await;
             page.keys("6").await;
             wait_for_chapter(&page, 6).await;
             page.keys(PAGE_DOWN).await;
