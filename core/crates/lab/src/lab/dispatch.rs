@@ -345,7 +345,11 @@ impl Lab {
         self.work(REPLAYED_AT_ONCE);
         if self.edition() != edition {
             let from = MovePosition::after(after.min(self.player.run.at()));
-            acting::play_out(&mut self.player, from, watch);
+            // A lesson is replayed up to the reader's moment, even if the run is quiet before it.
+            // The answer belongs at the end of those steps, where a reload or a link shows it.
+            let replayed = self.player.run.branch().timeline.len();
+            let min_steps = if leaves { replayed } else { 0 };
+            acting::play_out(&mut self.player, from, min_steps, watch);
             if let PastChange::Lost(message) | PastChange::Late(message, _) = change {
                 acting::show_message_fault(&mut self.player, message, watch);
             }

@@ -64,17 +64,17 @@ pub(crate) fn act_with(player: &mut Player, commands: Vec<Command>, watch: bool)
             .and_then(|it| it.position_before(&seen.missing));
         from = before.unwrap_or(from);
     }
-    play_out(player, from, watch);
+    play_out(player, from, 0, watch);
 }
 
 /// Shows the effects of an edit that was made at position `from`. The run continues until no server or write changes its
-/// state any more.
-pub(crate) fn play_out(player: &mut Player, from: MovePosition, watch: bool) {
+/// state any more, and for at least `min_steps` steps in all.
+pub(crate) fn play_out(player: &mut Player, from: MovePosition, min_steps: u64, watch: bool) {
     hide_fork(player);
     if player.pace() == Pace::Writing {
         return go_on_writing(player);
     }
-    let end = grow_until_quiet(player);
+    let end = grow_until_quiet(player).max(min_steps);
     let read = end_of_read(&player.run).filter(|it| *it < end);
     // A result is shown where the run ends, also after a reload or in a link, so the steps beyond the reply are dropped.
     if let Some(read) = read {

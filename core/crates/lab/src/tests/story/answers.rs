@@ -84,6 +84,15 @@ fn a_lost_ack_breaks_its_connection() {
 }
 
 #[test]
+fn a_late_message_before_a_quiet_time_is_answered_at_the_end_of_the_run() {
+    let mut lab = at_chapter("not-on-disk", "end");
+    let message = lab.shot().expect("a stage").scene().sends[0].id;
+    let said = press(&mut lab, &Target::Message(message), "what-if-late-200");
+    assert!(said.contains("was 200 ms late"), "{said}");
+    assert!(lab.run().is_at_head());
+}
+
+#[test]
 fn a_copy_that_does_not_count_is_named() {
     let mut lab = at_chapter("grow-to-five", "uncounted");
     let said = press(&mut lab, &Target::Server(ServerId(3)), "crash-power");
