@@ -2,6 +2,7 @@
 
 use zablab_sim::world::{ClientState, DownReason};
 use zablab_view::Target;
+use zablab_view::action_outcome::ActionOutcome;
 use zablab_view::inspect::{Operation, PastChange};
 
 use super::menus::{offers, pressables};
@@ -90,6 +91,31 @@ fn a_late_message_before_a_quiet_time_is_answered_at_the_end_of_the_run() {
     let said = press(&mut lab, &Target::Message(message), "what-if-late-200");
     assert!(said.contains("was 200 ms late"), "{said}");
     assert!(lab.run().is_at_head());
+}
+
+#[test]
+fn a_delay_is_blamed_only_for_a_timeout_that_it_has_caused() {
+    for (faults, is_cause) in [
+        ("late 3 1 ping 2s\nrun 20s", true),
+        ("late 3 1 ping 15s\nrun 20s", true),
+        ("late 3 1 ping 20ms\nrun 2s\ncut 1 3\nrun 15s\nheal", false),
+        (
+            "late 3 1 ping 20ms\nslow 1 3 15s\nrun 15s\nslow 1 3 0ms",
+            false,
+        ),
+        ("cut 1 3\nlate 3 1 ping 15s\nrun 15s\nheal", false),
+    ] {
+        let lab = at_end(&format!(
+            "zablab 1\nensemble servers=3 seed=1\nuntil leader\nrun 1s\n{faults}\nrun 40s\n"
+        ));
+        let timeline = &lab.run().branch().timeline;
+        let mut commands = timeline.recording().commands.iter();
+        let late = commands.find(|it| matches!(*it.command, Command::Late { .. }));
+        let late = late.expect("the script has it");
+        let outcome = ActionOutcome::of(timeline, (late.at_step, &late.command), timeline.world());
+        let said = outcome.message_fault().expect("it struck").text().en;
+        assert_eq!(said.contains("timed out"), is_cause, "{faults}: {said}");
+    }
 }
 
 #[test]

@@ -16,7 +16,7 @@ use zablab_sim::world::{
     Actor, Client, ClientState, Command, CrashKind, DiskFault, DownReason, End, Endpoint, Message,
     Outcome, PacketMatch, RecipeState, RequestOutcome, Step, World,
 };
-use zablab_store::base::ServerId;
+use zablab_store::base::{Duration, ServerId};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 use crate::facts::decisions;
@@ -202,7 +202,7 @@ impl<'a> ActionOutcome<'a> {
                 "{message} was lost, and TCP cannot skip a message, so the connection broke.",
                 "{message} 丢失，而 TCP 不能跳过消息，所以连接断开了。"; message = self.caught(packet)?
             ),
-            Command::Late { packet, by } if self.has_timed_out(packet) => phrase!(
+            Command::Late { packet, by } if self.has_timed_out(packet, *by) => phrase!(
                 "{message} was {by} late, and held up the heartbeats until the connection timed out.",
                 "{message} 延迟 {by}，心跳也堵在它后面，连接因此超时。";
                 message = self.caught(packet)?, by = lasting(*by)
@@ -216,25 +216,30 @@ impl<'a> ActionOutcome<'a> {
         })
     }
 
-    /// Whether the receiver of a message has given up on its leader, although that is within reach.
-    fn has_timed_out(&self, packet: &PacketMatch) -> bool {
-        let (&Endpoint::Server(from), &Endpoint::Server(to)) = (&packet.from, &packet.to) else {
+    /// Whether a delay has made the receiver give up on its leader: it timed out on a working link,
+    /// at a moment when the message would have arrived but for the delay.
+    fn has_timed_out(&self, packet: &PacketMatch, by: Duration) -> bool {
+        let Some(message) = self.caught_message(packet) else {
             return false;
         };
+        let (End::Server(from), End::Server(to)) = (message.from, message.to) else {
+            return false;
+        };
+        let silence = Decision::WentLooking {
+            why: LeaveReason::Silence,
+        };
+        let is_cut = |world: &World| world.is_cut(message.from, message.to);
         Service::of(self.now) == Service::Led(from)
-            && !self.now.is_cut(End::Server(from), End::Server(to))
-            && self.decisions_of(to).any(|it| {
-                matches!(
-                    it,
-                    Decision::WentLooking {
-                        why: LeaveReason::Silence
-                    }
-                )
+            && !is_cut(self.now)
+            && self.steps.iter().any(|step| {
+                step.actor == Actor::Server(to)
+                    && (step.at..step.at + by).contains(&message.due)
+                    && decisions(step).any(|it| *it == silence)
+                    && !is_cut(&self.timeline.world_at(step.id.0))
             })
     }
 
-    /// Names the message that an armed fault has caught, as the stage does.
-    fn caught(&self, packet: &PacketMatch) -> Option<Phrase> {
+    fn caught_message(&self, packet: &PacketMatch) -> Option<&Message> {
         let is_match = |message: &Message| {
             self.now.endpoint(message.from) == packet.from
                 && self.now.endpoint(message.to) == packet.to
@@ -242,10 +247,17 @@ impl<'a> ActionOutcome<'a> {
                 && (packet.zxid.is_none() || message.payload.zxid() == packet.zxid)
         };
         let mut matching = self.outcomes().filter_map(|outcome| match outcome {
-            Outcome::Sent(message) | Outcome::Lost(message) if is_match(message) => Some(message),
+            Outcome::Sent(message) | Outcome::Lost(message) if is_match(message) => {
+                Some(&**message)
+            }
             _ => None,
         });
-        let message = matching.nth(packet.nth.saturating_sub(1) as usize)?;
+        matching.nth(packet.nth.saturating_sub(1) as usize)
+    }
+
+    /// Names the message that an armed fault has caught, as the stage does.
+    fn caught(&self, packet: &PacketMatch) -> Option<Phrase> {
+        let message = self.caught_message(packet)?;
         let name = match message.payload.word() {
             "notification" => text!("vote", "选票"),
             "connected" => text!("answer to CONNECT", "连接响应"),
