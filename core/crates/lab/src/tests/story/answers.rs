@@ -104,16 +104,23 @@ fn a_delay_is_blamed_only_for_a_timeout_that_it_has_caused() {
             false,
         ),
         ("cut 1 3\nlate 3 1 ping 15s\nrun 15s\nheal", false),
+        (
+            "slow 1 3 3s\nlate 3 1 ping 15s\nrun 15s\nslow 1 3 0ms",
+            false,
+        ),
+        ("late 3 2 ping 1s\nrun 600ms\nlate 3 1 ping 2s", true),
     ] {
         let lab = at_end(&format!(
             "zablab 1\nensemble servers=3 seed=1\nuntil leader\nrun 1s\n{faults}\nrun 40s\n"
         ));
         let timeline = &lab.run().branch().timeline;
-        let mut commands = timeline.recording().commands.iter();
-        let late = commands.find(|it| matches!(*it.command, Command::Late { .. }));
-        let late = late.expect("the script has it");
-        let outcome = ActionOutcome::of(timeline, (late.at_step, &late.command), timeline.world());
-        let said = outcome.message_fault().expect("it struck").text().en;
+        let delays: Vec<_> = (timeline.recording().commands.iter())
+            .filter(|it| matches!(*it.command, Command::Late { .. }))
+            .collect();
+        let (first, last) = (delays[0], delays[delays.len() - 1]);
+        let outcome = ActionOutcome::of(timeline, (first.at_step, &last.command), timeline.world());
+        let said = outcome.sentence().expect("a delay has one").text().en;
+        assert!(said.contains("held up"), "{faults}: {said}");
         assert_eq!(said.contains("timed out"), is_cause, "{faults}: {said}");
     }
 }

@@ -217,7 +217,7 @@ impl<'a> ActionOutcome<'a> {
     }
 
     /// Whether a delay has made the receiver give up on its leader: it timed out on a working link,
-    /// at a moment when the message would have arrived but for the delay.
+    /// while the message was still on its way only because of the delay.
     fn has_timed_out(&self, packet: &PacketMatch, by: Duration) -> bool {
         let Some(message) = self.caught_message(packet) else {
             return false;
@@ -229,13 +229,15 @@ impl<'a> ActionOutcome<'a> {
             why: LeaveReason::Silence,
         };
         let is_cut = |world: &World| world.is_cut(message.from, message.to);
+        let is_on_its_way =
+            |world: &World| !is_cut(world) && world.in_flight().any(|it| it.id == message.id);
         Service::of(self.now) == Service::Led(from)
             && !is_cut(self.now)
             && self.steps.iter().any(|step| {
                 step.actor == Actor::Server(to)
                     && (step.at..step.at + by).contains(&message.due)
                     && decisions(step).any(|it| *it == silence)
-                    && !is_cut(&self.timeline.world_at(step.id.0))
+                    && is_on_its_way(&self.timeline.world_at(step.id.0))
             })
     }
 
@@ -246,7 +248,18 @@ impl<'a> ActionOutcome<'a> {
                 && message.payload.word() == packet.word
                 && (packet.zxid.is_none() || message.payload.zxid() == packet.zxid)
         };
-        let mut matching = self.outcomes().filter_map(|outcome| match outcome {
+        // An earlier command of the group may have let time pass before this fault was armed.
+        let mut commands = self.commands_since(self.before.steps());
+        let arming = commands.find(|it| match &*it.command {
+            Command::Lose(armed)
+            | Command::LoseAfterEarlier(armed)
+            | Command::Late { packet: armed, .. } => std::ptr::eq(armed, packet),
+            _ => false,
+        });
+        let since = arming.map_or(0, |it| it.at_step);
+        let steps = self.steps.iter().filter(|step| step.id.0 >= since);
+        let outcomes = steps.flat_map(|step| &step.outcomes);
+        let mut matching = outcomes.filter_map(|outcome| match outcome {
             Outcome::Sent(message) | Outcome::Lost(message) if is_match(message) => {
                 Some(&**message)
             }
