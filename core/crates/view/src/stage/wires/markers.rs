@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use zablab_sim::world::End;
+use zablab_store::base::Order;
 
 use super::Wire;
 use super::labels::free_place;
@@ -86,9 +87,15 @@ pub(super) fn placed<'a>(
         named: Vec::new(),
         markers: Vec::new(),
     };
-    let mut rest = Vec::from_iter(&scene.flights);
+    let (mut rest, mut queues) = (Vec::from_iter(&scene.flights), Vec::new());
     while let Some(&first) = rest.first() {
-        let queue = Vec::from_iter(rest.extract_if(.., |it| queue_of(it) == queue_of(first)));
+        let queue = rest.extract_if(.., |it| queue_of(it) == queue_of(first));
+        queues.push(Vec::from_iter(queue));
+    }
+    // A queue that grows must not push back a message that waits alone, so that is placed first.
+    queues.order_by_key(|it| it[0].send.round.is_none() && count(it) > 1);
+    for queue in queues {
+        let first = queue[0];
         match columns.path_of(plan, &first.send) {
             Some(path) if first.send.round.is_some() && !first.is_held => {
                 placer.votes(&queue, path)
@@ -147,9 +154,26 @@ impl<'a> Placer<'a, '_> {
         marker.stems = arc.map(|_| (path.route.from, to));
     }
 
+    /// The part of a link's stretch on which its markers queue. A client's wire is so close above
+    /// those of the servers that its markers would push theirs aside, and these would slip back
+    /// afterwards. So that part ends at the first server that the wire passes.
+    fn queue_stretch(&self, send: &Send, path: &LinkPath) -> (f32, f32) {
+        let (start, end) = path.stretch;
+        if send.is_between_servers() || self.plan.clients_above.is_some() {
+            return (start, end);
+        }
+        let middles = self.columns.servers.iter().map(|it| it.middle());
+        let nearer = |end: f32, x: f32| match (start - x) * (end - x) < 0.0 {
+            true => x,
+            false => end,
+        };
+        (start, middles.fold(end, nearer))
+    }
+
     fn queue(&mut self, queue: &[&'a InFlight], path: LinkPath) {
         let (m, first, Route { from, to, .. }) = (self.plan.metrics, queue[0], path.route);
-        let (heading, (a, b)) = ((to.x - from.x).signum(), path.stretch);
+        let heading = (to.x - from.x).signum();
+        let (a, b) = self.queue_stretch(&first.send, &path);
         let parts = |size| Vec::from_iter(queue.chunks(size).map(|it| (it, count_text(it))));
         let length_of = |all: &[(&[&InFlight], String)]| -> f32 {
             all.iter()
