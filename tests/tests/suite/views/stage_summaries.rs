@@ -216,7 +216,9 @@ fn check_lesson(id: &str) -> Result<(), String> {
         {
             return Err(format!("{:?} asks for {least} pixels", shot.line.en));
         }
-        if !is_chapter || shot.layout() == StageLayout::Clients {
+        // The bytes of a record take the place of the disks. `stage_bytes` checks that picture.
+        let shows_bytes = picture.groups.iter().any(|it| it.key.starts_with("bytes/"));
+        if !is_chapter || shot.layout() == StageLayout::Clients || shows_bytes {
             continue;
         }
         if walk.at() > steps {
