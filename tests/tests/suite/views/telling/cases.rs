@@ -43,6 +43,10 @@ fn kinds(told: &ToldMoves) -> String {
 fn each_case_is_told_truly_with_its_incidents_in_order() {
     for (name, wanted) in [
         ("answers-hidden", ""),
+        (
+            "copy-lacks-writes",
+            "cut, stalled, unknown, stalled, won, breach, copy",
+        ),
         ("drops-one", ""),
         ("lock-and-backup", "error, backup, claim, expired"),
         ("expired-waits", "expired"),

@@ -10,7 +10,7 @@ use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncReason};
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Actor, Cause, Outcome, Payload, Step, VaultEvent, World};
 use zablab_store::base::ServerId;
-use zablab_store::model::Record;
+use zablab_store::model::{Record, Zxid};
 
 use crate::facts::decisions;
 use crate::facts::servers::log_index::LogIndex;
@@ -165,9 +165,12 @@ impl Discards {
             _ => None,
         });
         let end = end.filter(|_| self.tails.get(&server) != Some(&LeadersCopy::OpenProposal))?;
-        let sync = writes.recall().plan(step.before?.leader?, server)?;
+        let leader = step.before?.leader?;
+        let sync = writes.recall().plan(leader, server)?;
         let end = match sync.plan.reason {
-            SyncReason::OtherEpoch { entry } => entry,
+            SyncReason::OtherEpoch { entry } => {
+                applied_before(writes.world(), leader, entry).unwrap_or(entry)
+            }
             _ => end,
         };
         // A server that asks for a full copy reports no zxid.
@@ -183,6 +186,14 @@ impl Discards {
                 .collect(),
         )
     }
+}
+
+/// The last write that a server applied before `entry`. A defect can make a leader skip writes of
+/// its own history, and its full copy then lacks them too.
+fn applied_before(world: &World, server: ServerId, entry: Zxid) -> Option<Zxid> {
+    let newest = world.host(server).process.as_ref()?.committed_log().rev();
+    let zxids = newest.map(|it| it.zxid());
+    zxids.skip_while(|it| *it != entry).nth(1)
 }
 
 /// Judging the writes reads every disk, so it is done only where a copy can vanish or be overruled.
