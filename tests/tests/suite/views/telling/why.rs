@@ -352,6 +352,23 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "waiting",
             "crash 1 process; crash 2 power",
         ),
+        // The leader was replaced while it was frozen, and has not yet noticed.
+        (
+            "pause 3; a create /x; run 3s; resume 3; run 20ms",
+            "waiting",
+            "pause 3",
+        ),
+        (
+            "pause 3; a create /x; run 2100ms; resume 3; run 20ms",
+            "waiting",
+            "pause 3",
+        ),
+        // The freeze begins when the followers have already left.
+        (
+            "cut 1 3; cut 2 3; a create /x; run 2100ms; pause 3; run 1s; heal; resume 3; run 20ms",
+            "waiting",
+            "cut 1 3; cut 2 3",
+        ),
         // S1 has last stopped because of its damaged log, and not in the crash.
         (
             &format!(

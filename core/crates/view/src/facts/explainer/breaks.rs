@@ -1,6 +1,6 @@
-//! Remembers the lost messages and the crashes that have broken a connection between two servers.
-//! The state of a later moment shows only that somebody is disconnected or votes, and not what
-//! began it.
+//! Remembers the lost messages, crashes and timeouts that have broken a connection between two
+//! servers. The state of a later moment shows only that somebody is disconnected or votes, and not
+//! what began it.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -29,6 +29,10 @@ pub(super) struct Breaks {
     losses: Vec<Break>,
     /// The last step count at which each server was down, unless it has served since.
     down_at: BTreeMap<ServerId, u64>,
+    /// The leader of each running server that has one, after the last step.
+    leaders: BTreeMap<ServerId, ServerId>,
+    /// The step count at which a follower gave up on a leader that has led ever since.
+    left_at: BTreeMap<(ServerId, ServerId), u64>,
 }
 
 impl Breaks {
@@ -53,6 +57,7 @@ impl Breaks {
                 Some(false) => {}
             }
         }
+        self.note_departures(world);
         for open in self.losses.iter_mut().filter(|it| it.steps.end == u64::MAX) {
             if world.is_cut(open.message.from, open.message.to) {
                 open.steps.end = world.steps();
@@ -66,22 +71,54 @@ impl Breaks {
             }
         }
     }
+
+    fn note_departures(&mut self, world: &World) {
+        let leader_of = |id: ServerId| world.host(id).process.as_ref()?.status().leader;
+        for host in world.hosts() {
+            let (id, now) = (host.id, leader_of(host.id));
+            let earlier = match now {
+                Some(leader) => self.leaders.insert(id, leader),
+                None => self.leaders.remove(&id),
+            };
+            let Some(leader) = earlier.filter(|it| Some(*it) != now) else {
+                continue;
+            };
+            // A crash or a lost message explains the departure better than a fault of that moment.
+            let is_broken = |it: &Break| {
+                let ends = it.ends.map(|(end, _)| end);
+                it.steps.end == u64::MAX && ends.contains(&id) && ends.contains(&leader)
+            };
+            if host.is_up() && !self.losses.iter().any(is_broken) {
+                self.left_at.insert((id, leader), world.steps());
+            } else {
+                self.left_at.remove(&(id, leader));
+            }
+        }
+        self.left_at
+            .retain(|(_, leader), _| leader_of(*leader) == Some(*leader));
+    }
 }
 
 impl Explainer<'_> {
-    /// Names what has stopped the restarted voters whose ACKs a leader lacks now.
-    pub(super) fn blame_restarts(self, answer: &mut Answer, breaks: &Breaks) {
+    /// Names what has stopped the voters whose ACKs a leader lacks now, or what kept the leader
+    /// from them when they gave up on it. That fault may have been repaired since.
+    pub(super) fn blame_departures(self, answer: &mut Answer, breaks: &Breaks) {
         if answer.wait.question.is_of_past() {
             return;
         }
         for id in answer.wait.missing_followers(self.writes.world()) {
+            let mut causes = Vec::new();
             if let Some(at) = breaks.down_at.get(&id) {
                 let world = self.timeline.world_at(*at);
                 let stop = hindrance::stopped(&world, End::Server(id));
-                let causes = actions::behind(stop.as_slice(), self.timeline, &world);
-                answer.is_cause_known |= !causes.is_empty();
-                actions::add(&mut answer.actions, causes);
+                causes = actions::behind(stop.as_slice(), self.timeline, &world);
+            } else if let Some(leader) = answer.wait.need.server()
+                && let Some(at) = breaks.left_at.get(&(id, leader))
+            {
+                causes = self.faults_between(leader, id, &self.timeline.world_at(*at));
             }
+            answer.is_cause_known |= !causes.is_empty();
+            actions::add(&mut answer.actions, causes);
         }
     }
 

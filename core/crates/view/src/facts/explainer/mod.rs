@@ -35,7 +35,7 @@ impl Explainer<'_> {
         all.extend(self.newest_victory(&incidents));
         for answer in &mut all {
             self.blame_breaks(answer, &breaks);
-            self.blame_restarts(answer, &breaks);
+            self.blame_departures(answer, &breaks);
         }
         all.extend(plain);
         all

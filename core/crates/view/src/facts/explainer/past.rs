@@ -127,7 +127,12 @@ impl Explainer<'_> {
         last.or(first).cloned()
     }
 
-    fn faults_between(self, party: ServerId, other: ServerId, world: &World) -> Vec<Recorded> {
+    pub(super) fn faults_between(
+        self,
+        party: ServerId,
+        other: ServerId,
+        world: &World,
+    ) -> Vec<Recorded> {
         let mut all = blocked(world, Server(party), Server(other));
         all.extend(slow_link(world, Server(party), Server(other)));
         actions::behind(&all, self.timeline, world)

@@ -155,7 +155,11 @@ impl Wait {
             peer.is_some_and(|it| it.status().leader == Some(server))
         };
         let missing = |it: &Hindrance| match (it.party, &it.obstacle) {
-            (End::Server(id), Obstacle::NotServing) if !is_changing && !is_syncing(id) => Some(id),
+            (End::Server(id), Obstacle::NotServing | Obstacle::Follows(_) | Obstacle::Leads)
+                if !is_changing && !is_syncing(id) =>
+            {
+                Some(id)
+            }
             _ => None,
         };
         self.hindrances.iter().filter_map(missing).collect()
