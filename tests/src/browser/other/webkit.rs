@@ -81,6 +81,11 @@ fn driver(home: &Path, display: &str) -> Result<(Process, u16), Box<dyn Error>> 
         .args(["--host=127.0.0.1", &format!("--port={port}")])
         .envs([("DISPLAY", display), ("GDK_BACKEND", "x11")])
         .envs([("LIBGL_ALWAYS_SOFTWARE", "1"), ("NO_AT_BRIDGE", "1")]);
+    // WebKitGTK 2.50 on x86-64 sends its main thread a signal after compiling each wasm function.
+    // If that thread is in the wasm interpreter, the signal's frame can overwrite live data, and
+    // any module may trap or crash. With this option the thread waits for the compiler instead, and
+    // the page still runs in the interpreter and in both compiled tiers.
+    command.env("JSC_useConcurrentJIT", "false");
     let mut driver = Process(command.spawn()?);
     let listens = poll(|| match driver.has_ended() {
         true => Some(false),
