@@ -369,6 +369,25 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "waiting",
             "cut 1 3; cut 2 3",
         ),
+        // A slightly slow link and a disk that refused no write cause no timeout.
+        (
+            "slow 1 3 1ms; pause 3; disk 3 full; run 3s; disk 3 ok; a create /x; resume 3; \
+             run 20ms",
+            "waiting",
+            "pause 3",
+        ),
+        (
+            "slow 1 3 9s; slow 2 3 9s; a create /x; run 2100ms; slow 1 3 0ms; slow 2 3 0ms",
+            "waiting",
+            "slow 1 3 9s; slow 2 3 9s",
+        ),
+        // A later crash does not hide why the followers left.
+        (
+            "pause 3; a create /x; run 3s; crash 1 process; restart 1; crash 2 process; restart 2; \
+             resume 3; run 20ms",
+            "waiting",
+            "pause 3; crash 1 process; crash 2 process",
+        ),
         // S1 has last stopped because of its damaged log, and not in the crash.
         (
             &format!(
@@ -425,6 +444,61 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
     }
     let alone = "ensemble servers=1\nrun 1s\nclient a\nrun 1s\ndisk 1 full\na create /x\nrun 1s";
     assert_eq!(facts(alone, "not-serving", None).1, "disk 1 full");
+}
+
+/// The page asks only about what has happened since the reader's last action.
+#[test]
+fn a_fault_is_named_when_the_question_begins_at_its_repair() {
+    let script = "until quiet; client a server=3; until quiet; pause 3; a create /x; run 3s";
+    let mut lines = Vec::from_iter(script.split("; ").map(str::to_owned));
+    let repaired_at = played(&mut lines).len();
+    lines.extend(["resume 3", "run 20ms"].map(str::to_owned));
+    let timeline = &played(&mut lines);
+    let (world, notes) = (timeline.world_at(timeline.len()), Notes::of(timeline));
+    let writes = &Writes::at(&world, timeline.monitor(), &notes);
+    let all = Explainer { timeline, writes }.answers(repaired_at);
+    let is_waiting = |it: &&Answer| matches!(it.wait.question, Question::Waiting(_));
+    let answer = all.iter().find(is_waiting).expect("the write waits");
+    let actions = Vec::from_iter(answer.actions.iter().map(|it| print::command(&it.command)));
+    assert_eq!(actions, ["pause 3"]);
+}
+
+#[test]
+fn a_leader_that_hands_over_has_not_lost_its_followers_to_a_fault() {
+    let mut seen = 0;
+    for delay in 0..12 {
+        let script = format!(
+            "ensemble servers=3 reconfig=yes super=secret; until quiet; client a server=3; \
+             client b server=3; a auth digest \"super:secret\"; until quiet; \
+             a reconfig remove=3; run {delay}ms; b create /x; run 50ms"
+        );
+        let timeline = &played(&mut script.split("; ").map(str::to_owned).collect());
+        let notes = Notes::of(timeline);
+        for step in 0..timeline.len() {
+            for answer in answers(timeline, &notes, &timeline.world_at(step)) {
+                let Wait {
+                    need, hindrances, ..
+                } = &answer.wait;
+                let has_left =
+                    |it: &Hindrance| matches!(it.obstacle, Obstacle::Follows(_) | Obstacle::Leads);
+                if matches!(
+                    need,
+                    Need::Quorum {
+                        purpose: Purpose::Acks(_),
+                        ..
+                    }
+                ) && hindrances.iter().any(has_left)
+                {
+                    assert!(
+                        answer.is_cause_known && answer.actions.is_empty(),
+                        "{answer:?}"
+                    );
+                    seen += 1;
+                }
+            }
+        }
+    }
+    assert!(seen > 0, "no write waited for the old leader");
 }
 
 #[test]

@@ -13,7 +13,7 @@ use zablab_store::base::ServerId;
 use super::Explainer;
 use crate::facts::incidents::{Incident, MessageFault};
 use crate::facts::service::Service;
-use crate::facts::why::{Answer, Obstacle, Question, Transit, actions, hindrance};
+use crate::facts::why::{Answer, Hindrance, Obstacle, Question, Transit, actions, hindrance};
 use crate::facts::writes::WriteId;
 
 struct Break {
@@ -99,8 +99,25 @@ impl Breaks {
     }
 }
 
+/// The faults that can have made a follower give up on a running leader. A full disk cannot,
+/// because it stops its server at the first write. A slow link can if nothing else is in the way
+/// and a round trip takes `syncLimit` or longer.
+fn causes_of_timeout(world: &World, leader: ServerId, follower: ServerId) -> Vec<Hindrance> {
+    let (from, to) = (End::Server(leader), End::Server(follower));
+    let mut all = hindrance::blocked(world, from, to);
+    all.retain(|it| it.obstacle != Obstacle::DiskFull);
+    let is_too_slow = world.host(follower).process.as_ref().is_some_and(|peer| {
+        let config = peer.config();
+        world.slowness(from, to).times(2) >= config.tick.times(u64::from(config.sync_limit))
+    });
+    if all.is_empty() && is_too_slow {
+        all.extend(hindrance::slow_link(world, from, to));
+    }
+    all
+}
+
 impl Explainer<'_> {
-    /// Names what has stopped the voters whose ACKs a leader lacks now, or what kept the leader
+    /// Names what has stopped the voters whose ACKs a leader lacks now, and what kept the leader
     /// from them when they gave up on it. That fault may have been repaired since.
     pub(super) fn blame_departures(self, answer: &mut Answer, breaks: &Breaks) {
         if answer.wait.question.is_of_past() {
@@ -108,14 +125,20 @@ impl Explainer<'_> {
         }
         for id in answer.wait.missing_followers(self.writes.world()) {
             let mut causes = Vec::new();
+            if let Some(leader) = answer.wait.need.server()
+                && let Some(at) = breaks.left_at.get(&(id, leader))
+            {
+                let world = self.timeline.world_at(*at);
+                causes = actions::behind(
+                    &causes_of_timeout(&world, leader, id),
+                    self.timeline,
+                    &world,
+                );
+            }
             if let Some(at) = breaks.down_at.get(&id) {
                 let world = self.timeline.world_at(*at);
                 let stop = hindrance::stopped(&world, End::Server(id));
-                causes = actions::behind(stop.as_slice(), self.timeline, &world);
-            } else if let Some(leader) = answer.wait.need.server()
-                && let Some(at) = breaks.left_at.get(&(id, leader))
-            {
-                causes = self.faults_between(leader, id, &self.timeline.world_at(*at));
+                causes.extend(actions::behind(stop.as_slice(), self.timeline, &world));
             }
             answer.is_cause_known |= !causes.is_empty();
             actions::add(&mut answer.actions, causes);

@@ -11,7 +11,7 @@ use super::incidents::{FactTracker, Incident};
 use super::why::{Answer, Need, Obstacle, Transit, Wait, actions};
 use super::writes::Writes;
 
-/// How far back the last step of a server or client is looked for.
+/// How far back the last step of a server or client, or a follower's departure, is looked for.
 const SEARCHED_STEPS: u64 = 2_000;
 
 /// Answers the questions of the moment that `writes` describes.
@@ -33,9 +33,15 @@ impl Explainer<'_> {
         all.extend(self.bad_answers(&incidents));
         all.extend(waits);
         all.extend(self.newest_victory(&incidents));
+        // Followers may have left before `since`, which is often the repair of the fault.
+        let world = self.writes.world();
+        let start = world.steps().saturating_sub(SEARCHED_STEPS);
+        let lacks_followers = |it: &Answer| !it.wait.missing_followers(world).is_empty();
+        let earlier =
+            (start < since && all.iter().any(lacks_followers)).then(|| self.incidents(start).1);
         for answer in &mut all {
             self.blame_breaks(answer, &breaks);
-            self.blame_departures(answer, &breaks);
+            self.blame_departures(answer, earlier.as_ref().unwrap_or(&breaks));
         }
         all.extend(plain);
         all

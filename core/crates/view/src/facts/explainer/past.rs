@@ -127,12 +127,7 @@ impl Explainer<'_> {
         last.or(first).cloned()
     }
 
-    pub(super) fn faults_between(
-        self,
-        party: ServerId,
-        other: ServerId,
-        world: &World,
-    ) -> Vec<Recorded> {
+    fn faults_between(self, party: ServerId, other: ServerId, world: &World) -> Vec<Recorded> {
         let mut all = blocked(world, Server(party), Server(other));
         all.extend(slow_link(world, Server(party), Server(other)));
         actions::behind(&all, self.timeline, world)

@@ -149,7 +149,10 @@ impl Wait {
             return Vec::new();
         };
         let leader = world.host(server).process.as_ref();
-        let is_changing = leader.is_some_and(|it| it.membership().change().is_some());
+        // A leader that is no longer a voter has handed over to a successor.
+        let is_changing = leader.is_some_and(|it| {
+            it.membership().change().is_some() || !it.ensemble().is_voter(server)
+        });
         let is_syncing = |id: ServerId| {
             let peer = world.host(id).process.as_ref();
             peer.is_some_and(|it| it.status().leader == Some(server))
