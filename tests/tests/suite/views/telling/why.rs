@@ -381,6 +381,13 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "waiting",
             "slow 1 3 9s; slow 2 3 9s",
         ),
+        // A freeze at the moment of the timeout does not hide the slow links.
+        (
+            "slow 1 3 9s; slow 2 3 9s; a create /x; run 1700ms; pause 3; run 400ms; \
+             slow 1 3 0ms; slow 2 3 0ms; resume 3",
+            "waiting",
+            "slow 1 3 9s; slow 2 3 9s; pause 3",
+        ),
         // A later crash does not hide why the followers left.
         (
             "pause 3; a create /x; run 3s; crash 1 process; restart 1; crash 2 process; restart 2; \

@@ -99,18 +99,19 @@ impl Breaks {
     }
 }
 
-/// The faults that can have made a follower give up on a running leader. A full disk cannot,
-/// because it stops its server at the first write. A slow link can if nothing else is in the way
-/// and a round trip takes `syncLimit` or longer.
+/// The faults that can have made a follower give up on a leader that still leads. A full disk
+/// cannot, because a leader steps down when a write fails. A slow link can if a round trip takes
+/// `syncLimit` or longer.
 fn causes_of_timeout(world: &World, leader: ServerId, follower: ServerId) -> Vec<Hindrance> {
     let (from, to) = (End::Server(leader), End::Server(follower));
     let mut all = hindrance::blocked(world, from, to);
     all.retain(|it| it.obstacle != Obstacle::DiskFull);
+    let round_trip = (world.delays().0.hi + world.slowness(from, to)).times(2);
     let is_too_slow = world.host(follower).process.as_ref().is_some_and(|peer| {
         let config = peer.config();
-        world.slowness(from, to).times(2) >= config.tick.times(u64::from(config.sync_limit))
+        round_trip >= config.tick.times(u64::from(config.sync_limit))
     });
-    if all.is_empty() && is_too_slow {
+    if is_too_slow {
         all.extend(hindrance::slow_link(world, from, to));
     }
     all

@@ -36,7 +36,9 @@ impl Explainer<'_> {
         // Followers may have left before `since`, which is often the repair of the fault.
         let world = self.writes.world();
         let start = world.steps().saturating_sub(SEARCHED_STEPS);
-        let lacks_followers = |it: &Answer| !it.wait.missing_followers(world).is_empty();
+        let lacks_followers = |Answer { wait, .. }: &Answer| {
+            !wait.question.is_of_past() && !wait.missing_followers(world).is_empty()
+        };
         let earlier =
             (start < since && all.iter().any(lacks_followers)).then(|| self.incidents(start).1);
         for answer in &mut all {
