@@ -351,6 +351,7 @@ use zablab_core::lab::WorkKind as _;
 use zablab_core::lab::action as _;
 use zablab_core::lab::action::Action as _;
 use zablab_core::lab::action::Direction as _;
+use zablab_core::lab::action::ReplayAction as _;
 use zablab_core::lab::action::Speed as _;
 use zablab_core::lab::anchor as _;
 use zablab_core::lab::anchor::Anchor as _;

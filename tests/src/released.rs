@@ -8,7 +8,7 @@ use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
 /// The commit of each release, and the SHA-256 of its archive. Archives never change, so never edit an existing entry.
-pub const RELEASES: [(&str, &str); 6] = [
+pub const RELEASES: [(&str, &str); 7] = [
     (
         "59eb76c",
         "424a5d8c538942500314330297442c7384b01965cbaf8be870fec589f48263fb",
@@ -32,6 +32,10 @@ pub const RELEASES: [(&str, &str); 6] = [
     (
         "313934a9",
         "ea35aad75b473a574ee279a1806abda7b77adbb789b031916c09e800f4f9367a",
+    ),
+    (
+        "93423480",
+        "680f747a057ae5148f4fe3b377b58bb486a97074945c971e4ee1b667af501e22",
     ),
 ];
 

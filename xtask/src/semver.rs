@@ -6,8 +6,8 @@ use xshell::{Shell, cmd};
 use crate::packages::{self, Missing};
 use crate::{places, tools};
 
-/// The commit of the last release, 0.6.0.
-const BASELINE: &str = "313934a9";
+/// The commit of the last release, 0.7.0.
+const BASELINE: &str = "93423480";
 /// `zablab-core` only re-exports the other five, and the tool does not follow re-exports from other crates.
 const PACKAGES: [&str; 6] = ["store", "sim", "view", "script", "lab", "core"];
 

@@ -11,6 +11,7 @@
 
 mod addresses;
 mod book;
+mod catalog;
 mod deprecated;
 mod explored;
 mod lessons;
@@ -34,21 +35,26 @@ mod program_8cb0ab2d;
 #[path = "../../../tests/released/program_932e9f6c.rs"]
 mod program_932e9f6c;
 #[allow(deprecated)]
+#[path = "../../../tests/released/program_93423480.rs"]
+mod program_93423480;
+#[allow(deprecated)]
 #[path = "../../../tests/released/program_c084987e.rs"]
 mod program_c084987e;
 mod progress;
 mod pruned;
+mod restore_note;
 mod sandboxes;
 mod vaults;
+mod why;
 
 use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Output};
 use std::sync::Arc;
 
 use flate2::read::GzDecoder;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 use zablab_core::history::Keep;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
@@ -59,7 +65,7 @@ use zablab_tests::released::{self, RELEASES, Release};
 use zablab_tests::{Extent, rig, sweep};
 
 /// The lessons and folders of the sample. `draws` is among them because it notices any change of random numbers.
-const SAMPLE: [&str; 12] = [
+const SAMPLE: [&str; 13] = [
     "draws",
     "election",
     "examples",
@@ -70,6 +76,7 @@ const SAMPLE: [&str; 12] = [
     "lock-by-hand",
     "membership",
     "observer-writes",
+    "starter",
     "two-leaders",
     "two-lists",
 ];
@@ -93,10 +100,19 @@ fn each_entry(
     check: fn(&Release, &str, &Value) -> Result<(), String>,
 ) {
     for release in Release::since(first) {
-        let all: Map<_, _> = serde_json::from_str(&release.text(file)).expect("it is JSON");
-        let keys: Vec<&String> = all.keys().filter(|key| is_wanted(key)).collect();
-        release.assert_each(&keys, |key| check(&release, key, &all[*key]));
+        each_entry_of(&release, file, &is_wanted, check);
     }
+}
+
+fn each_entry_of(
+    release: &Release,
+    file: &str,
+    is_wanted: impl Fn(&str) -> bool,
+    check: fn(&Release, &str, &Value) -> Result<(), String>,
+) {
+    let all: Map<_, _> = serde_json::from_str(&release.text(file)).expect("it is JSON");
+    let keys: Vec<&String> = all.keys().filter(|key| is_wanted(key)).collect();
+    release.assert_each(&keys, |key| check(release, key, &all[*key]));
 }
 
 fn same(what: &str, now: &Value, then: &Value) -> Result<(), String> {
@@ -114,13 +130,23 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().expect("the archive has a list here")
 }
 
-/// Runs a command line in the folder of a release, where it must succeed.
-fn printed_json(release: &Release, line: &str) -> Result<Value, String> {
-    let output = Command::new(env!("CARGO_BIN_EXE_zablab"))
+/// Runs a command line in the folder of a release.
+fn zablab(release: &Release, line: &str) -> Output {
+    Command::new(env!("CARGO_BIN_EXE_zablab"))
         .args(line.split(' '))
         .current_dir(release.root())
         .output()
-        .map_err(|error| error.to_string())?;
+        .expect("it starts")
+}
+
+fn exit_code(release: &Release, line: &str) -> i32 {
+    let status = zablab(release, line).status;
+    status.code().expect("no signal has ended it")
+}
+
+/// The output of a command line that must succeed.
+fn printed_json(release: &Release, line: &str) -> Result<Value, String> {
+    let output = zablab(release, line);
     if !output.status.success() {
         return Err(format!("{output:?}"));
     }
@@ -241,6 +267,20 @@ fn links_to_a_readers_own_run_keep_its_actions_and_the_way_back() {
     );
 }
 
+/// The step is the one that the link names. The move at that step may change.
+#[test]
+fn links_to_varied_runs_and_to_moves_open_at_their_steps() {
+    each_entry(
+        "93423480",
+        "steps.json",
+        |_| true,
+        |_, _, then| {
+            let lab = open_story(text(&then["link"]))?;
+            same("the step", &json!(lab.transport().step), &then["step"])
+        },
+    );
+}
+
 #[test]
 #[ignore = "slow"]
 fn a_saved_run_comes_back_with_its_branches_bookmarks_and_breakpoints() {
@@ -313,11 +353,7 @@ fn command_lines_end_with_the_same_exit_codes() {
     for release in Release::all() {
         release.assert_each(&release.lines("commands.txt"), |line| {
             let (code, arguments) = line.split_once(" zablab ").expect("code, command");
-            let output = Command::new(env!("CARGO_BIN_EXE_zablab"))
-                .args(arguments.split(' '))
-                .current_dir(release.root())
-                .output()
-                .map_err(|error| error.to_string())?;
+            let output = zablab(&release, arguments);
             if output.status.code() != code.parse().ok() {
                 let said = String::from_utf8_lossy(&output.stderr);
                 return Err(format!("{}: {said}", output.status));
@@ -459,8 +495,8 @@ fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link()
         let row = &rows.expect("it prints JSON")[0];
         let keys = ["name", "solved", "faults", "points", "out_of", "notes"];
         assert_eq!(
-            serde_json::json!(keys.map(|it| &row[it])),
-            serde_json::json!(["José 张三", true, 2, 4, 6, []])
+            json!(keys.map(|it| &row[it])),
+            json!(["José 张三", true, 2, 4, 6, []])
         );
     }
 }

@@ -9,7 +9,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 use zablab_tests::released::Release;
 
-use crate::{each_entry, list, printed_json, same, text};
+use crate::{each_entry_of, list, printed_json, same, text};
 
 /// The first release that could prune.
 const RELEASE: &str = "313934a9";
@@ -82,7 +82,8 @@ fn its_chains_are_listed_verified_and_restored_to_their_data() {
 
 #[test]
 fn a_restore_chooses_the_same_point_and_epoch() {
-    each_entry(RELEASE, "pruned/restores.json", |_| true, same_restore);
+    let release = Release::unpack(RELEASE);
+    each_entry_of(&release, "pruned/restores.json", |_| true, same_restore);
 }
 
 fn same_restore(release: &Release, line: &str, then: &Value) -> Result<(), String> {

@@ -2,7 +2,7 @@
 
 mod stored;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 use zablab_core::lab::{Action, Lab, Library};
@@ -38,20 +38,20 @@ fn released_links_open_at_a_later_moment_without_complaint() {
 
 #[test]
 fn released_links_open_the_lesson_unit_or_homework_that_they_carry() {
+    // Several releases have made the very same link, which is opened only once.
+    let mut links = BTreeSet::new();
     for release in Release::since("c084987e") {
-        assert_carried_lessons_open(&release);
-    }
-}
-
-fn assert_carried_lessons_open(release: &Release) {
-    in_browser(async |site, browser| {
         for (name, title) in [
             ("lesson", "Two disks of five"),
             ("translated", "The leader dies"),
             ("unit", "Two disks of five"),
             ("homework", "Who leads"),
         ] {
-            let link = release.text(&format!("links/{name}.txt"));
+            links.insert((name, title, release.text(&format!("links/{name}.txt"))));
+        }
+    }
+    in_browser(async |site, browser| {
+        for (name, title, link) in links {
             let page = browser.blank(&without_motion(View::default())).await;
             page.go(&format!("{}?lang=en{}", site.page(), link.trim()))
                 .await;
@@ -270,6 +270,17 @@ fn assert_same_runs(release: &'static str, names: &[&str]) {
             shows(&page, &format!("html[data-digest*='{digest:08x}']")).await;
             page.assert_console_clean().await;
         }
+    });
+}
+
+#[test]
+fn a_released_link_to_a_move_opens_at_its_step() {
+    let then = &entries_of("93423480", "steps.json")["move/lesson"];
+    in_browser(async |site, browser| {
+        let page = browser.blank(&without_motion(View::default())).await;
+        visit(&page, &site, text(&then["link"])).await;
+        shows(&page, &format!("html[data-step='{}']", then["step"])).await;
+        page.assert_console_clean().await;
     });
 }
 
