@@ -4,7 +4,7 @@
 //! for it, byte for byte. `ZABLAB_ACCEPT=1 cargo test --test golden` writes
 //! the golden files again. Review the diff like a change of code, and accept only what you can explain.
 //!
-//! A bundled lesson is tested in the same way if `scripts/scenarios/ID.golden` exists.
+//! A bundled lesson is tested in the same way if `scripts/lessons/ID.golden` exists.
 //!
 //! Each script also checks its own result: it ends with expectations, which must hold whatever the golden
 //! text says, and no property may be broken unless the script says that it must be.
@@ -28,7 +28,7 @@ use zablab_core::view::text::Filter;
 use zablab_tests::scripts::{self, lesson as scenario};
 
 /// The folder with the golden texts of the bundled lessons, which are named after their ids.
-const SCENARIOS: &str = "scenarios";
+const SCENARIOS: &str = "lessons";
 /// The maximum number of lines in a golden file, so that people still read it.
 const LINES_MAX: usize = 150;
 /// The minimum number of words in a script's name, which should be a sentence.
