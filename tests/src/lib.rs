@@ -35,6 +35,7 @@ pub mod scripts;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod source;
 
+pub mod seeds;
 pub mod sweep;
 pub mod tasks;
 

@@ -37,7 +37,7 @@ fn trial(parser: Parser, extent: &str, inputs: u32) -> Trial {
         _ => inputs,
     };
     Trial::test(format!("fuzz::{}::{extent}", parser.name), move || {
-        let mut mutator = Mutator::new(7, seeds(parser.name));
+        let mut mutator = Mutator::new(zablab_tests::seeds::first(7), seeds(parser.name));
         for n in 0..inputs {
             one(&parser, n, &mutator.next_input(parser.repair));
         }

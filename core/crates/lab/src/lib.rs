@@ -50,6 +50,14 @@ mod lab;
 pub mod navigation;
 mod playing;
 mod run;
+#[cfg(test)]
+#[path = "../../../../tests/src/seeds.rs"]
+#[allow(
+    dead_code,
+    clippy::disallowed_methods,
+    reason = "other test programs use the rest of it"
+)]
+mod seeds;
 mod share;
 #[cfg(test)]
 #[path = "../../../../tests/src/sweep.rs"]

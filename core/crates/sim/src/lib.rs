@@ -11,4 +11,12 @@ extern crate zablab_store;
 pub mod check;
 pub mod history;
 pub mod protocol;
+#[cfg(test)]
+#[path = "../../../../tests/src/seeds.rs"]
+#[allow(
+    dead_code,
+    clippy::disallowed_methods,
+    reason = "other test programs use the rest of it"
+)]
+mod seeds;
 pub mod world;

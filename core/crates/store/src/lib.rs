@@ -10,5 +10,13 @@ pub mod base;
 pub mod model;
 #[macro_use]
 pub mod phrase;
+#[cfg(test)]
+#[path = "../../../../tests/src/seeds.rs"]
+#[allow(
+    dead_code,
+    clippy::disallowed_methods,
+    reason = "other test programs use the rest of it"
+)]
+mod seeds;
 pub mod storage;
 pub mod tree;

@@ -3,6 +3,7 @@
 use pulldown_cmark::{Event, Options, Parser};
 use zablab_core::base::Dice;
 use zablab_core::base::rng::Subject;
+use zablab_tests::seeds;
 
 use super::{TOP, exported, lesson, warned_lines};
 
@@ -136,7 +137,7 @@ fn shown_of_markdown(markdown: &str) -> String {
 #[test]
 fn every_word_appears_once_and_in_order_unless_its_line_has_a_warning() {
     let (mut written, mut compared) = (0, 0);
-    for seed in 0..100 {
+    for seed in seeds::or_fresh(0..100) {
         let text = notes(&mut Dice::new(seed, Subject::Generator));
         let (lesson, file) = (lesson(&text), format!("{TOP}{text}"));
         let warned = warned_lines(&lesson);

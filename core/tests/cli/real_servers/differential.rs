@@ -2,7 +2,6 @@
 //!
 //! Starting a real ensemble takes seconds, while a simulated one takes a millisecond. So many seeds are simulated, and the
 //! disks of a seed go to real servers only if their simulated start shows a behaviour that no seed chosen so far has shown.
-//! Set `ZABLAB_SEED` to begin at another seed than the default.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,7 +11,7 @@ use zablab_core::protocol::zab::sync_plan::SyncReason;
 use zablab_core::protocol::{Decision, Profile};
 use zablab_core::scenario::parse;
 use zablab_tests::outages::{self, Outages};
-use zablab_tests::scripts;
+use zablab_tests::{scripts, seeds};
 
 use super::{export_from, none, side_by_side, starts_alike};
 use crate::datadirs::scratch;
@@ -23,7 +22,7 @@ const ENSEMBLES: usize = 8;
 #[test]
 #[ignore = "starts real servers: cargo xtask test oracle"]
 fn real_servers_start_from_random_disks_as_the_profile_of_their_release() {
-    let first = std::env::var("ZABLAB_SEED").map_or(1, |it| it.parse().expect("a number"));
+    let first = seeds::first(1);
     let mut candidates: Vec<_> = (first..first + SEEDS).filter_map(candidate).collect();
     let mut covered = BTreeSet::new();
     let mut chosen = Vec::new();

@@ -9,7 +9,7 @@ use zablab_core::model::request::CreateMode;
 use zablab_core::model::{Acl, Request, TxnBody, Zxid};
 use zablab_core::storage::{FileOp, SnapshotPolicy, SnapshotWriter, snapshot};
 use zablab_core::tree::{Database, Prep, PrepContext, TreeRules};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 use super::{Past, put, run};
 use crate::datadirs::{recorded, scratch, unpacked};
@@ -211,7 +211,7 @@ fn a_fuzzy_snapshot_never_passes_later_writes_off_as_exact(extent: Extent) {
     const FROM: usize = 10;
     const LEN: usize = 18;
     let mut codes = [0; 3];
-    for seed in 0..extent.seeds(120) {
+    for seed in seeds::or_fresh(0..extent.seeds(120)) {
         let dice = &mut Dice::new(seed, Subject::Generator);
         let truth = random_past(dice, LEN as i64);
         let (mut logged, mut fuzzy) = (truth.clone(), fuzzy_snapshot(dice, &truth, FROM));

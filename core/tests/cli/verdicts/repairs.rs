@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use flate2::{Compression, read::GzDecoder, write::GzEncoder};
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::storage::{FileOp, SnapshotPolicy, SnapshotWriter, snapshot};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 use super::{Done, Past, put, run, zxid};
 use crate::datadirs::scratch;
@@ -311,7 +311,7 @@ fn damage(home: &Path, dice: &mut Dice) {
 sweep!(advice_for_random_damage_keeps_its_promises);
 fn advice_for_random_damage_keeps_its_promises(extent: Extent) {
     let (mut whole, mut partial) = (0, 0);
-    for seed in 0..extent.pick(24, 4_000) {
+    for seed in seeds::or_fresh(0..extent.pick(24, 4_000)) {
         let (home, mut dice) = (scratch("damaged"), Dice::new(seed, Subject::Generator));
         let past = random_server(&home, &mut dice);
         damage(&home, &mut dice);

@@ -8,7 +8,7 @@ use zablab_core::lab::Handout;
 use zablab_core::lab::exam::{Exam, ExamPlan, ExamQuestion};
 use zablab_core::lab::practice::{Case, PracticeKind};
 use zablab_core::view::stage::{Animation, SvgGroup, legend};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// All words that a picture may have. Add one only if it draws no conclusion for the student.
 const FACTS: &str = "a b c d e x B S ACK ACKEPOCH OK accepted applied catching committed create \
@@ -376,7 +376,7 @@ sweep!(
     pictures_have_the_facts_for_the_key_and_no_hints
 );
 fn pictures_have_the_facts_for_the_key_and_no_hints(extent: Extent) {
-    for seed in 0..extent.seeds(20) as u32 {
+    for seed in seeds::or_fresh(0..extent.seeds(20) as u32) {
         questions(ExamPlan {
             questions: 18,
             ..usual(seed)
@@ -416,7 +416,7 @@ fn better_explanations_do_not_change_a_released_exam() {
 
 #[test]
 fn epochs_do_not_betray_a_lost_write_in_practice_either() {
-    for seed in 0..8 {
+    for seed in seeds::or_fresh(0..8) {
         let case = Case::new(PracticeKind::Survival, 1, seed);
         let handout = Handout::of_lesson(&Arc::new(case.lesson()), Some(0)).expect("it runs");
         let stage = handout.chapters[0]

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use zablab_core::base::Mix;
 use zablab_core::lab::practice::{Case, LEVELS, PracticeKind};
 use zablab_core::lab::{Action, Given, Lab};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The number of seeds for each kind and level of question, unless `ZABLAB_SEEDS` asks for more.
 const SEEDS: u64 = 100;
@@ -50,7 +50,7 @@ fn exactly_one_answer_is_right_and_none_usually(extent: Extent) {
     let mut unbalanced = Vec::new();
     for (kind, level) in kinds_and_levels() {
         let mut counts = BTreeMap::<String, u32>::new();
-        for seed in 1..=seeds {
+        for seed in seeds::or_fresh(1..=seeds) {
             let case = Case::new(kind, level, seed);
             let right = case.answers().iter().filter(|it| it.is_right);
             assert_eq!(right.count(), 1, "{case}: {case:#?}");
@@ -82,7 +82,7 @@ sweep!(
 fn the_lesson_of_a_case_passes_the_check_and_shows_what_the_answer_says(extent: Extent) {
     let seeds = extent.seeds(SEEDS) as u32;
     for (kind, level) in kinds_and_levels() {
-        for seed in 1..=seeds.div_ceil(AS_LESSON) {
+        for seed in seeds::or_fresh(1..=seeds.div_ceil(AS_LESSON)) {
             let case = Case::new(kind, level, seed);
             let lesson = case.lesson();
             let checked = lesson.check();

@@ -7,6 +7,7 @@ use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::task::{Attempt, Judge, TaskAction};
 use zablab_core::lab::{Action, ClientId, Command, CrashKind, Direction, Given, Lab, ServerId};
 use zablab_core::view::inspect::Operation;
+use zablab_tests::seeds;
 use zablab_tests::tasks::typed_ways;
 
 const LESSON: &str = include_str!("../../../console/typed-task.md");
@@ -211,7 +212,7 @@ fn a_hint_follows_the_error_of_zkcli() {
 #[test]
 #[ignore = "slow"]
 fn lines_run_in_the_typed_order_however_fast_they_come() {
-    for seed in 0..6 {
+    for seed in seeds::or_fresh(0..6) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut lab = [sandbox, lesson, task][seed as usize % 3]();
         enter(&mut lab, "a", "create /q", false);
@@ -261,7 +262,7 @@ fn no_mix_of_lines_and_presses_leaves_a_console_stuck() {
         "create /new 1",
         "?",
     ];
-    for seed in 0..18 {
+    for seed in seeds::or_fresh(0..18) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut lab = [sandbox, lesson, task][seed as usize % 3]();
         for _ in 0..25 {

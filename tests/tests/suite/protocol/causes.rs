@@ -8,7 +8,7 @@ use zablab_core::check::{BrokenAssumption, DamageKind, Property, Violation};
 use zablab_core::history::{Keep, Timeline};
 use zablab_core::protocol::{Profile, Switch};
 use zablab_core::scenario::{Runner, parse};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 use zablab_tests::{outages, scripts};
 
 const SEEDS: u64 = 120;
@@ -53,8 +53,8 @@ sweep!(
 /// to avoid, so `core/tests/cli/real_servers/differential.rs` also starts real servers from the same random disks.
 fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names(extent: Extent) {
     let mut cured = 0;
-    for (seed, profile) in
-        (1..=extent.seeds(SEEDS)).flat_map(|it| [(it, Profile::V3_8_0), (it, Profile::V3_9_4)])
+    for (seed, profile) in seeds::or_fresh(1..=extent.seeds(SEEDS))
+        .flat_map(|it| [(it, Profile::V3_8_0), (it, Profile::V3_9_4)])
     {
         let outages::Outages { mut lines, order } = outages::generate(seed, profile);
         lines.extend(order.map(|server| format!("restart {server}")));

@@ -7,7 +7,7 @@ use zablab_core::base::ServerId;
 use zablab_core::check::{BrokenAssumption, Property};
 use zablab_core::protocol::Decision;
 use zablab_core::scenario::{Options, Progress, Runner, generate, parse, print};
-use zablab_tests::scripts;
+use zablab_tests::{scripts, seeds};
 
 fn played(name: &str) -> Runner {
     scripts::run(scripts::named(&format!("membership/{name}")), |_, _| {})
@@ -135,7 +135,7 @@ fn a_mistake_names_its_line_and_what_would_be_right() {
 #[ignore = "slow"]
 fn random_reconfigurations_reach_hand_overs_and_interrupted_changes() {
     let mut reached = BTreeSet::new();
-    for seed in 0..60 {
+    for seed in seeds::or_fresh(0..60) {
         let program = generate::play_with_reconfigurations(seed)
             .0
             .program()

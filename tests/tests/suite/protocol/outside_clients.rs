@@ -5,7 +5,7 @@ use zablab_core::scenario::{parse, print, recorded};
 use zablab_tests::frames::{self, ints, request, sized};
 use zablab_tests::outside::{int_at, random_run, timeline_of};
 use zablab_tests::rig::Rig;
-use zablab_tests::{Extent, scripts, sweep};
+use zablab_tests::{Extent, scripts, seeds, sweep};
 
 /// Sends bytes, and returns the frames that arrive soon after.
 fn ask(rig: &mut Rig, socket: u64, bytes: &[u8]) -> Vec<Vec<u8>> {
@@ -35,7 +35,7 @@ sweep!(
 );
 fn random_programs_break_no_guarantee_and_their_script_gives_the_same_run(extent: Extent) {
     let (seeds, mut confirmed) = (extent.seeds(150), 0);
-    for seed in 1..=seeds {
+    for seed in seeds::or_fresh(1..=seeds) {
         let timeline = random_run(seed);
         let script = parse(&print::program(&recorded(&timeline))).expect("it was printed");
         let again = scripts::run(script, |_, _| {});

@@ -14,7 +14,7 @@ use zablab_core::scenario::runner::Witness;
 use zablab_core::scenario::{Options, Progress, Runner, parse, print, recorded};
 use zablab_core::world::step::Step;
 use zablab_core::world::{Client, Command, CrashKind, Endpoint, Recipe, RecipeState, World};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The number of runs per test.
 const SEEDS: u64 = 100;
@@ -210,7 +210,7 @@ fn played(seed: u64, exclusive: bool) -> Run {
 /// writes the external store refused.
 fn runs(extent: Extent, exclusive: bool) -> [usize; 3] {
     let [mut held, mut doubled, mut refused] = [0; 3];
-    for seed in 1..=extent.seeds(SEEDS) {
+    for seed in seeds::or_fresh(1..=extent.seeds(SEEDS)) {
         let mut run = played(seed, exclusive);
         let before = run.guard.held;
         run.keep_busy();
@@ -255,7 +255,7 @@ fn a_store_with_fencing_sees_tokens_in_order_even_when_clients_freeze(extent: Ex
 
 #[test]
 fn a_run_with_recipes_printed_from_its_recording_runs_the_same_way_again() {
-    for seed in 1..=10 {
+    for seed in seeds::or_fresh(1..=10) {
         let first = played(seed, false).runner;
         let script = print::program(&recorded(first.timeline()));
         let program = parse(&script).unwrap_or_else(|error| panic!("{error}\n{script}"));

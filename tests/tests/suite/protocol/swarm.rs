@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use zablab_core::scenario::generate::Class;
 use zablab_core::scenario::swarm::{Failure, Tally, judge};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The number of class A runs (only faults that ZooKeeper must survive), with seeds from 1.
 const SEEDS_A: u64 = 2_000;
@@ -97,14 +97,15 @@ struct Swarm {
 }
 
 impl Swarm {
-    fn play(class: Class, seeds: u64) -> Self {
-        let next = AtomicU64::new(1);
+    fn play(class: Class, count: u64) -> Self {
+        let first = seeds::first(1);
+        let next = AtomicU64::new(first);
         let swarm = Mutex::new(Self::default());
         std::thread::scope(|scope| {
             for _ in 0..THREADS {
                 scope.spawn(|| {
                     let mut seed = next.fetch_add(1, Ordering::Relaxed);
-                    while seed <= seeds {
+                    while seed < first + count {
                         let judged = caught(seed, class);
                         swarm.lock().expect("panics are caught").take(judged);
                         seed = next.fetch_add(1, Ordering::Relaxed);

@@ -8,6 +8,7 @@ use zablab_core::scenario::error::{Problem, ScriptError};
 use zablab_core::scenario::parser::{COMMANDS_MAX, SCRIPT_BYTES_MAX, parse, parse_bytes};
 use zablab_core::scenario::{Action, print};
 use zablab_core::world::command::{Argument, FAULTS};
+use zablab_tests::seeds;
 
 /// A script that uses every verb, every option and every kind of condition at least once.
 const EVERYTHING: &str = r#"zablab 1
@@ -461,7 +462,7 @@ fn bytes_that_are_no_text_are_refused_with_their_place() {
 
 #[test]
 fn random_bytes_never_panic() {
-    let mut dice = Dice::new(1, Subject::Generator);
+    let mut dice = Dice::new(seeds::first(1), Subject::Generator);
     for _ in 0..20_000 {
         let len = dice.below(60);
         let bytes: Vec<u8> = (0..len).map(|_| dice.below(256) as u8).collect();
@@ -476,7 +477,7 @@ fn random_bytes_never_panic() {
 #[test]
 #[ignore = "slow"]
 fn mutated_scripts_never_panic_and_those_that_are_read_print_back() {
-    let mut dice = Dice::new(2, Subject::Generator);
+    let mut dice = Dice::new(seeds::first(2), Subject::Generator);
     let lines: Vec<&str> = EVERYTHING.lines().collect();
     let mut read = 0;
     for _ in 0..30_000 {

@@ -6,7 +6,7 @@ use zablab_core::live::names_delays;
 use zablab_tests::frames::{self, ints, request, sized};
 use zablab_tests::outside::int_at;
 use zablab_tests::rig::{Rig, replayed};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 fn ask(rig: &mut Rig, socket: u64, bytes: &[u8]) -> Vec<u8> {
     rig.live.received(socket, bytes);
@@ -157,7 +157,7 @@ sweep!(
 );
 fn without_faults_only_a_release_breaks_a_guarantee_and_names_the_cause(extent: Extent) {
     let (mut wrong, mut explained) = (Vec::new(), 0);
-    for seed in 1..=extent.seeds(400) {
+    for seed in seeds::or_fresh(1..=extent.seeds(400)) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let profile = *dice.pick(&["zablab", "zablab", "3.8.0", "3.9.4"]);
         let mut rig = Rig::new(&format!(

@@ -5,7 +5,7 @@ use zablab_core::base::{Duration, ServerId};
 use zablab_core::live::{Baseline, ListedRequest, Miss, RequestFault};
 use zablab_core::world::aim::Leg;
 use zablab_tests::rig::Rig;
-use zablab_tests::{Extent, frames, sweep};
+use zablab_tests::{Extent, frames, seeds, sweep};
 
 const NO_NODE: i32 = -101;
 const COMMIT_LATE: RequestFault = RequestFault::CommitLate {
@@ -124,7 +124,7 @@ fn only_a_client_that_is_new_to_a_request_can_take_it_over() {
 sweep!(earlier_requests_are_answered_and_the_struck_one_never_is);
 fn earlier_requests_are_answered_and_the_struck_one_never_is(extent: Extent) {
     let repair_after = Duration::from_ms(500);
-    for seed in 1..=extent.seeds(120) {
+    for seed in seeds::or_fresh(1..=extent.seeds(120)) {
         for (fault, is_carried_out) in [
             (RequestFault::Lose(Leg::Request), false),
             (RequestFault::Lose(Leg::Reply), true),
@@ -163,7 +163,7 @@ fn earlier_requests_are_answered_and_the_struck_one_never_is(extent: Extent) {
 
 sweep!(a_client_that_reconnects_in_time_misses_its_own_late_write);
 fn a_client_that_reconnects_in_time_misses_its_own_late_write(extent: Extent) {
-    for seed in 1..=extent.seeds(90) {
+    for seed in seeds::or_fresh(1..=extent.seeds(90)) {
         for (away, code, struck) in [
             (100, NO_NODE, Ok(0)),
             (2000, 0, Err(Miss::ReconnectedTooLate)),
@@ -214,7 +214,7 @@ fn on_its_old_server_or_the_leader_a_read_waits_for_the_late_write() {
 
 sweep!(an_owner_has_lost_its_znode_before_the_other_request_arrives);
 fn an_owner_has_lost_its_znode_before_the_other_request_arrives(extent: Extent) {
-    for seed in 1..=extent.seeds(90) {
+    for seed in seeds::or_fresh(1..=extent.seeds(90)) {
         for (create, code, struck) in [
             (frames::create_ephemeral(1, "/a"), NO_NODE, Ok(1)),
             (frames::create(1, "/a", b""), 0, Err(Miss::NoEffect)),

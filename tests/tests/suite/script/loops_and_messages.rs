@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use zablab_core::scenario::{Options, Progress, Runner, parse, print, recorded};
+use zablab_tests::seeds;
 
 fn played(script: &str) -> (Runner, Progress) {
     let program = parse(script).unwrap_or_else(|why| panic!("{why}\n{script}"));
@@ -56,7 +57,7 @@ fn repeats_within_repeats_end_at_a_limit() {
 
 #[test]
 fn of_two_writes_with_the_same_last_version_one_wins() {
-    for seed in 1..=10 {
+    for seed in seeds::or_fresh(1..=10) {
         let runner = passes(&format!(
             "ensemble seed={seed}\nuntil quiet\nclient a server=1\nclient b server=2\na create /n \"0\"\nuntil quiet\n\
              repeat 5 {{\na get /n\nb get /n\nuntil quiet\na set /n \"a$i\" version=last\nuntil quiet\n\
@@ -81,7 +82,7 @@ fn a_last_version_that_was_never_read_stops_the_run_at_its_line() {
 
 #[test]
 fn a_message_is_sent_before_it_arrives_and_a_lost_one_never_does() {
-    for seed in 1..=10 {
+    for seed in seeds::or_fresh(1..=10) {
         passes(&format!(
             "ensemble seed={seed}\nuntil quiet\nuntil leader 3\nclient a server=3\nuntil quiet\n\
              expect arrived 3 1 newleader 1.0\nexpect not arrived 3 1 newleader\n\
@@ -95,7 +96,7 @@ fn a_message_is_sent_before_it_arrives_and_a_lost_one_never_does() {
 
 #[test]
 fn servers_that_start_in_turn_elect_the_one_that_completes_the_quorum() {
-    for seed in 1..=10 {
+    for seed in seeds::or_fresh(1..=10) {
         passes(&format!(
             "ensemble servers=5 seed={seed} stopped=all\nrun 5s\nexpect role 1 down\nexpect not file 1 snapshot.0\n\
              start 1\nexpect not votes 1 for=1\nuntil votes 1 for=1\nstart 2\nuntil votes 1 for=2\n\

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use zablab_core::history::{Keep, Timeline};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Progress, Runner, parse, print, recorded};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The number of random runs for each fault class (A: faults that ZooKeeper must survive, B: any fault).
 const SEEDS: u64 = 100;
@@ -16,7 +16,7 @@ sweep!(
     random_runs_printed_from_their_recording_run_the_same_way_again
 );
 fn random_runs_printed_from_their_recording_run_the_same_way_again(extent: Extent) {
-    let seeds = |class| (1..=extent.seeds(SEEDS)).map(move |seed| (class, seed));
+    let seeds = |class| seeds::or_fresh(1..=extent.seeds(SEEDS)).map(move |seed| (class, seed));
     let mut between = 0;
     for (class, seed) in [Class::A, Class::B].into_iter().flat_map(seeds) {
         let (runner, _) = generate::play(seed, class);

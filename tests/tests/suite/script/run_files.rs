@@ -7,7 +7,7 @@ use zablab_core::live::{Ending, Limits, ReplayProgress, RunReplay, has_last_line
 use zablab_core::storage::ReadFiles;
 use zablab_core::world::outside::PLACES_MAX;
 use zablab_tests::rig::{Rig, replayed, sample_file};
-use zablab_tests::{Extent, frames, sweep};
+use zablab_tests::{Extent, frames, seeds, sweep};
 
 const SET_UPS: [&str; 4] = [
     "ensemble seed=SEED tick=2s",
@@ -96,7 +96,7 @@ sweep!(
 );
 fn random_live_runs_replay_to_their_digest_in_any_pieces(extent: Extent) {
     let (seeds, mut replies) = (extent.seeds(500), 0);
-    for seed in 1..=seeds {
+    for seed in seeds::or_fresh(1..=seeds) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut rig = Rig::new(&dice.pick(&SET_UPS).replace("SEED", &seed.to_string()));
         (0..400).for_each(|_| act_at_random(&mut rig, &mut dice));

@@ -14,7 +14,7 @@ use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::{Action, Progress, Runner, parse};
 use zablab_core::world::vault::{Declared, VaultEvent};
 use zablab_core::world::{Outcome, Step, World};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The number of random workloads.
 const SEEDS: u64 = 300;
@@ -395,7 +395,7 @@ fn played(seed: u64, damaged: bool) -> (Runner, [u32; 2]) {
 sweep!(random_restores_never_lose_what_they_did_not_declare);
 fn random_restores_never_lose_what_they_did_not_declare(extent: Extent) {
     let (mut restores, mut refusals, mut declared) = (0, 0, 0);
-    for seed in 1..=extent.seeds(SEEDS) {
+    for seed in seeds::or_fresh(1..=extent.seeds(SEEDS)) {
         let (runner, [restored, refused]) = played(seed, false);
         let failed: Vec<_> = runner.checks().iter().filter(|c| !c.ok).collect();
         assert!(failed.is_empty(), "seed {seed}: {failed:?}");
@@ -428,7 +428,7 @@ sweep!(
 /// With disks that only pretend to fsync, bit flips and manual copies, nothing panics and every violation names its cause.
 fn random_damage_is_never_silent(extent: Extent) {
     let mut restores = 0;
-    for seed in 1..=extent.seeds(SEEDS) {
+    for seed in seeds::or_fresh(1..=extent.seeds(SEEDS)) {
         let (runner, [restored, _]) = played(seed, true);
         restores += restored;
         for violation in runner.timeline().monitor().verdicts().violations() {

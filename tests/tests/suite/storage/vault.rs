@@ -13,7 +13,7 @@ use zablab_core::scenario::{Action, Progress, Runner, parse};
 use zablab_core::storage::ReadFiles;
 use zablab_core::world::vault::{VaultFault, VaultOrder};
 use zablab_core::world::{Command, World};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The number of random scenarios.
 const SEEDS: u64 = 400;
@@ -207,7 +207,7 @@ sweep!(random_operators_use_the_vault_and_a_durable_restore_stays);
 /// `RestoreIsDurable` on, a restore that has reached the disk must persist, unless the disk only pretended to fsync.
 fn random_operators_use_the_vault_and_a_durable_restore_stays(extent: Extent) {
     let mut used = [0; 3];
-    for seed in 1..=extent.seeds(SEEDS) {
+    for seed in seeds::or_fresh(1..=extent.seeds(SEEDS)) {
         let (runner, _) = generate::play(seed, Class::B);
         for action in runner.program().actions() {
             let Action::Perform(command) = action else {
@@ -259,7 +259,7 @@ fn random_operators_give_every_order(extent: Extent) {
     for (class, least) in [(Class::A, 9), (Class::B, 11)] {
         let mut given: BTreeMap<&str, u32> = BTreeMap::new();
         let mut restored = 0;
-        for seed in 1..=extent.seeds(SEEDS) {
+        for seed in seeds::or_fresh(1..=extent.seeds(SEEDS)) {
             let (runner, error) = generate::play(seed, class);
             assert!(error.is_none(), "seed {seed} {}: {error:?}", class.letter());
             for action in runner.program().actions() {

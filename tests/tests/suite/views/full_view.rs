@@ -10,15 +10,15 @@ use zablab_core::view::frame::{Phase, Role, ServerRow};
 use zablab_core::view::writes::{Notes, Writes};
 use zablab_core::view::{Frame, FrameInput, LogIndex, guarantee};
 use zablab_core::world::World;
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 const SEEDS: u64 = 12;
 
 /// Plays random runs, and calls `check` with the `Frame` (what the page would show) after every step that is not a heartbeat.
 fn in_random_runs(extent: Extent, mut check: impl FnMut(&Frame, &World, &str)) {
-    let fixed = (1..=extent.seeds(SEEDS))
+    let fixed = seeds::or_fresh(1..=extent.seeds(SEEDS))
         .map(|seed| (format!("seed {seed}"), generate::play(seed, Class::A).0));
-    let changing = (1..=extent.seeds(SEEDS) / 2).map(|seed| {
+    let changing = seeds::or_fresh(1..=extent.seeds(SEEDS) / 2).map(|seed| {
         let runner = generate::play_with_reconfigurations(seed).0;
         (format!("seed {seed} with reconfigurations"), runner)
     });

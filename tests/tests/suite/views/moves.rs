@@ -15,7 +15,7 @@ use zablab_core::scenario::{Options, Runner, parse};
 use zablab_core::view::moves::{self, Move, MoveKind};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
 use zablab_tests::scripts;
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The lessons whose moves are compared with golden files. Together they cover writes, a power loss, elections, DIFF, TRUNC
 /// and SNAP, a partition, an observer, recoveries and a restore.
@@ -69,7 +69,9 @@ sweep!(
 );
 fn the_moves_of_random_runs_keep_the_rules(extent: Extent) {
     let seeds = extent.seeds(SEEDS);
-    for (seed, class) in (1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]) {
+    for (seed, class) in
+        seeds::or_fresh(1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)])
+    {
         let (runner, _) = generate::play(seed, class);
         check(runner.timeline()).unwrap_or_else(|why| panic!("seed {seed} {class:?}: {why}"));
     }
@@ -81,7 +83,7 @@ sweep!(
 );
 fn the_moves_of_random_reconfigurations_keep_the_rules(extent: Extent) {
     let seeds = extent.seeds(SEEDS);
-    for seed in 1..=seeds {
+    for seed in seeds::or_fresh(1..=seeds) {
         let (runner, _) = generate::play_with_reconfigurations(seed);
         check(runner.timeline()).unwrap_or_else(|why| panic!("seed {seed}: {why}"));
     }

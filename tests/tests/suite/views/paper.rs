@@ -11,7 +11,7 @@ use zablab_core::view::figure::{Figure, FigureMoment, Style};
 use zablab_core::view::stage::{Overlay, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::End;
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// Two questions at one moment, a chapter that answers them, and a task.
 const HOMEWORK: &str = include_str!("../../../../static/examples/homework.md");
@@ -57,8 +57,8 @@ fn paper_shows_no_more_of_a_scored_lesson_than_the_screen(extent: Extent) {
         }
     }
     for kind in PracticeKind::ALL {
-        for seed in 0..extent.pick(1, 6_u8) {
-            let case = Case::new(kind, 1 + seed % 3, seed.into());
+        for seed in seeds::or_fresh(0..extent.pick(1, 6)) {
+            let case = Case::new(kind, 1 + (seed % 3) as u8, seed);
             let lab = Lab::open_lesson(Arc::new(case.lesson())).expect("it runs");
             assert_paper_follows_screen(lab, &case.to_string());
         }
@@ -122,7 +122,7 @@ fn in_a_chart_of_a_random_run_each_message_has_its_own_arrow(extent: Extent) {
     let mut figure = Figure::new(Text::default(), Lang::En, Style::of(""));
     figure.has_caption = false;
     let mut broadcasts = 0;
-    for seed in 1..=extent.seeds(12) {
+    for seed in seeds::or_fresh(1..=extent.seeds(12)) {
         let (runner, _) = generate::play(seed, [Class::A, Class::B][seed as usize % 2]);
         let (run, story) = (runner.timeline(), Story::default());
         let stage = Stage::of(run, &Notes::of(run), 0..run.len(), &[], story);

@@ -9,8 +9,8 @@ use zablab_core::view::Target;
 use zablab_core::view::inspect::{MenuItem, Operation};
 use zablab_core::view::stage::StageLayout;
 use zablab_core::world::aim::Leg;
-use zablab_tests::frames;
 use zablab_tests::rig::{Rig, cell_file};
+use zablab_tests::{frames, seeds};
 
 const SOCKET: u64 = 1;
 const POWER_LOSS: Command = Command::Crash {
@@ -384,7 +384,7 @@ fn a_cell_opens_where_its_fault_strikes_and_both_layouts_lead_back_there() {
         (RequestFault::KillLeader { repair_after }, "dies"),
         (RequestFault::Expire, "expire"),
     ] {
-        for seed in 0..12 {
+        for seed in seeds::or_fresh(0..12) {
             let mut lab = opened(&cell_file(fault.clone(), seed));
             let first = view(&lab);
             assert!(first.fault.is_some_and(|it| it.abs_diff(first.offset) < 10));

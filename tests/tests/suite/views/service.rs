@@ -7,7 +7,7 @@ use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::scenario::{Options, Runner, parse};
 use zablab_core::view::live::{self, LiveLog};
 use zablab_core::view::outcome::Service;
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// Each with its number of servers.
 const ENSEMBLES: [(&str, u64); 8] = [
@@ -52,7 +52,7 @@ fn with_faults(settings: &str, servers: u64, seed: u64) -> String {
 sweep!(an_ensemble_is_said_to_take_writes_exactly_if_one_commits);
 fn an_ensemble_is_said_to_take_writes_exactly_if_one_commits(extent: Extent) {
     let mut seen = BTreeSet::new();
-    for seed in 0..extent.seeds(extent.pick(800, 2_000)) {
+    for seed in seeds::or_fresh(0..extent.seeds(extent.pick(800, 2_000))) {
         let (settings, servers) = ENSEMBLES[seed as usize % ENSEMBLES.len()];
         let script = with_faults(settings, servers, seed);
         let said = Service::of(played(&script).world());

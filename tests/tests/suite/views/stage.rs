@@ -1,7 +1,6 @@
 //! Tests of the stage: what must hold for its content and its drawing in any run.
 
 use std::collections::BTreeSet;
-use std::ops::RangeInclusive;
 
 use zablab_core::base::{Lang, ServerId, StepId};
 use zablab_core::history::Timeline;
@@ -22,7 +21,7 @@ use zablab_tests::{Extent, sweep};
 /// Sizes of the stage in pixels: the usual size in each of three page layouts, then the two smallest sizes.
 pub(super) const BOXES: [(u32, u32); 5] =
     [(1220, 600), (374, 400), (696, 316), (374, 290), (696, 230)];
-/// The number of random runs for each class of faults. `ZABLAB_SEEDS` asks for more runs, and `ZABLAB_SEED` for a single one.
+/// The number of random runs for each class of faults.
 const SEEDS: u64 = 12;
 
 sweep!(
@@ -63,9 +62,8 @@ fn the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read(ext
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-pub(super) fn seeds(extent: Extent) -> RangeInclusive<u64> {
-    let number = |name| Some(std::env::var(name).ok()?.parse().expect("a number"));
-    number("ZABLAB_SEED").map_or(1..=extent.seeds(SEEDS), |it| it..=it)
+pub(super) fn seeds(extent: Extent) -> impl Iterator<Item = u64> + Clone {
+    zablab_tests::seeds::or_fresh(1..=extent.seeds(SEEDS))
 }
 
 /// Checks the stage of one random run. For an even seed, all optional details are drawn. The language alternates from one move to

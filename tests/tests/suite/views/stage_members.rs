@@ -11,7 +11,7 @@ use zablab_core::view::stage::{Overlay, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::SiteChange;
 use zablab_tests::scripts;
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 use super::stage::{BOXES, can_be_read};
 use super::stage_pictures::{Seen, at};
@@ -110,7 +110,7 @@ sweep!(
 );
 fn an_epoch_that_completes_a_change_shows_a_majority_of_each_list(extent: Extent) {
     let mut seen = 0;
-    for seed in 1..=extent.pick(20, 60) {
+    for seed in seeds::or_fresh(1..=extent.pick(20, 60)) {
         let (runner, _) = generate::play_with_reconfigurations(seed);
         let stage = stage_of(runner.timeline());
         let shots = (0..=stage.moves().len()).map(|it| stage.shot(it, Overlay::default()));

@@ -18,7 +18,7 @@ use zablab_core::view::stage::{Overlay, Shot, Stage, Story, SvgGroup};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::vault::Declared;
 use zablab_core::world::{Outcome, VaultEvent, World};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 const PATHS: [&str; 3] = ["/a", "/b", "/c"];
 
@@ -34,7 +34,7 @@ sweep!(
 );
 fn the_vault_of_random_runs_is_true_and_can_be_read(extent: Extent) {
     let mut checked = Checked::default();
-    (1..=extent.seeds(100)).for_each(|seed| check(seed, &mut checked));
+    seeds::or_fresh(1..=extent.seeds(100)).for_each(|seed| check(seed, &mut checked));
     println!("{checked:?}");
     assert!(
         checked.records > 500 && checked.copies > 50 && checked.trees > 50 && checked.given_up > 5,

@@ -6,7 +6,7 @@ use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::base::{Lang, StepId};
 use zablab_core::history::{Timeline, classify};
 use zablab_core::world::{Cause, End, Message, Outcome, Step};
-use zablab_tests::{Extent, outages, sweep};
+use zablab_tests::{Extent, outages, seeds, sweep};
 use zablab_view::incidents::Incident;
 use zablab_view::stage::{Animation, Layouts, Overlay, Stage, Story, SvgGroup};
 use zablab_view::writes::Notes;
@@ -114,7 +114,7 @@ fn is_visible(message: &Message) -> bool {
 sweep!(the_markers_add_up_to_the_messages_in_flight_and_cover_no_label);
 fn the_markers_add_up_to_the_messages_in_flight_and_cover_no_label(extent: Extent) {
     let mut total = 0;
-    for seed in 0..extent.seeds(80) {
+    for seed in seeds::or_fresh(0..extent.seeds(80)) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let count = *dice.pick(&[3, 4, 5, 7]);
         let [own, other] = [0; 2].map(|_| dice.between(1, count));

@@ -22,7 +22,7 @@ use zablab_core::view::{Frame, FrameInput, LogIndex};
 use zablab_core::world::vault::VaultEvent;
 use zablab_core::world::{Outcome, Step, World};
 use zablab_tests::scripts;
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 /// The number of random runs for each fault class, unless `ZABLAB_SEEDS` asks for more.
 const SEEDS: u64 = 50;
@@ -46,7 +46,8 @@ sweep!(
     the_model_agrees_with_the_checker_and_the_views_in_random_runs
 );
 fn the_model_agrees_with_the_checker_and_the_views_in_random_runs(extent: Extent) {
-    let runs = (1..=extent.seeds(SEEDS)).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]);
+    let runs = seeds::or_fresh(1..=extent.seeds(SEEDS))
+        .flat_map(|seed| [(seed, Class::A), (seed, Class::B)]);
     let wrong = runs.filter_map(|(seed, class)| {
         let why = check(generate::play(seed, class).0.timeline()).err()?;
         Some(format!("seed {seed} {class:?}: {why}"))
@@ -60,7 +61,7 @@ sweep!(
     the_model_agrees_with_the_checker_and_the_views_under_reconfigurations
 );
 fn the_model_agrees_with_the_checker_and_the_views_under_reconfigurations(extent: Extent) {
-    let wrong = (1..=extent.seeds(SEEDS) / 2).filter_map(|seed| {
+    let wrong = seeds::or_fresh(1..=extent.seeds(SEEDS) / 2).filter_map(|seed| {
         let why = check(generate::play_with_reconfigurations(seed).0.timeline()).err()?;
         Some(format!("seed {seed}: {why}"))
     });

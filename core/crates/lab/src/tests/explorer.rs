@@ -16,6 +16,7 @@ use zablab_view::writes::WriteId;
 use crate::explore::{
     Explorer, FaultKind, MapRequest, MapRow, MapView, Outcome, SEARCH_BUDGET, SearchResult, Subject,
 };
+use crate::seeds;
 use crate::sweep;
 use crate::sweep::Extent;
 
@@ -145,7 +146,7 @@ sweep!(
     each_cells_script_ends_as_the_cell_says
 );
 fn each_cells_script_ends_as_the_cell_says(extent: Extent) {
-    for seed in 0..extent.seeds(60) {
+    for seed in seeds::or_fresh(0..extent.seeds(60)) {
         let mut dice = Dice::new(seed, rng::Subject::Network);
         let size = dice.pick(&[
             "servers=3",
@@ -209,7 +210,7 @@ sweep!(
 );
 fn a_write_in_the_middle_of_a_random_run_has_a_map(extent: Extent) {
     let mut outcomes = Vec::new();
-    for seed in 0..extent.seeds(150) {
+    for seed in seeds::or_fresh(0..extent.seeds(150)) {
         let mut dice = Dice::new(seed, rng::Subject::Network);
         let class = *dice.pick(&[Class::A, Class::B]);
         let (runner, _) = generate::play(seed, class);

@@ -1,6 +1,7 @@
 //! Tests of the steady writer, its playback and its strip, and of the form in which the reader writes.
 
 use super::*;
+use crate::seeds;
 use crate::sweep;
 use crate::sweep::Extent;
 use zablab_sim::world::{RequestOutcome, World};
@@ -258,7 +259,7 @@ sweep!(
     random_faults_happen_at_the_moment_shown_and_replay
 );
 fn random_faults_happen_at_the_moment_shown_and_replay(extent: Extent) {
-    for seed in 0..extent.pick(3, 30) {
+    for seed in seeds::or_fresh(0..extent.pick(3, 30)) {
         let (mut dice, servers) = (Dice::new(seed, Subject::Generator), 3 + seed % 3 * 2);
         let mut lab = writing(servers);
         for _ in 0..8 {

@@ -17,6 +17,7 @@ use zablab_store::phrase::Wording;
 use zablab_store::storage::Unsynced;
 
 use crate::explore::{Explorer, FaultKind, MapRequest, Outcome};
+use crate::seeds;
 use crate::sweep;
 use crate::sweep::Extent;
 
@@ -245,7 +246,7 @@ sweep!(
 );
 fn each_cell_ends_as_the_same_fault_by_hand(extent: Extent) {
     let (mut seen, mut wrong) = (BTreeSet::new(), Vec::new());
-    for seed in 0..extent.seeds(100) {
+    for seed in seeds::or_fresh(0..extent.seeds(100)) {
         let case = Case::random(seed);
         let program = parse(&case.script("")).expect("the script is good");
         let mut explorer = Explorer::new(&program, Images::new(), case.request.clone());

@@ -11,6 +11,7 @@
 use std::collections::BTreeMap;
 
 use super::gallery::at_each_beat;
+use crate::seeds;
 use crate::sweep;
 use crate::sweep::Extent;
 use crate::{Action, Lab};
@@ -226,7 +227,7 @@ fn untruths(lab: &mut Lab) -> Vec<String> {
 #[test]
 #[ignore = "slow"]
 fn the_picture_and_the_menus_hold_in_random_runs_with_reconfigurations() {
-    for seed in 1..=6 {
+    for seed in seeds::or_fresh(1..=6) {
         let (runner, _) = generate::play_with_reconfigurations(seed);
         let mut lab = super::at_end(&print::program(runner.program()));
         let total = lab.transport().total;

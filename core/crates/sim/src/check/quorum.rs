@@ -63,7 +63,7 @@ mod tests {
 
     #[test]
     fn the_servers_and_the_checker_agree_and_two_quorums_always_meet() {
-        for seed in 0..200 {
+        for seed in crate::seeds::or_fresh(0..200) {
             let mut dice = Dice::new(seed, Subject::Generator);
             let mut list = Ensemble::majority(dice.between(1, 7) as u8, dice.below(3) as u8);
             if dice.chance(1, 2) {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::timeline::INTERVAL;
 use super::{Keep, Recording, StepKind, Timeline, causality};
 use crate::protocol::Config;
+use crate::seeds;
 use crate::world::{Actor, Cause, Command, CrashKind, World};
 use zablab_store::base::rng::Subject;
 use zablab_store::base::{Dice, Duration, Instant, ServerId};
@@ -87,7 +88,7 @@ fn played(recording: &Recording, steps: u64) -> World {
 #[test]
 #[ignore = "slow"]
 fn seeking_gives_what_playing_gave() {
-    for seed in 0..4 {
+    for seed in seeds::or_fresh(0..4) {
         let mut line = eventful(seed, Keep::Everything);
         let recording = line.recording().clone();
         let end = line.len();

@@ -66,7 +66,6 @@ impl TreeLoader {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use proptest::prelude::*;
-    use proptest::test_runner::RngSeed;
 
     use super::*;
     use crate::tree::{AclId, NodeStat};
@@ -94,10 +93,7 @@ mod tests {
     }
 
     proptest! {
-        #![proptest_config(ProptestConfig {
-            rng_seed: RngSeed::Fixed(1),
-            ..ProptestConfig::with_cases(3_000)
-        })]
+        #![proptest_config(ProptestConfig::with_cases(3_000))]
 
         /// So few names give duplicates, orphans and paths that no server would write.
         #[test]

@@ -14,7 +14,7 @@ use std::fs;
 use std::ops::Range;
 
 use zablab_core::base::rng::{Dice, Subject};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 use self::ensemble::{Ensemble, Entry};
 use self::vault::Vault;
@@ -169,8 +169,8 @@ fn live_through(seed: u64) -> Tally {
     week.tally
 }
 
-fn add_up(seeds: Range<u64>, week: fn(u64) -> Tally) -> Tally {
-    let weeks = on_all_cores(&Vec::from_iter(seeds), |seed| week(*seed));
+fn add_up(usual: Range<u64>, week: fn(u64) -> Tally) -> Tally {
+    let weeks = on_all_cores(&Vec::from_iter(seeds::or_fresh(usual)), |seed| week(*seed));
     let mut total = Tally::new();
     for (what, count) in weeks.into_iter().flatten() {
         *total.entry(what).or_default() += count;

@@ -9,7 +9,7 @@ use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::parse;
 use zablab_core::storage::{ReadFiles, recover};
 use zablab_core::view::directory::Judgement;
-use zablab_tests::{Extent, outages, scripts, sweep};
+use zablab_tests::{Extent, outages, scripts, seeds, sweep};
 
 use super::{MUST_NOT, NOTE, files, imported};
 use crate::datadirs::scratch;
@@ -22,7 +22,7 @@ sweep!(
     no_fault_that_zookeeper_survives_leaves_a_hazard
 );
 fn no_fault_that_zookeeper_survives_leaves_a_hazard(extent: Extent) {
-    for seed in 0..extent.seeds(500) {
+    for seed in seeds::or_fresh(0..extent.seeds(500)) {
         let (runner, _) = generate::play(seed, Class::A);
         let rules = runner.world().config().recover_options();
         for host in runner.world().hosts() {
@@ -38,7 +38,7 @@ sweep!(
 );
 fn healthy_directories_pass_and_the_verbs_agree_on_a_removed_log(extent: Extent) {
     let mut seen = Seen::new();
-    for seed in 0..extent.seeds(300) {
+    for seed in seeds::or_fresh(0..extent.seeds(300)) {
         let release = Profile::ALL[seed as usize % Profile::ALL.len()];
         let home = scratch(&format!("hazards-seed-{seed}"));
         if !play(&home, seed, release, &mut seen) {

@@ -15,7 +15,7 @@ use zablab_core::scenario::generate::programs;
 use zablab_core::scenario::{parse, print};
 use zablab_core::world::client::RequestOutcome;
 use zablab_tests::scripts;
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 mod every_run;
 mod spoiled;
@@ -41,14 +41,15 @@ struct Tally {
 sweep!(random_client_programs_have_linear_histories);
 fn random_client_programs_have_linear_histories(extent: Extent) {
     let seeds = extent.seeds(SEEDS);
-    let next = AtomicU64::new(1);
+    let first = seeds::first(1);
+    let next = AtomicU64::new(first);
     let results = Mutex::new((Tally::default(), Vec::new()));
     std::thread::scope(|scope| {
         for _ in 0..THREADS {
             scope.spawn(|| {
                 loop {
                     let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed > seeds {
+                    if seed >= first + seeds {
                         return;
                     }
                     let (histories, wrong) = judged(seed);

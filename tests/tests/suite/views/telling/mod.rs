@@ -125,9 +125,8 @@ fn check(timeline: &Timeline, seen: &mut BTreeSet<&'static str>) -> Verdict {
     completeness::check(&run, &told)
 }
 
-/// `ZABLAB_FIRST_SEED` chooses fresh seeds.
 fn seeds(count: u64) -> std::ops::Range<u64> {
-    let first = std::env::var("ZABLAB_FIRST_SEED").map_or(0, |it| it.parse().expect("a number"));
+    let first = zablab_tests::seeds::first(0);
     first..first + count
 }
 

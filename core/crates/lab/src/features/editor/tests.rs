@@ -1,5 +1,6 @@
 //! Tests of the lesson editor. Each edits a lesson's text as the page does, and plays the lesson again to see what the edit did.
 
+use crate::seeds;
 use crate::sweep;
 use crate::sweep::Extent;
 use zablab_script::scenario::generate::{Class, play};
@@ -101,7 +102,7 @@ fn samples(extent: Extent) -> impl Iterator<Item = (String, u64)> {
     let written = [(EXAMPLE.to_owned(), 16), (MIXED.to_owned(), 30)];
     written
         .into_iter()
-        .chain((1..=extent.seeds(4)).map(|seed| (random_lesson(seed), 2)))
+        .chain(seeds::or_fresh(1..=extent.seeds(4)).map(|seed| (random_lesson(seed), 2)))
 }
 
 #[test]
@@ -520,7 +521,7 @@ sweep!(
 );
 fn each_action_of_a_random_run_gets_a_chapter_in_words_and_waits_for_facts(extent: Extent) {
     let (mut for_facts, mut others) = (0, 0);
-    for seed in 1..=extent.seeds(200) {
+    for seed in seeds::or_fresh(1..=extent.seeds(200)) {
         let (mut lab, mut dice) = (
             Lab::open_story(Some("sandbox-3")),
             Dice::new(seed, Subject::Generator),

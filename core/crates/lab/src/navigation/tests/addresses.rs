@@ -9,6 +9,7 @@ use crate::course::CourseFiles;
 use crate::lesson::LessonFiles;
 use crate::navigation::key::Section;
 use crate::navigation::{Address, AuthorLink, Key, LabOptions, Overlay, Role};
+use crate::seeds;
 
 const PIECES: [&str; 18] = [
     "a", "at", "lesson", "7", "&", "=", "#", "?", "%", "%2", "%41", "+", " ", "~", "\n", "\"<",
@@ -21,7 +22,7 @@ fn random_text(dice: &mut Dice) -> String {
 
 #[test]
 fn any_value_of_any_key_comes_back_from_the_printed_address() {
-    for seed in 0..500 {
+    for seed in seeds::or_fresh(0..500) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let (mut address, mut expected) =
             (Address::parse("/z/?lms=a%20b#cell=s1"), BTreeMap::new());
@@ -64,7 +65,7 @@ fn any_value_of_any_key_comes_back_from_the_printed_address() {
 
 #[test]
 fn any_text_is_an_address_that_prints_without_loss() {
-    for seed in 0..5_000 {
+    for seed in seeds::or_fresh(0..5_000) {
         let text = random_text(&mut Dice::new(seed, Subject::Generator));
         let (address, signs) = (Address::parse(&text), ['?', '#', '&']);
         assert_eq!(

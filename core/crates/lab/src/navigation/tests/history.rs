@@ -6,6 +6,7 @@ use zablab_view::inspect::Operation;
 use super::tab::Tab;
 use crate::navigation::{Event, Overlay, Ui};
 use crate::scenarios::Scenario;
+use crate::seeds;
 use crate::sweep::Extent;
 use crate::{Action, Activity, Command, CrashKind, Given, Library, ServerId};
 
@@ -82,7 +83,7 @@ fn do_something(tab: &mut Tab, dice: &mut Dice) {
 /// The address is checked by opening it in another tab. Most steps do not wait for the one before.
 fn address_and_page_agree(extent: Extent) {
     let library = library();
-    for seed in 0..extent.seeds(100) {
+    for seed in seeds::or_fresh(0..extent.seeds(100)) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut tab = Tab::open(&library, "?s=leader-dies&lang=en&lms=7");
         for step in 0..40 {
@@ -110,7 +111,7 @@ crate::sweep!(
 #[test]
 fn back_and_forward_show_what_each_entry_showed_when_it_was_left() {
     let library = library();
-    for seed in 0..10 {
+    for seed in seeds::or_fresh(0..10) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut tab = Tab::open(&library, "?s=leader-dies");
         let seen = |tab: &Tab| (tab.screen(), tab.lab.detour_depth());

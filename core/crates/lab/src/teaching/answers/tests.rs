@@ -12,6 +12,7 @@ use zablab_view::inspect::Operation;
 use super::*;
 use crate::content::lesson::{Lesson, LessonFiles};
 use crate::content::task::TaskAction;
+use crate::seeds;
 use crate::sweep;
 use crate::sweep::Extent;
 use crate::teaching::course::{Course, CourseFiles, without_waiting};
@@ -259,7 +260,7 @@ sweep!(two_tabs_answer_reload_and_start_again_in_any_order);
 fn two_tabs_answer_reload_and_start_again_in_any_order(extent: Extent) {
     for kind in KINDS {
         let mut second_answers = 0;
-        for seed in 0..extent.pick(2, 24) {
+        for seed in seeds::or_fresh(0..extent.pick(2, 24)) {
             let (mut dice, memory) = (Dice::new(seed, Subject::Generator), Rc::default());
             let mut tabs = [(); 2].map(|()| Tab::open(kind, &memory));
             let mut first = ['-'; 3];

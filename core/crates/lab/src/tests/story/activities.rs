@@ -11,6 +11,7 @@ use super::own_run::random_offer;
 use super::*;
 use crate::features::map::MapAction;
 use crate::features::run_file::RunFileInput;
+use crate::seeds;
 use crate::sweep::Extent;
 use crate::{Given, sweep};
 
@@ -99,7 +100,7 @@ fn leaving_a_detour_returns_to_the_same_moment_with_the_same_answers(extent: Ext
         "two-leaders",
         "election",
     ];
-    for (seed, id) in (1..=extent.seeds(100)).zip(lessons.iter().cycle()) {
+    for (seed, id) in seeds::or_fresh(1..=extent.seeds(100)).zip(lessons.iter().cycle()) {
         let (mut lab, mut dice) = (
             Lab::open_story(Some(id)),
             Dice::new(seed, Subject::Generator),

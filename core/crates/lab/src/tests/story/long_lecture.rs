@@ -10,6 +10,7 @@ use super::menus::offers;
 use super::sharing::opened;
 use super::*;
 use crate::ReplayAction;
+use crate::seeds;
 
 const ACTIONS: usize = 45;
 
@@ -52,7 +53,7 @@ fn walk(lab: &mut Lab, direction: Direction, end: u64) -> Vec<(MovePosition, Str
 
 #[test]
 fn stepping_through_a_long_run_shows_the_moves_that_its_replay_has() {
-    for seed in 0..3 {
+    for seed in seeds::or_fresh(0..3) {
         let own = lecture(seed);
         let end = own.run().at();
         let mut whole = at_end(&own.script());

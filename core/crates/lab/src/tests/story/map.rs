@@ -6,6 +6,7 @@ use zablab_view::inspect::Operation;
 use super::*;
 use crate::explore::{FaultKind, Outcome, Subject};
 use crate::features::map::{MapAction, MapActivity, ShownMap, cell_keys};
+use crate::seeds;
 use crate::sweep;
 use crate::sweep::Extent;
 
@@ -107,7 +108,7 @@ fn a_map_opens_on_the_pressed_server_or_on_the_readers_fault() {
 #[ignore = "slow"]
 fn any_cell_plays_as_its_script_and_leaves_nothing_behind() {
     let (mut lab, before) = (opened(), at_copies());
-    let mut dice = Dice::new(7, rng::Subject::Generator);
+    let mut dice = Dice::new(seeds::first(7), rng::Subject::Generator);
     for fault in FaultKind::ALL {
         for compares in [false, true] {
             lab.dispatch(Action::Map(MapAction::Fault(fault)));

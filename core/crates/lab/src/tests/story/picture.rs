@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::menus::offers;
 use super::*;
+use crate::seeds;
 use zablab_sim::world::{Command, End, Endpoint, Message, Outcome, World};
 use zablab_store::base::Duration;
 use zablab_store::base::rng::{Dice, Subject};
@@ -122,7 +123,7 @@ fn messages_in_state(animation: &Animation, state: &str) -> Vec<u64> {
 
 #[test]
 fn the_first_screen_has_both_clients_and_the_vault() {
-    for seed in 0..3 {
+    for seed in seeds::or_fresh(0..3) {
         let shot = sandbox(seed).0.shot().expect("a stage");
         for animation in SIZES.map(|size| drawn(&shot, size)) {
             for target in [
@@ -145,7 +146,7 @@ fn the_first_screen_has_both_clients_and_the_vault() {
 #[test]
 fn a_client_stands_on_its_side_of_a_partition() {
     let (mut checked, mut of_third, mut in_three_parts) = (0, 0, 0);
-    for seed in 0..6 {
+    for seed in seeds::or_fresh(0..6) {
         let (mut lab, mut dice, count) = sandbox(seed);
         if seed % 2 == 1 {
             act(&mut lab, Operation::Connect(any_server(&mut dice, count)));
@@ -218,7 +219,7 @@ fn traffic(lab: &Lab, start: u64, are_lost: bool) -> Vec<Arc<Message>> {
 #[test]
 fn a_delayed_message_is_on_its_wire_until_it_arrives_or_is_lost() {
     let (mut waits, mut behind, mut losses, mut arrivals) = (0, 0, 0, 0);
-    for seed in 0..9 {
+    for seed in seeds::or_fresh(0..9) {
         let (mut lab, mut dice, count) = sandbox(seed);
         let start = lab.run().at();
         act(&mut lab, Operation::Write(ServerId(1)));
@@ -290,7 +291,7 @@ fn znodes(animation: &Animation, server: ServerId) -> BTreeMap<String, f32> {
 #[test]
 fn znodes_keep_their_places_and_equal_servers_show_the_same_ones() {
     let (mut kept, mut compared) = (0, 0);
-    for seed in 0..5 {
+    for seed in seeds::or_fresh(0..5) {
         let (lab, mut dice, count) = sandbox(seed);
         let mut script = lab.script().to_string();
         for _ in 0..10 {
@@ -363,7 +364,7 @@ fn of_kind(animation: &Animation, server: ServerId, kind: &str) -> BTreeMap<Stri
 #[test]
 fn nothing_in_a_sandbox_moves_vanishes_or_changes_colour_without_an_event() {
     let (mut trees, mut dead) = (0, 0);
-    for seed in 0..9 {
+    for seed in seeds::or_fresh(0..9) {
         let (lab, mut dice, count) = sandbox(seed);
         let size = SIZES[seed as usize / 3];
         let first = drawn(&lab.shot().expect("a stage"), size);
@@ -430,7 +431,7 @@ fn nothing_in_a_sandbox_moves_vanishes_or_changes_colour_without_an_event() {
 #[test]
 fn losing_or_delaying_a_message_in_flight_stops_at_its_cross_or_clock() {
     let mut tried = 0;
-    for seed in 0..40 {
+    for seed in seeds::or_fresh(0..40) {
         let (mut lab, mut dice, count) = sandbox(seed);
         lab.dispatch(Action::StayPaused);
         let ends = (

@@ -7,6 +7,7 @@ use zablab_view::inspect::Operation;
 
 use super::menus::offers;
 use super::*;
+use crate::seeds;
 use crate::{ReplayAction, WhyAction};
 
 fn act(lab: &mut Lab, operation: Operation) {
@@ -43,7 +44,7 @@ fn demonstration() -> Lab {
 #[test]
 fn a_run_without_an_action_equals_its_script_and_can_be_undone() {
     let mut removals = 0;
-    for seed in 0..16 {
+    for seed in seeds::or_fresh(0..16) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut lab = Lab::open_story(Some(["playground-3", "leader-dies"][seed as usize % 2]));
         for _ in 0..7 {

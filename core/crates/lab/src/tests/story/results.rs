@@ -10,6 +10,7 @@ use zablab_view::inspect::Operation;
 use super::own_run::random_offer;
 use super::*;
 use crate::playing::controls::{self, acting};
+use crate::seeds;
 
 const LOSE_ALL: &str = "crash 1 power; crash 2 power; crash 3 power; wipe 1; wipe 2; wipe 3";
 
@@ -194,7 +195,7 @@ fn check(before: &World, lab: &Lab, place: &str) -> Vec<&'static str> {
 fn the_world_confirms_the_results_of_random_actions() {
     let (mut start, mut made) = (playground(3), BTreeSet::new());
     act(&mut start, "a create /x");
-    for seed in 0..30 {
+    for seed in seeds::or_fresh(0..30) {
         let (mut lab, mut dice) = (start.clone(), Dice::new(seed, Subject::Generator));
         let mut place = format!("seed {seed}");
         for turn in 0..5 {

@@ -8,6 +8,7 @@ use super::own_run::random_offer;
 use super::*;
 use crate::content::lesson::Lesson;
 use crate::navigation::{Address, exact_moment};
+use crate::seeds;
 
 const SANDBOXES: [&str; 2] = ["playground-3", "sandbox-5"];
 
@@ -62,7 +63,7 @@ fn letters(lab: &Lab, lang: Lang) -> String {
 #[test]
 fn a_link_to_a_random_own_run_shows_the_senders_world_picture_and_caption() {
     let (mut results, mut moves, mut forks) = (0, 0, 0);
-    for seed in 0..24 {
+    for seed in seeds::or_fresh(0..24) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let id = [SANDBOXES[0], SANDBOXES[1], "leader-dies"][seed as usize % 3];
         let mut sender = Lab::open_story(Some(id));
@@ -119,7 +120,7 @@ fn a_link_to_a_random_own_run_shows_the_senders_world_picture_and_caption() {
 #[test]
 fn each_action_of_a_random_run_becomes_a_chapter_with_its_world_and_its_result() {
     let mut chapters = 0;
-    for seed in 0..18 {
+    for seed in seeds::or_fresh(0..18) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let id = [SANDBOXES[0], SANDBOXES[1], "leader-dies"][seed as usize % 3];
         let (mut sender, lang) = (Lab::open_story(Some(id)), *dice.pick(&[Lang::En, Lang::Zh]));

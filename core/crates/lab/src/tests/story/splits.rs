@@ -2,6 +2,7 @@
 
 use super::menus::offers;
 use super::*;
+use crate::seeds;
 use zablab_sim::world::{End, RequestOutcome, World};
 use zablab_store::base::rng::{Dice, Subject};
 use zablab_view::{Lang, Target};
@@ -97,7 +98,7 @@ fn a_client_of_the_minority_gets_no_ok_however_the_split_came_about() {
 #[ignore = "slow"]
 fn after_random_cuts_exactly_the_cut_links_are_marked_and_no_client_spans_a_split() {
     let (mut signs, mut splits) = (0, 0);
-    for seed in 0..8 {
+    for seed in seeds::or_fresh(0..8) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let count = *dice.pick(&[3, 5]);
         let mut lab = Lab::open_story(Some(&format!("sandbox-{count}")));

@@ -15,6 +15,7 @@ use zablab_view::inspect::Operation;
 
 use super::moves::labels;
 use super::*;
+use crate::seeds;
 
 fn act(lab: &mut Lab, operation: Operation) {
     let watch = false;
@@ -187,7 +188,7 @@ fn votes(world: &World) -> Vec<usize> {
 #[test]
 fn a_tally_equals_the_events_so_far_and_rises_by_one_ack_per_move() {
     let (mut of_acks, mut of_votes) = (0, 0);
-    for seed in 0..8 {
+    for seed in seeds::or_fresh(0..8) {
         let mut lab = random_run(seed);
         if seed % 2 == 1 {
             lab.ask_questions(false);
@@ -301,7 +302,7 @@ fn syncs(events: &[Step]) -> Vec<Vec<String>> {
 #[test]
 fn each_sync_has_a_move_with_its_zxids_and_no_vote_crosses_a_partition() {
     let (mut modes, mut split_elections) = (BTreeSet::new(), 0);
-    for seed in 0..8 {
+    for seed in seeds::or_fresh(0..8) {
         let lab = random_run(seed);
         let ready = lab.run().branch().beat("ready").expect("a sandbox");
         let mut untold = syncs(&events(&lab)[ready as usize..]);
@@ -354,7 +355,7 @@ fn each_sync_has_a_move_with_its_zxids_and_no_vote_crosses_a_partition() {
 #[test]
 fn a_lost_or_delayed_message_is_named_exactly_if_it_ends_a_connection() {
     let mut cases = BTreeSet::new();
-    for seed in 0..16 {
+    for seed in seeds::or_fresh(0..16) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut lab = Lab::open_story(Some("sandbox-3"));
         act(&mut lab, Operation::Write(ServerId(3)));

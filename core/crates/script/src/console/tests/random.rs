@@ -1,7 +1,6 @@
 //! Checks that random input lines and random replies never make the console panic.
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use super::super::verbs::known_words;
 use super::super::{Next, Shell, ShellAction, complete, parse};
@@ -113,7 +112,6 @@ fn reply() -> impl Strategy<Value = Reply> {
 
 fn config() -> ProptestConfig {
     ProptestConfig {
-        rng_seed: RngSeed::Fixed(3),
         failure_persistence: None,
         ..ProptestConfig::with_cases(2_000)
     }

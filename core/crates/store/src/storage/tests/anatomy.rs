@@ -6,6 +6,7 @@ use super::super::snapshot;
 use super::{Server, create_txn};
 use crate::base::{Dice, rng::Subject};
 use crate::model::{Acl, Request, request::CreateMode};
+use crate::seeds;
 use crate::storage::anatomy::ItemKind;
 use crate::storage::{
     Anatomy, Content, Disk, Field, FileKind, FileName, Name, Part, PartKind, PartStatus, ReadFiles,
@@ -214,7 +215,7 @@ fn any_damage_leaves_every_byte_with_one_name() {
     let server = furnished();
     let (name, log) = log_of(&server);
     let image = snapshot::whole(&server.db);
-    for seed in 0..400 {
+    for seed in seeds::or_fresh(0..400) {
         let mut dice = Dice::new(seed, Subject::Disk);
         let end = log.data_end();
         let mut disk = server.disk.clone();

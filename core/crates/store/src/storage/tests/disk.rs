@@ -2,6 +2,7 @@
 
 use super::{apply, put, read, sync, write};
 use crate::base::{Dice, Instant, rng::Subject};
+use crate::seeds;
 use crate::storage::{Disk, DiskError, FileName, FileOp, NameChange, ReadFiles, SyncTarget};
 
 fn create(disk: &mut Disk, name: &str) {
@@ -20,7 +21,7 @@ fn file(name: &str) -> SyncTarget {
 /// The distinct contents of a file after a power loss, over a few hundred seeds.
 fn outcomes(disk: &Disk, name: &str) -> Vec<Option<Vec<u8>>> {
     let mut seen = Vec::new();
-    for seed in 0..300 {
+    for seed in seeds::or_fresh(0..300) {
         let mut disk = disk.clone();
         disk.crash_power(&mut Dice::new(seed, Subject::Disk));
         seen.push(read(&disk, name));
@@ -133,7 +134,7 @@ fn names_survive_as_a_prefix() {
     put(&mut disk, "b", b"2");
     rename(&mut disk, "a", "c");
     apply(&mut disk, &FileOp::Unlink { name: "b".into() });
-    for seed in 0..100 {
+    for seed in seeds::or_fresh(0..100) {
         let mut after = disk.clone();
         let loss = after.crash_power(&mut Dice::new(seed, Subject::Disk));
         let names: Vec<String> = after.names().iter().map(|n| n.to_string()).collect();
@@ -297,7 +298,7 @@ fn a_lying_disk_does_not_age() {
 /// Stored scripts keep their runs only if write-back leaves the random draws alone.
 #[test]
 fn a_power_loss_keeps_what_it_drew_or_what_has_aged_whichever_is_more() {
-    for seed in 0..300 {
+    for seed in seeds::or_fresh(0..300) {
         let mut dice = Dice::new(seed, Subject::Generator);
         let mut plain = Disk::default();
         put(&mut plain, "f", b"");

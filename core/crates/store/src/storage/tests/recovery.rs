@@ -5,6 +5,7 @@ use super::super::{damage, snapshot};
 use super::{Server, put, zxid};
 use crate::base::{Dice, rng::Subject};
 use crate::model::{Epoch, Request, Zxid};
+use crate::seeds;
 use crate::storage::{
     Disk, FileOp, Finding, GapRule, RecoverOptions, Recovery, StartRefusal, Why, recover,
 };
@@ -131,7 +132,7 @@ fn a_gap_right_after_the_snapshot_is_refused_by_us_alone() {
 
 #[test]
 fn a_torn_tail_is_dropped_by_all() {
-    for seed in 0..200 {
+    for seed in seeds::or_fresh(0..200) {
         let mut server = three_logs();
         let torn = damage::tear(&mut server.disk, &mut Dice::new(seed, Subject::Disk));
         assert_eq!(torn.expect("a record").zxid, zxid(6));

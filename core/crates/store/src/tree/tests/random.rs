@@ -1,7 +1,6 @@
 //! Random requests, prepared ahead of what is applied.
 
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 use super::replay::Fuzzy;
 use super::*;
@@ -162,8 +161,6 @@ fn assert_multi(bodies: &[TxnBody], reply: &ReplyBody) {
 fn config() -> ProptestConfig {
     ProptestConfig {
         failure_persistence: None,
-        // The seed is fixed, so that a failure is reproducible.
-        rng_seed: RngSeed::Fixed(1),
         ..ProptestConfig::with_cases(500)
     }
 }

@@ -6,6 +6,7 @@ use zablab_store::base::rng::Subject;
 use super::{TOP, all_nodes, assert_problems, prose, read};
 use crate::content::lesson::prose::plain;
 use crate::content::lesson::{Formula, MathNode, Node};
+use crate::seeds;
 
 fn formulas(markdown: &str) -> Vec<String> {
     let nodes = prose(markdown);
@@ -115,7 +116,7 @@ fn no_formula_yields_html_a_link_or_a_style() {
         \operatorname{<b>} \mathbb \cancel \begin{aligned} \end{aligned} \begin{cases} \end{cases} \label{a} \eqref{a} \tag{1} \hspace{1em} \not \big 汉"#
         .split_whitespace()
         .collect();
-    let (mut dice, mut converted) = (Dice::new(1, Subject::Generator), 0);
+    let (mut dice, mut converted) = (Dice::new(seeds::first(1), Subject::Generator), 0);
     for _ in 0..20_000 {
         let latex: Vec<&str> = (0..dice.between(1, 7))
             .map(|_| *dice.pick(&pieces))

@@ -1,6 +1,7 @@
 //! Random tests with many clients, broken connections and expired sessions. The seeds are fixed.
 
 use super::*;
+use crate::seeds;
 use zablab_store::base::Dice;
 use zablab_store::base::rng::Subject;
 
@@ -50,7 +51,7 @@ fn at_most_one_each(town: &Town) {
 }
 
 fn seeds(mut run: impl FnMut(u64, Dice)) {
-    for seed in 0..SEEDS {
+    for seed in seeds::or_fresh(0..SEEDS) {
         run(seed, Dice::new(seed, Subject::Clients));
     }
 }
