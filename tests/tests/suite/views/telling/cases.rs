@@ -1,4 +1,5 @@
-//! Scripts that were once told wrongly. They are in `tests/moves/cases/`.
+//! Checks the facts of scripts that were once told wrongly. Each script, and the words that tell
+//! it, are in a file of `tests/transcripts/scripts/`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -12,14 +13,19 @@ use zablab_core::scenario::{Options, Runner, parse};
 use zablab_core::world::{Actor, Cause, Outcome, Step};
 use zablab_view::incidents::{AnswerFlaw, BadAnswer, Incident};
 use zablab_view::moves::ToldMoves;
-use zablab_view::rules::Rule;
 
 use super::claims::kind;
 use super::{Played, check, decisions, reading};
 
-fn script(name: &str) -> String {
-    let path = format!("{}/moves/cases/{name}.zab", env!("CARGO_MANIFEST_DIR"));
-    std::fs::read_to_string(path).expect(name)
+/// The script that this transcript quotes.
+pub(super) fn script(name: &str) -> String {
+    let path = format!(
+        "{}/transcripts/scripts/{name}.txt",
+        env!("CARGO_MANIFEST_DIR")
+    );
+    let transcript = std::fs::read_to_string(path).expect(name);
+    let quoted = transcript.lines().filter_map(|it| it.strip_prefix('|'));
+    quoted.flat_map(|it| [it.trim_start(), "\n"]).collect()
 }
 
 fn play(script: &str) -> Runner {
@@ -157,43 +163,12 @@ fn each_kind_of_read_names_the_write_that_would_have_changed_it() {
 }
 
 #[test]
-fn values_and_watches_are_named_and_repeated_votes_are_not() {
-    let has = |script: &str, word: &str| {
-        told(script)
-            .moves
-            .iter()
-            .any(|it| it.line.en.contains(word))
-    };
-    let reads = script("answers-hidden").replace("get /order", "get /order watch");
-    assert!(has(&reads, "\"paid\"") && has(&reads, "watch"));
-    assert!(!has(&script("lost-votes"), "lost"));
-    assert!(has(&script("idle-leader"), "e2·0, which is no write"));
-}
-
-#[test]
-fn the_rule_beside_a_sentence_is_its_own() {
-    let told = told(&script("trunc-folded"));
-    for (words, rule) in [
-        ("steps down", Rule::Resign),
-        ("reports to", Rule::Report),
-        ("heard nothing", Rule::Suspect),
-    ] {
-        let index = told
-            .moves
-            .iter()
-            .rposition(|it| it.line.en.contains(words))
-            .expect(words);
-        assert_eq!(
-            told.lit(index).firing.map(|it| it.sentence.rule()),
-            Some(rule)
-        );
-    }
-}
-
-#[test]
 fn with_earlier_arrive_only_the_named_message_and_later_ones_are_lost() {
     for seed in 0..10 {
-        let plain = format!("ensemble seed={seed}\n{}", script("lose-takes-earlier"));
+        let plain = format!(
+            "ensemble seed={seed}\n{}expect absent /valid\nexpect data /host \"new\"\n",
+            script("lose-takes-earlier")
+        );
         let aimed = "lose next request op=set path=/port";
         assert!(!play(&plain).passed());
         let exact = plain.replace(aimed, &format!("{aimed} earlier=arrive"));

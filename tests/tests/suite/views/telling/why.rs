@@ -14,7 +14,7 @@ use zablab_view::why::{
 };
 use zablab_view::writes::{Notes, Writes};
 
-use super::{Verdict, assert_none, ensure, improvised, log_of, seeds};
+use super::{Verdict, assert_none, cases, ensure, improvised, log_of, seeds};
 
 /// An answer looks at earlier steps, so the run is kept whole.
 fn played(lines: &mut Vec<String>) -> Timeline {
@@ -291,8 +291,7 @@ fn facts(script: &str, kind: &str, at_ms: Option<u64>) -> (Vec<(End, Obstacle)>,
 fn the_examples_give_their_facts() {
     macro_rules! case {
         ($name:literal, $kind:literal, $at:expr, $actions:literal, $($id:literal: $obstacle:pat),+) => {
-            let script = include_str!(concat!("../../../../moves/cases/", $name, ".zab"));
-            let (found, actions) = facts(script, $kind, $at);
+            let (found, actions) = facts(&cases::script($name), $kind, $at);
             assert_eq!(actions, $actions, $name);
             $(assert!(
                 found.iter().any(|it| matches!(it, (End::Server(ServerId($id)), $obstacle))),
