@@ -54,42 +54,53 @@ fn at_chapter(lesson: &str, chapter: &str) -> Lab {
     lab
 }
 
-fn answer_to(lab: &mut Lab, operation: Operation) -> String {
+fn act(lab: &mut Lab, operation: Operation) {
     let before = lab.clone();
     lab.dispatch(Action::Act {
         operation: operation.clone(),
         watch: false,
     });
     finish(lab);
-    assert_about_action(&before, lab, &operation, "");
-    lab.story_view().plain().en
+    assert_about_action(&before, lab, &operation, &format!("{operation:?}"));
 }
 
-fn press(lab: &mut Lab, target: &Target, id: &str) -> String {
+fn press(lab: &mut Lab, target: &Target, id: &str) {
     let offer = offers(lab, target).into_iter().find(|offer| offer.id == id);
-    answer_to(lab, offer.expect(id).operation)
+    act(lab, offer.expect(id).operation);
 }
 
+/// The words of these answers are in `tests/transcripts/what-if/`.
 #[test]
-fn a_lost_ack_breaks_its_connection() {
+fn the_world_and_the_picture_fit_the_answers_that_were_once_wrong() {
     let mut lab = at_chapter("leader-dies", "copies");
     let ack = pressables(&lab)
         .into_iter()
         .rfind(|thing| thing.name.contains("ACK"));
-    let said = press(&mut lab, &ack.expect("it is drawn").target, "what-if-lost");
-    assert!(
-        said.starts_with("The write is committed. The ACK from S2 to S3 was lost, and TCP"),
-        "{said}"
-    );
-    assert!(said.contains("S2 had to reconnect to S3"), "{said}");
+    press(&mut lab, &ack.expect("it is drawn").target, "what-if-lost");
+
+    let mut lab = at_chapter("grow-to-five", "uncounted");
+    press(&mut lab, &Target::Server(ServerId(3)), "crash-power");
+
+    let mut lab = at_chapter("full-and-incremental", "full");
+    assert!(forward(&mut lab));
+    press(&mut lab, &Target::Vault, "restore-jointly-sunday");
+
+    let mut lab = at_chapter("election", "first");
+    act(&mut lab, Operation::Do(Command::Start(ServerId(5))));
+
+    let jump = Command::Clock {
+        server: ServerId(1),
+        by_ms: 5,
+    };
+    let mut lab = at_chapter("leader-dies", "power-loss");
+    act(&mut lab, Operation::Do(jump));
 }
 
 #[test]
 fn a_late_message_before_a_quiet_time_is_answered_at_the_end_of_the_run() {
     let mut lab = at_chapter("not-on-disk", "end");
     let message = lab.shot().expect("a stage").scene().sends[0].id;
-    let said = press(&mut lab, &Target::Message(message), "what-if-late-200");
-    assert!(said.contains("was 200 ms late"), "{said}");
+    press(&mut lab, &Target::Message(message), "what-if-late-200");
     assert!(lab.run().is_at_head());
 }
 
@@ -123,76 +134,4 @@ fn a_delay_is_blamed_only_for_a_timeout_that_it_has_caused() {
         assert!(said.contains("held up"), "{faults}: {said}");
         assert_eq!(said.contains("timed out"), is_cause, "{faults}: {said}");
     }
-}
-
-#[test]
-fn a_copy_that_does_not_count_is_named() {
-    let mut lab = at_chapter("grow-to-five", "uncounted");
-    let said = press(&mut lab, &Target::Server(ServerId(3)), "crash-power");
-    assert!(
-        said.contains("S3 and S4 have it on disk, but only voting members count. S4 is not"),
-        "{said}"
-    );
-}
-
-#[test]
-fn a_restore_names_the_undone_write_and_the_refused_client() {
-    let mut lab = at_chapter("full-and-incremental", "full");
-    let has_written = |lab: &Lab| {
-        lab.run()
-            .world()
-            .is_some_and(|world| world.clients()[0].last_zxid.counter() > 5)
-    };
-    while !has_written(&lab) {
-        assert!(forward(&mut lab));
-    }
-    let said = press(&mut lab, &Target::Vault, "restore-jointly-sunday");
-    assert!(
-        said.starts_with("The restore is finished. Given up: setData /limit."),
-        "{said}"
-    );
-    assert!(
-        unfolded(&lab).contains("of the backup ‘Sunday’") && said.contains("refuses such a client"),
-        "{said}"
-    );
-    assert!(
-        lab.story_view()
-            .consequence
-            .is_some_and(|answer| !answer.is_success)
-    );
-}
-
-#[test]
-fn a_start_during_an_election_changes_a_vote() {
-    let mut lab = at_chapter("election", "first");
-    assert_eq!(
-        answer_to(&mut lab, Operation::Do(Command::Start(ServerId(5)))),
-        "S5 runs, but does not serve yet. S5 needs the same vote from 3 voters, \
-         and has it from S1 and S5. S2, S3 and S4 have not been started."
-    );
-}
-
-#[test]
-fn an_action_is_not_blamed_for_what_the_lesson_had_begun() {
-    let mut lab = at_chapter("leader-dies", "power-loss");
-    let jump = Command::Clock {
-        server: ServerId(1),
-        by_ms: 5,
-    };
-    let said = answer_to(&mut lab, Operation::Do(jump));
-    assert!(
-        said.contains("the same without your action.") && !unfolded(&lab).contains("took over"),
-        "{said}"
-    );
-}
-
-#[test]
-fn a_listing_is_answered_as_a_request() {
-    let mut lab = at_chapter("leader-dies", "copies");
-    let all = offers(&mut lab, &Target::Client(ClientId(0)));
-    let listing = all
-        .into_iter()
-        .find(|offer| offer.label.en.contains("ls /"));
-    let said = answer_to(&mut lab, listing.expect("it is offered").operation);
-    assert!(said.starts_with("S1 has answered “ls /”."), "{said}");
 }

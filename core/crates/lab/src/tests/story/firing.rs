@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use zablab_script::scenario::generate::{self, Class};
 use zablab_script::scenario::print;
 use zablab_view::Target;
-use zablab_view::moves::{self, Focus, MoveKind};
+use zablab_view::moves::{Focus, MoveKind};
 use zablab_view::rules::{CLAUSES, Firing, Lit, Rule, Sentence};
 use zablab_view::stage::{Stage, Story};
 
@@ -101,7 +101,7 @@ fn each_rule_is_lit_by_a_lesson_as_its_reader_sees_it() {
         "purge",
     ] {
         let mut lab = Lab::open_story(Some(id));
-        while super::moves::forward(&mut lab) {
+        while moves::forward(&mut lab) {
             if let Some(firing) = lab.rules().and_then(|it| it.lit.firing) {
                 assert!(
                     firing.is_waiting || firing.values.en.contains('`'),
@@ -166,21 +166,6 @@ fn the_latest_firing_is_the_one_that_its_move_lit() {
     assert_eq!(latest(checks[0].step.0), None);
     assert_eq!(latest(checks[1].step.0).as_ref(), checks.first());
     assert_eq!(latest(timeline.len()).as_ref(), checks.last());
-}
-
-#[test]
-fn the_caption_of_a_promise_gives_the_comparison() {
-    for (id, words) in [
-        (
-            "zxid-first-elects-nobody",
-            "S1 (e2, e1·1) is newer than S3 (e1, e1·2), so it is refused",
-        ),
-        ("an-old-vote-elects", "yet its promise counts"),
-        ("new-epoch", "S1 (e1, e1·1) is not newer than S2 (e1, e1·2)"),
-    ] {
-        let all = moves::of(&lesson(id).run().branch().whole().timeline);
-        assert!(all.iter().any(|it| it.line.en.contains(words)), "{id}");
-    }
 }
 
 #[test]

@@ -215,11 +215,6 @@ fn a_client_has_left_its_dead_server_by_the_result_but_not_in_a_pause() {
     let mut paused = lab.clone();
     write(&mut paused, "a", "/x", "1");
     assert_eq!(world(&paused).now(), began);
-    assert!(
-        paused.story_view().text.en.contains("/x"),
-        "{:?}",
-        paused.story_view().text
-    );
     to_result(&mut lab);
     write(&mut lab, "a", "/x", "1");
     to_result(&mut lab);

@@ -86,33 +86,17 @@ fn serving(lab: &Lab) -> usize {
     frame.servers.iter().filter(|it| it.phase == serves).count()
 }
 
-fn success(lab: &Lab) -> String {
-    let told = lab.story_view();
-    assert!(
-        told.consequence.as_ref().is_some_and(|it| it.is_success),
-        "{:?}",
-        told.plain()
-    );
-    told.plain().en
-}
-
 #[test]
 fn a_deleted_znode_comes_back_from_a_full_and_an_incremental_backup() {
     let mut lab = sandbox();
     let first = write(&mut lab);
     back_up(&mut lab, "full");
-    assert!(success(&lab).starts_with("Backup b1 is complete."));
     assert!(write(&mut lab) * 2 < first, "known lines pass faster");
     back_up(&mut lab, "incremental");
-    assert!(success(&lab).ends_with("A restore needs b1 too."));
     press(&mut lab, "S1/key2", &["delete"]);
     assert!(lab.znode(ServerId(3), "/key2").is_none());
     choose(&mut lab, &Target::Vault, &["restore", "restore-jointly-b2"]);
     watch(&mut lab);
-    assert_eq!(
-        success(&lab),
-        "The restore is finished. /key2 is back. Given up: delete /key2."
-    );
     assert!((1..=3).all(|id| lab.znode(ServerId(id), "/key2").is_some()));
     assert!(lab.breaches().is_empty());
     assert_eq!(lab.transport().branches.len(), 1);
@@ -138,7 +122,6 @@ fn a_backup_that_holds_the_deletion_can_be_restored_to_just_before_it() {
     assert!(vault.get("b1").is_some_and(|it| it.judged.is_some()));
     choose(&mut lab, &Target::Vault, &["restore", "restore-before-b2"]);
     watch(&mut lab);
-    assert!(success(&lab).contains("/key1 is back"));
     let tree = &lab
         .run()
         .world()
@@ -205,12 +188,6 @@ fn a_fault_plays_until_the_others_have_dealt_with_it() {
         press(&mut lab, "S3", lines);
         let frame = lab.frame();
         assert_eq!(frame.servers[0].leader, Some(ServerId(2)), "{lines:?}");
-        let said = unfolded(&lab);
-        assert!(said.starts_with("S2 took over as leader. S3 "), "{said}");
-        assert!(
-            said.contains("S2 leads, and 2 of 3 servers serve."),
-            "{said}"
-        );
         let cure = lab
             .menu_page(&Target::Server(ServerId(3)))
             .map(Menu::from)
@@ -237,11 +214,6 @@ fn a_start_plays_until_the_server_has_joined_although_a_client_is_refused_for_ev
     press(&mut lab, "S3", &["restart"]);
     assert_eq!(serving(&lab), 3);
     assert!(lab.znode(ServerId(3), "/key1").is_none());
-    assert!(
-        consequence(&lab).contains("is lost"),
-        "{}",
-        consequence(&lab)
-    );
 }
 
 #[test]
@@ -255,7 +227,6 @@ fn without_a_majority_it_comes_to_rest_and_says_why_nothing_can_be_written() {
         &["more", "crash-process"],
     );
     assert!(watch(&mut lab).0.len() < 20);
-    assert_eq!(consequence(&lab), "No write can be committed now.");
     assert!(!lab.story_view().writes);
     lab.dispatch(Action::SendWrite { watch: true });
     assert!(

@@ -7,8 +7,8 @@ use zablab_view::{Lang, guarantee};
 
 use super::moves::forward;
 use super::*;
+use crate::sweep;
 use crate::sweep::Extent;
-use crate::{Given, sweep};
 
 fn act(lab: &mut Lab, command: Command) {
     let (operation, watch) = (Operation::Do(command), false);
@@ -212,87 +212,12 @@ fn events_that_the_moves_have_put_off_are_shown_before_the_action() {
 }
 
 #[test]
-fn a_stuck_ensemble_says_what_is_missing_and_then_how_long_it_was_stuck() {
+fn undoing_all_actions_brings_the_open_question_back() {
     let mut lab = leader_dies_at("power-loss");
     assert!(lab.is_asking());
     act(&mut lab, crash(2, CrashKind::Power));
-    assert_eq!(
-        consequence(&lab),
-        "The write is stored, but not committed yet."
-    );
-    assert!(
-        lab.story_view()
-            .plain()
-            .en
-            .ends_with("1 of 3 servers runs; a majority is 2."),
-        "{}",
-        unfolded(&lab)
-    );
     act(&mut lab, Command::Restart(ServerId(3)));
-    assert_eq!(consequence(&lab), "The write is committed, without an OK.");
-    assert!(
-        unfolded(&lab).contains("Writes were unavailable for"),
-        "{}",
-        unfolded(&lab)
-    );
     lab.dispatch(Action::Undo);
     lab.dispatch(Action::Undo);
     assert!(lab.is_asking() && lab.results().is_empty());
-}
-
-#[test]
-fn the_end_of_the_lesson_is_told_only_when_no_question_is_open() {
-    let in_lesson = |lab: &mut Lab| {
-        lab.dispatch(Action::SeekBeat("copies".to_owned()));
-        act(lab, crash(2, CrashKind::Power));
-        lab.own_run()
-            .expect("an own run")
-            .in_lesson
-            .map(|it| it.head.en)
-    };
-    let mut lab = leader_dies_at("copies");
-    assert_eq!(in_lesson(&mut lab), None);
-    lab.dispatch(Action::Go("beat:power-loss".to_owned()));
-    lab.dispatch(Action::Give(Given::Answer(1)));
-    while forward(&mut lab) {}
-    assert_eq!(
-        in_lesson(&mut lab).as_deref(),
-        Some("The write is committed, without an OK.")
-    );
-}
-
-#[test]
-fn a_failed_attempt_at_a_task_is_explained() {
-    let mut lab = leader_dies_at("returned");
-    lab.dispatch(Action::FreePlay);
-    lab.dispatch(Action::SendWrite { watch: false });
-    for _ in 0..2 {
-        lab.dispatch(Action::Next { watch: false });
-    }
-    act(&mut lab, crash(3, CrashKind::Power));
-    assert_eq!(consequence(&lab), "");
-    lab.dispatch(Action::NextChapter);
-    assert!(
-        unfolded(&lab).contains("S1 and S2 have it on disk: a majority. S1 was not serving"),
-        "{}",
-        unfolded(&lab)
-    );
-}
-
-#[test]
-fn a_failed_retry_is_not_mistaken_for_the_loss_of_the_first_write() {
-    let mut lab = leader_dies_at("copies");
-    act(&mut lab, crash(2, CrashKind::Power));
-    lab.dispatch(Action::Perform(crash(3, CrashKind::Power)));
-    lab.dispatch(Action::SendWrite { watch: false });
-    assert_eq!(
-        consequence(&lab),
-        "This write is lost, but the earlier one to /orders/3 is not."
-    );
-    act(&mut lab, Command::Restart(ServerId(2)));
-    assert!(
-        unfolded(&lab).ends_with("No confirmed write is lost."),
-        "{}",
-        unfolded(&lab)
-    );
 }

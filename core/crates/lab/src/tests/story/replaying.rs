@@ -87,20 +87,6 @@ fn a_run_without_an_action_equals_its_script_and_can_be_undone() {
 }
 
 #[test]
-fn a_removal_names_what_became_impossible_and_what_ends_differently() {
-    let mut lab = demonstration();
-    replay(&mut lab, ReplayAction::Without(1));
-    let said = lab.story_view().plain().en;
-    for part in [
-        "one request ends differently",
-        "left out: “S2",
-        "OK (before: committed without an answer)",
-    ] {
-        assert!(said.contains(part), "{said}");
-    }
-}
-
-#[test]
 fn a_replay_keeps_all_actions_and_reaches_each_of_them() {
     let mut lab = demonstration();
     let before = digest(&lab);
@@ -163,7 +149,6 @@ fn later_writes_outlive_the_write_that_brought_their_client() {
     }
     replay(&mut lab, ReplayAction::Without(0));
     assert_eq!(lab.own_actions().total, 2, "{}", lab.script());
-    assert!(consequence(&lab).contains("no request ends differently"));
 }
 
 #[test]
@@ -203,18 +188,4 @@ fn commands_that_are_chosen_one_by_one_in_a_pause_stay_separate_actions() {
         act(&mut lab, Operation::LoseAllDisks);
         assert_eq!(lab.own_actions().total, count + 1, "{}", lab.script());
     }
-}
-
-#[test]
-fn a_what_if_is_explained_before_the_later_questions_of_its_lesson_are_answered() {
-    let mut lab = Lab::open_story(Some("leader-dies"));
-    for id in [1, 2] {
-        act(&mut lab, Operation::Do(crash(id, CrashKind::Power)));
-    }
-    let why = lab.why();
-    let mut said = why.answers.iter().flat_map(|it| &it.sentences);
-    assert!(
-        said.any(|it| it.text.en == "You switched off S1 and S2."),
-        "{why:?}"
-    );
 }

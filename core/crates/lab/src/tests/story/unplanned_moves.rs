@@ -408,23 +408,6 @@ fn a_lost_or_delayed_message_is_named_exactly_if_it_ends_a_connection() {
 }
 
 #[test]
-fn a_follower_that_has_missed_nothing_rejoins_in_one_move() {
-    let mut lab = Lab::open_story(Some("sandbox-3"));
-    act(&mut lab, Operation::Write(ServerId(3)));
-    act(&mut lab, Operation::Isolate(ServerId(1)));
-    act(&mut lab, Operation::Do(Command::Heal(None)));
-    let mut lines = Vec::new();
-    walk(lab, |lab, line| match world(lab).cuts().next() {
-        Some(_) => lines.clear(),
-        None => lines.push(line.to_owned()),
-    });
-    assert!(
-        matches!(&lines[..], [_repair, only] if only.starts_with("S1 catches up")),
-        "{lines:#?}"
-    );
-}
-
-#[test]
 fn a_client_that_is_refused_again_and_again_gets_one_move() {
     let mut lab = Lab::open_story(Some("sandbox-3"));
     for _ in 0..2 {
