@@ -20,25 +20,18 @@ mod maps;
 mod names;
 mod pictures;
 #[allow(deprecated)]
-#[path = "../../../tests/released/program_313934a9.rs"]
 mod program_313934a9;
 #[allow(deprecated)]
-#[path = "../../../tests/released/program_59eb76c.rs"]
 mod program_59eb76c;
 #[allow(deprecated)]
-#[path = "../../../tests/released/program_80d0e2ea.rs"]
 mod program_80d0e2ea;
 #[allow(deprecated)]
-#[path = "../../../tests/released/program_8cb0ab2d.rs"]
 mod program_8cb0ab2d;
 #[allow(deprecated)]
-#[path = "../../../tests/released/program_932e9f6c.rs"]
 mod program_932e9f6c;
 #[allow(deprecated)]
-#[path = "../../../tests/released/program_93423480.rs"]
 mod program_93423480;
 #[allow(deprecated)]
-#[path = "../../../tests/released/program_c084987e.rs"]
 mod program_c084987e;
 mod progress;
 mod pruned;
@@ -183,7 +176,8 @@ fn nobody_has_edited_an_archive_or_a_program() {
         let bytes = fs::read(released::archive(name)).expect("the archive is committed");
         let found = data_encoding::HEXLOWER.encode(&Sha256::digest(bytes));
         assert_eq!(found, sum, "the archive of {name} was edited");
-        let program = released::folder().join(format!("program_{name}.rs"));
+        let program = format!("tests/released/program_{name}.rs");
+        let program = Path::new(env!("CARGO_MANIFEST_DIR")).join(program);
         let program = fs::read_to_string(program).expect("the program is committed");
         let archived = Release::unpack(name).text("program.rs");
         assert!(program.lines().eq(archived.lines()), "{name}: its program");

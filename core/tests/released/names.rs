@@ -1,13 +1,12 @@
 //! Every name that a release made public can still be imported.
 
-#[path = "../../../tests/released/names.rs"]
 mod imports;
 
 use std::collections::BTreeSet;
 
 use zablab_tests::released::Release;
 
-const IMPORTS: &str = include_str!("../../../tests/released/names.rs");
+const IMPORTS: &str = include_str!("names/imports.rs");
 const CHANGELOG: &str = include_str!("../../../CHANGELOG.md");
 
 /// The names of 8cb0ab2d that were removed before the promise covered them, and that no adapter can serve. Never add one.
