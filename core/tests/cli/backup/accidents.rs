@@ -91,6 +91,18 @@ fn a_log_that_has_vanished_fails_until_it_is_back() {
     }
 }
 
+/// The server has one new snapshot, so its files look as if it had been wiped and given a SNAP.
+#[test]
+fn an_unmounted_log_is_noticed_without_a_configuration_too() {
+    let room = scratch("unmounted");
+    let backup = "full --from data --log-dir ssd/wal";
+    with_log_apart(&room, &[START, ORDERS]);
+    take(&room, backup).is(0, &[]);
+    with_log_apart(&room, &[START, ORDERS, SNAPSHOT, LATE]);
+    shell(&room, "rm -r ssd/wal/version-2").is(0, &[]);
+    take(&room, backup).is(1, &["version-2 did not exist", "mounted"]);
+}
+
 #[test]
 fn neither_a_purge_nor_a_stale_log_hides_that_the_log_is_gone() {
     let more = "a set /order-1 \"sent\"\nuntil quiet\nsnapshot 1\nrun 1s\n";

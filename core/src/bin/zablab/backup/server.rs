@@ -85,7 +85,9 @@ impl Server {
         let config = self.dirs.config.as_ref();
         let is_configured = config.is_some_and(|it| it.log_dir == self.dirs.log_dir);
         let name = canonical(&dir);
-        (!dir.is_dir() && (is_configured || known.contains(&name))).then_some(name)
+        // The name of a folder that existed ends with a separator, so texts cannot be compared.
+        let is_known = known.iter().any(|it| Path::new(it) == Path::new(&name));
+        (!dir.is_dir() && (is_configured || is_known)).then_some(name)
     }
 }
 
