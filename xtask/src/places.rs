@@ -5,6 +5,7 @@
 
 use std::env;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 /// The root of the repository.
 pub(crate) fn root() -> PathBuf {
@@ -29,9 +30,22 @@ pub(crate) fn cache() -> PathBuf {
     user_cache().join("zablab")
 }
 
-/// Where a build server keeps Cargo's output. It outlives the clone, so that dependencies are built only once.
+/// The folder of Cargo's output.
 pub(crate) fn target() -> PathBuf {
-    env::var_os("CARGO_TARGET_DIR").map_or_else(|| cache().join("build/workspace"), PathBuf::from)
+    let chosen = env::var_os("CARGO_TARGET_DIR").map(PathBuf::from);
+    (chosen.or_else(lasting_target)).unwrap_or_else(|| root().join("target"))
+}
+
+/// In CI, a fresh clone builds into a folder that outlives it, so that dependencies are compiled
+/// only once. A clone in which the page or the tests have been built goes on with that build.
+pub(crate) fn lasting_target() -> Option<PathBuf> {
+    // It is decided once, so that all steps of a run agree.
+    static IS_BUILT: LazyLock<bool> = LazyLock::new(|| {
+        let has_profile = |profile: &&str| root().join("target").join(profile).is_dir();
+        ["debug", "dev-page"].iter().any(has_profile)
+    });
+    let is_chosen = env::var_os("CARGO_TARGET_DIR").is_some();
+    (ci() && !*IS_BUILT && !is_chosen).then(|| cache().join("build/workspace"))
 }
 
 /// The user's cache folder on this operating system.

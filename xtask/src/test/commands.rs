@@ -9,9 +9,10 @@ use std::{env, thread};
 use anyhow::Result;
 use xshell::{Cmd, Shell, cmd};
 
+use super::quick::{REAL_CLIENT, REAL_SERVER};
 use super::request::{Part, Request};
 use super::steps::run_logged;
-use crate::shell::cargo;
+use crate::shell::{cargo, cargo_in_background};
 use crate::tools::{self, Toolbox, WASM};
 use crate::{browser, places};
 
@@ -54,7 +55,10 @@ pub(super) fn wasm_lints(sh: &Shell) -> Result<()> {
 }
 
 fn clippy(sh: &Shell, selection: &str) -> Result<()> {
-    run_logged(cargo(sh, &format!("clippy {selection}")).args(["--", "-D", "warnings"]))
+    // Cargo locks the folder in which it builds, so clippy has its own, and no test waits for it.
+    let clippy = cargo_in_background(sh, &format!("clippy {selection}"))
+        .env("CARGO_TARGET_DIR", places::target().join("lints"));
+    run_logged(clippy.args(["--", "-D", "warnings"]))
 }
 
 pub(super) fn rustdoc(sh: &Shell) -> Result<()> {
@@ -104,18 +108,26 @@ pub(super) fn real_clients<'a>(sh: &'a Shell, kazoo: &Path, request: &Request) -
 /// Selects every test of a module that the native step skips, whether it is ignored or not.
 fn cli_tests_in<'a>(sh: &'a Shell, module: &str, request: &Request) -> Cmd<'a> {
     let test = cli_tests(sh).args(["--include-ignored", module]);
+    let done = [REAL_SERVER, REAL_CLIENT].map(|name| format!("--skip={name}"));
     test.args(request.skip_whole_sweeps())
+        .args(done.iter().filter(|_| request.wants(Part::Quick)))
 }
 
 pub(super) fn cli_tests(sh: &Shell) -> Cmd<'_> {
     cargo(sh, "test --test=cli").arg("--")
 }
 
+/// With the profile of the development page, they share its build of the simulator and of Yew.
+fn wasm_test_command() -> String {
+    format!("test --profile=dev-page {WASM_TESTS} --target={WASM}")
+}
+
+pub(super) fn build_wasm_tests(sh: &Shell) -> Result<()> {
+    run_logged(cargo_in_background(sh, &wasm_test_command()).arg("--no-run"))
+}
+
 pub(super) fn wasm_tests<'a>(sh: &'a Shell, tools: &Toolbox, request: &Request) -> Result<Cmd<'a>> {
-    let test = cargo(
-        sh,
-        &format!("test --profile=dev {WASM_TESTS} --target={WASM}"),
-    );
+    let test = cargo(sh, &wasm_test_command());
     // A test keeps the browser's only thread busy. On a loaded machine that lasts longer than the 30 seconds for which a
     // WebDriver waits by default, and the driver itself may need more than the runner's five seconds to start.
     let capabilities = places::root().join("xtask/src/test/webdriver.json");

@@ -6,11 +6,13 @@
 //! In this diagram, an arrow means "runs before", and parallel lines run at the same time:
 //!
 //! ```text
-//!   quick ─► tools ─┬─► lints ─► slow tests ─► real servers ─┬─► real clients ─► page tests ─► …
-//!                   └─► release page ─► wasm tests ──────────┘
+//!          ┌─► slow tests ─► real servers ─┐
+//!   quick ─┼─► tools ─► release page ──────┴─► real clients ─► page tests ─┬─► other browsers
+//!          └─► at a low priority: lints ─► compile the wasm tests ─────────┴─► wasm tests
 //! ```
-//! Linking the release page occupies one core for minutes, so it runs beside the native steps. After a step fails, the
-//! later steps still run unless they need its output.
+//! Linking the release page occupies one core for minutes, so it runs beside the native steps. Real
+//! servers and clients mostly wait, and the last line uses the time that they leave. After a step
+//! fails, the later steps still run unless they need its output.
 
 mod commands;
 mod libtest;
@@ -19,6 +21,7 @@ mod request;
 mod steps;
 
 use std::path::PathBuf;
+use std::sync::OnceLock;
 use std::thread;
 
 use anyhow::Result;
@@ -45,7 +48,8 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
     if run.request.wants(Part::Quick) {
         run.quick();
     }
-    run.other_parts();
+    run.parts_of_ci();
+    run.long_parts();
     run.steps.summary(&run.totals, &run.request.left_out())
 }
 
@@ -55,8 +59,17 @@ struct TestRun {
     totals: Totals,
 }
 
+/// What is installed for the requested parts.
+struct Installed {
+    tools: Option<Toolbox>,
+    other_browsers: Vec<&'static str>,
+    has_oracle: bool,
+    has_curator: bool,
+    kazoo: Option<PathBuf>,
+}
+
 impl TestRun {
-    fn other_parts(&self) {
+    fn parts_of_ci(&self) {
         let Self {
             request,
             steps,
@@ -66,8 +79,75 @@ impl TestRun {
         if wants(Part::Formatting) && !wants(Part::Quick) {
             steps.step("formatting", commands::formatting);
         }
-        // Install everything before the steps start to run in parallel, because apt cannot run twice at once.
-        let in_browser = wants(Part::Wasm) || request.wants_built_page();
+        let installed = OnceLock::new();
+        let installed = || installed.get_or_init(|| self.install());
+        let has_wasm_tests = || wants(Part::Wasm) && installed().tools.is_some();
+        thread::scope(|scope| {
+            let background = scope.spawn(|| {
+                if wants(Part::Lints) {
+                    steps.step("lints", commands::lints);
+                    // Installing may add the wasm target, and rustup cannot run twice at once.
+                    installed();
+                    steps.step("lints for wasm", commands::wasm_lints);
+                }
+                let compile = || steps.step("compile the wasm tests", commands::build_wasm_tests);
+                has_wasm_tests() && compile().is_some()
+            });
+            let page = scope.spawn(|| {
+                let tools = installed().tools.as_ref()?;
+                let needs_page = wants(Part::Page) || !installed().other_browsers.is_empty();
+                needs_page.then(|| self.build_page(tools)).flatten()
+            });
+            if wants(Part::Native) {
+                steps.step("native tests", |sh| {
+                    totals.run(commands::native_tests(sh, request))
+                });
+            }
+            let installed = installed();
+            if installed.has_oracle {
+                steps.step("tests against real ZooKeeper servers", |sh| {
+                    totals.run(commands::real_servers(sh, request))
+                });
+            }
+            // Real clients have timeouts of their own, so no compiler may have their priority.
+            let page = page.join().expect("a step does not panic");
+            let kazoo = installed.kazoo.as_deref();
+            if let Some(kazoo) = kazoo.filter(|_| installed.has_curator) {
+                steps.step("tests with real clients", |sh| {
+                    totals.run(commands::real_clients(sh, kazoo, request))
+                });
+            }
+            if let Some(page) = page.as_ref().filter(|_| wants(Part::Page)) {
+                steps.step("page tests", |sh| {
+                    commands::build_program(sh)?;
+                    totals.run(commands::page_tests(sh, page, kazoo, request))
+                });
+            }
+            scope.spawn(|| {
+                let is_compiled = background.join().expect("a step does not panic");
+                if let Some(tools) = installed.tools.as_ref().filter(|_| is_compiled) {
+                    steps.step("wasm tests", |sh| {
+                        totals.run(commands::wasm_tests(sh, tools, request)?)
+                    });
+                }
+            });
+            if let Some(page) = page.filter(|_| !installed.other_browsers.is_empty()) {
+                steps.step("tests in other browsers", |sh| {
+                    totals.run(commands::other_browsers(
+                        sh,
+                        &page,
+                        &installed.other_browsers,
+                    ))
+                });
+            }
+        });
+    }
+
+    /// One thread installs everything, because apt cannot run twice at once.
+    fn install(&self) -> Installed {
+        let steps = &self.steps;
+        let wants = |part| self.request.wants(part);
+        let in_browser = wants(Part::Wasm) || self.request.wants_built_page();
         let provide = match wants(Part::Wasm) {
             true => Toolbox::for_tests,
             false => Toolbox::for_page,
@@ -76,7 +156,7 @@ impl TestRun {
         if wants(Part::Page) {
             steps.step("axe-core", browser::axe);
         }
-        let others = self.other_browsers();
+        let other_browsers = self.other_browsers();
         let has_oracle =
             wants(Part::Oracle) && steps.step("ZooKeeper and Java", oracle::ready).is_some();
         let has_curator = has_oracle && steps.step("Curator", clients::curator).is_some();
@@ -84,54 +164,18 @@ impl TestRun {
         let kazoo = needs_kazoo
             .then(|| steps.step("kazoo and pytest", clients::kazoo))
             .flatten();
+        Installed {
+            tools,
+            other_browsers,
+            has_oracle,
+            has_curator,
+            kazoo,
+        }
+    }
 
-        let page = thread::scope(|scope| {
-            let wasm = scope.spawn(|| {
-                let tools = tools.as_ref()?;
-                let needs_page = wants(Part::Page) || !others.is_empty();
-                let page = needs_page.then(|| self.build_page(tools)).flatten();
-                if wants(Part::Wasm) {
-                    steps.step("wasm tests", |sh| {
-                        totals.run(commands::wasm_tests(sh, tools, request)?)
-                    });
-                }
-                page
-            });
-            if wants(Part::Lints) {
-                steps.step("lints", commands::lints);
-                steps.step("lints for wasm", commands::wasm_lints);
-            }
-            if wants(Part::Native) {
-                steps.step("native tests", |sh| {
-                    totals.run(commands::native_tests(sh, request))
-                });
-            }
-            if has_oracle {
-                steps.step("tests against real ZooKeeper servers", |sh| {
-                    totals.run(commands::real_servers(sh, request))
-                });
-            }
-            wasm.join().expect("a step does not panic")
-        });
-        // Real clients have timeouts of their own, so they wait until no compiler competes with them.
-        if has_curator && let Some(kazoo) = &kazoo {
-            steps.step("tests with real clients", |sh| {
-                totals.run(commands::real_clients(sh, kazoo, request))
-            });
-        }
-        if let Some(page) = &page {
-            if wants(Part::Page) {
-                steps.step("page tests", |sh| {
-                    commands::build_program(sh)?;
-                    totals.run(commands::page_tests(sh, page, kazoo.as_deref(), request))
-                });
-            }
-            if !others.is_empty() {
-                steps.step("tests in other browsers", |sh| {
-                    totals.run(commands::other_browsers(sh, page, &others))
-                });
-            }
-        }
+    fn long_parts(&self) {
+        let steps = &self.steps;
+        let wants = |part| self.request.wants(part);
         if wants(Part::Rustdoc) {
             steps.step("links of the documentation", commands::rustdoc);
         }

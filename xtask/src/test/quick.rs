@@ -7,9 +7,9 @@ use super::{TestRun, commands};
 use crate::tools::Toolbox;
 use crate::{book, browser, clients, oracle, page};
 
-const REAL_SERVER: &str =
+pub(super) const REAL_SERVER: &str =
     "real_servers::live::a_living_server_is_backed_up_and_restored_to_a_chosen_zxid";
-const REAL_CLIENT: &str = "real_clients::kazoo_survives_a_power_loss_and_sees_an_expiry";
+pub(super) const REAL_CLIENT: &str = "real_clients::kazoo_survives_a_power_loss_and_sees_an_expiry";
 
 /// One test for each thing that a first visitor does. Most of them also run axe.
 const PAGE_TESTS: [&str; 12] = [

@@ -119,10 +119,10 @@ impl Request {
         self.wants(Part::Page) || self.wants(Part::Browsers)
     }
 
-    /// The page's sweeps take minutes even as samples, so a person's run has them only by name.
-    /// So does `all`, because each whole sweep contains its sample.
+    /// `all` has the samples of the page's sweeps only by name, because a whole sweep contains its
+    /// sample.
     pub(super) const fn wants_page_samples(&self) -> bool {
-        (self.release && !self.all) || self.filter.is_some()
+        !self.all || self.filter.is_some()
     }
 
     fn has_parts_of_ci(&self) -> bool {
@@ -137,7 +137,7 @@ impl Request {
             [Part::Quick] => Some("about 13 minutes the first time after `serve`, and then 4"),
             _ if !self.has_parts_of_ci() => None,
             _ if self.all => Some("over two hours"),
-            _ => Some("about an hour"),
+            _ => Some("about 25 minutes"),
         }
     }
 
@@ -198,6 +198,7 @@ mod tests {
     #[test]
     fn all_repeats_the_sample_of_a_page_sweep_only_by_name() {
         assert!(parse("CI=true all").is_ok_and(|it| !it.wants_page_samples()));
+        assert!(parse("page").is_ok_and(|it| it.wants_page_samples()));
         assert!(parse("all page ::sample").is_ok_and(|it| it.wants_page_samples()));
     }
 
@@ -221,7 +222,7 @@ mod tests {
         let usual = parse("").expect("it is valid");
         let kinds = parse("quick");
         assert_eq!(usual, kinds.expect("it is valid"));
-        assert!(!usual.release && !usual.wants_page_samples());
+        assert!(!usual.release);
         for check in [
             "CI=true",
             "clippy",
