@@ -3,7 +3,8 @@
 //! Each sweep is two tests. `NAME::sample` runs in CI. `NAME::whole` is ignored, and runs with `cargo xtask test all` or
 //! `--include-ignored`. What a lesson is tested with depends on its id alone, so a new lesson cannot fail an unrelated one.
 //!
-//! The unit tests of `zablab-lab` include this file too, because they cannot depend on a crate above their own.
+//! The unit tests of `zablab-lab` and `zablab-book` include this file too, because they cannot
+//! depend on a crate above their own.
 
 use crate::scenarios::{SCENARIOS, Scenario};
 
@@ -53,6 +54,11 @@ impl Extent {
         let asked = std::env::var("ZABLAB_SEEDS");
         let whole = asked.map_or(whole, |it| it.parse().expect("ZABLAB_SEEDS is a number"));
         self.pick(whole.div_ceil(10), whole)
+    }
+
+    /// All cases, or every `n`th one for the sample.
+    pub fn every<T>(self, n: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+        cases.into_iter().step_by(self.pick(n, 1)).collect()
     }
 
     pub fn has_lesson(self, id: &str) -> bool {

@@ -6,4 +6,15 @@ pub mod export;
 pub mod prose;
 pub mod rules;
 pub mod site;
+#[cfg(test)]
+#[path = "../../../../tests/src/sweep.rs"]
+#[allow(
+    dead_code,
+    clippy::disallowed_methods,
+    reason = "other test programs use the rest of it"
+)]
+mod sweep;
 pub mod tree;
+
+#[cfg(test)]
+use zablab_lab::scenarios;

@@ -70,7 +70,7 @@ sweep!(
 fn a_backup_of_a_damaged_directory_fails_or_restores_the_real_tree(extent: Extent) {
     let text = fs::read_to_string(recordings().join("matrix.json")).expect("a recorded matrix");
     let cases: Vec<Value> = serde_json::from_str(&text).expect("a matrix is JSON");
-    let step = extent.pick(3, 1);
+    let step = extent.pick(7, 1);
     let mut compared = 0;
     for case in cases.iter().step_by(step) {
         let base = case["base"].as_str().expect("a case has a base");

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use zablab_core::scenario::{Images, Options, Progress, Runner, parse};
 use zablab_core::storage::{Content, FileName, Image};
+use zablab_tests::{Extent, sweep};
 
 use crate::datadirs::unpacked;
 
@@ -54,9 +55,11 @@ fn image(name: &str) -> Arc<Image> {
     Arc::new(Image::new(name, files))
 }
 
-#[test]
-#[ignore = "slow"]
-fn recorded_disks_run_on() {
+sweep!(
+    #[ignore = "slow"]
+    recorded_disks_run_on
+);
+fn recorded_disks_run_on(extent: Extent) {
     let images: Images = ["s1", "s2", "s3", "trace", "mix"]
         .into_iter()
         .map(|name| (name.to_owned(), image(name)))
@@ -69,8 +72,10 @@ fn recorded_disks_run_on() {
         ["mix", "mix", "mix"],
         ["-", "-", "trace"],
     ];
-    for profile in ["zablab", "3.8.0", "3.9.4"] {
-        for load in loads {
+    for (turn, profile) in ["zablab", "3.8.0", "3.9.4"].into_iter().enumerate() {
+        // In the sample, the profiles take turns.
+        let (first, step) = extent.pick((turn, 3), (0, 1));
+        for load in loads.into_iter().skip(first).step_by(step) {
             let mut script =
                 format!("zablab 1\nensemble servers=3 profile={profile} extended-types=yes\n");
             for (server, name) in (1..).zip(load).filter(|(_, name)| *name != "-") {

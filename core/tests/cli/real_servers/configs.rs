@@ -6,6 +6,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
+use zablab_tests::{Extent, sweep};
+
 use crate::datadirs::{scratch, test_data};
 use crate::verdicts::configs::{Case, GOOD, NETTY, cases};
 use crate::verdicts::{members, run, starts};
@@ -99,10 +101,13 @@ fn modes(configs: impl IntoIterator<Item = PathBuf>) -> String {
     modes.iter().map(members::letter).collect()
 }
 
-#[test]
-#[ignore = "starts real servers: cargo xtask test oracle"]
-fn a_real_server_serves_exactly_when_the_check_passes() {
-    super::none(&super::side_by_side(&starts::cases(), |(case, code, _)| {
+sweep!(
+    #[ignore = "starts real servers: cargo xtask test oracle"]
+    a_real_server_serves_exactly_when_the_check_passes
+);
+fn a_real_server_serves_exactly_when_the_check_passes(extent: Extent) {
+    let cases = extent.every(3, starts::cases());
+    super::none(&super::side_by_side(&cases, |(case, code, _)| {
         let config = case.write().join("zoo.cfg");
         let mode = modes([config.clone()]);
         let is_alike = *code == i32::from(mode == "-");
@@ -112,11 +117,13 @@ fn a_real_server_serves_exactly_when_the_check_passes() {
     }));
 }
 
-#[test]
-#[ignore = "starts real servers: cargo xtask test oracle"]
-fn real_servers_take_the_roles_that_their_member_list_gives_in_boot() {
+sweep!(
+    #[ignore = "starts real servers: cargo xtask test oracle"]
+    real_servers_take_the_roles_that_their_member_list_gives_in_boot
+);
+fn real_servers_take_the_roles_that_their_member_list_gives_in_boot(extent: Extent) {
     super::none(&super::side_by_side(
-        &members::CASES,
+        &extent.every(3, members::CASES),
         |(list, more, given, ours)| {
             let home = members::ensemble(list, more, given);
             let theirs = modes(given.iter().map(|it| home.join(format!("{it}.cfg"))));

@@ -11,7 +11,7 @@ use zablab_core::protocol::zab::sync_plan::SyncReason;
 use zablab_core::protocol::{Decision, Profile};
 use zablab_core::scenario::parse;
 use zablab_tests::outages::{self, Outages};
-use zablab_tests::{scripts, seeds};
+use zablab_tests::{Extent, scripts, seeds, sweep};
 
 use super::{export_from, none, side_by_side, starts_alike};
 use crate::datadirs::scratch;
@@ -19,9 +19,11 @@ use crate::datadirs::scratch;
 const SEEDS: u64 = 200;
 const ENSEMBLES: usize = 8;
 
-#[test]
-#[ignore = "starts real servers: cargo xtask test oracle"]
-fn real_servers_start_from_random_disks_as_the_profile_of_their_release() {
+sweep!(
+    #[ignore = "starts real servers: cargo xtask test oracle"]
+    real_servers_start_from_random_disks_as_the_profile_of_their_release
+);
+fn real_servers_start_from_random_disks_as_the_profile_of_their_release(extent: Extent) {
     let first = seeds::first(1);
     let mut candidates: Vec<_> = (first..first + SEEDS).filter_map(candidate).collect();
     let mut covered = BTreeSet::new();
@@ -40,6 +42,8 @@ fn real_servers_start_from_random_disks_as_the_profile_of_their_release() {
         first != 1 || covered.iter().any(from_snapshot),
         "{covered:?}"
     );
+    // The first ones show the most behaviours.
+    chosen.truncate(extent.pick(2, ENSEMBLES));
     none(&side_by_side(
         &chosen,
         |Candidate { seed, script, .. }| {

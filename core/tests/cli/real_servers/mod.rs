@@ -23,6 +23,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
+use zablab_tests::{Extent, sweep};
 
 use crate::datadirs::test_data;
 use crate::datadirs::{scratch, unpacked};
@@ -108,9 +109,11 @@ const RESTORED: [(&str, &str, &[&str]); 5] = [
     ),
 ];
 
-#[test]
-#[ignore = "starts real servers: cargo xtask test oracle"]
-fn a_real_server_starts_from_every_disk() {
+sweep!(
+    #[ignore = "starts real servers: cargo xtask test oracle"]
+    a_real_server_starts_from_every_disk
+);
+fn a_real_server_starts_from_every_disk(extent: Extent) {
     let mut disks = Vec::new();
     for script in ENDS {
         disks.extend(export(script, &[]));
@@ -120,7 +123,8 @@ fn a_real_server_starts_from_every_disk() {
         }
     }
     assert!(disks.len() > 50, "only {} disks", disks.len());
-    none(&side_by_side(&disks, |(name, disk)| {
+    // A script leaves three disks, so this step takes those of each server in turn.
+    none(&side_by_side(&extent.every(5, disks), |(name, disk)| {
         let ours = zablab("recover", std::slice::from_ref(disk), &["--as", "3.8.0"])?;
         let theirs = verify(std::slice::from_ref(disk), &[])?;
         if theirs["started"] != true || theirs["digestMismatches"] != 0 {
@@ -170,9 +174,11 @@ fn a_real_server_refuses_a_spoiled_disk() {
     assert_eq!(theirs["started"], false);
 }
 
-#[test]
-#[ignore = "starts real servers: cargo xtask test oracle"]
-fn a_real_ensemble_does_as_the_simulated_one() {
+sweep!(
+    #[ignore = "starts real servers: cargo xtask test oracle"]
+    a_real_ensemble_does_as_the_simulated_one
+);
+fn a_real_ensemble_does_as_the_simulated_one(extent: Extent) {
     let mut rooms = Vec::new();
     for (script, orders) in ENSEMBLES {
         let disks = disks(script, None);
@@ -188,9 +194,12 @@ fn a_real_ensemble_does_as_the_simulated_one() {
     for order in ["2,1,3", "3,1,2"] {
         rooms.push(("real disks", real.to_vec(), order));
     }
-    none(&side_by_side(&rooms, |(name, disks, order)| {
-        starts_alike(disks, order, &[]).map_err(|why| format!("{name}, order {order}: {why}"))
-    }));
+    none(&side_by_side(
+        &extent.every(3, rooms),
+        |(name, disks, order)| {
+            starts_alike(disks, order, &[]).map_err(|why| format!("{name}, order {order}: {why}"))
+        },
+    ));
 }
 
 /// Starts an ensemble from `disks` twice: simulated by `zablab boot` with `options`, and on real servers. Both start their

@@ -8,7 +8,7 @@ use std::io::{self, Write};
 
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::lab::{Group, Lab};
-use zablab_tests::scripts;
+use zablab_tests::{Extent, scripts, sweep};
 
 use super::{run_oracle, side_by_side};
 use crate::program::program;
@@ -61,14 +61,16 @@ fn four_letter_words_are_sent_without_a_newline() {
     }
 }
 
-#[test]
-#[ignore = "starts real servers: cargo xtask test oracle"]
-fn every_recipe_does_what_its_lesson_says() {
+sweep!(
+    #[ignore = "starts real servers: cargo xtask test oracle"]
+    every_recipe_does_what_its_lesson_says
+);
+fn every_recipe_does_what_its_lesson_says(extent: Extent) {
     let cards = Lab::gallery();
     let course = cards.iter().filter(|it| it.group == Group::Persistence);
     let ids: Vec<&str> = course.map(|it| it.id.as_str()).collect();
     assert!(ids.len() >= 12, "only {ids:?}");
-    let failures = side_by_side(&ids, |id| {
+    let failures = side_by_side(&extent.every(4, ids), |id| {
         let mut args: Vec<OsString> = vec![program().into(), id.into()];
         args.extend(blocks(id, "md").into_iter().map(OsString::from));
         let skipped =

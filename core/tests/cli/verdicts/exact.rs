@@ -211,7 +211,7 @@ fn a_fuzzy_snapshot_never_passes_later_writes_off_as_exact(extent: Extent) {
     const FROM: usize = 10;
     const LEN: usize = 18;
     let mut codes = [0; 3];
-    for seed in seeds::or_fresh(0..extent.seeds(120)) {
+    for seed in seeds::or_fresh(0..extent.seeds(extent.pick(60, 120))) {
         let dice = &mut Dice::new(seed, Subject::Generator);
         let truth = random_past(dice, LEN as i64);
         let (mut logged, mut fuzzy) = (truth.clone(), fuzzy_snapshot(dice, &truth, FROM));

@@ -2,11 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use zablab_lab::scenarios::Scenario;
+
 use super::catalogue::has_article;
 use super::*;
+use crate::sweep;
+use crate::sweep::Extent;
 
 /// The text of each file by its path, for a book with these articles.
-fn files(is_wanted: fn(&str) -> bool, address: Option<&str>) -> BTreeMap<String, String> {
+fn files(is_wanted: impl Fn(&str) -> bool, address: Option<&str>) -> BTreeMap<String, String> {
     let library = Library::default();
     let cards = library.cards();
     let book = Book {
@@ -56,15 +60,22 @@ fn leads_somewhere(files: &BTreeMap<String, String>, from: &str, link: &str) -> 
     }
 }
 
-#[test]
-#[ignore = "slow"]
-fn no_link_of_the_book_is_broken_and_the_front_page_reaches_every_listed_lesson() {
-    let files = files(has_article, None);
+sweep!(
+    #[ignore = "slow"]
+    no_link_of_the_book_is_broken_and_the_front_page_reaches_every_listed_lesson
+);
+fn no_link_of_the_book_is_broken_and_the_front_page_reaches_every_listed_lesson(extent: Extent) {
+    let files = files(|id| has_article(id) && extent.has_lesson(id), None);
+    let is_left_out = |link: &str| {
+        let mut lessons = values(link, "index.html?s=").flat_map(|query| query.split(['&', '#']));
+        (lessons.next()).is_some_and(|id| Scenario::find(id).is_some() && !extent.has_lesson(id))
+    };
     let mut wrong = Vec::new();
     for (path, html) in files.iter().filter(|(path, _)| path.ends_with(".html")) {
         let starts = [" href=\"", " src=\"", " data-frame=\"", "=\"url("];
         let links = starts.into_iter().flat_map(|start| values(html, start));
-        let broken = links.filter(|link| !leads_somewhere(&files, path, link));
+        let broken =
+            links.filter(|link| !is_left_out(link) && !leads_somewhere(&files, path, link));
         let inline = [" style=\"", "<style", "<script>"]
             .into_iter()
             .filter(|code| html.contains(code));
@@ -78,6 +89,12 @@ fn no_link_of_the_book_is_broken_and_the_front_page_reaches_every_listed_lesson(
         );
     }
     assert_eq!(wrong, [""; 0]);
+    if extent == Extent::Whole {
+        assert_front_page_reaches_every_lesson(&files);
+    }
+}
+
+fn assert_front_page_reaches_every_lesson(files: &BTreeMap<String, String>) {
     for card in Library::default().cards().iter() {
         let is_linked = files["zh/index.html"].contains(&format!("\"{}.html\"", card.id));
         assert_eq!(

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use crate::content::lesson::FrontMatter;
 use crate::content::lesson::house_rules::{CHARACTERS_MAX, WORDS_MAX, characters};
 use crate::scenarios::{SCENARIOS, Scenario};
-use crate::{Action, Badge, ChapterCaption, Given, Group, Lab, glossary, sandbox};
+use crate::sweep::Extent;
+use crate::{Action, Badge, ChapterCaption, Given, Group, Lab, glossary, sandbox, sweep};
 use zablab_sim::protocol::Switch;
 use zablab_sim::protocol::zab::Packet;
 use zablab_store::base::Gather;
@@ -273,10 +274,15 @@ fn each_correction_has_a_lesson_beside_the_run_without_it() {
     assert_eq!(others, [Switch::RestoreIsDurable]);
 }
 
-#[test]
-#[ignore = "slow"]
-fn every_lesson_ends_at_its_last_chapter_with_or_without_a_task() {
-    for id in Lab::lessons() {
+sweep!(
+    #[ignore = "slow"]
+    every_lesson_ends_at_its_last_chapter_with_or_without_a_task
+);
+fn every_lesson_ends_at_its_last_chapter_with_or_without_a_task(extent: Extent) {
+    for id in Lab::lessons()
+        .into_iter()
+        .filter(|id| extent.has_lesson(id))
+    {
         let mut lab = Lab::open_story(Some(&id));
         let ends = (0..100).any(|_| {
             lab.dispatch(match lab.is_asking() {

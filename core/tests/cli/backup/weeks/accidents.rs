@@ -312,5 +312,6 @@ sweep!(
     in_many_weeks_exit_code_0_means_the_right_data
 );
 fn in_many_weeks_exit_code_0_means_the_right_data(extent: Extent) {
-    live_through_all(0..extent.seeds(extent.pick(160, 300)), &ACCIDENTS);
+    let expected = extent.pick(&[][..], &ACCIDENTS);
+    live_through_all(0..extent.seeds(extent.pick(60, 300)), expected);
 }

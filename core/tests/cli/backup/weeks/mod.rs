@@ -189,7 +189,7 @@ sweep!(
     many_weeks_give_only_exact_restores_and_true_refusals
 );
 fn many_weeks_give_only_exact_restores_and_true_refusals(extent: Extent) {
-    let tally = add_up(0..extent.seeds(extent.pick(200, 500)), live_through);
+    let tally = add_up(0..extent.seeds(extent.pick(80, 500)), live_through);
     let common = [
         "SNAP",
         "pruned",

@@ -521,7 +521,7 @@ sweep!(
 );
 fn each_action_of_a_random_run_gets_a_chapter_in_words_and_waits_for_facts(extent: Extent) {
     let (mut for_facts, mut others) = (0, 0);
-    for seed in seeds::or_fresh(1..=extent.seeds(200)) {
+    for seed in seeds::or_fresh(1..=extent.seeds(extent.pick(80, 200))) {
         let (mut lab, mut dice) = (
             Lab::open_story(Some("sandbox-3")),
             Dice::new(seed, Subject::Generator),

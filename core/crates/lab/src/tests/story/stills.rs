@@ -6,7 +6,8 @@ use zablab_store::base::Text;
 
 use crate::content::lesson::{Lesson, LessonFiles, inferred, named_topic};
 use crate::playing::still::Candidates;
-use crate::{Action, Handout, Lab, Library, Still};
+use crate::sweep::Extent;
+use crate::{Action, Handout, Lab, Library, Still, sweep};
 
 fn lesson(heading: &str, setting: &str, question: &str) -> Arc<Lesson> {
     let lesson = format!(
@@ -140,11 +141,14 @@ fn a_setting_without_effect_is_reported_with_its_line() {
     }
 }
 
-#[test]
-#[ignore = "slow"]
-fn the_stills_of_the_courses_are_those_of_the_live_stage() {
+sweep!(
+    #[ignore = "slow"]
+    the_stills_of_the_courses_are_those_of_the_live_stage
+);
+fn the_stills_of_the_courses_are_those_of_the_live_stage(extent: Extent) {
     let (library, mut topics, mut earlier) = (Library::default(), Vec::new(), 0);
-    for card in library.cards().iter().filter(|it| it.group.is_course()) {
+    let cards = library.cards();
+    for card in (cards.iter()).filter(|it| it.group.is_course() && extent.has_lesson(&it.id)) {
         let lesson = library.lesson(&card.id).expect("it is bundled");
         let handout = Handout::of_lesson(&lesson, None).expect("it runs");
         let opened = Lab::open_story(Some(&card.id));
@@ -171,10 +175,10 @@ fn the_stills_of_the_courses_are_those_of_the_live_stage() {
             topics.extend(details.topics.iter().cloned());
         }
     }
-    assert!(earlier >= 10, "{earlier}");
+    assert!(earlier >= extent.pick(1, 10), "{earlier}");
     for (event, _) in inferred::FLEETING {
         assert!(
-            topics.iter().any(|it| it.has(event)),
+            extent == Extent::Sample || topics.iter().any(|it| it.has(event)),
             "no move shows {event:?}"
         );
     }
