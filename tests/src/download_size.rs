@@ -7,11 +7,14 @@ use std::process::{Command, Stdio};
 use zablab_core::lab::Lab;
 use zablab_core::lab::scenarios::SCENARIOS;
 
-/// A Node script that prints the size of a file after brotli. It is the fallback if `brotli` is not
-/// installed.
-const WITH_NODE: &str = "const {constants: c, brotliCompressSync: brotli} = require('zlib'); \
-    const text = require('fs').readFileSync(process.argv[1]); \
-    console.log(brotli(text, {params: {[c.BROTLI_PARAM_QUALITY]: 11, [c.BROTLI_PARAM_SIZE_HINT]: text.length}}).length)";
+/// A Node script that prints the size of each file after brotli. It is the fallback if `brotli` is
+/// not installed.
+const WITH_NODE: &str = "const {constants: c, brotliCompressSync: brotli} = require('zlib');
+    for (const file of process.argv.slice(1)) {
+        const text = require('fs').readFileSync(file);
+        const params = {[c.BROTLI_PARAM_QUALITY]: 11, [c.BROTLI_PARAM_SIZE_HINT]: text.length};
+        console.log(String(brotli(text, {params}).length));
+    }";
 
 /// Sizes after brotli.
 pub struct DownloadSize {
@@ -36,10 +39,7 @@ pub fn measure(dist: &Path) -> Option<DownloadSize> {
     let files: Vec<PathBuf> = files
         .filter(|path| path.is_file() && !is_copy(path))
         .collect();
-    let weigh = |files: &[PathBuf]| -> Option<f64> {
-        let sizes: Option<Vec<f64>> = files.iter().map(|file| compressed(file)).collect();
-        Some(sizes?.iter().sum::<f64>() / 1_000.0)
-    };
+    let weigh = |files: &[PathBuf]| Some(compressed_kb(files)?.iter().sum::<f64>());
     let is_code = |file: &PathBuf| {
         file.file_name()
             .is_some_and(|name| name.to_string_lossy().starts_with("zablab-web"))
@@ -49,7 +49,8 @@ pub fn measure(dist: &Path) -> Option<DownloadSize> {
     code.push(in_scenarios("index.txt".to_owned()));
     let lessons = SCENARIOS
         .iter()
-        .filter_map(|lesson| weigh(&[in_scenarios(format!("{}.txt", lesson.id))]));
+        .map(|lesson| in_scenarios(format!("{}.txt", lesson.id)));
+    let lessons = compressed_kb(&Vec::from_iter(lessons.filter(|file| file.is_file())))?;
     // Brotli is too slow for all articles, so the longest file stands for the largest download.
     let longest_article = |ids: &[&str]| {
         let files = ids
@@ -65,25 +66,35 @@ pub fn measure(dist: &Path) -> Option<DownloadSize> {
         largest_lesson_kb: picture
             + longest_article(&ids)?
             + weigh(&code)?
-            + lessons.reduce(f64::max)?,
+            + lessons.into_iter().reduce(f64::max)?,
     })
 }
 
-/// The size of a file in bytes after brotli at its highest quality, or `None` if neither `brotli`
-/// nor `node` could compress it.
-fn compressed(file: &Path) -> Option<f64> {
-    let brotli = Command::new("brotli")
+/// The size of each file after brotli at its highest quality, or `None` if neither `brotli` nor
+/// `node` could compress them.
+fn compressed_kb(files: &[PathBuf]) -> Option<Vec<f64>> {
+    let bytes: Option<Vec<usize>> = files.iter().map(|file| with_brotli(file)).collect();
+    let bytes = bytes.or_else(|| with_node(files))?;
+    Some(bytes.iter().map(|it| *it as f64 / 1_000.0).collect())
+}
+
+fn with_brotli(file: &Path) -> Option<usize> {
+    let output = Command::new("brotli")
         .args(["-q", "11", "-c"])
         .arg(file)
         .stderr(Stdio::null())
-        .output();
-    if let Some(output) = brotli.ok().filter(|output| output.status.success()) {
-        return Some(output.stdout.len() as f64);
-    }
+        .output()
+        .ok()?;
+    output.status.success().then_some(output.stdout.len())
+}
+
+/// Starting Node takes longer than compressing a lesson, so one process gets all files.
+fn with_node(files: &[PathBuf]) -> Option<Vec<usize>> {
     let node = Command::new("node")
         .args(["-e", WITH_NODE])
-        .arg(file)
+        .args(files)
         .output();
-    let text = String::from_utf8(node.ok()?.stdout).ok()?;
-    text.trim().parse().ok()
+    let output = node.ok().filter(|it| it.status.success())?;
+    let text = String::from_utf8(output.stdout).ok()?;
+    text.lines().map(|line| line.parse().ok()).collect()
 }
