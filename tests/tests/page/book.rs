@@ -18,15 +18,8 @@ pub(crate) const ANSWER: &str = ".book-question summary";
 pub(crate) const ANSWER_HEIGHT: &str =
     "document.querySelector('.book-question details').offsetHeight";
 
-/// Axe takes most of the time, so the sample runs it on one document of each kind.
-const WITH_AXE: [&str; 6] = [
-    "leader-dies",
-    "all-must-agree",
-    "lock-by-hand",
-    "index",
-    "glossary",
-    "rules",
-];
+/// One document of each kind. The lesson has consoles and code, which are the hardest to fit.
+const SAMPLED: [&str; 4] = ["lock-by-hand", "index", "glossary", "rules"];
 pub(crate) const ENTER: &str = "\u{e007}";
 const SMALL_LABELS: &str = "[...document.querySelectorAll('main svg text')].filter(label => {
     if (!label.getBoundingClientRect().width) return false;
@@ -61,6 +54,7 @@ fn every_article_fits_and_is_accessible(extent: Extent) {
         for id in lessons
             .filter(|id| !id.starts_with("sandbox-") && !id.starts_with("playground-"))
             .chain(["index", "glossary", "rules"])
+            .filter(|id| extent == Extent::Whole || SAMPLED.contains(id))
         {
             let name = format!("{}/{id}", ["en", "zh"][spread(id) % 2]);
             let theme = ["light", "dark"][spread(id) / 2 % 2];
@@ -85,9 +79,7 @@ fn every_article_fits_and_is_accessible(extent: Extent) {
                 assert_eq!(page.value(is_wider).await, false, "it scrolls sideways");
                 page.assert_console_clean().await;
                 page.assert_loads_only_from(&site.origin()).await;
-                if extent == Extent::Whole || WITH_AXE.contains(&id) {
-                    page.assert_accessible().await;
-                }
+                page.assert_accessible().await;
             }
         }
     });

@@ -8,18 +8,20 @@ use serde_json::{Map, Value, json};
 use zablab_core::lab::{Action, Lab, Library};
 use zablab_tests::browser::{Page, Site, View, in_browser};
 use zablab_tests::released::{MAP_SAMPLE, Release};
+use zablab_tests::{Extent, sweep};
 
 use super::{assert_sound, branches, chapters, of, open_at, step, wait_for_state};
+use crate::layout::one_of;
 use crate::learning::story::without_motion;
 
 const IDLE: &str = "document.querySelector('[data-kind=progress]') === null";
 
-#[test]
-fn released_links_open_at_a_later_moment_without_complaint() {
+sweep!(released_links_open_at_a_later_moment_without_complaint);
+fn released_links_open_at_a_later_moment_without_complaint(extent: Extent) {
     let releases = Release::since("8cb0ab2d");
     let links: Vec<String> = releases.flat_map(|it| it.lines("links.txt")).collect();
     in_browser(async |site, browser| {
-        for link in links {
+        for link in one_of(extent, 0, links) {
             println!("{link}");
             let page = browser.blank(&View::default()).await;
             page.go(&(site.page() + &link)).await;
@@ -36,8 +38,8 @@ fn released_links_open_at_a_later_moment_without_complaint() {
     });
 }
 
-#[test]
-fn released_links_open_the_lesson_unit_or_homework_that_they_carry() {
+sweep!(released_links_open_the_lesson_unit_or_homework_that_they_carry);
+fn released_links_open_the_lesson_unit_or_homework_that_they_carry(extent: Extent) {
     // Several releases have made the very same link, which is opened only once.
     let mut links = BTreeSet::new();
     for release in Release::since("c084987e") {
@@ -51,7 +53,8 @@ fn released_links_open_the_lesson_unit_or_homework_that_they_carry() {
         }
     }
     in_browser(async |site, browser| {
-        for (name, title, link) in links {
+        // The first link is a homework, which also carries its lessons.
+        for (name, title, link) in one_of(extent, 0, links) {
             let page = browser.blank(&without_motion(View::default())).await;
             page.go(&format!("{}?lang=en{}", site.page(), link.trim()))
                 .await;
@@ -70,12 +73,12 @@ fn released_links_open_the_lesson_unit_or_homework_that_they_carry() {
     });
 }
 
-#[test]
-fn released_links_to_maps_select_their_cells() {
+sweep!(released_links_to_maps_select_their_cells);
+fn released_links_to_maps_select_their_cells(extent: Extent) {
     let maps = Release::unpack("932e9f6c").text("maps.json");
     let maps: Value = serde_json::from_str(&maps).expect("it is JSON");
     in_browser(async |site, browser| {
-        for name in MAP_SAMPLE {
+        for name in one_of(extent, 0, MAP_SAMPLE) {
             let text = |key: &str| maps[name][key].as_str().expect("the map is archived");
             let page = browser.blank(&without_motion(View::default())).await;
             page.go(&(site.page() + text("link"))).await;
@@ -149,13 +152,17 @@ fn a_released_saved_run_comes_back_after_a_reload() {
     });
 }
 
-#[test]
-fn one_press_cuts_or_restores_the_power_in_the_sandbox_and_in_free_play() {
+sweep!(one_press_cuts_or_restores_the_power_in_the_sandbox_and_in_free_play);
+fn one_press_cuts_or_restores_the_power_in_the_sandbox_and_in_free_play(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, hash, view) in [
-            ("s=sandbox-5&ui=story", "", View::sized(390, 664)),
-            ("s=happy-path&ui=story", "at=beat:end", View::default()),
-        ] {
+        for (query, hash, view) in one_of(
+            extent,
+            0,
+            [
+                ("s=sandbox-5&ui=story", "", View::sized(390, 664)),
+                ("s=happy-path&ui=story", "at=beat:end", View::default()),
+            ],
+        ) {
             let view = without_motion(view);
             let page = browser.open(&site.page(), query, hash, &view).await;
             if hash == "at=beat:end" {
@@ -242,13 +249,18 @@ async fn shows_chapter(page: &Page, id: &str, chapter: &str) {
     shows(page, &format!("html[data-chapter^='{number}/']")).await;
 }
 
-#[test]
-fn released_links_into_the_sandboxes_show_the_same_run() {
-    assert_same_runs(
-        "80d0e2ea",
-        &["3/chapter", "3/failover", "5/here", "7/failover"],
-    );
-    assert_same_runs("313934a9", &["3/restore", "5/failover", "7/here"]);
+sweep!(released_links_into_the_sandboxes_show_the_same_run);
+fn released_links_into_the_sandboxes_show_the_same_run(extent: Extent) {
+    let releases = [
+        (
+            "80d0e2ea",
+            &["3/chapter", "3/failover", "5/here", "7/failover"][..],
+        ),
+        ("313934a9", &["3/restore", "5/failover", "7/here"]),
+    ];
+    for (release, names) in one_of(extent, 0, releases) {
+        assert_same_runs(release, extent.pick(&names[names.len() - 1..], names));
+    }
 }
 
 fn assert_same_runs(release: &'static str, names: &[&str]) {
@@ -284,12 +296,12 @@ fn a_released_link_to_a_move_opens_at_its_step() {
     });
 }
 
-#[test]
-fn released_links_into_the_courses_open_the_same_lesson_and_chapter() {
+sweep!(released_links_into_the_courses_open_the_same_lesson_and_chapter);
+fn released_links_into_the_courses_open_the_same_lesson_and_chapter(extent: Extent) {
     let courses = entries("courses.json");
     in_browser(async |site, browser| {
         let page = browser.blank(&without_motion(View::default())).await;
-        for links in courses.values() {
+        for links in one_of(extent, 0, courses.values()) {
             let mut links = links.as_object().expect("it is an object").iter();
             let (link, id, chapter) = links
                 .find_map(|(link, id)| Some((link, id.as_str()?, link.split_once("beat:")?.1)))
@@ -393,8 +405,8 @@ fn a_released_sandbox_run_opens_as_a_frame_a_lesson_a_figure_and_an_article() {
     });
 }
 
-#[test]
-fn released_links_to_rules_lead_to_them_on_the_sheet_and_beside_the_stage() {
+sweep!(released_links_to_rules_lead_to_them_on_the_sheet_and_beside_the_stage);
+fn released_links_to_rules_lead_to_them_on_the_sheet_and_beside_the_stage(extent: Extent) {
     let links = entries_of("313934a9", "rules.json");
     in_browser(async |site, browser| {
         let page = browser.blank(&without_motion(View::default())).await;
@@ -403,7 +415,8 @@ fn released_links_to_rules_lead_to_them_on_the_sheet_and_beside_the_stage() {
             ("stage", "[aria-current]", "data-id"),
             ("lesson", "[aria-current]", "data-id"),
         ] {
-            for (at, (link, id)) in object(&links[place]).iter().enumerate() {
+            let links = object(&links[place]).iter();
+            for (at, (link, id)) in links.take(extent.pick(2, usize::MAX)).enumerate() {
                 // Loading the page for each of the links would take a minute.
                 if at == 0 {
                     visit(&page, &site, link).await;

@@ -2,8 +2,10 @@
 
 use serde_json::json;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::assert_sound;
+use crate::layout::one_of;
 
 const SHEET: &str = "dialog[open] .rules-sheet";
 const CLAUSE: &str = ".rules-phases [data-clause=fsync-before-ack]";
@@ -28,13 +30,17 @@ async fn printed_pages(page: &Page) -> usize {
     String::from_utf8_lossy(&pdf).matches("/MediaBox").count()
 }
 
-#[test]
-fn a_clause_opens_its_counterexample_in_the_player_and_back_returns_to_its_rule() {
+sweep!(a_clause_opens_its_counterexample_in_the_player_and_back_returns_to_its_rule);
+fn a_clause_opens_its_counterexample_in_the_player_and_back_returns_to_its_rule(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, view) in [
-            ("s=leader-dies&ui=read", View::default()),
-            ("lang=zh-CN&theme=dark", View::sized(390, 664)),
-        ] {
+        for (query, view) in one_of(
+            extent,
+            1,
+            [
+                ("s=leader-dies&ui=read", View::default()),
+                ("lang=zh-CN&theme=dark", View::sized(390, 664)),
+            ],
+        ) {
             let page = browser.open(&site.page(), query, "rules", &view).await;
             shows(&page, "#rules", SHEET).await;
             assert_eq!(page.count(".rules-sheet del").await, 0);
@@ -89,15 +95,19 @@ fn the_clause_that_the_open_run_lacks_is_struck_and_escape_returns_to_the_run() 
     });
 }
 
-#[test]
-fn the_list_the_glossary_and_the_search_lead_to_the_sheet() {
+sweep!(the_list_the_glossary_and_the_search_lead_to_the_sheet);
+fn the_list_the_glossary_and_the_search_lead_to_the_sheet(extent: Extent) {
     in_browser(async |site, browser| {
-        for (from, link, to) in [
-            ("lessons", "course", "#rules"),
-            ("lessons", "defects", "#rules=defects"),
-            ("glossary", "glossary", "#rules"),
-            ("search=promise", "search", "#rules=promise"),
-        ] {
+        for (from, link, to) in one_of(
+            extent,
+            3,
+            [
+                ("lessons", "course", "#rules"),
+                ("lessons", "defects", "#rules=defects"),
+                ("glossary", "glossary", "#rules"),
+                ("search=promise", "search", "#rules=promise"),
+            ],
+        ) {
             let page = browser.open(&site.page(), "", from, &View::default()).await;
             page.press("rule-sheet", link).await;
             shows(&page, to, ".rules-sheet :focus").await;

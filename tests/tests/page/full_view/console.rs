@@ -4,6 +4,7 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
+use crate::layout::one_of;
 use crate::{assert_sound, of, open_at, step};
 
 /// A window size for each layout.
@@ -47,7 +48,7 @@ async fn wait_for_line(page: &Page, line: &str) {
 sweep!(a_line_is_answered_in_every_layout_theme_and_language);
 fn a_line_is_answered_in_every_layout_theme_and_language(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in SIZES {
+        for (width, height) in one_of(extent, 1, SIZES) {
             for (theme, lang) in [
                 ("light", "en"),
                 ("dark", "zh-CN"),
@@ -76,6 +77,7 @@ fn a_line_is_answered_in_every_layout_theme_and_language(extent: Extent) {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn what_was_typed_is_a_line_of_the_script_and_is_undone_as_one() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=happy-path", "at=beat:end").await;

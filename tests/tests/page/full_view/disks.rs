@@ -12,7 +12,9 @@ use serde_json::json;
 use zablab_core::storage::{Content, RecoverOptions, Recovery, recover};
 use zablab_core::view::findings;
 use zablab_tests::browser::{Page, View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::{assert_sound_again, one_of};
 use crate::{assert_sound, digest, leader, of, open_at, reload, step};
 
 pub(crate) fn recorded(name: &str) -> PathBuf {
@@ -85,16 +87,20 @@ async fn show_files(page: &Page) {
         .await;
 }
 
-#[test]
-fn a_dropped_directory_is_judged_as_the_command_line_judges_it() {
+sweep!(a_dropped_directory_is_judged_as_the_command_line_judges_it);
+fn a_dropped_directory_is_judged_as_the_command_line_judges_it(extent: Extent) {
     in_browser(async |site, browser| {
         let scratch = temp_folder();
         unpack(&recorded("standalone.tar.gz"), scratch.path());
-        for (size, lang, theme) in [
-            ((1440, 900), "en", "light"),
-            ((800, 500), "zh-CN", "dark"),
-            ((390, 844), "en", "dark"),
-        ] {
+        for (size, lang, theme) in one_of(
+            extent,
+            2,
+            [
+                ((1440, 900), "en", "light"),
+                ((800, 500), "zh-CN", "dark"),
+                ((390, 844), "en", "dark"),
+            ],
+        ) {
             let view = View::sized(size.0, size.1).lang(lang).theme(theme);
             let page = browser.open(&site.page(), "ui=full", "", &view).await;
             let before = (step(&page).await, digest(&page).await);
@@ -131,12 +137,13 @@ fn a_dropped_directory_is_judged_as_the_command_line_judges_it() {
     });
 }
 
-#[test]
-fn a_directory_with_a_gap_must_not_start_but_can_still_be_simulated() {
+sweep!(a_directory_with_a_gap_must_not_start_but_can_still_be_simulated);
+fn a_directory_with_a_gap_must_not_start_but_can_still_be_simulated(extent: Extent) {
     in_browser(async |site, browser| {
         let scratch = temp_folder();
         unpack(&recorded("gap.tar.gz"), scratch.path());
-        for (lang, verdict) in [("en", "must not start"), ("zh-CN", "不应启动")] {
+        for (lang, verdict) in one_of(extent, 1, [("en", "must not start"), ("zh-CN", "不应启动")])
+        {
             let view = View::sized(1440, 900).lang(lang);
             let page = browser.open(&site.page(), "ui=full", "", &view).await;
             drop_on(&page, &[&scratch.path().join("gap/copy")]).await;
@@ -218,8 +225,8 @@ fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
     });
 }
 
-#[test]
-fn what_is_no_disk_is_told_and_the_run_stays() {
+sweep!(what_is_no_disk_is_told_and_the_run_stays);
+fn what_is_no_disk_is_told_and_the_run_stays(extent: Extent) {
     in_browser(async |site, browser| {
         let scratch = temp_folder();
         let whole = fs::read(recorded("standalone.tar.gz")).expect("it is there");
@@ -261,7 +268,7 @@ fn what_is_no_disk_is_told_and_the_run_stays() {
             assert_eq!(page.count("[data-kind=brought]").await, 0);
             page.press("notice", "close").await;
         }
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 

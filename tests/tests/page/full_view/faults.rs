@@ -94,6 +94,7 @@ fn the_isolated_leader_claims_to_lead_and_follows_when_the_network_is_whole() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn an_edit_in_the_past_makes_a_branch_and_the_old_one_stays() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "", "at=9999").await;
@@ -127,6 +128,7 @@ fn an_edit_in_the_past_makes_a_branch_and_the_old_one_stays() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn what_is_applied_and_not_forced_does_not_look_safe() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=not-on-disk&ui=full", "").await;

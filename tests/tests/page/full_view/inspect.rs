@@ -2,7 +2,9 @@
 //! contain a run.
 
 use zablab_tests::browser::{Page, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::assert_sound_again;
 use crate::{
     assert_sound, digest, focus, leader, of, open_at, reload, right_click, run_script, script,
     step, wait_for_state,
@@ -22,8 +24,8 @@ async fn deed(page: &Page, within: &str, id: &str) {
     page.value(&click).await;
 }
 
-#[test]
-fn the_menu_of_a_server_opens_and_works_by_keyboard() {
+sweep!(the_menu_of_a_server_opens_and_works_by_keyboard);
+fn the_menu_of_a_server_opens_and_works_by_keyboard(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "ui=full", "").await;
         let old = leader(&page).await;
@@ -50,7 +52,7 @@ fn the_menu_of_a_server_opens_and_works_by_keyboard() {
         wait_for_state(&page, &old, "down").await;
         let line = format!("crash {} power", old.trim_start_matches('S'));
         assert!(script(&page).await.contains(&line));
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
@@ -135,8 +137,8 @@ fn what_if_a_message_in_flight_were_lost_is_a_branch_that_its_script_makes_again
     });
 }
 
-#[test]
-fn a_link_carries_an_edited_run_to_the_same_moment() {
+sweep!(a_link_carries_an_edited_run_to_the_same_moment);
+fn a_link_carries_an_edited_run_to_the_same_moment(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "ui=full", "").await;
         let catch = "(() => { navigator.clipboard.writeText = text => { window.copied = text; \
@@ -156,7 +158,7 @@ fn a_link_carries_an_edited_run_to_the_same_moment() {
             link.len() <= 2_000 && link.contains("run=zablab+1~"),
             "{link}"
         );
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
 
         page.value("(() => { sessionStorage.clear(); localStorage.clear(); return true; })()")
             .await;

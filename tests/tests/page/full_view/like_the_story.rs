@@ -1,18 +1,24 @@
 //! The full view has the header and the controls of the story view, and one name for each thing.
 
 use zablab_tests::browser::{View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::one_of;
 use crate::learning::story::without_motion;
 use crate::{assert_sound, of, wait_for_state};
 
-#[test]
-fn the_sandbox_keeps_its_header_and_its_controls_at_every_size() {
+sweep!(the_sandbox_keeps_its_header_and_its_controls_at_every_size);
+fn the_sandbox_keeps_its_header_and_its_controls_at_every_size(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, back) in [
-            (1366, 768, "Leave full view"),
-            (720, 450, "Back"),
-            (390, 664, "Back"),
-        ] {
+        for (width, height, back) in one_of(
+            extent,
+            1,
+            [
+                (1366, 768, "Leave full view"),
+                (720, 450, "Back"),
+                (390, 664, "Back"),
+            ],
+        ) {
             let view = without_motion(View::sized(width, height));
             let page = browser
                 .open(&site.page(), "s=playground-3&picture=stage", "", &view)
@@ -38,10 +44,14 @@ fn the_sandbox_keeps_its_header_and_its_controls_at_every_size() {
     });
 }
 
-#[test]
-fn the_stage_and_the_panels_agree_on_names() {
+sweep!(the_stage_and_the_panels_agree_on_names);
+fn the_stage_and_the_panels_agree_on_names(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, you, committed) in [("en", "You", "committed"), ("zh-CN", "你", "已提交")] {
+        for (lang, you, committed) in one_of(
+            extent,
+            1,
+            [("en", "You", "committed"), ("zh-CN", "你", "已提交")],
+        ) {
             let view = without_motion(View::sized(1366, 768).lang(lang));
             let page = browser
                 .open(
@@ -82,10 +92,14 @@ const COVERS_A_WIRE: &str =
         .some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom))
 )(document.querySelector('[data-kind=layout]').getBoundingClientRect())";
 
-#[test]
-fn on_a_low_stage_the_button_for_the_clients_view_covers_no_wire() {
+sweep!(on_a_low_stage_the_button_for_the_clients_view_covers_no_wire);
+fn on_a_low_stage_the_button_for_the_clients_view_covers_no_wire(extent: Extent) {
     in_browser(async |site, browser| {
-        for query in ["s=sandbox-5&ui=story", "s=playground-5&ui=story"] {
+        for query in one_of(
+            extent,
+            0,
+            ["s=sandbox-5&ui=story", "s=playground-5&ui=story"],
+        ) {
             let view = without_motion(View::sized(1366, 768));
             let page = browser.open(&site.page(), query, "", &view).await;
             page.press("story", "more").await;

@@ -4,7 +4,9 @@
 
 use serde_json::Value;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::one_of;
 use crate::{assert_sound, of, step};
 
 /// JavaScript for the number of running animations.
@@ -89,8 +91,8 @@ const AWAY: &str = "(() => {
     return true;
 })()";
 
-#[test]
-fn every_window_size_offers_the_stage_with_one_caption() {
+sweep!(every_window_size_offers_the_stage_with_one_caption);
+fn every_window_size_offers_the_stage_with_one_caption(extent: Extent) {
     const PICTURES: &str = "(async () => {
         const seen = new Set();
         for (let n = 0; n < 30; n += 1) {
@@ -100,7 +102,7 @@ fn every_window_size_offers_the_stage_with_one_caption() {
         return seen.size;
     })()";
     in_browser(async |site, browser| {
-        for (width, height) in [(1366, 768), (720, 450), (390, 664)] {
+        for (width, height) in one_of(extent, 2, [(1366, 768), (720, 450), (390, 664)]) {
             let (query, view) = (
                 "s=happy-path&ui=full&picture=table",
                 View::sized(width, height),

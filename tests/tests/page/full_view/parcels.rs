@@ -3,7 +3,9 @@
 
 use serde_json::json;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::{assert_sound_again, one_of};
 use crate::{assert_sound, open_at};
 
 /// A JavaScript function that returns the centre of an element on screen.
@@ -18,8 +20,8 @@ async fn edge(page: &Page, css: &str, side: &str) -> f64 {
     value.as_f64().unwrap_or_else(|| panic!("{edge}: {value}"))
 }
 
-#[test]
-fn a_piece_of_a_backup_is_drawn_at_the_disk_that_it_comes_from() {
+sweep!(a_piece_of_a_backup_is_drawn_at_the_disk_that_it_comes_from);
+fn a_piece_of_a_backup_is_drawn_at_the_disk_that_it_comes_from(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(
             &browser,
@@ -42,11 +44,12 @@ fn a_piece_of_a_backup_is_drawn_at_the_disk_that_it_comes_from() {
         );
         assert_eq!(page.value(&on_disk).await, true);
         assert_eq!(page.count("[style]").await, 0);
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
 #[test]
+#[ignore = "long page test"]
 fn files_of_a_restore_go_back_and_a_shipped_log_waits() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=safe-restore", "at=beat:backed-up").await;
@@ -82,10 +85,10 @@ fn a_stream_goes_to_its_server_and_not_to_a_disk() {
     });
 }
 
-#[test]
-fn the_parcel_is_in_sight_at_every_size() {
+sweep!(the_parcel_is_in_sight_at_every_size);
+fn the_parcel_is_in_sight_at_every_size(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in [(1440, 900), (800, 500), (390, 844)] {
+        for (width, height) in one_of(extent, 2, [(1440, 900), (800, 500), (390, 844)]) {
             let view = View::sized(width, height).lang("zh-CN");
             let page = browser
                 .switch(
@@ -137,6 +140,7 @@ fn backups_stand_on_the_ruler_of_time() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn what_a_restore_puts_at_risk_is_said_before_it_is_tried() {
     in_browser(async |site, browser| {
         let kinds = "[...document.querySelectorAll('[data-kind=risk]')].map(e => e.dataset.id)";

@@ -3,7 +3,9 @@
 
 use zablab_core::scenario::parse;
 use zablab_tests::browser::{View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::{assert_sound_again, one_of};
 use crate::{assert_sound, branches, digest, of, open_at, play_until, reload, run_script, step};
 
 #[test]
@@ -90,14 +92,18 @@ fn a_script_that_takes_too_long_can_be_stopped() {
     });
 }
 
-#[test]
-fn a_red_invariant_pauses_the_page_and_its_witnesses_lead_to_their_steps() {
+sweep!(a_red_invariant_pauses_the_page_and_its_witnesses_lead_to_their_steps);
+fn a_red_invariant_pauses_the_page_and_its_witnesses_lead_to_their_steps(extent: Extent) {
     in_browser(async |site, browser| {
-        for (size, lang) in [
-            ((1440, 900), "en"),
-            ((800, 500), "zh-CN"),
-            ((390, 844), "en"),
-        ] {
+        for (size, lang) in one_of(
+            extent,
+            1,
+            [
+                ((1440, 900), "en"),
+                ((800, 500), "zh-CN"),
+                ((390, 844), "en"),
+            ],
+        ) {
             let view = View::sized(size.0, size.1).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=not-on-disk&ui=full", "", &view)
@@ -151,8 +157,8 @@ fn a_click_is_a_line_of_the_script() {
     });
 }
 
-#[test]
-fn the_run_survives_a_reload_with_its_branches_and_a_link_shows_what_it_says() {
+sweep!(the_run_survives_a_reload_with_its_branches_and_a_link_shows_what_it_says);
+fn the_run_survives_a_reload_with_its_branches_and_a_link_shows_what_it_says(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=leader-power-loss&ui=full", "").await;
         page.press("server", "S2").await;
@@ -170,15 +176,15 @@ fn the_run_survives_a_reload_with_its_branches_and_a_link_shows_what_it_says() {
         reload(&page).await;
         assert_eq!(digest(&page).await, before.1);
         assert_eq!(branches(&page).await, 2);
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
 
         let page = open_at(&browser, &site, "s=leader-power-loss&ui=full", "").await;
         assert_eq!(branches(&page).await, 1);
     });
 }
 
-#[test]
-fn another_scenario_is_picked_and_stays_over_a_reload() {
+sweep!(another_scenario_is_picked_and_stays_over_a_reload);
+fn another_scenario_is_picked_and_stays_over_a_reload(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "ui=full", "").await;
         page.press("tool", "gallery").await;
@@ -194,7 +200,7 @@ fn another_scenario_is_picked_and_stays_over_a_reload() {
             .expect("the page can be loaded anew");
         page.wait_ready().await;
         assert_eq!((step(&page).await, digest(&page).await), opened);
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 

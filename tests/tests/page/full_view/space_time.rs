@@ -2,7 +2,9 @@
 //! go to an event when its column is clicked, scroll, and keep its DOM small.
 
 use zablab_tests::browser::{View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::{assert_sound_again, one_of};
 use crate::{assert_sound, open_at, step};
 
 /// JavaScript for the number of DOM elements in the diagram.
@@ -20,8 +22,8 @@ fn shows(step: u64) -> String {
     format!("document.documentElement.dataset.step === '{step}'")
 }
 
-#[test]
-fn a_column_leads_to_its_moment_and_the_view_follows_the_slider() {
+sweep!(a_column_leads_to_its_moment_and_the_view_follows_the_slider);
+fn a_column_leads_to_its_moment_and_the_view_follows_the_slider(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=leader-power-loss&ui=full", "").await;
         let start = step(&page).await;
@@ -50,7 +52,7 @@ fn a_column_leads_to_its_moment_and_the_view_follows_the_slider() {
         }
         page.wait_until(IN_SIGHT).await;
         assert!(page.value(ELEMENTS).await.as_u64().expect("a number") <= 2_000);
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
@@ -82,10 +84,10 @@ fn it_scrolls_freely_and_comes_back_to_now() {
     });
 }
 
-#[test]
-fn on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page() {
+sweep!(on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page);
+fn on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in [(390, 844), (800, 500)] {
+        for (width, height) in one_of(extent, 0, [(390, 844), (800, 500)]) {
             let view = View::sized(width, height).lang("zh-CN");
             let page = browser
                 .switch(&site.page(), "s=leader-power-loss&ui=full", "", &view)
@@ -101,24 +103,25 @@ fn on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page() {
     });
 }
 
-/// JavaScript that scrolls the diagram back and forth for some frames. It then stores the largest number of DOM elements
-/// that it saw in `window.zablabWorst`.
-const SCROLL: &str = "(async () => {
+/// A JavaScript function that scrolls the diagram back and forth for some frames. It then stores
+/// the largest number of DOM elements that it saw in `window.zablabWorst`.
+const SCROLL: &str = "(async frames => {
     const box = document.querySelector('.stscroll');
     let worst = 0;
-    for (let at = 0; at < 60; at += 1) {
+    for (let at = 0; at < frames; at += 1) {
         box.scrollLeft = (box.scrollWidth - box.clientWidth) * ((at * 37) % 60) / 60;
         await new Promise(done => requestAnimationFrame(() => setTimeout(done)));
         worst = Math.max(worst, document.querySelectorAll('.time *').length);
     }
     window.zablabWorst = worst;
-})()";
+})";
 
-#[test]
-fn a_long_run_stays_small_wherever_it_is_scrolled_to() {
+sweep!(a_long_run_stays_small_wherever_it_is_scrolled_to);
+fn a_long_run_stays_small_wherever_it_is_scrolled_to(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=late-followers&ui=full", "").await;
-        page.value(&format!("({SCROLL}, true)")).await;
+        let frames = extent.pick(12, 60);
+        page.value(&format!("({SCROLL}({frames}), true)")).await;
         page.wait_until("window.zablabWorst > 0").await;
         let worst = page.value("window.zablabWorst").await;
         assert!(

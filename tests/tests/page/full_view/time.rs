@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 
 use zablab_tests::browser::in_browser;
+use zablab_tests::{Extent, sweep};
 
-use crate::{assert_sound, choose_unit, digest, open_at, step};
+use crate::layout::assert_sound_again;
+use crate::{choose_unit, digest, open_at, step};
 
 /// JavaScript that records the digest of every step that is rendered.
 const NOTE: &str = "(() => {
@@ -15,16 +17,17 @@ const NOTE: &str = "(() => {
     return true;
 })()";
 
-#[test]
-fn it_plays_and_every_step_back_shows_the_digest_that_playing_showed() {
+sweep!(it_plays_and_every_step_back_shows_the_digest_that_playing_showed);
+fn it_plays_and_every_step_back_shows_the_digest_that_playing_showed(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "ui=full", "").await;
         let start = step(&page).await;
+        let (played, presses, least) = extent.pick((13, 10, 5), (25, 20, 10));
         page.value(NOTE).await;
         page.press("transport", "play").await;
         page.wait_until(&format!(
             "Number(document.documentElement.dataset.step) >= {}",
-            start + 25
+            start + played
         ))
         .await;
         page.press("transport", "play").await;
@@ -40,10 +43,10 @@ fn it_plays_and_every_step_back_shows_the_digest_that_playing_showed() {
                 (step, digest.as_str().unwrap_or_default().to_owned())
             })
             .collect();
-        assert!(seen.len() >= 10, "{} steps were drawn", seen.len());
+        assert!(seen.len() >= least, "{} steps were drawn", seen.len());
         choose_unit(&page, "micro").await;
         let mut compared = 0;
-        for _ in 0..20 {
+        for _ in 0..presses {
             let here = step(&page).await;
             if let Some(shown) = seen.get(&here) {
                 assert_eq!(*shown, digest(&page).await, "step {here}");
@@ -56,8 +59,8 @@ fn it_plays_and_every_step_back_shows_the_digest_that_playing_showed() {
             ))
             .await;
         }
-        assert!(compared >= 10, "{compared} steps were compared");
-        assert_sound(&page, &site).await;
+        assert!(compared >= least, "{compared} steps were compared");
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
@@ -75,8 +78,8 @@ fn a_long_stretch_without_chapters_is_shortened_on_the_slider() {
     });
 }
 
-#[test]
-fn the_slider_and_its_keys_go_to_any_step() {
+sweep!(the_slider_and_its_keys_go_to_any_step);
+fn the_slider_and_its_keys_go_to_any_step(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "ui=full", "").await;
         let slide = |to: u64| {
@@ -103,7 +106,7 @@ fn the_slider_and_its_keys_go_to_any_step() {
         page.press("transport", "next-notable").await;
         page.wait_until("Number(document.documentElement.dataset.step) > 0")
             .await;
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
@@ -147,8 +150,8 @@ fn keys_play_step_and_undo() {
     });
 }
 
-#[test]
-fn the_list_of_events_is_one_stop_and_arrows_go_from_step_to_step() {
+sweep!(the_list_of_events_is_one_stop_and_arrows_go_from_step_to_step);
+fn the_list_of_events_is_one_stop_and_arrows_go_from_step_to_step(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "", "at=120").await;
         let stops = "document.querySelectorAll('.events [tabindex=\"0\"], .events button:not([tabindex])').length";
@@ -160,6 +163,6 @@ fn the_list_of_events_is_one_stop_and_arrows_go_from_step_to_step() {
         page.keys("\u{e015}\u{e015}").await;
         page.wait_until("document.documentElement.dataset.step === '121'")
             .await;
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }

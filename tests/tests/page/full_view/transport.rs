@@ -2,7 +2,9 @@
 //! branches.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::{assert_sound_again, one_of};
 use crate::{assert_sound, focus, focused, open_at, step};
 
 const ENTER: &str = "\u{e007}";
@@ -20,8 +22,8 @@ async fn wait_for_step(page: &Page, step: u64) {
     .await;
 }
 
-#[test]
-fn steps_go_as_far_as_the_unit_and_back_again() {
+sweep!(steps_go_as_far_as_the_unit_and_back_again);
+fn steps_go_as_far_as_the_unit_and_back_again(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "", "at=beat:first-writes").await;
         let writes = step(&page).await;
@@ -64,12 +66,12 @@ fn steps_go_as_far_as_the_unit_and_back_again() {
         page.wait_until("document.querySelector('.box') === null")
             .await;
         assert_eq!(focused(&page).await, "popover unit");
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
-#[test]
-fn a_place_is_asked_for_and_a_wrong_name_is_told() {
+sweep!(a_place_is_asked_for_and_a_wrong_name_is_told);
+fn a_place_is_asked_for_and_a_wrong_name_is_told(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "", "at=10").await;
         page.keys("g").await;
@@ -89,12 +91,12 @@ fn a_place_is_asked_for_and_a_wrong_name_is_told() {
         let there = step(&page).await;
         let same = open_at(&browser, &site, "", "at=commit:1.2").await;
         wait_for_step(&same, there).await;
-        assert_sound(&same, &site).await;
+        assert_sound_again(extent, &same, &site).await;
     });
 }
 
-#[test]
-fn playing_stops_at_a_breakpoint_and_a_bookmark_is_found_again() {
+sweep!(playing_stops_at_a_breakpoint_and_a_bookmark_is_found_again);
+fn playing_stops_at_a_breakpoint_and_a_bookmark_is_found_again(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "", "at=beat:elected").await;
         let elected = step(&page).await;
@@ -111,6 +113,8 @@ fn playing_stops_at_a_breakpoint_and_a_bookmark_is_found_again() {
         page.keys(ESCAPE).await;
         page.wait_until("document.querySelector('.box') === null")
             .await;
+        // Play at four times the speed, because only the stop matters here.
+        page.keys("]]").await;
         page.keys("k").await;
         // The state is also `paused` before the page has handled the play key, so wait for the step to advance as well.
         page.wait_until(&format!(
@@ -127,12 +131,12 @@ fn playing_stops_at_a_breakpoint_and_a_bookmark_is_found_again() {
             .await;
         page.wait_until("document.querySelectorAll('.starm').length === 1")
             .await;
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
-#[test]
-fn a_branch_is_begun_compared_and_taken_back_by_keys() {
+sweep!(a_branch_is_begun_compared_and_taken_back_by_keys);
+fn a_branch_is_begun_compared_and_taken_back_by_keys(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "", "at=beat:first-writes").await;
         let writes = step(&page).await;
@@ -159,7 +163,7 @@ fn a_branch_is_begun_compared_and_taken_back_by_keys() {
         wait_for_step(&page, writes).await;
         page.wait_until("document.querySelector('[data-state=down]') === null")
             .await;
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
@@ -176,10 +180,10 @@ fn keys_are_the_hosts_when_it_wants_them() {
     });
 }
 
-#[test]
-fn a_narrow_bar_has_everything_behind_one_button() {
+sweep!(a_narrow_bar_has_everything_behind_one_button);
+fn a_narrow_bar_has_everything_behind_one_button(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in [(390, 844), (800, 500)] {
+        for (width, height) in one_of(extent, 0, [(390, 844), (800, 500)]) {
             let view = View {
                 width,
                 height,

@@ -2,7 +2,9 @@
 //! lost, and only then applies it.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::{assert_sound_again, one_of};
 use crate::{assert_sound, choose, of, open_at, run_script, step};
 
 /// A window size for each layout, each with a theme and a language.
@@ -44,8 +46,8 @@ async fn go(page: &Page, anchor: &str) {
     .await;
 }
 
-#[test]
-fn a_learner_loses_a_confirmed_write_sees_which_steps_back_and_does_it_right() {
+sweep!(a_learner_loses_a_confirmed_write_sees_which_steps_back_and_does_it_right);
+fn a_learner_loses_a_confirmed_write_sees_which_steps_back_and_does_it_right(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=restored-one", "at=beat:told").await;
         let told = step(&page).await;
@@ -58,7 +60,7 @@ fn a_learner_loses_a_confirmed_write_sees_which_steps_back_and_does_it_right() {
             .value(&format!("{}.dataset.state", of("trial", "0")))
             .await;
         assert_ne!(state, "lost");
-        assert_sound(&page, &site).await;
+        assert_sound_again(extent, &page, &site).await;
 
         // In the scenario's own run, S2 is restored and then S1 crashes. The Writes panel lists the lost writes.
         go(&page, "beat:end").await;
@@ -175,10 +177,10 @@ fn a_copy_is_seen_under_way_and_its_worth_when_it_was_tried() {
     });
 }
 
-#[test]
-fn the_wizard_fits_every_window() {
+sweep!(the_wizard_fits_every_window);
+fn the_wizard_fits_every_window(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in VIEWS {
+        for (width, height, theme, lang) in one_of(extent, 1, VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=restored-one", "at=beat:told", &view)

@@ -3,6 +3,7 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
+use crate::layout::one_of;
 use crate::{assert_sound, at_each_chapter, of, play_until, run_script};
 
 /// JavaScript that lists the elements whose text overflows them, or that lie below the playback bar.
@@ -35,14 +36,18 @@ fn the_full_view_of_four_lessons_is_not_cut_off_in_any_size_or_language(extent: 
     let ids = all.into_iter().filter(|id| extent.has_lesson(id));
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
-        for (width, height) in [
-            (1440, 900),
-            (1280, 800),
-            (1920, 1080),
-            (1024, 768),
-            (800, 500),
-            (390, 844),
-        ] {
+        for (width, height) in one_of(
+            extent,
+            1,
+            [
+                (1440, 900),
+                (1280, 800),
+                (1920, 1080),
+                (1024, 768),
+                (800, 500),
+                (390, 844),
+            ],
+        ) {
             for lang in ["en", "zh-CN"] {
                 for id in ids.clone() {
                     let view = View::sized(width, height).lang(lang);
@@ -124,6 +129,10 @@ fn five_and_nine_servers_can_be_read_and_pressed_in_every_window(extent: Extent)
                 include_str!("crowded.zab").replace("servers=9", &format!("servers={servers}"));
             for (width, height) in [(1440, 900), (1280, 720), (800, 500), (390, 844)] {
                 for (lang, theme) in [("en", "light"), ("zh-CN", "dark")] {
+                    let sampled = [(800, "en"), (390, "zh-CN")];
+                    if extent == Extent::Sample && !sampled.contains(&(width, lang)) {
+                        continue;
+                    }
                     let view = View::sized(width, height).lang(lang).theme(theme);
                     let page = browser.switch(&site.page(), "ui=full", "", &view).await;
                     run_script(&page, &script).await;
@@ -164,7 +173,10 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered(extent: Extent) {
             ("en", "dark"),
         ];
         let mut wrong = Vec::new();
-        for scenario in extent.lessons() {
+        // Their ids give these lessons a frame, a phone and a laptop.
+        let sampled = ["leader-dies", "recipe-lock", "manual-recovery"];
+        let lessons = extent.lessons();
+        for scenario in lessons.filter(|it| extent == Extent::Whole || sampled.contains(&it.id)) {
             let (id, at) = (scenario.id, sweep::spread(scenario.id));
             let (sizes, looks) = match std::env::var_os("ZABLAB_EVERY_SIZE") {
                 Some(_) => (&sizes[..4], &looks[..2]),
@@ -187,10 +199,14 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered(extent: Extent) {
     });
 }
 
-#[test]
-fn a_red_invariant_leaves_room_for_the_script_and_its_buttons() {
+sweep!(a_red_invariant_leaves_room_for_the_script_and_its_buttons);
+fn a_red_invariant_leaves_room_for_the_script_and_its_buttons(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, lang) in [(1440, 900, "en"), (1280, 800, "zh-CN"), (1280, 640, "en")] {
+        for (width, height, lang) in one_of(
+            extent,
+            2,
+            [(1440, 900, "en"), (1280, 800, "zh-CN"), (1280, 640, "en")],
+        ) {
             let view = View::sized(width, height).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=not-on-disk&ui=full", "", &view)
@@ -209,10 +225,10 @@ fn a_red_invariant_leaves_room_for_the_script_and_its_buttons() {
     });
 }
 
-#[test]
-fn who_has_only_a_small_window_can_act_beside_the_caption() {
+sweep!(who_has_only_a_small_window_can_act_beside_the_caption);
+fn who_has_only_a_small_window_can_act_beside_the_caption(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in [(800, 500), (390, 844)] {
+        for (width, height) in one_of(extent, 0, [(800, 500), (390, 844)]) {
             let page = browser
                 .switch(&site.page(), "ui=full", "", &View::sized(width, height))
                 .await;

@@ -2,7 +2,9 @@
 //! phone are large enough for a finger.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use crate::layout::one_of;
 use crate::step;
 
 /// Scenario ids, each with the URL hash of a point at which its server table is crowded.
@@ -56,11 +58,11 @@ async fn assert_none(page: &Page, what: &str, expression: &str, where_: &str) {
     assert_eq!(page.value(expression).await, "", "{where_}: {what}");
 }
 
-#[test]
-fn a_laptop_shows_everything_at_once() {
+sweep!(a_laptop_shows_everything_at_once);
+fn a_laptop_shows_everything_at_once(extent: Extent) {
     in_browser(async |site, browser| {
-        for (scenario, at) in MOMENTS {
-            for lang in ["en", "zh-CN"] {
+        for (scenario, at) in one_of(extent, 3, MOMENTS) {
+            for lang in one_of(extent, 0, ["en", "zh-CN"]) {
                 let view = View::sized(1440, 900).lang(lang);
                 let query = format!("s={scenario}");
                 let page = browser.switch(&site.page(), &query, at, &view).await;
@@ -72,11 +74,11 @@ fn a_laptop_shows_everything_at_once() {
     });
 }
 
-#[test]
-fn in_a_frame_nothing_scrolls_inside() {
+sweep!(in_a_frame_nothing_scrolls_inside);
+fn in_a_frame_nothing_scrolls_inside(extent: Extent) {
     in_browser(async |site, browser| {
-        for (scenario, at) in MOMENTS {
-            for lang in ["en", "zh-CN"] {
+        for (scenario, at) in one_of(extent, 3, MOMENTS) {
+            for lang in one_of(extent, 0, ["en", "zh-CN"]) {
                 let view = View::sized(800, 500).lang(lang);
                 let query = format!("s={scenario}&ui=embed");
                 let page = browser.open(&site.page(), &query, at, &view).await;
@@ -88,11 +90,11 @@ fn in_a_frame_nothing_scrolls_inside() {
     });
 }
 
-#[test]
-fn on_a_phone_every_control_is_as_large_as_a_finger() {
+sweep!(on_a_phone_every_control_is_as_large_as_a_finger);
+fn on_a_phone_every_control_is_as_large_as_a_finger(extent: Extent) {
     in_browser(async |site, browser| {
-        for (scenario, at) in MOMENTS {
-            for lang in ["en", "zh-CN"] {
+        for (scenario, at) in one_of(extent, 2, MOMENTS) {
+            for lang in one_of(extent, 1, ["en", "zh-CN"]) {
                 let view = View::sized(390, 844).lang(lang);
                 let query = format!("s={scenario}");
                 let page = browser.open(&site.page(), &query, at, &view).await;
@@ -116,16 +118,20 @@ const BEYOND: &str = "(() => {
         .filter(e => e.getBoundingClientRect().right > edge + 1).map(e => e.className).join('; ');
 })()";
 
-#[test]
-fn on_a_laptop_the_server_table_stays_in_its_column() {
+sweep!(on_a_laptop_the_server_table_stays_in_its_column);
+fn on_a_laptop_the_server_table_stays_in_its_column(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in [
-            (1280, 720),
-            (1366, 768),
-            (1423, 800),
-            (1424, 800),
-            (1536, 864),
-        ] {
+        for (width, height) in one_of(
+            extent,
+            0,
+            [
+                (1280, 720),
+                (1366, 768),
+                (1423, 800),
+                (1424, 800),
+                (1536, 864),
+            ],
+        ) {
             let view = View::sized(width, height);
             let query = "s=leader-power-loss";
             let page = browser.open(&site.page(), query, MOMENTS[1].1, &view).await;
