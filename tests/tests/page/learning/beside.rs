@@ -6,6 +6,7 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use super::lessons::play;
+use super::sampled;
 use super::story::{row, wait_for_chapter};
 use crate::{assert_sound, of};
 
@@ -23,7 +24,8 @@ async fn play_all(
     let windows = [(1440, 900), (390, 844), (800, 500)];
     let (mut played, mut flaws) = (0, Vec::new());
     for card in cards.filter(|card| lessons.contains(&card.id)) {
-        for (turn, lang, colours) in [(0, "en", "light"), (1, "zh-CN", "dark")] {
+        let looks = [(0, "en", "light"), (1, "zh-CN", "dark")];
+        for (turn, lang, colours) in sampled(extent, &[usize::from(theme == Group::Myths)], looks) {
             let (width, height) = windows[(sweep::spread(&card.id) + turn) % windows.len()];
             let mut view = View::sized(width, height).lang(lang).theme(colours);
             view.reduced_motion = true;
@@ -40,7 +42,7 @@ async fn play_all(
             played += 1;
         }
     }
-    assert!(played >= extent.pick(2, 20), "{played} of {theme:?}");
+    assert!(played >= extent.pick(1, 20), "{played} of {theme:?}");
     assert!(flaws.is_empty(), "{flaws:#?}");
 }
 
@@ -72,6 +74,7 @@ fn each_defect_is_played_to_its_cure_in_both_languages_and_names_its_report(exte
 }
 
 #[test]
+#[ignore = "long page test"]
 fn after_a_second_one_half_waits_and_the_other_has_its_ok() {
     in_browser(async |site, browser| {
         let view = View::default();

@@ -2,8 +2,10 @@
 
 use serde_json::json;
 use zablab_tests::browser::{View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use super::hands::wait_for;
+use super::sampled;
 use super::story::without_motion;
 use crate::layout::fit::OVERPRINTED;
 use crate::teaching::teachers_lesson::carried;
@@ -11,10 +13,11 @@ use crate::{assert_sound, of};
 
 const HOME: &str = "\u{e011}";
 
-#[test]
-fn one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it() {
+sweep!(one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it);
+fn one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, lang) in [(1366, 768, "en"), (390, 664, "zh-CN")] {
+        for (width, height, lang) in sampled(extent, &[1], [(1366, 768, "en"), (390, 664, "zh-CN")])
+        {
             let view = without_motion(View::sized(width, height).lang(lang));
             let page = browser
                 .open(

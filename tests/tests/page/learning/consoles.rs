@@ -3,7 +3,9 @@
 use serde_json::json;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::tasks::typed_ways;
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::without_motion;
 use crate::teaching::teachers_lesson::complete;
 use crate::{assert_sound, focused, of, reload};
@@ -129,16 +131,20 @@ fn keys_recall_complete_and_leave_and_undo_takes_back_a_line() {
     });
 }
 
-#[test]
-fn every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline() {
+sweep!(every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline);
+fn every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, ui) in [
-            (360, 480, "embed"),
-            (640, 360, "embed"),
-            (720, 450, "embed"),
-            (390, 664, "story"),
-            (1366, 768, "story"),
-        ] {
+        for (width, height, ui) in sampled(
+            extent,
+            &[3],
+            [
+                (360, 480, "embed"),
+                (640, 360, "embed"),
+                (720, 450, "embed"),
+                (390, 664, "story"),
+                (1366, 768, "story"),
+            ],
+        ) {
             let (view, query) = (
                 without_motion(View::sized(width, height)),
                 format!("s=lock-by-hand&ui={ui}"),

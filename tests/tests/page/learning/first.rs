@@ -5,8 +5,10 @@ use std::fs;
 use serde_json::json;
 use zablab_core::lab::Lab;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
 use super::download::IS_HALFWAY;
+use super::sampled;
 use super::story::{chapter, wait_for_chapter, without_motion};
 use crate::{assert_sound, dist};
 
@@ -21,24 +23,28 @@ async fn loading(browser: &Browser, slow: &Site, asked: &str, view: View) -> Pag
     page
 }
 
-#[test]
-fn an_address_without_a_chapter_shows_a_title_and_the_progress() {
+sweep!(an_address_without_a_chapter_shows_a_title_and_the_progress);
+fn an_address_without_a_chapter_shows_a_title_and_the_progress(extent: Extent) {
     in_browser(async |_, browser| {
         let (slow, _gate) = Site::gated(&dist());
-        for (asked, title) in [
-            ("?s=leader-dies#at=t=14", TITLE),
-            ("?s=leader-dies#at=beat:never", TITLE),
-            ("?s=leader-dies#at=beat:copies&run=zablab+1", TITLE),
-            ("?s=leader-dies#task=on", TITLE),
-            ("?s=sandbox-3", "Empty sandbox, 3 servers"),
-            ("?s=constructor", "ZabLab"),
-            ("?s=leader-dies#glossary=epoch", "ZabLab"),
-            ("?s=leader-dies#rules", "ZabLab"),
-            ("?lesson=homework.md", "ZabLab"),
-            ("?course=zab", "ZabLab"),
-            ("?search=epoch", "ZabLab"),
-            ("#review=on", "ZabLab"),
-        ] {
+        for (asked, title) in sampled(
+            extent,
+            &[2, 5],
+            [
+                ("?s=leader-dies#at=t=14", TITLE),
+                ("?s=leader-dies#at=beat:never", TITLE),
+                ("?s=leader-dies#at=beat:copies&run=zablab+1", TITLE),
+                ("?s=leader-dies#task=on", TITLE),
+                ("?s=sandbox-3", "Empty sandbox, 3 servers"),
+                ("?s=constructor", "ZabLab"),
+                ("?s=leader-dies#glossary=epoch", "ZabLab"),
+                ("?s=leader-dies#rules", "ZabLab"),
+                ("?lesson=homework.md", "ZabLab"),
+                ("?course=zab", "ZabLab"),
+                ("?search=epoch", "ZabLab"),
+                ("#review=on", "ZabLab"),
+            ],
+        ) {
             let page = loading(&browser, &slow, asked, View::sized(390, 664)).await;
             let expected = format!("{title}\nLoading the simulator…");
             assert_eq!(page.text("body").await, expected, "{asked}");
@@ -88,17 +94,21 @@ fn a_figure_tells_its_host_the_progress() {
 const PICTURES: &str = "[...document.querySelectorAll('.coming-picture .stage')]
     .filter(picture => picture.getBoundingClientRect().height > 180).length";
 
-#[test]
-fn the_loading_screen_has_the_chapter_that_the_page_then_shows() {
+sweep!(the_loading_screen_has_the_chapter_that_the_page_then_shows);
+fn the_loading_screen_has_the_chapter_that_the_page_then_shows(extent: Extent) {
     in_browser(async |_, browser| {
-        for (asked, view) in [
-            ("", View::sized(1366, 768)),
-            ("?s=catching-up&ui=embed", View::sized(720, 450)),
-            (
-                "?s=leader-dies&lang=zh-CN#at=beat:copies",
-                View::sized(358, 560).theme("dark"),
-            ),
-        ] {
+        for (asked, view) in sampled(
+            extent,
+            &[2],
+            [
+                ("", View::sized(1366, 768)),
+                ("?s=catching-up&ui=embed", View::sized(720, 450)),
+                (
+                    "?s=leader-dies&lang=zh-CN#at=beat:copies",
+                    View::sized(358, 560).theme("dark"),
+                ),
+            ],
+        ) {
             let (slow, gate) = Site::gated(&dist());
             let page = loading(&browser, &slow, asked, view).await;
             assert_sound(&page, &slow).await;
@@ -144,11 +154,13 @@ fn a_figure_shows_only_its_picture_and_the_progress() {
     });
 }
 
-#[test]
-fn early_presses_on_the_main_button_count_as_one() {
+sweep!(early_presses_on_the_main_button_count_as_one);
+fn early_presses_on_the_main_button_count_as_one(extent: Extent) {
     in_browser(async |_, browser| {
         let frame = "?s=leader-dies&ui=embed#at=beat:no-answer";
-        for (asked, [presses, reached]) in [("", [0, 1]), ("", [2, 2]), (frame, [1, 5])] {
+        for (asked, [presses, reached]) in
+            sampled(extent, &[1], [("", [0, 1]), ("", [2, 2]), (frame, [1, 5])])
+        {
             let (slow, gate) = Site::gated(&dist());
             let page = loading(&browser, &slow, asked, View::default()).await;
             for _ in 0..presses {
@@ -158,7 +170,11 @@ fn early_presses_on_the_main_button_count_as_one() {
             gate.open();
             page.wait_ready().await;
             wait_for_chapter(&page, reached).await;
-            assert_sound(&page, &slow).await;
+            if extent == Extent::Whole {
+                assert_sound(&page, &slow).await;
+            } else {
+                page.assert_console_clean().await;
+            }
             assert_eq!(chapter(&page).await, format!("{reached}/6"));
         }
     });

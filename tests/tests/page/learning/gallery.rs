@@ -5,7 +5,9 @@ use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::lab::search::Index;
 use zablab_core::lab::{Group, Lab};
 use zablab_tests::browser::{View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::{answer, chapter, without_motion};
 use crate::{assert_sound, choose, focus, focused, of, open_at, step};
 
@@ -23,8 +25,8 @@ fn is_first_result(id: &str) -> String {
     format!("document.querySelector('.list-results .list-row')?.dataset.id === '{id}'")
 }
 
-#[test]
-fn a_scenario_is_found_and_opened_by_keyboard_alone() {
+sweep!(a_scenario_is_found_and_opened_by_keyboard_alone);
+fn a_scenario_is_found_and_opened_by_keyboard_alone(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=happy-path", "").await;
         focus(&page, "tool", "gallery").await;
@@ -52,7 +54,9 @@ fn a_scenario_is_found_and_opened_by_keyboard_alone() {
         page.keys(ESCAPE).await;
         page.wait_until(&format!("!{}", is_open("gallery"))).await;
         assert_eq!(focused(&page).await, "tool gallery");
-        assert_sound(&page, &site).await;
+        if extent == Extent::Whole {
+            assert_sound(&page, &site).await;
+        }
     });
 }
 
@@ -73,11 +77,11 @@ fn keys_typed_into_a_sheet_do_not_reach_the_run() {
     });
 }
 
-#[test]
-fn the_gallery_fits_every_window_in_both_languages_and_themes() {
+sweep!(the_gallery_fits_every_window_in_both_languages_and_themes);
+fn the_gallery_fits_every_window_in_both_languages_and_themes(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in [(1440, 900), (800, 500), (390, 844)] {
-            for (lang, theme) in [("en", "dark"), ("zh-CN", "light")] {
+        for (width, height) in sampled(extent, &[2], [(1440, 900), (800, 500), (390, 844)]) {
+            for (lang, theme) in sampled(extent, &[0], [("en", "dark"), ("zh-CN", "light")]) {
                 let view = View::sized(width, height).lang(lang).theme(theme);
                 let page = browser
                     .switch(&site.page(), "s=happy-path&ui=full", "", &view)
@@ -116,14 +120,18 @@ fn word_only_in_chapters(id: &str) -> String {
     word.to_owned()
 }
 
-#[test]
-fn results_replace_the_list_mark_the_matches_and_name_unknown_words() {
+sweep!(results_replace_the_list_mark_the_matches_and_name_unknown_words);
+fn results_replace_the_list_mark_the_matches_and_name_unknown_words(extent: Extent) {
     let in_chapter = word_only_in_chapters("replace-a-machine");
     in_browser(async |site, browser| {
-        for (lang, theme, typed, marked) in [
-            ("en", "light", "hot backup xyzzy", "hot"),
-            ("zh-CN", "dark", "热备份 xyzzy", "热备份"),
-        ] {
+        for (lang, theme, typed, marked) in sampled(
+            extent,
+            &[1],
+            [
+                ("en", "light", "hot backup xyzzy", "hot"),
+                ("zh-CN", "dark", "热备份 xyzzy", "热备份"),
+            ],
+        ) {
             let view = View::default().lang(lang).theme(theme);
             let page = browser.open(&site.page(), "", "", &view).await;
             page.press("tool", "gallery").await;
@@ -324,21 +332,25 @@ fn only_the_end_of_a_course_links_to_practice() {
     });
 }
 
-#[test]
-fn the_search_opens_tools_without_a_reload() {
+sweep!(the_search_opens_tools_without_a_reload);
+fn the_search_opens_tools_without_a_reload(extent: Extent) {
     in_browser(async |site, browser| {
-        for (typed, is_shown) in [
-            ("sandbox", "!!document.querySelector('main.sandbox')"),
-            ("practice", "location.search.includes('practice=')"),
-            (
-                "failure map",
-                "!!document.querySelector('[role=grid]') && location.hash.includes('map')",
-            ),
-            (
-                "zkCli",
-                "!!document.querySelector('[data-kind=console-line]')",
-            ),
-        ] {
+        for (typed, is_shown) in sampled(
+            extent,
+            &[2],
+            [
+                ("sandbox", "!!document.querySelector('main.sandbox')"),
+                ("practice", "location.search.includes('practice=')"),
+                (
+                    "failure map",
+                    "!!document.querySelector('[role=grid]') && location.hash.includes('map')",
+                ),
+                (
+                    "zkCli",
+                    "!!document.querySelector('[data-kind=console-line]')",
+                ),
+            ],
+        ) {
             let page = open_at(&browser, &site, "s=election", "").await;
             page.value("window.isSamePage = true").await;
             page.press("tool", "gallery").await;
@@ -376,10 +388,10 @@ fn a_sandbox_has_the_servers_and_rules_that_were_chosen() {
     });
 }
 
-#[test]
-fn a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at() {
+sweep!(a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at);
+fn a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at(extent: Extent) {
     in_browser(async |site, browser| {
-        for lang in ["en", "zh-CN"] {
+        for lang in sampled(extent, &[1], ["en", "zh-CN"]) {
             let view = View::default().lang(lang);
             let page = browser
                 .open(&site.page(), "s=leader-power-loss&ui=full", "", &view)
@@ -399,10 +411,11 @@ fn a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at() {
     });
 }
 
-#[test]
-fn help_opens_by_a_key_and_lists_every_key_and_mark() {
+sweep!(help_opens_by_a_key_and_lists_every_key_and_mark);
+fn help_opens_by_a_key_and_lists_every_key_and_mark(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, lang) in [(1440, 900, "en"), (390, 844, "zh-CN")] {
+        for (width, height, lang) in sampled(extent, &[1], [(1440, 900, "en"), (390, 844, "zh-CN")])
+        {
             let view = View::sized(width, height).lang(lang);
             let page = browser
                 .open(&site.page(), "s=happy-path&ui=full", "", &view)
@@ -421,15 +434,15 @@ fn help_opens_by_a_key_and_lists_every_key_and_mark() {
     });
 }
 
-#[test]
-fn pointers_are_for_the_first_visit_and_take_no_focus() {
+sweep!(pointers_are_for_the_first_visit_and_take_no_focus);
+fn pointers_are_for_the_first_visit_and_take_no_focus(extent: Extent) {
     in_browser(async |site, browser| {
         let hints = "[data-kind=hint]";
         let newcomer = View {
             newcomer: true,
             ..View::default()
         };
-        for query in ["s=happy-path", "ui=embed"] {
+        for query in sampled(extent, &[0], ["s=happy-path", "ui=embed"]) {
             let page = browser.open(&site.page(), query, "", &newcomer).await;
             assert_eq!(page.count(hints).await, 0, "{query}");
         }

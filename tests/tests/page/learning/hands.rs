@@ -3,7 +3,9 @@
 
 use zablab_core::lab::{Action, Lab};
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::stage::PLAY_TO_REST;
 use super::story::without_motion;
 use crate::{assert_sound, focused, of, open_at, reload, wait_for_state};
@@ -178,14 +180,18 @@ fn one_press_cuts_a_site_off_or_takes_its_power_and_a_second_repairs_it() {
     });
 }
 
-#[test]
-fn three_presses_split_five_servers_and_one_repairs_them_in_any_window() {
+sweep!(three_presses_split_five_servers_and_one_repairs_them_in_any_window);
+fn three_presses_split_five_servers_and_one_repairs_them_in_any_window(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, query) in [
-            (1366, 768, "density=projector"),
-            (720, 450, "ui=embed"),
-            (358, 450, "ui=embed"),
-        ] {
+        for (width, height, query) in sampled(
+            extent,
+            &[2],
+            [
+                (1366, 768, "density=projector"),
+                (720, 450, "ui=embed"),
+                (358, 450, "ui=embed"),
+            ],
+        ) {
             let view = without_motion(View::sized(width, height));
             let page = browser
                 .open(&site.page(), &format!("s=sandbox-5&{query}"), "", &view)

@@ -7,6 +7,7 @@ use zablab_core::view::Lang;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::{PAUSED, RIGHT, answer, chapter, wait_for_chapter};
 use crate::layout::fit::OVERPRINTED;
 use crate::{assert_sound, of};
@@ -118,15 +119,16 @@ fn the_later_courses_are_completed_in_both_languages(extent: Extent) {
     assert_eq!(cards.len(), 42);
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
-        for (lang, theme, (width, height)) in [
-            (Lang::En, "light", (1440, 900)),
-            (Lang::Zh, "dark", (390, 664)),
+        for (lang, theme, (width, height), sample) in [
+            (Lang::En, "light", (1440, 900), "three-sites"),
+            (Lang::Zh, "dark", (390, 664), "manual-recovery"),
         ] {
+            assert!(cards.iter().any(|card| card.id == sample), "{sample}");
             let mut view = View::sized(width, height).lang(lang.tag()).theme(theme);
             view.reduced_motion = true;
             let mut previous: Option<Page> = None;
             for card in &cards {
-                if !extent.has_lesson(&card.id) {
+                if extent == Extent::Sample && card.id != sample {
                     previous = None;
                     continue;
                 }
@@ -167,16 +169,24 @@ fn the_later_courses_are_completed_in_both_languages(extent: Extent) {
     });
 }
 
-#[test]
-fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds() {
+sweep!(rounds_and_observers_are_completed_and_a_phone_shows_the_rounds);
+fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, rounds) in [
-            ("en", ["round 3", "round 1"]),
-            ("zh-CN", ["第 3 轮", "第 1 轮"]),
-        ] {
+        for (lang, rounds) in sampled(
+            extent,
+            &[1],
+            [
+                ("en", ["round 3", "round 1"]),
+                ("zh-CN", ["第 3 轮", "第 1 轮"]),
+            ],
+        ) {
             let mut view = View::sized(390, 664).lang(lang);
             view.reduced_motion = true;
-            for query in ["s=voters-and-observers", "s=election-rounds"] {
+            for query in sampled(
+                extent,
+                &[1],
+                ["s=voters-and-observers", "s=election-rounds"],
+            ) {
                 let page = browser.switch(&site.page(), query, "", &view).await;
                 assert_eq!(play(&page).await, (3, Vec::new()), "{query} {lang}");
             }
@@ -189,10 +199,10 @@ fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds() {
     });
 }
 
-#[test]
-fn in_a_lecture_hall_a_key_shows_the_answer() {
+sweep!(in_a_lecture_hall_a_key_shows_the_answer);
+fn in_a_lecture_hall_a_key_shows_the_answer(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, theme) in [("en", "light"), ("zh-CN", "dark")] {
+        for (lang, theme) in sampled(extent, &[1], [("en", "light"), ("zh-CN", "dark")]) {
             let mut view = View::sized(1920, 1080).lang(lang).theme(theme);
             view.reduced_motion = true;
             let page = browser

@@ -1,7 +1,9 @@
 //! The rule that fires, beside the stage, and the way to a clause's counterexample and back.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::without_motion;
 use super::what_if::wait_for;
 use crate::{assert_sound, of, reload};
@@ -23,19 +25,23 @@ async fn open_promise(page: &Page, label: &str) -> serde_json::Value {
     height
 }
 
-#[test]
-fn the_link_after_a_caption_lights_its_rule_in_a_column_or_in_place_of_the_caption() {
+sweep!(the_link_after_a_caption_lights_its_rule_in_a_column_or_in_place_of_the_caption);
+fn the_link_after_a_caption_lights_its_rule_in_a_column_or_in_place_of_the_caption(extent: Extent) {
     in_browser(async |site, browser| {
-        for (view, label, has_column) in [
-            (View::sized(1366, 768), "Rule: Promise", true),
-            (
-                View::sized(1366, 768).lang("zh-CN").theme("dark"),
-                "规则：承诺",
-                true,
-            ),
-            (View::sized(720, 450), "Rule: Promise", false),
-            (View::sized(390, 664).theme("dark"), "Rule: Promise", false),
-        ] {
+        for (view, label, has_column) in sampled(
+            extent,
+            &[1, 3],
+            [
+                (View::sized(1366, 768), "Rule: Promise", true),
+                (
+                    View::sized(1366, 768).lang("zh-CN").theme("dark"),
+                    "规则：承诺",
+                    true,
+                ),
+                (View::sized(720, 450), "Rule: Promise", false),
+                (View::sized(390, 664).theme("dark"), "Rule: Promise", false),
+            ],
+        ) {
             let view = without_motion(view);
             let page = browser
                 .open(

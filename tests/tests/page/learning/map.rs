@@ -1,7 +1,9 @@
 //! The failure map: from a lesson to a cell, to its run, and back.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::{RIGHT, wait_for_chapter, without_motion};
 use super::what_if::{cut_power_of_s2, wait_for};
 use crate::teaching::share::{KEEP, kept};
@@ -38,19 +40,23 @@ async fn assert_uncovered(page: &Page, css: &str) {
     assert_eq!(page.value(&covered).await, "");
 }
 
-#[test]
-fn a_menu_leads_to_the_map_and_a_cell_to_its_run_in_every_window() {
+sweep!(a_menu_leads_to_the_map_and_a_cell_to_its_run_in_every_window);
+fn a_menu_leads_to_the_map_and_a_cell_to_its_run_in_every_window(extent: Extent) {
     in_browser(async |site, browser| {
-        for (ui, view) in [
-            ("story", View::sized(1366, 768)),
-            (
-                "story",
-                without_motion(View::sized(390, 664).lang("zh-CN").theme("dark")),
-            ),
-            ("embed", without_motion(View::sized(720, 450))),
-            ("embed", without_motion(View::sized(358, 450))),
-            ("present", without_motion(View::sized(1920, 1080))),
-        ] {
+        for (ui, view) in sampled(
+            extent,
+            &[3],
+            [
+                ("story", View::sized(1366, 768)),
+                (
+                    "story",
+                    without_motion(View::sized(390, 664).lang("zh-CN").theme("dark")),
+                ),
+                ("embed", without_motion(View::sized(720, 450))),
+                ("embed", without_motion(View::sized(358, 450))),
+                ("present", without_motion(View::sized(1920, 1080))),
+            ],
+        ) {
             let query = format!("s=leader-dies&ui={ui}");
             let page = browser
                 .open(&site.page(), &query, "at=beat:copies", &view)

@@ -2,7 +2,9 @@
 
 use serde_json::json;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::{answer, choose, without_motion};
 use crate::{assert_sound, of, reload, wait_for_state};
 
@@ -30,22 +32,26 @@ async fn shows(page: &Page, address: &str, css: &str) {
     .await;
 }
 
-#[test]
-fn a_reload_and_a_copied_address_open_the_same_chapter_in_the_same_view() {
+sweep!(a_reload_and_a_copied_address_open_the_same_chapter_in_the_same_view);
+fn a_reload_and_a_copied_address_open_the_same_chapter_in_the_same_view(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, hash, reached) in [
-            (
-                "s=ephemerals",
-                "at=beat:python",
-                "?s=ephemerals#at=beat:java",
-            ),
-            ("s=recipe-queue", "", "?s=recipe-queue&ui=story#at=beat:"),
-            (
-                "course=start",
-                "part=1",
-                "?course=start#part=1&at=beat:copies",
-            ),
-        ] {
+        for (query, hash, reached) in sampled(
+            extent,
+            &[2],
+            [
+                (
+                    "s=ephemerals",
+                    "at=beat:python",
+                    "?s=ephemerals#at=beat:java",
+                ),
+                ("s=recipe-queue", "", "?s=recipe-queue&ui=story#at=beat:"),
+                (
+                    "course=start",
+                    "part=1",
+                    "?course=start#part=1&at=beat:copies",
+                ),
+            ],
+        ) {
             let page = open(&browser, &site, query, hash).await;
             let entries = page.value("history.length").await;
             page.press("next", "story").await;

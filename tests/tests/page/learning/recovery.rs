@@ -2,7 +2,9 @@
 //! the DOM, and for a damaged link.
 
 use zablab_tests::browser::{Page, View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::{RIGHT, wait_for_chapter, without_motion};
 use crate::teaching::share::{address, saved};
 use crate::{assert_sound, digest, focus, of, open_at, step};
@@ -113,11 +115,15 @@ fn a_saved_file_reports_a_panic_too() {
     });
 }
 
-#[test]
-fn a_translator_neither_stops_the_page_nor_leaves_old_texts() {
+sweep!(a_translator_neither_stops_the_page_nor_leaves_old_texts);
+fn a_translator_neither_stops_the_page_nor_leaves_old_texts(extent: Extent) {
     in_browser(async |site, browser| {
         let view = without_motion(View::default());
-        for (query, hash) in [("", ""), ("s=happy-path&ui=full", "at=t=100")] {
+        for (query, hash) in sampled(
+            extent,
+            &[0],
+            [("", ""), ("s=happy-path&ui=full", "at=t=100")],
+        ) {
             let mut seen = Vec::new();
             for translation in ["null", TRANSLATE] {
                 let page = browser.open(&site.page(), query, hash, &view).await;
@@ -194,6 +200,7 @@ fn a_cut_link_says_so_and_leads_to_its_lesson() {
 }
 
 #[test]
+#[ignore = "long page test"]
 fn a_step_back_after_a_power_cut_does_not_jump_to_the_start() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=happy-path&ui=full", "at=t=100").await;

@@ -1,7 +1,9 @@
 //! Tests of the sandbox's controls: steady writing with its strip, the form, and the number of servers.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::stage::PLAY_TO_REST;
 use super::story::without_motion;
 use crate::{assert_sound, of, reload, wait_for_state};
@@ -21,13 +23,19 @@ async fn play_until(page: &Page, selector: &str) {
     panic!("nothing matches {selector}");
 }
 
-#[test]
-fn five_servers_keep_writing_through_a_split_and_its_repair_in_at_most_eight_presses() {
+sweep!(five_servers_keep_writing_through_a_split_and_its_repair_in_at_most_eight_presses);
+fn five_servers_keep_writing_through_a_split_and_its_repair_in_at_most_eight_presses(
+    extent: Extent,
+) {
     in_browser(async |site, browser| {
-        for view in [
-            View::sized(1366, 768),
-            without_motion(View::sized(390, 664)),
-        ] {
+        for view in sampled(
+            extent,
+            &[0],
+            [
+                View::sized(1366, 768),
+                without_motion(View::sized(390, 664)),
+            ],
+        ) {
             let page = browser.open(&site.page(), "s=sandbox-3", "", &view).await;
             page.value("(window.presses = 0, addEventListener('click', () => presses++, true))")
                 .await;
@@ -118,15 +126,19 @@ const PLAYBACK_PLACES: &str = "[...document.querySelectorAll('.playback button')
         && [x, y, width].map(Math.round);
 }).join(' ')";
 
-#[test]
-fn the_four_buttons_keep_their_places_and_a_pause_lasts() {
+sweep!(the_four_buttons_keep_their_places_and_a_pause_lasts);
+fn the_four_buttons_keep_their_places_and_a_pause_lasts(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, hash, width, height) in [
-            ("s=playground-5", "", 1366, 768),
-            ("s=playground-3", "", 390, 664),
-            ("s=leader-dies", "at=beat:copies", 720, 450),
-            ("s=leader-dies", "at=beat:copies", 390, 664),
-        ] {
+        for (query, hash, width, height) in sampled(
+            extent,
+            &[3],
+            [
+                ("s=playground-5", "", 1366, 768),
+                ("s=playground-3", "", 390, 664),
+                ("s=leader-dies", "at=beat:copies", 720, 450),
+                ("s=leader-dies", "at=beat:copies", 390, 664),
+            ],
+        ) {
             let page = browser
                 .open(&site.page(), query, hash, &View::sized(width, height))
                 .await;
@@ -178,8 +190,8 @@ async fn activate(page: &Page, (kind, id): (&str, &str), by_keyboard: bool) {
     }
 }
 
-#[test]
-fn a_demonstration_is_explained_and_varied_by_keyboard_and_on_a_phone() {
+sweep!(a_demonstration_is_explained_and_varied_by_keyboard_and_on_a_phone);
+fn a_demonstration_is_explained_and_varied_by_keyboard_and_on_a_phone(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height, list) in [(1366, 768, "action-2"), (390, 664, "actions")] {
             let view = without_motion(View::sized(width, height));
@@ -199,10 +211,15 @@ fn a_demonstration_is_explained_and_varied_by_keyboard_and_on_a_phone() {
             let answer = page.text(".why-answer").await;
             assert!(answer.contains("You switched off S1 and S2."), "{answer}");
             assert_eq!(page.value(size).await, first);
-            assert_sound(&page, &site).await;
+            let is_audited = extent == Extent::Whole || !by_keyboard;
+            if is_audited {
+                assert_sound(&page, &site).await;
+            }
 
             activate(&page, ("popover", list), by_keyboard).await;
-            page.assert_accessible().await;
+            if is_audited {
+                page.assert_accessible().await;
+            }
             activate(&page, ("replay", "without-2"), by_keyboard).await;
             wait_for_state(&page, "S2", "following").await;
             page.wait_until(&format!(

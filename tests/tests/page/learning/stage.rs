@@ -5,7 +5,9 @@
 use serde_json::{Value, json};
 use zablab_core::lab::scenarios::Scenario;
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use super::story::{answer, chapter, without_motion};
 use crate::layout::fit::OVERPRINTED;
 use crate::teaching::teachers_lesson::carried;
@@ -75,8 +77,18 @@ const SEEN: &str = "(() => {
 #[test]
 fn from_the_bare_link_a_visitor_stops_at_the_proposal_the_acks_the_power_loss_the_votes_and_the_new_leader()
  {
+    step_through_first_lesson(&[(720, 450, "zh-CN")]);
+}
+
+#[test]
+#[ignore = "long page test"]
+fn a_visitor_stops_at_the_same_moves_on_a_desktop_and_on_a_phone() {
+    step_through_first_lesson(&[(1440, 900, "en"), (390, 664, "en")]);
+}
+
+fn step_through_first_lesson(windows: &[(u32, u32, &str)]) {
     in_browser(async |site, browser| {
-        for (width, height, lang) in [(1440, 900, "en"), (720, 450, "zh-CN"), (390, 664, "en")] {
+        for &(width, height, lang) in windows {
             let view = without_motion(View::sized(width, height).lang(lang));
             let page = browser.switch(&site.page(), "", "", &view).await;
             let (first, place) = (moves(&page).await, format!("{width}x{height} {lang}"));
@@ -133,6 +145,7 @@ fn from_the_bare_link_a_visitor_stops_at_the_proposal_the_acks_the_power_loss_th
 }
 
 #[test]
+#[ignore = "long page test"]
 fn at_its_own_pace_the_first_question_comes_within_two_minutes_and_the_end_within_five() {
     in_browser(async |site, browser| {
         for lang in ["en", "zh-CN"] {
@@ -174,10 +187,14 @@ const UNTIL_IN_FLIGHT: &str = "(async () => {
     return false;
 })()";
 
-#[test]
-fn pause_holds_a_message_in_flight_in_the_story_in_a_frame_and_in_a_lecture_hall() {
+sweep!(pause_holds_a_message_in_flight_in_the_story_in_a_frame_and_in_a_lecture_hall);
+fn pause_holds_a_message_in_flight_in_the_story_in_a_frame_and_in_a_lecture_hall(extent: Extent) {
     in_browser(async |site, browser| {
-        for (ui, kind) in [("story", "story"), ("embed", "story"), ("present", "hall")] {
+        for (ui, kind) in sampled(
+            extent,
+            &[2],
+            [("story", "story"), ("embed", "story"), ("present", "hall")],
+        ) {
             let query = format!("s=leader-dies&ui={ui}");
             let page = browser
                 .open(&site.page(), &query, "", &View::default())

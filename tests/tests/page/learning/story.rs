@@ -1,7 +1,9 @@
 //! Tests of the story view. They check the first minute of a reader who knows nothing about ZooKeeper.
 
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use crate::layout::fit::OVERPRINTED;
 use crate::{assert_sound, digest, focused, of, reload, step};
 
@@ -82,11 +84,11 @@ const TERMS: &str = "(() => { const main = document.querySelector('main').cloneN
     main.querySelectorAll('.term').forEach(e => e.remove());
     return (main.textContent.match(/zxid|e\\d·|epoch|quorum|fsync|znode|commit|proposal|法定人数|提案/gi) || []).join(', '); })()";
 
-#[test]
-fn the_first_screen_is_calm_at_every_size() {
+sweep!(the_first_screen_is_calm_at_every_size);
+fn the_first_screen_is_calm_at_every_size(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in SIZES {
-            for lang in ["en", "zh-CN"] {
+        for (width, height) in sampled(extent, &[1], SIZES) {
+            for lang in sampled(extent, &[0], ["en", "zh-CN"]) {
                 let page = open(&browser, &site, &View::sized(width, height).lang(lang)).await;
                 let where_ = format!("{width}x{height} {lang}");
                 assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
@@ -108,13 +110,17 @@ fn the_first_screen_is_calm_at_every_size() {
 const EVERYTHING: &str = "[...document.querySelectorAll('*')].map(e =>
     [e.getAttribute('title'), e.getAttribute('aria-label'), e.value].join(' ')).join(' ') + document.body.textContent";
 
-#[test]
-fn while_a_question_is_open_no_part_of_the_page_shows_the_future() {
+sweep!(while_a_question_is_open_no_part_of_the_page_shows_the_future);
+fn while_a_question_is_open_no_part_of_the_page_shows_the_future(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, later) in [
-            ("en", ["new leader", "S2 takes over", "S3 returns"]),
-            ("zh-CN", ["新 Leader", "S2 接任", "S3 恢复"]),
-        ] {
+        for (lang, later) in sampled(
+            extent,
+            &[0],
+            [
+                ("en", ["new leader", "S2 takes over", "S3 returns"]),
+                ("zh-CN", ["新 Leader", "S2 接任", "S3 恢复"]),
+            ],
+        ) {
             let view = without_motion(View::default().lang(lang));
             let page = browser
                 .open(&site.page(), "s=leader-dies", "at=beat:copies", &view)
@@ -187,8 +193,8 @@ fn after_a_fault_in_the_full_view_the_step_key_moves() {
     });
 }
 
-#[test]
-fn the_full_view_is_one_press_away_and_remembered() {
+sweep!(the_full_view_is_one_press_away_and_remembered);
+fn the_full_view_is_one_press_away_and_remembered(extent: Extent) {
     in_browser(async |site, browser| {
         let page = open(&browser, &site, &View::default()).await;
         page.press("story", "full").await;
@@ -205,11 +211,15 @@ fn the_full_view_is_one_press_away_and_remembered() {
         assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
         // These links open the full view: one with `ui=full`, or one to a position in a run. A link to a position opens the story
         // view instead if the lesson is part of a course or lets the reader send a write.
-        for (query, hash) in [
-            ("s=happy-path", "at=beat:quorum"),
-            ("", "at=beat:quorum"),
-            ("ui=full", ""),
-        ] {
+        for (query, hash) in sampled(
+            extent,
+            &[1],
+            [
+                ("s=happy-path", "at=beat:quorum"),
+                ("", "at=beat:quorum"),
+                ("ui=full", ""),
+            ],
+        ) {
             let page = browser
                 .open(&site.page(), query, hash, &View::default())
                 .await;
@@ -223,12 +233,16 @@ fn the_full_view_is_one_press_away_and_remembered() {
                 "{query}#{hash}"
             );
         }
-        for (query, hash, shown) in [
-            ("s=happy-path", "", "1/"),
-            ("s=recipe-queue", "", "1/"),
-            ("s=recipe-queue&ui=story", "", "3/"),
-            ("s=undo-a-delete", "at=beat:saved", "3/"),
-        ] {
+        for (query, hash, shown) in sampled(
+            extent,
+            &[3],
+            [
+                ("s=happy-path", "", "1/"),
+                ("s=recipe-queue", "", "1/"),
+                ("s=recipe-queue&ui=story", "", "3/"),
+                ("s=undo-a-delete", "at=beat:saved", "3/"),
+            ],
+        ) {
             let page = browser
                 .switch(&site.page(), query, hash, &View::default())
                 .await;

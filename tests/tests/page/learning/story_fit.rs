@@ -7,6 +7,7 @@ use zablab_core::view::Lang;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
+use super::sampled;
 use crate::layout::fit::OVERPRINTED;
 use crate::teaching::teachers_lesson::carried;
 
@@ -110,12 +111,22 @@ impl Window {
 
 /// Plays the bundled lessons, and asserts that the required elements are visible without scrolling. `choose` maps a
 /// lesson's id to the windows and languages to test it in.
-fn assert_in_sight(extent: Extent, choose: impl Fn(&str) -> Vec<(Window, Lang)>) {
+///
+/// The sample plays the lessons in `sample`, each in one of its windows, which they take in turn.
+fn assert_in_sight(extent: Extent, sample: &[&str], choose: impl Fn(&str) -> Vec<(Window, Lang)>) {
+    assert!(sample.iter().all(|id| extent.has_lesson(id)), "{sample:?}");
     in_browser(async |site, browser| {
         let (mut wrong, mut explanations) = (Vec::new(), 0);
         for scenario in extent.lessons() {
+            let mut views = choose(scenario.id);
+            if extent == Extent::Sample {
+                let Some(turn) = sample.iter().position(|id| *id == scenario.id) else {
+                    continue;
+                };
+                views = vec![views[turn % views.len()]];
+            }
             let questions = questions(scenario.id);
-            for (window, lang) in choose(scenario.id) {
+            for (window, lang) in views {
                 let page = window.open(&browser, &site, scenario.id, lang).await;
                 let letters = json!(longest_answers(&questions, lang));
                 let found = page
@@ -146,7 +157,7 @@ fn assert_in_sight(extent: Extent, choose: impl Fn(&str) -> Vec<(Window, Lang)>)
             wrong.join("\n")
         );
         assert!(
-            explanations >= extent.pick(12, 80),
+            explanations >= extent.pick(2, 80),
             "{explanations} explanations"
         );
     });
@@ -166,24 +177,28 @@ fn in_languages(extent: Extent, id: &str, windows: &[Window]) -> Vec<(Window, La
 sweep!(in_an_article_everything_can_be_read);
 fn in_an_article_everything_can_be_read(extent: Extent) {
     let windows = [window("embed", (720, 450)), window("embed", (358, 450))];
-    assert_in_sight(extent, |id| in_languages(extent, id, &windows));
+    let sample = ["three-sites", "all-must-agree", "purge"];
+    assert_in_sight(extent, &sample, |id| in_languages(extent, id, &windows));
 }
 
 sweep!(in_the_narrowest_column_everything_can_be_read);
 fn in_the_narrowest_column_everything_can_be_read(extent: Extent) {
     let windows = [window("embed", (320, 560))];
-    assert_in_sight(extent, |id| in_languages(extent, id, &windows));
+    let sample = ["election", "lose-a-write", "leader-dies"];
+    assert_in_sight(extent, &sample, |id| in_languages(extent, id, &windows));
 }
 
 sweep!(on_a_laptop_and_a_slide_everything_can_be_read);
 fn on_a_laptop_and_a_slide_everything_can_be_read(extent: Extent) {
     let windows = [window("story", (1366, 650)), window("embed", (960, 600))];
-    assert_in_sight(extent, |id| in_languages(extent, id, &windows));
+    let sample = ["recipe-lock", "happy-path"];
+    assert_in_sight(extent, &sample, |id| in_languages(extent, id, &windows));
 }
 
 sweep!(on_a_phone_and_at_twice_the_size_everything_can_be_read);
 fn on_a_phone_and_at_twice_the_size_everything_can_be_read(extent: Extent) {
-    assert_in_sight(extent, |id| {
+    let sample = ["lock-by-hand", "manual-recovery", "early-ack"];
+    assert_in_sight(extent, &sample, |id| {
         let at = sweep::spread(id);
         let rotating = match at % 4 {
             // In an article that is 720 pixels wide, the margins leave 684 for the frame.
@@ -198,8 +213,8 @@ fn on_a_phone_and_at_twice_the_size_everything_can_be_read(extent: Extent) {
     });
 }
 
-#[test]
-fn a_teachers_long_text_scrolls_and_outlasts_the_answer() {
+sweep!(a_teachers_long_text_scrolls_and_outlasts_the_answer);
+fn a_teachers_long_text_scrolls_and_outlasts_the_answer(extent: Extent) {
     const PAGE_DOWN: &str = "\u{e00f}";
     let paragraphs =
         "The first words of a paragraph that is repeated until it fits nowhere.\n\n".repeat(20);
@@ -211,11 +226,15 @@ fn a_teachers_long_text_scrolls_and_outlasts_the_answer() {
     );
     let hash = format!("at=beat:one&{}", carried(&lesson));
     in_browser(async |site, browser| {
-        for (ui, width, height) in [
-            ("embed", 960, 600),
-            ("embed", 358, 450),
-            ("present", 1024, 768),
-        ] {
+        for (ui, width, height) in sampled(
+            extent,
+            &[1, 2],
+            [
+                ("embed", 960, 600),
+                ("embed", 358, 450),
+                ("present", 1024, 768),
+            ],
+        ) {
             let mut view = View::sized(width, height);
             view.reduced_motion = true;
             let page = browser

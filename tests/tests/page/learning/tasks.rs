@@ -48,7 +48,11 @@ fn every_bundled_task_is_won_through_the_buttons(extent: Extent) {
                 .iter()
                 .any(|it| it.id == id && it.group == Group::Start)
         };
-        for (id, way) in WAYS_TO_WIN.into_iter().filter(|it| extent.has_lesson(it.0)) {
+        // Every task is also won natively, with the same presses.
+        let mut ways = WAYS_TO_WIN.to_vec();
+        ways.retain(|(id, _)| extent == Extent::Whole || *id == "lose-a-write");
+        assert!(!ways.is_empty());
+        for (id, way) in ways {
             let view = match of_first_course(id) {
                 true => View::sized(390, 664),
                 false => View::default(),

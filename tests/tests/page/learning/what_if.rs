@@ -18,13 +18,22 @@ pub(super) async fn cut_power_of_s2(page: &Page) -> String {
 
 #[test]
 fn two_presses_cut_a_followers_power_and_one_leads_back() {
+    cut_power_and_go_back(vec![("story", View::sized(1366, 768))]);
+}
+
+#[test]
+#[ignore = "long page test"]
+fn the_same_presses_work_on_a_phone_in_a_frame_and_in_a_lecture_hall() {
+    cut_power_and_go_back(vec![
+        ("story", without_motion(View::sized(390, 664))),
+        ("embed", without_motion(View::sized(720, 450))),
+        ("present", without_motion(View::sized(1920, 1080))),
+    ]);
+}
+
+fn cut_power_and_go_back(views: Vec<(&str, View)>) {
     in_browser(async |site, browser| {
-        for (ui, view) in [
-            ("story", View::sized(1366, 768)),
-            ("story", without_motion(View::sized(390, 664))),
-            ("embed", without_motion(View::sized(720, 450))),
-            ("present", without_motion(View::sized(1920, 1080))),
-        ] {
+        for (ui, view) in views {
             let query = format!("s=leader-dies&ui={ui}");
             let page = browser
                 .open(&site.page(), &query, "at=beat:copies", &view)

@@ -1,8 +1,10 @@
 //! Lecture mode as a hall sees it, and as the lecturer steers it.
 
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use crate::assert_sound;
+use crate::learning::sampled;
 use crate::learning::story::without_motion;
 
 const ESCAPE: &str = "\u{e00c}";
@@ -39,19 +41,27 @@ fn a_lecturer_jumps_past_questions_and_leaves_the_progress_record_alone() {
     });
 }
 
-#[test]
-fn a_projected_map_has_large_type_and_needs_no_scrolling() {
+sweep!(a_projected_map_has_large_type_and_needs_no_scrolling);
+fn a_projected_map_has_large_type_and_needs_no_scrolling(extent: Extent) {
     const SMALLEST: &str = "Math.min(...[...document.querySelectorAll('.map :not(.sr)')]
         .filter(e => e.checkVisibility() && [...e.childNodes].some(node => node.data?.trim()))
         .map(e => parseFloat(getComputedStyle(e).fontSize)))";
     const FITS: &str = "(grid => grid.scrollWidth <= grid.clientWidth
         && grid.scrollHeight <= grid.clientHeight + 1)(document.querySelector('.map-grid'))";
     in_browser(async |site, browser| {
-        for (width, height, least) in [(1920, 1080, 20.0), (1366, 768, 16.0), (1024, 768, 14.0)] {
-            for (lesson, at) in [
-                ("s=leader-dies", "map=write&at=beat:copies"),
-                ("lesson=examples/read-a-map.md", "at=beat:map"),
-            ] {
+        for (width, height, least) in sampled(
+            extent,
+            &[2],
+            [(1920, 1080, 20.0), (1366, 768, 16.0), (1024, 768, 14.0)],
+        ) {
+            for (lesson, at) in sampled(
+                extent,
+                &[1],
+                [
+                    ("s=leader-dies", "map=write&at=beat:copies"),
+                    ("lesson=examples/read-a-map.md", "at=beat:map"),
+                ],
+            ) {
                 let (query, view) = (format!("{lesson}&ui=present"), View::sized(width, height));
                 let page = browser.open(&site.page(), &query, at, &view).await;
                 page.wait_until("!!document.querySelector('.map[data-state=complete]')")

@@ -2,10 +2,12 @@
 
 use std::fs;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
 use super::share::{KEEP, address, kept};
+use crate::learning::sampled;
 use crate::{assert_sound, focused, of, open_at};
 
 const ENTER: &str = "\u{e007}";
@@ -73,10 +75,37 @@ async fn same_as(page: &Page, expressions: &[&str]) -> String {
     all.join(" && ")
 }
 
-/// Opens an address in a browser with a new profile.
-async fn receive(view: &View, address: &str, expected: &str) {
-    let browser = Browser::start().await;
-    let page = browser.blank(view).await;
+/// Another browser than the sender's.
+struct Receiver {
+    browser: Browser,
+    view: View,
+    origin: String,
+}
+
+impl Receiver {
+    async fn start(site: &Site, view: &View) -> Self {
+        Self {
+            browser: Browser::start().await,
+            view: view.clone(),
+            origin: site.origin(),
+        }
+    }
+
+    /// A new tab that remembers nothing of the site. It costs far less than a new browser.
+    async fn new_tab(&self) -> Page {
+        let old = self.browser.blank(&self.view).await;
+        let client = old.client();
+        let tab = client.new_window(true).await.expect("a tab opens").handle;
+        client.close_window().await.expect("a tab closes");
+        client.switch_to_window(tab).await.expect("it is open");
+        let all = json!({ "origin": self.origin, "storageTypes": "all" });
+        old.devtools("Storage.clearDataForOrigin", &all).await;
+        self.browser.blank(&self.view).await
+    }
+}
+
+async fn receive(receiver: &Receiver, address: &str, expected: &str) {
+    let page = receiver.new_tab().await;
     page.go(address).await;
     if page.count("iframe").await == 0 {
         return page.wait_until(expected).await;
@@ -90,7 +119,7 @@ async fn receive(view: &View, address: &str, expected: &str) {
     assert!(seen.is_ok(), "{seen:?}: {expected}");
 }
 
-async fn receive_frame(view: &View, frame: &str, expected: &str) {
+async fn receive_frame(receiver: &Receiver, frame: &str, expected: &str) {
     let folder = temp_folder();
     let frame = frame.replace("<iframe", "<iframe onload='window.hasLoaded = true'");
     let html = format!(
@@ -98,15 +127,15 @@ async fn receive_frame(view: &View, frame: &str, expected: &str) {
     );
     fs::write(folder.path().join("index.html"), html).expect("it is written");
     let host = Site::lenient(folder.path());
-    receive(view, &host.page(), expected).await;
+    receive(receiver, &host.page(), expected).await;
 }
 
-async fn receive_file(sender: &Page, view: &View, expected: &str) {
+async fn receive_file(sender: &Page, receiver: &Receiver, expected: &str) {
     press_by_keys(sender, "share", "file").await;
     let folder = temp_folder();
     let file = folder.path().join("shared.html");
     fs::write(&file, kept(sender).await).expect("it is written");
-    receive(view, &address(&file), expected).await;
+    receive(receiver, &address(&file), expected).await;
 }
 
 fn still(width: u32, height: u32) -> View {
@@ -116,17 +145,23 @@ fn still(width: u32, height: u32) -> View {
     }
 }
 
-#[test]
-fn an_own_run_arrives_with_the_senders_picture_and_result() {
+sweep!(an_own_run_arrives_with_the_senders_picture_and_result);
+fn an_own_run_arrives_with_the_senders_picture_and_result(extent: Extent) {
     in_browser(async |site, browser| {
-        for view in [still(1366, 768), still(390, 664)] {
+        for view in sampled(extent, &[0], [still(1366, 768), still(390, 664)]) {
             let page = demonstrate(&browser, &site, &view).await;
             assert_sound(&page, &site).await;
             let whole = same_as(&page, &[VIEW, DIGEST, RESULT, SERVERS, LABELS]).await;
             let framed = same_as(&page, &[VIEW, DIGEST, RESULT, SERVERS]).await;
-            receive(&view, &offered(&page, "link", "run=").await, &whole).await;
-            receive_frame(&view, &offered(&page, "article", "ui=embed").await, &framed).await;
-            receive_file(&page, &view, &whole).await;
+            let receiver = Receiver::start(&site, &view).await;
+            receive(&receiver, &offered(&page, "link", "run=").await, &whole).await;
+            receive_frame(
+                &receiver,
+                &offered(&page, "article", "ui=embed").await,
+                &framed,
+            )
+            .await;
+            receive_file(&page, &receiver, &whole).await;
         }
     });
 }
@@ -152,14 +187,20 @@ fn an_own_run_becomes_a_titled_lesson_a_dark_figure_and_an_article() {
             Value::from(TITLE)
         );
         let lesson = format!("{picture} && {words}");
-        receive(&view, &offered(&page, "link", "action-2").await, &lesson).await;
+        let receiver = Receiver::start(&site, &view).await;
+        receive(
+            &receiver,
+            &offered(&page, "link", "action-2").await,
+            &lesson,
+        )
+        .await;
 
         press_by_keys(&page, "share-choice", "figure").await;
         press_by_keys(&page, "share-choice", "dark").await;
         let figure =
             format!("{picture} && !!document.querySelector('[data-theme=dark] .live-figure')");
         receive_frame(
-            &view,
+            &receiver,
             &offered(&page, "article", "theme=dark").await,
             &figure,
         )
@@ -167,8 +208,13 @@ fn an_own_run_becomes_a_titled_lesson_a_dark_figure_and_an_article() {
         press_by_keys(&page, "share-choice", "read").await;
         let article =
             format!("{words} && document.querySelectorAll('section.chapter').length === 3");
-        receive_frame(&view, &offered(&page, "article", "ui=read").await, &article).await;
-        receive_file(&page, &view, &lesson).await;
+        receive_frame(
+            &receiver,
+            &offered(&page, "article", "ui=read").await,
+            &article,
+        )
+        .await;
+        receive_file(&page, &receiver, &lesson).await;
 
         press_by_keys(&page, "share", "edit").await;
         page.wait_until("/## Power off S3/.test(document.querySelector('textarea')?.value)")
@@ -176,10 +222,14 @@ fn an_own_run_becomes_a_titled_lesson_a_dark_figure_and_an_article() {
     });
 }
 
-#[test]
-fn a_link_names_the_senders_view() {
+sweep!(a_link_names_the_senders_view);
+fn a_link_names_the_senders_view(extent: Extent) {
     in_browser(async |site, browser| {
-        for view in ["ui=read", "picture=stage&ui=full", "picture=table&ui=full"] {
+        for view in sampled(
+            extent,
+            &[1],
+            ["ui=read", "picture=stage&ui=full", "picture=table&ui=full"],
+        ) {
             let query = format!("s=leader-dies&{view}");
             let page = open_at(&browser, &site, &query, "").await;
             page.press("tool", "share").await;

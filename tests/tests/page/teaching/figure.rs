@@ -9,8 +9,10 @@ use zablab_core::base::Lang;
 use zablab_core::lab::{Action, Lab};
 use zablab_core::view::figure::{Figure, Style};
 use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
 
 use super::share::{KEEP, kept};
+use crate::learning::sampled;
 use crate::{assert_sound, choose};
 
 const STYLE: &str = concat!(
@@ -91,13 +93,13 @@ fn by_rsvg(svg: &[u8]) -> Option<Vec<u8>> {
     Some(done.stdout)
 }
 
-#[test]
-fn a_picture_is_that_of_the_library_and_looks_the_same_in_rsvg() {
+sweep!(a_picture_is_that_of_the_library_and_looks_the_same_in_rsvg);
+fn a_picture_is_that_of_the_library_and_looks_the_same_in_rsvg(extent: Extent) {
     in_browser(async |site, browser| {
         let mut lab = Lab::open_story(Some("leader-dies"));
         lab.dispatch(Action::Go("no-answer".to_owned()));
         let recent = lab.recent_moves();
-        for (lang, view) in [(Lang::En, "story"), (Lang::Zh, "full")] {
+        for (lang, view) in sampled(extent, &[1], [(Lang::En, "story"), (Lang::Zh, "full")]) {
             let query = format!("s=leader-dies&ui={view}&lang={}", lang.tag());
             let dark = View::default().theme("dark");
             let page = browser
@@ -158,8 +160,8 @@ fn a_video_is_saved_only_if_it_is_long_enough() {
     });
 }
 
-#[test]
-fn an_animation_plays_by_itself_and_is_recorded_as_a_video() {
+sweep!(an_animation_plays_by_itself_and_is_recorded_as_a_video);
+fn an_animation_plays_by_itself_and_is_recorded_as_a_video(extent: Extent) {
     in_browser(async |site, browser| {
         let view = View::default();
         let page = browser.open(&site.page(), "s=leader-dies", "", &view).await;
@@ -175,8 +177,11 @@ fn an_animation_plays_by_itself_and_is_recorded_as_a_video() {
             .await
             == true
         {
-            let (video, _) = recorded(&page, "mp4").await;
-            assert!(video.len() > 10_000 && video[4..8] == *b"ftyp");
+            // A recording takes as long as its animation, so the sample makes only one.
+            if extent == Extent::Whole {
+                let (video, _) = recorded(&page, "mp4").await;
+                assert!(video.len() > 10_000 && video[4..8] == *b"ftyp");
+            }
         } else {
             assert_eq!(page.count("[data-id=mp4]").await, 0);
         }

@@ -4,8 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
 use super::share::{address, copy_page, saved};
+use crate::learning::sampled;
 use crate::{assert_sound, dist, of};
 
 const SERVED: &str = "<meta name='zablab-served' content='target/serve'>";
@@ -39,8 +41,8 @@ async fn offers(page: &Page, css: &str) -> Vec<String> {
     serde_json::from_value(page.value(&all).await).expect("a list")
 }
 
-#[test]
-fn help_names_a_command_for_each_missing_part_and_links_to_the_others() {
+sweep!(help_names_a_command_for_each_missing_part_and_links_to_the_others);
+fn help_names_a_command_for_each_missing_part_and_links_to_the_others(extent: Extent) {
     in_browser(async |_, browser| {
         let links = ["./manual/index.zh-CN.html", "./read/zh/index.html"];
         let cases: [(&[&str], &str, &[&str]); 4] = [
@@ -49,7 +51,7 @@ fn help_names_a_command_for_each_missing_part_and_links_to_the_others() {
             (&[SERVED, MANUAL], "en", &["./manual/index.html", GET_BOOK]),
             (&[SERVED, MANUAL, BOOK], "zh-CN", &links),
         ];
-        for (metas, lang, expected) in cases {
+        for (metas, lang, expected) in sampled(extent, &[2], cases) {
             let folder = temp_folder();
             let site = site_with(folder.path(), metas);
             let view = View::sized(720, 450).lang(lang);
@@ -61,10 +63,10 @@ fn help_names_a_command_for_each_missing_part_and_links_to_the_others() {
     });
 }
 
-#[test]
-fn the_search_and_the_editor_name_the_command_or_link_to_the_reference() {
+sweep!(the_search_and_the_editor_name_the_command_or_link_to_the_reference);
+fn the_search_and_the_editor_name_the_command_or_link_to_the_reference(extent: Extent) {
     in_browser(async |_, browser| {
-        for manual in ["", MANUAL] {
+        for manual in sampled(extent, &[0], ["", MANUAL]) {
             let expected = |name| match manual {
                 "" => [GET_MANUAL.to_owned()],
                 _ => [format!("./manual/docs/reference/{name}.html")],

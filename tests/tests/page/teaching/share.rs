@@ -8,7 +8,9 @@ use data_encoding::BASE64;
 use flate2::bufread::DeflateDecoder;
 use rawzip::ZipArchive;
 use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
+use crate::learning::sampled;
 use crate::{assert_sound, digest, dist, of, script};
 
 /// JavaScript that intercepts downloads, and stores the file as base64 in `window.saved` instead.
@@ -41,10 +43,10 @@ pub(crate) fn address(file: &Path) -> String {
     format!("file://{}", file.display())
 }
 
-#[test]
-fn a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook() {
+sweep!(a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook);
+fn a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, theme) in [("en", "light"), ("zh-CN", "dark")] {
+        for (lang, theme) in sampled(extent, &[0], [("en", "light"), ("zh-CN", "dark")]) {
             let view = View::default().lang(lang).theme(theme);
             let page = browser
                 .open(&site.page(), "s=leader-dies", "at=beat:copies", &view)
@@ -203,8 +205,8 @@ pub(crate) fn deploy(folder: &Path) -> Vec<String> {
     parts
 }
 
-#[test]
-fn a_saved_page_is_whole_or_the_page_says_that_it_failed() {
+sweep!(a_saved_page_is_whole_or_the_page_says_that_it_failed);
+fn a_saved_page_is_whole_or_the_page_says_that_it_failed(extent: Extent) {
     in_browser(async |_, browser| {
         let folder = temp_folder();
         let parts = deploy(folder.path());
@@ -230,7 +232,7 @@ fn a_saved_page_is_whole_or_the_page_says_that_it_failed() {
             assert_eq!(page.value(&button).await, "Not saved");
             assert_eq!(page.value("typeof window.saved").await, "undefined");
         };
-        for part in &parts {
+        for part in &parts[..extent.pick(1, parts.len())] {
             let (file, aside) = (folder.path().join(part), folder.path().join("aside"));
             fs::rename(&file, &aside).expect("it can be moved");
             fails("file", part).await;
@@ -273,8 +275,8 @@ async fn help_links(page: &Page) -> Vec<(String, String)> {
     serde_json::from_value(page.value(links).await).expect("a list")
 }
 
-#[test]
-fn help_links_to_the_manual_and_the_download_beside_the_page() {
+sweep!(help_links_to_the_manual_and_the_download_beside_the_page);
+fn help_links_to_the_manual_and_the_download_beside_the_page(extent: Extent) {
     in_browser(async |site, browser| {
         let dist = dist();
         let view = View::sized(720, 450).lang("zh-CN").theme("dark");
@@ -311,17 +313,23 @@ fn help_links_to_the_manual_and_the_download_beside_the_page() {
             );
         }
 
-        for (old, new) in [
-            ("exams.html", "homework.html#paper-exams"),
-            ("scripts.html#facts", "scripts.html#facts"),
-            ("cli.html#test-and-restore", "backups.html#test-and-restore"),
-        ] {
+        for (old, new) in sampled(
+            extent,
+            &[2],
+            [
+                ("exams.html", "homework.html#paper-exams"),
+                ("scripts.html#facts", "scripts.html#facts"),
+                ("cli.html#test-and-restore", "backups.html#test-and-restore"),
+            ],
+        ) {
             page.go(&format!("{}manual/docs/{old}", site.page())).await;
             let is_there = format!("location.href.endsWith('/docs/reference/{new}')");
             page.wait_until(&format!("{is_there} && document.readyState === 'complete'"))
                 .await;
         }
-        assert_sound(&page, &site).await;
+        if extent == Extent::Whole {
+            assert_sound(&page, &site).await;
+        }
     });
 }
 

@@ -5,8 +5,10 @@ use std::fs;
 use serde_json::json;
 use tempfile::TempDir;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
+use zablab_tests::{Extent, sweep};
 
 use super::share::copy_page;
+use crate::learning::sampled;
 use crate::{dist, of};
 
 /// Keeps the latest value of everything that the frame has reported.
@@ -143,10 +145,10 @@ fn a_framed_article_stays_in_the_page_if_the_book_lacks_it() {
     });
 }
 
-#[test]
-fn the_narrowest_column_shows_every_moment_of_a_write_on_the_map() {
+sweep!(the_narrowest_column_shows_every_moment_of_a_write_on_the_map);
+fn the_narrowest_column_shows_every_moment_of_a_write_on_the_map(extent: Extent) {
     in_browser(async |site, browser| {
-        for lang in ["en", "zh-CN"] {
+        for lang in sampled(extent, &[0], ["en", "zh-CN"]) {
             let view = View::sized(320, 560).lang(lang);
             let page = browser
                 .open(&site.page(), "s=one-write&ui=embed", "map=write", &view)
