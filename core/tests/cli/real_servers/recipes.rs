@@ -13,6 +13,9 @@ use zablab_tests::{Extent, scripts, sweep};
 use super::{run_oracle, side_by_side};
 use crate::program::program;
 
+/// A backup, a restore to a point in time, and a recovery by hand.
+const SAMPLE: [&str; 3] = ["full-and-incremental", "undo-a-delete", "manual-recovery"];
+
 /// The shell blocks in one of a lesson's files. A block in an unknown language is an error,
 /// because commands in it would escape these tests.
 fn blocks(id: &str, extension: &str) -> Vec<String> {
@@ -70,7 +73,8 @@ fn every_recipe_does_what_its_lesson_says(extent: Extent) {
     let course = cards.iter().filter(|it| it.group == Group::Persistence);
     let ids: Vec<&str> = course.map(|it| it.id.as_str()).collect();
     assert!(ids.len() >= 12, "only {ids:?}");
-    let failures = side_by_side(&extent.every(4, ids), |id| {
+    let ids = extent.pick(SAMPLE.to_vec(), ids);
+    let failures = side_by_side(&ids, |id| {
         let mut args: Vec<OsString> = vec![program().into(), id.into()];
         args.extend(blocks(id, "md").into_iter().map(OsString::from));
         let skipped =

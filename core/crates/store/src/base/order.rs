@@ -77,7 +77,7 @@ mod tests {
 
     #[test]
     fn it_orders_as_the_standard_sort_does() {
-        let mut dice = Dice::new(7, Subject::Network);
+        let mut dice = Dice::new(crate::seeds::first(7), Subject::Network);
         for len in 0..60 {
             let items: Vec<(u64, usize)> = (0..len).map(|i| (dice.between(0, 9), i)).collect();
             let (mut ours, mut theirs) = (items.clone(), items.clone());

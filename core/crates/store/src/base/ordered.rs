@@ -229,7 +229,7 @@ mod tests {
     /// Compares random operations against `BTreeMap`, and checks that earlier clones are unaffected.
     #[test]
     fn it_does_what_a_plain_map_does() {
-        let mut dice = Dice::new(1, Subject::Generator);
+        let mut dice = Dice::new(crate::seeds::first(1), Subject::Generator);
         let (mut map, mut plain) = (Ordered::new(), BTreeMap::new());
         let mut clones = Vec::new();
         for number in 0..30_000_u64 {

@@ -169,7 +169,7 @@ mod tests {
     /// unaffected.
     #[test]
     fn it_does_what_a_plain_queue_does() {
-        let mut dice = Dice::new(1, Subject::Generator);
+        let mut dice = Dice::new(crate::seeds::first(1), Subject::Generator);
         let (mut queue, mut plain) = (Queue::new(), VecDeque::new());
         let mut clones = Vec::new();
         for number in 0..20_000_u64 {

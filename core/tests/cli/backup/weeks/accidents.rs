@@ -4,12 +4,11 @@
 //! backup. In a week without accidents, every command must exit with 0.
 
 use std::fs;
-use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 use zablab_core::base::rng::{Dice, Subject};
-use zablab_tests::{Extent, sweep};
+use zablab_tests::{Extent, seeds, sweep};
 
 use super::ensemble::{Ensemble, Entry, Values};
 use super::verdicts::values;
@@ -288,7 +287,7 @@ fn live_through(seed: u64) -> Tally {
     week.tally
 }
 
-fn live_through_all(seeds: Range<u64>, expected: &[&str]) {
+fn live_through_all(seeds: impl Iterator<Item = u64>, expected: &[&str]) {
     let tally = add_up(seeds, live_through);
     let always = [
         "week without an alarm",
@@ -313,5 +312,6 @@ sweep!(
 );
 fn in_many_weeks_exit_code_0_means_the_right_data(extent: Extent) {
     let expected = extent.pick(&[][..], &ACCIDENTS);
-    live_through_all(0..extent.seeds(extent.pick(60, 300)), expected);
+    let seeds = seeds::or_fresh(0..extent.seeds(extent.pick(60, 300)));
+    live_through_all(seeds, expected);
 }

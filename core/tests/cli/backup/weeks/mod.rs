@@ -11,7 +11,6 @@ mod verdicts;
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::ops::Range;
 
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_tests::{Extent, seeds, sweep};
@@ -169,8 +168,8 @@ fn live_through(seed: u64) -> Tally {
     week.tally
 }
 
-fn add_up(usual: Range<u64>, week: fn(u64) -> Tally) -> Tally {
-    let weeks = on_all_cores(&Vec::from_iter(seeds::or_fresh(usual)), |seed| week(*seed));
+fn add_up(seeds: impl Iterator<Item = u64>, week: fn(u64) -> Tally) -> Tally {
+    let weeks = on_all_cores(&Vec::from_iter(seeds), |seed| week(*seed));
     let mut total = Tally::new();
     for (what, count) in weeks.into_iter().flatten() {
         *total.entry(what).or_default() += count;
@@ -189,7 +188,8 @@ sweep!(
     many_weeks_give_only_exact_restores_and_true_refusals
 );
 fn many_weeks_give_only_exact_restores_and_true_refusals(extent: Extent) {
-    let tally = add_up(0..extent.seeds(extent.pick(80, 500)), live_through);
+    let seeds = seeds::or_fresh(0..extent.seeds(extent.pick(80, 500)));
+    let tally = add_up(seeds, live_through);
     let common = [
         "SNAP",
         "pruned",

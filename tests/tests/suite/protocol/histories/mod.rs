@@ -120,13 +120,17 @@ impl Tally {
 /// The valid histories that the tests corrupt. They are generated once.
 fn whole() -> &'static [Histories] {
     static WHOLE: OnceLock<Vec<Histories>> = OnceLock::new();
-    WHOLE.get_or_init(|| (1..=SPOILED).map(|seed| programs::play(seed).1).collect())
+    WHOLE.get_or_init(|| {
+        seeds::or_fresh(1..=SPOILED)
+            .map(|seed| programs::play(seed).1)
+            .collect()
+    })
 }
 
 /// Corrupts each history that has a suitable place, and asserts that the checker reports this kind of error.
 fn finds(kind: ContradictionKind, spoil: fn(&mut Histories) -> Option<()>) {
     let mut spoiled = 0;
-    for (seed, whole) in (1..).zip(whole()) {
+    for (seed, whole) in (seeds::first(1)..).zip(whole()) {
         let mut histories = whole.clone();
         if spoil(&mut histories).is_some() {
             spoiled += 1;

@@ -164,7 +164,7 @@ fn each_kind_of_read_names_the_write_that_would_have_changed_it() {
 
 #[test]
 fn with_earlier_arrive_only_the_named_message_and_later_ones_are_lost() {
-    for seed in 0..10 {
+    for seed in zablab_tests::seeds::or_fresh(0..10) {
         let plain = format!(
             "ensemble seed={seed}\n{}expect absent /valid\nexpect data /host \"new\"\n",
             script("lose-takes-earlier")

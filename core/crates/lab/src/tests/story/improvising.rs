@@ -128,7 +128,8 @@ fn the_menus_write_what_is_typed_in_the_form() {
 fn in_a_pause_random_actions_add_up_and_the_four_buttons_stay() {
     use Button::{Finish, Play, StepBack, StepForward};
     let mut waited = 0;
-    for (seed, id) in (1..=18).zip(["playground-3", "playground-5", "one-write"].iter().cycle()) {
+    let ids = ["playground-3", "playground-5", "one-write"];
+    for (seed, id) in crate::seeds::or_fresh(1..=18).zip(ids.iter().cycle()) {
         let (mut lab, mut dice) = (
             Lab::open_story(Some(id)),
             Dice::new(seed, Subject::Generator),

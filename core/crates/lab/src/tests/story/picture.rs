@@ -306,7 +306,7 @@ fn znodes_keep_their_places_and_equal_servers_show_the_same_ones() {
         }
         let mut before: BTreeMap<String, f32> = BTreeMap::new();
         for (shot, world) in moves(&at_end(&script), 31) {
-            let animation = drawn(&shot, SIZES[[0, 2, 0, 1, 1][seed as usize]]);
+            let animation = drawn(&shot, SIZES[[0, 2, 0, 1, 1][seed as usize % 5]]);
             let (mut now, mut by_tree) = (BTreeMap::new(), BTreeMap::new());
             for server in (1..=count).map(ServerId) {
                 let shown = znodes(&animation, server);
@@ -366,7 +366,7 @@ fn nothing_in_a_sandbox_moves_vanishes_or_changes_colour_without_an_event() {
     let (mut trees, mut dead) = (0, 0);
     for seed in seeds::or_fresh(0..9) {
         let (lab, mut dice, count) = sandbox(seed);
-        let size = SIZES[seed as usize / 3];
+        let size = SIZES[seed as usize / 3 % 3];
         let first = drawn(&lab.shot().expect("a stage"), size);
         let mut script = lab.script().to_string();
         for round in 0..3 {

@@ -132,7 +132,8 @@ fn power_losses_of_leaders_between_writes_are_survived() {
 #[test]
 fn a_confirmed_write_dies_with_the_power_when_nobody_waits_for_fsync() {
     let mut died = 0;
-    for (seed, fsync_first) in (1..=8).flat_map(|seed| [(seed, true), (seed, false)]) {
+    let seeds = crate::seeds::or_fresh(1..=8);
+    for (seed, fsync_first) in seeds.flat_map(|seed| [(seed, true), (seed, false)]) {
         let switches = Profile::Zablab
             .switches()
             .with(Switch::FsyncBeforeAck, fsync_first);

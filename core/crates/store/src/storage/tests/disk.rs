@@ -46,7 +46,7 @@ fn the_loss_is_told() {
     let mut disk = Disk::default();
     put(&mut disk, "f", b"ab");
     write(&mut disk, "f", 2, b"cdefghij");
-    let losses: Vec<_> = (0..40)
+    let losses: Vec<_> = seeds::or_fresh(0..40)
         .map(|seed| {
             let mut disk = disk.clone();
             let loss = disk.crash_power(&mut Dice::new(seed, Subject::Disk));
