@@ -1,4 +1,4 @@
-//! Sweeps: tests that repeat one check over many lessons or seeds.
+//! Sweeps: tests that repeat one check over many lessons, seeds or windows.
 //!
 //! Each sweep is two tests. `NAME::sample` runs in CI. `NAME::whole` is ignored, and runs with `cargo xtask test all` or
 //! `--include-ignored`. What a lesson is tested with depends on its id alone, so a new lesson cannot fail an unrelated one.
@@ -8,7 +8,7 @@
 
 use crate::scenarios::{SCENARIOS, Scenario};
 
-/// The lessons of every sample. They cover each course, and each kind of picture.
+/// The lessons from which samples are taken. They cover each course, and each kind of picture.
 pub const SAMPLE_LESSONS: [&str; 11] = [
     // The first lesson, with the plainest picture.
     "leader-dies",
@@ -59,6 +59,15 @@ impl Extent {
     /// All cases, or every `n`th one for the sample.
     pub fn every<T>(self, n: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
         cases.into_iter().step_by(self.pick(n, 1)).collect()
+    }
+
+    /// All cases, or those at `positions` for the sample.
+    pub fn only<T>(self, positions: &[usize], cases: impl IntoIterator<Item = T>) -> Vec<T> {
+        let cases = Vec::from_iter(cases);
+        assert!(positions.iter().all(|at| *at < cases.len()), "no such case");
+        let is_played = |at: &usize| self == Self::Whole || positions.contains(at);
+        let played = (0..).zip(cases).filter(|(at, _)| is_played(at));
+        played.map(|(_, case)| case).collect()
     }
 
     pub fn has_lesson(self, id: &str) -> bool {
@@ -114,5 +123,13 @@ mod tests {
     fn every_lesson_of_the_sample_exists() {
         assert_eq!(Extent::Sample.lessons().count(), SAMPLE_LESSONS.len());
         assert_eq!(Extent::Whole.lessons().count(), SCENARIOS.len());
+    }
+
+    #[test]
+    fn only_a_sample_leaves_cases_out() {
+        assert_eq!(Extent::Sample.every(2, 1..=3), [1, 3]);
+        assert_eq!(Extent::Whole.every(2, 1..=3), [1, 2, 3]);
+        assert_eq!(Extent::Sample.only(&[1], 1..=3), [2]);
+        assert_eq!(Extent::Whole.only(&[1], 1..=3), [1, 2, 3]);
     }
 }

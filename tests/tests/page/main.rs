@@ -17,6 +17,7 @@ use std::path::PathBuf;
 
 use serde_json::Value;
 use zablab_core::scenario::{Action, parse};
+use zablab_tests::Extent;
 use zablab_tests::browser::{Browser, Page, Site, View};
 
 /// The folder of the page under test.
@@ -74,6 +75,15 @@ async fn assert_sound(page: &Page, site: &Site) {
         0,
         "the page is wider than the window"
     );
+}
+
+/// [`assert_sound`] for a kind of state that another test of CI checks. Axe is slow, so the sample
+/// checks only the console.
+async fn assert_sound_again(extent: Extent, page: &Page, site: &Site) {
+    match extent {
+        Extent::Sample => page.assert_console_clean().await,
+        Extent::Whole => assert_sound(page, site).await,
+    }
 }
 
 /// Opens the page in the default window, with this query and hash.

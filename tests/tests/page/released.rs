@@ -11,7 +11,6 @@ use zablab_tests::released::{MAP_SAMPLE, Release};
 use zablab_tests::{Extent, sweep};
 
 use super::{assert_sound, branches, chapters, of, open_at, step, wait_for_state};
-use crate::layout::one_of;
 use crate::learning::story::without_motion;
 
 const IDLE: &str = "document.querySelector('[data-kind=progress]') === null";
@@ -21,7 +20,7 @@ fn released_links_open_at_a_later_moment_without_complaint(extent: Extent) {
     let releases = Release::since("8cb0ab2d");
     let links: Vec<String> = releases.flat_map(|it| it.lines("links.txt")).collect();
     in_browser(async |site, browser| {
-        for link in one_of(extent, 0, links) {
+        for link in extent.only(&[0], links) {
             println!("{link}");
             let page = browser.blank(&View::default()).await;
             page.go(&(site.page() + &link)).await;
@@ -54,7 +53,7 @@ fn released_links_open_the_lesson_unit_or_homework_that_they_carry(extent: Exten
     }
     in_browser(async |site, browser| {
         // The first link is a homework, which also carries its lessons.
-        for (name, title, link) in one_of(extent, 0, links) {
+        for (name, title, link) in extent.only(&[0], links) {
             let page = browser.blank(&without_motion(View::default())).await;
             page.go(&format!("{}?lang=en{}", site.page(), link.trim()))
                 .await;
@@ -78,7 +77,7 @@ fn released_links_to_maps_select_their_cells(extent: Extent) {
     let maps = Release::unpack("932e9f6c").text("maps.json");
     let maps: Value = serde_json::from_str(&maps).expect("it is JSON");
     in_browser(async |site, browser| {
-        for name in one_of(extent, 0, MAP_SAMPLE) {
+        for name in extent.only(&[0], MAP_SAMPLE) {
             let text = |key: &str| maps[name][key].as_str().expect("the map is archived");
             let page = browser.blank(&without_motion(View::default())).await;
             page.go(&(site.page() + text("link"))).await;
@@ -155,9 +154,8 @@ fn a_released_saved_run_comes_back_after_a_reload() {
 sweep!(one_press_cuts_or_restores_the_power_in_the_sandbox_and_in_free_play);
 fn one_press_cuts_or_restores_the_power_in_the_sandbox_and_in_free_play(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, hash, view) in one_of(
-            extent,
-            0,
+        for (query, hash, view) in extent.only(
+            &[0],
             [
                 ("s=sandbox-5&ui=story", "", View::sized(390, 664)),
                 ("s=happy-path&ui=story", "at=beat:end", View::default()),
@@ -258,7 +256,7 @@ fn released_links_into_the_sandboxes_show_the_same_run(extent: Extent) {
         ),
         ("313934a9", &["3/restore", "5/failover", "7/here"]),
     ];
-    for (release, names) in one_of(extent, 0, releases) {
+    for (release, names) in extent.only(&[0], releases) {
         assert_same_runs(release, extent.pick(&names[names.len() - 1..], names));
     }
 }
@@ -301,7 +299,7 @@ fn released_links_into_the_courses_open_the_same_lesson_and_chapter(extent: Exte
     let courses = entries("courses.json");
     in_browser(async |site, browser| {
         let page = browser.blank(&without_motion(View::default())).await;
-        for links in one_of(extent, 0, courses.values()) {
+        for links in extent.only(&[0], courses.values()) {
             let mut links = links.as_object().expect("it is an object").iter();
             let (link, id, chapter) = links
                 .find_map(|(link, id)| Some((link, id.as_str()?, link.split_once("beat:")?.1)))

@@ -5,7 +5,6 @@ use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use crate::assert_sound;
-use crate::layout::one_of;
 
 const SHEET: &str = "dialog[open] .rules-sheet";
 const CLAUSE: &str = ".rules-phases [data-clause=fsync-before-ack]";
@@ -33,9 +32,8 @@ async fn printed_pages(page: &Page) -> usize {
 sweep!(a_clause_opens_its_counterexample_in_the_player_and_back_returns_to_its_rule);
 fn a_clause_opens_its_counterexample_in_the_player_and_back_returns_to_its_rule(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, view) in one_of(
-            extent,
-            1,
+        for (query, view) in extent.only(
+            &[1],
             [
                 ("s=leader-dies&ui=read", View::default()),
                 ("lang=zh-CN&theme=dark", View::sized(390, 664)),
@@ -98,9 +96,8 @@ fn the_clause_that_the_open_run_lacks_is_struck_and_escape_returns_to_the_run() 
 sweep!(the_list_the_glossary_and_the_search_lead_to_the_sheet);
 fn the_list_the_glossary_and_the_search_lead_to_the_sheet(extent: Extent) {
     in_browser(async |site, browser| {
-        for (from, link, to) in one_of(
-            extent,
-            3,
+        for (from, link, to) in extent.only(
+            &[3],
             [
                 ("lessons", "course", "#rules"),
                 ("lessons", "defects", "#rules=defects"),

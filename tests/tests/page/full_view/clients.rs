@@ -4,7 +4,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::{assert_sound, of, open_at, step};
 
 /// A window size for each layout, each with a theme and a language.
@@ -115,7 +114,7 @@ fn a_session_runs_out_while_its_client_is_frozen() {
 sweep!(an_unknown_outcome_has_a_shape_and_a_word);
 fn an_unknown_outcome_has_a_shape_and_a_word(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in one_of(extent, 5, VIEWS) {
+        for (width, height, theme, lang) in extent.only(&[5], VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(
@@ -148,7 +147,7 @@ fn an_unknown_outcome_has_a_shape_and_a_word(extent: Extent) {
 sweep!(a_lock_shows_its_holder_its_line_and_the_store);
 fn a_lock_shows_its_holder_its_line_and_the_store(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in one_of(extent, 0, VIEWS) {
+        for (width, height, theme, lang) in extent.only(&[0], VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             for (scenario, beat, is) in [
                 ("lock-with-fencing", "refused", "refused"),

@@ -4,7 +4,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::{assert_sound, of, open_at, step};
 
 /// A window size for each layout.
@@ -48,7 +47,7 @@ async fn wait_for_line(page: &Page, line: &str) {
 sweep!(a_line_is_answered_in_every_layout_theme_and_language);
 fn a_line_is_answered_in_every_layout_theme_and_language(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in one_of(extent, 1, SIZES) {
+        for (width, height) in extent.only(&[1], SIZES) {
             for (theme, lang) in [
                 ("light", "en"),
                 ("dark", "zh-CN"),

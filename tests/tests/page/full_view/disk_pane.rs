@@ -6,7 +6,6 @@ use zablab_core::view::disk::FileAsk;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::{assert_sound, of, open_at, run_script, step};
 
 /// A window size for each layout, each with a theme and a language.
@@ -57,7 +56,7 @@ fn the_pane_shows_the_newest_record_of_the_server_in_every_layout(extent: Extent
     let part = view.and_then(|view| view.part).expect("S2 has a log");
     let zxid = part.row.zxid.expect("a record").to_string();
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in one_of(extent, 3, VIEWS) {
+        for (width, height, theme, lang) in extent.only(&[3], VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=happy-path", "at=beat:end", &view)

@@ -14,8 +14,7 @@ use zablab_core::view::findings;
 use zablab_tests::browser::{Page, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::{assert_sound_again, one_of};
-use crate::{assert_sound, digest, leader, of, open_at, reload, step};
+use crate::{assert_sound, assert_sound_again, digest, leader, of, open_at, reload, step};
 
 pub(crate) fn recorded(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -92,9 +91,8 @@ fn a_dropped_directory_is_judged_as_the_command_line_judges_it(extent: Extent) {
     in_browser(async |site, browser| {
         let scratch = temp_folder();
         unpack(&recorded("standalone.tar.gz"), scratch.path());
-        for (size, lang, theme) in one_of(
-            extent,
-            2,
+        for (size, lang, theme) in extent.only(
+            &[2],
             [
                 ((1440, 900), "en", "light"),
                 ((800, 500), "zh-CN", "dark"),
@@ -142,7 +140,7 @@ fn a_directory_with_a_gap_must_not_start_but_can_still_be_simulated(extent: Exte
     in_browser(async |site, browser| {
         let scratch = temp_folder();
         unpack(&recorded("gap.tar.gz"), scratch.path());
-        for (lang, verdict) in one_of(extent, 1, [("en", "must not start"), ("zh-CN", "不应启动")])
+        for (lang, verdict) in extent.only(&[1], [("en", "must not start"), ("zh-CN", "不应启动")])
         {
             let view = View::sized(1440, 900).lang(lang);
             let page = browser.open(&site.page(), "ui=full", "", &view).await;

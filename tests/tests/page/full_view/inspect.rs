@@ -4,10 +4,9 @@
 use zablab_tests::browser::{Page, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::assert_sound_again;
 use crate::{
-    assert_sound, digest, focus, leader, of, open_at, reload, right_click, run_script, script,
-    step, wait_for_state,
+    assert_sound, assert_sound_again, digest, focus, leader, of, open_at, reload, right_click,
+    run_script, script, step, wait_for_state,
 };
 
 /// WebDriver's key codes for Shift+F10, which opens the context menu.

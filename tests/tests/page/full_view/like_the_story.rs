@@ -3,16 +3,14 @@
 use zablab_tests::browser::{View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::learning::story::without_motion;
 use crate::{assert_sound, of, wait_for_state};
 
 sweep!(the_sandbox_keeps_its_header_and_its_controls_at_every_size);
 fn the_sandbox_keeps_its_header_and_its_controls_at_every_size(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, back) in one_of(
-            extent,
-            1,
+        for (width, height, back) in extent.only(
+            &[1],
             [
                 (1366, 768, "Leave full view"),
                 (720, 450, "Back"),
@@ -47,9 +45,8 @@ fn the_sandbox_keeps_its_header_and_its_controls_at_every_size(extent: Extent) {
 sweep!(the_stage_and_the_panels_agree_on_names);
 fn the_stage_and_the_panels_agree_on_names(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, you, committed) in one_of(
-            extent,
-            1,
+        for (lang, you, committed) in extent.only(
+            &[1],
             [("en", "You", "committed"), ("zh-CN", "你", "已提交")],
         ) {
             let view = without_motion(View::sized(1366, 768).lang(lang));
@@ -95,11 +92,7 @@ const COVERS_A_WIRE: &str =
 sweep!(on_a_low_stage_the_button_for_the_clients_view_covers_no_wire);
 fn on_a_low_stage_the_button_for_the_clients_view_covers_no_wire(extent: Extent) {
     in_browser(async |site, browser| {
-        for query in one_of(
-            extent,
-            0,
-            ["s=sandbox-5&ui=story", "s=playground-5&ui=story"],
-        ) {
+        for query in extent.only(&[0], ["s=sandbox-5&ui=story", "s=playground-5&ui=story"]) {
             let view = without_motion(View::sized(1366, 768));
             let page = browser.open(&site.page(), query, "", &view).await;
             page.press("story", "more").await;

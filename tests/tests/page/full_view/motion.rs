@@ -6,7 +6,6 @@ use serde_json::Value;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::{assert_sound, of, step};
 
 /// JavaScript for the number of running animations.
@@ -102,7 +101,7 @@ fn every_window_size_offers_the_stage_with_one_caption(extent: Extent) {
         return seen.size;
     })()";
     in_browser(async |site, browser| {
-        for (width, height) in one_of(extent, 2, [(1366, 768), (720, 450), (390, 664)]) {
+        for (width, height) in extent.only(&[2], [(1366, 768), (720, 450), (390, 664)]) {
             let (query, view) = (
                 "s=happy-path&ui=full&picture=table",
                 View::sized(width, height),

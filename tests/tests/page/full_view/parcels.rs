@@ -5,8 +5,7 @@ use serde_json::json;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::{assert_sound_again, one_of};
-use crate::{assert_sound, open_at};
+use crate::{assert_sound, assert_sound_again, open_at};
 
 /// A JavaScript function that returns the centre of an element on screen.
 const MIDDLE: &str = "(e => { const r = e.getBoundingClientRect(); return [(r.left + r.right) / 2, (r.top + r.bottom) / 2]; })";
@@ -88,7 +87,7 @@ fn a_stream_goes_to_its_server_and_not_to_a_disk() {
 sweep!(the_parcel_is_in_sight_at_every_size);
 fn the_parcel_is_in_sight_at_every_size(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in one_of(extent, 2, [(1440, 900), (800, 500), (390, 844)]) {
+        for (width, height) in extent.only(&[2], [(1440, 900), (800, 500), (390, 844)]) {
             let view = View::sized(width, height).lang("zh-CN");
             let page = browser
                 .switch(

@@ -5,8 +5,10 @@ use zablab_core::scenario::parse;
 use zablab_tests::browser::{View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::{assert_sound_again, one_of};
-use crate::{assert_sound, branches, digest, of, open_at, play_until, reload, run_script, step};
+use crate::{
+    assert_sound, assert_sound_again, branches, digest, of, open_at, play_until, reload,
+    run_script, step,
+};
 
 #[test]
 #[ignore = "long page test"]
@@ -95,9 +97,8 @@ fn a_script_that_takes_too_long_can_be_stopped() {
 sweep!(a_red_invariant_pauses_the_page_and_its_witnesses_lead_to_their_steps);
 fn a_red_invariant_pauses_the_page_and_its_witnesses_lead_to_their_steps(extent: Extent) {
     in_browser(async |site, browser| {
-        for (size, lang) in one_of(
-            extent,
-            1,
+        for (size, lang) in extent.only(
+            &[1],
             [
                 ((1440, 900), "en"),
                 ((800, 500), "zh-CN"),

@@ -4,7 +4,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::{assert_sound, of, open_at, run_script};
 
 const WRITES: &str = "zablab 1\nensemble servers=3 seed=5\nuntil leader within=5s\nclient a server=1\n\
@@ -95,7 +94,7 @@ fn a_partition_builds_a_wall_and_a_click_on_it_looks_at_the_link() {
 sweep!(an_election_has_a_band_with_every_vote_and_a_reason);
 fn an_election_has_a_band_with_every_vote_and_a_reason(extent: Extent) {
     in_browser(async |site, browser| {
-        for lang in one_of(extent, 1, ["en", "zh-CN"]) {
+        for lang in extent.only(&[1], ["en", "zh-CN"]) {
             let view = View::sized(1440, 900).lang(lang);
             let page = browser
                 .switch(
@@ -178,7 +177,7 @@ fn nine_servers_fit_and_every_one_can_be_pressed(extent: Extent) {
     let script = "zablab 1\nensemble servers=9 seed=3\nuntil leader within=9s\nclient a server=1\n\
                   a create /a \"1\"\nuntil reply a within=3s\nbeat written\nrun 10ms\n";
     in_browser(async |site, browser| {
-        for (width, height) in one_of(extent, 2, [(1440, 900), (1280, 720), (800, 500)]) {
+        for (width, height) in extent.only(&[2], [(1440, 900), (1280, 720), (800, 500)]) {
             let view = View::sized(width, height);
             let page = browser.switch(&site.page(), "ui=full", "", &view).await;
             if page.count("[data-kind=script][data-id=text]").await == 0 {

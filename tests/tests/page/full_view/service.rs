@@ -4,8 +4,7 @@ use zablab_core::lab::{Action, Lab, ServerId};
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::{assert_sound_again, one_of};
-use crate::{assert_sound, choose, of, open_at, step};
+use crate::{assert_sound, assert_sound_again, choose, of, open_at, step};
 
 /// A window size for each layout, each with a theme and a language.
 const VIEWS: [(u32, u32, &str, &str); 6] = [
@@ -37,7 +36,7 @@ fn the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout(extent: Exte
     let tree = tree.expect("S2 is up");
     let paths: Vec<&str> = tree.rows.iter().map(|row| row.path.as_str()).collect();
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in one_of(extent, 5, VIEWS) {
+        for (width, height, theme, lang) in extent.only(&[5], VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=happy-path", "at=beat:end", &view)
@@ -115,11 +114,8 @@ fn the_tree_is_walked_and_folded_with_the_keyboard_and_the_run_stands_still(exte
 sweep!(a_server_without_power_says_that_its_memory_is_gone);
 fn a_server_without_power_says_that_its_memory_is_gone(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, said) in one_of(
-            extent,
-            1,
-            [("en", "memory is gone"), ("zh-CN", "内存已丢失")],
-        ) {
+        for (lang, said) in extent.only(&[1], [("en", "memory is gone"), ("zh-CN", "内存已丢失")])
+        {
             let view = View::default().lang(lang);
             let page = browser
                 .open(
@@ -144,7 +140,7 @@ fn a_server_without_power_says_that_its_memory_is_gone(extent: Extent) {
 sweep!(two_servers_are_compared_value_by_value);
 fn two_servers_are_compared_value_by_value(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in one_of(extent, 2, VIEWS) {
+        for (width, height, theme, lang) in extent.only(&[2], VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let hash = "at=beat:majority-writes";
             let page = browser
@@ -178,7 +174,7 @@ fn two_servers_are_compared_value_by_value(extent: Extent) {
 sweep!(the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise);
 fn the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in one_of(extent, 1, VIEWS) {
+        for (width, height, theme, lang) in extent.only(&[1], VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=not-on-disk", "at=beat:end", &view)

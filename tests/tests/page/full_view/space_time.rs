@@ -4,8 +4,7 @@
 use zablab_tests::browser::{View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::{assert_sound_again, one_of};
-use crate::{assert_sound, open_at, step};
+use crate::{assert_sound, assert_sound_again, open_at, step};
 
 /// JavaScript for the number of DOM elements in the diagram.
 const ELEMENTS: &str = "document.querySelectorAll('.time *').length";
@@ -87,7 +86,7 @@ fn it_scrolls_freely_and_comes_back_to_now() {
 sweep!(on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page);
 fn on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in one_of(extent, 0, [(390, 844), (800, 500)]) {
+        for (width, height) in extent.only(&[0], [(390, 844), (800, 500)]) {
             let view = View::sized(width, height).lang("zh-CN");
             let page = browser
                 .switch(&site.page(), "s=leader-power-loss&ui=full", "", &view)

@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use zablab_tests::browser::in_browser;
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::assert_sound_again;
-use crate::{choose_unit, digest, open_at, step};
+use crate::{assert_sound_again, choose_unit, digest, open_at, step};
 
 /// JavaScript that records the digest of every step that is rendered.
 const NOTE: &str = "(() => {

@@ -4,8 +4,7 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::{assert_sound_again, one_of};
-use crate::{assert_sound, focus, focused, open_at, step};
+use crate::{assert_sound, assert_sound_again, focus, focused, open_at, step};
 
 const ENTER: &str = "\u{e007}";
 const ESCAPE: &str = "\u{e00c}";
@@ -183,7 +182,7 @@ fn keys_are_the_hosts_when_it_wants_them() {
 sweep!(a_narrow_bar_has_everything_behind_one_button);
 fn a_narrow_bar_has_everything_behind_one_button(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in one_of(extent, 0, [(390, 844), (800, 500)]) {
+        for (width, height) in extent.only(&[0], [(390, 844), (800, 500)]) {
             let view = View {
                 width,
                 height,

@@ -4,8 +4,7 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::{assert_sound_again, one_of};
-use crate::{assert_sound, choose, of, open_at, run_script, step};
+use crate::{assert_sound, assert_sound_again, choose, of, open_at, run_script, step};
 
 /// A window size for each layout, each with a theme and a language.
 const VIEWS: [(u32, u32, &str, &str); 4] = [
@@ -180,7 +179,7 @@ fn a_copy_is_seen_under_way_and_its_worth_when_it_was_tried() {
 sweep!(the_wizard_fits_every_window);
 fn the_wizard_fits_every_window(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, theme, lang) in one_of(extent, 1, VIEWS) {
+        for (width, height, theme, lang) in extent.only(&[1], VIEWS) {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
                 .switch(&site.page(), "s=restored-one", "at=beat:told", &view)

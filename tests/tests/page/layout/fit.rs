@@ -3,7 +3,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::{assert_sound, at_each_chapter, of, play_until, run_script};
 
 /// JavaScript that lists the elements whose text overflows them, or that lie below the playback bar.
@@ -36,9 +35,8 @@ fn the_full_view_of_four_lessons_is_not_cut_off_in_any_size_or_language(extent: 
     let ids = all.into_iter().filter(|id| extent.has_lesson(id));
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
-        for (width, height) in one_of(
-            extent,
-            1,
+        for (width, height) in extent.only(
+            &[1],
             [
                 (1440, 900),
                 (1280, 800),
@@ -202,9 +200,8 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered(extent: Extent) {
 sweep!(a_red_invariant_leaves_room_for_the_script_and_its_buttons);
 fn a_red_invariant_leaves_room_for_the_script_and_its_buttons(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, lang) in one_of(
-            extent,
-            2,
+        for (width, height, lang) in extent.only(
+            &[2],
             [(1440, 900, "en"), (1280, 800, "zh-CN"), (1280, 640, "en")],
         ) {
             let view = View::sized(width, height).lang(lang);
@@ -228,7 +225,7 @@ fn a_red_invariant_leaves_room_for_the_script_and_its_buttons(extent: Extent) {
 sweep!(who_has_only_a_small_window_can_act_beside_the_caption);
 fn who_has_only_a_small_window_can_act_beside_the_caption(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in one_of(extent, 0, [(800, 500), (390, 844)]) {
+        for (width, height) in extent.only(&[0], [(800, 500), (390, 844)]) {
             let page = browser
                 .switch(&site.page(), "ui=full", "", &View::sized(width, height))
                 .await;

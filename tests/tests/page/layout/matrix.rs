@@ -5,7 +5,6 @@ use serde_json::Value;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::of;
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (800, 500), (390, 844)];
@@ -86,7 +85,7 @@ sweep!(no_rule_is_broken_in_any_language_theme_window_or_state);
 fn no_rule_is_broken_in_any_language_theme_window_or_state(extent: Extent) {
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
-        for (width, height) in one_of(extent, 2, SIZES) {
+        for (width, height) in extent.only(&[2], SIZES) {
             for lang in ["en", "zh-CN"] {
                 for theme in ["light", "dark"] {
                     if !extent.has_view(width, theme, lang) {

@@ -4,7 +4,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::layout::one_of;
 use crate::step;
 
 /// Scenario ids, each with the URL hash of a point at which its server table is crowded.
@@ -61,8 +60,8 @@ async fn assert_none(page: &Page, what: &str, expression: &str, where_: &str) {
 sweep!(a_laptop_shows_everything_at_once);
 fn a_laptop_shows_everything_at_once(extent: Extent) {
     in_browser(async |site, browser| {
-        for (scenario, at) in one_of(extent, 3, MOMENTS) {
-            for lang in one_of(extent, 0, ["en", "zh-CN"]) {
+        for (scenario, at) in extent.only(&[3], MOMENTS) {
+            for lang in extent.only(&[0], ["en", "zh-CN"]) {
                 let view = View::sized(1440, 900).lang(lang);
                 let query = format!("s={scenario}");
                 let page = browser.switch(&site.page(), &query, at, &view).await;
@@ -77,8 +76,8 @@ fn a_laptop_shows_everything_at_once(extent: Extent) {
 sweep!(in_a_frame_nothing_scrolls_inside);
 fn in_a_frame_nothing_scrolls_inside(extent: Extent) {
     in_browser(async |site, browser| {
-        for (scenario, at) in one_of(extent, 3, MOMENTS) {
-            for lang in one_of(extent, 0, ["en", "zh-CN"]) {
+        for (scenario, at) in extent.only(&[3], MOMENTS) {
+            for lang in extent.only(&[0], ["en", "zh-CN"]) {
                 let view = View::sized(800, 500).lang(lang);
                 let query = format!("s={scenario}&ui=embed");
                 let page = browser.open(&site.page(), &query, at, &view).await;
@@ -93,8 +92,8 @@ fn in_a_frame_nothing_scrolls_inside(extent: Extent) {
 sweep!(on_a_phone_every_control_is_as_large_as_a_finger);
 fn on_a_phone_every_control_is_as_large_as_a_finger(extent: Extent) {
     in_browser(async |site, browser| {
-        for (scenario, at) in one_of(extent, 2, MOMENTS) {
-            for lang in one_of(extent, 1, ["en", "zh-CN"]) {
+        for (scenario, at) in extent.only(&[2], MOMENTS) {
+            for lang in extent.only(&[1], ["en", "zh-CN"]) {
                 let view = View::sized(390, 844).lang(lang);
                 let query = format!("s={scenario}");
                 let page = browser.open(&site.page(), &query, at, &view).await;
@@ -121,9 +120,8 @@ const BEYOND: &str = "(() => {
 sweep!(on_a_laptop_the_server_table_stays_in_its_column);
 fn on_a_laptop_the_server_table_stays_in_its_column(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in one_of(
-            extent,
-            0,
+        for (width, height) in extent.only(
+            &[0],
             [
                 (1280, 720),
                 (1366, 768),

@@ -6,7 +6,6 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use super::lessons::play;
-use super::sampled;
 use super::story::{row, wait_for_chapter};
 use crate::{assert_sound, of};
 
@@ -25,7 +24,7 @@ async fn play_all(
     let (mut played, mut flaws) = (0, Vec::new());
     for card in cards.filter(|card| lessons.contains(&card.id)) {
         let looks = [(0, "en", "light"), (1, "zh-CN", "dark")];
-        for (turn, lang, colours) in sampled(extent, &[usize::from(theme == Group::Myths)], looks) {
+        for (turn, lang, colours) in extent.only(&[usize::from(theme == Group::Myths)], looks) {
             let (width, height) = windows[(sweep::spread(&card.id) + turn) % windows.len()];
             let mut view = View::sized(width, height).lang(lang).theme(colours);
             view.reduced_motion = true;

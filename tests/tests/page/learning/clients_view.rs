@@ -5,7 +5,6 @@ use zablab_tests::browser::{View, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use super::hands::wait_for;
-use super::sampled;
 use super::story::without_motion;
 use crate::layout::fit::OVERPRINTED;
 use crate::teaching::teachers_lesson::carried;
@@ -16,8 +15,7 @@ const HOME: &str = "\u{e011}";
 sweep!(one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it);
 fn one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, lang) in sampled(extent, &[1], [(1366, 768, "en"), (390, 664, "zh-CN")])
-        {
+        for (width, height, lang) in extent.only(&[1], [(1366, 768, "en"), (390, 664, "zh-CN")]) {
             let view = without_motion(View::sized(width, height).lang(lang));
             let page = browser
                 .open(

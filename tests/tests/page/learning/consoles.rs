@@ -5,7 +5,6 @@ use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::tasks::typed_ways;
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::without_motion;
 use crate::teaching::teachers_lesson::complete;
 use crate::{assert_sound, focused, of, reload};
@@ -134,8 +133,7 @@ fn keys_recall_complete_and_leave_and_undo_takes_back_a_line() {
 sweep!(every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline);
 fn every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, ui) in sampled(
-            extent,
+        for (width, height, ui) in extent.only(
             &[3],
             [
                 (360, 480, "embed"),

@@ -10,7 +10,6 @@ use serde_json::json;
 use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use crate::dist;
 use crate::teaching::share::{address, copy_page, saved};
 
@@ -89,7 +88,7 @@ fn the_plain_wasm_is_taken_if_the_host_compresses_it_or_spoils_the_gzip(extent: 
             (&gzip[..9_000], false),
             (&b"<!DOCTYPE html>"[..], false),
         ];
-        for (content, is_usable) in sampled(extent, &[0, 1], contents) {
+        for (content, is_usable) in extent.only(&[0, 1], contents) {
             fs::write(&file, content).expect("it can be written");
             let page = open(&site).await;
             assert_eq!(has_taken_gzip(&page).await, is_usable);
@@ -120,11 +119,7 @@ fn a_failed_download_is_told_with_a_link_to_try_again(extent: Extent) {
     in_browser(async |_, browser| {
         let folder = temp_folder();
         let site = Site::new(folder.path());
-        for query in sampled(
-            extent,
-            &[1],
-            ["", "?s=leader-power-loss&ui=embed#at=beat:writes"],
-        ) {
+        for query in extent.only(&[1], ["", "?s=leader-power-loss&ui=embed#at=beat:writes"]) {
             copy_page(folder.path());
             let wasm = wasm_in(folder.path());
             // Only a release has the compressed copy.

@@ -8,9 +8,8 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
 use super::download::IS_HALFWAY;
-use super::sampled;
 use super::story::{chapter, wait_for_chapter, without_motion};
-use crate::{assert_sound, dist};
+use crate::{assert_sound, assert_sound_again, dist};
 
 const TITLE: &str = "The leader dies. Is my write lost?";
 
@@ -27,8 +26,7 @@ sweep!(an_address_without_a_chapter_shows_a_title_and_the_progress);
 fn an_address_without_a_chapter_shows_a_title_and_the_progress(extent: Extent) {
     in_browser(async |_, browser| {
         let (slow, _gate) = Site::gated(&dist());
-        for (asked, title) in sampled(
-            extent,
+        for (asked, title) in extent.only(
             &[2, 5],
             [
                 ("?s=leader-dies#at=t=14", TITLE),
@@ -97,8 +95,7 @@ const PICTURES: &str = "[...document.querySelectorAll('.coming-picture .stage')]
 sweep!(the_loading_screen_has_the_chapter_that_the_page_then_shows);
 fn the_loading_screen_has_the_chapter_that_the_page_then_shows(extent: Extent) {
     in_browser(async |_, browser| {
-        for (asked, view) in sampled(
-            extent,
+        for (asked, view) in extent.only(
             &[2],
             [
                 ("", View::sized(1366, 768)),
@@ -159,7 +156,7 @@ fn early_presses_on_the_main_button_count_as_one(extent: Extent) {
     in_browser(async |_, browser| {
         let frame = "?s=leader-dies&ui=embed#at=beat:no-answer";
         for (asked, [presses, reached]) in
-            sampled(extent, &[1], [("", [0, 1]), ("", [2, 2]), (frame, [1, 5])])
+            extent.only(&[1], [("", [0, 1]), ("", [2, 2]), (frame, [1, 5])])
         {
             let (slow, gate) = Site::gated(&dist());
             let page = loading(&browser, &slow, asked, View::default()).await;
@@ -170,11 +167,7 @@ fn early_presses_on_the_main_button_count_as_one(extent: Extent) {
             gate.open();
             page.wait_ready().await;
             wait_for_chapter(&page, reached).await;
-            if extent == Extent::Whole {
-                assert_sound(&page, &slow).await;
-            } else {
-                page.assert_console_clean().await;
-            }
+            assert_sound_again(extent, &page, &slow).await;
             assert_eq!(chapter(&page).await, format!("{reached}/6"));
         }
     });

@@ -7,9 +7,8 @@ use zablab_core::lab::{Group, Lab};
 use zablab_tests::browser::{View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::{answer, chapter, without_motion};
-use crate::{assert_sound, choose, focus, focused, of, open_at, step};
+use crate::{assert_sound, assert_sound_again, choose, focus, focused, of, open_at, step};
 
 /// WebDriver's key codes.
 const ENTER: &str = "\u{e007}";
@@ -54,9 +53,7 @@ fn a_scenario_is_found_and_opened_by_keyboard_alone(extent: Extent) {
         page.keys(ESCAPE).await;
         page.wait_until(&format!("!{}", is_open("gallery"))).await;
         assert_eq!(focused(&page).await, "tool gallery");
-        if extent == Extent::Whole {
-            assert_sound(&page, &site).await;
-        }
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 
@@ -80,8 +77,8 @@ fn keys_typed_into_a_sheet_do_not_reach_the_run() {
 sweep!(the_gallery_fits_every_window_in_both_languages_and_themes);
 fn the_gallery_fits_every_window_in_both_languages_and_themes(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in sampled(extent, &[2], [(1440, 900), (800, 500), (390, 844)]) {
-            for (lang, theme) in sampled(extent, &[0], [("en", "dark"), ("zh-CN", "light")]) {
+        for (width, height) in extent.only(&[2], [(1440, 900), (800, 500), (390, 844)]) {
+            for (lang, theme) in extent.only(&[0], [("en", "dark"), ("zh-CN", "light")]) {
                 let view = View::sized(width, height).lang(lang).theme(theme);
                 let page = browser
                     .switch(&site.page(), "s=happy-path&ui=full", "", &view)
@@ -124,8 +121,7 @@ sweep!(results_replace_the_list_mark_the_matches_and_name_unknown_words);
 fn results_replace_the_list_mark_the_matches_and_name_unknown_words(extent: Extent) {
     let in_chapter = word_only_in_chapters("replace-a-machine");
     in_browser(async |site, browser| {
-        for (lang, theme, typed, marked) in sampled(
-            extent,
+        for (lang, theme, typed, marked) in extent.only(
             &[1],
             [
                 ("en", "light", "hot backup xyzzy", "hot"),
@@ -335,8 +331,7 @@ fn only_the_end_of_a_course_links_to_practice() {
 sweep!(the_search_opens_tools_without_a_reload);
 fn the_search_opens_tools_without_a_reload(extent: Extent) {
     in_browser(async |site, browser| {
-        for (typed, is_shown) in sampled(
-            extent,
+        for (typed, is_shown) in extent.only(
             &[2],
             [
                 ("sandbox", "!!document.querySelector('main.sandbox')"),
@@ -391,7 +386,7 @@ fn a_sandbox_has_the_servers_and_rules_that_were_chosen() {
 sweep!(a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at);
 fn a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at(extent: Extent) {
     in_browser(async |site, browser| {
-        for lang in sampled(extent, &[1], ["en", "zh-CN"]) {
+        for lang in extent.only(&[1], ["en", "zh-CN"]) {
             let view = View::default().lang(lang);
             let page = browser
                 .open(&site.page(), "s=leader-power-loss&ui=full", "", &view)
@@ -414,8 +409,7 @@ fn a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at(extent: E
 sweep!(help_opens_by_a_key_and_lists_every_key_and_mark);
 fn help_opens_by_a_key_and_lists_every_key_and_mark(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, lang) in sampled(extent, &[1], [(1440, 900, "en"), (390, 844, "zh-CN")])
-        {
+        for (width, height, lang) in extent.only(&[1], [(1440, 900, "en"), (390, 844, "zh-CN")]) {
             let view = View::sized(width, height).lang(lang);
             let page = browser
                 .open(&site.page(), "s=happy-path&ui=full", "", &view)
@@ -442,7 +436,7 @@ fn pointers_are_for_the_first_visit_and_take_no_focus(extent: Extent) {
             newcomer: true,
             ..View::default()
         };
-        for query in sampled(extent, &[0], ["s=happy-path", "ui=embed"]) {
+        for query in extent.only(&[0], ["s=happy-path", "ui=embed"]) {
             let page = browser.open(&site.page(), query, "", &newcomer).await;
             assert_eq!(page.count(hints).await, 0, "{query}");
         }

@@ -5,7 +5,6 @@ use zablab_core::lab::{Action, Lab};
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::stage::PLAY_TO_REST;
 use super::story::without_motion;
 use crate::{assert_sound, focused, of, open_at, reload, wait_for_state};
@@ -183,8 +182,7 @@ fn one_press_cuts_a_site_off_or_takes_its_power_and_a_second_repairs_it() {
 sweep!(three_presses_split_five_servers_and_one_repairs_them_in_any_window);
 fn three_presses_split_five_servers_and_one_repairs_them_in_any_window(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height, query) in sampled(
-            extent,
+        for (width, height, query) in extent.only(
             &[2],
             [
                 (1366, 768, "density=projector"),

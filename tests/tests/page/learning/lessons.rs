@@ -7,7 +7,6 @@ use zablab_core::view::Lang;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::{PAUSED, RIGHT, answer, chapter, wait_for_chapter};
 use crate::layout::fit::OVERPRINTED;
 use crate::{assert_sound, of};
@@ -172,8 +171,7 @@ fn the_later_courses_are_completed_in_both_languages(extent: Extent) {
 sweep!(rounds_and_observers_are_completed_and_a_phone_shows_the_rounds);
 fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, rounds) in sampled(
-            extent,
+        for (lang, rounds) in extent.only(
             &[1],
             [
                 ("en", ["round 3", "round 1"]),
@@ -182,11 +180,7 @@ fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds(extent: Exten
         ) {
             let mut view = View::sized(390, 664).lang(lang);
             view.reduced_motion = true;
-            for query in sampled(
-                extent,
-                &[1],
-                ["s=voters-and-observers", "s=election-rounds"],
-            ) {
+            for query in extent.only(&[1], ["s=voters-and-observers", "s=election-rounds"]) {
                 let page = browser.switch(&site.page(), query, "", &view).await;
                 assert_eq!(play(&page).await, (3, Vec::new()), "{query} {lang}");
             }
@@ -202,7 +196,7 @@ fn rounds_and_observers_are_completed_and_a_phone_shows_the_rounds(extent: Exten
 sweep!(in_a_lecture_hall_a_key_shows_the_answer);
 fn in_a_lecture_hall_a_key_shows_the_answer(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, theme) in sampled(extent, &[1], [("en", "light"), ("zh-CN", "dark")]) {
+        for (lang, theme) in extent.only(&[1], [("en", "light"), ("zh-CN", "dark")]) {
             let mut view = View::sized(1920, 1080).lang(lang).theme(theme);
             view.reduced_motion = true;
             let page = browser

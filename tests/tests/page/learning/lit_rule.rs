@@ -3,7 +3,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::without_motion;
 use super::what_if::wait_for;
 use crate::{assert_sound, of, reload};
@@ -28,8 +27,7 @@ async fn open_promise(page: &Page, label: &str) -> serde_json::Value {
 sweep!(the_link_after_a_caption_lights_its_rule_in_a_column_or_in_place_of_the_caption);
 fn the_link_after_a_caption_lights_its_rule_in_a_column_or_in_place_of_the_caption(extent: Extent) {
     in_browser(async |site, browser| {
-        for (view, label, has_column) in sampled(
-            extent,
+        for (view, label, has_column) in extent.only(
             &[1, 3],
             [
                 (View::sized(1366, 768), "Rule: Promise", true),

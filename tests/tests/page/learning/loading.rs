@@ -3,7 +3,6 @@
 use zablab_tests::browser::{View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use crate::{assert_sound, of, open_at, run_script, step};
 
 #[test]
@@ -128,7 +127,7 @@ fn nine_servers_and_four_observers_fit_every_window(extent: Extent) {
     let script = "zablab 1\nensemble servers=9 observers=4 seed=2\nuntil leader within=10s\n\
                   client a server=1\nrun 300ms\na create /x \"1\"\nrun 40ms\n";
     in_browser(async |site, browser| {
-        for (width, height) in sampled(extent, &[2], [(1440, 900), (800, 500), (390, 844)]) {
+        for (width, height) in extent.only(&[2], [(1440, 900), (800, 500), (390, 844)]) {
             let view = View::sized(width, height);
             let page = browser.switch(&site.page(), "ui=full", "", &view).await;
             run_script(&page, script).await;

@@ -3,7 +3,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::{RIGHT, wait_for_chapter, without_motion};
 use super::what_if::{cut_power_of_s2, wait_for};
 use crate::teaching::share::{KEEP, kept};
@@ -43,8 +42,7 @@ async fn assert_uncovered(page: &Page, css: &str) {
 sweep!(a_menu_leads_to_the_map_and_a_cell_to_its_run_in_every_window);
 fn a_menu_leads_to_the_map_and_a_cell_to_its_run_in_every_window(extent: Extent) {
     in_browser(async |site, browser| {
-        for (ui, view) in sampled(
-            extent,
+        for (ui, view) in extent.only(
             &[3],
             [
                 ("story", View::sized(1366, 768)),

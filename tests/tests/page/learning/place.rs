@@ -4,7 +4,6 @@ use serde_json::json;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::{answer, choose, without_motion};
 use crate::{assert_sound, of, reload, wait_for_state};
 
@@ -35,8 +34,7 @@ async fn shows(page: &Page, address: &str, css: &str) {
 sweep!(a_reload_and_a_copied_address_open_the_same_chapter_in_the_same_view);
 fn a_reload_and_a_copied_address_open_the_same_chapter_in_the_same_view(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, hash, reached) in sampled(
-            extent,
+        for (query, hash, reached) in extent.only(
             &[2],
             [
                 (

@@ -4,7 +4,6 @@
 use zablab_tests::browser::{Page, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::{RIGHT, wait_for_chapter, without_motion};
 use crate::teaching::share::{address, saved};
 use crate::{assert_sound, digest, focus, of, open_at, step};
@@ -119,11 +118,7 @@ sweep!(a_translator_neither_stops_the_page_nor_leaves_old_texts);
 fn a_translator_neither_stops_the_page_nor_leaves_old_texts(extent: Extent) {
     in_browser(async |site, browser| {
         let view = without_motion(View::default());
-        for (query, hash) in sampled(
-            extent,
-            &[0],
-            [("", ""), ("s=happy-path&ui=full", "at=t=100")],
-        ) {
+        for (query, hash) in extent.only(&[0], [("", ""), ("s=happy-path&ui=full", "at=t=100")]) {
             let mut seen = Vec::new();
             for translation in ["null", TRANSLATE] {
                 let page = browser.open(&site.page(), query, hash, &view).await;

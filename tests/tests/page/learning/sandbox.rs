@@ -3,7 +3,6 @@
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::stage::PLAY_TO_REST;
 use super::story::without_motion;
 use crate::{assert_sound, of, reload, wait_for_state};
@@ -28,8 +27,7 @@ fn five_servers_keep_writing_through_a_split_and_its_repair_in_at_most_eight_pre
     extent: Extent,
 ) {
     in_browser(async |site, browser| {
-        for view in sampled(
-            extent,
+        for view in extent.only(
             &[0],
             [
                 View::sized(1366, 768),
@@ -129,8 +127,7 @@ const PLAYBACK_PLACES: &str = "[...document.querySelectorAll('.playback button')
 sweep!(the_four_buttons_keep_their_places_and_a_pause_lasts);
 fn the_four_buttons_keep_their_places_and_a_pause_lasts(extent: Extent) {
     in_browser(async |site, browser| {
-        for (query, hash, width, height) in sampled(
-            extent,
+        for (query, hash, width, height) in extent.only(
             &[3],
             [
                 ("s=playground-5", "", 1366, 768),

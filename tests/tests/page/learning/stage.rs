@@ -7,7 +7,6 @@ use zablab_core::lab::scenarios::Scenario;
 use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use super::story::{answer, chapter, without_motion};
 use crate::layout::fit::OVERPRINTED;
 use crate::teaching::teachers_lesson::carried;
@@ -190,8 +189,7 @@ const UNTIL_IN_FLIGHT: &str = "(async () => {
 sweep!(pause_holds_a_message_in_flight_in_the_story_in_a_frame_and_in_a_lecture_hall);
 fn pause_holds_a_message_in_flight_in_the_story_in_a_frame_and_in_a_lecture_hall(extent: Extent) {
     in_browser(async |site, browser| {
-        for (ui, kind) in sampled(
-            extent,
+        for (ui, kind) in extent.only(
             &[2],
             [("story", "story"), ("embed", "story"), ("present", "hall")],
         ) {

@@ -3,7 +3,6 @@
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use crate::layout::fit::OVERPRINTED;
 use crate::{assert_sound, digest, focused, of, reload, step};
 
@@ -87,8 +86,8 @@ const TERMS: &str = "(() => { const main = document.querySelector('main').cloneN
 sweep!(the_first_screen_is_calm_at_every_size);
 fn the_first_screen_is_calm_at_every_size(extent: Extent) {
     in_browser(async |site, browser| {
-        for (width, height) in sampled(extent, &[1], SIZES) {
-            for lang in sampled(extent, &[0], ["en", "zh-CN"]) {
+        for (width, height) in extent.only(&[1], SIZES) {
+            for lang in extent.only(&[0], ["en", "zh-CN"]) {
                 let page = open(&browser, &site, &View::sized(width, height).lang(lang)).await;
                 let where_ = format!("{width}x{height} {lang}");
                 assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
@@ -113,8 +112,7 @@ const EVERYTHING: &str = "[...document.querySelectorAll('*')].map(e =>
 sweep!(while_a_question_is_open_no_part_of_the_page_shows_the_future);
 fn while_a_question_is_open_no_part_of_the_page_shows_the_future(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, later) in sampled(
-            extent,
+        for (lang, later) in extent.only(
             &[0],
             [
                 ("en", ["new leader", "S2 takes over", "S3 returns"]),
@@ -211,8 +209,7 @@ fn the_full_view_is_one_press_away_and_remembered(extent: Extent) {
         assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
         // These links open the full view: one with `ui=full`, or one to a position in a run. A link to a position opens the story
         // view instead if the lesson is part of a course or lets the reader send a write.
-        for (query, hash) in sampled(
-            extent,
+        for (query, hash) in extent.only(
             &[1],
             [
                 ("s=happy-path", "at=beat:quorum"),
@@ -233,8 +230,7 @@ fn the_full_view_is_one_press_away_and_remembered(extent: Extent) {
                 "{query}#{hash}"
             );
         }
-        for (query, hash, shown) in sampled(
-            extent,
+        for (query, hash, shown) in extent.only(
             &[3],
             [
                 ("s=happy-path", "", "1/"),

@@ -7,7 +7,6 @@ use zablab_core::view::Lang;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use super::sampled;
 use crate::layout::fit::OVERPRINTED;
 use crate::teaching::teachers_lesson::carried;
 
@@ -226,8 +225,7 @@ fn a_teachers_long_text_scrolls_and_outlasts_the_answer(extent: Extent) {
     );
     let hash = format!("at=beat:one&{}", carried(&lesson));
     in_browser(async |site, browser| {
-        for (ui, width, height) in sampled(
-            extent,
+        for (ui, width, height) in extent.only(
             &[1, 2],
             [
                 ("embed", 960, 600),

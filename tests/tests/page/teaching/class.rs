@@ -4,7 +4,6 @@ use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use crate::assert_sound;
-use crate::learning::sampled;
 use crate::learning::story::without_motion;
 
 const ESCAPE: &str = "\u{e00c}";
@@ -49,13 +48,11 @@ fn a_projected_map_has_large_type_and_needs_no_scrolling(extent: Extent) {
     const FITS: &str = "(grid => grid.scrollWidth <= grid.clientWidth
         && grid.scrollHeight <= grid.clientHeight + 1)(document.querySelector('.map-grid'))";
     in_browser(async |site, browser| {
-        for (width, height, least) in sampled(
-            extent,
+        for (width, height, least) in extent.only(
             &[2],
             [(1920, 1080, 20.0), (1366, 768, 16.0), (1024, 768, 14.0)],
         ) {
-            for (lesson, at) in sampled(
-                extent,
+            for (lesson, at) in extent.only(
                 &[1],
                 [
                     ("s=leader-dies", "map=write&at=beat:copies"),

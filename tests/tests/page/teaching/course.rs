@@ -4,8 +4,6 @@ use serde_json::json;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
-use crate::learning::sampled;
-
 /// Opens a scrolling article on the page's origin. It has a focused text field, and one embedded ZabLab frame for each query
 /// string in `frames`.
 async fn article(browser: &Browser, site: &Site, view: &View, frames: &[&str]) -> Page {
@@ -219,7 +217,7 @@ fn revealed_answers_are_whole_on_a_low_projector(extent: Extent) {
     in_browser(async |site, browser| {
         let mut view = View::sized(1280, 720);
         view.reduced_motion = true;
-        for id in sampled(extent, &[0], ["all-must-agree", "half-elects"]) {
+        for id in extent.only(&[0], ["all-must-agree", "half-elects"]) {
             let query = format!("s={id}&ui=present");
             let page = browser.switch(&site.page(), &query, "", &view).await;
             for _ in 0..12 {

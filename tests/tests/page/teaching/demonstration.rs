@@ -7,7 +7,6 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
 use super::share::{KEEP, address, kept};
-use crate::learning::sampled;
 use crate::{assert_sound, focused, of, open_at};
 
 const ENTER: &str = "\u{e007}";
@@ -148,7 +147,7 @@ fn still(width: u32, height: u32) -> View {
 sweep!(an_own_run_arrives_with_the_senders_picture_and_result);
 fn an_own_run_arrives_with_the_senders_picture_and_result(extent: Extent) {
     in_browser(async |site, browser| {
-        for view in sampled(extent, &[0], [still(1366, 768), still(390, 664)]) {
+        for view in extent.only(&[0], [still(1366, 768), still(390, 664)]) {
             let page = demonstrate(&browser, &site, &view).await;
             assert_sound(&page, &site).await;
             let whole = same_as(&page, &[VIEW, DIGEST, RESULT, SERVERS, LABELS]).await;
@@ -225,8 +224,7 @@ fn an_own_run_becomes_a_titled_lesson_a_dark_figure_and_an_article() {
 sweep!(a_link_names_the_senders_view);
 fn a_link_names_the_senders_view(extent: Extent) {
     in_browser(async |site, browser| {
-        for view in sampled(
-            extent,
+        for view in extent.only(
             &[1],
             ["ui=read", "picture=stage&ui=full", "picture=table&ui=full"],
         ) {

@@ -5,7 +5,6 @@ use zablab_tests::browser::{Page, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use super::teachers_lesson::still_view;
-use crate::learning::sampled;
 use crate::{assert_sound, choose, of};
 
 /// Stands in for the browser's dialog, and keeps the pages as they are during the call.
@@ -165,7 +164,7 @@ fn a_bad_link_names_each_wrong_value_and_keeps_the_others() {
 sweep!(a_script_opens_the_form_in_both_views_and_each_part_counts_its_own_pages);
 fn a_script_opens_the_form_in_both_views_and_each_part_counts_its_own_pages(extent: Extent) {
     in_browser(async |site, browser| {
-        for query in sampled(extent, &[1], ["s=leader-dies", "s=leader-dies&ui=full"]) {
+        for query in extent.only(&[1], ["s=leader-dies", "s=leader-dies&ui=full"]) {
             let page = browser.open(&site.page(), query, "", &still_view()).await;
             page.press("tool", "share").await;
             page.wait_until(&format!("!!{}?.open", of("sheet", "share")))

@@ -12,7 +12,6 @@ use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use super::share::{KEEP, kept};
-use crate::learning::sampled;
 use crate::{assert_sound, choose};
 
 const STYLE: &str = concat!(
@@ -99,7 +98,7 @@ fn a_picture_is_that_of_the_library_and_looks_the_same_in_rsvg(extent: Extent) {
         let mut lab = Lab::open_story(Some("leader-dies"));
         lab.dispatch(Action::Go("no-answer".to_owned()));
         let recent = lab.recent_moves();
-        for (lang, view) in sampled(extent, &[1], [(Lang::En, "story"), (Lang::Zh, "full")]) {
+        for (lang, view) in extent.only(&[1], [(Lang::En, "story"), (Lang::Zh, "full")]) {
             let query = format!("s=leader-dies&ui={view}&lang={}", lang.tag());
             let dark = View::default().theme("dark");
             let page = browser

@@ -9,10 +9,8 @@ use rawzip::{CompressionMethod, ZipArchive};
 use serde_json::json;
 use tempfile::TempDir;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
-use zablab_tests::{Extent, sweep};
 
 use super::share::{KEEP, kept, saved};
-use crate::learning::sampled;
 use crate::learning::story::without_motion;
 
 /// A mock learning platform with Moodle's rules. `kept` is its server, and survives a reload. A
@@ -439,8 +437,8 @@ fn a_hand_in_that_fails_leaves_the_attempt_open_and_is_sent_again() {
     });
 }
 
-sweep!(points_that_a_commit_has_lost_arrive_before_the_attempt_is_completed);
-fn points_that_a_commit_has_lost_arrive_before_the_attempt_is_completed(extent: Extent) {
+#[test]
+fn points_that_a_commit_has_lost_arrive_before_the_attempt_is_completed() {
     in_browser(async |site, browser| {
         let learner = Learner::with_homework(&browser, &site).await;
         let page = &learner.page;
@@ -448,15 +446,11 @@ fn points_that_a_commit_has_lost_arrive_before_the_attempt_is_completed(extent: 
         let repair = "(delete kept.refuses, delete kept.offline, frames.sco.eval('save()'))";
         let unreachable = "(kept.offline = true,
             frames.sco.fetch = async () => { if (kept.offline) throw Error(); }, 0)";
-        for (fault, is_noticed) in sampled(
-            extent,
-            &[1],
-            [
-                ("kept.refuses = 'commit'", true),
-                (unreachable, true),
-                ("kept.offline = true", false),
-            ],
-        ) {
+        for (fault, is_noticed) in [
+            ("kept.refuses = 'commit'", true),
+            (unreachable, true),
+            ("kept.offline = true", false),
+        ] {
             learner.open_as_student(json!({})).await;
             learner.wait_kept("score.raw", "0").await;
             learner.reach_question().await;

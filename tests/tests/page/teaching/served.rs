@@ -7,7 +7,6 @@ use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
 use super::share::{address, copy_page, saved};
-use crate::learning::sampled;
 use crate::{assert_sound, dist, of};
 
 const SERVED: &str = "<meta name='zablab-served' content='target/serve'>";
@@ -51,7 +50,7 @@ fn help_names_a_command_for_each_missing_part_and_links_to_the_others(extent: Ex
             (&[SERVED, MANUAL], "en", &["./manual/index.html", GET_BOOK]),
             (&[SERVED, MANUAL, BOOK], "zh-CN", &links),
         ];
-        for (metas, lang, expected) in sampled(extent, &[2], cases) {
+        for (metas, lang, expected) in extent.only(&[2], cases) {
             let folder = temp_folder();
             let site = site_with(folder.path(), metas);
             let view = View::sized(720, 450).lang(lang);
@@ -66,7 +65,7 @@ fn help_names_a_command_for_each_missing_part_and_links_to_the_others(extent: Ex
 sweep!(the_search_and_the_editor_name_the_command_or_link_to_the_reference);
 fn the_search_and_the_editor_name_the_command_or_link_to_the_reference(extent: Extent) {
     in_browser(async |_, browser| {
-        for manual in sampled(extent, &[0], ["", MANUAL]) {
+        for manual in extent.only(&[0], ["", MANUAL]) {
             let expected = |name| match manual {
                 "" => [GET_MANUAL.to_owned()],
                 _ => [format!("./manual/docs/reference/{name}.html")],

@@ -10,8 +10,7 @@ use rawzip::ZipArchive;
 use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
-use crate::learning::sampled;
-use crate::{assert_sound, digest, dist, of, script};
+use crate::{assert_sound, assert_sound_again, digest, dist, of, script};
 
 /// JavaScript that intercepts downloads, and stores the file as base64 in `window.saved` instead.
 pub(crate) const KEEP: &str = "(() => { const make = URL.createObjectURL;
@@ -46,7 +45,7 @@ pub(crate) fn address(file: &Path) -> String {
 sweep!(a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook);
 fn a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook(extent: Extent) {
     in_browser(async |site, browser| {
-        for (lang, theme) in sampled(extent, &[0], [("en", "light"), ("zh-CN", "dark")]) {
+        for (lang, theme) in extent.only(&[0], [("en", "light"), ("zh-CN", "dark")]) {
             let view = View::default().lang(lang).theme(theme);
             let page = browser
                 .open(&site.page(), "s=leader-dies", "at=beat:copies", &view)
@@ -313,8 +312,7 @@ fn help_links_to_the_manual_and_the_download_beside_the_page(extent: Extent) {
             );
         }
 
-        for (old, new) in sampled(
-            extent,
+        for (old, new) in extent.only(
             &[2],
             [
                 ("exams.html", "homework.html#paper-exams"),
@@ -327,9 +325,7 @@ fn help_links_to_the_manual_and_the_download_beside_the_page(extent: Extent) {
             page.wait_until(&format!("{is_there} && document.readyState === 'complete'"))
                 .await;
         }
-        if extent == Extent::Whole {
-            assert_sound(&page, &site).await;
-        }
+        assert_sound_again(extent, &page, &site).await;
     });
 }
 

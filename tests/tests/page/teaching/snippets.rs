@@ -8,7 +8,6 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
 use super::share::copy_page;
-use crate::learning::sampled;
 use crate::{dist, of};
 
 /// Keeps the latest value of everything that the frame has reported.
@@ -148,7 +147,7 @@ fn a_framed_article_stays_in_the_page_if_the_book_lacks_it() {
 sweep!(the_narrowest_column_shows_every_moment_of_a_write_on_the_map);
 fn the_narrowest_column_shows_every_moment_of_a_write_on_the_map(extent: Extent) {
     in_browser(async |site, browser| {
-        for lang in sampled(extent, &[0], ["en", "zh-CN"]) {
+        for lang in extent.only(&[0], ["en", "zh-CN"]) {
             let view = View::sized(320, 560).lang(lang);
             let page = browser
                 .open(&site.page(), "s=one-write&ui=embed", "map=write", &view)
