@@ -129,7 +129,7 @@ fn in_a_pause_random_actions_add_up_and_the_four_buttons_stay() {
     use Button::{Finish, Play, StepBack, StepForward};
     let mut waited = 0;
     let ids = ["playground-3", "playground-5", "one-write"];
-    for (seed, id) in crate::seeds::or_fresh(1..=18).zip(ids.iter().cycle()) {
+    for (seed, id) in seeds::or_fresh(1..=18).zip(ids.iter().cycle()) {
         let (mut lab, mut dice) = (
             Lab::open_story(Some(id)),
             Dice::new(seed, Subject::Generator),
