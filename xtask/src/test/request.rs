@@ -137,7 +137,7 @@ impl Request {
             [Part::Quick] => Some("about 13 minutes the first time after `serve`, and then 4"),
             _ if !self.has_parts_of_ci() => None,
             _ if self.all => Some("over two hours"),
-            _ => Some("about 25 minutes"),
+            _ => Some("about 27 minutes in a fresh clone"),
         }
     }
 
