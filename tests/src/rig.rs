@@ -137,7 +137,7 @@ pub fn sample_file() -> String {
 }
 
 /// The file of a run in which a fault strikes the write that raises a binary counter from 1 to 2.
-pub fn cell_file(fault: RequestFault, seed: u8) -> String {
+pub fn cell_file(fault: RequestFault, seed: u64) -> String {
     let mut rig = Rig::new(&format!("ensemble seed={seed}"));
     let write = ListedRequest {
         nth: 3,
@@ -149,7 +149,7 @@ pub fn cell_file(fault: RequestFault, seed: u8) -> String {
     };
     let baseline = Baseline::new(vec![write.clone()], vec![write]);
     rig.live.list_requests(Some((fault, baseline.finder(0))));
-    let socket = rig.connect(seed % 3 + 1);
+    let socket = rig.connect((seed % 3) as u8 + 1);
     for frame in [
         frames::create(1, "/n", &1_u64.to_be_bytes()),
         frames::get(2, "/n"),
