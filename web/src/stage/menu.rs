@@ -11,7 +11,7 @@ use zablab_view::{Lang, Target, Text};
 
 use super::{XHTML, placed, whole};
 use crate::browser::focus::{find_all, focus};
-use crate::browser::projector;
+use crate::browser::{projector, styles};
 use crate::widgets::context::{use_page_context, window_size};
 use crate::widgets::icon::{Icon, icon_button};
 use crate::widgets::menu::{MAP_ENTRY, MenuList};
@@ -159,6 +159,9 @@ pub(super) fn StageMenu(props: &Props) -> Html {
                 }
                 { button(Icon::Close, Word::Close, "close", close.reform(|_| ())) }
             </div>
+            if !page.contents.is_empty() {
+                { contents(&page.contents, lang) }
+            }
             <div role="menu" aria-label={page.title.get(lang).to_owned()}>
                 { list.html(&page.items) }
             </div>
@@ -169,7 +172,7 @@ pub(super) fn StageMenu(props: &Props) -> Html {
     }
     let (column, above) = place(
         props,
-        if shows_effects || props.shows_costs {
+        if shows_effects || props.shows_costs || !props.menu.contents.is_empty() {
             WIDTH.1
         } else {
             WIDTH.0
@@ -183,6 +186,26 @@ pub(super) fn StageMenu(props: &Props) -> Html {
         </div>
     };
     html! { <svg class="menu-place" role="none">{ placed(column, inside) }</svg> }
+}
+
+fn contents(rows: &[(Text, Text)], lang: Lang) -> Html {
+    styles::load_once(
+        "menu-contents",
+        include_str!("../../../static/styles/features/menu_contents.css"),
+    );
+    let row = |(name, value): &(Text, Text)| {
+        html! {
+            <>
+                <dt>{ name.get(lang) }</dt>
+                <dd>{ value.get(lang) }</dd>
+            </>
+        }
+    };
+    html! {
+        <dl class="menu-contents" data-kind="menu" data-id="contents">
+            { for rows.iter().map(row) }
+        </dl>
+    }
 }
 
 pub(super) fn is_sheet() -> bool {
@@ -203,23 +226,34 @@ fn place(props: &Props, width: f32) -> (Area, f32) {
         .stage
         .cast::<Element>()
         .map(|it| it.get_bounding_client_rect());
-    let [left, top] = stage.map_or([0.0; 2], |it| {
-        [it.left(), it.top()].map(|it| projector::own_box(it) as f32)
+    let [left, top, bottom] = stage.map_or([0.0; 3], |it| {
+        [it.left(), it.top(), it.bottom()].map(|it| projector::own_box(it) as f32)
     });
     let (own, window) = (props.thing.area, window_size());
     let (x, y) = props
         .thing
         .knob
         .unwrap_or((own.x + own.width / 2.0, own.bottom()));
+    let last_x = window.0 as f32 - 3.0 * GAP - left - width;
     let column = Area {
         x: props
             .left_of
             .map_or(x - width / 2.0, |edge| edge - width)
-            .min(window.0 as f32 - 3.0 * GAP - left - width)
+            .min(last_x)
             .max(GAP - left),
         y: GAP - top,
         width,
         height: window.1 as f32 - 2.0 * GAP,
     };
-    (column, (top + y - GAP).max(0.0))
+    if props.menu.contents.is_empty() {
+        return (column, (top + y - GAP).max(0.0));
+    }
+    // A snapshot stands at the foot of the stage, so a menu below it would cover the controls.
+    let x = Some(own.x - GAP - width).filter(|it| left + it >= GAP);
+    let beside = Area {
+        x: x.unwrap_or((own.x + own.width + GAP).min(last_x)),
+        height: column.height.min(bottom - GAP),
+        ..column
+    };
+    (beside, beside.height)
 }

@@ -199,3 +199,23 @@ fn a_phone_completes_a_path_with_a_button() {
         wait_for_output(&page, "a", "get /n-0000000000").await;
     });
 }
+
+#[test]
+fn a_line_waits_in_a_pause_and_a_refused_reconfig_leads_to_its_lesson() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(1366, 768));
+        let page = browser
+            .open(&site.page(), "s=playground-3&consoles=on", "", &view)
+            .await;
+        page.press("move", "next").await;
+        enter(&page, "a", "reconfig -remove 1").await;
+        assert_eq!(page.count("[data-kind=console-stop]").await, 1);
+        assert_eq!(page.count("[data-kind=console][data-id=lesson]").await, 0);
+        page.press("story", "finish").await;
+        wait_for_output(&page, "a", "Reconfig is disabled").await;
+        assert_sound(&page, &site).await;
+        page.press("console", "lesson").await;
+        page.wait_until("document.title.includes('by reconfig')")
+            .await;
+    });
+}

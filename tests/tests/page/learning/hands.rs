@@ -250,3 +250,32 @@ fn after_a_mouse_press_the_keys_of_a_clicker_reach_the_page_and_digits_do_not() 
         }
     });
 }
+
+#[test]
+fn a_pressed_snapshot_lists_its_values_and_the_link_to_the_map_has_a_label() {
+    in_browser(async |site, browser| {
+        for (width, height) in [(1366, 768), (720, 450), (390, 664)] {
+            let view = without_motion(View::sized(width, height));
+            let page = browser
+                .open(&site.page(), "s=playground-3", "", &view)
+                .await;
+            page.press("next", "write").await;
+            let label = "document.querySelector('.every-moment span')";
+            page.wait_until(&format!("{label}?.offsetWidth > 60")).await;
+            for (thing, verbs) in [("S3", &["more", "snapshot"][..]), ("S1/key1", &["set"])] {
+                page.open_menu(thing).await;
+                for verb in verbs {
+                    page.press("verb", verb).await;
+                }
+                page.wait_until(&format!("{MENU} === null")).await;
+            }
+            page.open_menu("S3/snapshot.100000003").await;
+            let held = page.text("[data-kind=menu][data-id=contents]").await;
+            assert!(
+                held.starts_with("/key1") && held.ends_with("“v1”, now “v2”"),
+                "{held}"
+            );
+            assert_sound(&page, &site).await;
+        }
+    });
+}

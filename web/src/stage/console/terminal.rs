@@ -5,12 +5,12 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 use zablab_lab::{Action, ClientConsole, ConsoleLine, LineKind};
-use zablab_view::Lang;
 
 use super::field::{Keys, Pressed, complete, put, take_line, take_pasted};
 use super::words::{self, Word};
 use crate::base::lab_handle::LabHandle;
-use crate::widgets::context::use_page_context;
+use crate::widgets::context::{PageContext, use_page_context};
+use crate::widgets::destination::{Destination, LinkTo};
 use crate::widgets::icon::Icon;
 use crate::widgets::motion::SizeObserver;
 
@@ -117,7 +117,7 @@ pub(super) fn Terminal(props: &Props) -> Html {
                     if view.lines.is_empty() && console.waiting.is_empty() {
                         <p class="ca">{ Word::Empty.get(lang) }</p>
                     }
-                    { for view.lines.iter().map(|it| printed(lang, it, it.number >= console.fresh_from, &instead)) }
+                    { for view.lines.iter().map(|it| printed(&context, console, it, &instead)) }
                     { for console.waiting.iter().map(waiting) }
                 </div>
                 if !offered.is_empty() {
@@ -208,8 +208,14 @@ fn use_scrolled_to_end<T: PartialEq + 'static>(content: T) -> NodeRef {
     node
 }
 
-/// Renders one line of output. A hint that suggests a different command is rendered as a button.
-fn printed(lang: Lang, line: &ConsoleLine, is_fresh: bool, instead: &Callback<String>) -> Html {
+/// Renders one line of output. A hint is a button if it suggests a different command, and a link if
+/// it leads to a lesson.
+fn printed(
+    context: &PageContext,
+    console: &ClientConsole,
+    line: &ConsoleLine,
+    instead: &Callback<String>,
+) -> Html {
     let class = match line.kind {
         LineKind::Entered => "ce",
         LineKind::Printed => "cp",
@@ -217,7 +223,11 @@ fn printed(lang: Lang, line: &ConsoleLine, is_fresh: bool, instead: &Callback<St
         LineKind::Heard => "cevent",
         LineKind::Advice => "ca",
     };
-    let text = line.text.get(lang);
+    let (text, is_fresh) = (
+        line.text.get(context.lang),
+        line.number >= console.fresh_from,
+    );
+    let lesson = console.lessons.iter().find(|(it, _)| *it == line.number);
     let prompt_end = text.find("] ").filter(|_| line.kind == LineKind::Entered);
     html! {
         <p class={classes!(class, is_fresh.then_some("newest"))}>
@@ -231,6 +241,8 @@ fn printed(lang: Lang, line: &ConsoleLine, is_fresh: bool, instead: &Callback<St
                 >
                     { text }
                 </button>
+            } else if let Some((_, id)) = lesson {
+                { lesson_link(context, id, text) }
             } else if let Some((prompt, command)) = prompt_end.map(|at| text.split_at(at + 2)) {
                 { prompt }
                 <b>{ command }</b>
@@ -238,5 +250,19 @@ fn printed(lang: Lang, line: &ConsoleLine, is_fresh: bool, instead: &Callback<St
                 { text }
             }
         </p>
+    }
+}
+
+/// A frame, a homework and the editor must stay open, so there the lesson gets a new tab.
+fn lesson_link(context: &PageContext, id: &str, text: &str) -> Html {
+    let (to, text) = (Destination::Lesson(id.to_owned()), text.to_owned());
+    html! {
+        if context.lesson.opens_lessons {
+            <LinkTo {to} kind="console" id="lesson">{ text }</LinkTo>
+        } else {
+            <a href={to.href()} target="_blank" rel="noopener" data-kind="console" data-id="lesson">
+                { text }
+            </a>
+        }
     }
 }

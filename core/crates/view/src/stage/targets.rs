@@ -15,7 +15,8 @@ use zablab_store::base::{Order, ServerId};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pressable {
     pub target: Target,
-    /// The target's name in the page's attributes: `S2`, `S1-S3`, `S2/orders`, `client-a`, `message-7`, `vault`, `backup-b1`.
+    /// The target's name in the page's attributes: `S2`, `S1-S3`, `S2/orders`, `client-a`,
+    /// `message-7`, `vault`, `backup-b1`, `S2/snapshot.100000004`.
     pub id: String,
     /// The target's name for a screen reader.
     pub name: String,
@@ -38,7 +39,10 @@ impl Animation {
         }
         all.extend(self.messages());
         all.order_by_key(|it| {
-            let is_inside = matches!(it.target, Target::Znode(..) | Target::Backup(_));
+            let is_inside = matches!(
+                it.target,
+                Target::Znode(..) | Target::File(..) | Target::Backup(_)
+            );
             (is_inside, (it.area.x.max(0.0)) as u32)
         });
         all
@@ -105,6 +109,12 @@ impl Animation {
                 let name = say!(lang, "{path} on {server}", "{server} 上的 {path}"; path, server);
                 let target = Target::Znode(server, path.to_owned());
                 (target, format!("{server}{path}"), name, own, None)
+            }
+            ("snapshot", Some(End::Server(server))) if let Shape::Snapshot(it) = &mark.shape => {
+                let file = &*it.file;
+                let name = say!(lang, "{file} on {server}", "{server} 上的 {file}"; file, server);
+                let target = Target::File(server, file.to_owned());
+                (target, format!("{server}/{file}"), name, own, None)
             }
             ("message", _) if let Shape::Tag(tag) = &mark.shape => {
                 return Some(message(

@@ -1,6 +1,5 @@
 //! The vault and a restore in words, as rows of the [table](super::table) for screen readers.
 
-use super::facts::files::SnapshotFile;
 use super::facts::vault::BackupFacts;
 use super::facts::znodes::{self, ZnodeFacts};
 use super::layout::rows::Rows;
@@ -11,6 +10,7 @@ use super::marks::{
 use super::shot::Shot;
 use super::words;
 use crate::Lang;
+use crate::facts::servers::files::SnapshotFile;
 
 pub(super) fn rows(shot: &Shot, log_rows: &Rows, lang: Lang) -> Vec<Vec<String>> {
     let (scene, outline) = (&*shot.after, &*shot.outline);

@@ -1,9 +1,9 @@
 //! The labels on the stage. Where a label has several forms, the longest comes first.
 
-use super::facts::files::{SnapshotFile, SnapshotState};
 use super::facts::members::SiteFaults;
 use super::facts::scene::{Counted, DiskActivity};
 use super::facts::state::{DiskCondition, RecordLook, ShownRole};
+use crate::facts::servers::files::{SnapshotFile, SnapshotState};
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::telling::moves::RecoveryPart;
 use crate::telling::moves::notation::{numbered_member_list, numbers, short_member_list};

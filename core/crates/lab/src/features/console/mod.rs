@@ -3,7 +3,8 @@
 //! ```text
 //!   text ─► input ─► one queue for all consoles ─► line ─► running ─► the branch's ClientLog ─► transcript ─► view
 //! ```
-//! A line begins when the end of the one before it has been shown, so lines run in the order in which they were typed.
+//! A line begins when the end of the one before it has been shown, so lines run in the order in
+//! which they were typed. During a pause, a line waits only for that of its own client.
 //!
 //! The commands and output of zkCli.sh are in [`zablab_script::console`].
 
@@ -20,7 +21,7 @@ use litemap::LiteMap;
 use zablab_script::console::Shell;
 use zablab_store::base::{ClientId, ServerId, Text};
 
-use self::running::RunningLine;
+use self::running::{RunningLine, is_paused};
 use crate::base::client_log::ClientEvent;
 use crate::base::notice::NoticeKind;
 use crate::features::action::Action;
@@ -77,8 +78,9 @@ impl Consoles {
         self.waiting
             .extend(lines.into_iter().map(|it| (id, it.to_owned())));
         self.watch = watch;
-        // The line before may have been paused, and would then hold up the new one for ever.
-        if let Some(running) = self.running.as_mut().filter(|_| !player.clock.is_playing()) {
+        // A menu may have stopped the line before, which would then hold up the new one for ever.
+        let is_stopped = !player.clock.is_playing() && !is_paused(player);
+        if let Some(running) = self.running.as_mut().filter(|_| is_stopped) {
             running.play(player, player.position(), watch);
         }
     }
@@ -145,7 +147,12 @@ impl Consoles {
             player.status.say(NoticeKind::Done, why);
         }
         loop {
-            self.running.take_if(|it| it.has_ended(player));
+            // A reader pauses to make the requests of two clients overlap.
+            let next = self.waiting.front().map(|(id, _)| *id);
+            self.running.take_if(|it| {
+                it.has_ended(player)
+                    || next.is_some_and(|id| id != it.client) && it.is_left_to_reader(player)
+            });
             if self.running.is_some() || self.is_held {
                 return;
             }

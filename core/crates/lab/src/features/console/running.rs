@@ -12,7 +12,7 @@ use zablab_view::moves::MovePosition;
 
 use super::transcript::{next_request, reply_to};
 use crate::base::client_log::{ClientEvent, TypedLine};
-use crate::playing::controls::{acting, playing, task};
+use crate::playing::controls::{acting, moves, playing, task};
 use crate::playing::player::{Pace, Player};
 
 /// How many steps are searched for a reply. This is longer than any session timeout.
@@ -146,10 +146,15 @@ impl RunningLine {
             playing::go_on_to(player, end, watch && player.run.at() < end);
             return;
         }
-        // A prompt needs its reply, so a typed line ends a pause.
-        player.clock.stays_paused = false;
-        player.pause_at(end);
-        acting::show_way(player, from, end, watch);
+        if !is_paused(player) {
+            player.pause_at(end);
+            return acting::show_way(player, from, end, watch);
+        }
+        player.pause_at(from.steps.max(self.begin + 1));
+        match player.pace() {
+            Pace::Writing => acting::go_on_writing(player),
+            _ => moves::show_edit(player, from, end, watch),
+        }
     }
 
     /// Extends the run to the reply. The stage goes on after a write until the ensemble is idle, to show the notifications too.
@@ -194,15 +199,27 @@ impl RunningLine {
         (player.run.at() <= self.begin).then_some(&self.line.text)
     }
 
+    /// Whether the run is paused after the line's last request, so that an edit cuts off nothing.
+    pub(super) fn is_left_to_reader(&self, player: &Player) -> bool {
+        is_paused(player) && !acting::has_later_action(&player.run)
+    }
+
     pub(super) fn has_ended(&self, player: &Player) -> bool {
         let is_moving = player.clock.is_playing() && player.pace() == Pace::Moves;
         let is_answered = player.run.world().is_some_and(|it| self.is_answered(it));
+        let is_at_end = self
+            .known_end(player)
+            .is_none_or(|it| it <= player.run.at());
+        // A reader who steps may want the next line right after the reply.
         !is_moving
-            && self
-                .known_end(player)
-                .is_none_or(|it| it <= player.run.at())
+            && (is_at_end || is_answered && self.is_left_to_reader(player))
             && (is_answered || !self.expects_reply || player.reader.is_task_solved(&player.run))
     }
+}
+
+/// A task decides for itself where a line stops.
+pub(super) fn is_paused(player: &Player) -> bool {
+    acting::waits(player) && !player.mode().is_task()
 }
 
 pub(super) fn invoke(client: String, request: Request) -> Command {

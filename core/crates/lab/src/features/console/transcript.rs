@@ -19,12 +19,16 @@ use crate::run::Run;
 
 /// The maximum number of lines that are shown. Older ones are dropped.
 const LINES_MAX: usize = 500;
+/// The id of the lesson whose ensemble allows `reconfig`.
+const RECONFIG_LESSON: &str = "reconfig";
 
 #[derive(Default)]
 pub(super) struct Transcript {
     pub(super) lines: Vec<ConsoleLine>,
     /// The number of the first line since the newest command of any client.
     pub(super) fresh_from: u64,
+    /// The numbers of the lines that lead to a lesson, each with its id.
+    pub(super) lessons: Vec<(u64, &'static str)>,
     name: String,
     /// Whether to save room: every prompt has only the client's name, and a watch event has no empty lines.
     is_brief: bool,
@@ -150,6 +154,15 @@ impl Transcript {
                 LineKind::Refused,
                 Text::same(wording::keeper_error(error, asked.request.path())),
             ),
+        }
+        if reply.outcome() == ErrorCode::ReconfigDisabled {
+            let advice = text!(
+                "Reconfig is off by default. Open the lesson that allows it.",
+                "reconfig 默认关闭。去看启用了它的那一课。"
+            );
+            self.lessons
+                .push((self.lines.len() as u64, RECONFIG_LESSON));
+            self.push(LineKind::Advice, advice);
         }
         if is_failed_auth(asked) {
             self.hear_state("AuthFailed");

@@ -39,6 +39,8 @@ pub struct ClientConsole {
     pub waiting: Vec<String>,
     /// The number of the first line since the newest command of any client.
     pub fresh_from: u64,
+    /// The numbers of the lines that lead to a lesson, each with its id.
+    pub lessons: Vec<(u64, &'static str)>,
     /// Whether it is one of the two that stand side by side.
     pub is_open: bool,
     /// Whether it is the one that is shown where only one fits.
@@ -101,6 +103,7 @@ impl Consoles {
                 .collect(),
             has_client: player.run.client(id).is_some(),
             fresh_from: transcript.fresh_from,
+            lessons: transcript.lessons,
             is_open: player.open_consoles().contains(&id),
             is_current: player.current_console() == id,
             id,

@@ -7,6 +7,7 @@
 //! Searching the history replays several hundred steps, so the result is cached, and during playback each new step is only
 //! appended. The cache belongs to one target on one branch, and is dropped when either changes.
 
+mod common_requests;
 mod forecast;
 pub(crate) mod panels;
 pub(crate) mod short_menu;

@@ -3,12 +3,12 @@
 
 use std::sync::Arc;
 
-use zablab_sim::world::{Client, Command, Host, Recipe};
+use zablab_sim::world::{Client, Command, Host, Recipe, World};
 use zablab_store::base::{ServerId, Text};
 use zablab_view::Target;
 use zablab_view::inspect::{MenuIcon, MenuItem, MenuPage, Offer, Operation};
 
-use crate::base::commands::{dry_run, read_via};
+use crate::base::commands::{dry_run, of_operation, read_via};
 use crate::content::lesson::guide::Guide;
 use crate::content::lesson::task::words;
 use crate::content::task::menu::{labelled_offer, take};
@@ -61,11 +61,15 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
             ));
             let requests = (1..).zip(requests(player, guide, client));
             let requests = requests.map(|(nth, it)| offer(&format!("request-{nth}"), it));
-            let title = text!("Other requests", "其他请求");
+            let mut title = text!("Other requests", "其他请求");
             let mut requests: Vec<MenuItem> = requests.collect();
             // In a lesson about one write, that is what the reader has come for.
             if requests.len() == 1 && guide.has_write() {
                 rows.insert(0, requests.remove(0));
+            }
+            if player.mode().is_sandbox() || player.reader.guide().is_none() {
+                title = text!("Sync, watch, ephemeral", "sync、监听、临时节点");
+                requests = with_common_requests(world, client, requests);
             }
             rows.extend(page("requests", MenuIcon::Other, title, requests));
             if client.is_outside() {
@@ -96,6 +100,16 @@ pub(crate) fn arrange(player: &Player, target: &Target, menu: &mut MenuPage) {
             _ => {}
         }
     }
+}
+
+/// The common requests come first, so that they keep their places and digits.
+fn with_common_requests(world: &World, client: &Client, mut own: Vec<MenuItem>) -> Vec<MenuItem> {
+    let mut common = super::common_requests::offers(world, client);
+    for offer in &mut common {
+        offer.refusal = dry_run(world, &of_operation(world, &offer.operation)).err();
+        own.retain(|it| !matches!(it, MenuItem::Offer(it) if it.operation == offer.operation));
+    }
+    common.into_iter().map(MenuItem::Offer).chain(own).collect()
 }
 
 fn lose_all_disks() -> MenuItem {

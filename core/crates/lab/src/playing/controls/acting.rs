@@ -105,11 +105,12 @@ pub(crate) fn show_message_fault(player: &mut Player, message: u64, watch: bool)
     }
 }
 
-fn waits(player: &Player) -> bool {
+/// Whether an action shows its first step and waits there.
+pub(crate) fn waits(player: &Player) -> bool {
     player.clock.stays_paused && player.mode().is_story()
 }
 
-fn go_on_writing(player: &mut Player) {
+pub(crate) fn go_on_writing(player: &mut Player) {
     writing::play_from_here(player);
     if waits(player) {
         moves::hold(player);
@@ -214,7 +215,7 @@ pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
 }
 
 /// A replay goes through all the actions, however quiet the ensemble is between them.
-fn has_later_action(run: &Run) -> bool {
+pub(crate) fn has_later_action(run: &Run) -> bool {
     let last = run.branch().timeline.recording().commands.last();
     last.is_some_and(|it| it.at_step >= run.at())
 }

@@ -4,6 +4,7 @@ mod activities;
 mod answers;
 mod beside;
 mod class;
+mod class_asks;
 mod drawn;
 mod firing;
 mod firing_truth;

@@ -3,8 +3,9 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use zablab_sim::world::{Cause, Invocation, Outcome, RequestOutcome, Step};
-use zablab_store::base::{ClientId, ServerId};
+use zablab_sim::protocol::ServerPacket;
+use zablab_sim::world::{Cause, End, Invocation, Message, Outcome, Payload, RequestOutcome, Step};
+use zablab_store::base::{ClientId, ServerId, StepId};
 use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, TxnBody, Zxid};
 
 use crate::facts::writes::{WriteId, Writes};
@@ -98,7 +99,11 @@ fn flaws(
                 (_, ErrorCode::Ok) | (Request::Exists { .. }, ErrorCode::NoNode) => None,
                 (_, error) => Some(AnswerFlaw::Error(error)),
             };
-            let (server, missing) = (*server, missed_write(&asked.request, reply, step, writes));
+            let missing = match &step.cause {
+                Cause::Delivered(it) => missed_write(&asked.request, reply, it.step, writes),
+                _ => None,
+            };
+            let server = *server;
             [
                 error,
                 missing.map(|missing| AnswerFlaw::Stale { server, missing }),
@@ -107,16 +112,31 @@ fn flaws(
     }
 }
 
-/// The newest write that was committed before a server answered a read, and that the answer lacks.
+/// Whether a message is a reply that has [`AnswerFlaw::Stale`], or will have it when it arrives.
+pub(crate) fn is_stale_reply(message: &Message, writes: &Writes<'_>) -> bool {
+    let (End::Client(client), Payload::ToClient(ServerPacket::Reply { cxid, reply, .. })) =
+        (message.to, &message.payload)
+    else {
+        return false;
+    };
+    let missing = || {
+        // Most replies are up to date, which is quicker to tell than to find their request.
+        writes.committed_after(reply.zxid, message.step.0).next()?;
+        let client = writes.world().clients().get(usize::from(client.0))?;
+        let asked = client.history.iter().rev().find(|it| it.cxid == *cxid)?;
+        missed_write(&asked.request, reply, message.step, writes)
+    };
+    missing().is_some()
+}
+
+/// The newest write that was committed before the step `sent`, in which a server answered a read,
+/// and that the answer lacks.
 fn missed_write(
     request: &Request,
     reply: &Reply,
-    step: &Step,
+    sent: StepId,
     writes: &Writes<'_>,
 ) -> Option<Zxid> {
-    let Cause::Delivered(message) = &step.cause else {
-        return None;
-    };
     let reads = match (request, &reply.body) {
         (Request::MultiRead(parts), ReplyBody::Multi(results)) => parts
             .iter()
@@ -128,7 +148,7 @@ fn missed_write(
     };
     // A later delete undoes what came before it, and a later create undoes a delete.
     let mut decided: Vec<&str> = Vec::new();
-    for record in writes.committed_after(reply.zxid, message.step.0) {
+    for record in writes.committed_after(reply.zxid, sent.0) {
         for (path, change) in changes(&record.txn.body).into_iter().rev() {
             let differs = reads
                 .iter()

@@ -22,9 +22,9 @@ use zablab_sim::history::Timeline;
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::Role;
-use zablab_sim::protocol::{Decision, Effect, Membership};
+use zablab_sim::protocol::{Decision, Effect, Membership, ServerPacket};
 use zablab_sim::world::vault::VaultEvent;
-use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
+use zablab_sim::world::{Actor, Cause, Command, Message, Outcome, Payload, Step, World};
 use zablab_store::base::{Gather, ServerId, StepLog};
 use zablab_store::model::{Epoch, Record, Zxid};
 
@@ -45,6 +45,9 @@ pub struct Notes {
     committed: BTreeMap<TxnKey, u64>,
     commit_order: Vec<(u64, TxnKey)>,
     answered: BTreeMap<WriteId, u64>,
+    /// The replies to reads from a server that lacked a committed write. A client's history does
+    /// not say when a reply was sent, which decides whether it is stale.
+    lagging_replies: Vec<(u64, (WriteId, Arc<Message>))>,
     leaders: Vec<(u64, Leader)>,
     undone: Vec<(u64, Undone)>,
     /// For each restore of the whole ensemble, its step count and all transactions that count as discarded after it. Each
@@ -136,6 +139,9 @@ impl Notes {
                 (Outcome::Told { client, entry, txn }, _) if txn.is_some() => {
                     self.answered.insert(WriteId::request(*client, *entry), at);
                 }
+                (Outcome::Told { client, entry, .. }, _) => {
+                    self.note_read(at, WriteId::request(*client, *entry), step);
+                }
                 (Outcome::Vault(VaultEvent::Restored { .. }), _) => self.note_restore(at, monitor),
                 _ => {}
             }
@@ -169,6 +175,16 @@ impl Notes {
         });
         if let Some((.., id)) = asked.max() {
             self.requests.insert(stamp, (at, id));
+        }
+    }
+
+    fn note_read(&mut self, at: u64, id: WriteId, step: &Step) {
+        if let Cause::Delivered(message) = &step.cause
+            && let Payload::ToClient(ServerPacket::Reply { reply, .. }) = &message.payload
+            && let Some((_, (newest, _))) = self.commit_order(message.step.0).last()
+            && *newest > reply.zxid
+        {
+            self.lagging_replies.push((at, (id, Arc::clone(message))));
         }
     }
 
@@ -287,6 +303,7 @@ impl Notes {
             committed: self.committed.clone(),
             commit_order: self.commit_order.up_to(steps).to_vec(),
             answered: self.answered.clone(),
+            lagging_replies: self.lagging_replies.up_to(steps).to_vec(),
             undone: self.undone.up_to(steps).to_vec(),
             leaders: self.leaders.up_to(steps).to_vec(),
             given_up: self.given_up.up_to(steps).to_vec(),
@@ -339,6 +356,11 @@ impl Notes {
 
     pub(super) fn answered_in(&self, id: WriteId, steps: u64) -> Option<u64> {
         self.answered.get(&id).copied().filter(|at| *at <= steps)
+    }
+
+    pub(super) fn lagging_reply(&self, id: WriteId, steps: u64) -> Option<&Message> {
+        let mut all = self.lagging_replies.up_to(steps).iter().map(|(_, it)| it);
+        all.rfind(|(of, _)| *of == id).map(|(_, it)| &**it)
     }
 
     pub(super) fn leaders(&self, steps: u64) -> &[(u64, Leader)] {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use zablab_sim::world::Message;
 use zablab_store::base::ServerId;
 use zablab_store::model::{Record, Zxid};
 
@@ -99,6 +100,11 @@ impl<'a> Writes<'a> {
         let newest = self.notes.commit_order(steps).iter().rev();
         let later = newest.take_while(move |(_, key)| key.0 > zxid && self.has_leader());
         later.filter_map(|(_, (_, stamp))| self.record(self.notes.id_of(*stamp)))
+    }
+
+    /// The reply that a read has got, if its server lacked a committed write at the time.
+    pub(crate) fn lagging_reply(&self, read: WriteId) -> Option<&'a Message> {
+        self.notes.lagging_reply(read, self.steps())
     }
 
     pub(crate) fn takes_effect(&self, record: &'a Arc<Record>) -> bool {

@@ -3,7 +3,7 @@
 
 use super::icon::MenuIcon;
 use super::operation::{BackupNames, Offer, Offers, Operation, backup_name};
-use super::{InspectContext, Inspection, offers, vault};
+use super::{InspectContext, Inspection, offers, snapshot, vault};
 use crate::facts::members::machines;
 use crate::panels::full_view::frame::{Phase, Power};
 use crate::panels::inspect::target::Target;
@@ -29,6 +29,9 @@ pub struct MenuPage {
     pub title: Text,
     /// The target's state, or a hint to read before choosing.
     pub about: Text,
+    /// What the target holds, such as the paths and values in a snapshot.
+    #[doc(hidden)]
+    pub contents: Vec<(Text, Text)>,
     pub items: Vec<MenuItem>,
 }
 
@@ -89,7 +92,17 @@ impl MenuPage {
             judge,
         };
         let (mut title, mut about) = (found.title, found.about);
+        let mut contents = Vec::new();
         let mut items = match target {
+            Target::File(server, name) => {
+                if let Some(held) = snapshot::held(*server, name, look.world) {
+                    (about, contents) = held;
+                    // The faults would crowd out the contents, so they go under "More".
+                    Vec::new()
+                } else {
+                    stock.group(|_| true).items
+                }
+            }
             Target::Server(id) => stock.server(*id, look),
             Target::Client(_) => stock.possible(&["write", "read", "resume", "pause", "heal"]),
             Target::Link(a, b) => stock.link(*a, *b, look),
@@ -119,6 +132,7 @@ impl MenuPage {
         Some(Self {
             title,
             about,
+            contents,
             items,
             ..Self::default()
         })

@@ -25,6 +25,7 @@ pub mod operation;
 mod rule;
 mod server;
 mod sides;
+mod snapshot;
 mod step;
 pub mod target;
 mod vault;

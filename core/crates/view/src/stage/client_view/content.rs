@@ -6,9 +6,9 @@ use crate::Lang;
 use crate::panels::clients::{self, ClientState, ClockView};
 use crate::stage::facts::client_side::{ClientScene, SessionFacts};
 use crate::stage::facts::lock::LockStanding;
-use crate::stage::facts::people::StatusTone;
+use crate::stage::facts::people::{self, StatusTone};
 use crate::stage::facts::scene::Scene;
-use crate::stage::marks::client_status;
+use crate::stage::marks::{client_status, name_staleness};
 use crate::stage::shot::Shot;
 use crate::words::value;
 use zablab_sim::world::{Recipe, RecipeState};
@@ -402,7 +402,11 @@ impl<'a> Content<'a> {
             .find(|it| it.id == client.view.id && it.has_lost)
         {
             Some(person) => client_status(person, &self.shot.overlay),
-            None => crate::stage::facts::people::status(asked, story),
+            None => {
+                let facts = self.scene.state.clients.get(usize::from(client.view.id.0));
+                let is_stale = facts.is_some_and(|it| it.as_ref().is_some_and(|it| it.is_stale));
+                name_staleness(people::status(asked, is_stale, story), &self.shot.overlay)
+            }
         };
         let names = [
             crate::words::caption::request(&asked.request),
@@ -415,8 +419,8 @@ impl<'a> Content<'a> {
         texts.extend(results);
         Some(self.status(
             "",
-            if tone == StatusTone::Bad {
-                tone
+            if matches!(tone, StatusTone::Bad | StatusTone::Stale) {
+                StatusTone::Bad
             } else {
                 StatusTone::Neutral
             },

@@ -127,13 +127,14 @@ impl<'a> Sheet<'a> {
                     message("request", it.step.0, word, "hue-slate"),
                 );
             }
-            if let Some((name, is_error)) = &it.reply {
-                let hue = if *is_error { "hue-loss" } else { SUCCESS };
-                add(
-                    it.client,
-                    &it.path,
-                    message("reply", it.step.0, name.get(self.content.lang), hue),
-                );
+            if let Some((id, name, is_error)) = &it.reply {
+                let (content, lang) = (&self.content, self.content.lang);
+                let (name, hue) = match content.scene.state.stale_replies.contains(id) {
+                    true if content.shot.overlay.asks => (name.get(lang), "hue-slate"),
+                    true => (lang.pick("stale", "已过时"), "hue-loss"),
+                    false => (name.get(lang), if *is_error { "hue-loss" } else { SUCCESS }),
+                };
+                add(it.client, &it.path, message("reply", it.step.0, name, hue));
             }
         }
         for client in &side.clients {

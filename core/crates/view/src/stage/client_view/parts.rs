@@ -27,7 +27,7 @@ pub(super) struct Sheet<'a> {
 fn words(status: &Status, font: Font, room: f32) -> Words {
     let class = match status.tone {
         StatusTone::Good => "hue-committed text-hue",
-        StatusTone::Bad => "hue-loss text-hue",
+        StatusTone::Bad | StatusTone::Stale => "hue-loss text-hue",
         StatusTone::Neutral if font.is_bold => "",
         StatusTone::Neutral => "text-quiet",
     };

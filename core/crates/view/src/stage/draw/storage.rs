@@ -5,10 +5,12 @@ use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::plan::Metrics;
 use crate::stage::layout::width::{Font, regular};
 use crate::stage::svg::Canvas;
+use zablab_store::storage::FileName;
 
 /// A snapshot file, drawn beside the log. Its top is level with the newest write that it may contain.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SnapshotShape {
+    pub(crate) file: FileName,
     pub(crate) class: &'static str,
     /// The fraction of the box's height that represents writes made while the snapshot was being taken. The snapshot may or
     /// may not contain those writes.

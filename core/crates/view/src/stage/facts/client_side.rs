@@ -49,8 +49,8 @@ pub(crate) struct Exchange {
     pub(crate) client: ClientId,
     pub(crate) path: String,
     pub(crate) request: Option<&'static str>,
-    /// The name of the reply, and whether it is an error.
-    pub(crate) reply: Option<(Text, bool)>,
+    /// The reply's message id and name, and whether it is an error.
+    pub(crate) reply: Option<(u64, Text, bool)>,
 }
 
 impl ClientScene {
@@ -185,6 +185,7 @@ impl ClientScene {
                         .iter()
                         .any(|it| it.client == client && it.request.is_some());
                     let reply = (
+                        message.id,
                         words::message(&message.payload).0,
                         is_bad_news(&message.payload),
                     );
@@ -214,7 +215,7 @@ impl ClientScene {
         client: ClientId,
         path: Option<&str>,
         request: Option<&'static str>,
-        reply: Option<(Text, bool)>,
+        reply: Option<(u64, Text, bool)>,
     ) {
         self.exchanges.retain(|it| it.client != client);
         self.exchanges.extend(path.map(|it| Exchange {

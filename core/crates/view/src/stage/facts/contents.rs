@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 
-use super::files::{SnapshotFile, SnapshotState};
+use crate::facts::servers::files::{SnapshotFile, SnapshotState};
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::facts::writes::Writes;
 use zablab_sim::check::Monitor;

@@ -4,10 +4,10 @@
 //! that loses one through a purge, a deletion or a power loss. A deleted file stays until the next chapter. A run with a vault or an
 //! external store has no list, because they take its place.
 
-use super::files::{FileCache, SnapshotState};
 use super::scene::Scene;
 use super::state::State;
 use crate::Lang;
+use crate::facts::servers::files::{FileCache, SnapshotState};
 use crate::stage::story::Story;
 use crate::stage::words;
 use zablab_sim::protocol::Config;

@@ -8,7 +8,6 @@ pub(crate) mod client_side;
 pub(crate) mod compose;
 pub(crate) mod contents;
 pub(crate) mod delays;
-pub(crate) mod files;
 pub(crate) mod flights;
 pub(crate) mod lingering;
 pub(crate) mod listing;

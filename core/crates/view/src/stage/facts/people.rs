@@ -48,6 +48,8 @@ pub(crate) enum StatusTone {
     Neutral,
     Good,
     Bad,
+    /// The answer to a read lacks a committed write.
+    Stale,
 }
 
 impl Person {
@@ -196,7 +198,7 @@ fn busy_with(
         }
         _ => request_name(asked, story),
     };
-    let (status, tone) = status(asked, story);
+    let (status, tone) = status(asked, client.is_stale, story);
     let does = match client.view.pending {
         n @ 2.. => vec![phrase!("{n} requests", "{n} 个请求"; n)],
         _ => does,
@@ -281,8 +283,19 @@ fn request_name(asked: &Invocation, story: &Story) -> Vec<Phrase> {
     vec![with(path), with(&name), word.clone()]
 }
 
-pub(crate) fn status(asked: &Invocation, story: &Story) -> (Vec<Phrase>, StatusTone) {
-    let ok = phrase!("✓ OK", "✓ 成功");
+pub(crate) fn status(
+    asked: &Invocation,
+    is_stale: bool,
+    story: &Story,
+) -> (Vec<Phrase>, StatusTone) {
+    let (ok, good, bad) = match is_stale {
+        true => (
+            phrase!("answered", "已返回"),
+            StatusTone::Stale,
+            StatusTone::Stale,
+        ),
+        false => (phrase!("✓ OK", "✓ 成功"), StatusTone::Good, StatusTone::Bad),
+    };
     match (clients::outcome(&asked.outcome), &asked.outcome) {
         (OutcomeView::Pending, _) => (vec![phrase!("waiting", "等待响应")], StatusTone::Neutral),
         (OutcomeView::Unknown, _) => {
@@ -298,7 +311,7 @@ pub(crate) fn status(asked: &Invocation, story: &Story) -> (Vec<Phrase>, StatusT
                 ErrorCode::NoNode if !asked.request.is_write() => phrase!("not there", "不存在"),
                 _ => name.phrase(),
             };
-            (vec![words, phrase!("error", "出错")], StatusTone::Bad)
+            (vec![words, phrase!("error", "出错")], bad)
         }
         (_, RequestOutcome::Told { reply, .. }) if !asked.request.is_write() => {
             let answer = match &reply.body {
@@ -308,7 +321,7 @@ pub(crate) fn status(asked: &Invocation, story: &Story) -> (Vec<Phrase>, StatusT
                 ReplyBody::Children { names, .. } => {
                     phrase!("children: {n}", "{n} 个子节点"; n = names.len())
                 }
-                _ => return (vec![ok], StatusTone::Good),
+                _ => return (vec![ok], good),
             };
             (
                 vec![
@@ -316,10 +329,10 @@ pub(crate) fn status(asked: &Invocation, story: &Story) -> (Vec<Phrase>, StatusT
                     answer,
                     ok,
                 ],
-                StatusTone::Good,
+                good,
             )
         }
-        _ => (vec![ok], StatusTone::Good),
+        _ => (vec![ok], good),
     }
 }
 

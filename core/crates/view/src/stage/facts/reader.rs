@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use super::files::{DiskFiles, FileCache};
 use super::listing;
 use super::members::Lists;
 use super::state::{
@@ -11,8 +10,10 @@ use super::state::{
     State, VoteState,
 };
 use super::vault::VaultFacts;
+use crate::facts::incidents::is_stale_reply;
 use crate::facts::members::quorum;
 use crate::facts::servers::cover;
+use crate::facts::servers::files::{DiskFiles, FileCache};
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::servers::server_row::InLog;
 use crate::facts::writes::{Fate, Gone, Place, WriteId, Writes};
@@ -141,6 +142,7 @@ impl StateBuilder<'_> {
             .len()
             .checked_sub(1)
             .and_then(|it| u32::try_from(it).ok());
+        let reply = last.and_then(|it| self.writes.lagging_reply(WriteId::request(client.id, it)));
         let last = last.filter(|_| {
             client
                 .history
@@ -152,6 +154,7 @@ impl StateBuilder<'_> {
             view: clients::as_it_believes(self.world, client),
             has_lost: state.as_ref().is_some_and(|it| it.is_broken_promise()),
             is_undone: state.is_some_and(|it| it.fate == Fate::Lost(Gone::Declared)),
+            is_stale: reply.is_some_and(|it| is_stale_reply(it, &self.writes)),
             whole: client.clone(),
         }
     }
@@ -176,6 +179,7 @@ impl StateBuilder<'_> {
             vault,
             store: store(world),
             half_decides: quorum::half_decides(world),
+            stale_replies: Arc::default(),
         }
     }
 }

@@ -8,7 +8,6 @@ use litemap::LiteMap;
 
 use super::bytes::RecordBytes;
 use super::delays::{Delays, WaitingLine};
-use super::files::FileCache;
 use super::flights::{Flights, InFlight};
 use super::reader::{self, StateBuilder};
 use super::restore::{self, Rebuild, Restore};
@@ -18,6 +17,8 @@ use super::state::{ClientFacts, RecordLook, Server, ServerWrite, State};
 use super::vault::VaultFacts;
 use super::znodes;
 use crate::facts::decisions;
+use crate::facts::incidents::is_stale_reply;
+use crate::facts::servers::files::FileCache;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Notes, Writes};
 use crate::stage::story::Story;
@@ -84,6 +85,8 @@ pub(crate) struct StageReplay<'a> {
     close_ups: Vec<(u64, Vec<String>)>,
     /// The most recently read state of each server.
     last: LiteMap<ServerId, Arc<Server>>,
+    /// The ids of the messages so far that carry a stale answer.
+    stale_replies: Vec<u64>,
     pub(crate) traffic: Traffic,
 }
 
@@ -101,6 +104,7 @@ impl<'a> StageReplay<'a> {
             listed: story.lists_files_of,
             close_ups,
             last: LiteMap::new(),
+            stale_replies: Vec::new(),
             traffic: Traffic::default(),
         }
     }
@@ -170,6 +174,7 @@ impl<'a> StageReplay<'a> {
                     it.is_unplanned = unplanned_from.is_some_and(|from| from < steps);
                 }
                 flights.hand_out(&mut found);
+                self.hand_out_stale_replies(&mut found);
                 return found;
             };
             // Heartbeats belong to no move, but they wait behind a delayed message too.
@@ -186,6 +191,7 @@ impl<'a> StageReplay<'a> {
             let it = &moves[index - 1];
             let is_told = it.told.binary_search(&step.id).is_ok();
             self.traffic.note(&step, index, is_told);
+            self.note_stale_replies(walk.world(), messages_of(&step));
 
             found[index].paths.extend(paths(&step));
             if let Actor::Server(id) = step.actor
@@ -266,8 +272,10 @@ impl<'a> StageReplay<'a> {
         Flights::at(world).hand_out(std::slice::from_mut(&mut found));
         if let Some(step) = told {
             self.traffic.note(step, 1, true);
+            self.note_stale_replies(world, messages_of(step));
             found.told.push(step.clone());
         }
+        self.hand_out_stale_replies(std::slice::from_mut(&mut found));
         let whole = before.or(found.whole.as_ref()).cloned();
         vec![
             MoveFindings {
@@ -330,9 +338,31 @@ impl<'a> StageReplay<'a> {
         }
         let mut in_flight: Vec<Arc<Message>> = world.in_flight().cloned().collect();
         in_flight.order_by_key(|it| it.id);
+        self.note_stale_replies(world, in_flight.iter());
         (found.whole, found.in_flight) = (Some(state), Some(in_flight));
         found.servers.clear();
         found.clients.clear();
+    }
+
+    fn note_stale_replies<'m>(
+        &mut self,
+        world: &World,
+        messages: impl Iterator<Item = &'m Arc<Message>>,
+    ) {
+        for message in messages.filter(|it| matches!(it.payload, Payload::ToClient(_))) {
+            let writes = Writes::at(world, self.timeline.monitor(), self.notes);
+            if is_stale_reply(message, &writes) && !self.stale_replies.contains(&message.id) {
+                self.stale_replies.push(message.id);
+            }
+        }
+    }
+
+    /// The other moves copy their state from an earlier one, so they get the list too.
+    fn hand_out_stale_replies(&self, found: &mut [MoveFindings]) {
+        let all: Arc<[u64]> = self.stale_replies.as_slice().into();
+        for state in found.iter_mut().filter_map(|it| it.whole.as_mut()) {
+            state.stale_replies = Arc::clone(&all);
+        }
     }
 
     fn read_one(&mut self, world: &World, actor: Actor, found: &mut MoveFindings) {
@@ -407,4 +437,17 @@ fn paths(step: &Step) -> Vec<Arc<str>> {
         }
     }
     paths
+}
+
+/// The messages that a step delivers or sends.
+fn messages_of(step: &Step) -> impl Iterator<Item = &Arc<Message>> {
+    let delivered = match &step.cause {
+        Cause::Delivered(message) => Some(message),
+        _ => None,
+    };
+    let sent = step.outcomes.iter().filter_map(|it| match it {
+        Outcome::Sent(message) => Some(message),
+        _ => None,
+    });
+    delivered.into_iter().chain(sent)
 }

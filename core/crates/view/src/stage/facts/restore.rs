@@ -5,8 +5,8 @@
 use std::ops::{Range, RangeInclusive};
 use std::sync::Arc;
 
-use super::files::SnapshotFile;
 use super::znodes::{self, ZNODES};
+use crate::facts::servers::files::SnapshotFile;
 use crate::facts::vault_events;
 use crate::facts::writes::{WriteId, Writes};
 use crate::telling::moves::RestorePart;

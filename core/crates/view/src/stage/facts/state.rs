@@ -6,10 +6,10 @@
 
 use std::sync::Arc;
 
-use super::files::DiskFiles;
 use super::listing::ListedFile;
 use super::members::Lists;
 use super::vault::VaultFacts;
+use crate::facts::servers::files::DiskFiles;
 use crate::facts::servers::log_index::RecordDamage;
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::facts::servers::server_row::{CellState, InLog};
@@ -42,6 +42,8 @@ pub struct State {
     pub(crate) store: Option<ExternalStore>,
     /// Whether exactly half of the voters already count as a quorum. Two leaders can then commit at the same time.
     pub(crate) half_decides: bool,
+    /// The ids of the messages that carry a stale answer, in any move of the stage.
+    pub(crate) stale_replies: Arc<[u64]>,
 }
 
 #[derive(Clone, Debug)]
@@ -281,6 +283,8 @@ pub(crate) struct ClientFacts {
     pub(crate) has_lost: bool,
     /// Whether the client's last request is a write that a restore discarded on purpose.
     pub(crate) is_undone: bool,
+    /// Whether the client's last request is a read whose answer lacks a committed write.
+    pub(crate) is_stale: bool,
 }
 
 impl State {

@@ -14,7 +14,7 @@
 use super::outline::Outline;
 use super::plan::StagePlan;
 use super::seats::{Seat, seats};
-use crate::stage::facts::files::{SnapshotFile, SnapshotState};
+use crate::facts::servers::files::{SnapshotFile, SnapshotState};
 use crate::stage::facts::scene::{Activity, Scene};
 use crate::stage::facts::state::{Server, ShownRole};
 use zablab_sim::protocol::HaltReason;

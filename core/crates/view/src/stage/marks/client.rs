@@ -28,7 +28,24 @@ pub(crate) fn client_status(person: &Person, overlay: &Overlay) -> (Vec<Phrase>,
             ],
             StatusTone::Bad,
         ),
-        false => (person.status.clone(), person.tone),
+        false => name_staleness((person.status.clone(), person.tone), overlay),
+    }
+}
+
+/// Adds the word "stale" to a stale answer, unless an open question may be about just that.
+pub(crate) fn name_staleness(
+    (texts, tone): (Vec<Phrase>, StatusTone),
+    overlay: &Overlay,
+) -> (Vec<Phrase>, StatusTone) {
+    match tone {
+        StatusTone::Stale if overlay.asks => (texts, StatusTone::Neutral),
+        StatusTone::Stale => {
+            // The last text stands in for the answer where that does not fit, as "stale" does now.
+            let answers = texts.iter().take(texts.len().saturating_sub(1));
+            let named = answers.map(|it| phrase!("{it}, stale", "{it}，已过时"; it));
+            (named.chain([phrase!("stale", "已过时")]).collect(), tone)
+        }
+        _ => (texts, tone),
     }
 }
 
@@ -135,7 +152,7 @@ impl MarkCollector<'_> {
                     &in_lang(&status),
                     "hue-committed text-hue",
                 ),
-                StatusTone::Bad => fitting(
+                StatusTone::Bad | StatusTone::Stale => fitting(
                     bold(m.small),
                     seat.room,
                     &in_lang(&status),
@@ -147,7 +164,12 @@ impl MarkCollector<'_> {
                 point(at.x, at.y + line),
                 Words { anchor, ..status },
             ) {
-                mark.data = Some(("outcome", person.name_in_script.clone(), ""));
+                let state = if tone == StatusTone::Stale {
+                    "stale"
+                } else {
+                    ""
+                };
+                mark.data = Some(("outcome", person.name_in_script.clone(), state));
             }
         }
     }
@@ -179,6 +201,7 @@ impl MarkCollector<'_> {
             Shape::Link {
                 lane: route.lane,
                 is_slow: slow.is_some(),
+                is_of_client: matches!((a, b), (End::Client(_), _) | (_, End::Client(_))),
                 is_broken,
             },
         );

@@ -1,8 +1,8 @@
 //! The marks for the files on a disk: the snapshots beside the log, their znodes if there is room, and the file names.
 
 use super::{Entrance, Layer, MarkCollector, fitting};
+use crate::facts::servers::files::{SnapshotFile, SnapshotState};
 use crate::stage::draw::{Shape, SnapshotShape, StageIcon, TextBox, Words};
-use crate::stage::facts::files::{SnapshotFile, SnapshotState};
 use crate::stage::facts::scene::DiskActivity;
 use crate::stage::facts::state::Server;
 use crate::stage::facts::znodes::{self, ZnodeFacts, split};
@@ -140,6 +140,7 @@ impl MarkCollector<'_> {
             SnapshotState::Damaged => ("snapshot-damaged", "damaged"),
         };
         let shape = Shape::Snapshot(SnapshotShape {
+            file: file.name.clone(),
             class,
             fuzzy,
             word: (!lists && !is_empty).then(|| plan.lang.pick("snapshot", "快照")),

@@ -31,7 +31,7 @@ mod vault_records;
 
 pub(crate) use backup::backup_words;
 pub(crate) use bytes::{bytes_height, bytes_title, field_name};
-pub(crate) use client::client_status;
+pub(crate) use client::{client_status, name_staleness};
 pub(crate) use delays::delay_words;
 pub(crate) use pile::Pile;
 pub(crate) use rebuild::{failure_words, rebuild_title, rebuilt_znodes};
