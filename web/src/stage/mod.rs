@@ -28,6 +28,7 @@ use std::sync::Arc;
 use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::ToolButton;
+use zablab_lab::navigation::Ui;
 use zablab_view::Lang;
 use zablab_view::stage::{Area, Shot, TreeScroll};
 
@@ -36,12 +37,15 @@ use self::hands::{ClickAreas, Hands};
 use self::layout_button::LayoutButton;
 use self::scroller::Scrolling;
 use crate::base::lab_handle::LabHandle;
+use crate::widgets::context::PageContext;
 use crate::widgets::motion::SizeObserver;
 use crate::widgets::progress::in_next_frame;
 
 pub(crate) use drawing::Stages;
 
 const XHTML: &str = "http://www.w3.org/1999/xhtml";
+/// The smallest box for which a lecture lays its picture out, before enlarging it.
+const LECTURE_BOX: (f32, f32) = (782.0, 316.0);
 
 #[derive(Properties)]
 pub(crate) struct Props {
@@ -129,14 +133,14 @@ impl Component for StageComponent {
                 in_next_frame(move || link.send_message(LayoutChange::Outdated));
                 false
             }
-            LayoutChange::Resized => self.lay_out(ctx.props()),
+            LayoutChange::Resized => self.lay_out(ctx),
             LayoutChange::Outdated => true,
             LayoutChange::Scrolled(row) if self.scroll.is_none_or(|it| it.first_row == row) => {
                 false
             }
             LayoutChange::Scrolled(row) => {
                 self.first_row = Some(row);
-                self.lay_out(ctx.props())
+                self.lay_out(ctx)
             }
         }
     }
@@ -204,7 +208,7 @@ impl Component for StageComponent {
             // This cannot fail, because the attribute's name is valid.
             let _ = spacer.set_attribute("height", &height);
         }
-        if self.lay_out(ctx.props()) {
+        if self.lay_out(ctx) {
             ctx.link().send_message(LayoutChange::Outdated);
         }
     }
@@ -223,7 +227,8 @@ impl StageComponent {
     }
 
     /// Lays out and draws the picture for the element's current size. Returns true if the buttons must be rendered again.
-    fn lay_out(&mut self, props: &Props) -> bool {
+    fn lay_out(&mut self, ctx: &Context<Self>) -> bool {
+        let props = ctx.props();
         let (Some(frame), Some(drawing)) = (self.frame.cast::<Element>(), &self.drawing) else {
             return false;
         };
@@ -243,7 +248,12 @@ impl StageComponent {
             return false;
         }
         self.laid_out = Some(wanted);
-        let animation = props.shot.scrolled(size, props.lang, self.first_row);
+        let page = ctx.link().context::<PageContext>(Callback::noop());
+        let drawn = match page.is_some_and(|(page, _)| page.ui == Ui::Present) {
+            true => lecture_size(&props.shot, size, props.lang),
+            false => size,
+        };
+        let animation = props.shot.scrolled(drawn, props.lang, self.first_row);
         let (zoom, before) = (
             size.0 as f32 / animation.area().width,
             (self.scroll, self.layout_button),
@@ -267,6 +277,23 @@ impl StageComponent {
         drawing.begin(animation, props.stages.moment_ms());
         has_hands || before != (self.scroll, self.layout_button)
     }
+}
+
+/// The size for which a lecture lays out a picture that then fills a box of `size`. The smaller it
+/// is, the larger are the labels, but the log rows that matter must still fit.
+fn lecture_size(shot: &Shot, size: (u32, u32), lang: Lang) -> (u32, u32) {
+    let (width, height) = (size.0 as f32, size.1 as f32);
+    let most = (width / LECTURE_BOX.0).min(height / LECTURE_BOX.1);
+    std::iter::successors(Some(most), |zoom| Some(zoom * 0.9))
+        .take_while(|zoom| *zoom > 1.0)
+        .map(|zoom| {
+            (
+                (width / zoom).round() as u32,
+                (height / zoom).round() as u32,
+            )
+        })
+        .find(|&(width, height)| shot.fits(width, height, lang))
+        .unwrap_or(size)
 }
 
 /// Puts HTML at a place that is given in pixels of the stage, without a `style` attribute.

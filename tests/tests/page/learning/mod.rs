@@ -1,5 +1,6 @@
 //! Tests of what a student uses: the animated lessons, the list of lessons, tasks and practice questions.
 
+mod answers;
 mod beside;
 mod clients_view;
 pub(crate) mod consoles;

@@ -78,10 +78,7 @@ fn a_script_goes_by_phase_in_a_frame_and_with_a_clicker() {
                 wait_for_phase(&page, "failover", phase).await;
             }
             assert_eq!(page.root("data-chapter").await.as_deref(), Some("2/3"));
-            // In a lecture, the stage gives way to a longer caption.
-            if ui == "embed" {
-                assert_eq!(page.value(STAGE).await, stage);
-            }
+            assert_eq!(page.value(STAGE).await, stage, "{ui}");
             assert_sound(&page, &site).await;
         }
     });

@@ -214,6 +214,9 @@ fn pause_holds_a_message_in_flight_in_the_story_in_a_frame_and_in_a_lecture_hall
             assert_ne!(page.value(DRAWN).await, held, "{ui}");
             assert_eq!(moves(&page).await, count, "{ui}");
 
+            if ui == "present" {
+                page.press("popover", "keys").await;
+            }
             page.press("move", "back").await;
             assert_eq!(moves(&page).await, count - 1, "{ui}");
             page.press("move", "next").await;

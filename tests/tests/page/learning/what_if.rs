@@ -55,10 +55,9 @@ fn cut_power_and_go_back(views: Vec<(&str, View)>) {
                 .await;
             let said = page.text(".asked-why").await;
             assert!(said.contains("You switched off S2."), "{ui}: {said}");
-            assert!(
-                shown.contains("got the OK") && said.contains("S3 leads"),
-                "{ui}: {said}"
-            );
+            assert!(shown.contains("got the OK"), "{ui}: {shown}");
+            // A lecture shows the answer without the other facts.
+            assert_eq!(said.contains("S3 leads"), ui != "present", "{ui}: {said}");
             assert_eq!(
                 page.count("[data-id=S3][data-state=leading], [data-id=S2][data-state=down]")
                     .await,

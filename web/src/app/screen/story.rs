@@ -85,7 +85,7 @@ pub(in crate::app) fn story_view(
     // The editor's preview has half of the window, and two stages need the whole width.
     let width = session.room.width / if editing.is_open() { 2 } else { 1 };
     let width = width - u32::from(context.lesson.has_rules_column) * rules::COLUMN_WIDTH;
-    let is_long = beside.is_none() && story::has_long_text(lang, story);
+    let is_long = beside.is_none() && story::has_long_text(lang, story, context.ui == Ui::Present);
     let is_text_beside =
         task.is_none() && story::is_text_beside(width, session.room.height, is_long);
     let stage_width = if is_text_beside { width / 2 } else { width };

@@ -1,7 +1,10 @@
 //! The question that a paused moment raises, and its answer, which takes the place of the text.
 
+use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
+use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, WhyAction, WhyAnswer, WhySentence};
+use zablab_view::Lang;
 
 use super::Link;
 use super::terms::with_issues;
@@ -10,11 +13,24 @@ use crate::browser::focus::focus_on;
 use crate::widgets::context::{PageContext, use_page_context};
 use crate::widgets::progress::in_next_frame;
 
+crate::base::words::words! {
+    Why: "Why?", "为什么？";
+    Close: "Close", "收起";
+    Another: "Another question", "换个问题";
+}
+
 /// The first question, or the open one with its answer, the other questions and the other facts.
+/// A lecture shows only the answer's sentences.
 #[component]
 pub(crate) fn WhyFold() -> Html {
     let context = use_page_context();
     let (lang, why) = (context.lang, &context.lesson.why);
+    let (node, is_lecture) = (use_node_ref(), context.ui == Ui::Present);
+    use_effect_with((node.clone(), why.open), |(node, open)| {
+        if let Some(fold) = node.cast().filter(|_| open.is_some()) {
+            show_beginning(&fold);
+        }
+    });
     let Some(shown) = why.answers.get(why.open.unwrap_or(0)) else {
         return Html::default();
     };
@@ -34,16 +50,27 @@ pub(crate) fn WhyFold() -> Html {
     };
     let toggle = why.open.map_or(WhyAction::Open(0), |_| WhyAction::Close);
     html! {
-        <details class="folded-why asked-why" open={why.open.is_some()} lang={lang.tag()}>
+        <details
+            class="folded-why asked-why"
+            ref={node}
+            open={why.open.is_some()}
+            lang={lang.tag()}
+        >
             <summary
                 onclick={ask(&context, toggle)}
                 data-kind="story"
                 data-id="details"
                 data-state={shown.kind}
+                data-short={Word::Why.get(lang)}
             >
                 { shown.question.get(lang) }
             </summary>
-            if why.open.is_some() {
+            if let Some(open) = why.open.filter(|_| is_lecture) {
+                { lecture_tools(&context, open) }
+                <div class="why-answer">
+                    { for shown.sentences.iter().map(|it| html! { <p>{ it.text.get(lang) }</p> }) }
+                </div>
+            } else if why.open.is_some() {
                 <div class="why-answer">
                     { for shown.sentences.iter().map(|it| sentence(&context, it)) }
                 </div>
@@ -53,6 +80,50 @@ pub(crate) fn WhyFold() -> Html {
                 }
             }
         </details>
+    }
+}
+
+/// The reader may have scrolled far down to reach the question.
+fn show_beginning(fold: &Element) {
+    super::scrolling::reveal(fold);
+    // In the full view it is the whole column that scrolls.
+    if let Ok(Some(_)) = fold.closest(".lessoncard")
+        && let Some(question) = fold.first_element_child()
+    {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        question.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
+/// These share the line of the question, because the answer needs the other three.
+fn lecture_tools(context: &PageContext, open: usize) -> Html {
+    let (lang, answers) = (context.lang, &context.lesson.why.answers);
+    let next = (open + 1) % answers.len();
+    html! {
+        <div class="why-tools">
+            if next != open {
+                <button
+                    type="button"
+                    class="link"
+                    title={answers[next].question.get(lang).to_owned()}
+                    onclick={ask(context, WhyAction::Open(next))}
+                    data-kind="why"
+                    data-id={answers[next].kind}
+                >
+                    { Word::Another.get(lang) }
+                </button>
+            }
+            <button
+                type="button"
+                class="link"
+                onclick={ask(context, WhyAction::Close)}
+                data-kind="story"
+                data-id="close-why"
+            >
+                { Word::Close.get(lang) }
+            </button>
+        </div>
     }
 }
 

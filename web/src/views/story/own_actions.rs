@@ -2,7 +2,7 @@
 //! speed. A small window has them all in one list.
 
 use yew::prelude::*;
-use zablab_lab::{Action, Button, Lab, OwnAction, OwnActions, ReplayAction, Speed};
+use zablab_lab::{Action, Button, Lab, OwnAction, OwnActions, ReplayAction, ScreenKind, Speed};
 use zablab_view::Lang;
 
 use super::Controls;
@@ -15,6 +15,8 @@ use crate::widgets::popover::{Item, Popover};
 use crate::widgets::progress::in_next_frame;
 
 const DOTS: usize = 8;
+/// In a lecture, this many dots around the current one have their names beside them.
+const NAMED: usize = 4;
 
 crate::base::words::words! {
     Actions: "Actions", "操作";
@@ -56,8 +58,19 @@ fn choices(context: &PageContext, it: &OwnAction) -> Html {
 }
 
 pub(super) fn dots(context: &PageContext, controls: &Controls, all: &OwnActions) -> Html {
-    let first = (all.done + 1).max(DOTS).min(all.total).saturating_sub(DOTS);
+    let first_of = |n: usize| (all.done + 1).max(n).min(all.total).saturating_sub(n);
+    let (first, named) = (first_of(DOTS), first_of(NAMED)..first_of(NAMED) + NAMED);
     let dot = |it: &OwnAction| {
+        let face = html! {
+            <>
+                <i />
+                if controls.kind == ScreenKind::Lecture && named.contains(&it.index) {
+                    <span class="action-name" aria-hidden="true">
+                        { it.name.get(context.lang) }
+                    </span>
+                }
+            </>
+        };
         let class = classes!(
             "action-dot",
             it.is_fault.then_some("harms"),
@@ -69,7 +82,7 @@ pub(super) fn dots(context: &PageContext, controls: &Controls, all: &OwnActions)
                 key={it.index}
                 id={format!("action-{}", it.index + 1)}
                 label={name(context, it)}
-                face={html! { <i /> }}
+                {face}
                 {class}
             >
                 { choices(context, it) }

@@ -1,19 +1,23 @@
 //! Lecture mode: a question in large type, the picture, and the answers in a row. A key reveals the right one.
 //!
 //! The lesson and its questions are the same as for a single reader, but the whole audience answers and the speaker
-//! advances.
+//! advances. The text has a fixed number of lines, and a longer one continues on the next press.
 
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 use zablab_lab::{Activity, Button, Lab, Question};
 use zablab_view::{Lang, Text};
 
 use super::scrolling::ScrollingText;
 use super::story_words::Word;
-use super::{Controls, end, many, phases, read, story_words as say};
+use super::{Controls, end, many, own_actions, phases, read, story_words as say};
 use crate::views::help::Help;
 use crate::widgets::context::{PageContext, use_page_context};
 use crate::widgets::icon::Icon;
 use crate::widgets::lesson_context::LessonContext;
+use crate::widgets::popover::{Item, Popover};
+use crate::widgets::progress::in_next_frame;
 use crate::widgets::requests::StoryRequest;
 
 #[derive(PartialEq, Properties)]
@@ -35,16 +39,20 @@ pub(crate) fn Present(props: &Props) -> Html {
         None => story.title.get(lang),
     };
     let title = html! { <h1 lang={lesson.lang_tag(lang)}>{ lesson.texts.line(head) }</h1> };
+    // A reply that comes at a later chapter has to leave that chapter's new text in sight.
+    let is_replaced = read::answered(story).is_some_and(|(question, _)| question.then.is_empty());
     html! {
         <>
             <main class="page lecture" data-kind={end(story)}>
-                <div class="read" data-kind="caption" data-id="story">
+                <div class="read" onclick={release_focus} data-kind="caption" data-id="story">
                     { phases::over_title(&context, controls, title) }
                     <ScrollingText
                         lang={read::text_lang(lang, lesson, story)}
                         moment={read::moment(story)}
                     >
-                        <div>{ read::chapter(lang, lesson, story) }</div>
+                        <div class={classes!(is_replaced.then_some("replaced"))}>
+                            { read::chapter(lang, lesson, story) }
+                        </div>
                         if let Some((question, given)) = read::answered(story) {
                             <div class="reply">{ read::reply(lang, lesson, question, given) }</div>
                         }
@@ -93,7 +101,22 @@ fn chapters(lang: Lang, controls: &Controls) -> Html {
     }
 }
 
-/// The bar that names the key of each button.
+/// A button that kept the focus after a click would take the space bar, which must go on driving
+/// the lecture.
+fn release_focus(event: MouseEvent) {
+    const PRESSED: &str = ":is(button, summary):not([aria-expanded=true], .box *, dialog *)";
+    if event.detail() > 0 {
+        in_next_frame(|| {
+            let focused = gloo_utils::document().active_element();
+            let pressed = focused.filter(|it| it.matches(PRESSED) == Ok(true));
+            if let Some(button) = pressed.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+                let _ = button.blur();
+            }
+        });
+    }
+}
+
+/// The footer: Undo, a dot for each action, the two main keys, and a menu with the other keys.
 pub(crate) fn lecture_keys(
     context: &PageContext,
     controls: &Controls,
@@ -101,7 +124,7 @@ pub(crate) fn lecture_keys(
     is_blank: bool,
 ) -> Html {
     let lang = context.lang;
-    let key_button = |(at, button): (usize, Button)| {
+    let describe = |(at, button): (usize, Button)| {
         let is_next = at == 0 && !matches!(controls.activity, Activity::Recording(_));
         let (key, word) = match button {
             Button::Answer => (Word::SpaceKey.get(lang), Word::ShowAnswer),
@@ -120,29 +143,60 @@ pub(crate) fn lecture_keys(
             Button::LeaveLecture => ("Esc", Word::LeaveLecture),
             _ => ("K", Word::LecturePlay),
         };
-        let face = controls.face(context, if is_next { Button::Continue } else { button });
-        let (kind, id) = if is_next {
-            ("hall", "next")
-        } else {
-            (face.kind, face.id)
-        };
+        let mut face = controls.face(context, if is_next { Button::Continue } else { button });
+        if is_next {
+            (face.kind, face.id) = ("hall", "next");
+        }
+        (key, word, face)
+    };
+    let key_button = |entry: (usize, Button)| {
+        let (key, word, face) = describe(entry);
         html! {
             <button
-                key={format!("{kind} {key}")}
+                key={format!("{} {key}", face.kind)}
                 type="button"
                 class="lecture-key"
                 onclick={face.onclick}
-                data-kind={kind}
-                data-id={id}
+                data-kind={face.kind}
+                data-id={face.id}
             >
                 <kbd>{ key }</kbd>
                 { word.get(lang) }
             </button>
         }
     };
+    let buttons = &controls.buttons;
+    // Two keys are enough for the hall. A way back also stays in sight, as in the story view.
+    let second = [Button::Pause, Button::StepForward]
+        .into_iter()
+        .find(|it| *it != buttons.main && buttons.offers(*it));
+    let keys = buttons.all().enumerate().filter(|it| it.1 != Button::Undo);
+    let (shown, others): (Vec<_>, Vec<_>) =
+        keys.partition(|(at, it)| *at == 0 || Some(*it) == second || buttons.returns.contains(it));
+    let other = |entry: (usize, Button)| {
+        let (key, word, face) = describe(entry);
+        html! {
+            <Item kind={face.kind} id={face.id} onclick={face.onclick} note={key}>
+                { word.get(lang) }
+            </Item>
+        }
+    };
     html! {
-        <footer class="lecture-keys">
-            <>{ for controls.buttons.all().enumerate().map(key_button) }</>
+        <footer class="lecture-keys" onclick={release_focus}>
+            if buttons.offers(Button::Undo) {
+                { controls.button(context, Button::Undo, "link") }
+            }
+            { own_actions::dots(context, controls, &controls.lab.ask(Lab::own_actions)) }
+            <div class="main-keys">{ for shown.into_iter().map(key_button) }</div>
+            <Popover
+                id="keys"
+                label={Word::LectureKeys.get(lang)}
+                face={Icon::More.html()}
+                class="i"
+                keeps_children=true
+            >
+                { for others.into_iter().map(other) }
+            </Popover>
             <Help summons={help} />
             if is_blank {
                 <button
@@ -183,9 +237,7 @@ fn answers(lang: Lang, lesson: &LessonContext, question: &Question, controls: &C
                 >
                     <kbd>{ letter }</kbd>
                     <span>{ lesson.texts.line(answer.text.get(lang)) }</span>
-                    if state == Some("right") {
-                        { Icon::Tick.html() }
-                    }
+                    { Icon::Tick.html() }
                 </button>
             </li>
         }

@@ -66,9 +66,12 @@ pub(super) fn needs_remember(lang: Lang, story: &StoryView) -> bool {
 }
 
 /// Whether the text belongs beside the stage where the window is wide enough.
-pub(crate) fn has_long_text(lang: Lang, story: &StoryView) -> bool {
-    is_long(nodes(lang, story))
-        || answered(story).is_some_and(|(_, given)| is_long(given.reply.get(lang)))
+pub(crate) fn has_long_text(lang: Lang, story: &StoryView, is_lecture: bool) -> bool {
+    // A lecture makes room for the reply in advance, so that revealing it leaves the stage alone.
+    let mut choices = story.question.iter().flat_map(|it| &it.answers);
+    let given = answered(story).map(|(_, given)| given);
+    let shown = given.or_else(|| choices.find(|it| it.right && is_lecture));
+    is_long(nodes(lang, story)) || shown.is_some_and(|it| is_long(it.reply.get(lang)))
 }
 
 pub(super) fn answered(story: &StoryView) -> Option<(&Question, &Choice)> {

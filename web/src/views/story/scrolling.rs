@@ -33,6 +33,7 @@ pub(crate) fn ScrollingText(props: &Props) -> Html {
     let observed = node.clone();
     use_effect(move || {
         let observer = observed.cast::<Element>().map(|text| {
+            mark_crowded(&text);
             SizeObserver::of(&text, callback!([text], move |()| update_tab_stop(&text)))
         });
         move || drop(observer)
@@ -52,6 +53,16 @@ pub(crate) fn ScrollingText(props: &Props) -> Html {
         <div class={props.class} ref={node} lang={props.lang.clone()} {onkeydown}>
             { props.children.clone() }
         </div>
+    }
+}
+
+/// Lets the style sheet shorten a "Why…?" that the box would cut off. The mark is removed before
+/// measuring, because the short link may be what makes the text fit.
+fn mark_crowded(text: &Element) {
+    // Neither call can fail, because the attribute's name is valid.
+    let _ = text.remove_attribute("data-crowded");
+    if text.scroll_height() > text.client_height() + ROUNDING {
+        let _ = text.set_attribute("data-crowded", "");
     }
 }
 
@@ -92,7 +103,8 @@ pub(crate) fn scroll_text(direction: Direction) -> bool {
     let Some(text) = find(".prose") else {
         return false;
     };
-    let (before, page) = (text.scroll_top(), text.client_height() * 4 / 5);
+    // Of a lecture's four lines, three go by, so that no line is cut in half.
+    let (before, page) = (text.scroll_top(), (text.client_height() * 3 + 2) / 4);
     text.set_scroll_top(match direction {
         Direction::Forward => before + page,
         Direction::Back => before - page,

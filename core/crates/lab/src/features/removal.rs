@@ -101,6 +101,18 @@ pub(crate) fn title_of(action: &[Recorded]) -> Text {
     }
 }
 
+/// The title of a change to the network lists all its ends, which is too long for a row of names.
+pub(crate) fn name_of(action: &[Recorded]) -> Text {
+    match *action[0].command {
+        Command::Partition(_) => text!("Partition", "网络分区"),
+        Command::Heal(_) => text!("Repair", "修复"),
+        Command::Cut(..) | Command::CutOneWay { .. } => text!("Link cut", "切断链路"),
+        Command::Lose(_) | Command::LoseAfterEarlier(_) => text!("Lost message", "消息丢失"),
+        Command::Late { .. } => text!("Late message", "消息延迟"),
+        _ => title_of(action),
+    }
+}
+
 fn title(command: &Command) -> Text {
     match command {
         Command::Invoke { client, request } => {

@@ -396,7 +396,10 @@ impl Screen<'_> {
         Buttons {
             main,
             beside: Vec::new(),
-            returns: those(&[(self.way_back(), has_left)]),
+            returns: those(&[
+                (Button::Undo, self.lab.can_undo_own() && !self.is_from_map()),
+                (self.way_back(), has_left),
+            ]),
             steps: those(&[
                 (
                     Button::ChapterBack,

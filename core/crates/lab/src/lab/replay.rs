@@ -7,7 +7,7 @@ use zablab_view::moves::MovePosition;
 use super::Lab;
 use crate::Activity;
 use crate::features::action::ReplayAction;
-use crate::features::removal::title_of;
+use crate::features::removal::{name_of, title_of};
 use crate::features::what_if::WhatIfReplay;
 use crate::playing::controls::{acting, moves};
 
@@ -22,6 +22,8 @@ const LISTED: usize = 40;
 pub struct OwnAction {
     pub index: usize,
     pub title: Text,
+    /// The title, or a shorter name for it that fits beside a dot.
+    pub name: Text,
     pub at: Instant,
     pub is_fault: bool,
 }
@@ -47,6 +49,7 @@ impl Lab {
         let listed = near.map(|(index, it)| OwnAction {
             index,
             title: title_of(it),
+            name: name_of(it),
             at: it[0].at,
             is_fault: it[0].command.class().is_fault(),
         });

@@ -1,0 +1,152 @@
+//! An opened answer to "Why?" in each view, and the lecture's screen around it.
+
+use zablab_tests::browser::{Page, View, in_browser};
+use zablab_tests::{Extent, sweep};
+
+use super::story::without_motion;
+use crate::{assert_sound, of};
+
+/// Two servers against three, a write on each side, and the repair that drops one of them.
+const SPLIT: &str = "at=413&run=zablab+1~ensemble+servers=5+seed=7~at+0.402361s%2B1~\
+    client+a+server=1+timeout=10s~at+0.425322s%2B1~client+b+server=5+timeout=10s~\
+    at+0.445225s%2B1~beat+ready~partition+1,2,3+5,4,b~b+create+/key1+%22v1%22~at+3.017246s%2B1~\
+    a+create+/key2+%22v1%22~at+3.521993s%2B1~heal~at+3.593908s%2B1~%23+own+stops=207,321,350,413";
+const STAGE: &str =
+    "JSON.stringify(document.querySelector('[data-kind=stage]').getBoundingClientRect())";
+const SMALLEST_LABEL: &str = "Math.min(...[...document.querySelectorAll('svg.stage text')]
+    .map(it => it.getScreenCTM().a * parseFloat(getComputedStyle(it).fontSize)))";
+const TEXT: &str = "document.querySelector('.prose')";
+
+/// The expression for whether the first line of an element is in sight and not covered.
+fn begins_in_sight(css: &str) -> String {
+    format!(
+        "(it => {{ const box = it?.getClientRects()[0];
+            return !!box && it.contains(document.elementFromPoint(box.left + 9, box.top + 8));
+        }})(document.querySelector('{css}'))"
+    )
+}
+
+/// Makes the text overflow in any font.
+async fn restyle(page: &Page, rule: &str) {
+    let add = format!("document.styleSheets[0].insertRule('{rule}')");
+    page.value(&add).await;
+}
+
+#[test]
+fn a_lecture_has_large_labels_named_dots_and_an_answer_in_place_of_its_caption() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(1366, 768));
+        let page = browser
+            .open(&site.page(), "s=playground-5&ui=present", SPLIT, &view)
+            .await;
+        page.wait_until(&format!("{} !== null", of("story", "details")))
+            .await;
+        let (stage, label) = (page.value(STAGE).await, page.value(SMALLEST_LABEL).await);
+        assert!(label.as_f64() >= Some(18.0), "{label}");
+        let names = "[...document.querySelectorAll('.action-name')]
+            .filter(it => it.scrollWidth <= it.clientWidth).map(it => it.textContent).join()";
+        let whole = "Partition,b: create /key1,a: create /key2,Repair";
+        assert_eq!(page.value(names).await, whole);
+        assert_eq!(page.count(".lecture-key").await, 2);
+
+        page.press("story", "details").await;
+        page.wait_until(&begins_in_sight(".why-answer > p")).await;
+        let others = "[data-kind=result], .why-answer :is(a, button), .asked-why > p";
+        assert_eq!(page.count(others).await, 0);
+        let fits = format!("{TEXT}.scrollHeight <= {TEXT}.clientHeight + 1");
+        assert_eq!(page.value(&fits).await, true);
+        assert_eq!(page.value(STAGE).await, stage);
+        assert_sound(&page, &site).await;
+
+        restyle(&page, ".why-answer { width: 400px }").await;
+        page.wait_until("document.activeElement === document.body")
+            .await;
+        page.keys(" ").await;
+        page.wait_until(&format!("{TEXT}.scrollTop > 90")).await;
+        let question = begins_in_sight(".asked-why[open] > summary");
+        assert_eq!(page.value(&question).await, true);
+        assert_eq!(page.value(STAGE).await, stage);
+
+        page.press("story", "close-why").await;
+        page.press("power", "S1").await;
+        page.wait_until("document.querySelectorAll('.action-dot').length === 5")
+            .await;
+        page.press("story", "undo").await;
+        page.wait_until("document.querySelectorAll('.action-dot').length === 4")
+            .await;
+        page.wait_until("document.activeElement === document.body")
+            .await;
+        assert_eq!(page.value(STAGE).await, stage);
+        page.press("popover", "keys").await;
+        page.press("hall", "leave").await;
+        page.wait_until("!!document.querySelector('.stopbar')")
+            .await;
+    });
+}
+
+#[test]
+fn revealing_a_lessons_answer_in_a_lecture_leaves_the_stage_alone() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(1366, 768));
+        let query = "s=leader-dies&ui=present";
+        let page = browser
+            .open(&site.page(), query, "at=beat:power-loss", &view)
+            .await;
+        page.wait_until(&format!("{} !== null", of("answer", "a")))
+            .await;
+        let stage = page.value(STAGE).await;
+        page.keys(" ").await;
+        page.wait_until(&begins_in_sight(".reply")).await;
+        let text = page.value(&format!("{TEXT}.innerText")).await.to_string();
+        assert!(!text.contains("lost power"), "{text}");
+        assert_eq!(page.value(STAGE).await, stage);
+    });
+}
+
+sweep!(an_answer_begins_in_sight_however_far_the_caption_was_scrolled);
+fn an_answer_begins_in_sight_however_far_the_caption_was_scrolled(extent: Extent) {
+    in_browser(async |site, browser| {
+        let windows = [
+            ("story", 390, 664),
+            ("embed", 720, 450),
+            ("story", 720, 450),
+            ("story", 1366, 768),
+            ("present", 1366, 768),
+        ];
+        for (ui, width, height) in extent.only(&[0, 1], windows) {
+            let view = without_motion(View::sized(width, height));
+            let query = format!("s=playground-5&ui={ui}");
+            let page = browser.open(&site.page(), &query, SPLIT, &view).await;
+            page.wait_until(&format!("{} !== null", of("story", "details")))
+                .await;
+            restyle(&page, ".prose { max-width: 220px; max-height: 5.5em }").await;
+            page.value(&format!("{TEXT}.scrollTop = 1e6")).await;
+            page.press("story", "details").await;
+            page.wait_until(&begins_in_sight(".why-answer > p")).await;
+            let top = page.value(&format!("{TEXT}.scrollTop")).await;
+            assert_eq!(top, 0, "{ui} at {width}");
+        }
+    });
+}
+
+#[test]
+fn a_small_sandbox_cuts_neither_its_question_nor_the_name_of_a_phase() {
+    in_browser(async |site, browser| {
+        for (width, height) in [(720, 450), (390, 664)] {
+            let view = without_motion(View::sized(width, height));
+            let page = browser.open(&site.page(), "s=sandbox-5", "", &view).await;
+            page.press("power", "S5").await;
+            page.press("episode-phase", "discovery").await;
+            page.wait_until("document.documentElement.dataset.episodePhase === 'discovery'")
+                .await;
+            let question = of("story", "details");
+            let bottom = "getBoundingClientRect().bottom";
+            page.wait_until(&format!("{question}?.{bottom} <= {TEXT}.{bottom} + 1"))
+                .await;
+            let is_whole = "(it => it.scrollWidth <= it.clientWidth)
+                (document.querySelector('.current .phase-name'))";
+            assert_eq!(page.value(is_whole).await, true, "{width}");
+            assert_sound(&page, &site).await;
+        }
+    });
+}
