@@ -121,12 +121,21 @@ impl Reader {
 
     fn watch(&mut self, action: Action) -> Told {
         self.send(action)?;
-        let mut captions = vec![told::caption(&self.lab, self.lang)];
+        let mut captions = vec![self.own_caption()];
         while self.lab.advance(WHOLE_MOVE_US) {
-            captions.push(told::caption(&self.lab, self.lang));
+            captions.push(self.own_caption());
             check_count(&captions)?;
         }
         Ok(captions)
+    }
+
+    /// Play shows one sentence for a whole phase, so a copy pauses to read that of the move.
+    fn own_caption(&self) -> Line {
+        let mut paused = self.lab.clone();
+        if paused.story_view().moves.hold_ms.is_some() {
+            paused.dispatch(Action::Pause);
+        }
+        told::caption(&paused, self.lang)
     }
 
     fn act(&mut self, operation: Operation) -> Told {

@@ -169,6 +169,7 @@ impl Phrase {
     }
 
     /// Whether two phrases have the same templates and differ only in servers, zxids and numbers, such as that in `/orders/2`.
+    #[deprecated(note = "playback no longer skims sentences that it has shown before")]
     pub fn is_like(&self, other: &Self) -> bool {
         let letters = |data: &str| data.replace(|it: char| it.is_ascii_digit(), "");
         match self.0.as_deref().zip(other.0.as_deref()) {
@@ -430,6 +431,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated)]
     fn phrases_are_alike_if_only_their_numbers_differ() {
         assert!(stores(1, 2, "/p/1").is_like(&stores(2, 30, "/p/22")));
         assert!(!stores(1, 2, "/p/1").is_like(&stores(1, 2, "/q/1")));

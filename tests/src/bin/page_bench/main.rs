@@ -1,6 +1,7 @@
 //! `cargo xtask bench-page`: measures the page's speed and size, and prints each result beside its budget.
 //!
 //! - `playing`: the cost of a frame during playback, and the cost of a paused page.
+//! - `pace`: how long a write, a failover and a lesson's first chapter play.
 //! - `acts`: the response time of user actions, such as seeking and editing.
 //! - `lecture`: the same in a sandbox, after few and after many writes.
 //! - `map`: the time until a failure map is complete.
@@ -11,7 +12,7 @@
 //! - `peers`: a comparison with other projects' pages.
 //! - `counters`: reads Chromium's performance counters for the other modules.
 //!
-//! Times are the CPU time of the page's main thread, so other processes do not affect them. Only loading and the map are measured in
+//! Times are the CPU time of the page's main thread, so other processes do not affect them. Only loading, the pace and the map are measured in
 //! wall-clock time. This is not a test: a slow machine misses budgets, and the output just reports that.
 
 mod acts;
@@ -21,6 +22,7 @@ mod engine;
 mod figure;
 mod lecture;
 mod map;
+mod pace;
 mod parts;
 mod peers;
 mod playing;
@@ -203,6 +205,7 @@ async fn measure(wish: Wish) {
         tell(weight::figures());
         tell(bench.visited("").figures(&bench).await);
         tell(playing::frames(&bench).await);
+        tell(pace::figures(&bench).await);
         tell(playing::paused(&bench).await);
         tell(engine::against_native(&bench).await);
         tell(acts::figures(&bench).await);

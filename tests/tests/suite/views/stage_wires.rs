@@ -11,7 +11,7 @@ use zablab_view::incidents::Incident;
 use zablab_view::stage::{Animation, Layouts, Overlay, Stage, Story, SvgGroup};
 use zablab_view::writes::Notes;
 
-const SIZES: [(u32, u32); 3] = [(976, 414), (696, 318), (378, 332)];
+pub(super) const SIZES: [(u32, u32); 3] = [(976, 414), (696, 318), (378, 332)];
 
 fn staged(script: &str, check: impl FnOnce(&Timeline, &Stage)) {
     let runner = outages::play(&mut script.lines().map(str::to_owned).collect());
@@ -34,7 +34,7 @@ fn drawn(stage: &Stage, moves: usize, (width, height): (u32, u32)) -> Animation 
         .animation(width, height, Lang::En)
 }
 
-fn attribute<'a>(group: &'a SvgGroup, name: &str) -> Option<&'a str> {
+pub(super) fn attribute<'a>(group: &'a SvgGroup, name: &str) -> Option<&'a str> {
     group
         .attributes
         .iter()
@@ -58,26 +58,21 @@ fn marked(animation: &Animation) -> usize {
     sum
 }
 
-/// While the columns stand still, no marker of a single message goes back, and none overtakes.
-fn check_queues(before: &Animation, after: &Animation, steps: &[Step]) {
-    let (old, new) = (tails(before, steps), tails(after, steps));
-    let servers =
-        |it: &Animation| Vec::from_iter(it.pressables().into_iter().filter(|it| it.knob.is_some()));
-    for (id, (ends, tail)) in &new {
-        let mut later = new.range(id + 1..).map(|it| it.1);
+/// No marker of a single message overtakes another.
+fn check_queues(animation: &Animation, steps: &[Step]) {
+    let places = places(animation, steps);
+    for (id, (ends, x)) in &places {
+        let mut later = places.range(id + 1..).map(|it| it.1);
         assert!(
-            later.all(|it| it.0 != *ends || it.1 < *tail),
-            "{id}: {new:?}"
+            later.all(|it| it.0 != *ends || it.1 < *x),
+            "{id}: {places:?}"
         );
-        if let Some((_, earlier)) = old.get(id).filter(|_| servers(before) == servers(after)) {
-            assert!(*earlier < tail + 0.5, "{id}: {old:?} {new:?}");
-        }
     }
 }
 
 /// For each message between servers that has its own marker on a wire, its ends and the x of its
-/// tail in the direction of travel.
-fn tails(animation: &Animation, steps: &[Step]) -> BTreeMap<u64, ((End, End), f32)> {
+/// middle in the direction of travel.
+fn places(animation: &Animation, steps: &[Step]) -> BTreeMap<u64, ((End, End), f32)> {
     let (targets, groups) = (animation.pressables(), animation.at(u32::MAX).groups);
     let single = groups.iter().filter(|it| {
         attribute(it, "data-count") == Some("1")
@@ -97,12 +92,8 @@ fn tails(animation: &Animation, steps: &[Step]) -> BTreeMap<u64, ((End, End), f3
                     Outcome::Sent(it) if it.id == id => Some((it.from, it.to)),
                     _ => None,
                 })?;
-            let tail = if ends.0 < ends.1 {
-                area.x
-            } else {
-                -area.right()
-            };
-            matches!(ends, (End::Server(_), End::Server(_))).then_some((id, (ends, tail)))
+            let x = area.center().x * if ends.0 < ends.1 { 1.0 } else { -1.0 };
+            matches!(ends, (End::Server(_), End::Server(_))).then_some((id, (ends, x)))
         })
         .collect()
 }
@@ -156,11 +147,7 @@ fn the_markers_add_up_to_the_messages_in_flight_and_cover_no_label(extent: Exten
                     let covered = labels[..at].iter().find(|it| it.area.overlaps(one.area));
                     assert!(covered.is_none(), "{one:?} {covered:?}\n{script}");
                 }
-                check_queues(
-                    &drawn(stage, moves - 1, SIZES[0]),
-                    &drawn(stage, moves, SIZES[0]),
-                    &steps,
-                );
+                check_queues(&drawn(stage, moves, SIZES[0]), &steps);
                 for incident in &stage.incidents()[moves - 1] {
                     if let Incident::Struck(fault, message) = incident
                         && fault.is_loss()

@@ -13,11 +13,11 @@ use super::facts::sends::DeliveryState;
 use super::layout::columns::StageColumns;
 use super::layout::geometry::{Area, Coarse, area, point};
 use super::layout::plan::StagePlan;
-use super::marks::{self, Entrance, Layer};
+use super::marks::{self, Entrance, Layer, Mark};
 use super::shot::Shot;
 use super::svg::{Label, Picture};
 use super::timing::{CHANGE, HANDOVER, LEAD, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
-use super::wires::{self, Wire};
+use super::wires::{self, Surroundings, Wire};
 use crate::Lang;
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;
@@ -67,11 +67,21 @@ impl Animation {
             .filter(|it| matches!(it.mark.shape, Shape::CutSign(..)));
         let labels = after.iter().flat_map(|it| &it.labels).map(|it| it.area);
         let taken = labels.chain(signs.map(|it| it.mark.area)).collect();
+        let mut delayed = Vec::new();
+        if !shot.before.waiting.is_empty() {
+            for Mark { data, area, .. } in
+                marks::of(&plan, &columns, &shot.before, (outline, overlay), &[])
+            {
+                if let Some(("message", id, _)) = data {
+                    delayed.extend(id.parse().map(|id: u64| (id, area.center())));
+                }
+            }
+        }
         let wires = wires::of(
             (&shot.before, &shot.after),
             (&plan, &columns),
             (outline, &timing),
-            taken,
+            Surroundings { taken, delayed },
         );
         let mut animation = Self {
             pan: Vec::new(),

@@ -53,6 +53,7 @@ enum Meaning {
     Snap,
     Client,
     Connection,
+    ClientConnection,
     BrokenConnection,
     SlowConnection,
     Cut,
@@ -81,6 +82,7 @@ impl Meaning {
             Self::UndecidedZnode => lang.pick("znode, no commit seen", "znode，未见提交"),
             Self::Client => lang.pick("client", "客户端"),
             Self::Connection => lang.pick("connection", "连接"),
+            Self::ClientConnection => lang.pick("a client’s connection", "客户端的连接"),
             Self::BrokenConnection => lang.pick("broken connection", "中断的连接"),
             Self::SlowConnection => lang.pick("slow link", "慢链路"),
             Self::Cut => lang.pick("cut link", "断开的链路"),
@@ -189,6 +191,9 @@ impl Meaning {
                 is_broken: true, ..
             } => Self::BrokenConnection,
             Shape::Link { is_slow: true, .. } => Self::SlowConnection,
+            Shape::Link {
+                is_of_client: true, ..
+            } => Self::ClientConnection,
             Shape::Link { .. } => Self::Connection,
             Shape::CutSign(..) => Self::Cut,
             Shape::Partition => Self::Partition,
@@ -237,13 +242,8 @@ fn entries(animations: &[Animation], is_article: bool) -> Vec<(Picture, &'static
         {
             add(Meaning::Zxid, word("e1·2").draw(BOX, 1.0, &plan.metrics));
         }
-        if let Some(wire) = animation
-            .wires
-            .iter()
-            .find(|it| it.marked.is_empty())
-            .filter(|_| !is_article)
-        {
-            let (hue, _) = super::tag::look(wire.send.word, wire.send.is_bad_news);
+        if let Some(wire) = animation.wires.last().filter(|_| !is_article) {
+            let (hue, _) = super::tag::look(&wire.send);
             let mut canvas = Canvas::default();
             canvas.line(
                 &[point(2.0, 10.0), point(35.0, 10.0)],
@@ -340,11 +340,15 @@ fn sample(shape: Shape) -> (Shape, Area) {
         }),
         Shape::Bubble(_, class) => Shape::Bubble(String::new(), class),
         Shape::Link {
-            is_broken, is_slow, ..
+            is_broken,
+            is_slow,
+            is_of_client,
+            ..
         } => Shape::Link {
             lane: 5.0,
             is_slow: is_slow && !is_broken,
             is_broken,
+            is_of_client,
         },
         Shape::ZnodeCard(card) => Shape::ZnodeCard(ZnodeCard {
             lines: Vec::new(),

@@ -46,6 +46,7 @@ pub(crate) mod marks;
 mod sequence;
 mod shot;
 mod story;
+mod summary;
 pub(crate) mod svg;
 mod table;
 pub(crate) mod tag;
@@ -55,6 +56,8 @@ mod vault_table;
 mod wires;
 mod words;
 
+#[doc(hidden)]
+pub use crate::words::summary::PlaySummary;
 pub use animation::Animation;
 pub use buttons::SiteButton;
 #[doc(hidden)]

@@ -9,11 +9,12 @@ use std::sync::Arc;
 use super::facts::client_side::ClientScene;
 use super::facts::replay::StageReplay;
 use super::facts::scene::Scene;
-use super::facts::sends::DeliveryState;
 use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
 use super::story::{Layouts, Overlay, Presentation, StageLayout, Story};
+use super::summary::MoveToSum;
+use crate::Text;
 use crate::facts::episodes::Episodes;
 use crate::facts::incidents::Incident;
 use crate::facts::servers::log_index::LogIndex;
@@ -25,6 +26,7 @@ use crate::telling::moves::{
 };
 use crate::words::caption;
 use crate::words::rules::Lit;
+use crate::words::summary::PlaySummary;
 use zablab_sim::history::Timeline;
 use zablab_sim::world::Cause;
 use zablab_store::phrase::Phrase;
@@ -240,19 +242,27 @@ impl Stage {
         rules.map_or_else(Lit::default, |it| it.worded(&self.outline.wording()))
     }
 
-    /// Whether two moves, counted from 1, both show the PROPOSALs or both the fsyncs of different
-    /// writes. Their sentences depend on the order of arrival, but say the same.
+    /// What move number `moves`, counted from 1, plays under, with the sentence for it. It is
+    /// `None` for a fault or an incident, which keeps its own sentence. With `asks`, the move
+    /// leads to an open question.
     #[doc(hidden)]
-    pub fn are_same_part_of_writes(&self, one: usize, other: usize) -> bool {
-        let forces = |it: &Scene| it.activities.iter().any(|it| it.forces);
-        let proposes = |it: &Scene| {
-            it.sends
-                .iter()
-                .any(|it| it.word == "proposal" && it.course == DeliveryState::Arrives)
+    pub fn summary(
+        &self,
+        moves: usize,
+        episodes: &Episodes,
+        asks: bool,
+    ) -> Option<(PlaySummary, Text)> {
+        let (at, told) = (moves.checked_sub(1)?, &self.told);
+        let to_sum = MoveToSum {
+            kind: told.moves[at].kind,
+            place: told.places[at],
+            topic: &told.topics[at],
+            incidents: &told.incidents[at],
+            before: &self.scenes[at],
+            scene: &self.scenes[moves],
         };
-        let (one, other) = (self.scene(one), self.scene(other));
-        one.touched.first() != other.touched.first()
-            && (forces(one) && forces(other) || proposes(one) && proposes(other))
+        let summary = to_sum.summary(episodes)?;
+        Some((summary, summary.sentence(self.outline.story.is_bare, asks)?))
     }
 
     /// The state to draw after the first `moves` moves have been played.

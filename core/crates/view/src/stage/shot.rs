@@ -131,7 +131,9 @@ impl Shot {
         }
         (outline.has_counts, outline.has_hints) = (false, false);
         scene.waiting.clear();
-        (scene.flights, scene.draws_all_messages) = (Vec::new(), false);
+        if std::mem::take(&mut scene.draws_all_messages) {
+            scene.flights.clear();
+        }
         let after = Arc::new(scene);
         let mut shot = Self {
             line: Text::default(),

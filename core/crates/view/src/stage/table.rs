@@ -7,7 +7,7 @@ use super::marks::{
 };
 use super::shot::Shot;
 use super::vault_table;
-use super::wires::markers;
+use super::wires::texts;
 use super::words;
 use crate::Lang;
 
@@ -153,7 +153,7 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
         let link = format!("{} – {}", scene.name_of(*b), scene.name_of(*a));
         add(&link, vec![say!(lang, "slower by {by}", "慢 {by}"; by)]);
     }
-    for flight in &scene.flights {
+    for flight in scene.flights.iter().filter(|it| it.is_shown) {
         let [from, to] = [flight.send.from, flight.send.to].map(|it| scene.name_of(it));
         let state = match flight.is_held {
             true => lang.pick("waits at the cut", "停在断开处"),
@@ -161,7 +161,7 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
         };
         add(
             &format!("{from} → {to}"),
-            vec![markers::name(flight, outline, lang), state.to_owned()],
+            vec![texts::name(&[flight], outline, lang), state.to_owned()],
         );
     }
     for site in &outline.sites {

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use super::draw::StageIcon;
-use super::facts::sends::{Send, is_bad_news};
+use super::facts::sends::{Send, is_answer, is_bad_news};
 use super::layout::geometry::{Area, area, point};
 use super::layout::outline::Outline;
 use super::layout::plan::{Metrics, StagePlan};
@@ -26,13 +26,47 @@ pub(crate) struct MessageLabel {
     cargo: String,
 }
 
+/// How much the label of a message says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LabelForm {
+    Whole,
+    /// The write or the candidate if the message has one, since the icon tells its kind.
+    Short,
+    Name,
+    Icon,
+}
+
 impl MessageLabel {
+    pub(crate) fn in_form(
+        send: &Send,
+        form: LabelForm,
+        (plan, outline): (&StagePlan, &Outline),
+    ) -> Self {
+        let mut label = Self::of(send, form != LabelForm::Whole, (plan, outline));
+        let is_of_write = send.has_zxid() || send.word == "request" && !outline.story.is_bare;
+        match (form, send.candidate) {
+            (LabelForm::Icon, _) => label.text.clear(),
+            (LabelForm::Short, _) if send.round.is_some() && outline.story.shows_rounds() => {}
+            (LabelForm::Short, Some(candidate)) => label.text = candidate.to_string(),
+            (LabelForm::Short, None) if is_of_write => {
+                let detail = outline.label(send.detail(), plan.lang);
+                label.text = Some(detail)
+                    .filter(|it| !it.is_empty())
+                    .unwrap_or(label.text);
+            }
+            _ => {}
+        }
+        label
+    }
+
     pub(crate) fn of(send: &Send, is_short: bool, (plan, outline): (&StagePlan, &Outline)) -> Self {
-        let (hue, icon) = look(send.word, send.is_bad_news);
-        let (name, about) = (
-            send.name.get(plan.lang),
-            outline.label(&send.about, plan.lang),
-        );
+        let (hue, icon) = look(send);
+        let detail = if outline.story.is_bare {
+            &send.about
+        } else {
+            send.detail()
+        };
+        let (name, about) = (send.name.get(plan.lang), outline.label(detail, plan.lang));
         let text = match () {
             () if let Some(round) = send.round.filter(|_| outline.story.shows_rounds()) => {
                 let round = words::round(round, plan.lang);
@@ -152,13 +186,19 @@ impl MessageLabel {
 pub fn message_name(payload: &Payload) -> (Text, &'static str) {
     (
         words::message(payload).0,
-        look(payload.word(), is_bad_news(payload)).0,
+        look_of(payload.word(), is_bad_news(payload), is_answer(payload)).0,
     )
 }
 
-pub(super) fn look(word: &str, is_bad_news: bool) -> (&'static str, StageIcon) {
+pub(super) fn look(send: &Send) -> (&'static str, StageIcon) {
+    look_of(send.word, send.is_bad_news, send.is_answer)
+}
+
+fn look_of(word: &str, is_bad_news: bool, is_answer: bool) -> (&'static str, StageIcon) {
     match word {
         _ if is_bad_news => ("hue-loss", StageIcon::Cross),
+        // An answer may be stale, so only a confirmed write gets a tick.
+        _ if is_answer => ("hue-slate", StageIcon::Request),
         "proposal" => ("hue-volatile", StageIcon::Square),
         "ack" => ("hue-durable", StageIcon::Triangle),
         "commit" | "inform" | "commitandactivate" | "informandactivate" => {

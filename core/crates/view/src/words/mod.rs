@@ -10,6 +10,7 @@ pub(crate) mod incident;
 pub mod outcome;
 #[doc(hidden)]
 pub mod rules;
+pub(crate) mod summary;
 pub mod text;
 #[doc(hidden)]
 pub mod value;

@@ -115,17 +115,13 @@ fn step_beyond(player: &mut Player, position: MovePosition, watch: bool) {
 }
 
 pub(crate) fn begin_move(player: &mut Player, at: usize, watch: bool, way_end: Option<usize>) {
-    // A reader who sends many writes should not have to wait for the same captions each time, so repeated ones get no reading
-    // time.
-    let skims = player.mode().expects_action();
     // In an exercise, automatic playback ends without a pause for reading the last caption. That caption stays on screen
     // anyway, and the user can act again at once.
     let way_end = way_end.filter(|end| *end != at || !player.mode().is_task());
-    let Some(staging) = player.staging_mut() else {
+    let Some(timer) = player.begin_move(at, watch, way_end) else {
         return;
     };
-    let timer = staging.begin_move(at, watch, skims);
-    let steps = staging.position().steps;
+    let steps = player.staging().map_or(0, |it| it.position().steps);
     player.clock.start(
         way_end.map_or(PlayRange::ThisMove, PlayRange::ToMove),
         timer,

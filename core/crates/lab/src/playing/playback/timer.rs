@@ -5,14 +5,17 @@ use zablab_store::base::Text;
 /// The time to read an English word, and a Chinese character.
 const WORD_MS: u32 = 300;
 const CHARACTER_MS: u32 = 170;
-/// The least time for which a picture stays after its animation, unless its caption is known.
+/// The least time for which a picture stays after its animation, with a sentence to itself and
+/// with one that it shares.
 const AFTER_MOTION_MS: u32 = 400;
-const AFTER_KNOWN_MOTION_MS: u32 = 100;
+const AFTER_FITTED_MOTION_MS: u32 = 100;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct PictureTimer {
     passed_us: u64,
     motion_us: u64,
+    /// The length of the animation at its own speed. It is played faster to fit into `motion_us`.
+    animation_us: u64,
     /// The time from the start of this picture until the next one, during automatic playback.
     hold_us: u64,
 }
@@ -22,14 +25,15 @@ impl PictureTimer {
         Self {
             passed_us: 0,
             motion_us: u64::from(motion_ms) * 1_000,
+            animation_us: u64::from(motion_ms) * 1_000,
             hold_us: u64::from(reading_ms.max(motion_ms + AFTER_MOTION_MS)) * 1_000,
         }
     }
 
-    /// For a picture whose caption the reader knows already.
-    pub(crate) fn skimmed(motion_ms: u32) -> Self {
-        let hold_ms = AFTER_MOTION_MS.max(motion_ms + AFTER_KNOWN_MOTION_MS);
+    /// For a picture that lasts `hold_ms`, however long its animation would take.
+    pub(crate) fn fitted(motion_ms: u32, hold_ms: u32) -> Self {
         Self {
+            motion_us: u64::from(motion_ms.min(hold_ms - AFTER_FITTED_MOTION_MS)) * 1_000,
             hold_us: u64::from(hold_ms) * 1_000,
             ..Self::animated(motion_ms, 0)
         }
@@ -48,7 +52,8 @@ impl PictureTimer {
 
     /// The elapsed time of the animation, or `None` once it has ended.
     pub(crate) fn motion_ms(&self) -> Option<u32> {
-        self.is_moving().then(|| self.held_ms())
+        let played_us = || self.passed_us * self.animation_us / self.motion_us;
+        self.is_moving().then(|| (played_us() / 1_000) as u32)
     }
 
     pub(crate) const fn hold_ms(&self) -> u32 {

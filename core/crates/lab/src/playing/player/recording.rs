@@ -70,7 +70,7 @@ impl Player {
         let Some(staging) = &mut self.staging else {
             return 0;
         };
-        staging.begin_move(number.min(staging.move_reaching(u64::MAX)), false, false);
+        staging.begin_move(number.min(staging.move_reaching(u64::MAX)), false);
         staging.refresh_shots(Overlay::default(), true, (&presentation, named));
         let (steps, shot) = (staging.position().steps, staging.shot());
         self.show(steps);

@@ -6,6 +6,7 @@ use zablab_view::moves::MovePosition;
 use zablab_view::stage::Overlay;
 
 use super::{Pace, Player};
+use crate::playing::playback::PictureTimer;
 use crate::playing::reader::{Activity, Given, Mode, Place, ReaderPlace};
 use crate::playing::staging::{Seen, StageInput, Staging};
 
@@ -68,6 +69,32 @@ impl Player {
 
     pub(crate) fn move_line(&self) -> Option<Text> {
         self.staging()?.line()
+    }
+
+    /// The sentence below the stage: that of the phase while it plays, and otherwise the move's.
+    pub(crate) fn caption_line(&self) -> Option<Text> {
+        let summary = self.staging()?.summary_line();
+        summary
+            .filter(|_| self.clock.plays_on())
+            .or_else(|| self.move_line())
+    }
+
+    /// Goes to a move, alone or on the way to the move `last`, and returns how long it takes.
+    pub(crate) fn begin_move(
+        &mut self,
+        at: usize,
+        watch: bool,
+        last: Option<usize>,
+    ) -> Option<PictureTimer> {
+        let Some(last) = last.filter(|_| watch) else {
+            return Some(self.staging.as_mut()?.begin_move(at, watch));
+        };
+        let end = self.staging()?.end_of(last);
+        let mut chapters = self.run.branch().timeline.recording().beats.iter();
+        let next = chapters.find(|it| self.run.shown() == 0 && it.at_step >= end);
+        let asks = next.is_some_and(|it| self.reader.open_question(&it.name).is_some());
+        let episodes = self.run.branch().whole().index.notes.episodes();
+        Some(self.staging.as_mut()?.play_move((at, last), episodes, asks))
     }
 
     pub(crate) fn place(&self) -> ReaderPlace<'_> {

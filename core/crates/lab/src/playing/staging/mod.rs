@@ -7,6 +7,7 @@
 //! The run's own position is kept at the step of the move's [`MovePosition`], so panels, links and faults work as in every other
 //! view.
 
+mod pacing;
 mod seen;
 mod story;
 mod stretch;
@@ -24,15 +25,13 @@ use zablab_view::moves::{MovePlace, MovePosition, MoveTopic};
 use zablab_view::rules::Lit;
 use zablab_view::stage::{Overlay, Presentation, Shot, Stage};
 
+use self::pacing::ShownSummary;
 pub(crate) use self::seen::Seen;
 use self::turns::Turns;
 use crate::playing::beside::SideBySide;
 use crate::playing::playback::{PictureTimer, PlaybackClock, reading_ms};
 use crate::playing::reader::ReaderState;
 use crate::run::Run;
-
-/// The caption of a move counts as already read if a similar caption appeared within this many preceding moves.
-const REMEMBERED: usize = 200;
 
 /// The reader's position among the moves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -69,6 +68,8 @@ pub(crate) struct Staging {
     other_shot: Option<Arc<Shot>>,
     /// What replaces the two shots while the answer of the reader's run is shown.
     resting: [Option<Arc<Shot>>; 2],
+    /// The sentence under which the present move plays, unless that is its own.
+    summary: Option<ShownSummary>,
 }
 
 impl Staging {
@@ -119,6 +120,7 @@ impl Staging {
             shot: None,
             other_shot: None,
             resting: [None, None],
+            summary: None,
         }
     }
 
@@ -151,6 +153,7 @@ impl Staging {
             is_stale: false,
             other_shot: None,
             resting: [None, None],
+            summary: None,
         })
     }
 
@@ -422,21 +425,16 @@ impl Staging {
         (self.at < last).then_some((self.at + 1, last))
     }
 
-    /// Goes to the move with index `at`, and returns how long it takes. Without `watch`, it is not animated. With `skims`, there
-    /// is no time to read a caption that was shown recently.
-    pub(crate) fn begin_move(&mut self, at: usize, watch: bool, skims: bool) -> PictureTimer {
-        self.at = at;
-        let (shot, other) = self.turns.shots(at, Overlay::default());
-        let motion_ms = match watch {
-            true => shot.motion_ms().max(other.map_or(0, |it| it.motion_ms())),
-            false => 0,
-        };
-        let line = &self.turns.all[at].line;
-        let mut earlier = at.saturating_sub(REMEMBERED)..at;
-        let is_known = skims && earlier.any(|it| self.turns.repeats(it, at));
-        match is_known {
-            true => PictureTimer::skimmed(motion_ms),
-            false => PictureTimer::animated(motion_ms, reading_ms(line)),
-        }
+    /// Goes to the move with index `at`, and returns how long it takes under its own sentence.
+    /// Without `watch`, it is not animated.
+    pub(crate) fn begin_move(&mut self, at: usize, watch: bool) -> PictureTimer {
+        (self.at, self.summary) = (at, None);
+        let motion_ms = if watch { self.motion_ms() } else { 0 };
+        PictureTimer::animated(motion_ms, reading_ms(&self.turns.all[at].line))
+    }
+
+    fn motion_ms(&self) -> u32 {
+        let (shot, other) = self.turns.shots(self.at, Overlay::default());
+        shot.motion_ms().max(other.map_or(0, |it| it.motion_ms()))
     }
 }

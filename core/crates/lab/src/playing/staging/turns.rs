@@ -11,7 +11,7 @@ use zablab_store::base::{Instant, Order, StepId, Text};
 use zablab_view::episodes::{Episodes, PhaseStrip};
 use zablab_view::moves::{Move, MovePlace, MovePosition, MoveTopic};
 use zablab_view::rules::Lit;
-use zablab_view::stage::{Layouts, Overlay, Presentation, Shot, Stage};
+use zablab_view::stage::{Layouts, Overlay, PlaySummary, Presentation, Shot, Stage, StageLayout};
 
 use super::stretch::stretch;
 use super::{Seen, StageInput};
@@ -61,8 +61,6 @@ pub(super) struct PlaybackTurn {
     moves: (usize, usize),
     pub(super) position: MovePosition,
     pub(super) line: Text,
-    /// The sentence of the move that `line` describes, by which a repetition is recognised.
-    phrase: Phrase,
     /// Whether two compared runs make the same move in it.
     pub(super) is_shared: bool,
 }
@@ -213,14 +211,20 @@ impl Turns {
         turns
     }
 
-    /// Whether a reader of the `earlier` turn's caption need not read that of turn `at`.
-    pub(super) fn repeats(&self, earlier: usize, at: usize) -> bool {
-        let (earlier, now) = (&self.all[earlier], &self.all[at]);
-        earlier.phrase.is_like(&now.phrase)
-            || self.other.is_none()
-                && self
-                    .stage
-                    .are_same_part_of_writes(earlier.moves.0, now.moves.0)
+    /// What the turn plays under. Where two runs differ, only the move's own sentence says how,
+    /// and the client's view has no moves for the phases.
+    pub(super) fn summary(
+        &self,
+        at: usize,
+        episodes: &Episodes,
+        asks: bool,
+    ) -> Option<(PlaySummary, Text)> {
+        let (turn, layouts) = (&self.all[at], self.source.layouts.as_ref());
+        let steps = self.stage.scene(turn.moves.0).steps;
+        let is_for_clients = layouts.is_some_and(|it| it.at(steps) == StageLayout::Clients);
+        let differs = self.other.is_some() && !turn.is_shared;
+        let summary = self.stage.summary(turn.moves.0, episodes, asks);
+        summary.filter(|_| !is_for_clients && !differs)
     }
 
     pub(super) fn lit(&self, at: usize) -> Option<(usize, Lit)> {
@@ -387,7 +391,6 @@ impl Turns {
             moves: (0, 0),
             position: self.stage.position(0),
             line: Text::default(),
-            phrase: Phrase::default(),
             is_shared: true,
         }];
         let (mut here, mut there) = (0, 0);
@@ -437,7 +440,6 @@ impl Turns {
                         ..last
                     }),
                     line: name.map_or_else(|| line.clone(), |name| of_one_run(name, line)),
-                    phrase: phrase.clone(),
                     is_shared,
                 });
             }

@@ -265,7 +265,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         } else {
             Vec::new()
         },
-        text: (text.or_else(|| player.move_line())).unwrap_or_else(|| said_by_engine(player)),
+        text: (text.or_else(|| player.caption_line())).unwrap_or_else(|| said_by_engine(player)),
         prose: authored
             .map(|authored| authored.prose.clone())
             .unwrap_or_default(),

@@ -89,9 +89,12 @@ fn serving(lab: &Lab) -> usize {
 #[test]
 fn a_deleted_znode_comes_back_from_a_full_and_an_incremental_backup() {
     let mut lab = sandbox();
-    let first = write(&mut lab);
+    write(&mut lab);
     back_up(&mut lab, "full");
-    assert!(write(&mut lab) * 2 < first, "known lines pass faster");
+    assert!(
+        write(&mut lab) <= 16,
+        "five phases play for about three seconds each"
+    );
     back_up(&mut lab, "incremental");
     press(&mut lab, "S1/key2", &["delete"]);
     assert!(lab.znode(ServerId(3), "/key2").is_none());

@@ -22,6 +22,7 @@ mod one_name;
 mod open_rules;
 mod outline;
 mod own_run;
+mod pace;
 mod picture;
 mod presses;
 mod replaying;

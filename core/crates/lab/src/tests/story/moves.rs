@@ -137,7 +137,7 @@ fn a_question_comes_only_after_the_last_move_to_it_and_ends_the_moves() {
 }
 
 #[test]
-fn the_first_lesson_plays_in_less_than_three_minutes_and_leaves_two_to_read() {
+fn the_first_lesson_plays_for_about_a_minute() {
     let (mut lab, mut played_us) = (lesson(), 0);
     for number in 2..=6 {
         lab.dispatch(Action::Give(Given::Skipped));
@@ -148,10 +148,7 @@ fn the_first_lesson_plays_in_less_than_three_minutes_and_leaves_two_to_read() {
             (number, true)
         );
     }
-    assert!(
-        (60_000_000..180_000_000).contains(&played_us),
-        "{played_us}"
-    );
+    assert!((40_000_000..70_000_000).contains(&played_us), "{played_us}");
 }
 
 #[test]
@@ -159,9 +156,14 @@ fn a_pause_holds_the_motion_and_a_press_ends_first_the_motion_and_then_the_wait(
     let mut lab = lesson();
     lab.dispatch(NEXT);
     lab.advance(600_000);
+    let moved = lab.motion_ms();
+    assert!(moved >= Some(600));
     lab.dispatch(Action::Pause);
     lab.advance(9_000_000);
-    assert_eq!((lab.motion_ms(), lab.wait_us()), (Some(600), None));
+    assert_eq!(
+        (lab.held_ms(), lab.motion_ms(), lab.wait_us()),
+        (600, moved, None)
+    );
     lab.dispatch(Action::Play);
     lab.dispatch(NEXT);
     assert_eq!(
@@ -173,8 +175,8 @@ fn a_pause_holds_the_motion_and_a_press_ends_first_the_motion_and_then_the_wait(
         (1, None, true)
     );
     assert!(
-        lab.wait_us() > Some(1_000_000),
-        "nothing has to be drawn while the line is read"
+        lab.wait_us() >= Some(100_000),
+        "nothing has to be drawn until the next move"
     );
     lab.dispatch(NEXT);
     assert_eq!(

@@ -141,7 +141,7 @@ fn pressing_a_phase_plays_it_from_its_beginning_and_pauses_at_its_end() {
     let mut shown = Vec::new();
     play_phase(&mut lab, EpisodePhase::Discovery, true);
     while lab.is_playing() {
-        shown.push(lab.story_view().text.en);
+        shown.extend(lab.player().move_line().map(|it| it.en));
         assert!(strip(&lab).contains("[Discovery"));
         lab.advance(600_000_000);
     }

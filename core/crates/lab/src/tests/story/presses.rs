@@ -52,7 +52,7 @@ fn one_press_plays_a_restore_record_by_record_and_step_by_step_stops_at_each() {
         assert_eq!(main_button(&played), Button::Continue);
         // The page would put the chapter's own label on the button.
         assert_eq!(played.story_view().next.en, "");
-        shown.push(line(&played));
+        shown.extend(played.player().move_line().map(|it| it.en));
         played.advance(100_000);
     }
     shown.dedup();

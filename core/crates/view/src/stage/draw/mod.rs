@@ -42,6 +42,7 @@ pub(crate) enum Shape {
         lane: f32,
         is_broken: bool,
         is_slow: bool,
+        is_of_client: bool,
     },
     /// A cut link between opposite corners of its box. Its middle is this far above the straight line.
     Arc(f32),
@@ -194,6 +195,7 @@ impl Shape {
                 lane,
                 is_broken,
                 is_slow,
+                is_of_client,
             } => {
                 let route = Route {
                     from: top_left,
@@ -201,6 +203,9 @@ impl Shape {
                     lane: *lane,
                     radius: m.lane * 0.9,
                 };
+                if *is_of_client && !is_broken {
+                    c.path(&route, "connection-client");
+                }
                 match (is_broken, is_slow) {
                     (true, _) => c.path(&route, "connection connection-broken"),
                     (false, true) => c.line(&route.wavy(), "connection connection-slow"),

@@ -68,14 +68,16 @@ pub(crate) fn scenes(
         } else {
             // A chapter's own picture stays as its author saw it, so it gives no answer away.
             let may_add = kind == MoveKind::Plain && !story.is_bare && !found.is_stop;
-            found.flights.retain(|it| {
-                may_add
-                    && !it.is_held
-                    && !state.is_down(it.send.to)
-                    && traffic.completes_broadcast(&it.messages[0], index)
-                    && sends.iter().all(|drawn| drawn.id != it.send.id)
-            });
+            for flight in &mut found.flights {
+                let completes_broadcast = may_add
+                    && !state.is_down(flight.send.to)
+                    && traffic.completes_broadcast(&flight.messages[0], index)
+                    && sends.iter().all(|drawn| drawn.id != flight.send.id);
+                flight.is_shown = !flight.is_held
+                    && (completes_broadcast || traffic.is_under_way(flight.send.id));
+            }
         }
+        flights::release(&mut found.flights, &before.flights, &state);
         let steps = it.map_or(start, |it| {
             it.position.steps + u64::from(it.position.part > 0)
         });

@@ -49,8 +49,9 @@ impl Delays {
 
     /// Records a step of the move `index`. `world` is the state after that step.
     pub(crate) fn note(&mut self, step: &Step, index: usize, world: &World) {
-        // A frozen receiver takes a message off the wire without a step.
-        self.end(&|it| it.due < step.at, index, false);
+        // A message waits until a frozen receiver reads it, and no step says if that dies first.
+        let is_unread = |id: u64| world.unread().any(|it| it.id == id);
+        self.end(&|it| it.due < step.at && !is_unread(it.id), index, false);
         if let Cause::Delivered(message) | Cause::Dropped(message) = &step.cause {
             self.end(
                 &|it| it.id == message.id,

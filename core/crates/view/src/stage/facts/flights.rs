@@ -1,38 +1,57 @@
 //! Follows every message from the move that sends it to the move in which it arrives or is lost.
-//! Moves reorder the events of a run, so this compares moves and never times.
+//! Moves reorder the events of a run, so they decide whether a message is in flight, and the time
+//! only decides how far it has come.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
-use zablab_sim::protocol::zab::Packet;
-use zablab_sim::protocol::zab::election::Vote;
-use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step, World};
-use zablab_store::base::{Gather, Order, ServerId};
+use zablab_sim::world::{Cause, End, Message, Outcome, Step, World};
+use zablab_store::base::{Gather, Instant, Order};
 
 use super::replay::MoveFindings;
 use super::sends::{DeliveryState, Send, is_worth_drawing, joined};
+use super::state::State;
 
-/// No wire has room for more markers, so the last group takes all later messages.
-const GROUPS_MAX: usize = 6;
+/// No wire has room for more markers, so the last one takes all later messages.
+const QUEUE_MAX: usize = 6;
+/// Moves reorder events, so a message may be overdue before its move comes. It then waits at this
+/// share of its way, where it does not seem to have arrived.
+pub(crate) const PROGRESS_MAX: f32 = 0.85;
 
-/// Consecutive messages, usually of one kind, that are in flight in one direction of a link.
+/// A message in flight, or all those at the end of a long queue.
 #[derive(Clone, Debug)]
 pub(crate) struct InFlight {
     /// Describes the oldest of them.
     pub(crate) send: Send,
+    /// Its id when it was first sent. After a cut, a message is sent again under another.
+    pub(crate) first_id: u64,
     pub(crate) messages: Vec<Arc<Message>>,
+    /// The share of its way that it has come, which never decreases.
+    pub(crate) progress: f32,
+    /// Whether this is the end of a long queue, which waits at its sender.
+    pub(crate) is_overflow: bool,
+    /// A lesson's own chapters hide most messages, but these keep their place in the queue.
+    pub(crate) is_shown: bool,
     /// Whether they wait at a cut.
     pub(crate) is_held: bool,
     /// Whether the move has just sent or stopped them.
     pub(crate) is_new: bool,
-    /// The server that a vote is for.
-    pub(crate) candidate: Option<ServerId>,
+}
+
+impl InFlight {
+    /// Messages with the same value travel in one row. Votes have connections of their own.
+    pub(crate) const fn queue(&self) -> (End, End, bool) {
+        (self.send.from, self.send.to, self.send.round.is_some())
+    }
 }
 
 #[derive(Debug)]
 struct Flight {
     message: Arc<Message>,
+    first_id: u64,
+    /// Whether it was on its wire before the move in which a cut stopped it.
+    has_flown: bool,
     is_held: bool,
     is_lost: bool,
     /// The moves after which the message is on its wire.
@@ -71,9 +90,14 @@ impl Flights {
                 Outcome::Sent(message) => self.begin(message, false, index),
                 Outcome::Lost(message) => {
                     let is_held = world.held_back().any(|it| it.id == message.id);
+                    let old = self.open.get(&message.id);
+                    let past = old.map(|it| (it.first_id, it.moves.start < index));
                     self.end(message.id, index, !is_held);
                     if is_held {
                         self.begin(message, true, index);
+                        if let Some((held, past)) = self.open.get_mut(&message.id).zip(past) {
+                            (held.first_id, held.has_flown) = past;
+                        }
                         self.held += 1;
                     }
                 }
@@ -101,6 +125,8 @@ impl Flights {
             self.open.insert(
                 message.id,
                 Flight {
+                    first_id: message.id,
+                    has_flown: false,
                     message,
                     is_held,
                     is_lost: false,
@@ -120,9 +146,23 @@ impl Flights {
     /// Ends these flights. They are lost, unless `step` sends on their connection again.
     fn end_all(&mut self, is_over: &dyn Fn(&Flight) -> bool, (step, index): (&Step, usize)) {
         let ended = self.open.values().filter(|it| is_over(it));
-        for old in Vec::from_iter(ended.map(|it| Arc::clone(&it.message))) {
-            let is_resent = |outcome: &Outcome| matches!(outcome, Outcome::Sent(it) if (it.from, it.conn) == (old.from, old.conn));
-            self.end(old.id, index, !step.outcomes.iter().any(is_resent));
+        let ended = Vec::from_iter(ended.map(|it| (Arc::clone(&it.message), it.first_id)));
+        let sent = step.outcomes.iter().filter_map(|outcome| match outcome {
+            Outcome::Sent(message) => Some(message),
+            _ => None,
+        });
+        let mut sent = Vec::from_iter(sent);
+        let connections = Vec::from_iter(sent.iter().map(|it| (it.from, it.conn)));
+        for (old, first_id) in ended {
+            self.end(old.id, index, !connections.contains(&(old.from, old.conn)));
+            let is_copy = |it: &&Arc<Message>| {
+                (it.from, it.conn, it.step) == (old.from, old.conn, old.step)
+                    && it.payload == old.payload
+            };
+            let copy = sent.iter().position(is_copy).map(|at| sent.remove(at).id);
+            if let Some(copy) = copy.and_then(|id| self.open.get_mut(&id)) {
+                copy.first_id = first_id;
+            }
         }
     }
 
@@ -130,21 +170,26 @@ impl Flights {
     /// waits behind a delay is drawn there instead.
     pub(crate) fn hand_out(self, found: &mut [MoveFindings]) {
         let mut all = Vec::from_iter(self.over.iter().chain(self.open.values()));
-        all.order_by_key(|it| it.message.id);
+        all.order_by_key(|it| it.first_id);
         let delayed = found
             .iter()
             .map(|it| it.waiting.iter().flat_map(|it| &it.ids).copied().gather());
         let delayed: Vec<BTreeSet<u64>> = delayed.collect();
+        // The flight of a message also ends where a cut stops it, which is no arrival.
+        let held = all.iter().filter(|it| it.is_held).map(|it| it.message.id);
+        let held: BTreeSet<u64> = held.gather();
         for flight in all {
             let Range { start, end } = flight.moves;
             for index in start..=end.min(found.len() - 1) {
                 match index < end {
                     _ if delayed[index].contains(&flight.message.id) => {}
-                    _ if !found[index].is_unplanned
-                        && flight.message.payload.word() == "notification" => {}
-                    true => flight.join(&mut found[index].flights, index == start && index > 0),
+                    true => {
+                        let progress = flight.progress(found, index);
+                        let is_new = index == start && index > 0;
+                        flight.join(&mut found[index].flights, progress, is_new);
+                    }
                     false if flight.is_lost => found[index].lost.push(Arc::clone(&flight.message)),
-                    false if flight.is_held => {}
+                    false if flight.is_held || held.contains(&flight.message.id) => {}
                     false => found[index].arrived.push(flight.message.id),
                 }
             }
@@ -153,39 +198,60 @@ impl Flights {
 }
 
 impl Flight {
-    fn join(&self, groups: &mut Vec<InFlight>, is_new: bool) {
-        let (message, is_held) = (&self.message, self.is_held);
-        let ends = (message.from, message.to);
-        let own = groups
-            .iter()
-            .filter(|it| (it.send.from, it.send.to) == ends);
-        let is_full = own.count() >= GROUPS_MAX;
-        match groups
-            .iter_mut()
-            .rfind(|it| (it.send.from, it.send.to) == ends)
-        {
-            Some(it)
-                if it.is_held == is_held
-                    && (it.send.word == message.payload.word()
-                        || is_full
-                            && it.send.round.is_none()
-                            && message.payload.word() != "notification") =>
-            {
-                it.messages.push(Arc::clone(message));
-            }
-            _ => groups.push(InFlight {
-                send: joined(&[(Arc::clone(message), DeliveryState::UnderWay, 0)], &[]).remove(0),
-                messages: vec![Arc::clone(message)],
-                is_held,
-                is_new,
-                candidate: match message.payload {
-                    Payload::Peer(Packet::Notification { vote, .. }) if vote != Vote::NOBODY => {
-                        Some(vote.leader)
-                    }
-                    _ => None,
-                },
-            }),
+    /// The share of its travel time that has passed after the move `index`.
+    fn progress(&self, found: &[MoveFindings], index: usize) -> f32 {
+        let at = |now: Instant| {
+            let Message { sent, due, .. } = *self.message;
+            let (passed, whole) = (now.0.saturating_sub(sent.0), due.0.saturating_sub(sent.0));
+            (passed as f32 / whole.max(1) as f32).min(PROGRESS_MAX)
+        };
+        match (self.is_held, self.has_flown) {
+            // It has been due since before the cut healed.
+            _ if self.first_id != self.message.id => PROGRESS_MAX,
+            (true, true) => at(found[self.moves.start - 1].ends_at),
+            (true, false) => 0.0,
+            (false, _) => at(found[index].ends_at),
         }
+    }
+
+    fn join(&self, flights: &mut Vec<InFlight>, progress: f32, is_new: bool) {
+        let message = &self.message;
+        let queue = (
+            message.from,
+            message.to,
+            message.payload.word() == "notification",
+        );
+        let mut own = flights.iter_mut().filter(|it| it.queue() == queue);
+        let ahead = own.by_ref().take(QUEUE_MAX - 1).count();
+        if let Some(last) = own.next() {
+            return last.messages.push(Arc::clone(message));
+        }
+        let is_overflow = ahead == QUEUE_MAX - 1;
+        flights.push(InFlight {
+            send: joined(&[(Arc::clone(message), DeliveryState::UnderWay, 0)], &[]).remove(0),
+            first_id: self.first_id,
+            messages: vec![Arc::clone(message)],
+            progress: if is_overflow { 0.0 } else { progress },
+            is_overflow,
+            is_shown: true,
+            is_held: self.is_held,
+            is_new,
+        });
+    }
+}
+
+/// Lets the held messages go on whose cut has healed, although they are sent again only later. A
+/// second cut does not bring them back.
+pub(crate) fn release(flights: &mut [InFlight], before: &[InFlight], state: &State) {
+    for flight in flights
+        .iter_mut()
+        .filter(|it| it.is_held && !it.is_overflow)
+    {
+        let old = before.iter().find(|it| it.first_id == flight.first_id);
+        flight.progress = match state.is_cut(flight.send.from, flight.send.to) {
+            true => old.map_or(0.0, |it| it.progress).max(flight.progress),
+            false => PROGRESS_MAX,
+        };
     }
 }
 

@@ -49,8 +49,8 @@ pub(crate) struct MoveFindings {
     pub(crate) lost: Vec<Arc<Message>>,
     pub(crate) arrived: Vec<u64>,
     pub(crate) is_unplanned: bool,
-    /// The time of the last step.
-    ends_at: Instant,
+    /// The latest time that the moves up to this one have shown.
+    pub(super) ends_at: Instant,
     pub(crate) servers: Vec<Arc<Server>>,
     pub(crate) clients: Vec<Arc<ClientFacts>>,
     pub(crate) gone: Vec<(ServerId, ServerWrite)>,
@@ -167,7 +167,7 @@ impl<'a> StageReplay<'a> {
                     now = now
                         .max(it.ends_at)
                         .max(it.told.last().map_or(now, |step| step.at));
-                    it.waiting = delays.lines(index, now);
+                    (it.waiting, it.ends_at) = (delays.lines(index, now), now);
                     let steps = index
                         .checked_sub(1)
                         .map_or(span.start, |at| moves[at].position.steps);
@@ -268,7 +268,7 @@ impl<'a> StageReplay<'a> {
         std::mem::swap(&mut self.logs, logs);
         found.in_flight = None;
         found.waiting = Delays::at(world).lines(0, world.now());
-        found.is_unplanned = true;
+        (found.is_unplanned, found.ends_at) = (true, world.now());
         Flights::at(world).hand_out(std::slice::from_mut(&mut found));
         if let Some(step) = told {
             self.traffic.note(step, 1, true);

@@ -45,7 +45,7 @@ pub struct Scene {
     /// The messages to draw: those that arrive or are lost in this move, and those that are still in flight.
     pub sends: Vec<Send>,
     pub(crate) waiting: Vec<WaitingLine>,
-    /// The other messages in flight. A lesson's own chapters have only the rest of a broadcast.
+    /// The messages in flight, the oldest first.
     pub(crate) flights: Vec<InFlight>,
     /// The ids of those that were in flight before the move, and arrive in it.
     pub(crate) arrived: Vec<u64>,

@@ -13,11 +13,12 @@ use crate::stage::words;
 use crate::telling::moves::MoveKind;
 use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::zab::Packet;
+use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::{ClientPacket, Decision, ServerPacket};
 use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step};
-use zablab_store::base::StepId;
+use zablab_store::base::{ServerId, StepId};
 use zablab_store::model::{ErrorCode, Zxid};
-use zablab_store::phrase::Phrase;
+use zablab_store::phrase::{Phrase, ToPhrase};
 
 /// Message types in order of priority. A move that summarizes many steps in one animation draws only one type of message:
 /// the first in this list that was delivered. The types that best show the outcome of the steps come first.
@@ -38,6 +39,7 @@ const OUTCOMES: [&str; 13] = [
 ];
 /// The maximum number of newly sent messages that one move draws as still in flight.
 const UNDER_WAY_MAX: usize = 24;
+const PATH_MAX: usize = 16;
 
 /// One or more messages of the same kind between the same two endpoints, drawn as one arrow.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,14 +62,34 @@ pub struct Send {
     pub(crate) name: Text,
     /// The detail shown after the name, such as zxids, an epoch or a candidate.
     pub(crate) about: Phrase,
+    /// The znode of a request, or the zxid of the write that a reply confirms.
+    pub(super) write: Phrase,
     /// The zxid range of the log records that are sent after a DIFF, TRUNC or SNAP message.
     pub(crate) cargo: Option<Phrase>,
     /// The election round, if the message is a vote.
     pub(crate) round: Option<u64>,
+    /// The server that a vote is for.
+    pub(crate) candidate: Option<ServerId>,
     pub(crate) is_bad_news: bool,
+    /// Whether this is the answer to a read.
+    pub(crate) is_answer: bool,
 }
 
 impl Send {
+    /// What a label on the stage says after the name.
+    pub(crate) fn detail(&self) -> &Phrase {
+        if self.write == Phrase::default() {
+            &self.about
+        } else {
+            &self.write
+        }
+    }
+
+    /// Whether the detail is a zxid, or the range of them if several messages are joined.
+    pub(crate) fn has_zxid(&self) -> bool {
+        is_history(self.word) || self.word == "ack"
+    }
+
     pub(crate) fn shares_link(&self, other: &Self) -> bool {
         [(self.from, self.to), (self.to, self.from)].contains(&(other.from, other.to))
     }
@@ -254,6 +276,11 @@ impl Traffic {
         sends
     }
 
+    /// Whether the last move has left this message among its [`Self::sends`] as under way.
+    pub(crate) fn is_under_way(&self, message: u64) -> bool {
+        self.under_way.iter().any(|it| it.id == message)
+    }
+
     /// Whether a caption up to the move `index` has told of the same message at another server.
     pub(crate) fn completes_broadcast(&self, message: &Message, index: usize) -> bool {
         let word = message.payload.word();
@@ -359,27 +386,27 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
 
 /// Merges messages of the same kind between the same two endpoints. The records that follow a DIFF, TRUNC or SNAP are shown as
 /// the `cargo` of that message.
-pub(super) fn joined(
+pub(crate) fn joined(
     all: &[(Arc<Message>, DeliveryState, usize)],
     under_way: &[Arc<Message>],
 ) -> Vec<Send> {
     let mut sends: Vec<(Send, Option<(Zxid, Zxid)>)> = Vec::new();
     for (message, course, phase) in all {
         let (word, zxid) = (message.payload.word(), message.payload.zxid());
-        let is_history = matches!(
-            word,
-            "proposal" | "commit" | "inform" | "commitandactivate" | "informandactivate"
-        );
+        let is_history = is_history(word);
         let carries = |it: &Send| is_history && matches!(it.word, "diff" | "trunc" | "snap");
         let mate = sends.iter_mut().find(|(it, _)| {
             (it.from, it.to, it.course) == (message.from, message.to, *course)
                 && (it.word == word || carries(it))
         });
         let (name, about) = words::message(&message.payload);
-        let round = match message.payload {
-            Payload::Peer(Packet::Notification { round, .. }) => Some(round),
-            _ => None,
+        let (round, candidate) = match message.payload {
+            Payload::Peer(Packet::Notification { round, vote, .. }) => {
+                (Some(round), (vote != Vote::NOBODY).then_some(vote.leader))
+            }
+            _ => (None, None),
         };
+        let write = write_of(&message.payload);
         match (
             mate,
             zxid.filter(|it| (is_history || word == "ack") && !it.is_epoch_start()),
@@ -389,10 +416,22 @@ pub(super) fn joined(
                     Some(range.map_or((zxid, zxid), |(low, high)| (low.min(zxid), high.max(zxid))));
             }
             (Some((send, _)), None) if word == "notification" => {
-                (send.name, send.about, send.round) = (name, about, round)
+                (send.name, send.about) = (name, about);
+                (send.round, send.candidate) = (round, candidate);
             }
             (Some((send, _)), None) if send.name != name => {
-                send.name = Text::same(word.to_ascii_uppercase())
+                (send.name, send.write) =
+                    (Text::same(word.to_ascii_uppercase()), Phrase::default());
+            }
+            (Some((send, _)), None) if send.write != write => {
+                let first = all.iter().find(|(it, ..)| it.id == send.id);
+                let first = first
+                    .map(|(it, ..)| write_of(&it.payload))
+                    .unwrap_or_default();
+                send.write = match first == Phrase::default() || write == Phrase::default() {
+                    true => Phrase::default(),
+                    false => phrase!("{first} … {write}", "{first} … {write}"; first, write),
+                };
             }
             (Some(_), None) => {}
             (None, zxid) => sends.push((
@@ -408,8 +447,11 @@ pub(super) fn joined(
                     phase: *phase,
                     name,
                     about,
+                    write,
+                    candidate,
                     cargo: None,
                     is_bad_news: is_bad_news(&message.payload),
+                    is_answer: is_answer(&message.payload),
                 },
                 zxid.map(|it| (it, it)),
             )),
@@ -424,6 +466,35 @@ pub(super) fn joined(
         send
     };
     sends.into_iter().map(finish).collect()
+}
+
+pub(crate) const fn is_answer(payload: &Payload) -> bool {
+    matches!(
+        payload,
+        Payload::ToClient(ServerPacket::Reply { txn: None, .. })
+    )
+}
+
+fn is_history(word: &str) -> bool {
+    matches!(
+        word,
+        "proposal" | "commit" | "inform" | "commitandactivate" | "informandactivate"
+    )
+}
+
+fn write_of(payload: &Payload) -> Phrase {
+    match payload {
+        Payload::ToServer(ClientPacket::Request { request, .. })
+        | Payload::Peer(Packet::Request { request, .. }) => {
+            // A long path would push the name off the label.
+            let path = request.path().filter(|it| it.chars().count() <= PATH_MAX);
+            path.map(|it| it.phrase()).unwrap_or_default()
+        }
+        Payload::ToClient(ServerPacket::Reply {
+            txn: Some(zxid), ..
+        }) if !is_bad_news(payload) => zxid.on_page().phrase(),
+        _ => Phrase::default(),
+    }
 }
 
 pub(crate) fn is_bad_news(payload: &Payload) -> bool {

@@ -18,6 +18,11 @@ use super::geometry::{Point, Route, mix, point, within};
 use super::plan::StagePlan;
 use crate::stage::facts::sends::Send;
 
+/// The height of the marker of a message in flight, as a share of a label's.
+pub(crate) const MARKER_HEIGHT: f32 = 0.76;
+/// With more servers, markers on the whole length of their wires could not be told apart.
+const SERVERS_WITH_WIDE_LANES: usize = 5;
+
 /// The way of a message, and where on it labels and markers belong.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LinkPath {
@@ -29,21 +34,15 @@ pub(crate) struct LinkPath {
     /// Whether no other wire of the same leader runs above this one.
     pub(crate) is_outermost: bool,
     pub(crate) is_arc: bool,
+    /// Whether it leads from a follower to its leader, or from a client to its server.
+    pub(crate) is_upward: bool,
 }
 
 impl LinkPath {
     pub(crate) const fn reversed(mut self) -> Self {
         (self.route.from, self.route.to) = (self.route.to, self.route.from);
+        self.is_upward = !self.is_upward;
         self
-    }
-
-    /// How far an arc lies below its top at `x`. A wire is level there.
-    pub(crate) fn sag(&self, x: f32) -> f32 {
-        let route = &self.route;
-        match self.is_arc {
-            true => route.at(route.distance_to(x)).y - route.lane,
-            false => 0.0,
-        }
     }
 
     /// Where the sign of a cut stands. Both directions have room to wait before it.
@@ -148,6 +147,7 @@ impl StageColumns {
             stretch,
             is_outermost: false,
             is_arc: false,
+            is_upward: true,
             ceiling: (self.track(plan, track + 1) + 4.0).max(plan.network_top()),
         }
     }
@@ -267,7 +267,7 @@ impl StageColumns {
             .map(|(at, lean)| self.servers[at].port(plan, lean * self.servers[at].token));
         let stretch = (mix(from.x, to.x, 0.25), mix(from.x, to.x, 0.75));
         let mut path = self.path(plan, (from, to), a.abs_diff(b), stretch);
-        // The lowest lane is for the votes that wait.
+        // The lowest lane is for the votes that have arrived.
         let share = (a.abs_diff(b) as f32 - 1.0) / (self.servers.len().max(3) as f32 - 2.0);
         let lowest = plan.lane_y(1);
         path.route.lane = mix(lowest, plan.network_top() + plan.metrics.tag * 0.2, share);
@@ -278,27 +278,43 @@ impl StageColumns {
         })
     }
 
-    /// The arc on which a vote waits, if the columns have room for a vote from each other server.
-    /// Both directions share it, and it ends at their two places.
-    pub(crate) fn waiting_arc(&self, plan: &StagePlan, send: &Send) -> Option<LinkPath> {
-        let (End::Server(from), End::Server(to), Some(_)) = (send.from, send.to, send.round) else {
-            return None;
+    /// Whether markers on neighbouring wires can pass each other.
+    pub(crate) fn has_wide_lanes(&self, plan: &StagePlan) -> bool {
+        let spacing = self.track(plan, 1) - self.track(plan, 2);
+        self.servers.len() <= SERVERS_WITH_WIDE_LANES && spacing > plan.metrics.tag * MARKER_HEIGHT
+    }
+
+    /// The x at which the way of a message's marker begins, and where it ends. That is the whole
+    /// wire if the lanes are wide, and otherwise the link's own stretch. A wire's ends shift when
+    /// roles change, so this measures from the middles of servers and clients.
+    pub(crate) fn marker_range(
+        &self,
+        plan: &StagePlan,
+        send: &Send,
+        path: &LinkPath,
+    ) -> (f32, f32) {
+        let middle = |end: End| match end {
+            End::Server(id) => self.server(id).map(ServerColumn::middle),
+            End::Client(id) => self.client(id).map(|it| it.area.center().x),
         };
-        let (count, pitch) = (self.servers.len(), plan.metrics.tag * 1.36);
-        let has_room = |it: &ServerColumn| it.width >= pitch * (count - 1) as f32;
-        let mut path = self
-            .arc(plan, from, to)
-            .filter(|_| self.servers.iter().all(has_room))?;
-        let (a, b) = (self.index(from)?, self.index(to)?);
-        let place = |own: usize, other: usize| {
-            let slot = ((own + count - other) % count) as f32 - count as f32 / 2.0;
-            point(
-                self.servers[own].middle() + slot * pitch,
-                plan.lane_y(0) + 2.0,
-            )
+        let [from, to] = [send.from, send.to].map(|it| middle(it).unwrap_or_default());
+        // A client's wire ends anywhere on the near half of the server's name, or a little beyond.
+        let server_end = |seat: f32, server: f32| {
+            let (token, reach) = (plan.metrics.token, plan.metrics.wing * 1.5);
+            let near = within(seat, server - token, server + token);
+            match self.has_wide_lanes(plan) {
+                true => near,
+                false => within(near, seat - reach, seat + reach),
+            }
         };
-        (path.route.from, path.route.to) = (place(a, b), place(b, a));
-        Some(path)
+        match (send.is_between_servers(), path.is_upward) {
+            _ if path.is_arc => (path.route.from.x, path.route.to.x),
+            (true, _) if self.has_wide_lanes(plan) => (from, to),
+            (true, true) => path.stretch,
+            (true, false) => (path.stretch.1, path.stretch.0),
+            (false, true) => (from, server_end(from, to)),
+            (false, false) => (server_end(to, from), to),
+        }
     }
 }
 

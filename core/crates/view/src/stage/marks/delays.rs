@@ -104,9 +104,7 @@ impl MarkCollector<'_> {
                 self.waiting_line(line, tags, path.route, place);
                 if form >= Form::NoTime {
                     let time = self.outline.label(&delay_words(line)[1], plan.lang);
-                    let is_upward =
-                        (path.stretch.1 > path.stretch.0) == (path.route.to.x > path.route.from.x);
-                    match is_upward {
+                    match path.is_upward {
                         true => self.note_on_link(line.ends.0, path.route, time),
                         false => self.note_on_link(line.ends.1, path.reversed().route, time),
                     }

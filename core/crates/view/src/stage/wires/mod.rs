@@ -1,31 +1,29 @@
 //! Draws each message as an arrow (a wire) with a label (a tag). The tag is filled while it travels. Afterwards the arrow stays
 //! with an outlined tag, so the picture is still readable when paused.
 //!
-//! That is for the messages that the move is about. Every other message in flight has a small
-//! marker on its wire, but in a lesson's own chapters only if it completes a broadcast.
+//! That is for the messages that arrive or are lost in the move. A message in flight has a marker
+//! on its wire. A lesson's own chapters show only those that matter to them.
 
 mod labels;
-pub(crate) mod markers;
+mod markers;
+mod queues;
+pub(crate) mod texts;
 
 use std::rc::Rc;
 
-use zablab_store::base::Order;
-
+use self::labels::LabelPlacer;
 use self::markers::Marker;
 use super::draw::{StageIcon, arrowhead};
 use super::facts::scene::Scene;
 use super::facts::sends::{DeliveryState, Send};
 use super::layout::columns::StageColumns;
-use super::layout::geometry::{Area, Coarse, Fine, Point, mix, point, within};
+use super::layout::geometry::{Area, Coarse, Fine, Point, Route, mix, point, within};
 use super::layout::outline::Outline;
-use super::layout::plan::StagePlan;
+use super::layout::plan::{Metrics, StagePlan};
 use super::layout::routes::LinkPath;
 use super::svg::{Canvas, Label, SvgGroup};
 use super::tag::MessageLabel;
 use super::timing::{REST, Timing};
-
-/// How far along its arrow a message is drawn while it is still in flight, as a fraction.
-const HALFWAY: f32 = 0.5;
 
 /// The arrow for one message, or for several similar ones.
 #[derive(Clone, Debug)]
@@ -34,12 +32,14 @@ pub(crate) struct Wire {
     pub(crate) path: LinkPath,
     /// What a screen reader calls the message, however short its label is.
     pub(crate) name: String,
-    /// The ids of the messages, if this is a marker.
+    /// The ids of the messages among which a press on the label chooses, if they can be several.
     pub(crate) marked: Vec<u64>,
     /// Whether this is a marker that travels to its receiver and leaves nothing behind.
     is_passing: bool,
     /// The distances along the route at which the message starts and stops moving. `times` holds the corresponding times.
     distances: (f32, f32),
+    /// How far the label is beside the route at these two places.
+    offsets: (Point, Point),
     pub(crate) times: (f32, f32),
     line: Rc<str>,
     /// The SVG for the end of the arrow: an arrowhead, a cross for a lost message, or the dotted rest of the way for one in
@@ -47,33 +47,89 @@ pub(crate) struct Wire {
     end: Rc<str>,
     /// The SVG of the label that travels along the arrow, drawn around the origin, and the label's width.
     flying: (Rc<str>, f32),
-    resting: Option<(Rc<str>, Label)>,
+    resting: Option<Rc<str>>,
+    label: Option<Label>,
 }
 
-/// Lays out the arrows of `scene`. `taken` are the texts that the arrows' labels must not cover.
+/// What the wires of a move must know of the rest of the picture.
+pub(crate) struct Surroundings {
+    /// The texts and signs that no label may cover.
+    pub(crate) taken: Vec<Area>,
+    /// Where each delayed message waited before the move.
+    pub(crate) delayed: Vec<(u64, Point)>,
+}
+
+/// Lays out the messages of `scene`, each starting where it was in the picture `before`.
 pub(crate) fn of(
     (before, scene): (&Scene, &Scene),
     (plan, columns): (&StagePlan, &StageColumns),
     (outline, timing): (&Outline, &Timing),
-    mut taken: Vec<Area>,
+    Surroundings { mut taken, delayed }: Surroundings,
 ) -> Vec<Wire> {
-    let earlier = markers::placed(before, (plan, columns), outline, &mut taken.clone());
-    let markers = markers::placed(scene, (plan, columns), outline, &mut taken);
-    let mut wires: Vec<Wire> = Vec::new();
-    for send in scene.sends.iter().filter(|it| !scene.holds_up(it)) {
-        let is_marked = scene.draws_all_messages && send.course == DeliveryState::UnderWay
-            || markers.iter().any(|it| it.has(send));
-        // With many servers, a lesson's wire has room for one label only.
-        let is_crowded_out = send.course == DeliveryState::UnderWay
-            && columns.servers.len() > 3
-            && scene
-                .sends
+    let earlier = match before.flights.iter().any(|it| it.is_shown) {
+        true => at_rest(before, (plan, columns), outline, &mut taken.clone()).1,
+        false => Vec::new(),
+    };
+    let (mut wires, markers) = at_rest(scene, (plan, columns), outline, &mut taken);
+    for wire in wires.iter_mut().filter(|it| !it.send.is_earlier) {
+        let (send, route) = (&wire.send, wire.path.route);
+        let mut lines = before.waiting.iter();
+        let line = lines
+            .find(|it| it.ids.contains(&send.id))
+            .map(|it| it.sends[0].id);
+        let waited = |id: u64| delayed.iter().find(|it| it.0 == id);
+        let place = match waited(send.id).or_else(|| waited(line?)) {
+            Some((_, at)) => Some(place_on(&route, *at)),
+            None => earlier
                 .iter()
-                .any(|it| it.course != send.course && it.shares_link(send));
-        let Some(mut path) = columns
-            .path_of(plan, send)
-            .filter(|_| !is_marked && !is_crowded_out)
-        else {
+                .find(|it| it.has(send))
+                .map(|it| it.place_on(&route)),
+        };
+        (wire.distances.0, wire.offsets.0) = place.unwrap_or_default();
+        if send.course == DeliveryState::Lost {
+            wire.end_at_cross(scene, (plan, columns), &taken);
+        }
+    }
+    schedule(&mut wires, timing);
+    let lost = wires
+        .iter()
+        .filter(|it| it.send.course == DeliveryState::Lost);
+    let size = plan.metrics.tag * 0.8;
+    taken.extend(lost.map(|it| Area::around(it.path.route.at(it.distances.1), size, size)));
+    let taken = &mut taken;
+    LabelPlacer {
+        plan,
+        columns,
+        outline,
+        taken,
+    }
+    .on_wires(&mut wires, DeliveryState::Lost);
+    let is_drawn = |old: &Marker| wires.iter().any(|it| it.send.id == old.send().id);
+    let untold = earlier.iter().filter(|it| !is_drawn(it));
+    let passing = Vec::from_iter(untold.filter_map(|it| it.passing(scene, plan)));
+    let flying = markers.iter().rev();
+    let flying = flying.map(|it| it.wire((before, scene), &earlier, (plan, timing)));
+    // What is still in flight lies below the arrows.
+    flying.chain(passing).chain(wires).collect()
+}
+
+/// The arrows of a scene with the labels of those that arrive, and its markers.
+fn at_rest<'a>(
+    scene: &'a Scene,
+    (plan, columns): (&StagePlan, &StageColumns),
+    outline: &Outline,
+    taken: &mut Vec<Area>,
+) -> (Vec<Wire>, Vec<Marker<'a>>) {
+    let mut wires: Vec<Wire> = Vec::new();
+    // A sentence counts a message at a cut among the lost, but its marker shows it waiting.
+    let is_marked = |send: &Send| {
+        let shown = scene.flights.iter().filter(|it| it.is_shown);
+        shown.flat_map(|it| &it.messages).any(|it| it.id == send.id)
+    };
+    let ends =
+        |it: &&Send| it.course != DeliveryState::UnderWay && !scene.holds_up(it) && !is_marked(it);
+    for send in scene.sends.iter().filter(ends) {
+        let Some(mut path) = columns.path_of(plan, send) else {
             continue;
         };
         // Two arrows on one wire would not show which label goes which way.
@@ -89,21 +145,43 @@ pub(crate) fn of(
             (route.from.x, route.to.x) = (route.from.x - outward, route.to.x + outward);
             (route.lane, path.ceiling) = (route.lane - step, plan.network_top());
         }
-        let wire = wires.push_mut(Wire::new(
-            send,
-            path,
-            (plan, columns),
-            (scene, outline),
-            &taken,
-        ));
-        // A message that has waited goes on from its place.
-        let stop = wire.distances.1;
-        if before.holds_up(send) {
-            wire.distances.0 = (stop - 2.0 * wire.flying.1).max(stop * HALFWAY);
-        } else if let Some(marker) = earlier.iter().find(|it| it.has(send)) {
-            wire.distances.0 = marker.distance_on(&path.route).min(stop);
-        }
+        wires.push(Wire::new(send, path, plan, outline));
     }
+    let label = |wires: &mut [Wire], taken: &mut Vec<Area>| {
+        let mut placer = LabelPlacer {
+            plan,
+            columns,
+            outline,
+            taken,
+        };
+        placer.beside_names(wires);
+        placer.on_wires(wires, DeliveryState::Arrives);
+    };
+    let (unlabelled, fixed) = (wires.clone(), taken.len());
+    label(&mut wires, taken);
+    let mut markers = markers::placed(scene, (plan, columns), outline, taken);
+    // Dots are pressed through a marker, so the labels give way if they leave room for none.
+    if !markers.is_empty() && markers.iter().all(Marker::is_dot) {
+        taken.truncate(fixed);
+        (wires, markers) = (
+            unlabelled,
+            markers::placed(scene, (plan, columns), outline, taken),
+        );
+        label(&mut wires, taken);
+    }
+    (wires, markers)
+}
+
+/// How far along `route` a point is, and how far beside it.
+fn place_on(route: &Route, at: Point) -> (f32, Point) {
+    let (left, right) = (route.from.x.min(route.to.x), route.from.x.max(route.to.x));
+    let distance = route.distance_to(within(at.x, left, right));
+    let on_route = route.at(distance);
+    (distance, point(at.x - on_route.x, at.y - on_route.y))
+}
+
+/// The messages of one wave leave together, and those with less of the way left arrive earlier.
+fn schedule(wires: &mut [Wire], timing: &Timing) {
     for (phase, (start, flight)) in timing.phases.into_iter().enumerate() {
         let own = wires
             .iter()
@@ -119,36 +197,10 @@ pub(crate) fn of(
             );
         }
     }
-    let lost = wires
-        .iter()
-        .filter(|it| it.send.course == DeliveryState::Lost);
-    let size = plan.metrics.tag * 0.8;
-    let crosses: Vec<Area> = lost
-        .map(|it| Area::around(it.path.route.at(it.distances.1), size, size))
-        .collect();
-    taken.extend(crosses);
-    labels::place(&mut wires, (plan, outline), &mut taken);
     wires
         .iter_mut()
         .filter(|it| it.send.is_earlier)
         .for_each(Wire::hurry);
-    // Omit a message that is still in flight if there was no room for its label, since an unlabeled arrow says nothing.
-    wires.retain(|it| it.send.course != DeliveryState::UnderWay || it.resting.is_some());
-    wires.order_by_key(|it| it.send.course != DeliveryState::UnderWay);
-    let marked = markers
-        .iter()
-        .map(|it| it.wire((before, &earlier), timing, plan));
-    let is_untold = |old: &&Marker| {
-        !wires.iter().any(|it| old.has(&it.send)) && !markers.iter().any(|it| it.continues(old))
-    };
-    let passing = Vec::from_iter(
-        earlier
-            .iter()
-            .filter(is_untold)
-            .filter_map(|it| it.passing(scene, timing, plan)),
-    );
-    // What is still in flight lies below the arrows.
-    marked.chain(passing).chain(wires).collect()
 }
 
 /// How far a lost message gets.
@@ -187,27 +239,10 @@ fn cross_distance(
 }
 
 impl Wire {
-    fn new(
-        send: &Send,
-        path: LinkPath,
-        (plan, columns): (&StagePlan, &StageColumns),
-        (scene, outline): (&Scene, &Outline),
-        taken: &[Area],
-    ) -> Self {
-        let route = path.route;
-        let (m, length) = (&plan.metrics, route.length());
-        let halfway = match send.is_between_servers() {
-            true => route.distance_to(path.cut_point().x),
-            false => length * HALFWAY,
-        };
-        let start = if send.resumes { halfway } else { 0.0 };
-        let stop = match send.course {
-            DeliveryState::Arrives => length,
-            DeliveryState::UnderWay => halfway,
-            DeliveryState::Lost => cross_distance((send, scene), path, (plan, columns), taken),
-        };
+    fn new(send: &Send, path: LinkPath, plan: &StagePlan, outline: &Outline) -> Self {
+        let (m, route, length) = (&plan.metrics, path.route, path.route.length());
         let tag = MessageLabel::of(send, false, (plan, outline));
-        let (mut line, mut end, tip) = (Canvas::default(), Canvas::default(), route.at(stop));
+        let (mut line, mut end) = (Canvas::default(), Canvas::default());
         let thick = if send.word == "snap" {
             "flow-thick"
         } else {
@@ -218,40 +253,49 @@ impl Wire {
             Coarse(length),
             tag.hue
         ));
-        match send.course {
-            DeliveryState::Arrives | DeliveryState::UnderWay => {
-                if send.course == DeliveryState::UnderWay {
-                    end.path(&route, &format!("flow flow-ahead {}", tag.hue));
-                }
-                let class = if send.course == DeliveryState::Arrives {
-                    "fill-hue"
-                } else {
-                    "pill"
-                };
-                arrowhead(&mut end, &route, &format!("{class} {}", tag.hue), m);
-            }
-            DeliveryState::Lost => {
-                end.circle(tip, m.tag * 0.42, "fill-paper");
-                end.icon(StageIcon::Cross.markup(), tip, m.tag * 0.72, "hue-loss");
-            }
-        }
-        let width = tag.width(m);
-        Self {
+        arrowhead(&mut end, &route, &format!("fill-hue {}", tag.hue), m);
+        let mut wire = Self {
             send: send.clone(),
             path,
             name: tag.text.clone(),
             marked: Vec::new(),
             is_passing: false,
-            distances: (start.min(stop), stop),
+            distances: (0.0, length),
+            offsets: Default::default(),
             times: (0.0, 0.0),
             line: line.content(),
             end: end.content(),
-            flying: (
-                tag.draw(Area::around(Point::default(), width, m.tag), true, m),
-                width,
-            ),
+            flying: Default::default(),
             resting: None,
-        }
+            label: None,
+        };
+        wire.fly_as(&tag, m);
+        wire
+    }
+
+    fn fly_as(&mut self, tag: &MessageLabel, m: &Metrics) {
+        let place = Area::around(Point::default(), tag.width(m), m.tag);
+        self.flying = (tag.draw(place, true, m), place.width);
+    }
+
+    /// A message that was already beyond the place of the loss is lost a little further on.
+    fn end_at_cross(
+        &mut self,
+        scene: &Scene,
+        (plan, columns): (&StagePlan, &StageColumns),
+        taken: &[Area],
+    ) {
+        let (tag, route, mut end) = (plan.metrics.tag, self.path.route, Canvas::default());
+        let wanted = cross_distance((&self.send, scene), self.path, (plan, columns), taken);
+        let start = self.distances.0;
+        self.distances.1 = match start < wanted {
+            true => wanted,
+            false => (start + tag).min(route.length() - tag * 0.5).max(start),
+        };
+        let tip = route.at(self.distances.1);
+        end.circle(tip, tag * 0.42, "fill-paper");
+        end.icon(StageIcon::Cross.markup(), tip, tag * 0.72, "hue-loss");
+        self.end = end.content();
     }
 
     /// Skips the animation, so that the wire is in its final state from the start.
@@ -259,8 +303,8 @@ impl Wire {
         self.times = (-REST, -REST);
     }
 
-    pub(crate) fn label(&self) -> Option<&Label> {
-        self.resting.as_ref().map(|(_, label)| label)
+    pub(crate) const fn label(&self) -> Option<&Label> {
+        self.label.as_ref()
     }
 
     /// The time at which the wire's animation ends.
@@ -295,9 +339,9 @@ impl Wire {
                 DeliveryState::Lost if is_done => "lost",
                 _ => "flies",
             };
-            let group = match self.marked.len() {
-                0 => group,
-                count => group.with("data-count", count),
+            let group = match (self.marked.len(), send.course) {
+                (count @ 1.., DeliveryState::UnderWay) => group.with("data-count", count),
+                _ => group,
             };
             group
                 .with("data-kind", "message")
@@ -319,14 +363,23 @@ impl Wire {
             let arriving = if send.course == DeliveryState::UnderWay {
                 1.0
             } else {
-                0.35 + (stop - distance) / 50.0
+                0.35 + (stop - distance) / within(stop - start, 1.0, 50.0)
             };
-            let (size, at) = (
-                within(0.35 + distance / 50.0, 0.0, 1.0).min(arriving),
-                self.path.route.at(distance),
-            );
-            let half = self.flying.1 * size / 2.0 + 1.0;
-            let at = point(within(at.x, half, width - half), at.y);
+            let leaving = if start > 0.0 {
+                1.0
+            } else {
+                within(0.35 + distance / 50.0, 0.0, 1.0)
+            };
+            let (size, at) = (leaving.min(arriving), self.path.route.at(distance));
+            let (from, to) = self.offsets;
+            let x = at.x + mix(from.x, to.x, share);
+            // A label stays in the picture, unless that would move it from where it has been.
+            let (half, first) = (self.flying.1 / 2.0, self.path.route.at(start).x + from.x);
+            let (left, right) = match start > 0.0 {
+                true => (half.min(first), (width - half).max(first)),
+                false => (half, width - half),
+            };
+            let at = point(within(x, left, right), at.y + mix(from.y, to.y, share));
             let tag = group("tag", &self.flying.0).with(
                 "transform",
                 format!("translate({at}) scale({})", Fine(size)),
@@ -338,7 +391,7 @@ impl Wire {
             ];
         }
         match &self.resting {
-            Some((content, _)) => {
+            Some(content) => {
                 let shown = if send.course == DeliveryState::UnderWay {
                     1.0
                 } else {

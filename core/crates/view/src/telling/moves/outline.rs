@@ -16,6 +16,8 @@ pub struct MovePlace {
     /// What the strip shows. That is the failover for as long as one lacks a leader, and a move
     /// that begins nothing new leaves the strip as it is.
     pub shown: Option<PhaseOf>,
+    /// The same, but of pipelined writes the oldest that is unanswered.
+    pub followed: Option<PhaseOf>,
     /// The number of steps of which the outline may speak after this move. Moves reorder steps, so
     /// this can be less than the move's position.
     pub known: u64,
@@ -63,6 +65,7 @@ pub(super) fn places(moves: &[Move], start: u64, episodes: &Episodes) -> Vec<Mov
         last = MovePlace {
             own,
             shown,
+            followed,
             known,
             begins_phase: followed != followed_before || is_fault || follows_fault,
         };
