@@ -4,7 +4,7 @@
 //!   text ─► input ─► one queue for all consoles ─► line ─► running ─► the branch's ClientLog ─► transcript ─► view
 //! ```
 //! A line begins when the end of the one before it has been shown, so lines run in the order in
-//! which they were typed. During a pause, a line waits only for that of its own client.
+//! which they were typed. During a pause, the next line need not wait for another client.
 //!
 //! The commands and output of zkCli.sh are in [`zablab_script::console`].
 
@@ -39,6 +39,8 @@ const WAITING_MAX: usize = 64;
 pub(crate) struct Consoles {
     shells: LiteMap<ClientId, Shell>,
     running: Option<RunningLine>,
+    /// The unanswered lines that another client's line has passed during a pause.
+    overtaken: Vec<RunningLine>,
     waiting: VecDeque<(ClientId, String)>,
     /// Whether the lines are animated.
     watch: bool,
@@ -114,6 +116,7 @@ impl Consoles {
     /// Drops the client's waiting lines, and stops waiting for its running one.
     pub(crate) fn interrupt(&mut self, player: &mut Player, id: ClientId) {
         self.waiting.retain(|(it, _)| *it != id);
+        self.overtaken.retain(|it| it.client != id);
         if self.running.take_if(|it| it.client == id).is_some() {
             moves::hold(player);
             let advice: Text = text!(
@@ -147,12 +150,28 @@ impl Consoles {
             player.status.say(NoticeKind::Done, why);
         }
         loop {
+            if let Some(ended) = self.running.take_if(|it| it.has_ended(player))
+                && ended.is_cut_short(player)
+            {
+                let advice: Text = text!(
+                    "The rest of this command was not sent, because an action came between. Enter it again.",
+                    "中途插入了别的操作，这条命令余下的请求没有发出，请重新输入。"
+                );
+                player.log(ended.client, ClientEvent::Advised(Arc::new(advice)));
+            }
             // A reader pauses to make the requests of two clients overlap.
             let next = self.waiting.front().map(|(id, _)| *id);
-            self.running.take_if(|it| {
-                it.has_ended(player)
-                    || next.is_some_and(|id| id != it.client) && it.is_left_to_reader(player)
-            });
+            let is_overtaken = |it: &mut RunningLine| {
+                next.is_some_and(|id| id != it.client) && it.is_left_to_reader(player)
+            };
+            self.overtaken.extend(self.running.take_if(is_overtaken));
+            self.overtaken
+                .retain(|it| !it.is_gone(player) && !it.has_ended(player));
+            if self.running.is_none()
+                && let Some(at) = self.overtaken.iter().position(|it| Some(it.client) == next)
+            {
+                self.running = Some(self.overtaken.remove(at));
+            }
             if self.running.is_some() || self.is_held {
                 return;
             }

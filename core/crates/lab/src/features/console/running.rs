@@ -204,6 +204,17 @@ impl RunningLine {
         is_paused(player) && !acting::has_later_action(&player.run)
     }
 
+    /// Whether an action in the middle of the line has replaced its later requests.
+    pub(super) fn is_cut_short(&self, player: &Player) -> bool {
+        let clients = player.run.branch().timeline.world().clients();
+        let sent = clients
+            .get(usize::from(self.client.0))
+            .map(|it| it.history.len());
+        self.request
+            .zip(sent)
+            .is_some_and(|(last, sent)| sent <= last)
+    }
+
     pub(super) fn has_ended(&self, player: &Player) -> bool {
         let is_moving = player.clock.is_playing() && player.pace() == Pace::Moves;
         let is_answered = player.run.world().is_some_and(|it| self.is_answered(it));

@@ -168,6 +168,42 @@ fn typed_lines_wait_in_a_pause_and_those_of_two_clients_overlap() {
 }
 
 #[test]
+fn a_line_in_a_pause_waits_for_its_own_client_after_another_has_passed() {
+    let mut lab = sandbox();
+    lab.dispatch(Action::StayPaused);
+    for (client, text) in [("a", "create /a"), ("b", "create /b"), ("a", "get /x")] {
+        enter(&mut lab, client, text);
+    }
+    assert_eq!(lab.consoles()[0].waiting, ["get /x"]);
+    lab.dispatch(Action::Play);
+    play_out(&mut lab);
+    assert_eq!(output(&lab, 0).last().expect("a line"), "old");
+}
+
+#[test]
+fn a_line_that_an_action_cuts_short_says_so() {
+    let mut lab = sandbox();
+    enter(&mut lab, "a", "create /x/1");
+    lab.dispatch(Action::StayPaused);
+    enter(&mut lab, "a", "deleteall /x");
+    let operation = zablab_view::inspect::Operation::Do(crash(2, CrashKind::Process));
+    lab.dispatch(Action::Act {
+        operation,
+        watch: false,
+    });
+    lab.dispatch(Action::Play);
+    play_out(&mut lab);
+    assert!(lab.znode(S3, "/x").is_some());
+    let lines = output(&lab, 0);
+    assert!(
+        lines
+            .iter()
+            .any(|it| it.starts_with("The rest of this command")),
+        "{lines:#?}"
+    );
+}
+
+#[test]
 fn a_line_of_several_requests_is_stepped_through_whole_before_another_begins() {
     let mut lab = sandbox();
     enter(&mut lab, "a", "create /x/1");
