@@ -139,14 +139,10 @@ fn check_arrivals(animation: &Animation, sent: &BTreeMap<u64, Message>) -> Resul
         let label = targets
             .iter()
             .find(|it| Some(&it.target) == id.map(Target::Message).as_ref());
-        if attribute(group, "data-name") == Some("notification")
-            && group
-                .content
-                .split("<text")
-                .skip(1)
-                .any(|it| it.contains(['×', '+']))
-        {
-            return Err(format!("a vote has a count: {}", group.content));
+        let mut texts = group.content.split("<text").skip(1);
+        let is_drawn_on_wire = group.key.starts_with("message") && group.key.ends_with("/tag");
+        if is_drawn_on_wire && texts.any(|it| it.contains(['×', '+'])) {
+            return Err(format!("a message has a count: {}", group.content));
         }
         if let (Some("arrived"), Some(id), Some(label)) =
             (attribute(group, "data-state"), id, label)

@@ -43,17 +43,14 @@ impl MessageLabel {
         (plan, outline): (&StagePlan, &Outline),
     ) -> Self {
         let mut label = Self::of(send, form != LabelForm::Whole, (plan, outline));
-        let is_of_write = send.has_zxid() || send.word == "request" && !outline.story.is_bare;
-        match (form, send.candidate) {
-            (LabelForm::Icon, _) => label.text.clear(),
-            (LabelForm::Short, _) if send.round.is_some() && outline.story.shows_rounds() => {}
-            (LabelForm::Short, Some(candidate)) => label.text = candidate.to_string(),
-            (LabelForm::Short, None) if is_of_write => {
-                let detail = outline.label(send.detail(), plan.lang);
-                label.text = Some(detail)
-                    .filter(|it| !it.is_empty())
-                    .unwrap_or(label.text);
-            }
+        let has_subject = match send.round {
+            Some(_) => !outline.story.shows_rounds(),
+            None => send.has_zxid() || send.word == "request" && !outline.story.is_bare,
+        };
+        let detail = outline.label(send.detail(), plan.lang);
+        match form {
+            LabelForm::Icon => label.text.clear(),
+            LabelForm::Short if has_subject && !detail.is_empty() => label.text = detail,
             _ => {}
         }
         label

@@ -33,6 +33,8 @@ pub(crate) struct InFlight {
     pub(crate) is_overflow: bool,
     /// A lesson's own chapters hide most messages, but these keep their place in the queue.
     pub(crate) is_shown: bool,
+    /// Whether an earlier move has shown it, so that it must not set out a second time.
+    pub(crate) was_shown: bool,
     /// Whether they wait at a cut.
     pub(crate) is_held: bool,
     /// Whether the move has just sent or stopped them.
@@ -234,6 +236,7 @@ impl Flight {
             progress: if is_overflow { 0.0 } else { progress },
             is_overflow,
             is_shown: true,
+            was_shown: false,
             is_held: self.is_held,
             is_new,
         });

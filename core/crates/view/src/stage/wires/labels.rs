@@ -40,7 +40,8 @@ impl LabelPlacer<'_> {
         (wire.resting, wire.label) = (Some(tag.draw(place, false, m)), Some(tag.label(place, m)));
     }
 
-    /// Like messages to one server share a label beside its name.
+    /// Like messages to one server share a label beside its name. It has no count, which a reader
+    /// would add to the tally of votes or ACKs. The arrows show the senders.
     pub(super) fn beside_names(&mut self, wires: &mut [Wire]) {
         let mut rest = Vec::from_iter((0..wires.len()).filter(|at| rests_beside_name(&wires[*at])));
         rest.order_by_key(|at| wires[*at].send.is_earlier);
@@ -66,13 +67,7 @@ impl LabelPlacer<'_> {
                 _ => &[LabelForm::Whole, LabelForm::Short, LabelForm::Icon],
             };
             let found = forms.iter().find_map(|form| {
-                let mut tag = self.label(&send, *form);
-                // A number on a vote would be taken for a count of votes.
-                if group.len() > 1 && !is_vote {
-                    tag.text = format!("{} ×{}", tag.text, group.len())
-                        .trim_start()
-                        .to_owned();
-                }
+                let tag = self.label(&send, *form);
                 let place = self.place_at_name(&wires[first], tag.width(&self.plan.metrics))?;
                 Some((tag, place))
             });

@@ -49,7 +49,10 @@ pub(super) fn placed<'a>(
     outline: &Outline,
     taken: &mut Vec<Area>,
 ) -> Vec<Marker<'a>> {
-    let (m, mut spots) = (&plan.metrics, queues::spots(scene, plan, columns));
+    let (m, mut spots) = (
+        &plan.metrics,
+        queues::spots(scene, plan, columns, |it| it.is_shown),
+    );
     // Votes can do without a label, so they choose last, the nearest to its receiver first.
     spots.order_by_key(|it| {
         it.path
@@ -86,9 +89,8 @@ pub(super) fn placed<'a>(
                 let votes = || others().filter(|it| it.path.is_arc);
                 let is_first = !votes().any(|it| it.send().to == send.to);
                 levels = if is_first { levels } else { &levels[..1] };
-                let is_spelled = |it: &Marker| it.area.width > m.tag * 2.0;
                 match form {
-                    0 => columns.servers.len() <= 3 || !votes().any(is_spelled),
+                    0 => columns.servers.len() <= 3,
                     _ => is_first || columns.servers.len() <= SERVERS_WITH_ALL_VOTES,
                 }
             } else {

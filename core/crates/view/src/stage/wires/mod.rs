@@ -64,12 +64,20 @@ pub(crate) fn of(
     (before, scene): (&Scene, &Scene),
     (plan, columns): (&StagePlan, &StageColumns),
     (outline, timing): (&Outline, &Timing),
-    Surroundings { mut taken, delayed }: Surroundings,
+    Surroundings {
+        mut taken,
+        mut delayed,
+    }: Surroundings,
 ) -> Vec<Wire> {
     let earlier = match before.flights.iter().any(|it| it.is_shown) {
         true => at_rest(before, (plan, columns), outline, &mut taken.clone()).1,
         false => Vec::new(),
     };
+    // A message that a lesson has shown and hidden again goes on from its place too.
+    for spot in queues::spots(before, plan, columns, |it| it.was_shown && !it.is_shown) {
+        let place = point(spot.x, spot.y);
+        delayed.extend(spot.flights.iter().map(|it| (it.send.id, place)));
+    }
     let (mut wires, markers) = at_rest(scene, (plan, columns), outline, &mut taken);
     for wire in wires.iter_mut().filter(|it| !it.send.is_earlier) {
         let (send, route) = (&wire.send, wire.path.route);

@@ -24,22 +24,29 @@ pub(super) struct Spot<'a> {
     pub(super) room: f32,
 }
 
+/// The places of the messages that `is_wanted` chooses.
 pub(super) fn spots<'a>(
     scene: &'a Scene,
     plan: &StagePlan,
     columns: &StageColumns,
+    is_wanted: fn(&InFlight) -> bool,
 ) -> Vec<Spot<'a>> {
     let (mut rest, mut spots) = (Vec::from_iter(&scene.flights), Vec::new());
     while let Some(&first) = rest.first() {
         let queue = Vec::from_iter(rest.extract_if(.., |it| it.queue() == first.queue()));
-        if queue.iter().any(|it| it.is_shown) {
-            spots.extend(of_queue(&queue, plan, columns));
+        if queue.iter().any(|it| is_wanted(it)) {
+            spots.extend(of_queue(&queue, plan, columns, is_wanted));
         }
     }
     spots
 }
 
-fn of_queue<'a>(queue: &[&'a InFlight], plan: &StagePlan, columns: &StageColumns) -> Vec<Spot<'a>> {
+fn of_queue<'a>(
+    queue: &[&'a InFlight],
+    plan: &StagePlan,
+    columns: &StageColumns,
+    is_wanted: fn(&InFlight) -> bool,
+) -> Vec<Spot<'a>> {
     let (tag, mut spots, mut ahead) = (plan.metrics.tag, Vec::<Spot<'a>>::new(), f32::MAX);
     for &flight in queue {
         let Some(path) = columns.path_of(plan, &flight.send) else {
@@ -71,7 +78,7 @@ fn of_queue<'a>(queue: &[&'a InFlight], plan: &StagePlan, columns: &StageColumns
         ahead = if along < least { 0.0 } else { along };
         let x = from + heading * (margin + ahead);
         match spots.last_mut() {
-            _ if !flight.is_shown => {}
+            _ if !is_wanted(flight) => {}
             Some(last) if last.x == x => last.flights.push(flight),
             _ => spots.push(Spot {
                 flights: vec![flight],

@@ -11,18 +11,19 @@ use crate::stage::tag::{LabelForm, MessageLabel};
 
 pub(super) const FORMS: usize = 3;
 
-/// The messages as one, and what must be added to its name to cover them all.
-fn summary(flights: &[&InFlight]) -> (Send, String) {
+/// The messages as one, and how many of them its name does not cover.
+fn summary(flights: &[&InFlight]) -> (Send, usize) {
     let (first, messages) = (&flights[0].send, flights.iter().flat_map(|it| &it.messages));
     let count = messages.clone().count();
     match () {
-        // A number on a vote would be taken for a count of votes.
-        () if count == 1 || first.round.is_some() => (first.clone(), String::new()),
-        () if first.has_zxid() && messages.clone().all(|it| it.payload.word() == first.word) => {
+        () if count > 1
+            && first.has_zxid()
+            && messages.clone().all(|it| it.payload.word() == first.word) =>
+        {
             let all = messages.map(|it| (Arc::clone(it), DeliveryState::UnderWay, 0));
-            (joined(&Vec::from_iter(all), &[]).remove(0), String::new())
+            (joined(&Vec::from_iter(all), &[]).remove(0), 0)
         }
-        () => (first.clone(), format!(" +{}", count - 1)),
+        () => (first.clone(), count - 1),
     }
 }
 
@@ -34,7 +35,10 @@ pub(crate) fn name(flights: &[&InFlight], outline: &Outline, lang: Lang) -> Stri
         send.name.get(lang),
         outline.label(send.detail(), lang)
     );
-    format!("{}{more}", whole.trim_end())
+    match more {
+        0 => whole.trim_end().to_owned(),
+        _ => format!("{} +{more}", whole.trim_end()),
+    }
 }
 
 /// The texts beside the icon, the longest first.
@@ -44,11 +48,14 @@ pub(super) fn of_marker(
     outline: &Outline,
 ) -> [String; FORMS] {
     let (send, more) = summary(flights);
-    let [whole, short] = [LabelForm::Whole, LabelForm::Short]
-        .map(|form| MessageLabel::in_form(&send, form, (plan, outline)).text + &more);
-    let least = match send.round {
-        Some(_) => short.clone(),
-        None => String::new(),
+    // A number on the stage would be taken for a count of votes.
+    let more = if more > 0 && send.round.is_none() {
+        " …"
+    } else {
+        ""
     };
+    let [whole, short] = [LabelForm::Whole, LabelForm::Short]
+        .map(|form| MessageLabel::in_form(&send, form, (plan, outline)).text + more);
+    let least = send.candidate.map(|it| it.to_string()).unwrap_or_default();
     [whole, short, least]
 }
