@@ -12,8 +12,9 @@
 //! - `peers`: a comparison with other projects' pages.
 //! - `counters`: reads Chromium's performance counters for the other modules.
 //!
-//! Times are the CPU time of the page's main thread, so other processes do not affect them. Only loading, the pace and the map are measured in
-//! wall-clock time. This is not a test: a slow machine misses budgets, and the output just reports that.
+//! Times are the CPU time of the page's main thread, so other processes do not affect them. Only
+//! loading, the pace and the map are measured in wall-clock time. This is not a test: a slow
+//! machine misses budgets, and the output just reports that.
 
 mod acts;
 mod book;

@@ -95,13 +95,13 @@ fn article(page: &Visit) {
     page.wait_until(&format!("document.querySelector(\"{S2_IS_OFF}\")"));
 }
 
-/// Asserts that the line and the head of a message arrow are visible. The caller has advanced to a point where an ACK is in
-/// flight.
+/// Asserts that the line and the marker of a message are visible. The caller has advanced to a
+/// point where an ACK is in flight.
 fn assert_stage_arrow(page: &Visit) {
     page.assert_shown(".stage .flow", (100, 10));
-    let head = ".stage .flow-ahead + .pill";
-    page.assert_shown(head, (6, 6));
-    for line in [".stage .flow", head] {
+    let marker = ".stage [data-name=ack][data-state=flies] .pill";
+    page.assert_shown(marker, (6, 6));
+    for line in [".stage .flow", marker] {
         assert_stroked(page, line);
     }
 }

@@ -31,6 +31,7 @@ fn random_script(seed: u64) -> String {
         format!("cut {other} {count} one-way"),
         format!("partition {other} {count}\nrun 20ms\nheal"),
         format!("{late}\nrun 20ms\npause {other}\nrun 500ms\nresume {other}"),
+        late.replace("300ms", "1010ms"),
         late,
     ];
     format!(
@@ -84,8 +85,8 @@ fn heading(groups: &[SvgGroup], id: u64) -> f32 {
     (path[path.len() - 3] - path[0]).signum()
 }
 
-/// The x and the heading of each message in flight. At rest, one without a marker of its own is at that of
-/// the message ahead of it.
+/// The x and the heading of each message in flight. At rest, one without a marker of its own is at
+/// that of the message ahead of it.
 fn places(
     animation: &Animation,
     ms: u32,
@@ -119,6 +120,25 @@ fn places(
         }
     }
     places
+}
+
+/// The label and the heading of each message that waits behind a clock.
+fn delayed(animation: &Animation, sent: &BTreeMap<u64, Message>) -> Vec<(u64, Area, f32)> {
+    let (groups, parties) = (animation.at(u32::MAX).groups, parties(animation));
+    let waits = |id: u64| {
+        groups.iter().any(|it| {
+            *it.key == format!("message{id}/waits") && attribute(it, "data-state") == Some("waits")
+        })
+    };
+    let all = animation.pressables().into_iter();
+    all.filter_map(|label| match label.target {
+        Target::Message(id) if waits(id) => {
+            let [from, to] = [sent[&id].from, sent[&id].to].map(|it| parties[&it].center().x);
+            Some((id, label.area, (to - from).signum()))
+        }
+        _ => None,
+    })
+    .collect()
 }
 
 fn parties(animation: &Animation) -> BTreeMap<End, Area> {
@@ -174,7 +194,7 @@ fn no_message_moves_backwards_and_each_rests_at_its_receiver(extent: Extent) {
             _ => None,
         }));
         let (stage, (width, height)) = (stage_of(timeline, seed), SIZES[(seed / 3 % 3) as usize]);
-        let (mut last, mut ends) = (BTreeMap::new(), BTreeMap::new());
+        let (mut last, mut fronts, mut ends) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         for moves in 1..=stage.moves().len() {
             let shot = stage.shot(moves, Overlay::default());
             let animation = shot.animation(width, height, Lang::En);
@@ -190,7 +210,7 @@ fn no_message_moves_backwards_and_each_rests_at_its_receiver(extent: Extent) {
                 .map(|(end, it)| (end, it.center().x));
             let middles = BTreeMap::from_iter(middles);
             if middles != ends {
-                (last, ends) = (BTreeMap::new(), middles);
+                (last, fronts, ends) = (BTreeMap::new(), BTreeMap::new(), middles);
             }
             let times = (0..FRAMES).map(|it| animation.duration_ms() * it / FRAMES);
             for ms in times.chain([u32::MAX]) {
@@ -205,6 +225,17 @@ fn no_message_moves_backwards_and_each_rests_at_its_receiver(extent: Extent) {
                     }
                     advances += usize::from(gain > 0.5);
                 }
+            }
+            // A waiting label grows at its back when another message joins it.
+            for (id, label, heading) in delayed(&animation, &sent) {
+                let front = label.center().x * heading + label.width / 2.0;
+                if fronts
+                    .insert(id, front)
+                    .is_some_and(|old| front < old - 0.5)
+                {
+                    fail(format!("the delayed message {id} goes back"));
+                }
+                last.insert(id, label.center().x);
             }
             match check_arrivals(&animation, &sent) {
                 Ok(count) => arrivals += count,

@@ -24,6 +24,8 @@ pub(crate) struct MessageLabel {
     icon: Option<StageIcon>,
     pub(crate) text: String,
     cargo: String,
+    /// Keeps a label whose text changes from pushing its neighbours to and fro.
+    pub(crate) least_width: f32,
 }
 
 /// How much the label of a message says.
@@ -92,6 +94,7 @@ impl MessageLabel {
             icon: Some(icon),
             text,
             cargo,
+            least_width: 0.0,
         }
     }
 
@@ -103,6 +106,7 @@ impl MessageLabel {
             icon,
             text,
             cargo: String::new(),
+            least_width: 0.0,
         }
     }
 
@@ -122,7 +126,8 @@ impl MessageLabel {
         if self.text.is_empty() {
             return m.tag * 1.1;
         }
-        self.indent(m) + m.tag * 0.3 + bold(m.font).width(&self.text) + self.cargo_width(m) + 2.0
+        let content = bold(m.font).width(&self.text) + self.cargo_width(m);
+        (self.indent(m) + m.tag * 0.3 + content + 2.0).max(self.least_width)
     }
 
     /// The whole tag counts as text, because it hides what lies below it.

@@ -73,10 +73,7 @@ pub(crate) fn scenes(
                     && !state.is_down(flight.send.to)
                     && traffic.completes_broadcast(&flight.messages[0], index)
                     && sends.iter().all(|drawn| drawn.id != flight.send.id);
-                let old = before
-                    .flights
-                    .iter()
-                    .find(|it| it.first_id == flight.first_id);
+                let old = before.flights.iter().find(|it| flight.continues(it));
                 flight.was_shown = old.is_some_and(|it| it.is_shown || it.was_shown);
                 flight.is_shown = !flight.is_held
                     && (completes_broadcast || traffic.is_under_way(flight.send.id));

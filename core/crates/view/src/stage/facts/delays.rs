@@ -35,6 +35,8 @@ struct Wait {
     /// The moves after which the message is on its wire.
     moves: std::ops::Range<usize>,
     is_lost: bool,
+    /// When it was first overdue without lying unread at its receiver.
+    left_wire: Option<Instant>,
 }
 
 impl Delays {
@@ -49,9 +51,20 @@ impl Delays {
 
     /// Records a step of the move `index`. `world` is the state after that step.
     pub(crate) fn note(&mut self, step: &Step, index: usize, world: &World) {
-        // A message waits until a frozen receiver reads it, and no step says if that dies first.
-        let is_unread = |id: u64| world.unread().any(|it| it.id == id);
-        self.end(&|it| it.due < step.at && !is_unread(it.id), index, false);
+        // A frozen receiver takes a message off the wire without a step. It reads it at the instant
+        // at which it resumes, or never.
+        for wait in &mut self.waiting {
+            let is_unread = || world.unread().any(|it| it.id == wait.message.id);
+            if wait.message.due < step.at && !is_unread() {
+                wait.left_wire.get_or_insert(step.at);
+            }
+        }
+        let gone = self
+            .waiting
+            .iter()
+            .filter(|it| it.left_wire.is_some_and(|at| at < step.at));
+        let gone = Vec::from_iter(gone.map(|it| it.message.id));
+        self.end(&|it| gone.contains(&it.id), index, false);
         if let Cause::Delivered(message) | Cause::Dropped(message) = &step.cause {
             self.end(
                 &|it| it.id == message.id,
@@ -62,6 +75,11 @@ impl Delays {
         for outcome in &step.outcomes {
             match outcome {
                 Outcome::Sent(message) => self.note_sent(message, index, world),
+                Outcome::Died { server, .. } => {
+                    let was_unread =
+                        |it: &Message| it.to == End::Server(*server) && it.due < step.at;
+                    self.end(&was_unread, index, true);
+                }
                 Outcome::Lost(message) if !self.waiting.is_empty() => {
                     let is_held = world.held_back().any(|it| it.id == message.id);
                     self.end(&|it| it.id == message.id, index, !is_held);
@@ -80,6 +98,7 @@ impl Delays {
                 is_delayed,
                 moves: index..usize::MAX,
                 is_lost: false,
+                left_wire: None,
             });
         }
     }

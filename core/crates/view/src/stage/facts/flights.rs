@@ -42,6 +42,11 @@ pub(crate) struct InFlight {
 }
 
 impl InFlight {
+    /// Whether this is `old` after another move, or has come out of it at the end of a long queue.
+    pub(crate) fn continues(&self, old: &Self) -> bool {
+        old.first_id == self.first_id || old.messages.iter().any(|it| it.id == self.send.id)
+    }
+
     /// Messages with the same value travel in one row. Votes have connections of their own.
     pub(crate) const fn queue(&self) -> (End, End, bool) {
         (self.send.from, self.send.to, self.send.round.is_some())

@@ -7,9 +7,12 @@ use crate::stage::layout::geometry::{Area, Route, point, within};
 use crate::stage::layout::width::bold;
 use crate::stage::tag::MessageLabel;
 use crate::words::outcome::lasting;
+use zablab_store::base::Duration;
 use zablab_store::phrase::Phrase;
 
 const BETWEEN: f32 = 2.0;
+/// The clock has room for this time, so that the messages behind it stand still as it runs down.
+const WIDEST_TIME: Duration = Duration::from_ms(888);
 /// The width that a row may have even if its wire is shorter.
 const OVERHANGING: f32 = 270.0;
 
@@ -39,7 +42,11 @@ const FORMS: [Form; 8] = [
 
 /// The text beside the clock or the cross, in a long and a short form.
 pub(crate) fn delay_words(line: &WaitingLine) -> [Phrase; 2] {
-    match line.left {
+    words_for(line.left)
+}
+
+fn words_for(left: Option<Duration>) -> [Phrase; 2] {
+    match left {
         None => [
             phrase!("lost while waiting", "等待中丢失"),
             phrase!("lost", "丢失"),
@@ -134,17 +141,18 @@ impl MarkCollector<'_> {
     /// The labels of a row, from the receiver backwards.
     fn waiting_tags(&self, line: &WaitingLine, form: Form) -> Vec<MessageLabel> {
         let (plan, outline) = (self.plan, self.outline);
-        let time = match form < Form::NoTime {
-            true => outline.label(
-                &delay_words(line)[usize::from(form > Form::Whole)],
-                plan.lang,
-            ),
+        let time = |left: Option<Duration>| match form < Form::NoTime {
+            true => outline.label(&words_for(left)[usize::from(form > Form::Whole)], plan.lang),
             false => String::new(),
         };
+        let clock = |left| MessageLabel::note("pill-fault", Some(StageIcon::Clock), time(left));
         let mut tags = vec![match line.left {
-            Some(_) => MessageLabel::note("pill-fault", Some(StageIcon::Clock), time),
-            None => MessageLabel::note("hue-loss", Some(StageIcon::Cross), time),
+            Some(_) => clock(line.left),
+            None => MessageLabel::note("hue-loss", Some(StageIcon::Cross), time(None)),
         }];
+        if line.left.is_some() {
+            tags[0].least_width = clock(Some(WIDEST_TIME)).width(&plan.metrics);
+        }
         let shown = if form < Form::FirstOnly {
             line.sends.len()
         } else {

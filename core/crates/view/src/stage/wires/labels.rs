@@ -139,7 +139,7 @@ impl LabelPlacer<'_> {
     }
 
     /// Each label stays on its link's own stretch, in the longest form that fits there. Of equal
-    /// messages, the one on the highest wire may go beyond that, so that one of them is spelled out.
+    /// messages, the one on the highest wire may go beyond that, so that one is spelled out.
     pub(super) fn on_wires(&mut self, wires: &mut [Wire], course: DeliveryState) {
         let m = self.plan.metrics;
         let is_own = |it: &Wire| it.send.course == course && !rests_beside_name(it);

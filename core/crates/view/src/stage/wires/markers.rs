@@ -251,9 +251,7 @@ impl<'a> Marker<'a> {
         (plan, timing): (&StagePlan, &Timing),
     ) -> Wire {
         let (mut wire, first) = (self.standing(scene, plan), self.flights[0]);
-        let is_same = |old: &&InFlight| {
-            old.first_id == first.first_id || old.messages.iter().any(|it| it.id == first.send.id)
-        };
+        let is_same = |old: &&InFlight| first.continues(old);
         // A broadcast leaves together, even if the move is about one of its messages.
         let leaves = timing.arrived.min(timing.phases[1].0);
         let (start, (distance, offset)) =
@@ -261,7 +259,10 @@ impl<'a> Marker<'a> {
                 Some(old) => (0.0, old.place_on(&self.path.route)),
                 // It was drawn in another form, and must not seem to be sent twice.
                 None if before.holds_up(&first.send) || !first.is_new => return wire,
-                None => (leaves, (0.0, Point::default())),
+                None => {
+                    wire.resumes = false;
+                    (leaves, (0.0, Point::default()))
+                }
             };
         (wire.distances.0, wire.offsets.0) = (distance.min(wire.distances.1), offset);
         if (wire.distances.0, offset) != (wire.distances.1, wire.offsets.1) {
@@ -301,6 +302,7 @@ impl<'a> Marker<'a> {
             name: self.name.clone(),
             marked: marked.filter(|_| label.is_some()).collect(),
             is_passing: false,
+            resumes: true,
             distances: (distance, distance),
             offsets: (offset, offset),
             times: (-REST, -REST),

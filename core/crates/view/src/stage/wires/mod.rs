@@ -36,6 +36,8 @@ pub(crate) struct Wire {
     pub(crate) marked: Vec<u64>,
     /// Whether this is a marker that travels to its receiver and leaves nothing behind.
     is_passing: bool,
+    /// Whether the message was on its way in the picture before.
+    resumes: bool,
     /// The distances along the route at which the message starts and stops moving. `times` holds the corresponding times.
     distances: (f32, f32),
     /// How far the label is beside the route at these two places.
@@ -76,7 +78,8 @@ pub(crate) fn of(
     // A message that a lesson has shown and hidden again goes on from its place too.
     for spot in queues::spots(before, plan, columns, |it| it.was_shown && !it.is_shown) {
         let place = point(spot.x, spot.y);
-        delayed.extend(spot.flights.iter().map(|it| (it.send.id, place)));
+        let messages = spot.flights.iter().flat_map(|it| &it.messages);
+        delayed.extend(messages.map(|it| (it.id, place)));
     }
     let (mut wires, markers) = at_rest(scene, (plan, columns), outline, &mut taken);
     for wire in wires.iter_mut().filter(|it| !it.send.is_earlier) {
@@ -93,6 +96,7 @@ pub(crate) fn of(
                 .find(|it| it.has(send))
                 .map(|it| it.place_on(&route)),
         };
+        wire.resumes = place.is_some();
         (wire.distances.0, wire.offsets.0) = place.unwrap_or_default();
         if send.course == DeliveryState::Lost {
             wire.end_at_cross(scene, (plan, columns), &taken);
@@ -268,6 +272,7 @@ impl Wire {
             name: tag.text.clone(),
             marked: Vec::new(),
             is_passing: false,
+            resumes: false,
             distances: (0.0, length),
             offsets: Default::default(),
             times: (0.0, 0.0),
@@ -373,21 +378,28 @@ impl Wire {
             } else {
                 0.35 + (stop - distance) / within(stop - start, 1.0, 50.0)
             };
-            let leaving = if start > 0.0 {
-                1.0
-            } else {
-                within(0.35 + distance / 50.0, 0.0, 1.0)
-            };
-            let (size, at) = (leaving.min(arriving), self.path.route.at(distance));
-            let (from, to) = self.offsets;
+            let (route, (from, to), half) = (&self.path.route, self.offsets, self.flying.1 / 2.0);
+            let (at, first) = (route.at(distance), route.at(start).x + from.x);
             let x = at.x + mix(from.x, to.x, share);
-            // A label stays in the picture, unless that would move it from where it has been.
-            let (half, first) = (self.flying.1 / 2.0, self.path.route.at(start).x + from.x);
-            let (left, right) = match start > 0.0 {
-                true => (half.min(first), (width - half).max(first)),
-                false => (half, width - half),
+            let (x, fitting) = if self.resumes {
+                // At the picture's edge the label shrinks, because moving it could take it back.
+                let x = if route.from.x < route.to.x {
+                    x.max(first)
+                } else {
+                    x.min(first)
+                };
+                (x, within(x.min(width - x) / half, 0.35, 1.0))
+            } else {
+                (
+                    within(x, half, width - half),
+                    within(0.35 + distance / 50.0, 0.0, 1.0),
+                )
             };
-            let at = point(within(x, left, right), at.y + mix(from.y, to.y, share));
+            let (size, at) = (
+                fitting.min(arriving),
+                point(x, at.y + mix(from.y, to.y, share)),
+            );
+            let is_visible = self.resumes || distance > 0.0;
             let tag = group("tag", &self.flying.0).with(
                 "transform",
                 format!("translate({at}) scale({})", Fine(size)),
@@ -395,7 +407,7 @@ impl Wire {
             return [
                 Some(line),
                 end,
-                Some(named(tag.faded(if distance > 0.0 { 1.0 } else { 0.0 }))),
+                Some(named(tag.faded(if is_visible { 1.0 } else { 0.0 }))),
             ];
         }
         match &self.resting {
