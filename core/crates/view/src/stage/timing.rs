@@ -1,7 +1,7 @@
 //! The timing within a move, in milliseconds. It does not depend on the size of the picture, so playback can be planned without a
 //! layout.
 //!
-//! During playback, a line stays for 300 ms per word or 170 ms per Chinese character, and at least until the animation ends.
+//! These are the times of a Step. Play runs the moves of a phase faster, to fit them into its pace.
 
 use super::facts::restore::Rebuild;
 use super::facts::scene::Scene;
