@@ -60,9 +60,7 @@ impl Lab {
                 timeline: &run.branch().timeline,
                 writes: &run.branch().writes(world),
             };
-            let waits = explainer.waits().into_iter();
-            let waits = Vec::from_iter(waits.map(|it| why::in_run(&self.player, it)));
-            found.begin_with_wait(target, &waits, world);
+            found.begin_with_wait(target, &explainer.waits(), world);
         }
     }
 }

@@ -42,7 +42,7 @@ impl WhyAnswer {
             kind: answer.wait.question.word(),
             question: answer.wait.question.phrase().worded(wording),
             sentences: sentences.collect(),
-            is_cause_known: answer.is_cause_known,
+            is_cause_known: false,
             named: answer.parties(),
         }
     }

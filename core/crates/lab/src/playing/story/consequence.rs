@@ -458,20 +458,8 @@ impl Facts<'_> {
         let blamed = breaches
             .iter()
             .find_map(|breach| breach.why.as_ref().map(ToPhrase::phrase));
-        let answer = self
-            .explainer()
-            .loss_of(lost.first()?)
-            .map(|it| why::in_run(self.player, it));
-        let damages = |it: &Answer| {
-            it.actions
-                .iter()
-                .filter(|it| it.command.class().damage().is_some())
-                .count()
-        };
-        let cause = answer
-            .filter(|it| blamed.is_none() || damages(it) > 1)
-            .map(|it| it.blame())
-            .or(blamed);
+        let answer = self.explainer().loss_of(lost.first()?);
+        let cause = blamed.or_else(|| answer?.cause(self.now.world()).pop());
         Some((of_lost_writes(&lost, &self.now, cause)?, is_news))
     }
 }

@@ -19,22 +19,8 @@ pub(super) fn answers_since(player: &Player, since: u64) -> Vec<Answer> {
             timeline: &branch.timeline,
             writes: &branch.writes(world),
         };
-        let all = explainer.answers(since.max(at.saturating_sub(RECENT_STEPS)));
-        all.into_iter().map(|it| in_run(player, it)).collect()
+        explainer.answers(since.max(at.saturating_sub(RECENT_STEPS)))
     })
-}
-
-/// Tells the commands of a lesson from the reader's.
-pub(crate) fn in_run(player: &Player, mut answer: Answer) -> Answer {
-    let run = &player.run;
-    if run.lesson().is_some() && !answer.actions.is_empty() {
-        let start = player.reader.unplanned_from(run).unwrap_or(0);
-        let own = run.branch().own_actions(start);
-        let is_own = |step: &u64| own.iter().copied().flatten().any(|it| it.at_step == *step);
-        let steps = answer.actions.iter().map(|it| it.at_step);
-        answer.scripted = steps.filter(|it| !is_own(it)).collect();
-    }
-    answer
 }
 
 pub(crate) fn view(player: &Player) -> WhyView {

@@ -1,18 +1,21 @@
-//! Finds the questions that a moment raises, and the steps and commands behind their answers.
+//! Finds the questions that a moment raises, and what the record says about each.
 
-mod breaks;
-mod past;
+mod answers;
+mod loss;
+mod victory;
 
 use zablab_sim::history::Timeline;
 use zablab_sim::world::{End, World};
 
-use self::breaks::Breaks;
 use super::incidents::{FactTracker, Incident};
-use super::why::{Answer, Need, Obstacle, Transit, Wait, actions};
+use super::why::{Answer, Need, Obstacle, Wait};
 use super::writes::Writes;
 
-/// How far back the last step of a server or client, or a follower's departure, is looked for.
+/// How far back the last step of a server or client is looked for.
 const SEARCHED_STEPS: u64 = 2_000;
+
+/// Each incident with its step, oldest first.
+type Incidents = [(u64, Incident)];
 
 /// Answers the questions of the moment that `writes` describes.
 #[derive(Clone, Copy)]
@@ -24,7 +27,7 @@ pub struct Explainer<'a> {
 impl Explainer<'_> {
     /// What waits now, and the newest event of each kind after `since` steps, by priority.
     pub fn answers(self, since: u64) -> Vec<Answer> {
-        let ((incidents, breaks), waits) = (self.incidents(since), self.waits());
+        let (incidents, waits) = (self.incidents(since), self.waits());
         // That a stopped server does not serve surprises nobody.
         let (plain, waits): (Vec<_>, Vec<_>) = waits
             .into_iter()
@@ -33,18 +36,6 @@ impl Explainer<'_> {
         all.extend(self.bad_answers(&incidents));
         all.extend(waits);
         all.extend(self.newest_victory(&incidents));
-        // Followers may have left before `since`, which is often the repair of the fault.
-        let world = self.writes.world();
-        let start = world.steps().saturating_sub(SEARCHED_STEPS);
-        let lacks_followers = |Answer { wait, .. }: &Answer| {
-            !wait.question.is_of_past() && !wait.missing_followers(world).is_empty()
-        };
-        let earlier =
-            (start < since && all.iter().any(lacks_followers)).then(|| self.incidents(start).1);
-        for answer in &mut all {
-            self.blame_breaks(answer, &breaks);
-            self.blame_departures(answer, earlier.as_ref().unwrap_or(&breaks));
-        }
         all.extend(plain);
         all
     }
@@ -58,9 +49,8 @@ impl Explainer<'_> {
             .collect()
     }
 
-    /// Finds the steps and the commands behind what waits in `world`.
+    /// Finds the steps that show what waits in `world`.
     fn answer(self, wait: Wait, world: &World) -> Answer {
-        let actions = actions::behind(&wait.hindrances, self.timeline, world);
         let subject = wait
             .need
             .server()
@@ -72,18 +62,12 @@ impl Explainer<'_> {
                 held: Some(message),
                 ..
             } => Some(message.step.0),
-            _ if it.obstacle.is_fault() => actions.first().map(|it| it.at_step),
+            Obstacle::Down | Obstacle::Halted(_) => self.last_step(it.party, world),
+            _ if it.obstacle.is_fault() => None,
             _ => self.last_step(it.party, world),
         });
-        let mut obstacles = wait.hindrances.iter().map(|it| &it.obstacle);
-        let has_fault = obstacles.any(|it| implies_fault(it, world))
-            || !wait.missing_followers(world).is_empty();
         Answer {
             steps: [subject.and_then(|it| self.last_step(it, world)), evidence],
-            is_cause_known: !wait.hindrances.is_empty() && (!actions.is_empty() || !has_fault),
-            setting: None,
-            scripted: Vec::new(),
-            actions,
             wait,
         }
     }
@@ -97,30 +81,17 @@ impl Explainer<'_> {
         (world.steps().saturating_sub(SEARCHED_STEPS)..world.steps()).rfind(is_own)
     }
 
-    fn incidents(self, since: u64) -> (Vec<(u64, Incident)>, Breaks) {
-        let (timeline, mut found, mut breaks) = (self.timeline, Vec::new(), Breaks::default());
+    fn incidents(self, since: u64) -> Vec<(u64, Incident)> {
+        let (timeline, mut found) = (self.timeline, Vec::new());
         let mut walk = timeline.walk(since);
         while walk.at() < since && walk.next(timeline).is_some() {}
         let mut tracker = FactTracker::new(timeline, Some(self.writes.notes()), walk.world());
-        breaks.note(&[], walk.world());
         while walk.at() < self.writes.world().steps()
             && let Some(step) = walk.next(timeline)
         {
             let incidents = tracker.pass(&step, walk.world()).incidents;
-            breaks.note(&incidents, walk.world());
             found.extend(incidents.into_iter().map(|it| (step.id.0, it)));
         }
-        (found, breaks)
-    }
-}
-
-/// Whether an obstacle does not arise in a run without faults, even if the fault itself is over.
-fn implies_fault(obstacle: &Obstacle, world: &World) -> bool {
-    match obstacle {
-        Obstacle::Disconnected | Obstacle::Behind | Obstacle::NewerEpoch => true,
-        Obstacle::Message(Transit::Travelling, it) => {
-            it.payload.word() != "snap" && it.due.since(it.sent) > world.delays().0.hi.times(2)
-        }
-        _ => obstacle.is_fault(),
+        found
     }
 }

@@ -1,8 +1,8 @@
 //! Answers why something has happened, or has not happened yet.
 //!
-//! An answer follows what the run has recorded: the state of the servers, the messages between
-//! them, and the commands that led there. It never says what would have happened otherwise, because
-//! a replay without an action also changes the timing.
+//! An [`Answer`] has only what the run has recorded: what the rule needs, and what was missing. It
+//! blames no command, because a fault that is present need not have made a difference. That is
+//! tested by replay, in [`super::experiment`].
 
 pub(super) mod actions;
 mod expiry;
@@ -12,8 +12,6 @@ pub(super) mod servers;
 
 use std::sync::Arc;
 
-use zablab_sim::check::BrokenAssumption;
-use zablab_sim::history::Recorded;
 use zablab_sim::world::{End, World};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{ErrorCode, Record, Request, Zxid};
@@ -117,14 +115,6 @@ pub struct Answer {
     pub wait: Wait,
     /// The steps that show the need and the first hindrance, where the run has such steps.
     pub steps: [Option<u64>; 2],
-    /// The commands that are responsible, oldest first.
-    pub actions: Vec<Recorded>,
-    /// The steps of those among them that are a lesson's, and not the reader's.
-    pub scripted: Vec<u64>,
-    /// A setting without which the checker finds that a confirmed write would have been kept.
-    pub setting: Option<BrokenAssumption>,
-    /// False if the answer only gives the state.
-    pub is_cause_known: bool,
 }
 
 impl Wait {
@@ -135,37 +125,6 @@ impl Wait {
             .iter()
             .filter_map(|it| requests::oldest(world, it));
         requests.chain(servers::all(world)).collect()
-    }
-
-    /// The voters that do not follow a leader that needs their ACKs. A leader begins with a quorum
-    /// of followers, so a fault has taken one of them away, unless the members are changing.
-    pub(super) fn missing_followers(&self, world: &World) -> Vec<ServerId> {
-        let Need::Quorum {
-            server,
-            purpose: Purpose::Acks(_),
-            ..
-        } = self.need
-        else {
-            return Vec::new();
-        };
-        let leader = world.host(server).process.as_ref();
-        // A leader that is no longer a voter has handed over to a successor.
-        let is_changing = leader.is_some_and(|it| {
-            it.membership().change().is_some() || !it.ensemble().is_voter(server)
-        });
-        let is_syncing = |id: ServerId| {
-            let peer = world.host(id).process.as_ref();
-            peer.is_some_and(|it| it.status().leader == Some(server))
-        };
-        let missing = |it: &Hindrance| match (it.party, &it.obstacle) {
-            (End::Server(id), Obstacle::NotServing | Obstacle::Follows(_) | Obstacle::Leads)
-                if !is_changing && !is_syncing(id) =>
-            {
-                Some(id)
-            }
-            _ => None,
-        };
-        self.hindrances.iter().filter_map(missing).collect()
     }
 
     pub(super) fn new(question: Question, need: Need, all: Vec<Hindrance>) -> Self {

@@ -1,5 +1,6 @@
-//! Words an answer in three sentences: what the rule needs, what was missing, and what you did.
+//! Words an answer: what the rule needs, what was missing, and what the replays have found.
 
+#[allow(dead_code)]
 mod actions;
 mod expiry;
 mod hindrances;
@@ -7,9 +8,9 @@ mod need;
 
 use zablab_sim::world::{End, World};
 use zablab_store::base::Order;
-use zablab_store::phrase::{Phrase, ToPhrase};
+use zablab_store::phrase::Phrase;
 
-use super::caption::{self, breach};
+use super::caption;
 use super::rules::Rule;
 use crate::facts::why::{Answer, Asked, Need, Question, Wait};
 
@@ -110,11 +111,6 @@ impl Answer {
             self.missing(world)
                 .map(|it| sentence(it, self.steps[1], rule)),
         );
-        all.push(Sentence {
-            phrase: self.blame(),
-            steps: self.actions.iter().map(|it| it.at_step).collect(),
-            rule: None,
-        });
         all
     }
 
@@ -133,38 +129,6 @@ impl Answer {
             self.wait.question.is_of_past(),
             world,
         )
-    }
-
-    pub fn blame(&self) -> Phrase {
-        let setting = self
-            .setting
-            .as_ref()
-            .map(|it| breach::assumption(it).without_stop().phrase());
-        let all = self.actions.iter().cloned();
-        let (scripted, own): (Vec<_>, Vec<_>) =
-            all.partition(|it| self.scripted.contains(&it.at_step));
-        let lesson = actions::clauses(&scripted)
-            .map(|did| phrase!("The lesson {did}", "课程脚本{did}"; did));
-        match (actions::clauses(&own), setting.or(lesson), &self.wait.need) {
-            (Some(did), Some(setting), _) => {
-                phrase!("{setting}, and you {did}.", "{setting}，而且你{did}。"; did, setting)
-            }
-            (Some(did), ..) => phrase!("You {did}.", "你{did}。"; did),
-            (None, Some(it), _) => phrase!("{it}.", "{it}。"; it),
-            _ if !self.is_cause_known => phrase!("What led to this is not known.", "起因不明。"),
-            (.., Need::Valid(_)) => phrase!(
-                "That is the right answer for the data that the server had.",
-                "就这台服务器当时的数据而言，这个响应是正确的。"
-            ),
-            (.., Need::BestVote(_)) => phrase!("No fault favoured it.", "它的胜出与故障无关。"),
-            _ if self.wait.question.is_of_past() => {
-                phrase!(
-                    "No fault had a part at that moment.",
-                    "当时没有任何故障影响结果。"
-                )
-            }
-            _ => phrase!("No fault is in the way now.", "目前没有任何故障妨碍进展。"),
-        }
     }
 
     /// The servers and clients that the answer names.

@@ -1,0 +1,123 @@
+//! Explains a lost write from the state of the moment that decided it.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use zablab_sim::world::End::Server;
+use zablab_sim::world::{Cause, World};
+use zablab_store::base::ServerId;
+use zablab_store::model::Record;
+
+use super::{Explainer, Incidents};
+use crate::facts::incidents::Incident;
+use crate::facts::servers::log_index::LogIndex;
+use crate::facts::why::{Answer, Need, Obstacle, Question, Wait, actions};
+use crate::facts::writes::{Gone, Place, WriteState};
+
+/// How many steps a PROPOSAL is followed for.
+const FOLLOWED_STEPS: u64 = 2_000;
+
+impl Explainer<'_> {
+    /// A confirmed write comes before a newer one that nobody relied on.
+    pub(super) fn newest_loss(self, incidents: &Incidents) -> Option<Answer> {
+        let all = incidents.iter().filter_map(|(_, it)| match it {
+            Incident::Discarded(it) => Some(it),
+            _ => None,
+        });
+        let id = self
+            .writes
+            .id_of(&all.max_by_key(|it| it.was_confirmed)?.record);
+        self.loss_of(&self.writes.state(id, &mut LogIndex::default()))
+    }
+
+    /// `None` unless the write was proposed and is gone.
+    pub fn loss_of(self, write: &WriteState) -> Option<Answer> {
+        let (gone, record) = (write.fate.gone()?, write.record.as_ref()?);
+        let proposed = write.proposed_in.unwrap_or(0);
+        let decided = match gone {
+            Gone::Overruled { leader, epoch } => self
+                .writes
+                .established_in(leader, epoch)
+                .map(|it| it.max(proposed)),
+            _ => None,
+        };
+        let world = decided.map_or_else(
+            || self.writes.world().clone(),
+            |it| self.timeline.world_at(it),
+        );
+        let mut hindrances = Vec::new();
+        if matches!(gone, Gone::Overruled { .. } | Gone::NoDisk) {
+            let then = self.writes.in_world(&world);
+            let then = then.state(write.id, &mut LogIndex::default());
+            for id in write.lists.voters() {
+                let is_left_out = matches!(gone, Gone::Overruled { leader, .. }
+                    if then.on(id).durable || then.on(id).is_held() && id != leader);
+                let obstacle = if is_left_out {
+                    Obstacle::LeftOut
+                } else if self.has_got(id, record, proposed, &world) {
+                    self.erasure(id, record, proposed..world.steps())
+                } else {
+                    Obstacle::Lacked(record.zxid())
+                };
+                hindrances.push(obstacle.at(id));
+            }
+        }
+        let question = Question::Gone(Arc::clone(record));
+        Some(Answer {
+            wait: Wait::new(question, Need::History(gone), hindrances),
+            steps: [decided.map(|it| it - 1), proposed.checked_sub(1)],
+        })
+    }
+
+    /// Whether a record that was proposed after `proposed` steps has reached a server by `until`.
+    fn has_got(self, id: ServerId, record: &Record, proposed: u64, until: &World) -> bool {
+        let Some(first) = proposed.checked_sub(1) else {
+            return true;
+        };
+        let mut walk = self.timeline.walk(first);
+        while walk.at() < until.steps().min(first + FOLLOWED_STEPS)
+            && let Some(step) = walk.next(self.timeline)
+        {
+            let proposes = step.id.0 == first && step.actor.end().is_none_or(|it| it == Server(id));
+            let receives = step.id.0 > first
+                && matches!(&step.cause, Cause::Delivered(it) if it.to == Server(id)
+                    && it.payload.word() == "proposal"
+                    && it.payload.zxid() == Some(record.zxid()));
+            if proposes || receives {
+                return !walk.world().host(id).disk.is_full();
+            }
+        }
+        // It may also have come in a snapshot, or later than it was followed.
+        let mut damage = actions::so_far(self.timeline, until).iter().filter(|it| {
+            it.at_step > first
+                && it.command.server() == Some(id)
+                && it.command.class().damage().is_some()
+        });
+        damage.any(|it| {
+            let before = self.timeline.world_at(it.at_step);
+            self.place(id, record, &before).is_held()
+        })
+    }
+
+    /// What has taken a write from a server that had it at some time in `steps`.
+    fn erasure(self, id: ServerId, record: &Record, steps: Range<u64>) -> Obstacle {
+        let is_damaged = self.timeline.recording().commands.iter().any(|it| {
+            steps.contains(&it.at_step)
+                && it.command.server() == Some(id)
+                && it.command.class().damage().is_some()
+        });
+        let mut stops = (steps.start.saturating_sub(1)..steps.end)
+            .filter(|step| !is_damaged && self.timeline.index(*step).is_some_and(|it| it.died))
+            .map(|step| self.timeline.world_at(step + 1));
+        match stops.find(|it| !it.host(id).is_up()) {
+            // A copy that has outlived a crash was cut off later, by a leader that lacked it.
+            Some(first) if self.place(id, record, &first).durable => Obstacle::LeftOut,
+            _ => Obstacle::LostCopy,
+        }
+    }
+
+    fn place(self, id: ServerId, record: &Record, world: &World) -> Place {
+        let (then, write) = (self.writes.in_world(world), self.writes.id_of(record));
+        then.place(id, write, record.zxid(), &mut LogIndex::default())
+    }
+}
