@@ -16,9 +16,10 @@ use super::book::{Book, writes_to};
 use super::print;
 use clients::{ended, reply_czxid, reply_data, reply_path, reply_text};
 use zablab_sim::check::{Monitor, Property, Verdict};
+use zablab_sim::history::quiet::{activity, leader};
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::peer::Peer;
-use zablab_sim::protocol::zab::state::{Phase, Role, Status};
+use zablab_sim::protocol::zab::state::{Phase, Status};
 use zablab_sim::world::client::{Client, Invocation, RequestOutcome};
 use zablab_sim::world::{DownReason, Host, World};
 use zablab_store::base::{ServerId, Text};
@@ -189,7 +190,7 @@ impl ClaimContext<'_> {
             },
             Fact::Crash(server) => !self.host(*server).is_up(),
             Fact::Synced(server) => self.is_synced(self.host(*server)),
-            Fact::Quiet => self.activity().is_none(),
+            Fact::Quiet => activity(self.world).is_none(),
             Fact::Struck(None) => self.world.all_faults_struck(),
             Fact::Struck(Some(least)) => self.world.struck_faults().len() as u64 >= *least,
             Fact::Znode(it) => self.all(&it.on, |peer| self.has_znode(peer, it)),
@@ -360,8 +361,8 @@ impl ClaimContext<'_> {
                     text!("{struck} struck, but not: {others}", "已触发 {struck} 个故障，尚未触发 {others}"; struck, others)
                 }
             }
-            Fact::Quiet => match self.activity() {
-                Some(activity) => activity.text(),
+            Fact::Quiet => match activity(self.world) {
+                Some(activity) => quiet::text(activity),
                 None => text!("it is quiet", "集群已经空闲"),
             },
         }
@@ -377,11 +378,7 @@ impl ClaimContext<'_> {
 
     /// The established leader of the newest epoch.
     pub(crate) fn leader(&self) -> Option<ServerId> {
-        let statuses = self.world.hosts().iter().filter_map(|h| h.process.as_ref());
-        let leading = statuses
-            .map(Peer::status)
-            .filter(|s| s.role == Role::Leading && s.phase == Phase::Broadcast);
-        leading.max_by_key(|s| s.current).and_then(|s| s.leader)
+        leader(self.world)?.leader
     }
 
     fn is_synced(&self, host: &Host) -> bool {
