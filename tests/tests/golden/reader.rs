@@ -2,7 +2,7 @@
 
 use zablab_core::base::Lang;
 use zablab_core::scenario::{ast, parse};
-use zablab_lab::{Action, Command, Direction, Given, Lab, NoticeKind, ReplayAction};
+use zablab_lab::{Action, Command, Direction, Given, Lab, NoticeKind, ReplayAction, WhyAction};
 use zablab_view::inspect::{MenuItem, Operation};
 use zablab_view::moves::MovePosition;
 
@@ -95,6 +95,14 @@ impl Reader {
             ("without", action) => {
                 let index = index(action, self.lab.own_actions().total)?;
                 self.send(Action::Replay(ReplayAction::Without(index)))
+            }
+            ("show", question) => {
+                let index = index(question, self.lab.why().answers.len())?;
+                self.send(Action::Why(WhyAction::Open(index)))?;
+                match self.lab.why().answers[index].has_other_run {
+                    true => self.watch(Action::Why(WhyAction::ShowOtherRun { watch: true })),
+                    false => Err("that answer blames no action".to_owned()),
+                }
             }
             ("undo", "") => {
                 self.lab

@@ -1,7 +1,7 @@
 //! Copies from the lab the texts that the page shows, each with a label.
 
 use zablab_core::base::{Instant, Lang};
-use zablab_lab::{Lab, WhySentence};
+use zablab_lab::{Action, Lab, WhyAction, WhySentence};
 
 /// A label, such as a time or `result`, and its text.
 pub type Line = (String, String);
@@ -41,7 +41,11 @@ pub fn at_rest(lab: &Lab, lang: Lang) -> Vec<Line> {
         add("lesson", result.head.get(lang));
         add("", result.text.get(lang));
     }
-    for answer in lab.why().answers {
+    let mut asking = lab.clone();
+    for index in 0..lab.why().answers.len() {
+        asking.dispatch(Action::Why(WhyAction::Open(index)));
+        while asking.work(10_000) {}
+        let answer = &asking.why().answers[index];
         add("why", answer.question.get(lang));
         for it in &answer.sentences {
             add("", &sentence(it, lang));

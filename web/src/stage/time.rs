@@ -108,7 +108,7 @@ impl Time {
         let lab = lab.borrow();
         if seen && (lab.is_playing() || lab.is_replaying_run_file()) {
             self.clock.start();
-        } else if lab.working().is_none() && !lab.is_mapping() {
+        } else if lab.working().is_none() && !lab.is_mapping() && !lab.is_testing_cause() {
             self.clock.rest();
         }
         self.show_wait(&lab, root, lab.story_view().moves.hold_ms);

@@ -11,7 +11,8 @@ use crate::browser::scheduler::now_ms;
 
 /// How many milliseconds of an animation frame a job may take. The rest is for rendering.
 const SLICE_MS: f64 = 6.0;
-/// Nothing is animated while a map fills or a long piece of a run file is replayed, so these may take two frames at a time.
+/// Nothing is animated while a map fills, a cause is tested or a long piece of a run file is
+/// replayed, so these may take two frames at a time.
 const LONG_SLICE_MS: f64 = 28.0;
 /// How many steps run between two checks of the clock.
 const STEPS: u64 = 64;
@@ -21,7 +22,7 @@ pub(crate) fn slice(lab: &mut Lab) -> bool {
     let start_ms = now_ms();
     while lab.work(STEPS) {
         if now_ms() - start_ms
-            >= if lab.is_mapping() || lab.is_replaying_run_file() {
+            >= if lab.is_mapping() || lab.is_testing_cause() || lab.is_replaying_run_file() {
                 LONG_SLICE_MS
             } else {
                 SLICE_MS

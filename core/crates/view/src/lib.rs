@@ -67,6 +67,9 @@ pub mod episodes {
 /// The answers to "Why?", as facts and as sentences.
 #[doc(hidden)]
 pub mod why {
+    pub use crate::facts::experiment::{
+        Blame, Doubt, Experiment, Finding, OtherRun, ReplayEnding, Setting, TIMINGS, Tally,
+    };
     pub use crate::facts::explainer::Explainer;
     pub use crate::facts::why::*;
     pub use crate::words::why::Sentence;

@@ -11,12 +11,16 @@ use super::terms::with_issues;
 use crate::base::words::seconds;
 use crate::browser::focus::focus_on;
 use crate::widgets::context::{PageContext, use_page_context};
+use crate::widgets::motion::is_still;
 use crate::widgets::progress::in_next_frame;
 
 crate::base::words::words! {
     Why: "Why?", "为什么？";
     Close: "Close", "收起";
     Another: "Another question", "换个问题";
+    Testing: "Replaying the run to test each cause…", "正在重放，逐一检验起因…";
+    ShowMe: "Show me", "演示给我看";
+    Back: "← Back to the answer", "← 回到解答";
 }
 
 /// The first question, or the open one with its answer, the other questions and the other facts.
@@ -31,6 +35,21 @@ pub(crate) fn WhyFold() -> Html {
             show_beginning(&fold);
         }
     });
+    if why.is_other_run {
+        return html! {
+            <p class="why-back" lang={lang.tag()}>
+                <button
+                    type="button"
+                    class="link"
+                    onclick={ask(&context, WhyAction::Back)}
+                    data-kind="story"
+                    data-id="back-to-why"
+                >
+                    { Word::Back.get(lang) }
+                </button>
+            </p>
+        };
+    }
     let Some(shown) = why.answers.get(why.open.unwrap_or(0)) else {
         return Html::default();
     };
@@ -67,13 +86,9 @@ pub(crate) fn WhyFold() -> Html {
             </summary>
             if let Some(open) = why.open.filter(|_| is_lecture) {
                 { lecture_tools(&context, open) }
-                <div class="why-answer">
-                    { for shown.sentences.iter().map(|it| html! { <p>{ it.text.get(lang) }</p> }) }
-                </div>
+                { sentences(&context, shown) }
             } else if why.open.is_some() {
-                <div class="why-answer">
-                    { for shown.sentences.iter().map(|it| sentence(&context, it)) }
-                </div>
+                { sentences(&context, shown) }
                 <div class="why-others">{ for why.answers.iter().enumerate().map(other) }</div>
                 if !why.details.is_empty() {
                     <p>{ with_issues(why.details.get(lang)) }</p>
@@ -133,12 +148,48 @@ fn ask(context: &PageContext, action: WhyAction) -> Callback<MouseEvent> {
         event.prevent_default();
         act.emit(Action::Why(action));
         if event.detail() == 0 {
-            in_next_frame(|| focus_on(".asked-why > summary"));
+            in_next_frame(|| focus_on(".asked-why > summary, .why-back > button"));
         }
     })
 }
 
-fn sentence(context: &PageContext, it: &WhySentence) -> Html {
+/// The third sentence arrives later, so a screen reader is told of it.
+fn sentences(context: &PageContext, answer: &WhyAnswer) -> Html {
+    let (lang, count) = (context.lang, answer.sentences.len());
+    let show = WhyAction::ShowOtherRun { watch: !is_still() };
+    let paragraph = |(index, it): (usize, &WhySentence)| {
+        html! {
+            <p>
+                { it.text.get(lang) }
+                { " " }
+                if answer.has_other_run && index + 1 == count {
+                    <button
+                        type="button"
+                        class="why-show"
+                        onclick={ask(context, show)}
+                        data-kind="story"
+                        data-id="show-other-run"
+                    >
+                        { Word::ShowMe.get(lang) }
+                    </button>
+                }
+                if context.ui != Ui::Present {
+                    { links(context, it) }
+                }
+            </p>
+        }
+    };
+    html! {
+        <div class="why-answer" aria-live="polite" aria-busy={answer.is_testing.to_string()}>
+            { for answer.sentences.iter().enumerate().map(paragraph) }
+            if answer.is_testing {
+                <p class="why-testing">{ Word::Testing.get(lang) }</p>
+            }
+        </div>
+    }
+}
+
+fn links(context: &PageContext, it: &WhySentence) -> Html {
     let (lang, mut places) = (context.lang, it.places.clone());
     // Of the actions of one moment, the last shows them all.
     places.reverse();
@@ -157,15 +208,13 @@ fn sentence(context: &PageContext, it: &WhySentence) -> Html {
         }
     });
     html! {
-        <p>
-            { it.text.get(lang) }
-            { " " }
+        <>
             { for links }
             if let Some(rule) = it.rule {
                 <Link href={format!("#rules={}", rule.id())}>
                     { lang.pick("Rule: ", "规则：") }{ rule.name(lang) }
                 </Link>
             }
-        </p>
+        </>
     }
 }

@@ -2,6 +2,7 @@
 
 pub mod action;
 pub(crate) mod backup;
+pub(crate) mod causes;
 pub(crate) mod console;
 pub(crate) mod demonstration;
 pub(crate) mod disks;

@@ -1,4 +1,4 @@
-//! Adapts the reader's later actions to a run from which an earlier one is removed.
+//! Adapts the reader's later actions to a run from which earlier ones are removed.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,6 +6,7 @@ use std::sync::Arc;
 use zablab_sim::history::Recorded;
 use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Command, Endpoint};
+use zablab_store::phrase::Phrase;
 use zablab_view::inspect::offers::with_client_sides;
 use zablab_view::{Text, caption};
 
@@ -15,11 +16,19 @@ use crate::playing::story::variation;
 use crate::run::{BranchState, is_of_clients_link};
 
 #[derive(Clone, Debug)]
-pub(super) struct Removal {
+pub(crate) struct Removal {
     action: Vec<Recorded>,
     /// The steps whose commands only kept a client on its server's side. The sides may differ now.
     client_links: BTreeSet<u64>,
     impossible: Vec<Text>,
+    /// Set if the run is shown for an answer to "Why?".
+    answer: Option<ShownAnswer>,
+}
+
+#[derive(Clone, Debug)]
+struct ShownAnswer {
+    ending: Phrase,
+    watch: bool,
 }
 
 impl Removal {
@@ -32,11 +41,22 @@ impl Removal {
             action: action.to_vec(),
             client_links: added.map(|it| it.at_step).collect(),
             impossible: Vec::new(),
+            answer: None,
         }
     }
 
-    pub(super) fn repeats(&self, step: u64) -> bool {
-        !self.client_links.contains(&step) && self.action.iter().all(|it| it.at_step != step)
+    /// `ending` is what the answer says of the run without these commands.
+    pub(crate) fn of_answer(blamed: &[Recorded], ending: Phrase, watch: bool) -> Self {
+        Self {
+            answer: Some(ShownAnswer { ending, watch }),
+            ..Self::of(blamed, &[])
+        }
+    }
+
+    /// The steps of the commands that are not repeated.
+    pub(super) fn steps(&self) -> Vec<u64> {
+        let own = self.action.iter().map(|it| it.at_step);
+        own.chain(self.client_links.iter().copied()).collect()
     }
 
     /// Performs the command that the old run had in `step`.
@@ -64,22 +84,36 @@ impl Removal {
         }
     }
 
-    /// Shows the end of the new run, with what has turned out differently.
+    /// Shows the new run, which ends with what has turned out differently.
     pub(super) fn show(self, branch: BranchState, player: &mut Player) {
         let old = player.run.branch().clone();
+        let asking = self.answer.is_some().then(|| Box::new(player.clone()));
         player.adopt(branch, u64::MAX, |_, _| Text::default());
         player.status.set_notice(None);
-        if player.pace() != Pace::Writing {
+        if player.pace() != Pace::Writing && self.answer.is_none() {
             acting::grow_until_quiet(player);
             player.pause_at(player.run.branch().timeline.len());
         }
-        let result = variation::result(
-            player,
-            old,
-            (&self.action, &title_of(&self.action)),
-            &self.impossible,
-        );
-        player.variation = Some(((player.run.edition(), player.run.at()), result));
+        let titles = match self.answer {
+            Some(_) => self.action.chunks(1).map(name_of).collect(),
+            None => vec![title_of(&self.action)],
+        };
+        let change = variation::Change {
+            removed: &self.action,
+            titles: &titles,
+            skipped: &self.impossible,
+            ending: self.answer.as_ref().map(|it| &it.ending),
+        };
+        let (edition, end) = (player.run.edition(), player.run.at());
+        player.variation = Some(((edition, end), variation::result(player, old, &change)));
+        if let Some((asking, answer)) = asking.zip(self.answer) {
+            (player.why, player.asking) = (None, Some((edition, asking)));
+            if player.pace() != Pace::Writing {
+                player.pause_at(self.action[0].at_step);
+                player.update_stage();
+                acting::play_to(player, end, answer.watch);
+            }
+        }
     }
 }
 

@@ -4,22 +4,24 @@
 //! For example, to show what happens if an ACK is lost, a new branch forks just before that message is sent, and begins with
 //! a command such as `lose 2 1 ack 1.7`. The later commands of the original branch are then repeated on the new one.
 //!
-//! A replayed command keeps its simulated time. If it came after n events at that same time, it again comes after n of them,
-//! or after all if there are now fewer. Commands that have become impossible are skipped and reported to the user. The
-//! branch is simulated a limited number of steps at a time, up to the time at which the old one ends.
+//! If a message is lost or delayed, or a command is added, the later commands keep their simulated
+//! times. If commands are left out, the later ones keep their gaps and waits, as [`Replay`] explains.
+//! Commands that have become impossible are skipped and reported to the user. The branch is
+//! simulated a limited number of steps at a time.
 //!
 //! The result is an ordinary branch, which its script describes completely.
 //!
 //! The script's later `beat` (named moment) and `note` lines are not copied, because they describe the original run.
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 use zablab_script::scenario::print;
-use zablab_sim::history::{MessageTrace, Recorded, StepKind};
-use zablab_sim::world::{Command, Endpoint, Outcome, PacketMatch};
-use zablab_store::base::Instant;
+use zablab_sim::history::replay::{Replay, Replayed, Schedule, ScheduleReader};
+use zablab_sim::history::{MessageTrace, Recorded};
+use zablab_sim::world::{Command, Endpoint, Outcome, PacketMatch, World};
+use zablab_store::base::{Duration, Instant};
 use zablab_view::inspect::PastChange;
+use zablab_view::why::OtherRun;
 use zablab_view::{Text, caption};
 
 use super::removal::Removal;
@@ -34,32 +36,32 @@ const NAMED: usize = 3;
 /// A what-if branch whose later commands are still being replayed.
 #[derive(Clone, Debug)]
 pub(crate) struct WhatIfReplay {
+    stage: Stage,
+    new: NewBranch,
+    /// How long the branch goes on after the time that corresponds to the end of the old one.
+    tail: Duration,
+    disarms: bool,
+}
+
+#[derive(Clone, Debug)]
+enum Stage {
+    /// The steps are those of the commands to leave out.
+    Reading(ScheduleReader, Vec<u64>),
+    Replaying(Replay),
+    GoingOn(Instant),
+}
+
+#[derive(Clone, Debug)]
+struct NewBranch {
+    old: Arc<BranchState>,
     branch: BranchState,
-    left: VecDeque<Later>,
-    until: Instant,
     /// The commands that were refused in the replay, each with the reason.
     skipped: Vec<(String, Text)>,
     /// The id of the message that is to be lost or delayed. It is cleared once that message has been sent.
     wanted: Option<u64>,
     /// The step to show when the branch is done.
     shown: u64,
-    /// The total number of commands to replay.
-    commands: usize,
-    disarms: bool,
     removed: Option<Removal>,
-}
-
-/// A command of the original branch that is still to be replayed, with its time.
-#[derive(Clone, Debug)]
-struct Later {
-    at: Instant,
-    /// How many events at the same simulated time come before the command.
-    after: u64,
-    command: Arc<Command>,
-    /// Its step in the original branch.
-    step: u64,
-    /// Its number, if it is the change of an earlier what-if.
-    what_if: Option<u64>,
 }
 
 /// The start of a what-if branch: the number of steps after which it forks from the original branch, and the command that
@@ -160,36 +162,38 @@ impl WhatIfReplay {
         change: PastChange,
         seen: Option<u64>,
     ) -> Result<Self, (NoticeKind, Text)> {
-        run.check_room_for_branch()
-            .map_err(|why| (NoticeKind::Limit, why))?;
-        let old = run.branch();
+        let old = &run.branches()[run.shown()];
         let fork = Fork::of(old, change).map_err(|why| (NoticeKind::Refused, why))?;
-        let mut branch = old.fork(fork.after, String::new());
-        let number = old.index.what_ifs.next_number();
-        let cut = seen.map(|it| old.cut(it.max(fork.after + 1)));
-        let old = cut.as_ref().unwrap_or(old);
+        let mut new = NewBranch::at(run, fork.after, fork.name)?;
+        let end = seen.map_or_else(
+            || old.timeline.world().clone(),
+            |it| old.timeline.world_at(it.max(fork.after + 1)),
+        );
+        let (timeline, branch) = (&old.timeline, &mut new.branch);
         if seen.is_some() {
             branch.note_departure();
         }
-        let left_out = usize::from(fork.command.is_none());
-        if let Some(command) = fork.command {
-            branch
-                .perform(command)
-                .map_err(|refusal| (NoticeKind::Refused, refusal.text()))?;
-            branch.index.what_ifs.mark(fork.after, number);
-        }
-        branch.title = fork.name;
-        let left: VecDeque<Later> = later(old, fork.after).skip(left_out).collect();
+        let stage = match fork.command {
+            Some(command) => {
+                branch
+                    .perform(command)
+                    .map_err(|refusal| (NoticeKind::Refused, refusal.text()))?;
+                let number = old.index.what_ifs.next_number();
+                branch.index.what_ifs.mark(fork.after, number);
+                let schedule = Schedule::by_instants(timeline, fork.after, &end);
+                Stage::Replaying(Replay::new(schedule.into(), Vec::new()))
+            }
+            None => Stage::Reading(
+                ScheduleReader::new(timeline, fork.after, &end),
+                vec![fork.after],
+            ),
+        };
+        (new.shown, new.wanted) = (new.branch.timeline.len(), fork.message);
         Ok(Self {
-            shown: branch.timeline.len(),
-            branch,
-            commands: left.len(),
-            left,
-            until: old.timeline.now(),
-            skipped: Vec::new(),
-            wanted: fork.message,
+            stage,
+            new,
+            tail: Duration::ZERO,
             disarms: seen.is_some(),
-            removed: None,
         })
     }
 
@@ -201,102 +205,119 @@ impl WhatIfReplay {
     ) -> Result<Self, (NoticeKind, Text)> {
         let mut replay = Self::start(run, PastChange::Without(action[0].at_step), None)?;
         let removal = Removal::of(action, later);
-        // No event may come between commands that were given together.
-        for index in 1..replay.left.len() {
-            if replay.left[index - 1].step + 1 == replay.left[index].step {
-                replay.left[index].after = 0;
-            }
+        if let Stage::Reading(_, omitted) = &mut replay.stage {
+            *omitted = removal.steps();
         }
-        replay.left.retain(|it| removal.repeats(it.step));
-        if run.branch().noted_departure() == Some(action[0].at_step) {
-            replay.branch.note_departure();
-        }
-        replay.removed = Some(removal);
+        replay.new.remove(removal);
         Ok(replay)
     }
 
+    /// Repeats the replay that has confirmed an answer to "Why?".
+    pub(crate) fn of_answer(
+        run: &Run,
+        other: OtherRun,
+        removal: Removal,
+    ) -> Result<Self, (NoticeKind, Text)> {
+        let title = text!("without the cause", "去掉起因");
+        let mut new = NewBranch::at(run, other.from, title)?;
+        new.remove(removal);
+        Ok(Self {
+            stage: Stage::Replaying(other.replay),
+            new,
+            tail: other.tail,
+            disarms: false,
+        })
+    }
+
     /// Adds the finished branch to the run and shows it.
-    pub(crate) fn finish(mut self, player: &mut Player) {
-        if let Some(removal) = self.removed {
-            return removal.show(self.branch, player);
+    pub(crate) fn finish(self, player: &mut Player) {
+        let NewBranch {
+            mut branch,
+            skipped,
+            shown,
+            removed,
+            ..
+        } = self.new;
+        if let Some(removal) = removed {
+            return removal.show(branch, player);
         }
-        if self.disarms {
-            // `Run::last_action` tells the repeated commands from the reader's by this one.
-            if self.commands > 0 || self.branch.timeline.world().has_armed_faults() {
-                let done = self.branch.perform(Command::Disarm);
-                debug_assert!(done.is_ok(), "nothing refuses it");
-            }
+        // `Run::last_action` tells the repeated commands from the reader's by this one.
+        let mut commands = branch.timeline.recording().commands.iter();
+        let has_repeated = commands.any(|it| it.at_step > branch.from) || !skipped.is_empty();
+        if self.disarms && (has_repeated || branch.timeline.world().has_armed_faults()) {
+            let done = branch.perform(Command::Disarm);
+            debug_assert!(done.is_ok(), "nothing refuses it");
         }
-        player.adopt(self.branch, self.shown, |branch, old| {
-            branch_notice(branch, old, &self.skipped)
+        player.adopt(branch, shown, |branch, old| {
+            branch_notice(branch, old, &skipped)
         });
     }
 
     pub(crate) fn work(&self) -> Work {
-        let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
+        let [line, lines] = match &self.stage {
+            Stage::Reading(..) => [0, 1],
+            Stage::Replaying(replay) => replay.progress(),
+            Stage::GoingOn(_) => [1, 1],
+        }
+        .map(|count| u32::try_from(count).unwrap_or(u32::MAX));
         Work {
             kind: WorkKind::Branch,
-            line: count(self.commands - self.left.len()),
-            lines: count(self.commands),
-            steps: self.branch.timeline.len(),
-            now_us: self.branch.timeline.now().0,
+            line,
+            lines,
+            steps: self.new.branch.timeline.len(),
+            now_us: self.new.branch.timeline.now().0,
         }
     }
 
     /// Replays at most `steps` steps. Returns true while there is more to do.
     pub(crate) fn advance(&mut self, steps: u64) -> bool {
         for _ in 0..steps {
-            let Some(next) = self.left.front() else {
-                if self.step_until(self.until) {
-                    continue;
+            match &mut self.stage {
+                Stage::Reading(reader, omitted) => {
+                    if let Some(schedule) = reader.step(&self.new.old.timeline) {
+                        let replay = Replay::new(schedule.into(), std::mem::take(omitted));
+                        self.stage = Stage::Replaying(replay);
+                    }
                 }
-                self.branch.timeline.advance_to(self.until);
-                return false;
-            };
-            let (at, wanted) = (next.at, next.after);
-            if at > Instant::ZERO && self.step_until(Instant(at.0 - 1)) {
-                continue;
+                Stage::Replaying(replay) => {
+                    if !replay.step(&mut self.new) {
+                        self.stage = Stage::GoingOn(self.new.world().now() + self.tail);
+                    }
+                }
+                Stage::GoingOn(end) => {
+                    if !self.new.step_until(*end) {
+                        return false;
+                    }
+                }
             }
-            let happened = events_between(&self.branch, at, self.branch.timeline.len());
-            if happened < wanted && self.step_until(at) {
-                continue;
-            }
-            self.redo();
         }
         true
     }
+}
 
-    /// Simulates the next event if it is due by `limit`, and returns whether it did.
-    fn step_until(&mut self, limit: Instant) -> bool {
-        let went = self.branch.step_until(limit);
-        if went {
-            self.notice_message();
-        }
-        went
+impl NewBranch {
+    fn at(run: &Run, steps: u64, title: Text) -> Result<Self, (NoticeKind, Text)> {
+        run.check_room_for_branch()
+            .map_err(|why| (NoticeKind::Limit, why))?;
+        let old = Arc::clone(&run.branches()[run.shown()]);
+        Ok(Self {
+            branch: BranchState {
+                title,
+                ..old.fork(steps, String::new())
+            },
+            old,
+            skipped: Vec::new(),
+            wanted: None,
+            shown: steps,
+            removed: None,
+        })
     }
 
-    /// Replays the next command of the original branch, or records why it is refused.
-    fn redo(&mut self) {
-        let Some(next) = self.left.pop_front() else {
-            return;
-        };
-        self.branch.timeline.advance_to(next.at);
-        let command = Command::clone(&next.command);
-        let step = self.branch.timeline.len();
-        match &mut self.removed {
-            Some(removal) => removal.repeat(command, next.step, &mut self.branch),
-            None => match self.branch.perform(command) {
-                Ok(_) => self.notice_message(),
-                Err(refusal) => {
-                    let line = print::command(&next.command);
-                    self.skipped.push((line, refusal.text()));
-                }
-            },
+    fn remove(&mut self, removal: Removal) {
+        if self.old.noted_departure() >= Some(self.branch.from) {
+            self.branch.note_departure();
         }
-        // A refused command takes no step.
-        if let Some(number) = next.what_if.filter(|_| self.branch.timeline.len() > step) {
-            self.branch.index.what_ifs.mark(step, number);
-        }
+        self.removed = Some(removal);
     }
 
     /// Remembers the step that sends the message to be lost or delayed. That step is shown when the what-if branch is finished.
@@ -314,25 +335,44 @@ impl WhatIfReplay {
     }
 }
 
-/// Returns the branch's commands after the first `steps` steps, whether they came from the script or from the user.
-fn later(branch: &BranchState, steps: u64) -> impl Iterator<Item = Later> + '_ {
-    let recording = branch.timeline.recording();
-    let commands = recording.commands[recording.commands_before(steps)..].iter();
-    commands.map(|recorded: &Recorded| Later {
-        at: recorded.at,
-        after: events_between(branch, recorded.at, recorded.at_step),
-        command: Arc::clone(&recorded.command),
-        step: recorded.at_step,
-        what_if: branch.index.what_ifs.number_at(recorded.at_step),
-    })
-}
+impl Replayed for NewBranch {
+    fn world(&self) -> &World {
+        self.branch.timeline.world()
+    }
 
-/// Counts the events from the simulated time `at` up to step `end`. Commands do not count.
-fn events_between(branch: &BranchState, at: Instant, end: u64) -> u64 {
-    let first = branch.timeline.briefs().first_at(at);
-    let brief = |step: &u64| branch.timeline.index(*step);
-    let events = (first..end).filter(|s| brief(s).is_some_and(|b| b.kind != StepKind::Command));
-    events.count() as u64
+    fn step_until(&mut self, limit: Instant) -> bool {
+        let went = self.branch.step_until(limit);
+        if went {
+            self.notice_message();
+        }
+        went
+    }
+
+    fn advance_to(&mut self, at: Instant) {
+        self.branch.timeline.advance_to(at);
+    }
+
+    fn repeat(&mut self, recorded: &Recorded) {
+        let (command, step) = (
+            Command::clone(&recorded.command),
+            self.branch.timeline.len(),
+        );
+        match &mut self.removed {
+            Some(removal) => removal.repeat(command, recorded.at_step, &mut self.branch),
+            None => match self.branch.perform(command) {
+                Ok(_) => self.notice_message(),
+                Err(refusal) => {
+                    let line = print::command(&recorded.command);
+                    self.skipped.push((line, refusal.text()));
+                }
+            },
+        }
+        // A refused command takes no step.
+        let number = self.old.index.what_ifs.number_at(recorded.at_step);
+        if let Some(number) = number.filter(|_| self.branch.timeline.len() > step) {
+            self.branch.index.what_ifs.mark(step, number);
+        }
+    }
 }
 
 fn branch_notice(branch: &BranchState, old: &str, skipped: &[(String, Text)]) -> Text {

@@ -12,6 +12,7 @@ use crate::base::unit::Direction;
 use crate::content::task::TaskAction;
 use crate::features::action::Action;
 use crate::features::action::ReplayAction;
+use crate::features::causes;
 use crate::features::map::{MapAction, Maps};
 use crate::features::what_if::Fork;
 use crate::features::write_form::WriteForm;
@@ -21,6 +22,7 @@ use crate::playing::controls::{
 };
 use crate::playing::player::{ConsolesWanted, Pace};
 use crate::playing::reader::Activity;
+use crate::playing::why::WhyAction;
 use crate::run::step_told;
 use crate::share::share_link::LinkDestination;
 
@@ -62,6 +64,9 @@ impl Lab {
         }
         match action {
             Action::Why(action) => return self.ask_why(action),
+            Action::Undo if causes::shows_other_run(&self.player) => {
+                return self.ask_why(WhyAction::Back);
+            }
             Action::Pause | Action::Hold | Action::Dismiss => {}
             _ => self.player.why = None,
         }

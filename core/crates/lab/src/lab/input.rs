@@ -11,6 +11,7 @@ use super::Lab;
 use crate::base::notice::NoticeKind;
 use crate::content::lesson::Lesson;
 use crate::features::action::Action;
+use crate::features::causes;
 use crate::features::console::Consoles;
 use crate::features::disks::import::{ImportHandle, ImportId, Imported, Unread};
 use crate::features::editor::{PreviewBlock, PreviewMoment};
@@ -51,6 +52,10 @@ impl Lab {
     pub fn work(&mut self, steps: u64) -> bool {
         if !self.jobs.is_busy() {
             if self.work_on_import(steps) {
+                return true;
+            }
+            if causes::is_busy(&self.player) {
+                causes::advance(&mut self.player, steps);
                 return true;
             }
             if let Some(file) = &mut self.run_file {

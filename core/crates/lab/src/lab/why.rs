@@ -5,6 +5,8 @@ use zablab_view::inspect::Inspection;
 use zablab_view::why::Explainer;
 
 use super::Lab;
+use super::replay::REPLAYED_AT_ONCE;
+use crate::features::causes;
 use crate::playing::controls::recording;
 use crate::playing::player::Pace;
 use crate::playing::story::why;
@@ -16,6 +18,10 @@ impl Lab {
     pub fn why(&self) -> WhyView {
         match &self.player.why {
             Some(open) => open.clone(),
+            None if causes::shows_other_run(&self.player) => WhyView {
+                is_other_run: true,
+                ..WhyView::default()
+            },
             None if self.plays_on() => WhyView::default(),
             None => self
                 .player
@@ -25,14 +31,31 @@ impl Lab {
         }
     }
 
+    /// Whether [`Self::work`] is testing the cause of the open answer.
+    pub fn is_testing_cause(&self) -> bool {
+        causes::is_busy(&self.player)
+    }
+
     pub(super) fn ask_why(&mut self, action: WhyAction) {
         let (mut view, player) = (self.why(), &mut self.player);
         let mut position = view.asked_at;
         match action {
+            WhyAction::ShowOtherRun { watch } => {
+                causes::show_other_run(player, &mut self.jobs, watch);
+                self.work(REPLAYED_AT_ONCE);
+                return;
+            }
+            WhyAction::Back => {
+                causes::leave_other_run(player);
+                return self.settle();
+            }
             _ if view.answers.is_empty() => return,
             WhyAction::Open(index) => view.open = Some(index.min(view.answers.len() - 1)),
             WhyAction::Show(steps) => (position.steps, position.part) = (steps, 0),
             WhyAction::Close => view.open = None,
+        }
+        if player.why.is_none() {
+            player.inquiries.clear();
         }
         player.why = view.open.is_some().then_some(view);
         if player.pace() == Pace::Recording {
@@ -41,6 +64,7 @@ impl Lab {
             player.jump(position.steps);
             player.stage_at(position);
         }
+        causes::begin(player);
         self.settle();
     }
 

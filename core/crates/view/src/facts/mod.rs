@@ -2,6 +2,7 @@
 
 pub(crate) mod committed;
 pub mod episodes;
+pub(crate) mod experiment;
 pub(crate) mod explainer;
 pub mod incidents;
 pub(crate) mod lists;

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use zablab_core::base::{Lang, Text};
 use zablab_core::history::Timeline;
-use zablab_core::view::why::Explainer;
+use zablab_core::view::why::{Experiment, Explainer};
 use zablab_core::view::writes::{Notes, Writes};
 use zablab_lab::{WhyAnswer, WhySentence};
 use zablab_store::phrase::{Notation, Wording};
@@ -43,10 +43,14 @@ pub fn answer(
     let world = &timeline.world_at(at.unwrap_or(timeline.len()));
     let writes = &Writes::at(world, timeline.monitor(), &notes);
     let wording = Wording::new(Notation::Script);
-    let all = Explainer { timeline, writes }.answers(0);
-    let all = all
-        .iter()
-        .map(|it| WhyAnswer::of(it, (timeline, world), &wording));
+    let explainer = Explainer { timeline, writes };
+    let all = explainer.answers(0).into_iter().map(|facts| {
+        let mut answer = WhyAnswer::of(&facts, (timeline, world), &wording);
+        if let Some(mut experiment) = Experiment::new(explainer, &facts) {
+            answer.conclude(&experiment.finish(timeline), &[], timeline, &wording);
+        }
+        answer
+    });
     if options.json {
         return Ok(Some(all.map(report).collect()));
     }

@@ -1,6 +1,8 @@
 //! Checks the telling of runs that are not lessons. The checks use the steps and the world after
 //! each of them, and none of the logic that has found or worded the facts.
 
+mod blame;
+mod blame_examples;
 mod cases;
 mod claims;
 mod completeness;

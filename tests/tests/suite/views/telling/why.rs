@@ -14,7 +14,7 @@ use zablab_view::writes::{Notes, Writes};
 use super::{Verdict, assert_none, ensure, improvised, log_of, seeds};
 
 /// An answer looks at earlier steps, so the run is kept whole.
-fn played(lines: &mut Vec<String>) -> Timeline {
+pub(super) fn played(lines: &mut Vec<String>) -> Timeline {
     let runner = outages::play(lines);
     Timeline::replay(
         runner.timeline().recording(),
@@ -46,7 +46,7 @@ fn answers(timeline: &Timeline, notes: &Notes, world: &World) -> Vec<Answer> {
     Explainer { timeline, writes }.answers(0)
 }
 
-fn serves(world: &World, id: ServerId) -> bool {
+pub(super) fn serves(world: &World, id: ServerId) -> bool {
     let host = world.host(id);
     !host.paused && host.process.as_ref().is_some_and(|it| it.serves())
 }
@@ -200,7 +200,7 @@ fn confirm(Answer { wait, .. }: &Answer, world: &World) -> Result<&'static str, 
 }
 
 /// Whether ZooKeeper must survive all that the script does.
-fn is_survivable(lines: &[String]) -> bool {
+pub(super) fn is_survivable(lines: &[String]) -> bool {
     !["wipe", "lying", "off=", "protocol=", "profile="]
         .iter()
         .any(|word| lines.iter().any(|it| it.contains(word)))

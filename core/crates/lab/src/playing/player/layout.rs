@@ -32,7 +32,7 @@ impl Player {
 
     /// The servers and clients that the open answer names.
     pub(super) fn named_by_answer(&self) -> Vec<End> {
-        let open = self.why.as_ref().and_then(|it| it.answers.get(it.open?));
+        let open = self.why.as_ref().and_then(|it| it.opened());
         open.map(|it| it.named.clone()).unwrap_or_default()
     }
 

@@ -37,7 +37,7 @@ use crate::playing::playback::PlaybackClock;
 use crate::playing::reader::ReaderState;
 use crate::playing::screen::Screen;
 use crate::playing::staging::Staging;
-use crate::playing::why::WhyView;
+use crate::playing::why::{Inquiry, WhyView};
 use crate::run::breakpoints::Breakpoints;
 use crate::run::{BranchState, Run};
 
@@ -72,6 +72,10 @@ pub(crate) struct Player {
     pub(crate) questions: OnceLock<WhyView>,
     /// Set while an answer is open.
     pub(crate) why: Option<WhyView>,
+    /// The replays for those answers of `why` that the reader has opened.
+    pub(crate) inquiries: Vec<Inquiry>,
+    /// While the run without an answer's cause is shown: its edition, and the player to return to.
+    pub(crate) asking: Option<(u64, Box<Player>)>,
     /// The result of removing an action, with the edition of the run and the step that it is for.
     pub(crate) variation: Option<((u64, u64), RunResult)>,
     /// The edition of a run that has come from a link, until the reader takes it over.
@@ -88,6 +92,8 @@ impl Player {
             run: Run::new(main),
             questions: OnceLock::new(),
             why: None,
+            inquiries: Vec::new(),
+            asking: None,
             variation: None,
             shared_edition: None,
             reader: ReaderState::default(),

@@ -70,7 +70,7 @@ impl Summary {
 }
 
 /// Names clients, backups and writes as the stage does.
-pub(super) fn with_wording<T>(player: &Player, word: impl FnOnce(&Wording<'_>) -> T) -> T {
+pub(crate) fn with_wording<T>(player: &Player, word: impl FnOnce(&Wording<'_>) -> T) -> T {
     let guide = player.run.lesson().and_then(|it| it.guide.as_ref());
     let people = guide.map(|it| it.client_names()).unwrap_or_default();
     let shot = player.staging().and_then(|staging| staging.shot());

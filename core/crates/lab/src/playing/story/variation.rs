@@ -16,8 +16,9 @@ use crate::playing::consequence::RunResult;
 use crate::playing::player::Player;
 use crate::run::BranchState;
 
-/// How many of each client's newest requests are compared, and how many differences are named.
+/// The requests of a client that has made more are only counted.
 const COMPARED: usize = 200;
+/// How many differences are named.
 const NAMED: usize = 6;
 
 /// How a request has ended. Zxids and times are left out, because any change shifts them.
@@ -32,17 +33,22 @@ enum Ending {
     Waiting,
 }
 
-/// Compares the end of the shown run with that of `old`, which had the action.
-pub(crate) fn result(
-    player: &Player,
-    mut old: BranchState,
-    (action, removed): (&[Recorded], &Text),
-    skipped: &[Text],
-) -> RunResult {
+/// How the shown run differs from the old one in its commands.
+pub(crate) struct Change<'a> {
+    pub(crate) removed: &'a [Recorded],
+    pub(crate) titles: &'a [Text],
+    /// The later actions that have become impossible.
+    pub(crate) skipped: &'a [Text],
+    /// What an answer to "Why?" has said of this run.
+    pub(crate) ending: Option<&'a Phrase>,
+}
+
+/// Compares the end of the shown run with that of `old`.
+pub(crate) fn result(player: &Player, mut old: BranchState, change: &Change<'_>) -> RunResult {
     let new = player.run.branch();
     // A request that only had less time must not count as a difference.
     while old.step_until(new.timeline.now()) {}
-    let left_out = action.iter().find_map(|it| {
+    let left_out = change.removed.iter().find_map(|it| {
         let Command::Invoke { client, .. } = &*it.command else {
             return None;
         };
@@ -53,7 +59,7 @@ pub(crate) fn result(
     let (before, after) = (endings(&old, left_out), endings(new, None));
     // The requests of a client that keeps writing shift in time, so they can only be counted.
     let counts = Vec::from_iter(new.timeline.world().clients().iter().filter_map(|client| {
-        let shifts = client.history.len() > COMPARED || after.keys().any(|it| it.1 == &*client.name && !before.contains_key(it));
+        let shifts = client.history.len() > COMPARED || after.keys().any(|it| it.0 == &*client.name && !before.contains_key(it));
         let [earlier, now] = [old.timeline.world().client_named(&client.name)?, client].map(|it| it.history.iter().filter(|it| got_ok(it)).count());
         shifts.then(|| phrase!("Requests of {client} with OK: {now} (before: {earlier}).", "{client}成功的请求：{now} 个（原来：{earlier} 个）。";
             client = Phrase::client(&client.name), now, earlier))
@@ -61,19 +67,22 @@ pub(crate) fn result(
     let differences = Vec::from_iter(after.iter().filter_map(|(key, now)| {
         let earlier = before.get(key).filter(|it| *it != now)?;
         Some(phrase!("For {client}, {request}: {now} (before: {earlier}).", "{client}的 {request}：{now}（原来：{earlier}）。";
-            client = Phrase::client(key.1), request = key.2, now = now.phrase(), earlier = earlier.phrase()))
+            client = Phrase::client(key.0), request = key.2, now = now.phrase(), earlier = earlier.phrase()))
     }));
     let verdict = match differences.len() {
+        _ if let Some(ending) = change.ending => ending.clone(),
         _ if !counts.is_empty() => phrase!("the requests end as follows", "请求的结果如下"),
         0 => phrase!("no request ends differently", "所有请求的结果都不变"),
         1 => phrase!("one request ends differently", "有 1 个请求的结果不同"),
         n => phrase!("{n} requests end differently", "有 {n} 个请求的结果不同"; n),
     };
-    let mut main = vec![
-        phrase!("Without “{removed}”, {verdict} in this run.", "去掉“{removed}”后，这次运行中{verdict}。"; removed, verdict),
-    ];
-    if !skipped.is_empty() {
-        let all = Phrase::list(skipped.iter().map(|it| phrase!("“{it}”", "“{it}”"; it)));
+    let quoted = |all: &[Text]| Phrase::list(all.iter().map(|it| phrase!("“{it}”", "“{it}”"; it)));
+    let mut main = vec![phrase!(
+        "Without {removed}, {verdict} in this run.", "去掉{removed}后，这次运行中{verdict}。";
+        removed = quoted(change.titles), verdict
+    )];
+    if !change.skipped.is_empty() {
+        let all = quoted(change.skipped);
         main.push(
             phrase!("No longer possible, and left out: {all}.", "以下操作无法再执行，已略去：{all}。"; all),
         );
@@ -87,20 +96,24 @@ fn got_ok(asked: &Invocation) -> bool {
     matches!(&asked.outcome, RequestOutcome::Told { reply, .. } if reply.outcome() == ErrorCode::Ok)
 }
 
-/// A replayed request keeps its time, so that, its client and its text identify it in both runs.
-/// The last number tells equal requests of one moment apart.
+/// A request's time differs between the runs, so it is known by its client, by the number of equal
+/// requests before it, and by its text.
 fn endings(
     branch: &BranchState,
     left_out: Option<WriteId>,
-) -> BTreeMap<(u64, &str, String, usize), Ending> {
+) -> BTreeMap<(&str, usize, String), Ending> {
     let (world, mut logs, mut all) = (
         branch.timeline.world(),
         LogIndex::default(),
         BTreeMap::new(),
     );
     let writes = branch.writes(world);
-    for client in world.clients() {
-        for entry in client.history.len().saturating_sub(COMPARED)..client.history.len() {
+    for client in world
+        .clients()
+        .iter()
+        .filter(|it| it.history.len() <= COMPARED)
+    {
+        for entry in 0..client.history.len() {
             let (asked, id) = (
                 &client.history[entry],
                 WriteId::request(client.id, entry as u32),
@@ -108,14 +121,9 @@ fn endings(
             if left_out == Some(id) {
                 continue;
             }
-            let mut key = (
-                asked.invoked.0,
-                &*client.name,
-                caption::request(&asked.request),
-                0,
-            );
+            let mut key = (&*client.name, 0, caption::request(&asked.request));
             while all.contains_key(&key) {
-                key.3 += 1;
+                key.1 += 1;
             }
             all.insert(key, Ending::of(asked, id, &writes, &mut logs));
         }

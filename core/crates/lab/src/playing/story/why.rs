@@ -1,9 +1,9 @@
 //! Decides how far back the questions of "Why?" reach.
 
-use zablab_view::why::{Answer, Explainer};
+use zablab_view::why::{Answer, Explainer, Finding};
 
 use super::consequence::start_of_pause;
-use super::summary::with_wording;
+pub(crate) use super::summary::with_wording;
 use crate::playing::player::Player;
 use crate::playing::why::{WhyAnswer, WhyView};
 use crate::run::Origin;
@@ -21,6 +21,19 @@ pub(super) fn answers_since(player: &Player, since: u64) -> Vec<Answer> {
         };
         explainer.answers(since.max(at.saturating_sub(RECENT_STEPS)))
     })
+}
+
+/// The steps of the blamed commands that a lesson has given, and not the reader.
+pub(crate) fn scripted_among(player: &Player, finding: &Finding) -> Vec<u64> {
+    let run = &player.run;
+    if run.lesson().is_none() {
+        return Vec::new();
+    }
+    let start = player.reader.unplanned_from(run).unwrap_or(0);
+    let own = run.branch().own_actions(start);
+    let is_own = |step: &u64| own.iter().copied().flatten().any(|it| it.at_step == *step);
+    let steps = finding.commands().into_iter().map(|it| it.at_step);
+    steps.filter(|it| !is_own(it)).collect()
 }
 
 pub(crate) fn view(player: &Player) -> WhyView {
@@ -44,6 +57,7 @@ pub(crate) fn view(player: &Player) -> WhyView {
                 .collect()
         }),
         open: None,
+        is_other_run: false,
         details: player
             .reader
             .consequence()

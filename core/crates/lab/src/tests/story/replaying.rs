@@ -107,9 +107,16 @@ fn an_answer_stays_open_along_its_links_and_returns_to_its_moment() {
     replay(&mut lab, ReplayAction::GoTo(2));
     let (position, before) = (lab.position(), digest(&lab));
     lab.dispatch(Action::Why(WhyAction::Open(0)));
+    assert!(lab.is_testing_cause() && lab.why().answers[0].sentences.len() == 2);
+    finish(&mut lab);
     let why = lab.why();
     let did = &why.answers[0].sentences[2];
-    assert_eq!(did.text.en, "You switched off S1 and S2.");
+    assert!(
+        did.text
+            .en
+            .starts_with("You switched off S1 and S2; without that"),
+        "{did:?}"
+    );
     lab.dispatch(Action::Why(WhyAction::Show(did.places[0].0)));
     assert_eq!((lab.own_actions().done, &lab.why()), (1, &why));
     lab.dispatch(Action::Why(WhyAction::Close));
@@ -117,6 +124,43 @@ fn an_answer_stays_open_along_its_links_and_returns_to_its_moment() {
         (lab.position(), digest(&lab), lab.why().open),
         (position, before, None)
     );
+}
+
+#[test]
+fn leaving_an_answer_ends_its_search() {
+    let mut lab = demonstration();
+    replay(&mut lab, ReplayAction::GoTo(2));
+    lab.dispatch(Action::Why(WhyAction::Open(0)));
+    assert!(lab.work(1) && lab.is_testing_cause());
+    lab.dispatch(Action::Why(WhyAction::Close));
+    assert!(!lab.work(1));
+}
+
+#[test]
+fn the_run_without_the_cause_is_shown_and_leaves_no_trace() {
+    for back in [Action::Why(WhyAction::Back), Action::Undo] {
+        let mut lab = demonstration();
+        replay(&mut lab, ReplayAction::GoTo(2));
+        lab.dispatch(Action::Why(WhyAction::Open(0)));
+        finish(&mut lab);
+        let state = |lab: &Lab| (lab.why(), lab.position(), lab.script(), lab.transport());
+        let before = state(&lab);
+        lab.dispatch(Action::Why(WhyAction::ShowOtherRun { watch: false }));
+        finish(&mut lab);
+        assert!(
+            lab.why().is_other_run && !lab.script().contains("crash"),
+            "{}",
+            lab.script()
+        );
+        assert!(
+            consequence(&lab).contains("the request gets OK"),
+            "{}",
+            consequence(&lab)
+        );
+        assert_eq!(digest(&at_end(&lab.script())), digest(&lab));
+        lab.dispatch(back);
+        assert_eq!(state(&lab), before);
+    }
 }
 
 #[test]

@@ -47,7 +47,7 @@ impl BadAnswer {
     }
 }
 
-pub(super) fn of(step: &Step, writes: &Writes<'_>) -> Vec<BadAnswer> {
+pub(crate) fn of(step: &Step, writes: &Writes<'_>) -> Vec<BadAnswer> {
     let mut found = Vec::new();
     for outcome in &step.outcomes {
         let (client, entries) = match outcome {

@@ -27,8 +27,8 @@ use zablab_store::model::Zxid;
 use super::why::Wait;
 
 pub use super::votes::VoteComparison;
-pub(crate) use answers::is_stale_reply;
 pub use answers::{AnswerFlaw, BadAnswer};
+pub(crate) use answers::{is_stale_reply, of as bad_answers};
 pub(crate) use breaks::FaultyMessage;
 pub(crate) use discards::LeadersCopy;
 pub use discards::{Discard, DiscardedWrite};

@@ -110,7 +110,7 @@ pub struct Wait {
     pub hindrances: Vec<Hindrance>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     pub wait: Wait,
     /// The steps that show the need and the first hindrance, where the run has such steps.

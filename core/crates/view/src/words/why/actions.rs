@@ -1,8 +1,8 @@
-//! The third sentence of an answer: what you did. Like commands share a verb.
+//! Says what the blamed commands did. Like commands share a verb.
 
 use zablab_sim::history::Recorded;
-use zablab_sim::world::aim::AimedEffect;
-use zablab_sim::world::vault::VaultOrder;
+use zablab_sim::world::aim::{AimedEffect, Leg};
+use zablab_sim::world::vault::{VaultFault, VaultOrder};
 use zablab_sim::world::{Command, CrashKind, DiskFault, Endpoint, PacketMatch, SiteChange};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
@@ -10,23 +10,40 @@ use super::joined;
 use crate::words::incident::listed;
 use crate::words::outcome::lasting;
 
-pub(super) fn clauses(actions: &[Recorded]) -> Option<Phrase> {
-    let mut groups: Vec<(&Command, Vec<Phrase>)> = Vec::new();
+pub(super) fn clauses(actions: &[&Recorded]) -> Option<Phrase> {
+    let mut groups: Vec<Vec<&Command>> = Vec::new();
     for command in actions.iter().map(|it| &*it.command) {
-        let is_alike =
-            |other: &Command| verb(other, &Phrase::default()) == verb(command, &Phrase::default());
-        match groups.iter_mut().find(|(first, _)| is_alike(first)) {
-            Some((_, all)) if all.contains(&object(command)) => {}
-            Some((_, all)) => all.push(object(command)),
-            None => groups.push((command, vec![object(command)])),
+        match groups.iter_mut().find(|all| shares_verb(all[0], command)) {
+            Some(all) if all.contains(&command) => {}
+            Some(all) => all.push(command),
+            None => groups.push(vec![command]),
         }
     }
-    joined(
-        groups
-            .into_iter()
-            .map(|(first, all)| verb(first, &listed(all)))
-            .collect(),
-    )
+    let clause =
+        |all: &Vec<&Command>| verb(all[0], &listed(all.iter().map(|it| object(it)).collect()));
+    match &groups[..] {
+        [one, other] if one.len() + other.len() == 2 => {
+            Some(phrase!("{a} and {b}", "{a}，又{b}"; a = clause(one), b = clause(other)))
+        }
+        _ => joined(groups.iter().map(clause).collect()),
+    }
+}
+
+fn shares_verb(one: &Command, other: &Command) -> bool {
+    use Command::{Crash, Cut, Disk, Late, Lose, LoseAfterEarlier, Pause, Slow, Wipe};
+    match (one, other) {
+        (Crash { kind, .. }, Crash { kind: other, .. }) => kind == other,
+        (Disk { fault, .. }, Disk { fault: other, .. }) => fault == other,
+        (Slow { by, .. }, Slow { by: other, .. }) | (Late { by, .. }, Late { by: other, .. }) => {
+            by == other
+        }
+        (Cut(..) | Command::CutOneWay { .. }, Cut(..) | Command::CutOneWay { .. })
+        | (Lose(_) | LoseAfterEarlier(_), Lose(_) | LoseAfterEarlier(_))
+        | (Pause(_), Pause(_))
+        | (Wipe(_), Wipe(_))
+        | (Command::Copy { .. }, Command::Copy { .. }) => true,
+        _ => one == other,
+    }
 }
 
 fn name(end: &Endpoint) -> Phrase {
@@ -38,6 +55,13 @@ fn name(end: &Endpoint) -> Phrase {
 
 fn message(packet: &PacketMatch) -> Phrase {
     phrase!("the {word} from {from} to {to}", "{from}发给{to}的 {word}"; word = packet.word.to_ascii_uppercase(), from = name(&packet.from), to = name(&packet.to))
+}
+
+fn any(leg: Leg) -> Phrase {
+    match leg {
+        Leg::Request => phrase!("a request", "一个请求"),
+        Leg::Reply => phrase!("a reply", "一个响应"),
+    }
 }
 
 fn object(command: &Command) -> Phrase {
@@ -60,7 +84,7 @@ fn object(command: &Command) -> Phrase {
         | Command::LoseAfterEarlier(packet)
         | Command::Late { packet, .. } => message(packet),
         Command::Site { name, .. } => phrase!("site {name}", "机房 {name}"; name),
-        Command::Vault(VaultOrder::Restore(order)) => Phrase::backup(&order.name),
+        Command::Vault(order) => order.backup().map(Phrase::backup).unwrap_or_default(),
         _ if let Some(client) = command.client() => Phrase::client(client),
         _ => command.server().map(|it| it.phrase()).unwrap_or_default(),
     }
@@ -101,14 +125,16 @@ fn verb(command: &Command, it: &Phrase) -> Phrase {
             phrase!("delayed {it} by {by}", "把{it}延迟了 {by}"; it, by = lasting(*by))
         }
         Command::Aim(fault) => match fault.effect {
-            AimedEffect::Late(_, by) => {
-                phrase!("delayed that message by {by}", "把这条消息延迟了 {by}"; by = lasting(by))
+            AimedEffect::Late(leg, by) => {
+                phrase!("delayed {it} by {by}", "把{it}延迟了 {by}"; it = any(leg), by = lasting(by))
             }
-            AimedEffect::Crash(_) => phrase!(
+            AimedEffect::Lose(leg) | AimedEffect::LoseAfterEarlier(leg) => {
+                phrase!("chose to lose {it}", "让{it}丢失"; it = any(leg))
+            }
+            _ => phrase!(
                 "let a server crash before its reply",
                 "让服务器在响应前崩溃"
             ),
-            _ => phrase!("chose to lose that message", "让这条消息丢失"),
         },
         Command::Disk {
             fault: DiskFault::Full,
@@ -134,7 +160,32 @@ fn verb(command: &Command, it: &Phrase) -> Phrase {
         Command::Copy { .. } | Command::AdminRestore { .. } => {
             phrase!("gave {it} the data of a backup", "用备份覆盖了{it}的数据"; it)
         }
+        Command::Disk {
+            fault: DiskFault::Epoch(epoch),
+            ..
+        } => {
+            phrase!("set the epoch of {it} to {epoch}", "把{it}的 epoch 改成了 {epoch}"; it, epoch = epoch.0)
+        }
+        Command::Vault(VaultOrder::Stop(_)) => phrase!("stopped {it}", "停止了{it}"; it),
+        Command::Vault(VaultOrder::Fault(fault)) => match fault {
+            VaultFault::Capacity(_) => phrase!("limited the vault’s space", "限制了备份库的容量"),
+            VaultFault::Cut(_) => phrase!("cut off the vault", "切断了到备份库的连接"),
+            VaultFault::Flip { .. } => {
+                phrase!("flipped a bit in {it}", "翻转了{it}中的一个比特"; it)
+            }
+            VaultFault::Delete(_) => phrase!("deleted {it}", "删除了{it}"; it),
+        },
         Command::Vault(_) => phrase!("restored {it}", "用{it}恢复了数据"; it),
+        Command::Snapshot(_) => phrase!("had {it} take a snapshot", "让{it}生成了快照"; it),
+        Command::Purge { .. } => phrase!("purged old files on {it}", "清理了{it}上的旧文件"; it),
+        Command::Clock { .. } => phrase!("moved the clock of {it}", "调整了{it}的时钟"; it),
+        Command::Invoke { .. } => phrase!("changed the members", "变更了集群成员"),
+        Command::EditMembers { .. } => {
+            phrase!("edited the member list of {it}", "修改了{it}的成员列表"; it)
+        }
+        Command::WriteBack { .. } => {
+            phrase!("stopped the kernel’s write-back", "关掉了内核的自动回写")
+        }
         Command::Drop { .. } => phrase!("dropped the connection of {it}", "断开了{it}的连接"; it),
         Command::Expire { .. } => phrase!("ended the session of {it}", "结束了{it}的会话"; it),
         _ => phrase!("changed the files of {it}", "改动了{it}的文件"; it),

@@ -1,8 +1,8 @@
 //! Words an answer: what the rule needs, what was missing, and what the replays have found.
 
-#[allow(dead_code)]
 mod actions;
 mod expiry;
+mod finding;
 mod hindrances;
 mod need;
 

@@ -1,0 +1,285 @@
+//! Decides from the replays so far what is to blame, or which replay is needed next.
+//!
+//! The rule is written as if every replay were at hand. A missing one ends the attempt through `?`,
+//! and the rule is evaluated again once it has run. So the search can pause after any step.
+
+use zablab_sim::history::{Recorded, Timeline};
+use zablab_sim::protocol::Switch;
+use zablab_sim::world::World;
+
+use super::probe::{Probe, ReplayEnding};
+use super::suspects::{self, Setting};
+use super::trial::TrialResult;
+use super::{Blame, Doubt, Finding, STEPS_MAX, TIMINGS, Tally};
+use crate::facts::why::actions::so_far;
+
+/// Only the newest suspects are tested.
+const SUSPECTS_MAX: usize = 12;
+/// A search takes about 13 replays, which must fit the budget. Older suspects are not tested.
+const REACH_STEPS: u64 = STEPS_MAX / 13;
+const MAJORITY: u8 = TIMINGS / 2 + 1;
+
+/// A set of suspects, with one bit for each.
+type Suspects = u16;
+
+/// How a replay differs from the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Variant {
+    pub(super) omitted: Suspects,
+    pub(super) setting: Option<Setting>,
+    /// 0 is the run's own.
+    pub(super) timing: u8,
+}
+
+/// `Err` is the replay that has to run first.
+type Known<T> = Result<T, Variant>;
+
+#[derive(Clone, Debug)]
+pub(super) struct Search {
+    /// Oldest first.
+    suspects: Vec<Recorded>,
+    has_older: bool,
+    settings: Vec<Setting>,
+    /// The corrections that are off. Those that the checker has confirmed come first.
+    corrections: Vec<Switch>,
+    confirmed: usize,
+    results: Vec<(Variant, TrialResult)>,
+}
+
+impl Search {
+    pub(super) fn new(timeline: &Timeline, moment: &World, probe: &Probe) -> Self {
+        let all =
+            Vec::from_iter(so_far(timeline, moment).iter().filter(|it| {
+                suspects::is_suspect(&it.command) && probe.command != Some(it.at_step)
+            }));
+        let too_old = all.partition_point(|it| it.at_step + REACH_STEPS < moment.steps());
+        let older = too_old.max(all.len().saturating_sub(SUSPECTS_MAX));
+        let mut corrections = suspects::confirmed_corrections(timeline, moment);
+        let confirmed = corrections.len();
+        corrections.extend(moment.config().switches.off());
+        Self {
+            suspects: all[older..].iter().copied().cloned().collect(),
+            has_older: older > 0,
+            settings: suspects::settings(timeline, moment, probe.client()),
+            corrections,
+            confirmed,
+            results: Vec::new(),
+        }
+    }
+
+    pub(super) fn first_step(&self) -> Option<u64> {
+        Some(self.suspects.first()?.at_step)
+    }
+
+    pub(super) fn steps_of(&self, set: Suspects) -> Vec<u64> {
+        self.commands(set).map(|it| it.at_step).collect()
+    }
+
+    pub(super) fn note(&mut self, variant: Variant, result: TrialResult) {
+        self.results.push((variant, result));
+    }
+
+    pub(super) fn finding(&self) -> Known<Finding> {
+        Ok(Finding {
+            blame: self.blame()?,
+            setting: self.setting()?,
+        })
+    }
+
+    /// Blamed commands stand without the settings. An acquittal would suggest that all was tested.
+    pub(super) fn finding_so_far(&self) -> Finding {
+        let blamed = self
+            .blame()
+            .ok()
+            .filter(|it| matches!(it, Blame::Commands(..)));
+        Finding {
+            blame: blamed.unwrap_or(Blame::Undetermined(Doubt::OverBudget)),
+            setting: None,
+        }
+    }
+
+    fn blame(&self) -> Known<Blame> {
+        let all = self.all();
+        if all == 0 {
+            return Ok(match self.has_older {
+                true => Blame::Undetermined(Doubt::OverBudget),
+                false => Blame::NoFault,
+            });
+        }
+        let unblamed = match self.has_older {
+            true => Blame::Undetermined(Doubt::OlderFaults),
+            false => Blame::Regardless,
+        };
+        if !self.arises(0, 0)? {
+            return Ok(Blame::Undetermined(Doubt::Timing));
+        }
+        if self.arises(all, 0)? {
+            return Ok(unblamed);
+        }
+        // Several faults may each be enough, so that leaving out only one of them changes nothing.
+        let (mut groups, mut named) = (Vec::new(), 0);
+        while self.arises(named, 0)? {
+            let group = self.without_luck(self.enough_among(all & !named)?)?;
+            if group.named == 0 {
+                return Ok(unblamed);
+            }
+            groups.push(self.commands(group.named).cloned().collect());
+            named |= group.named;
+        }
+        Ok(match self.tally(named, None)? {
+            Some(tally) => Blame::Commands(groups, tally),
+            None => Blame::Undetermined(Doubt::Timing),
+        })
+    }
+
+    /// Leaves out one suspect after the other, newest first, as long as the fact still arises.
+    fn enough_among(&self, pool: Suspects) -> Known<Group> {
+        let mut group = Group {
+            kept: pool,
+            named: 0,
+        };
+        for suspect in members(pool).rev() {
+            let result = self.result(self.only(group.kept & !suspect), None, 0)?;
+            let refused = self.set_of(&result.refused);
+            if result.ending.is_none() {
+                group.kept &= !(suspect | refused);
+                group.named &= group.kept;
+            } else if refused & group.named == 0 && !result.is_moot {
+                // A command that only makes another one possible, as a crash does for a wipe, stays
+                // in the replays without being named.
+                group.named |= suspect;
+            }
+        }
+        Ok(group)
+    }
+
+    /// Drops the suspects that matter in no other timing, and so have only shifted the run's own.
+    fn without_luck(&self, mut group: Group) -> Known<Group> {
+        for suspect in members(group.named).rev() {
+            if group.named == suspect {
+                break;
+            }
+            let (mut is_tested, mut matters) = (false, false);
+            for timing in 1..TIMINGS {
+                if !matters && self.arises(self.only(group.kept), timing)? {
+                    is_tested = true;
+                    matters = !self.arises(self.only(group.kept & !suspect), timing)?;
+                }
+            }
+            if is_tested && !matters {
+                group.kept &= !suspect;
+                group.named &= !suspect;
+            }
+        }
+        Ok(group)
+    }
+
+    fn setting(&self) -> Known<Option<(Setting, Tally)>> {
+        for &setting in &self.settings {
+            if setting == Setting::Release {
+                for switch in &self.corrections[..self.confirmed] {
+                    let setting = Setting::Correction(*switch);
+                    if let Some(tally) = self.tally(0, Some(setting))? {
+                        return Ok(Some((setting, tally)));
+                    }
+                }
+            }
+            let Some(found) = self.cure(setting)? else {
+                continue;
+            };
+            for switch in self
+                .corrections
+                .iter()
+                .filter(|_| setting == Setting::Release)
+            {
+                if let Some(found) = self.cure(Setting::Correction(*switch))? {
+                    return Ok(Some(found));
+                }
+            }
+            return Ok(Some(found));
+        }
+        Ok(None)
+    }
+
+    /// A setting shifts the whole run, so a fact that needs a narrow race would vanish with any.
+    fn cure(&self, setting: Setting) -> Known<Option<(Setting, Tally)>> {
+        let tally = self.tally(0, Some(setting))?;
+        let tally = tally.filter(|it| it.reproduced >= MAJORITY);
+        Ok(tally.map(|it| (setting, it)))
+    }
+
+    /// `None` unless a change prevents the fact in the run's own timing and in most of all.
+    fn tally(&self, omitted: Suspects, setting: Option<Setting>) -> Known<Option<Tally>> {
+        let Some(mut ending) = self.result(omitted, setting, 0)?.ending else {
+            return Ok(None);
+        };
+        let (mut prevented, mut reproduced) = (0, 0);
+        for timing in 0..TIMINGS {
+            if let Some(other) = self.result(omitted, setting, timing)?.ending {
+                prevented += 1;
+                ending = if other == ending {
+                    ending
+                } else {
+                    ReplayEnding::Otherwise
+                };
+            }
+            reproduced += u8::from(self.arises(0, timing)?);
+        }
+        Ok((prevented >= MAJORITY && reproduced > 0).then_some(Tally {
+            ending,
+            prevented,
+            reproduced,
+        }))
+    }
+
+    fn arises(&self, omitted: Suspects, timing: u8) -> Known<bool> {
+        Ok(self.result(omitted, None, timing)?.ending.is_none())
+    }
+
+    fn result(
+        &self,
+        omitted: Suspects,
+        setting: Option<Setting>,
+        timing: u8,
+    ) -> Known<&TrialResult> {
+        let variant = Variant {
+            omitted,
+            setting,
+            timing,
+        };
+        let known = self.results.iter().find(|(it, _)| *it == variant);
+        known.map(|(_, result)| result).ok_or(variant)
+    }
+
+    fn all(&self) -> Suspects {
+        (1 << self.suspects.len()) - 1
+    }
+
+    /// What has to be left out so that only `kept` remain.
+    fn only(&self, kept: Suspects) -> Suspects {
+        self.all() & !kept
+    }
+
+    fn commands(&self, set: Suspects) -> impl Iterator<Item = &Recorded> {
+        members(set).map(|bit| &self.suspects[bit.trailing_zeros() as usize])
+    }
+
+    fn set_of(&self, steps: &[u64]) -> Suspects {
+        let is_among = |bit: &Suspects| self.commands(*bit).any(|it| steps.contains(&it.at_step));
+        members(self.all()).filter(is_among).sum()
+    }
+}
+
+/// Suspects that together bring the fact about.
+#[derive(Clone, Copy)]
+struct Group {
+    kept: Suspects,
+    named: Suspects,
+}
+
+/// Each member as a set of its own, oldest first.
+fn members(set: Suspects) -> impl DoubleEndedIterator<Item = Suspects> {
+    (0..SUSPECTS_MAX)
+        .map(|it| 1 << it)
+        .filter(move |bit| set & bit != 0)
+}

@@ -1,0 +1,254 @@
+//! Checks over random runs what the replays of "Why?" blame. The run without the blamed commands is
+//! built anew as an ordinary timeline, and its ending is read from the servers and clients.
+
+use std::collections::BTreeMap;
+
+use zablab_core::base::Instant;
+use zablab_core::base::rng::{Dice, Subject};
+use zablab_core::history::replay::{Replay, Replayed, ScheduleReader};
+use zablab_core::history::{Recorded, Timeline};
+use zablab_core::protocol::zab::state::Role;
+use zablab_core::scenario::generate::{self, Class};
+use zablab_core::scenario::print;
+use zablab_core::world::{ClientState, Command, RequestOutcome, World};
+use zablab_tests::{Extent, sweep};
+use zablab_view::why::{
+    Answer, Blame, Experiment, Explainer, Finding, OtherRun, Question, ReplayEnding,
+};
+use zablab_view::writes::{Notes, Writes};
+
+use super::why::{is_survivable, played, serves};
+use super::{Verdict, assert_none, ensure, improvised, log_of, seeds};
+
+pub(super) struct Tested {
+    pub(super) answer: Answer,
+    pub(super) finding: Finding,
+    other: Option<OtherRun>,
+}
+
+impl Tested {
+    pub(super) fn blamed(&self) -> String {
+        let all = self.finding.commands().into_iter();
+        Vec::from_iter(all.map(|it| print::command(&it.command))).join("; ")
+    }
+}
+
+/// The answers after `steps` steps that the record alone does not give, tested in such slices.
+pub(super) fn tested(timeline: &Timeline, steps: u64, slice: u64) -> Vec<Tested> {
+    let (world, notes) = (timeline.world_at(steps), Notes::of(timeline));
+    let writes = &Writes::at(&world, timeline.monitor(), &notes);
+    let explainer = Explainer { timeline, writes };
+    let test = |answer: Answer| {
+        let mut experiment = Experiment::new(explainer, &answer)?;
+        let finding = std::iter::repeat_with(|| experiment.advance(timeline, slice));
+        let finding = finding.flatten().next()?;
+        Some(Tested {
+            other: experiment.other_run(&finding),
+            answer,
+            finding,
+        })
+    };
+    explainer.answers(0).into_iter().filter_map(test).collect()
+}
+
+struct Repeated(Timeline);
+
+impl Replayed for Repeated {
+    fn world(&self) -> &World {
+        self.0.world()
+    }
+
+    fn step_until(&mut self, limit: Instant) -> bool {
+        self.0.step_until(limit).is_some()
+    }
+
+    fn advance_to(&mut self, at: Instant) {
+        self.0.advance_to(at);
+    }
+
+    fn repeat(&mut self, recorded: &Recorded) {
+        _ = self.0.perform(Command::clone(&recorded.command));
+    }
+}
+
+fn replayed(timeline: &Timeline, from: u64, mut replay: Replay) -> Timeline {
+    let mut run = Repeated(timeline.fork_at(from));
+    run.0.set_finds_causes(false);
+    while replay.step(&mut run) {}
+    run.0
+}
+
+sweep!(a_replay_with_nothing_left_out_is_the_same_run);
+fn a_replay_with_nothing_left_out_is_the_same_run(extent: Extent) {
+    for seed in seeds(extent.seeds(200)) {
+        // The swarm's scripts wait for conditions, and improvised ones for times and steps.
+        let timeline = &match seed % 4 {
+            0 => generate::play(seed, Class::A).0.timeline().clone(),
+            _ => played(&mut improvised::script(seed)),
+        };
+        let from = timeline.len() * (seed % 3) / 3;
+        let end = timeline.world_at(timeline.len());
+        let mut reader = ScheduleReader::new(timeline, from, &end);
+        let schedule = std::iter::repeat_with(|| reader.step(timeline))
+            .flatten()
+            .next();
+        let replay = Replay::new(schedule.expect("it ends").into(), Vec::new());
+        // Further events may be due at the last instant.
+        let again = replayed(timeline, from, replay).world_at(timeline.len());
+        assert_eq!(again.digest(), end.digest(), "seed {seed}");
+    }
+}
+
+fn check_other_run(timeline: &Timeline, it: &Tested) -> Verdict {
+    let Blame::Commands(_, tally) = &it.finding.blame else {
+        ensure!(it.other.is_none());
+        return Ok(());
+    };
+    let OtherRun { from, replay, tail } = it.other.clone().ok_or("there is no other run")?;
+    let mut other = replayed(timeline, from, replay);
+    let end = other.now() + tail;
+    while other.step_until(end).is_some() {}
+    let world = other.world();
+    let leads = |id| {
+        let mut peer = world.host(id).process.iter();
+        serves(world, id) && peer.any(|it| it.role() == Role::Leading)
+    };
+    let machines = || world.config().machines();
+    match (&it.answer.wait.question, tally.ending) {
+        (_, ReplayEnding::Leads(id)) => {
+            ensure!(leads(id));
+        }
+        (Question::Gone(record), ReplayEnding::Kept) if let Some(path) = record.txn.body.path() => {
+            let has_it = |id| {
+                log_of(world, id)
+                    .iter()
+                    .any(|it| it.txn.body.path() == Some(path))
+            };
+            ensure!(machines().any(has_it));
+        }
+        (
+            Question::Failed(asked) | Question::Unanswered(asked, _) | Question::Waiting(asked),
+            ending,
+        ) => {
+            let mut history = world.clients()[usize::from(asked.client.0)].history.iter();
+            ensure!(history.any(|it| it.request == asked.request
+                && matches!(&it.outcome, RequestOutcome::Told { reply, .. }
+                    if [ReplayEnding::Otherwise, ReplayEnding::Reply(reply.outcome())].contains(&ending))));
+        }
+        (Question::NoLeader | Question::NoMajority(_), _) => {
+            ensure!(machines().any(leads));
+        }
+        (Question::NotServing(id), _) => {
+            ensure!(serves(world, *id));
+        }
+        (Question::SessionEnded(id), _) => {
+            ensure!(world.clients()[usize::from(id.0)].state != ClientState::Expired);
+        }
+        (Question::Broken(property), _) => {
+            ensure!(!other.monitor().verdicts().is_broken(*property));
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+/// Adds a fault that changes no more than the timing, and returns its line.
+fn add_decoy(lines: &mut Vec<String>, seed: u64) -> String {
+    let dice = &mut Dice::new(seed, Subject::Clients);
+    let one = dice.between(1, 3);
+    let other = one % 3 + 1;
+    let decoy = match dice.below(3) {
+        0 => format!("slow {one} {other} 1ms"),
+        1 => format!("disk {one} slow=2x"),
+        _ => format!("clock {one} +1h"),
+    };
+    // The first five lines are the set-up.
+    lines.insert(
+        dice.between(5, lines.len() as u64 - 1) as usize,
+        decoy.clone(),
+    );
+    decoy
+}
+
+sweep!(only_what_made_a_difference_is_blamed);
+fn only_what_made_a_difference_is_blamed(extent: Extent) {
+    let (mut counts, mut faults) = (BTreeMap::<&str, u64>::new(), Vec::new());
+    let runs = extent.seeds(400);
+    for seed in seeds(runs) {
+        let mut lines = improvised::script(seed);
+        // Most scripts end with all faults repaired, so half of them are asked earlier.
+        if seed % 2 == 0 {
+            lines.truncate(lines.len() * 2 / 3);
+        }
+        let decoy = add_decoy(&mut lines, seed);
+        let timeline = &played(&mut lines);
+        let all = tested(timeline, timeline.len(), u64::MAX);
+        let place = format!("seed {seed}: {}", lines.join("; "));
+        let mut count = |name, holds: bool| *counts.entry(name).or_default() += u64::from(holds);
+        let blamed = all
+            .iter()
+            .find(|it| it.blamed().split("; ").any(|line| line == decoy));
+        count("runs that blame the decoy", blamed.is_some());
+        if let Some(it) = blamed {
+            println!(
+                "decoy in {:?} for {}, {place}",
+                it.finding.blame,
+                it.answer.wait.question.word()
+            );
+        }
+        for it in &all {
+            if is_survivable(&lines) {
+                count("survivable answers", true);
+                count("undetermined", !it.finding.is_conclusive());
+                if !it.finding.is_conclusive() {
+                    println!(
+                        "{:?} for {}, {place}",
+                        it.finding.blame,
+                        it.answer.wait.question.word()
+                    );
+                }
+            }
+            count("answers", true);
+            count("answers that blame", it.other.is_some());
+            let fault = check_other_run(timeline, it).err();
+            faults
+                .extend(fault.map(|why| format!("{why}\n{:?}\n{place}", it.answer.wait.question)));
+        }
+        if seed % 8 == 0 {
+            let sliced = tested(timeline, timeline.len(), 7);
+            let findings = |all: &[Tested]| Vec::from_iter(all.iter().map(|it| it.finding.clone()));
+            assert_eq!(findings(&sliced), findings(&all), "{place}");
+        }
+    }
+    println!("{runs} runs: {counts:?}");
+    assert_none(&faults);
+    assert!(counts["answers that blame"] > runs / 2, "{counts:?}");
+    assert!(
+        counts["runs that blame the decoy"] <= runs / 50 + 1,
+        "{counts:?}"
+    );
+    assert!(
+        10 * counts["undetermined"] < counts["survivable answers"],
+        "{counts:?}"
+    );
+}
+
+sweep!(a_run_without_faults_gets_no_blame);
+fn a_run_without_faults_gets_no_blame(extent: Extent) {
+    let mut count = 0;
+    for seed in seeds(extent.seeds(100)) {
+        let mut lines = improvised::script(seed);
+        let kept = ["ensemble", "run", "step", "client", "a", "b"];
+        lines.retain(|line| {
+            line != "b drop" && kept.contains(&line.split(' ').next().unwrap_or(""))
+        });
+        let timeline = &played(&mut lines);
+        for recorded in timeline.recording().commands.iter().step_by(4) {
+            for it in tested(timeline, recorded.at_step + 1, u64::MAX) {
+                assert_eq!(it.finding.blame, Blame::NoFault, "seed {seed}");
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 0);
+}
