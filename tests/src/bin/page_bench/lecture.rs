@@ -13,7 +13,13 @@ const SANDBOX: &str = "zablab 1\nensemble servers=3\n\
     until leader within=10s\nuntil quiet within=10s\n\
     client a server=1 timeout=10s\nuntil quiet within=10s\n\
     client b server=3 timeout=10s\nuntil quiet within=10s\nbeat ready\n";
+const CAUSE_BUDGET_MS: f64 = 300.0;
 const BACKUP: &str = "backup full from=1 as=b1 rate=64M\n";
+
+/// A lecture's run: a slow link, a split with a write on each side, and the repair.
+const SPLIT: &str = "zablab 1\nensemble servers=5\nuntil quiet\n\
+    client a server=1\nclient b server=5\nuntil quiet\nslow 1 2 1ms\n\
+    partition 1,2,3 4,5,b\nb create /one\nrun 3s\na create /two\nrun 500ms\nheal\nrun 1s\n";
 
 /// The presses of one round, each with the name of its figure, if it has one.
 const PRESSES: [(&str, &str, &str); 9] = [
@@ -39,7 +45,41 @@ pub(crate) async fn figures(bench: &Bench) -> Vec<Figure> {
         let name = format!("{writes} single writes");
         figures.extend(after(bench, &name, &one_by_one(writes)).await);
     }
+    figures.push(third_sentence(bench, "a split of five servers", SPLIT).await);
+    let long = [
+        SANDBOX,
+        &steady(240),
+        "crash 1 power\ncrash 2 power\nrun 3s\n",
+    ]
+    .concat();
+    figures.push(third_sentence(bench, "240 steady writes and two power losses", &long).await);
     figures
+}
+
+/// The time from pressing the first question until its replays have named the cause.
+async fn third_sentence(bench: &Bench, name: &str, script: &str) -> Figure {
+    let page = open(bench, script).await;
+    let question = of("story", "details");
+    page.wait_until(&format!("{question} !== null")).await;
+    bench.slow_down(&page).await;
+    let timed = format!(
+        "(async () => {{
+            const start = performance.now();
+            {question}.click();
+            while (!{shown}) await new Promise(requestAnimationFrame);
+            return performance.now() - start;
+        }})()",
+        shown = of("story", "show-other-run")
+    );
+    let mut times = Vec::new();
+    for _ in 0..ROUNDS {
+        times.extend(page.value(&timed).await.as_f64());
+        page.press("story", "details").await;
+        page.wait_until("!document.querySelector('.why-answer')")
+            .await;
+    }
+    let name = format!("after {name}: the third sentence of \"Why?\"");
+    Figure::new(name, median(&times), "ms").within(CAUSE_BUDGET_MS, CAUSE_BUDGET_MS)
 }
 
 /// The backup is taken halfway, so that the restore gives up half of the writes.
@@ -54,8 +94,7 @@ fn one_by_one(writes: usize) -> String {
     String::from_iter(before.chain([BACKUP.to_owned()]).chain(after))
 }
 
-async fn after(bench: &Bench, name: &str, actions: &str) -> Vec<Figure> {
-    let script = [SANDBOX, actions].concat();
+async fn open(bench: &Bench, script: &str) -> Page {
     let hash = format!(
         "at=999999&run={}",
         script.replace(' ', "+").replace('\n', "~")
@@ -65,10 +104,14 @@ async fn after(bench: &Bench, name: &str, actions: &str) -> Vec<Figure> {
         reduced_motion: true,
         ..View::default()
     };
-    let page = bench
+    bench
         .browser
         .open(&bench.base, "ui=story", &hash, &view)
-        .await;
+        .await
+}
+
+async fn after(bench: &Bench, name: &str, actions: &str) -> Vec<Figure> {
+    let page = open(bench, &[SANDBOX, actions].concat()).await;
     page.wait_until(&format!("{} !== null", of("target", "backup-b1")))
         .await;
     counters::start(&page).await;
