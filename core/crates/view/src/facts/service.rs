@@ -86,7 +86,7 @@ fn voters_reached(world: &World, from: ServerId) -> Vec<ServerId> {
     all.filter(|id| world.ensemble().is_voter(*id)).collect()
 }
 
-fn is_enough(world: &World, set: &[ServerId]) -> bool {
+pub(crate) fn is_enough(world: &World, set: &[ServerId]) -> bool {
     let (config, list) = (world.config(), world.ensemble());
     may_commit(config, list, set) && (may_lead(config, list, set) || !config.protocol.has_leader())
 }

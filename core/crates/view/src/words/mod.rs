@@ -1,5 +1,6 @@
 //! Puts a single step, fact or rule into words, in both languages.
 
+mod anomaly;
 pub mod caption;
 pub(crate) mod describe;
 pub mod directory;

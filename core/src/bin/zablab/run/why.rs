@@ -44,7 +44,12 @@ pub fn answer(
     let writes = &Writes::at(world, timeline.monitor(), &notes);
     let wording = Wording::new(Notation::Script);
     let explainer = Explainer { timeline, writes };
-    let all = explainer.answers(0).into_iter().map(|facts| {
+    // Programs rely on every released kind of answer, including those that surprise no reader.
+    let all = match options.json {
+        true => explainer.answers(0),
+        false => explainer.questions(0),
+    };
+    let all = all.into_iter().map(|facts| {
         let mut answer = WhyAnswer::of(&facts, (timeline, world), &wording);
         if let Some(mut experiment) = Experiment::new(explainer, &facts) {
             answer.conclude(&experiment.finish(timeline), &[], timeline, &wording);

@@ -68,10 +68,13 @@ fn each_case_is_told_truly_with_its_incidents_in_order() {
         ("stale-read", "delayed, error, stale"),
         ("stalled-election", "down, stalled, won"),
         ("stuck-outside", "stalled"),
-        ("three-too-few", "won, full, stalled, won, full, won, full"),
+        (
+            "three-too-few",
+            "won, full, stalled, won, full, won, full, stalled",
+        ),
         (
             "trunc-folded",
-            "cut, stalled, won, left out, unknown, stalled, copy",
+            "cut, stalled, won, left out, two leaders, unknown, stalled, copy",
         ),
         ("vote-reason", "won"),
     ] {

@@ -16,7 +16,7 @@ use zablab_view::incidents::{
 use zablab_view::moves::Move;
 use zablab_view::writes::Gone;
 
-use super::{Played, Verdict, decisions, effects, ensure, log_of};
+use super::{Played, Verdict, anomalies, decisions, effects, ensure, log_of};
 
 pub(super) const KINDS: [&str; 23] = [
     "lost",
@@ -77,6 +77,9 @@ pub(super) const fn kind(incident: &Incident) -> &'static str {
         Incident::OldNews(_, SenderState::Down) => "dead",
         Incident::OldNews(_, SenderState::NoLongerLeads) => "deposed",
         Incident::OldNews(_, SenderState::Disconnected) => "left",
+        Incident::TwoLeaders(_) => "two leaders",
+        Incident::BackupStalled(_) => "backup stalled",
+        Incident::RestoreFailed(_) => "restore",
     }
 }
 
@@ -126,6 +129,9 @@ fn holds(run: &Played<'_>, step: &Step, incident: &Incident) -> Verdict {
             let server = world.clients()[usize::from(id.0)].server;
             ensure!(server.map(Actor::Server) != Some(step.actor));
         }
+        Incident::TwoLeaders(rivalry) => return anomalies::both_lead(rivalry, world),
+        Incident::BackupStalled(stall) => return anomalies::has_stalled(stall, step, world),
+        Incident::RestoreFailed(restore) => return anomalies::has_failed(restore, run, step),
     }
     Ok(())
 }
@@ -370,6 +376,7 @@ fn won(run: &Played<'_>, step: &Step, victory: &Victory) -> Verdict {
             .iter()
             .all(|it| world.ensemble().weight(*it) == 0)
     );
+    anomalies::has_lost(victory, world)?;
     let Some(compared) = victory.closest else {
         return Ok(());
     };

@@ -3,6 +3,7 @@
 
 mod blame;
 mod blame_examples;
+mod anomalies;
 mod cases;
 mod claims;
 mod completeness;

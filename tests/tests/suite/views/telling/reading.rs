@@ -204,7 +204,7 @@ fn words_for(kind: &str) -> &'static [&'static str] {
         "delayed" | "behind" | "slow" => &[" delay"],
         "cut" => &["cut holds up"],
         "frozen" => &["frozen"],
-        "stalled" => &["is stuck: ", "still does not serve: "],
+        "stalled" => &["is stuck: ", "still does not serve: ", "drags on: "],
         "full" => &["full disk"],
         "no copy" | "left out" | "copy" => &["committed.", "got OK"],
         "breach" => &["guarantee", "broken"],
@@ -216,6 +216,9 @@ fn words_for(kind: &str) -> &'static [&'static str] {
         "backup" => &["ackup"],
         "claim" => &["lient"],
         "won" => &["is elected"],
+        "two leaders" => &["claim to lead"],
+        "backup stalled" => &[" stall."],
+        "restore" => &["restore"],
         _ => &["Meanwhile"],
     }
 }

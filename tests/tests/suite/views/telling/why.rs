@@ -8,10 +8,12 @@ use zablab_core::history::{Keep, Timeline};
 use zablab_core::protocol::zab::state::Role;
 use zablab_core::world::{Command, DiskFault, End, RequestOutcome, World};
 use zablab_tests::{Extent, outages, sweep};
-use zablab_view::why::{Answer, Explainer, Hindrance, Need, Obstacle, Purpose, Question, Wait};
+use zablab_view::why::{
+    Anomaly, Answer, Explainer, Hindrance, Need, Obstacle, Purpose, Question, Wait,
+};
 use zablab_view::writes::{Notes, Writes};
 
-use super::{Verdict, assert_none, ensure, improvised, log_of, seeds};
+use super::{Verdict, anomalies, assert_none, ensure, improvised, log_of, seeds};
 
 /// An answer looks at earlier steps, so the run is kept whole.
 pub(super) fn played(lines: &mut Vec<String>) -> Timeline {
@@ -69,7 +71,7 @@ pub(super) fn is_so(wait: &Wait, world: &World) -> Verdict {
             Obstacle::Cut { to, .. } => world.is_cut_from(*party, *to),
             Obstacle::Message(_, message) => world.in_flight().any(|it| it == message),
             Obstacle::Follows(leader) => status.is_some_and(|it| it.leader == Some(*leader)),
-            Obstacle::RepeatsVote | Obstacle::FinalWait => {
+            Obstacle::RepeatsVote | Obstacle::FinalWait | Obstacle::Unconfirmed { .. } => {
                 status.is_some_and(|it| it.role == Role::Looking)
             }
             Obstacle::Leads => status.is_some_and(|it| it.role == Role::Leading),
@@ -230,6 +232,11 @@ fn repairing_what_an_answer_names_ends_the_wait(extent: Extent) {
                     ),
                 );
                 let verdict = match (wait.question.is_of_past(), is_survivable(&lines)) {
+                    _ if let Need::Anomaly(anomaly) = &wait.need
+                        && let Anomaly::Rivalry(rivalry) = &**anomaly =>
+                    {
+                        anomalies::both_lead(rivalry, &world).map(|()| "two leaders")
+                    }
                     (true, true) => check_loss(&answer, timeline),
                     (true, false) => Ok("past"),
                     (false, true) => confirm(&answer, &world),

@@ -13,13 +13,21 @@ const RECENT_STEPS: u64 = 3_000;
 
 /// The questions about what waits now, and about what has happened after `since` steps.
 pub(super) fn answers_since(player: &Player, since: u64) -> Vec<Answer> {
+    explained(player, since, |explainer, since| explainer.answers(since))
+}
+
+fn explained(
+    player: &Player,
+    since: u64,
+    select: fn(Explainer<'_>, u64) -> Vec<Answer>,
+) -> Vec<Answer> {
     let (branch, at) = (player.run.branch(), player.run.at());
     player.run.world().map_or_else(Vec::new, |world| {
         let explainer = Explainer {
             timeline: &branch.timeline,
             writes: &branch.writes(world),
         };
-        explainer.answers(since.max(at.saturating_sub(RECENT_STEPS)))
+        select(explainer, since.max(at.saturating_sub(RECENT_STEPS)))
     })
 }
 
@@ -45,9 +53,10 @@ pub(crate) fn view(player: &Player) -> WhyView {
     let last = run
         .last_action()
         .filter(|_| matches!(run.origin(), Origin::Lesson | Origin::Sandbox));
-    let answers = answers_since(
+    let answers = explained(
         player,
         last.map_or(0, |(step, _)| start_of_pause(run, step)),
+        |explainer, since| explainer.questions(since),
     );
     WhyView {
         answers: with_wording(player, |wording| {

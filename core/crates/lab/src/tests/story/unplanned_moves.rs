@@ -312,6 +312,8 @@ fn each_sync_has_a_move_with_its_zxids_and_no_vote_crosses_a_partition() {
                 "holds up",
                 " lost",
                 " is stuck",
+                " drags on",
+                "claim to lead",
                 "committed",
                 "got OK",
                 "guarantee",

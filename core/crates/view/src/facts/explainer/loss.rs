@@ -11,7 +11,7 @@ use zablab_store::model::Record;
 use super::{Explainer, Incidents};
 use crate::facts::incidents::Incident;
 use crate::facts::servers::log_index::LogIndex;
-use crate::facts::why::{Answer, Need, Obstacle, Question, Wait, actions};
+use crate::facts::why::{Answer, Need, Obstacle, Question, Wait, actions, servers};
 use crate::facts::writes::{Gone, Place, WriteState};
 
 /// How many steps a PROPOSAL is followed for.
@@ -24,9 +24,17 @@ impl Explainer<'_> {
             Incident::Discarded(it) => Some(it),
             _ => None,
         });
+        // A reader who can still read a write would not call it gone.
+        let serving = self
+            .writes
+            .world()
+            .hosts()
+            .iter()
+            .filter(|it| servers::serves(it));
+        let gone = all.filter(|write| !serving.clone().any(|host| write.is_in_tree_of(host)));
         let id = self
             .writes
-            .id_of(&all.max_by_key(|it| it.was_confirmed)?.record);
+            .id_of(&gone.max_by_key(|it| it.was_confirmed)?.record);
         self.loss_of(&self.writes.state(id, &mut LogIndex::default()))
     }
 

@@ -1,7 +1,9 @@
 //! Finds the questions that a moment raises, and what the record says about each.
 
+mod anomalies;
 mod answers;
 mod loss;
+mod offer;
 mod victory;
 
 use zablab_sim::history::Timeline;
@@ -27,15 +29,23 @@ pub struct Explainer<'a> {
 impl Explainer<'_> {
     /// What waits now, and the newest event of each kind after `since` steps, by priority.
     pub fn answers(self, since: u64) -> Vec<Answer> {
-        let (incidents, waits) = (self.incidents(since), self.waits());
+        self.answers_to(since, &self.incidents(since))
+    }
+
+    fn answers_to(self, since: u64, incidents: &Incidents) -> Vec<Answer> {
+        let waits = self.waits();
         // That a stopped server does not serve surprises nobody.
         let (plain, waits): (Vec<_>, Vec<_>) = waits
             .into_iter()
             .partition(|it| matches!(it.wait.need, Need::Running(_)));
-        let mut all = Vec::from_iter(self.newest_loss(&incidents));
-        all.extend(self.bad_answers(&incidents));
+        let mut all = Vec::from_iter(self.newest_loss(incidents));
+        all.extend(Self::breaches(incidents));
+        all.extend(Self::newest_failed_restore(incidents));
+        all.extend(self.failed_backups(since, incidents));
+        all.extend(self.bad_answers(incidents));
         all.extend(waits);
-        all.extend(self.newest_victory(&incidents));
+        all.extend(self.newest_defeat(incidents));
+        all.extend(self.newest_victory(incidents));
         all.extend(plain);
         all
     }
@@ -43,10 +53,10 @@ impl Explainer<'_> {
     /// This replays nothing.
     pub fn waits(self) -> Vec<Answer> {
         let world = self.writes.world();
-        Wait::all(world)
+        let all = Wait::all(world)
             .into_iter()
-            .map(|it| self.answer(it, world))
-            .collect()
+            .map(|it| self.answer(it, world));
+        all.chain(self.rivalry()).collect()
     }
 
     /// Finds the steps that show what waits in `world`.
@@ -56,7 +66,7 @@ impl Explainer<'_> {
             .server()
             .map(End::Server)
             .or(wait.question.subject());
-        let evidence = wait.hindrances.first().and_then(|it| match &it.obstacle {
+        let evidence = wait.told().first().and_then(|it| match &it.obstacle {
             Obstacle::Message(_, message)
             | Obstacle::Cut {
                 held: Some(message),

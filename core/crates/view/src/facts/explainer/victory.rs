@@ -1,12 +1,14 @@
-//! Explains why a server has won its election.
+//! Explains why a server has won its election, and why the one with the highest id has not.
 
 use super::{Explainer, Incidents};
-use crate::facts::incidents::Incident;
+use crate::facts::incidents::{Incident, Victory};
 use crate::facts::servers::log_index::LogIndex;
+use crate::facts::why::anomalies::{Anomaly, DefeatReason};
 use crate::facts::why::{Answer, Need, Obstacle, Question, Wait, servers};
 
 impl Explainer<'_> {
-    pub(super) fn newest_victory(self, incidents: &Incidents) -> Option<Answer> {
+    /// The newest victory with its step, as long as the winner leads.
+    fn standing_victory(self, incidents: &Incidents) -> Option<(u64, &Victory)> {
         let (step, victory) = incidents.iter().rev().find_map(|(step, it)| match it {
             Incident::Won(it) => Some((*step, it)),
             _ => None,
@@ -18,6 +20,25 @@ impl Explainer<'_> {
             .process
             .as_ref()
             .filter(|it| it.status().leader == Some(leader))?;
+        Some((step, victory))
+    }
+
+    pub(super) fn newest_defeat(self, incidents: &Incidents) -> Option<Answer> {
+        let (step, victory) = self.standing_victory(incidents)?;
+        let defeat = victory.defeat?;
+        let mut answer = Anomaly::Defeat(defeat).answer(None);
+        if defeat.reason == DefeatReason::Absent {
+            let world = &self.timeline.world_at(step);
+            answer.wait.hindrances = servers::of_voter(world, defeat.loser, defeat.winner, true);
+            answer = self.answer(answer.wait, world);
+        }
+        answer.steps[0] = Some(step);
+        Some(answer)
+    }
+
+    pub(super) fn newest_victory(self, incidents: &Incidents) -> Option<Answer> {
+        let (step, victory) = self.standing_victory(incidents)?;
+        let leader = victory.leader;
         let world = &self.timeline.world_at(step);
         let absent = victory
             .absent

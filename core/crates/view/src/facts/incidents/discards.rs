@@ -8,7 +8,7 @@ use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::protocol::zab::sync_plan::{SyncMode, SyncReason};
 use zablab_sim::protocol::{Decision, Effect};
-use zablab_sim::world::{Actor, Cause, Outcome, Payload, Step, VaultEvent, World};
+use zablab_sim::world::{Actor, Cause, Host, Outcome, Payload, Step, VaultEvent, World};
 use zablab_store::base::ServerId;
 use zablab_store::model::{Record, Zxid};
 
@@ -41,6 +41,22 @@ impl DiscardedWrite {
             how,
             was_committed: state.fate.was_committed(),
             was_confirmed: matches!(state.told, Told::Ok(_)),
+        })
+    }
+
+    /// Whether a znode of this server was created or last changed by the write.
+    pub(crate) fn is_in_tree_of(&self, host: &Host) -> bool {
+        let txn = &self.record.txn;
+        let tree = host.process.as_ref().map(|it| &it.db().tree);
+        let node = tree
+            .zip(txn.body.path())
+            .and_then(|(tree, path)| tree.node(path));
+        node.is_some_and(|it| {
+            [
+                (it.stat.czxid, it.stat.ctime),
+                (it.stat.mzxid, it.stat.mtime),
+            ]
+            .contains(&(self.record.zxid(), txn.header.time_ms))
         })
     }
 
@@ -180,11 +196,10 @@ impl Discards {
             let state = writes.state(id, &mut self.logs);
             (!writes.may_be_skipped_by(server, state.zxid?, &mut self.logs)).then_some(state)
         });
-        Some(
-            states
-                .filter_map(|it| DiscardedWrite::of(it, Discard::CopyOf(server)))
-                .collect(),
-        )
+        let cut = states.filter_map(|it| DiscardedWrite::of(it, Discard::CopyOf(server)));
+        // With a defect, a snapshot brings back what the log has lost.
+        let host = writes.world().host(server);
+        Some(cut.filter(|it| !it.is_in_tree_of(host)).collect())
     }
 }
 

@@ -10,6 +10,7 @@ use zablab_store::base::ServerId;
 
 use crate::facts::decisions;
 use crate::facts::votes::VoteComparison;
+use crate::facts::why::anomalies::Defeat;
 
 #[derive(Clone, Debug)]
 pub struct Victory {
@@ -20,6 +21,7 @@ pub struct Victory {
     pub absent: Vec<ServerId>,
     /// Its voters with weight 0, who cannot win whatever they have.
     pub weightless: Vec<ServerId>,
+    pub defeat: Option<Defeat>,
 }
 
 /// A server's part in its latest election.
@@ -128,6 +130,7 @@ impl Elections {
             closest,
             absent,
             weightless,
+            defeat: Defeat::of(peer, world),
         })
     }
 }

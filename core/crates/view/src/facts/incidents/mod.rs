@@ -25,6 +25,7 @@ use zablab_store::base::{ClientId, ServerId, StepId};
 use zablab_store::model::Zxid;
 
 use super::why::Wait;
+use super::why::anomalies::{BackupFailure, FailedRestore, Restores, Rivalry};
 
 pub use super::votes::VoteComparison;
 pub use answers::{AnswerFlaw, BadAnswer};
@@ -61,6 +62,11 @@ pub enum Incident {
     ClaimLost(ClientId, Box<Running>),
     /// A server acts on what it has heard from or about this party, whose state has changed since.
     OldNews(End, SenderState),
+    /// A leader begins its epoch while another still acts as leader.
+    TwoLeaders(Rivalry),
+    /// A policy or log shipping begins to miss its turns.
+    BackupStalled(BackupFailure),
+    RestoreFailed(FailedRestore),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,6 +147,9 @@ pub(crate) struct FactTracker<'a> {
     election: election::Elections,
     discards: discards::Discards,
     stalls: stalls::Stalls,
+    restores: Restores,
+    /// The backup rules that have stalled, as long as the reason lasts.
+    stalled_backups: Vec<BackupFailure>,
 }
 
 impl<'a> FactTracker<'a> {
@@ -154,6 +163,8 @@ impl<'a> FactTracker<'a> {
             aimed: breaks::AimedMessages::default(),
             election: election::Elections::new(world),
             discards: discards::Discards::new(writes.as_ref()),
+            restores: notes.map_or_else(Restores::default, |_| Restores::new(timeline, world)),
+            stalled_backups: Vec::new(),
         }
     }
 
@@ -188,9 +199,26 @@ impl<'a> FactTracker<'a> {
         }
         if self.notes.is_some() {
             incidents.extend(breaches(step.id, monitor));
-            incidents.extend(self.stalls.pass(step, world).map(Incident::Stalled));
+            let stall = self.stalls.pass(step, world, self.timeline);
+            incidents.extend(stall.map(Incident::Stalled));
+            self.add_anomalies(step, world, incidents);
         }
         facts
+    }
+
+    fn add_anomalies(&mut self, step: &Step, world: &World, incidents: &mut Vec<Incident>) {
+        if decisions(step).any(|it| matches!(it, Decision::Established { .. })) {
+            incidents.extend(Rivalry::of(world).map(Incident::TwoLeaders));
+        }
+        incidents.extend(self.restores.pass(step, world).map(Incident::RestoreFailed));
+        let known = &mut self.stalled_backups;
+        known.retain(|it| BackupFailure::of(&it.name, world).as_ref() == Some(it));
+        for stall in BackupFailure::stalls(step, world) {
+            if !known.contains(&stall) {
+                known.push(stall.clone());
+                incidents.push(Incident::BackupStalled(stall));
+            }
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! Looks up the commands of a run, and the messages that they are aimed at.
 
+use std::ops::Range;
+
 use zablab_sim::history::{Recorded, Timeline};
 use zablab_sim::world::aim::AimedEffect;
 use zablab_sim::world::{Command, End, Endpoint, Message, World};
@@ -9,6 +11,14 @@ use zablab_store::base::Duration;
 pub(crate) fn so_far<'a>(timeline: &'a Timeline, world: &World) -> &'a [Recorded] {
     let recording = timeline.recording();
     &recording.commands[..recording.commands_before(world.steps())]
+}
+
+/// Whether a command in these steps is a fault, or gives a server other data.
+pub(crate) fn has_fault(timeline: &Timeline, steps: Range<u64>) -> bool {
+    timeline.recording().commands.iter().any(|it| {
+        let class = it.command.class();
+        steps.contains(&it.at_step) && (class.is_fault() || class.damage().is_some())
+    })
 }
 
 /// If a command is aimed at such a message, its delay, or `None` for a loss.

@@ -53,6 +53,11 @@ pub enum Obstacle {
     Connecting,
     /// Its connection is over, and it has not noticed that yet.
     Disconnected,
+    /// It knows that this server leads or tries to, but too few others say so for it to join.
+    Unconfirmed {
+        leader: ServerId,
+        is_established: bool,
+    },
     /// The rest describe the past.
     Lacked(Zxid),
     LostCopy,

@@ -5,13 +5,16 @@
 //! tested by replay, in [`super::experiment`].
 
 pub(super) mod actions;
+pub(crate) mod anomalies;
 mod expiry;
 pub(super) mod hindrance;
+mod relevance;
 pub(super) mod requests;
 pub(super) mod servers;
 
 use std::sync::Arc;
 
+use zablab_sim::check::Property;
 use zablab_sim::world::{End, World};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{ErrorCode, Record, Request, Zxid};
@@ -19,6 +22,7 @@ use zablab_store::model::{ErrorCode, Record, Request, Zxid};
 use super::votes::VoteComparison;
 use super::writes::Gone;
 
+pub use anomalies::*;
 pub use expiry::ExpiryReason;
 pub(crate) use expiry::{is_behind, times_out};
 pub use hindrance::{Hindrance, Obstacle, Transit};
@@ -44,6 +48,18 @@ pub enum Question {
     NoMajority(ServerId),
     NotServing(ServerId),
     Won(ServerId),
+    /// The running voter with the highest id has lost an election.
+    NotWon(ServerId),
+    /// The leader of the older epoch comes first.
+    TwoLeaders(ServerId, ServerId),
+    /// The name is that of the backup, or of the rule that has stalled.
+    Backup(Arc<str>, BackupTrouble),
+    Restore {
+        backup: Arc<str>,
+        server: ServerId,
+        is_undone: bool,
+    },
+    Broken(Property),
 }
 
 /// What a quorum is needed for.
@@ -100,6 +116,8 @@ pub enum Need {
     /// A write must be in the history that counts.
     History(Gone),
     BestVote(Option<VoteComparison>),
+    /// It holds both the need and what was missing.
+    Anomaly(Box<Anomaly>),
 }
 
 /// A question with what the state of one moment says about it.
@@ -151,6 +169,10 @@ impl Question {
             }
             Self::NoMajority(id) | Self::NotServing(id) | Self::Won(id) => Some(End::Server(*id)),
             Self::Gone(_) | Self::NoLeader => None,
+            Self::NotWon(id) | Self::TwoLeaders(id, _) | Self::Restore { server: id, .. } => {
+                Some(End::Server(*id))
+            }
+            Self::Backup(..) | Self::Broken(_) => None,
         }
     }
 
@@ -158,6 +180,9 @@ impl Question {
         matches!(
             self,
             Self::Gone(_) | Self::Stale(_) | Self::Failed(_) | Self::Unanswered(..) | Self::Won(_)
+        ) || matches!(
+            self,
+            Self::NotWon(_) | Self::Backup(..) | Self::Restore { .. } | Self::Broken(_)
         )
     }
 }

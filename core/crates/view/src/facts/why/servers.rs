@@ -187,6 +187,13 @@ pub(crate) fn of_voter(
         _ if peer.initial_vote().zxid == Zxid::UNTRUSTED => all.push(Obstacle::EmptyDisk.at(id)),
         (_, Some(it)) if it.finalizing && is_leading => all.push(Obstacle::FinalWait.at(id)),
         _ if id == wanted => {}
+        _ if is_leading && is_unconfirmed(world, id, wanted) => {
+            let obstacle = Obstacle::Unconfirmed {
+                leader: wanted,
+                is_established: leads(world.host(wanted)),
+            };
+            all.push(obstacle.at(id));
+        }
         _ => {
             // A worse vote gets no answer, so it is the better one that has to be repeated.
             let is_better = running(world, wanted).is_some_and(|it| {
@@ -200,6 +207,21 @@ pub(crate) fn of_voter(
     }
     all.extend(slow_link(world, ends.0, ends.1));
     all
+}
+
+/// A server that has heard of a leader from the leader itself joins only behind a quorum. If too
+/// many wait like `id`, that quorum never forms.
+fn is_unconfirmed(world: &World, id: ServerId, leader: ServerId) -> bool {
+    let waits = |id: ServerId| {
+        let election = running(world, id).and_then(Peer::election);
+        let heard = election
+            .filter(|it| !it.finalizing)
+            .and_then(|it| it.settled.get(&leader));
+        heard.is_some_and(|it| it.state == Role::Leading)
+    };
+    let others = service::reached(world, leader).map(|it| it.id);
+    let able = Vec::from_iter(others.filter(|it| world.ensemble().is_voter(*it) && !waits(*it)));
+    waits(id) && !service::is_enough(world, &able)
 }
 
 fn is_vote(message: &Message) -> bool {

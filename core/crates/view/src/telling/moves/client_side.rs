@@ -225,6 +225,7 @@ fn concerns_clients(incident: &Incident) -> bool {
         | Incident::Won(_)
         | Incident::Stalled(_)
         | Incident::OldNews(..) => false,
+        Incident::TwoLeaders(_) | Incident::BackupStalled(_) | Incident::RestoreFailed(_) => false,
     }
 }
 

@@ -54,7 +54,7 @@ impl IncidentLog {
                 // A slow link delays every message, and they all arrive.
                 (Incident::Struck(MessageFault::SlowLink, _), true) => continue,
                 (Incident::OldNews(..), true) => Importance::Minor,
-                (Incident::Won(_), _) | (_, true) => Importance::Told,
+                (Incident::Won(_) | Incident::TwoLeaders(_), _) | (_, true) => Importance::Told,
                 (_, false) => Importance::Decisive,
             });
             if !is_repeated && incident.repeats(incident) {

@@ -32,12 +32,19 @@ pub(super) fn sentence(victory: &Victory, count: usize, world: &World) -> Phrase
             "{weightless} 的权重为 0，不能当选。{wins}"; weightless, wins
         ),
     };
-    match victory.closest {
+    let told = match victory.closest {
         Some(it) => phrase!(
             "{wins}. It beats {rival}: {why}{values}.", "{wins}。它胜过 {rival}：{why}{values}。";
             wins, rival = it.worse.leader, why = because(it.by, world), values = values(it)
         ),
         None => phrase!("{wins}. It needed to beat nobody.", "{wins}。这次没有竞争对手。"; wins),
+    };
+    // A reader expects the highest id to win, even if another server came closer.
+    let rival = victory.closest.map(|it| it.worse.leader);
+    let defeat = victory.defeat.filter(|it| Some(it.loser) != rival);
+    match defeat.and_then(|it| it.reason()) {
+        Some(reason) => phrase!("{told} {reason}", "{told}{reason}"; told, reason),
+        None => told,
     }
 }
 

@@ -82,6 +82,9 @@ fn sentence(alike: &[&Incident], world: &World) -> Phrase {
             let all = Phrase::list(all.iter().map(|it| name_of(it)));
             phrase!("Also broken now: {all}.", "被破坏的保证还有{all}。"; all)
         }
+        Incident::TwoLeaders(rivalry) => rivalry.sentence(),
+        Incident::BackupStalled(stall) => stall.sentence(),
+        Incident::RestoreFailed(restore) => restore.sentence(),
     }
 }
 

@@ -179,6 +179,14 @@ fn clause(
             phrase!("{who} logged the write but did not lead the new epoch", "{who}把这次写入记入了日志，却没有成为新 Leader"; who)
         }
         Obstacle::Expired(_) => phrase!("{it_has} no session", "{it_has}没有会话"; it_has),
+        Obstacle::Unconfirmed {
+            leader,
+            is_established,
+        } => phrase!(
+            "{it_is} unable to join {leader}, which too few name as leader, so they wait for {limit}",
+            "称 {leader} 为 Leader 的服务器太少，{it_is}无法加入，只能等 {limit} 超时";
+            it_is, leader, limit = if *is_established { "syncLimit" } else { "initLimit" }
+        ),
     }
 }
 
@@ -202,6 +210,7 @@ pub(super) fn rule(obstacle: &Obstacle) -> Option<Rule> {
         Obstacle::Lacked(_) => Rule::Propose,
         Obstacle::Halted(_) | Obstacle::EmptyDisk => Rule::Recover,
         Obstacle::NotServing | Obstacle::Behind => Rule::Serve,
+        Obstacle::Unconfirmed { .. } => Rule::Join,
         _ => return None,
     })
 }

@@ -10,9 +10,9 @@ use zablab_sim::world::{End, World};
 use zablab_store::base::Order;
 use zablab_store::phrase::Phrase;
 
-use super::caption;
 use super::rules::Rule;
-use crate::facts::why::{Answer, Asked, Need, Question, Wait};
+use super::{anomaly, caption};
+use crate::facts::why::{Answer, Asked, Need, Obstacle, Question, Wait};
 
 #[derive(Clone, Debug)]
 pub struct Sentence {
@@ -37,6 +37,11 @@ impl Question {
             Self::NoLeader | Self::NoMajority(_) => "no-leader",
             Self::NotServing(_) => "not-serving",
             Self::Won(_) => "won",
+            Self::NotWon(_) => "not-elected",
+            Self::TwoLeaders(..) => "two-leaders",
+            Self::Backup(..) => "backup",
+            Self::Restore { .. } => "restore",
+            Self::Broken(_) => "guarantee",
         }
     }
 
@@ -71,6 +76,25 @@ impl Question {
                 phrase!("Why does {id} not serve?", "{id} 为什么不提供服务？"; id)
             }
             Self::Won(id) => phrase!("Why did {id} win?", "{id} 为什么当选？"; id),
+            Self::NotWon(id) => phrase!("Why did {id} not win?", "{id} 为什么没有当选？"; id),
+            Self::TwoLeaders(older, newer) => phrase!(
+                "Why do {a} and {b} both claim to lead?", "为什么 {a} 和 {b} 都自认是 Leader？";
+                a = older.min(newer), b = older.max(newer)
+            ),
+            Self::Backup(name, trouble) => anomaly::backup_question(name, *trouble),
+            Self::Restore {
+                server,
+                is_undone: true,
+                ..
+            } => phrase!(
+                "Why was the restore of {server} undone?", "{server} 恢复的数据为什么又被覆盖了？";
+                server
+            ),
+            Self::Restore { backup, .. } => phrase!(
+                "Why did the restore of {it} fail?", "{it}为什么没有恢复成功？";
+                it = Phrase::backup(backup)
+            ),
+            Self::Broken(property) => anomaly::guarantee_question(*property),
         }
     }
 }
@@ -85,6 +109,14 @@ impl Wait {
             }
             Question::NotServing(id) => {
                 phrase!("{id} still does not serve: {why}.", "{id} 仍未提供服务：{why}。"; id, why)
+            }
+            // The election ends by itself, once the vote has been repeated.
+            _ if self
+                .hindrances
+                .iter()
+                .any(|it| it.obstacle == Obstacle::RepeatsVote) =>
+            {
+                phrase!("The election drags on: {why}.", "选举迟迟没有结果：{why}。"; why)
             }
             _ => phrase!("The ensemble is stuck: {why}.", "集群无法继续工作：{why}。"; why),
         }
@@ -104,7 +136,7 @@ impl Answer {
         let mut all = vec![sentence(need, self.steps[0], rule)];
         let rule = self
             .wait
-            .hindrances
+            .told()
             .iter()
             .find_map(|it| hindrances::rule(&it.obstacle));
         all.extend(
@@ -124,16 +156,20 @@ impl Answer {
     }
 
     fn missing(&self, world: &World) -> Option<Phrase> {
-        hindrances::sentence(
-            &self.wait.hindrances,
-            self.wait.question.is_of_past(),
-            world,
-        )
+        if let Need::Anomaly(anomaly) = &self.wait.need
+            && let Some(reason) = anomaly.reason(world)
+        {
+            return Some(reason);
+        }
+        hindrances::sentence(&self.wait.told(), self.wait.question.is_of_past(), world)
     }
 
     /// The servers and clients that the answer names.
     pub fn parties(&self) -> Vec<End> {
-        let mut all = Vec::from_iter(self.wait.hindrances.iter().map(|it| it.party));
+        let mut all = Vec::from_iter(self.wait.told().iter().map(|it| it.party));
+        if let Question::TwoLeaders(_, newer) = self.wait.question {
+            all.push(End::Server(newer));
+        }
         all.extend(
             self.wait
                 .question

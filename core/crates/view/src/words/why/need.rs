@@ -109,6 +109,7 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
                 leader = it.better.leader, rival = it.worse.leader, why = because(it.by, world), values = values(*it)),
             Rule::Prefer,
         ),
+        Need::Anomaly(it) => return it.need(world),
     };
     (phrase, Some(rule))
 }
