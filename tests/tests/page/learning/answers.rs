@@ -135,7 +135,9 @@ fn a_small_sandbox_cuts_neither_its_question_nor_the_name_of_a_phase() {
         for (width, height) in [(720, 450), (390, 664)] {
             let view = without_motion(View::sized(width, height));
             let page = browser.open(&site.page(), "s=sandbox-5", "", &view).await;
-            page.press("power", "S5").await;
+            // A healthy failover raises no question, but a leader that loses while it runs does.
+            page.open_menu("S5").await;
+            page.press("verb", "isolate").await;
             page.press("episode-phase", "discovery").await;
             page.wait_until("document.documentElement.dataset.episodePhase === 'discovery'")
                 .await;

@@ -16,6 +16,17 @@ pub(super) async fn cut_power_of_s2(page: &Page) -> String {
     page.text("[data-kind=result]").await
 }
 
+/// One stopped follower raises no question, but a second leaves no quorum.
+async fn cut_power_of_s1(page: &Page) {
+    page.open_menu("S1").await;
+    page.press("verb", "crash-power").await;
+    let result = "document.querySelector('[data-kind=result]')?.textContent";
+    page.wait_until(&format!(
+        "!!{result}?.includes('No write can be committed')"
+    ))
+    .await;
+}
+
 #[test]
 fn two_presses_cut_a_followers_power_and_one_leads_back() {
     cut_power_and_go_back(vec![("story", View::sized(1366, 768))]);
@@ -50,20 +61,23 @@ fn cut_power_and_go_back(views: Vec<(&str, View)>) {
                 shown.starts_with("The write is committed."),
                 "{ui}: {shown}"
             );
-            page.press("story", "details").await;
-            page.wait_until("document.querySelector('.asked-why').open")
-                .await;
-            let said = page.text(".asked-why").await;
-            assert!(said.contains("You switched off S2."), "{ui}: {said}");
             assert!(shown.contains("got the OK"), "{ui}: {shown}");
-            // A lecture shows the answer without the other facts.
-            assert_eq!(said.contains("S3 leads"), ui != "present", "{ui}: {said}");
             assert_eq!(
                 page.count("[data-id=S3][data-state=leading], [data-id=S2][data-state=down]")
                     .await,
                 2
             );
             assert_eq!(page.count("[data-kind=result][data-id=lesson]").await, 0);
+
+            cut_power_of_s1(&page).await;
+            page.press("story", "details").await;
+            page.wait_until("document.querySelector('.asked-why').open")
+                .await;
+            let said = page.text(".asked-why").await;
+            assert!(said.contains("You switched off S1 and S2."), "{ui}: {said}");
+            // A lecture shows the answer without the other facts.
+            let has_details = said.contains("S3 is looking for a leader");
+            assert_eq!(has_details, ui != "present", "{ui}: {said}");
             assert_sound(&page, &site).await;
 
             page.press("story", "lesson").await;
@@ -148,6 +162,7 @@ fn why_is_not_offered_before_a_scored_question() {
             let view = without_motion(View::default());
             let page = browser.open(&site.page(), query, hash, &view).await;
             cut_power_of_s2(&page).await;
+            cut_power_of_s1(&page).await;
             let folds = page.count(".asked-why").await;
             assert_eq!(folds > 0, is_offered, "{query}");
         }
