@@ -37,7 +37,8 @@ fn why_answers_at_the_end_or_at_a_moment() {
     run(&home, "run a.zab --why --lang zh-CN").is(0, &["你冻结了"]);
     run(&home, "run a.zab --why --json").is(0, &[r#""kind":"waiting""#]);
     run(&home, "run a.zab --why --at ready")
-        .is(0, &["win?"])
+        .is(0, &["Nothing waits"])
         .lacks("froze");
+    run(&home, "run a.zab --why --json --at ready").is(0, &["win?"]);
     run(&home, "run a.zab --why --at nope").is(2, &["It has: ready"]);
 }
