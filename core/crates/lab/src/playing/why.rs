@@ -45,7 +45,7 @@ impl WhyAnswer {
         let sentences = answer.sentences(world).into_iter();
         Self {
             kind: answer.wait.question.word(),
-            question: answer.wait.question.phrase().worded(wording),
+            question: answer.question(world).worded(wording),
             sentences: sentences
                 .map(|it| WhySentence::of(&it, timeline, wording))
                 .collect(),

@@ -13,5 +13,6 @@ mod step;
 mod votes;
 pub mod why;
 pub mod writes;
+mod znode_changes;
 
 pub(crate) use step::{decisions, interrupts, vault_events};

@@ -16,10 +16,13 @@ use zablab_view::incidents::{
 use zablab_view::moves::Move;
 use zablab_view::writes::Gone;
 
-use super::{Played, Verdict, anomalies, decisions, effects, ensure, log_of};
+use super::{Played, Verdict, anomalies, clients, decisions, effects, ensure, log_of};
 
-pub(super) const KINDS: [&str; 23] = [
+pub(super) const KINDS: [&str; 26] = [
     "lost",
+    "session",
+    "refused",
+    "unproposed",
     "delayed",
     "broken",
     "down",
@@ -56,6 +59,10 @@ pub(super) const fn kind(incident: &Incident) -> &'static str {
             MessageFault::Frozen => "frozen",
             MessageFault::SlowLink => "slow",
         },
+        Incident::SessionEnded(_) => "session",
+        Incident::RefusedAgain(_) => "refused",
+        Incident::WatchesRenewed(..) => "renewed",
+        Incident::LateNotification(_) => "notified",
         Incident::DiskFull(..) => "full",
         Incident::Discarded(it) => match it.how {
             Discard::Gone(Gone::NoDisk) => "no copy",
@@ -65,6 +72,8 @@ pub(super) const fn kind(incident: &Incident) -> &'static str {
         Incident::Breach { .. } => "breach",
         Incident::BadAnswer(it) => match it.flaw {
             AnswerFlaw::Error(_) => "error",
+            AnswerFlaw::OwnAttempt(_) => "retry",
+            AnswerFlaw::NeverProposed => "unproposed",
             AnswerFlaw::Stale { .. } => "stale",
             AnswerFlaw::Unanswered => "unknown",
             AnswerFlaw::CommittedUnknowingly => "committed",
@@ -104,6 +113,15 @@ fn holds(run: &Played<'_>, step: &Step, incident: &Incident) -> Verdict {
     let world = run.after(step);
     match incident {
         Incident::Struck(fault, message) => return struck(run, step, *fault, message),
+        Incident::SessionEnded(end) => return clients::has_ended(run, step, end),
+        Incident::RefusedAgain(refusal) => return clients::is_refused_again(run, step, refusal),
+        Incident::WatchesRenewed(client, server) => {
+            let (before, own) = (run.before(step), End::Client(*client));
+            ensure!(!before.clients()[usize::from(client.0)].watches.is_empty());
+            ensure!(step.actor == Actor::Server(*server));
+            ensure!(matches!(&step.cause, Cause::Delivered(it) if it.from == own));
+        }
+        Incident::LateNotification(gap) => return clients::is_late(run, step, gap),
         Incident::Discarded(write) => return discarded(run, step, write),
         Incident::BadAnswer(answer) => return answered(run, step, answer),
         Incident::Stalled(wait) => return super::why::is_so(wait, run.after(step)),
@@ -326,6 +344,25 @@ fn answered(run: &Played<'_>, step: &Step, answer: &BadAnswer) -> Verdict {
     ensure!(entry(run.before(step)).is_none_or(|it| it.outcome == RequestOutcome::Pending));
     let holds = match (answer.flaw, &asked.outcome) {
         (AnswerFlaw::Error(error), RequestOutcome::Told { reply, .. }) => reply.outcome() == error,
+        (AnswerFlaw::OwnAttempt(zxid), RequestOutcome::Told { reply, .. }) => {
+            let history = &run.after(step).clients()[usize::from(answer.client.0)].history;
+            let mut unanswered =
+                (history.iter()).filter(|it| matches!(it.outcome, RequestOutcome::Unknown { .. }));
+            reply.outcome() != ErrorCode::Ok
+                && unanswered.any(|first| {
+                    first.request.path() == asked.request.path()
+                        && is_applied_by(run.up_to(step), |record| {
+                            record.zxid() == zxid
+                                && record.txn.header.request() == (first.session, first.cxid)
+                        })
+                })
+        }
+        (AnswerFlaw::NeverProposed, RequestOutcome::Unknown { .. }) => {
+            !run.steps.iter().flat_map(effects).any(|it| {
+                matches!(it, Effect::Propose(it)
+                    if it.txn.header.request() == (asked.session, asked.cxid))
+            })
+        }
         (
             AnswerFlaw::Stale { server, missing },
             RequestOutcome::Told {

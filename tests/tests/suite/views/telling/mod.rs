@@ -1,11 +1,12 @@
 //! Checks the telling of runs that are not lessons. The checks use the steps and the world after
 //! each of them, and none of the logic that has found or worded the facts.
 
+mod anomalies;
 mod blame;
 mod blame_examples;
-mod anomalies;
 mod cases;
 mod claims;
+mod clients;
 mod completeness;
 mod improvised;
 mod outline;

@@ -201,6 +201,12 @@ pub(super) fn check(
 fn words_for(kind: &str) -> &'static [&'static str] {
     match kind {
         "lost" | "broken" | "down" => &[" lost"],
+        "session" => &["timeout", "The session of", "has ended the session"],
+        "refused" => &["keep refusing"],
+        "renewed" => &["watches"],
+        "notified" => &[" late: "],
+        "retry" => &["first attempt"],
+        "unproposed" => &["as far as proposing"],
         "delayed" | "behind" | "slow" => &[" delay"],
         "cut" => &["cut holds up"],
         "frozen" => &["frozen"],

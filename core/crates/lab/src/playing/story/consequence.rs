@@ -291,6 +291,9 @@ impl Facts<'_> {
             (Question::Waiting(it), WriteId::Request { client, .. }, Told::Waiting) => {
                 it.client == client
             }
+            (Question::SessionEnded(id), WriteId::Request { client, .. }, Told::Expired) => {
+                *id == client
+            }
             (Question::Failed(it) | Question::Unanswered(it, _), id, _) => {
                 WriteId::request(it.client, it.entry) == id
             }

@@ -1,52 +1,83 @@
 //! Explains a request that has failed, got no answer or read old data.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 use zablab_sim::world::End::Server;
-use zablab_sim::world::{End, World};
-use zablab_store::base::ServerId;
-use zablab_store::model::{ErrorCode, Request, TxnBody};
+use zablab_sim::world::{Client, End, RecipeState, RequestOutcome, World};
+use zablab_store::base::{Instant, ServerId};
+use zablab_store::model::{ErrorCode, Request, TxnBody, Zxid};
 
-use super::{Explainer, Incidents};
+use super::{Explainer, Incidents, clients};
 use crate::facts::incidents::{AnswerFlaw, BadAnswer, Incident, MessageFault};
+use crate::facts::members::quorum;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::why::{
-    Answer, Asked, ExpiryReason, Hindrance, Need, Obstacle, Question, Transit, Wait, requests,
-    servers, times_out,
+    Answer, Asked, Author, ClientFact, Hindrance, LastWrite, Need, Obstacle, Question, Transit,
+    Wait, disputed_path, requests, servers,
 };
 use crate::facts::writes::WriteId;
 
 impl Explainer<'_> {
-    /// The newest of each client. An answer that is stale or missing says more than an error.
+    /// For each client, its newest error and the newest answer that was stale or missing. An error
+    /// that such an answer has followed is no longer of interest.
     pub(super) fn bad_answers(self, incidents: &Incidents) -> Vec<Answer> {
-        let newest = self
-            .writes
-            .world()
-            .clients()
+        use AnswerFlaw::{Error, Stale, Unanswered};
+        let of_client = |client: &Client| {
+            let newest = |is_wanted: fn(AnswerFlaw) -> bool| {
+                let all = incidents
+                    .iter()
+                    .filter_map(|(step, incident)| match incident {
+                        Incident::BadAnswer(it) if it.client == client.id && is_wanted(it.flaw) => {
+                            Some((*step, it))
+                        }
+                        _ => None,
+                    });
+                all.max_by_key(|(step, bad)| (*step, Reverse(bad.entry)))
+            };
+            let silent = newest(|flaw| matches!(flaw, Stale { .. } | Unanswered));
+            let error = newest(|flaw| matches!(flaw, Error(_)) && !flaw.is_of_ended_session())
+                .filter(|error| silent.is_none_or(|other| other.0 < error.0))
+                .filter(|(_, bad)| !is_expected_by_recipe(client, &bad.request));
+            let answer = |(step, bad)| self.bad_answer(step, bad, incidents);
+            let first = error.and_then(|(_, bad)| self.first_attempt(bad));
+            let all = [
+                error.and_then(answer),
+                first.or_else(|| silent.and_then(answer)),
+            ];
+            Vec::from_iter(all.into_iter().flatten())
+        };
+        let clients = self.writes.world().clients().iter().rev();
+        let all = clients.map(of_client).filter(|it| !it.is_empty());
+        all.take(3).flatten().collect()
+    }
+
+    /// Why the attempt that has caused an error got no answer. That may be long ago.
+    fn first_attempt(self, retry: &BadAnswer) -> Option<Answer> {
+        let write = LastWrite::of(self.writes, retry.client, retry.entry)?;
+        let Author::FirstAttempt(client, entry) = write.author else {
+            return None;
+        };
+        let first = self.writes.invocation(WriteId::request(client, entry))?;
+        let RequestOutcome::Unknown { at } = first.outcome else {
+            return None;
+        };
+        let (timeline, steps) = (self.timeline, self.timeline.briefs());
+        let end = steps.first_at(Instant(at.0 + 1));
+        let world = timeline.world_at(end.min(self.writes.world().steps()));
+        let writes = &self.writes.in_world(&world);
+        let incidents = Explainer { timeline, writes }.incidents(steps.first_at(first.invoked));
+        incidents
             .iter()
-            .rev()
-            .filter_map(|client| {
-                let own = incidents.iter().filter_map(|(step, it)| match it {
-                    Incident::BadAnswer(it)
-                        if it.client == client.id
-                            && it.flaw != AnswerFlaw::CommittedUnknowingly =>
-                    {
-                        Some((*step, it))
-                    }
-                    _ => None,
-                });
-                own.max_by_key(|(step, it)| {
-                    (
-                        !matches!(it.flaw, AnswerFlaw::Error(_)),
-                        *step,
-                        std::cmp::Reverse(it.entry),
-                    )
-                })
-            });
-        newest
-            .take(3)
-            .filter_map(|(step, it)| self.bad_answer(step, it, incidents))
-            .collect()
+            .find_map(|(step, incident)| match incident {
+                Incident::BadAnswer(it)
+                    if (it.client, it.entry, it.flaw)
+                        == (client, entry, AnswerFlaw::Unanswered) =>
+                {
+                    self.bad_answer(*step, it, &incidents)
+                }
+                _ => None,
+            })
     }
 
     fn bad_answer(self, step: u64, bad: &BadAnswer, incidents: &Incidents) -> Option<Answer> {
@@ -76,7 +107,10 @@ impl Explainer<'_> {
                 self.answer(Wait::new(Question::Stale(asked), need, all), world)
             }
             AnswerFlaw::Error(error) => self.error(asked, error, world),
-            AnswerFlaw::SessionExpired => self.expiry(asked, step)?,
+            // The session's end has its own question, and the others only accompany a flaw.
+            AnswerFlaw::SessionExpired | AnswerFlaw::OwnAttempt(_) | AnswerFlaw::NeverProposed => {
+                return None;
+            }
             AnswerFlaw::Unanswered | AnswerFlaw::CommittedUnknowingly => {
                 let wait = requests::oldest(world, world.clients().get(index)?)?;
                 let record = self.writes.record(WriteId::request(bad.client, bad.entry));
@@ -102,6 +136,9 @@ impl Explainer<'_> {
 
     /// A znode, or the parent of a new one, may be missing because its create is gone.
     fn error(self, asked: Asked, error: ErrorCode, world: &World) -> Answer {
+        if let Some((fact, step)) = self.cause_of_error(&asked, error, world) {
+            return clients::of_fact(Question::Failed(asked), fact, [None, step]);
+        }
         let path = asked.request.path().filter(|_| error == ErrorCode::NoNode);
         let lost = path.and_then(|path| {
             let path = match *asked.request {
@@ -133,25 +170,40 @@ impl Explainer<'_> {
         answer
     }
 
-    fn expiry(self, asked: Asked, step: u64) -> Option<Answer> {
-        let (timeline, own) = (self.timeline, End::Client(asked.client));
-        let (after, index) = (timeline.world_at(step + 1), usize::from(asked.client.0));
-        let client = &after.clients()[index];
-        let last = timeline
-            .steps(step..step + 1)
-            .pop()
-            .filter(|it| times_out(it, client));
-        let (reason, at) = ExpiryReason::of((timeline, &after), client, last.as_ref());
-        let wait = Wait::new(
-            Question::Failed(asked),
-            Need::Session,
-            vec![Obstacle::Expired(reason).at(own)],
-        );
-        Some(Answer {
-            wait,
-            steps: [None, at],
-        })
+    /// What the record says about an error beyond its condition, and the step that shows it.
+    fn cause_of_error(
+        self,
+        asked: &Asked,
+        error: ErrorCode,
+        world: &World,
+    ) -> Option<(ClientFact, Option<u64>)> {
+        if asked.request.is_reconfig() {
+            let connected = servers::leader(world).map(|it| quorum::followers(world, it));
+            let connected = connected.into_iter().flatten().collect();
+            return Some((ClientFact::Reconfig(error, connected), None));
+        }
+        if let Some(write) = LastWrite::of(self.writes, asked.client, asked.entry) {
+            let count = self.writes.commits().committed_in(write.zxid);
+            return Some((ClientFact::Written(error, write), count.map(|it| it - 1)));
+        }
+        let id = WriteId::request(asked.client, asked.entry);
+        let path = disputed_path(self.writes.invocation(id)?)?;
+        let mut earlier = self.writes.in_world(world).transactions();
+        // A run that begins with imported disks has an unknown past.
+        (error == ErrorCode::NoNode
+            && self.timeline.monitor().origin() == Zxid::ZERO
+            && !earlier.any(|it| it.txn.body.paths().contains(&path)))
+        .then(|| (ClientFact::NeverCreated(path.to_owned()), None))
     }
+}
+
+/// A recipe finds out by errors what exists around its znode, and goes on.
+fn is_expected_by_recipe(client: &Client, request: &Request) -> bool {
+    let (Some(running), Some(path)) = (client.recipe(), request.path()) else {
+        return false;
+    };
+    running.standing.state != RecipeState::Failed
+        && (path.starts_with(&*running.path) || running.path.starts_with(path))
 }
 
 /// The lost or delayed message that has just broken a connection of `server`. The state shows only

@@ -2,6 +2,7 @@
 
 mod anomalies;
 mod answers;
+mod clients;
 mod loss;
 mod offer;
 mod victory;
@@ -43,10 +44,12 @@ impl Explainer<'_> {
         all.extend(Self::newest_failed_restore(incidents));
         all.extend(self.failed_backups(since, incidents));
         all.extend(self.bad_answers(incidents));
+        all.extend(self.of_clients(incidents, since));
         all.extend(waits);
         all.extend(self.newest_defeat(incidents));
         all.extend(self.newest_victory(incidents));
         all.extend(plain);
+        self.add_refusals(&mut all, incidents);
         all
     }
 
@@ -72,7 +75,8 @@ impl Explainer<'_> {
                 held: Some(message),
                 ..
             } => Some(message.step.0),
-            Obstacle::Down | Obstacle::Halted(_) => self.last_step(it.party, world),
+            Obstacle::Halted(_) => self.last_step(it.party, world),
+            // The third sentence links to the command, if it was one that mattered.
             _ if it.obstacle.is_fault() => None,
             _ => self.last_step(it.party, world),
         });

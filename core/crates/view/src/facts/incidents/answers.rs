@@ -5,10 +5,12 @@ use std::sync::Arc;
 
 use zablab_sim::protocol::ServerPacket;
 use zablab_sim::world::{Cause, End, Invocation, Message, Outcome, Payload, RequestOutcome, Step};
-use zablab_store::base::{ClientId, ServerId, StepId};
-use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, TxnBody, Zxid};
+use zablab_store::base::{ClientId, Order, ServerId, StepId};
+use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
+use crate::facts::why::{Author, LastWrite, is_retried};
 use crate::facts::writes::{WriteId, Writes};
+use crate::facts::znode_changes::{Change, changes};
 
 #[derive(Clone, Debug)]
 pub struct BadAnswer {
@@ -22,6 +24,10 @@ pub struct BadAnswer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AnswerFlaw {
     Error(ErrorCode),
+    /// It accompanies `Error` if the client's own unanswered attempt, this write, has caused it.
+    OwnAttempt(Zxid),
+    /// It accompanies `Unanswered` if the write was sent, and can no longer reach a leader.
+    NeverProposed,
     /// The write `missing` was committed when the server answered, and would have changed that.
     Stale {
         server: ServerId,
@@ -32,6 +38,15 @@ pub enum AnswerFlaw {
     /// It accompanies `Unanswered` if the write is committed by then.
     CommittedUnknowingly,
     SessionExpired,
+}
+
+impl AnswerFlaw {
+    pub(crate) const fn is_of_ended_session(self) -> bool {
+        matches!(
+            self,
+            Self::SessionExpired | Self::Error(ErrorCode::SessionExpired)
+        )
+    }
 }
 
 impl BadAnswer {
@@ -75,6 +90,8 @@ pub(crate) fn of(step: &Step, writes: &Writes<'_>) -> Vec<BadAnswer> {
             );
         }
     }
+    // What became of the requests is told after all that the client knows.
+    found.order_by_key(|it| it.flaw == AnswerFlaw::NeverProposed);
     found
 }
 
@@ -89,10 +106,13 @@ fn flaws(
         RequestOutcome::Expired { .. } => [Some(AnswerFlaw::SessionExpired), None],
         RequestOutcome::Unknown { .. } => {
             let is_committed = writes.record(id).is_some_and(|it| writes.takes_effect(it));
-            [
-                Some(AnswerFlaw::Unanswered),
-                is_committed.then_some(AnswerFlaw::CommittedUnknowingly),
-            ]
+            let truth = match is_committed {
+                true => Some(AnswerFlaw::CommittedUnknowingly),
+                false => writes
+                    .is_never_proposed(id)
+                    .then_some(AnswerFlaw::NeverProposed),
+            };
+            [Some(AnswerFlaw::Unanswered), truth]
         }
         RequestOutcome::Told { reply, server, .. } => {
             let error = match (&*asked.request, reply.outcome()) {
@@ -104,12 +124,24 @@ fn flaws(
                 _ => None,
             };
             let server = *server;
+            let stale = missing.map(|missing| AnswerFlaw::Stale { server, missing });
             [
                 error,
-                missing.map(|missing| AnswerFlaw::Stale { server, missing }),
+                stale.or_else(|| error.and_then(|_| own_attempt(id, asked, writes))),
             ]
         }
     }
+}
+
+fn own_attempt(id: WriteId, asked: &Invocation, writes: &Writes<'_>) -> Option<AnswerFlaw> {
+    let WriteId::Request { client, entry } = id else {
+        return None;
+    };
+    // Most errors follow no unanswered attempt, which is quicker to tell than to find their write.
+    let history = &writes.world().clients()[usize::from(client.0)].history;
+    history.iter().find(|it| is_retried(it, asked))?;
+    let write = LastWrite::of(writes, client, entry)?;
+    matches!(write.author, Author::FirstAttempt(..)).then_some(AnswerFlaw::OwnAttempt(write.zxid))
 }
 
 /// Whether a message is a reply that has [`AnswerFlaw::Stale`], or will have it when it arrives.
@@ -164,13 +196,6 @@ fn missed_write(
     None
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Change {
-    Create,
-    Set,
-    Delete,
-}
-
 /// Whether a read's result disagrees with a change of a znode, or `None` if they are unrelated.
 fn would_differ(
     (request, error, body): (&Request, ErrorCode, &ReplyBody),
@@ -196,19 +221,4 @@ fn would_differ(
         (_, ReplyBody::Number(_)) => below.map(|_| true),
         _ => None,
     }
-}
-
-fn changes(body: &TxnBody) -> Vec<(&str, Change)> {
-    let change = match body {
-        TxnBody::Multi(parts) => return parts.iter().flat_map(changes).collect(),
-        TxnBody::Create { .. } | TxnBody::CreateTtl { .. } | TxnBody::CreateContainer { .. } => {
-            Change::Create
-        }
-        TxnBody::SetData { .. } | TxnBody::Reconfig { .. } => Change::Set,
-        TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. } | TxnBody::CloseSession { .. } => {
-            Change::Delete
-        }
-        _ => return Vec::new(),
-    };
-    body.paths().into_iter().map(|it| (it, change)).collect()
 }

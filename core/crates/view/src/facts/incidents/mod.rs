@@ -5,6 +5,7 @@
 
 mod answers;
 mod breaks;
+mod clients;
 mod discards;
 mod election;
 mod messages;
@@ -24,8 +25,8 @@ use zablab_sim::world::{
 use zablab_store::base::{ClientId, ServerId, StepId};
 use zablab_store::model::Zxid;
 
-use super::why::Wait;
 use super::why::anomalies::{BackupFailure, FailedRestore, Restores, Rivalry};
+use super::why::{Refusal, SessionEnd, Wait, WatchGap};
 
 pub use super::votes::VoteComparison;
 pub use answers::{AnswerFlaw, BadAnswer};
@@ -45,6 +46,10 @@ use super::writes::{Notes, Writes};
 pub enum Incident {
     /// A fault loses or holds up a message.
     Struck(MessageFault, Arc<Message>),
+    SessionEnded(SessionEnd),
+    RefusedAgain(Refusal),
+    WatchesRenewed(ClientId, ServerId),
+    LateNotification(WatchGap),
     DiskFull(ServerId, RefusedWrite),
     Discarded(DiscardedWrite),
     /// `is_first` is false if an earlier violation has the same cause.
@@ -82,6 +87,14 @@ impl Incident {
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Struck(one, _), Self::Struck(other, _)) => one == other,
+            (Self::SessionEnded(one), Self::SessionEnded(other)) => one.is_like(other),
+            (Self::RefusedAgain(one), Self::RefusedAgain(other)) => {
+                discriminant(&one.ground) == discriminant(&other.ground)
+            }
+            (Self::WatchesRenewed(..), Self::WatchesRenewed(..)) => true,
+            (Self::LateNotification(one), Self::LateNotification(other)) => {
+                (one.client, &one.path, one.kind) == (other.client, &other.path, other.kind)
+            }
             (Self::DiskFull(_, one), Self::DiskFull(_, other)) => {
                 discriminant(one) == discriminant(other)
             }
@@ -143,6 +156,7 @@ pub(crate) struct FactTracker<'a> {
     /// Without notes, as for a lesson, no disk is read and no write or answer is judged.
     notes: Option<&'a Notes>,
     lists: ListTracker,
+    clients: clients::ClientEvents,
     aimed: breaks::AimedMessages,
     election: election::Elections,
     discards: discards::Discards,
@@ -158,6 +172,7 @@ impl<'a> FactTracker<'a> {
         Self {
             timeline,
             notes,
+            clients: clients::ClientEvents::default(),
             stalls: stalls::Stalls::default(),
             lists: ListTracker::new(world),
             aimed: breaks::AimedMessages::default(),
@@ -191,6 +206,7 @@ impl<'a> FactTracker<'a> {
             facts.leaders_copy = self.discards.note_plans(step, world);
             if let Some(notes) = self.notes {
                 let writes = Writes::at(world, monitor, notes);
+                incidents.extend(self.clients.pass(step, self.timeline, &writes));
                 let answers = answers::of(step, &writes);
                 incidents.extend(answers.into_iter().map(Incident::BadAnswer));
                 let discarded = self.discards.pass(step, &writes);

@@ -78,7 +78,7 @@ impl ExpiryReason {
         (reason, step)
     }
 
-    fn of_timeout(client: &Client, world: &World) -> Self {
+    pub(super) fn of_timeout(client: &Client, world: &World) -> Self {
         let (known, end) = (client.servers(), End::Client(client.id));
         let all = || machines::in_service(world).map(|host| host.id);
         let runs = |id: ServerId| world.host(id).is_up() && !world.host(id).paused;

@@ -6,11 +6,16 @@
 
 pub(super) mod actions;
 pub(crate) mod anomalies;
+mod client_fact;
 mod expiry;
 pub(super) mod hindrance;
+mod last_write;
+mod refusal;
 mod relevance;
 pub(super) mod requests;
 pub(super) mod servers;
+mod session_end;
+mod watches;
 
 use std::sync::Arc;
 
@@ -22,10 +27,17 @@ use zablab_store::model::{ErrorCode, Record, Request, Zxid};
 use super::votes::VoteComparison;
 use super::writes::Gone;
 
+pub use super::znode_changes::Change;
 pub use anomalies::*;
+pub use client_fact::{ClientFact, LostClaim};
 pub use expiry::ExpiryReason;
 pub(crate) use expiry::{is_behind, times_out};
 pub use hindrance::{Hindrance, Obstacle, Transit};
+pub use last_write::{Author, LastWrite};
+pub(crate) use last_write::{disputed_path, is_retried};
+pub use refusal::{Ground, Refusal};
+pub use session_end::{Claim, ClaimKind, Ending, SessionEnd, ends_session};
+pub use watches::{GapKind, WatchGap, renews_watches};
 
 /// A request in the history of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +50,18 @@ pub struct Asked {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Question {
     Gone(Arc<Record>),
+    SessionEnded(ClientId),
+    ClaimLost(ClientId),
+    /// `server` is the one that refuses, which for an old epoch is the learner.
+    Refused {
+        server: ServerId,
+        party: End,
+    },
+    Watch {
+        client: ClientId,
+        path: String,
+        is_missed: bool,
+    },
     Stale(Asked),
     Failed(Asked),
     /// The client cannot know the outcome. The flag says whether the write is committed by now.
@@ -83,6 +107,7 @@ pub enum Need {
         have: Vec<ServerId>,
         needed: Option<usize>,
     },
+    Client(Box<ClientFact>),
     /// Enough voters must be in an election.
     Election,
     /// A quorum that includes this leader must say that it leads.
@@ -145,6 +170,13 @@ impl Wait {
         requests.chain(servers::all(world)).collect()
     }
 
+    /// Whether this says why a server does not serve, by its own wait or by a refusal.
+    pub(crate) fn keeps_out(&self, server: ServerId) -> bool {
+        self.question == Question::NotServing(server)
+            || matches!(&self.need, Need::Client(fact)
+                if matches!(**fact, ClientFact::Refused(it) if it.outsider() == End::Server(server)))
+    }
+
     pub(super) fn new(question: Question, need: Need, all: Vec<Hindrance>) -> Self {
         let mut hindrances: Vec<Hindrance> = Vec::new();
         for it in all {
@@ -167,6 +199,10 @@ impl Question {
             Self::Stale(it) | Self::Failed(it) | Self::Unanswered(it, _) | Self::Waiting(it) => {
                 Some(End::Client(it.client))
             }
+            Self::SessionEnded(client) | Self::ClaimLost(client) | Self::Watch { client, .. } => {
+                Some(End::Client(*client))
+            }
+            Self::Refused { party, .. } => Some(*party),
             Self::NoMajority(id) | Self::NotServing(id) | Self::Won(id) => Some(End::Server(*id)),
             Self::Gone(_) | Self::NoLeader => None,
             Self::NotWon(id) | Self::TwoLeaders(id, _) | Self::Restore { server: id, .. } => {
@@ -179,10 +215,19 @@ impl Question {
     pub const fn is_of_past(&self) -> bool {
         matches!(
             self,
-            Self::Gone(_) | Self::Stale(_) | Self::Failed(_) | Self::Unanswered(..) | Self::Won(_)
-        ) || matches!(
-            self,
-            Self::NotWon(_) | Self::Backup(..) | Self::Restore { .. } | Self::Broken(_)
+            Self::Gone(_)
+                | Self::Stale(_)
+                | Self::Failed(_)
+                | Self::Unanswered(..)
+                | Self::SessionEnded(_)
+                | Self::ClaimLost(_)
+                | Self::Refused { .. }
+                | Self::Watch { .. }
+                | Self::Won(_)
+                | Self::NotWon(_)
+                | Self::Backup(..)
+                | Self::Restore { .. }
+                | Self::Broken(_)
         )
     }
 }
@@ -198,6 +243,10 @@ impl Need {
             | Self::Leader { server, .. }
             | Self::OwnTree { server, .. }
             | Self::History(Gone::Overruled { leader: server, .. }) => Some(server),
+            Self::Client(ref fact) => match **fact {
+                ClientFact::Refused(it) => Some(it.server),
+                _ => None,
+            },
             _ => None,
         }
     }

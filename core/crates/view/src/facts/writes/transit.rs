@@ -95,6 +95,14 @@ impl Writes<'_> {
         }
     }
 
+    /// Whether a client has sent this write, and it was lost before any leader proposed it.
+    pub(crate) fn is_never_proposed(&self, id: WriteId) -> bool {
+        self.has_leader()
+            && self.invocation(id).is_some_and(|it| it.request.is_write())
+            && self.record(id).is_none()
+            && self.before_proposal(id) == Fate::NeverProposed
+    }
+
     /// Whether a proposal of this record is still in flight. That includes a proposal that waits unread in the socket of a
     /// follower that is blocked on its disk.
     pub(super) fn is_being_proposed(&self, record: &Record) -> bool {

@@ -220,7 +220,7 @@ impl Inspection {
         let general = self.why.iter().position(|it| it.step.is_none());
         if let Some((answer, general)) = answer.zip(general) {
             let sentences = answer.sentences(world).into_iter().map(|it| it.phrase);
-            let texts = [answer.wait.question.phrase()]
+            let texts = [answer.question(world)]
                 .into_iter()
                 .chain(sentences)
                 .map(|it| it.text());

@@ -95,9 +95,7 @@ impl ActionOutcome<'_> {
             && !serves(self.now, server)
         {
             let outcome = phrase!("{server} runs, but does not serve yet.", "{server} 已启动，但还不能提供服务。"; server);
-            let own = answers
-                .iter()
-                .find(|it| it.wait.question == Question::NotServing(server));
+            let own = answers.iter().find(|it| it.wait.keeps_out(server));
             let why = own.map_or_else(
                 || explained(|it| *it == Question::NoLeader),
                 |it| it.cause(self.now),

@@ -217,6 +217,8 @@ fn events(
 fn concerns_clients(incident: &Incident) -> bool {
     match incident {
         Incident::Struck(_, it) => !matches!(it.payload, Payload::Peer(_)),
+        Incident::SessionEnded(_) | Incident::LateNotification(_) => true,
+        Incident::RefusedAgain(_) | Incident::WatchesRenewed(..) => false,
         Incident::Discarded(it) => matches!(it.how, Discard::Gone(_) | Discard::UndoneOn(_)),
         Incident::Breach { .. } | Incident::BadAnswer(_) => true,
         Incident::DiskFull(..)

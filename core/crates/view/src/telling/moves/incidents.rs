@@ -53,6 +53,8 @@ impl IncidentLog {
             importance = importance.max(match (incident, is_repeated) {
                 // A slow link delays every message, and they all arrive.
                 (Incident::Struck(MessageFault::SlowLink, _), true) => continue,
+                (Incident::RefusedAgain(_), true) => continue,
+                (Incident::RefusedAgain(_) | Incident::WatchesRenewed(..), _) => Importance::Told,
                 (Incident::OldNews(..), true) => Importance::Minor,
                 (Incident::Won(_) | Incident::TwoLeaders(_), _) | (_, true) => Importance::Told,
                 (_, false) => Importance::Decisive,

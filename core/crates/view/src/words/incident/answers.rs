@@ -23,6 +23,14 @@ pub(super) fn sentence(all: &[&BadAnswer], world: &World) -> Phrase {
             "For {requests}, {client} gets an error: {error}.",
             "{client}的{requests}失败：{error}。"; client, error, requests
         ),
+        AnswerFlaw::OwnAttempt(zxid) => phrase!(
+            "The cause is its own first attempt, which was committed as {zxid}.",
+            "原因是它自己的第一次尝试已经提交（{zxid}）。"; zxid = z(zxid)
+        ),
+        AnswerFlaw::NeverProposed => phrase!(
+            "In fact, no leader got as far as proposing {requests}.",
+            "其实{requests}没有成为提案，以后也不会生效。"; requests
+        ),
         AnswerFlaw::Stale { server, .. } => phrase!(
             "The answer to {requests} is stale: {server} had not applied the committed {zxid}.",
             "{requests}读到的是旧数据：{server} 当时还没有应用已提交的 {zxid}。";

@@ -1,6 +1,7 @@
 //! The sentences for incidents. They read the world only for the names of clients.
 
 mod answers;
+mod clients;
 mod election;
 mod messages;
 mod writes;
@@ -59,6 +60,14 @@ fn sentence(alike: &[&Incident], world: &World) -> Phrase {
         Incident::Struck(fault, _) => {
             messages::sentence(*fault, each!(Incident::Struck(_, it) => &**it), world)
         }
+        Incident::SessionEnded(_) => {
+            clients::session_ends(each!(Incident::SessionEnded(it) => it), world)
+        }
+        Incident::RefusedAgain(refusal) => clients::refused_again(refusal, world),
+        Incident::WatchesRenewed(..) => {
+            clients::watches_renewed(each!(Incident::WatchesRenewed(id, _) => *id), world)
+        }
+        Incident::LateNotification(gap) => clients::late_notification(gap),
         Incident::DiskFull(..) => disk_full(each!(Incident::DiskFull(id, it) => (*id, *it)), world),
         Incident::Discarded(_) => writes::sentence(each!(Incident::Discarded(it) => it)),
         Incident::BadAnswer(_) => answers::sentence(each!(Incident::BadAnswer(it) => it), world),

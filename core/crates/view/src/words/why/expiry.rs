@@ -10,8 +10,16 @@ use crate::words::outcome::{lasting, server_names};
 impl ExpiryReason {
     pub(crate) fn sentence(&self, clients: &[End], world: &World) -> Phrase {
         let who = SubjectNames::of(clients, world);
+        phrase!(
+            "The {sessions} of {who} expired, because {why}.", "{who}的会话已过期{sessions}，因为{why}。";
+            sessions = who.pick("session", "sessions"), who = who.text, why = self.clause(clients, world)
+        )
+    }
+
+    pub(super) fn clause(&self, clients: &[End], world: &World) -> Phrase {
+        let who = SubjectNames::of(clients, world);
         let it = who.pick("it", "they");
-        let why = match self {
+        match self {
             Self::Ordered => phrase!("an operator forced that", "运维人员强制结束了会话"),
             Self::Frozen => phrase!(
                 "a frozen client sends no heartbeat",
@@ -44,10 +52,6 @@ impl ExpiryReason {
                 "the servers no longer have a record of {it}", "服务器上已经没有会话的记录{it}";
                 it = who.pick("it", "them")
             ),
-        };
-        phrase!(
-            "The {sessions} of {who} expired, because {why}.", "{who}的会话已过期{sessions}，因为{why}。";
-            sessions = who.pick("session", "sessions"), who = who.text, why
-        )
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Words an answer: what the rule needs, what was missing, and what the replays have found.
 
 mod actions;
+mod clients;
 mod expiry;
 mod finding;
 mod hindrances;
@@ -12,7 +13,7 @@ use zablab_store::phrase::Phrase;
 
 use super::rules::Rule;
 use super::{anomaly, caption};
-use crate::facts::why::{Answer, Asked, Need, Obstacle, Question, Wait};
+use crate::facts::why::{Answer, Asked, ClientFact, Need, Obstacle, Question, Wait};
 
 #[derive(Clone, Debug)]
 pub struct Sentence {
@@ -31,6 +32,10 @@ impl Question {
     pub const fn word(&self) -> &'static str {
         match self {
             Self::Gone(_) => "gone",
+            Self::SessionEnded(_) => "session-ended",
+            Self::ClaimLost(_) => "claim-lost",
+            Self::Refused { .. } => "refused",
+            Self::Watch { .. } => "watch",
             Self::Stale(_) => "stale",
             Self::Failed(_) | Self::Unanswered(..) => "failed",
             Self::Waiting(_) => "waiting",
@@ -45,11 +50,35 @@ impl Question {
         }
     }
 
-    pub fn phrase(&self) -> Phrase {
+    pub fn phrase(&self, world: &World) -> Phrase {
         match self {
             Self::Gone(it) => {
                 phrase!("Why is {it} ({zxid}) gone?", "{it}（{zxid}）为什么丢了？"; zxid = caption::z(it.zxid()), it = caption::transaction(&it.txn.body))
             }
+            Self::SessionEnded(id) => phrase!(
+                "Why did the session of {who} end?", "{who}的会话为什么结束了？";
+                who = clients::name(*id, world)
+            ),
+            Self::ClaimLost(id) => phrase!(
+                "Why did {who} lose its claim?", "{who}为什么失去了位置？";
+                who = clients::name(*id, world)
+            ),
+            Self::Refused { server, party } => phrase!(
+                "Why does {server} refuse {who}?", "{server} 为什么拒绝{who}？";
+                server, who = names(&[*party], world)
+            ),
+            Self::Watch {
+                client,
+                path,
+                is_missed: true,
+            } => phrase!(
+                "Why was {who} not told of a change of {path}?", "{who}为什么没有收到 {path} 的变更通知？";
+                who = clients::name(*client, world), path
+            ),
+            Self::Watch { client, path, .. } => phrase!(
+                "Why was {who} told late of {path}?", "{who}为什么很晚才收到 {path} 的通知？";
+                who = clients::name(*client, world), path
+            ),
             Self::Stale(it) => {
                 phrase!("Why was {it} stale?", "{it} 为什么读到旧数据？"; it = request(it))
             }
@@ -124,6 +153,17 @@ impl Wait {
 }
 
 impl Answer {
+    /// The question as it is offered, which can name more than [`Question::phrase`] knows.
+    pub fn question(&self, world: &World) -> Phrase {
+        match &self.wait.need {
+            Need::Client(fact) if let ClientFact::ClaimLost(lost) = &**fact => phrase!(
+                "Why did {who} lose {claim}?", "{who}为什么失去了{claim}？";
+                who = clients::name(lost.client, world), claim = lost.claim.phrase()
+            ),
+            _ => self.wait.question.phrase(world),
+        }
+    }
+
     /// `world` gives only the names of clients and the run's settings.
     pub fn sentences(&self, world: &World) -> Vec<Sentence> {
         let has_rules = world.config().protocol.has_leader();
@@ -156,6 +196,9 @@ impl Answer {
     }
 
     fn missing(&self, world: &World) -> Option<Phrase> {
+        if let Need::Client(fact) = &self.wait.need {
+            return clients::sentences(fact, world).missing;
+        }
         if let Need::Anomaly(anomaly) = &self.wait.need
             && let Some(reason) = anomaly.reason(world)
         {

@@ -2,10 +2,9 @@
 
 use zablab_sim::world::{End, World};
 use zablab_store::base::{ServerId, Text};
-use zablab_store::model::ErrorCode;
 use zablab_store::phrase::Phrase;
 
-use super::names;
+use super::{clients, names};
 use crate::facts::why::{Need, Purpose, Wait};
 use crate::facts::writes::Gone;
 use crate::words::caption::z;
@@ -29,6 +28,7 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
             wait.question.is_of_past(),
             world,
         ),
+        Need::Client(fact) => return (clients::sentences(fact, world).need, None),
         Need::Election => (
             phrase!(
                 "A new leader needs the votes of a quorum, and too few servers are voting.",
@@ -73,7 +73,7 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
             phrase!("{server} answers reads from its own tree, which lacked the committed {zxid}.", "{server} 用自己的数据树响应读请求，而树中还没有已提交的 {zxid}。"; server, zxid = z(*missing)),
             Rule::Serve,
         ),
-        Need::Valid(error) => return (refusal(*error), None),
+        Need::Valid(error) => return (clients::condition(*error), None),
         Need::Session => {
             return (
                 phrase!("A request needs a session.", "请求必须在会话中发出。"),
@@ -158,29 +158,4 @@ fn quorum(
         phrase!("{server} {needs} {what} from {from}, and {has} {got}.", "{server} {needs}{from}{what}，{has}{got}。"; server, needs, what, from, has, got),
         rule,
     )
-}
-
-fn refusal(error: ErrorCode) -> Phrase {
-    match error {
-        ErrorCode::NodeExists => phrase!("The znode exists already.", "这个 znode 已经存在。"),
-        ErrorCode::NoNode => phrase!(
-            "The znode or its parent does not exist.",
-            "这个 znode 或它的父节点不存在。"
-        ),
-        ErrorCode::BadVersion => phrase!(
-            "The znode has another version than the request names.",
-            "znode 的版本号与请求指定的不同。"
-        ),
-        ErrorCode::NotEmpty => phrase!(
-            "A znode with children cannot be deleted.",
-            "有子节点的 znode 不能删除。"
-        ),
-        ErrorCode::NoAuth => phrase!(
-            "The ACL does not allow this to that client.",
-            "ACL 不允许这个客户端执行此操作。"
-        ),
-        _ => {
-            phrase!("The server checked the request, and refused it with {error}.", "服务器检查请求后拒绝了它：{error}。"; error)
-        }
-    }
 }

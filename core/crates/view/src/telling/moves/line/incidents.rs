@@ -153,6 +153,9 @@ impl LineContext<'_> {
             (Incident::BackupStopped(event), MoveSubject::Alone(Caption::Vault(said))) => {
                 return event == said;
             }
+            (Incident::WatchesRenewed(..), MoveSubject::Alone(Caption::WatchesAgain { .. })) => {
+                return true;
+            }
             (Incident::ClaimLost(..), MoveSubject::Alone(Caption::Recipe { .. })) => return true,
             (
                 Incident::Discarded(it),

@@ -1,0 +1,36 @@
+//! Reads from a transaction which znodes it changes, and how.
+
+use zablab_store::model::TxnBody;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    Create,
+    Set,
+    Delete,
+}
+
+pub(crate) fn changes(body: &TxnBody) -> Vec<(&str, Change)> {
+    let change = match body {
+        TxnBody::Multi(parts) => return parts.iter().flat_map(changes).collect(),
+        TxnBody::Create { .. } | TxnBody::CreateTtl { .. } | TxnBody::CreateContainer { .. } => {
+            Change::Create
+        }
+        TxnBody::SetData { .. } | TxnBody::Reconfig { .. } => Change::Set,
+        TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. } | TxnBody::CloseSession { .. } => {
+            Change::Delete
+        }
+        _ => return Vec::new(),
+    };
+    body.paths().into_iter().map(|it| (it, change)).collect()
+}
+
+pub(crate) fn creates_ephemeral(body: &TxnBody, wanted: &str) -> bool {
+    match body {
+        TxnBody::Multi(parts) => parts.iter().any(|it| creates_ephemeral(it, wanted)),
+        _ => matches!(body, TxnBody::Create { path, ephemeral: true, .. } if path == wanted),
+    }
+}
+
+pub(crate) fn parent(path: &str) -> &str {
+    &path[..path.rfind('/').map_or(0, |at| at.max(1))]
+}
