@@ -310,6 +310,13 @@ fn each_sync_has_a_move_with_its_zxids_and_no_vote_crosses_a_partition() {
             // Each incident adds a sentence to the 25 words of a move.
             let incidents = [
                 "holds up",
+                "as far as proposing",
+                "first attempt",
+                "timeout of",
+                "has ended the session",
+                "keep refusing",
+                "are set again",
+                " late: ",
                 " lost",
                 " is stuck",
                 " drags on",
