@@ -145,7 +145,14 @@ fn check_other_run(timeline: &Timeline, it: &Tested) -> Verdict {
             ensure!(world.clients()[usize::from(id.0)].state != ClientState::Expired);
         }
         (Question::Broken(property), _) => {
-            ensure!(!other.monitor().verdicts().is_broken(*property));
+            ensure!(
+                other
+                    .monitor()
+                    .verdicts()
+                    .of(*property)
+                    .violation()
+                    .is_none()
+            );
         }
         _ => {}
     }

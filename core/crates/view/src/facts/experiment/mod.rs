@@ -6,7 +6,9 @@
 //!
 //! `search` decides which replay is needed next, `trial` runs it, and `probe` recognises the fact.
 
+mod moment;
 mod probe;
+mod request;
 mod search;
 mod suspects;
 mod trial;
@@ -119,8 +121,11 @@ impl Experiment {
     pub fn new(explainer: Explainer<'_>, answer: &Answer) -> Option<Self> {
         let (probe, moment) = Probe::of(explainer, answer)?;
         let search = Search::new(explainer.timeline, &moment, &probe);
-        let from = search.first_step().unwrap_or(moment.steps());
-        let fork = Start::at(explainer, from);
+        let from = [search.first_step(), probe.latest_start()]
+            .into_iter()
+            .flatten()
+            .min();
+        let fork = Start::at(explainer, from.unwrap_or(moment.steps()));
         Some(Self {
             search,
             probe,

@@ -5,21 +5,22 @@
 //! to [`EVENT_TAIL`] later.
 
 use std::mem::discriminant;
-use std::ops::Range;
 
-use zablab_sim::history::{Recorded, Timeline};
+use zablab_sim::history::Recorded;
 use zablab_sim::protocol::zab::state::{Role, Status};
-use zablab_sim::world::{Actor, Command, End, Invocation, RequestOutcome, Step, World};
-use zablab_store::base::{ClientId, Duration, Instant, ServerId};
+use zablab_sim::world::{Actor, End, Outcome, RecipeState, Step, World};
+use zablab_store::base::{ClientId, Duration, ServerId};
 use zablab_store::model::{ErrorCode, Record};
 
+use super::moment;
+use super::request::{TrackedRequest, end_of};
 use super::trial::State;
 use crate::facts::explainer::Explainer;
-use crate::facts::incidents::{AnswerFlaw, bad_answers};
+use crate::facts::incidents::{AnswerFlaw, BadAnswer, bad_answers};
 use crate::facts::servers::log_index::LogIndex;
-use crate::facts::service::Service;
-use crate::facts::why::actions::so_far;
-use crate::facts::why::{Answer, Need, Question, servers};
+use crate::facts::service::{Service, runs};
+use crate::facts::why::anomalies::{BackupFailure, Restores, Rivalry};
+use crate::facts::why::{Answer, ClientFact, Need, Question, Refusal, ends_session, servers};
 use crate::facts::writes::{WriteId, WriteState};
 
 const EVENT_TAIL: Duration = Duration::from_s(2);
@@ -37,19 +38,22 @@ pub enum ReplayEnding {
 #[derive(Clone, Debug)]
 pub(super) struct Probe {
     question: Question,
+    /// The original step of the command that the question is about, such as its request.
+    pub(super) command: Option<u64>,
+    /// How long a replay goes on after the moment of the question.
+    pub(super) tail: Duration,
+    request: Option<TrackedRequest>,
     /// The error that a failed request has got from a server.
     error: Option<ErrorCode>,
     /// Whether a write that is gone had got its OK.
     was_confirmed: bool,
-    /// The original step of the command that the question is about, such as its request.
-    pub(super) command: Option<u64>,
-    /// The client of the request, and the part of its history that stands for it. A recipe chooses
-    /// its requests itself, so any of its later ones does.
-    requests: Option<(ClientId, Range<usize>)>,
-    /// How long a replay goes on after the moment of the question.
-    pub(super) tail: Duration,
-    /// The server that has last begun to lead.
-    winner: Option<ServerId>,
+    /// How many notifications the client of a watch had got at the moment of the question.
+    notifications: usize,
+    /// The newest refusal between the two parties of the question.
+    refusal: Option<Refusal>,
+    restores: Restores,
+    /// Whether the latest election has ended as the question says.
+    is_same_election: bool,
     is_past_moment: bool,
     has_arisen: bool,
 }
@@ -59,12 +63,20 @@ impl Probe {
     pub(super) fn of(explainer: Explainer<'_>, answer: &Answer) -> Option<(Self, World)> {
         let (timeline, writes) = (explainer.timeline, explainer.writes);
         let (now, question) = (writes.world(), &answer.wait.question);
-        let error = match answer.wait.need {
-            // A replay repeats a retry whether or not the first attempt has failed.
-            Need::Valid(error) if is_about_znode(error) => return None,
-            Need::Valid(error) => Some(error),
-            _ => None,
+        let (error, refusal) = match &answer.wait.need {
+            Need::Valid(error) => (Some(*error), None),
+            Need::Client(fact) => match **fact {
+                ClientFact::Written(..) | ClientFact::NeverCreated(_) => return None,
+                ClientFact::Reconfig(error, _) => (Some(error), None),
+                ClientFact::Refused(refusal) => (None, Some(refusal)),
+                _ => (None, None),
+            },
+            _ => (None, None),
         };
+        // A replay repeats a retry whether or not the first attempt has failed.
+        if error.is_some_and(is_about_znode) {
+            return None;
+        }
         let write = match question {
             Question::Gone(record) => Some(writes.id_of(record)),
             Question::Stale(it)
@@ -73,37 +85,40 @@ impl Probe {
             | Question::Waiting(it) => Some(WriteId::request(it.client, it.entry)),
             _ => None,
         };
+        let request = match write {
+            Some(WriteId::Request { client, entry }) => {
+                Some(TrackedRequest::new(timeline, now, client, entry as usize))
+            }
+            _ => None,
+        };
+        let event = moment::end_of_event(timeline, now, answer, request.as_ref());
+        let moment = match event.filter(|steps| *steps < now.steps()) {
+            Some(steps) => timeline.world_at(steps),
+            None => now.clone(),
+        };
         let mut probe = Self {
             question: question.clone(),
+            command: (request.as_ref().and_then(|it| it.command))
+                .or_else(|| moment::order_of(timeline, &moment, question)),
+            tail: EVENT_TAIL,
+            request,
             error,
             was_confirmed: write.is_some_and(|id| {
                 writes
                     .state(id, &mut LogIndex::default())
                     .is_broken_promise()
             }),
-            command: None,
-            requests: None,
-            tail: EVENT_TAIL,
-            winner: None,
+            notifications: notifications(question, &moment),
+            refusal,
+            restores: Restores::default(),
+            is_same_election: false,
             is_past_moment: false,
             has_arisen: false,
         };
-        let mut event = answer.steps.into_iter().flatten().max().map(|it| it + 1);
-        if let Some(WriteId::Request { client, entry }) = write {
-            let entry = entry as usize;
-            probe.requests = Some((client, entry..entry + 1));
-            probe.command = command_of(timeline, now, client, entry);
-            let ended = end_of(&now.clients()[usize::from(client.0)].history[entry]);
-            event = ended.map(|at| timeline.briefs().first_at(Instant(at.0 + 1)));
-        }
-        // Whether a write is kept may show only after later repairs.
-        let is_over = question.is_of_past() && !matches!(question, Question::Gone(_));
-        let moment = match event.filter(|steps| is_over && *steps < now.steps()) {
-            Some(steps) => timeline.world_at(steps),
-            None => now.clone(),
-        };
-        if !question.is_of_past() {
-            probe.tail = probe.remaining(now).divided_by(2);
+        if let Some(at) = moment::overdue_at(timeline, answer) {
+            probe.tail = at.since(moment.now());
+        } else if probe.lasts(&moment) {
+            probe.tail = probe.remaining(&moment).divided_by(2);
         }
         Some((probe, moment))
     }
@@ -127,8 +142,17 @@ impl Probe {
         }
     }
 
+    /// A restore is followed from its command on, so no replay may begin after that.
+    pub(super) fn latest_start(&self) -> Option<u64> {
+        self.command
+            .filter(|_| matches!(self.question, Question::Restore { .. }))
+    }
+
     pub(super) const fn needs_checker(&self) -> bool {
-        matches!(self.question, Question::Gone(_) | Question::Stale(_))
+        matches!(
+            self.question,
+            Question::Gone(_) | Question::Stale(_) | Question::Broken(_)
+        )
     }
 
     pub(super) const fn has_arisen(&self) -> bool {
@@ -137,73 +161,93 @@ impl Probe {
 
     /// `world` is where a replay begins.
     pub(super) fn begin(&mut self, world: &World) {
-        let leads =
-            |id: &ServerId| is_leading(world.host(*id).process.as_ref().map(|it| it.status()));
-        self.winner = servers::leader(world).or_else(|| world.config().machines().find(leads));
-        if let Some((client, entries)) = &mut self.requests {
-            let client = world.clients().get(usize::from(client.0));
-            let made = client.map_or(0, |it| it.history.len());
-            if entries.start >= made {
-                *entries = made..if self.command.is_some() {
-                    made
-                } else {
-                    usize::MAX
-                };
-            }
+        if let Question::Won(id) = self.question {
+            self.is_same_election =
+                is_leading(world.host(id).process.as_ref().map(|it| it.status()));
+        }
+        if let Some(request) = &mut self.request {
+            request.begin(world);
         }
     }
 
     pub(super) fn before_command(&mut self, recorded: &Recorded, world: &World) {
-        if let Some((client, entries)) = &mut self.requests
+        if let Some(request) = &mut self.request
             && self.command == Some(recorded.at_step)
-            && let Some(client) = world.clients().get(usize::from(client.0))
         {
-            *entries = client.history.len()..client.history.len() + 1;
+            request.comes_next(world);
         }
     }
 
-    pub(super) fn pass_moment(&mut self, world: &World) {
+    /// An earlier election with the same result does not count if another has followed it.
+    pub(super) const fn pass_moment(&mut self) {
         self.is_past_moment = true;
-        self.has_arisen |= self.is_outcome_of_election(world);
+        self.has_arisen |= self.is_same_election;
     }
 
+    /// `state` is the one after the step.
     pub(super) fn pass(&mut self, step: &Step, state: &State) {
-        if let Actor::Server(id) = step.actor
-            && is_leading(step.after)
-            && !is_leading(step.before)
-        {
-            self.winner = Some(id);
-            self.has_arisen |= self.is_past_moment && self.is_outcome_of_election(&state.world);
-        }
+        let world = &state.world;
+        let winner = match step.actor {
+            Actor::Server(id) if is_leading(step.after) && !is_leading(step.before) => Some(id),
+            _ => None,
+        };
+        let ends_session_of = |id: ClientId| {
+            let client = world.clients().get(usize::from(id.0));
+            client.is_some_and(|it| ends_session(step, it))
+        };
         self.has_arisen |= match &self.question {
-            Question::Stale(_) => bad_answers(step, &state.writes()).iter().any(|it| {
-                matches!(it.flaw, AnswerFlaw::Stale { .. })
-                    && self.requests.as_ref().is_some_and(|(client, entries)| {
-                        it.client == *client && entries.contains(&(it.entry as usize))
-                    })
-            }),
+            Question::Won(id) | Question::NotWon(id) if let Some(winner) = winner => {
+                self.is_same_election = match self.question {
+                    Question::Won(_) => winner == *id,
+                    _ => winner < *id && runs(world.host(*id)),
+                };
+                self.is_past_moment && self.is_same_election
+            }
+            Question::Stale(_) => {
+                let answers = bad_answers(step, &state.writes());
+                answers.iter().any(|it| self.is_own_stale_read(it))
+            }
+            Question::SessionEnded(id) => ends_session_of(*id),
+            Question::ClaimLost(id) => ends_session_of(*id) || loses_claim(step, *id),
+            Question::Refused { server, party } => {
+                let refusal = Refusal::of(step, world);
+                let own = refusal.filter(|it| (it.server, it.party) == (*server, *party));
+                self.refusal = own.or(self.refusal);
+                false
+            }
+            Question::TwoLeaders(..) => Rivalry::of(world).is_some(),
+            Question::Backup(name, trouble) => {
+                BackupFailure::of(name, world).is_some_and(|it| it.trouble() == *trouble)
+            }
+            Question::Restore {
+                server, is_undone, ..
+            } => (self.restores.pass(step, world))
+                .is_some_and(|it| (it.server, it.is_undone()) == (*server, *is_undone)),
+            Question::Broken(property) => {
+                state.monitor.verdicts().of(*property).violation().is_some()
+            }
             _ => false,
         };
     }
 
-    fn is_outcome_of_election(&self, _world: &World) -> bool {
-        match self.question {
-            Question::Won(id) => self.winner == Some(id),
-            _ => false,
-        }
+    fn is_own_stale_read(&self, answer: &BadAnswer) -> bool {
+        matches!(answer.flaw, AnswerFlaw::Stale { .. })
+            && self.request.as_ref().is_some_and(|it| {
+                it.client == answer.client && it.entries.contains(&(answer.entry as usize))
+            })
     }
 
     /// `None` if the fact has arisen by the end of a replay.
-    pub(super) fn ending(&self, state: &mut State) -> Option<ReplayEnding> {
+    pub(super) fn ending(&self, state: &State) -> Option<ReplayEnding> {
         let world = &state.world;
         match &self.question {
             _ if self.has_arisen => None,
             Question::Gone(record) => self.fate(record, state),
             Question::Failed(_) | Question::Unanswered(..) | Question::Waiting(_) => {
-                self.reply(world)
+                self.request.as_ref()?.reply(world, self.error, self.tail)
             }
-            Question::Won(_) => {
-                Some(servers::leader(world).map_or(ReplayEnding::Otherwise, ReplayEnding::Leads))
+            Question::Won(_) | Question::NotWon(_) if let Some(id) = servers::leader(world) => {
+                Some(ReplayEnding::Leads(id))
             }
             _ => (!self.lasts(world)).then_some(ReplayEnding::Otherwise),
         }
@@ -212,36 +256,15 @@ impl Probe {
     /// Whether the question is about a state, and `world` has it.
     fn lasts(&self, world: &World) -> bool {
         match self.question {
-            Question::Waiting(_) => self.asked(world).any(|it| end_of(it).is_none()),
+            Question::Waiting(_) if let Some(request) = &self.request => {
+                request.asked(world).any(|it| end_of(it).is_none())
+            }
             Question::NoLeader | Question::NoMajority(_) => !Service::of(world).takes_writes(),
             Question::NotServing(id) => !servers::serves(world.host(id)),
+            Question::Refused { .. } => self.refusal.is_some_and(|it| it.lasts(world)),
+            Question::Watch { .. } => notifications(&self.question, world) <= self.notifications,
             _ => false,
         }
-    }
-
-    fn asked<'a>(&self, world: &'a World) -> impl Iterator<Item = &'a Invocation> {
-        let (client, entries) = self.requests.clone().unzip();
-        let client = client.and_then(|id| world.clients().get(usize::from(id.0)));
-        let entries = entries.into_iter().flatten();
-        entries.map_while(move |entry| Some(&**client?.history.get(entry)?))
-    }
-
-    /// A request that fails in another way, or sooner, has no better ending.
-    fn reply(&self, world: &World) -> Option<ReplayEnding> {
-        let mut ending = None;
-        for asked in self.asked(world) {
-            match &asked.outcome {
-                RequestOutcome::Told { reply, .. } if Some(reply.outcome()) != self.error => {
-                    ending.get_or_insert(ReplayEnding::Reply(reply.outcome()));
-                }
-                // A recipe may always have a new request under way.
-                RequestOutcome::Pending
-                    if self.command.is_none() && world.now().since(asked.invoked) < self.tail => {}
-                _ => return None,
-            }
-        }
-        // A recipe may have had no reason to make the request.
-        ending.or(self.command.is_none().then_some(ReplayEnding::Otherwise))
     }
 
     fn fate(&self, record: &Record, state: &State) -> Option<ReplayEnding> {
@@ -250,8 +273,8 @@ impl Probe {
             true => write.is_broken_promise(),
             false => write.fate.gone().is_some(),
         };
-        if let Some((client, entries)) = self.requests.as_ref().filter(|it| it.1.len() == 1) {
-            let write = writes.of_request(*client, entries.start as u32, &mut logs);
+        if let Some(request) = self.request.as_ref().filter(|it| it.entries.len() == 1) {
+            let write = writes.of_request(request.client, request.entries.start as u32, &mut logs);
             return match write.fate.was_committed() && write.fate.gone().is_none() {
                 true => Some(ReplayEnding::Kept),
                 // A write that is not even proposed is missing from the data all the same.
@@ -286,26 +309,19 @@ fn is_leading(status: Option<Status>) -> bool {
     status.is_some_and(|it| it.role == Role::Leading)
 }
 
-const fn end_of(asked: &Invocation) -> Option<Instant> {
-    match asked.outcome {
-        RequestOutcome::Pending => None,
-        RequestOutcome::Told { at, .. }
-        | RequestOutcome::Unknown { at }
-        | RequestOutcome::Expired { at } => Some(at),
-    }
+fn loses_claim(step: &Step, own: ClientId) -> bool {
+    step.outcomes.iter().any(|it| {
+        matches!(it, Outcome::Recipe { client, standing, .. }
+            if *client == own && standing.state == RecipeState::Lost)
+    })
 }
 
-/// The step of the command that has made a request, or `None` for that of a recipe.
-fn command_of(timeline: &Timeline, now: &World, client: ClientId, entry: usize) -> Option<u64> {
-    let client = &now.clients()[usize::from(client.0)];
-    let at = client.history[entry].invoked;
-    let earlier = (0..entry)
-        .rev()
-        .take_while(|it| client.history[*it].invoked == at);
-    let mut commands = so_far(timeline, now).iter().filter(|it| {
-        it.at == at
-            && matches!(*it.command, Command::Invoke { .. } | Command::Close { .. })
-            && it.command.client() == Some(&client.name)
-    });
-    Some(commands.nth(earlier.count())?.at_step)
+/// How many the watch of a question has had.
+fn notifications(question: &Question, world: &World) -> usize {
+    let Question::Watch { client, path, .. } = question else {
+        return 0;
+    };
+    let client = world.clients().get(usize::from(client.0));
+    let events = client.into_iter().flat_map(|it| &it.events);
+    events.filter(|it| it.event.path.starts_with(path)).count()
 }

@@ -131,7 +131,7 @@ impl Trial {
             None => {
                 if !self.replay.step(run) {
                     self.end = Some(run.state.world.now() + run.probe.tail);
-                    run.probe.pass_moment(&run.state.world);
+                    run.probe.pass_moment();
                 }
                 return None;
             }
@@ -139,7 +139,7 @@ impl Trial {
             Some(_) => {}
         }
         Some(TrialResult {
-            ending: run.probe.ending(&mut run.state),
+            ending: run.probe.ending(&run.state),
             is_moot: run
                 .probe
                 .command

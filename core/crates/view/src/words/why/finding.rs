@@ -23,6 +23,10 @@ impl Finding {
                 ))
             }
             _ if setting.is_some() => None,
+            Blame::Regardless if matches!(question, Question::Restore { .. }) => Some(phrase!(
+                "No fault is to blame: it also happens in a replay with only the restore.",
+                "这与故障无关：只保留恢复操作重放，结果也一样。"
+            )),
             blame => Some(of_nothing(blame)),
         };
         let cure = setting.map(|(setting, tally)| {
@@ -161,6 +165,17 @@ fn ending(question: &Question, ending: ReplayEnding) -> Phrase {
             phrase!("a leader can commit", "集群可以提交写入")
         }
         (_, Question::NotServing(id)) => phrase!("{id} serves", " {id} 正常提供服务"; id),
+        (_, Question::SessionEnded(_)) => phrase!("the session survives", "会话没有结束"),
+        (_, Question::ClaimLost(_)) => phrase!("the client keeps it", "客户端没有失去它"),
+        (_, Question::Refused { .. }) => phrase!("there is no such refusal", "不再有这样的拒绝"),
+        (_, Question::Watch { .. }) => phrase!("the notification is on time", "通知及时送达"),
+        (_, Question::NotWon(id)) => phrase!("{id} does not lose", " {id} 没有落选"; id),
+        (_, Question::TwoLeaders(..)) => {
+            phrase!("there are never two leaders", "没有出现两个 Leader")
+        }
+        (_, Question::Backup(..)) => phrase!("the backup does not fail so", "备份没有这样失败"),
+        (_, Question::Restore { .. }) => phrase!("the restore holds", "恢复得以生效"),
+        (_, Question::Broken(_)) => phrase!("the guarantee holds", "这项保证成立"),
         (_, Question::Won(id)) => phrase!("{id} does not win", " {id} 没有当选"; id),
     }
 }

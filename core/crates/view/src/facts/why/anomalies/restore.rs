@@ -42,6 +42,7 @@ impl FailedRestore {
     }
 }
 
+#[derive(Clone, Debug)]
 struct RestoredServer {
     backup: Arc<str>,
     server: ServerId,
@@ -64,7 +65,7 @@ impl RestoredServer {
     }
 }
 
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Restores(Vec<RestoredServer>);
 
 impl Restores {

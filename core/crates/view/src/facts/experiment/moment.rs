@@ -1,0 +1,78 @@
+//! Chooses the moment up to which a run is replayed for a question, and what it is about.
+
+use zablab_sim::history::Timeline;
+use zablab_sim::world::vault::VaultOrder;
+use zablab_sim::world::{Command, World};
+use zablab_store::base::{Duration, Instant};
+
+use super::request::{TrackedRequest, end_of};
+use crate::facts::why::actions::so_far;
+use crate::facts::why::{Answer, ClientFact, Ending, Need, Question};
+
+/// A late notification is missing in any timing this long after its commit, and a prompt one is not.
+const OVERDUE: Duration = Duration::from_ms(100);
+
+/// The number of steps after which the event of a question is over, so that later commands had no
+/// part in it. It is `None` for a state, and for an event that may show only after later repairs.
+pub(super) fn end_of_event(
+    timeline: &Timeline,
+    now: &World,
+    answer: &Answer,
+    request: Option<&TrackedRequest>,
+) -> Option<u64> {
+    let after = |at: Instant| timeline.briefs().first_at(Instant(at.0 + 1));
+    match (&answer.wait.question, &answer.wait.need) {
+        (Question::Stale(_) | Question::Failed(_) | Question::Unanswered(..), _) => {
+            end_of(request?.asked(now).next()?).map(after)
+        }
+        (Question::Watch { .. }, _) => overdue_at(timeline, answer).map(after),
+        // Its client finds out only when it has reached another server.
+        (_, Need::Client(fact))
+            if matches!(&**fact, ClientFact::SessionEnded(it)
+                if matches!(it.how, Ending::LocalDropped(_))) =>
+        {
+            None
+        }
+        (
+            Question::SessionEnded(_)
+            | Question::ClaimLost(_)
+            | Question::Won(_)
+            | Question::NotWon(_)
+            | Question::Backup(..)
+            | Question::Restore { .. }
+            | Question::Broken(_),
+            _,
+        ) => Some(answer.steps.into_iter().flatten().max()? + 1),
+        _ => None,
+    }
+}
+
+/// A late notification is tested as a missing one, at this time.
+pub(super) fn overdue_at(timeline: &Timeline, answer: &Answer) -> Option<Instant> {
+    match &answer.wait.need {
+        Need::Client(fact)
+            if let ClientFact::Watch(gap) = &**fact
+                && !gap.kind.is_missed() =>
+        {
+            Some(timeline.index(gap.commit)?.at + gap.delay.divided_by(2).min(OVERDUE))
+        }
+        _ => None,
+    }
+}
+
+/// The step of the command that has ordered the backup or restore of a question.
+pub(super) fn order_of(timeline: &Timeline, moment: &World, question: &Question) -> Option<u64> {
+    let orders = |command: &Command| match (question, command) {
+        (Question::Backup(name, _), Command::Vault(VaultOrder::Take(order))) => order.name == *name,
+        (Question::Restore { backup, .. }, Command::Vault(VaultOrder::Restore(order))) => {
+            order.name == **backup
+        }
+        (
+            Question::Restore { server, .. },
+            Command::Copy { to, .. } | Command::AdminRestore { to, .. },
+        ) => to == server,
+        _ => false,
+    };
+    let mut commands = so_far(timeline, moment).iter();
+    Some(commands.rfind(|it| orders(&it.command))?.at_step)
+}

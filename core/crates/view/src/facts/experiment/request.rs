@@ -1,0 +1,96 @@
+//! Finds a request again in another run, where its place in the client's history may differ.
+
+use std::ops::Range;
+
+use zablab_sim::history::Timeline;
+use zablab_sim::world::{Command, Invocation, RequestOutcome, World};
+use zablab_store::base::{ClientId, Duration, Instant};
+use zablab_store::model::ErrorCode;
+
+use super::probe::ReplayEnding;
+use crate::facts::why::actions::so_far;
+
+#[derive(Clone, Debug)]
+pub(super) struct TrackedRequest {
+    pub(super) client: ClientId,
+    /// The part of the client's history that stands for the request. A recipe chooses its requests
+    /// itself, so any that it makes in the replay does.
+    pub(super) entries: Range<usize>,
+    /// The original step of the command that has made it. A recipe's request has none.
+    pub(super) command: Option<u64>,
+}
+
+impl TrackedRequest {
+    pub(super) fn new(timeline: &Timeline, now: &World, id: ClientId, entry: usize) -> Self {
+        let client = &now.clients()[usize::from(id.0)];
+        let at = client.history[entry].invoked;
+        let earlier = (0..entry)
+            .rev()
+            .take_while(|it| client.history[*it].invoked == at);
+        let mut commands = so_far(timeline, now).iter().filter(|it| {
+            it.at == at
+                && matches!(*it.command, Command::Invoke { .. } | Command::Close { .. })
+                && it.command.client() == Some(&client.name)
+        });
+        Self {
+            client: id,
+            entries: entry..entry + 1,
+            command: commands.nth(earlier.count()).map(|it| it.at_step),
+        }
+    }
+
+    /// A request that was made before a replay begins keeps its place.
+    pub(super) fn begin(&mut self, world: &World) {
+        let made = self.made(world);
+        if self.entries.start >= made {
+            self.entries = made..self.command.map_or(usize::MAX, |_| made);
+        }
+    }
+
+    /// Its command is about to be repeated.
+    pub(super) fn comes_next(&mut self, world: &World) {
+        self.entries = self.made(world)..self.made(world) + 1;
+    }
+
+    fn made(&self, world: &World) -> usize {
+        let client = world.clients().get(usize::from(self.client.0));
+        client.map_or(0, |it| it.history.len())
+    }
+
+    pub(super) fn asked<'a>(&self, world: &'a World) -> impl Iterator<Item = &'a Invocation> {
+        let client = world.clients().get(usize::from(self.client.0));
+        (self.entries.clone()).map_while(move |entry| Some(&**client?.history.get(entry)?))
+    }
+
+    /// `None` if it has no reply, or gets `error` again. A recipe may always have a new request
+    /// under way, so its requests count only once they have waited for `patience`.
+    pub(super) fn reply(
+        &self,
+        world: &World,
+        error: Option<ErrorCode>,
+        patience: Duration,
+    ) -> Option<ReplayEnding> {
+        let is_of_recipe = self.command.is_none();
+        let mut ending = is_of_recipe.then_some(ReplayEnding::Otherwise);
+        for asked in self.asked(world) {
+            match &asked.outcome {
+                RequestOutcome::Told { reply, .. } if Some(reply.outcome()) != error => {
+                    ending.get_or_insert(ReplayEnding::Reply(reply.outcome()));
+                }
+                RequestOutcome::Pending
+                    if is_of_recipe && world.now().since(asked.invoked) < patience => {}
+                _ => return None,
+            }
+        }
+        ending
+    }
+}
+
+pub(super) const fn end_of(asked: &Invocation) -> Option<Instant> {
+    match asked.outcome {
+        RequestOutcome::Pending => None,
+        RequestOutcome::Told { at, .. }
+        | RequestOutcome::Unknown { at }
+        | RequestOutcome::Expired { at } => Some(at),
+    }
+}
