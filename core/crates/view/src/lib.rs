@@ -43,7 +43,7 @@ pub use panels::{difference, guarantee, import, ledger, status, tree, vault};
 pub use panels::{disk, inspect, space_time};
 pub use telling::moves;
 #[doc(hidden)]
-pub use telling::{action_outcome, live};
+pub use telling::{live, result};
 pub use words::caption::breach;
 pub use words::describe::findings;
 #[doc(inline)]

@@ -1,6 +1,8 @@
 //! Decides what is true of a run. Nothing here is worded, so that all views agree on it.
 
+pub(crate) mod changes;
 pub(crate) mod committed;
+mod departures;
 pub mod episodes;
 pub(crate) mod experiment;
 pub(crate) mod explainer;
@@ -10,7 +12,7 @@ pub(crate) mod members;
 pub(crate) mod servers;
 pub(crate) mod service;
 mod step;
-mod votes;
+pub(crate) mod votes;
 pub mod why;
 pub mod writes;
 mod znode_changes;

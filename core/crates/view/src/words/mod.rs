@@ -2,11 +2,13 @@
 
 mod anomaly;
 pub mod caption;
+pub(crate) mod change;
 pub(crate) mod describe;
 pub mod directory;
 pub(crate) mod episode;
 pub(crate) mod guarantee;
 pub(crate) mod incident;
+pub(crate) mod names;
 #[doc(hidden)]
 pub mod outcome;
 #[doc(hidden)]

@@ -9,7 +9,8 @@ use zablab_core::protocol::zab::state::Role;
 use zablab_core::world::{Command, DiskFault, End, RequestOutcome, World};
 use zablab_tests::{Extent, outages, sweep};
 use zablab_view::why::{
-    Anomaly, Answer, Explainer, Hindrance, Need, Obstacle, Purpose, Question, Wait,
+    Anomaly, Answer, Experiment, Explainer, Finding, Hindrance, Need, Obstacle, Purpose, Question,
+    Wait,
 };
 use zablab_view::writes::{Notes, Writes};
 
@@ -150,7 +151,8 @@ fn repair(Hindrance { party, obstacle }: &Hindrance, world: &World) -> Option<Ve
 }
 
 /// Returns how the wait has ended.
-fn confirm(Answer { wait, .. }: &Answer, world: &World) -> Result<&'static str, String> {
+fn confirm(answer: &Answer, explainer: Explainer<'_>) -> Result<&'static str, String> {
+    let (wait, world) = (&answer.wait, explainer.writes.world());
     is_so(wait, world)?;
     let Some(mut repairs) = wait
         .hindrances
@@ -160,14 +162,6 @@ fn confirm(Answer { wait, .. }: &Answer, world: &World) -> Result<&'static str, 
     else {
         return Ok("beyond repair");
     };
-    // A partition is one action, however many links it has cut.
-    if wait
-        .hindrances
-        .iter()
-        .any(|it| matches!(it.obstacle, Obstacle::Cut { .. }))
-    {
-        repairs.push(vec![Command::Heal(None)]);
-    }
     let is_lasting = |it: &Hindrance| {
         matches!(
             it.obstacle,
@@ -186,10 +180,22 @@ fn confirm(Answer { wait, .. }: &Answer, world: &World) -> Result<&'static str, 
             ..
         }
     );
+    let finding = Experiment::new(explainer, answer).map(|mut it| it.finish(explainer.timeline));
+    let blamed = finding.as_ref().map(Finding::commands).unwrap_or_default();
+    let has_fault = wait.hindrances.iter().any(|it| it.obstacle.is_fault());
     ensure!(
-        !waits_for_acks || wait.hindrances.iter().any(|it| it.obstacle.is_fault()),
+        !waits_for_acks || has_fault || !blamed.is_empty(),
         "no fault is named"
     );
+    // A partition cuts more links than a wait depends on at one moment.
+    let mut commands = explainer.timeline.recording().commands.iter();
+    let has_cut = wait
+        .hindrances
+        .iter()
+        .any(|it| matches!(it.obstacle, Obstacle::Cut { .. }));
+    if has_cut && commands.any(|it| matches!(*it.command, Command::Partition(_))) {
+        repairs.push(vec![Command::Heal(None)]);
+    }
     if ends(&wait.question, world, &repairs.concat()).0 {
         return Ok("repaired");
     }
@@ -239,7 +245,10 @@ fn repairing_what_an_answer_names_ends_the_wait(extent: Extent) {
                     }
                     (true, true) => check_loss(&answer, timeline),
                     (true, false) => Ok("past"),
-                    (false, true) => confirm(&answer, &world),
+                    (false, true) => {
+                        let writes = &Writes::at(&world, timeline.monitor(), &notes);
+                        confirm(&answer, Explainer { timeline, writes })
+                    }
                     (false, _) => is_so(wait, &world).map(|()| "state"),
                 };
                 match verdict {

@@ -6,15 +6,15 @@ use zablab_store::base::Text;
 use zablab_store::phrase::{Phrase, ToPhrase};
 use zablab_store::tree::DataTree;
 use zablab_view::inspect;
+use zablab_view::result::Report;
 
-use super::summary::Summary;
 use crate::run::Run;
 
 /// The maximum number of znodes that the description lists by name.
 const NAMED: usize = 3;
 
 /// Describes the result of the most recent command if it is a successful backup or restore, and returns `None` otherwise.
-pub(super) fn backup_outcome(run: &Run) -> Option<Summary> {
+pub(super) fn backup_outcome(run: &Run) -> Option<Report> {
     let (step, Command::Vault(order)) = run.last_action()? else {
         return None;
     };
@@ -26,27 +26,31 @@ pub(super) fn backup_outcome(run: &Run) -> Option<Summary> {
     }
 }
 
-fn taken(name: &str, now: &World) -> Option<Summary> {
+fn taken(name: &str, now: &World) -> Option<Report> {
     let backup = now.vault().get(name).filter(|it| it.manifest.is_whole())?;
     let (source, zxid) = (backup.source, backup.zxid.on_page());
-    let text = match &backup.manifest.parent {
-        Some(parent) => phrase!(
-            "It holds only the log of {source} after {parent}, up to {zxid}. A restore needs {parent} too.",
-            "它只含 {source} 在 {parent} 之后的事务日志，截至 {zxid}。恢复时还需要 {parent}。"; source, parent = Phrase::backup_name(parent), zxid
-        ),
-        None => phrase!(
+    let mut main = vec![phrase!("{it} is complete.", "{it}已完成。"; it = Phrase::backup(name))];
+    match backup.manifest.parent.as_deref().map(Phrase::backup_name) {
+        Some(parent) => main.extend([
+            phrase!(
+                "It holds only the log of {source} after {parent}, up to {zxid}.",
+                "它只含 {source} 在 {parent} 之后的事务日志，截至 {zxid}。"; source, parent, zxid
+            ),
+            phrase!("A restore needs {parent} too.", "恢复时还需要 {parent}。"; parent),
+        ]),
+        None => main.push(phrase!(
             "It holds a snapshot of {source} and the log up to {zxid}.",
             "它含有 {source} 的快照，以及截至 {zxid} 的事务日志。"; source, zxid
-        ),
-    };
-    let outcome = phrase!("{it} is complete.", "{it}已完成。"; it = Phrase::backup(name));
-    Some(Summary {
+        )),
+    }
+    Some(Report {
+        main,
         is_success: true,
-        ..Summary::of(vec![outcome, text])
+        ..Report::default()
     })
 }
 
-fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<Summary> {
+fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<Report> {
     let serves = |id| now.host(id).process.as_ref().is_some_and(|it| it.serves());
     let is_done = now.restoring().is_none() && order.to.iter().copied().all(serves);
     let declared = before.forecast(order).ok().filter(|_| is_done)?;
@@ -68,11 +72,12 @@ fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<Summary
         "The servers serve the data of {name}, up to {zxid}.",
         "各服务器已用{name}中截至 {zxid} 的数据恢复服务。"; name, zxid
     );
-    Some(Summary {
+    Some(Report {
         main: parts,
         details: vec![source],
         // Undoing a deletion is what a restore is for. Any further write is its price.
         is_success: declared.lost.len() <= back.len(),
+        ..Report::default()
     })
 }
 

@@ -5,9 +5,9 @@
 
 mod backup_outcome;
 mod buttons;
-mod consequence;
 mod corrections_note;
 mod request_outcome;
+mod result;
 mod summary;
 pub(crate) mod variation;
 pub(crate) mod why;
@@ -31,9 +31,9 @@ use crate::playing::player::{Pace, Player};
 use crate::playing::reader::Given;
 use crate::playing::staging::MoveProgress;
 
-pub(crate) use self::consequence::consequence;
+pub(crate) use self::result::consequence;
 #[cfg(test)]
-pub(crate) use self::consequence::consequence_since;
+pub(crate) use self::result::consequence_since;
 
 /// A chapter: a named moment of the script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

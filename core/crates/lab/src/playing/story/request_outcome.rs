@@ -86,6 +86,27 @@ pub(super) fn request_outcome(player: &Player, is_wanted: bool) -> Option<Vec<Ph
     Some(sentences.into_iter().flatten().collect())
 }
 
+/// Describes the value that the server returned, if the last command was a read.
+pub(super) fn read_outcome(player: &Player) -> Option<Vec<Phrase>> {
+    let (_, Command::Invoke { client, .. }) = player.run.last_command()? else {
+        return None;
+    };
+    let client = player
+        .screen
+        .frame()
+        .clients
+        .iter()
+        .find(|it| it.name == *client)?;
+    let (data, server) = client.request.as_ref()?.read.as_ref()?;
+    Some(vec![
+        phrase!("{server} answers “{data}”.", "{server} 返回“{data}”。"; server, data),
+        phrase!(
+            "A server answers a read from its own data, without asking any other.",
+            "服务器直接用自己的数据响应读取，不会去问其他服务器。"
+        ),
+    ])
+}
+
 fn new_session(client: &Client) -> Option<Vec<Phrase>> {
     let server = client
         .server
@@ -115,9 +136,8 @@ fn notifications(run: &Run, since: u64) -> Option<Phrase> {
             .iter()
             .any(|(_, (id, event))| *id == client.id && matches!(event, ClientEvent::Notified(_)))
     };
-    let notified = run.world()?.clients().iter().filter(is_notified);
+    let mut notified = run.world()?.clients().iter().filter(is_notified).peekable();
+    notified.peek()?;
     let names = Phrase::list(notified.map(|client| Phrase::client(&client.name)));
-    (names != Phrase::default()).then(
-        || phrase!("A watch event has reached {names}.", "{names} 收到了 Watcher 通知。"; names),
-    )
+    Some(phrase!("A watch event has reached {names}.", "{names} 收到了 Watcher 通知。"; names))
 }

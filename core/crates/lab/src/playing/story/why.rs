@@ -2,7 +2,7 @@
 
 use zablab_view::why::{Answer, Explainer, Finding};
 
-use super::consequence::start_of_pause;
+use super::result::start_of_pause;
 pub(crate) use super::summary::with_wording;
 use crate::playing::player::Player;
 use crate::playing::why::{WhyAnswer, WhyView};

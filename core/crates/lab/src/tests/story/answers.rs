@@ -1,9 +1,10 @@
 //! Tests that the answer of the reader's own run is about their action, and fits its picture.
 
 use zablab_sim::world::{ClientState, DownReason};
+use zablab_view::LogIndex;
 use zablab_view::Target;
-use zablab_view::action_outcome::ActionOutcome;
 use zablab_view::inspect::{Operation, PastChange};
+use zablab_view::result::{Audience, Span, Topic};
 
 use super::menus::{offers, pressables};
 use super::moves::forward;
@@ -129,8 +130,33 @@ fn a_delay_is_blamed_only_for_a_timeout_that_it_has_caused() {
             .filter(|it| matches!(*it.command, Command::Late { .. }))
             .collect();
         let (first, last) = (delays[0], delays[delays.len() - 1]);
-        let outcome = ActionOutcome::of(timeline, (first.at_step, &last.command), timeline.world());
-        let said = outcome.sentence().expect("a delay has one").text().en;
+        let (branch, earlier) = (lab.run().branch(), timeline.world_at(first.at_step));
+        let span = Span {
+            timeline,
+            then: &branch.writes(&earlier),
+            now: &branch.writes(timeline.world()),
+            command: Some(&last.command),
+            own_start: 0,
+            has_departed: false,
+            without: None,
+            lesson: None,
+            outages: Vec::new(),
+            answers: Vec::new(),
+        };
+        let audience = Audience {
+            topic: Topic::Clients,
+            has_stage: true,
+            is_story: true,
+            is_sandbox: false,
+            own_write: None,
+            followed_write: None,
+            news: Vec::new(),
+            last_move: None,
+        };
+        // Such a result lists the actions in order.
+        let report = span.report(&audience, &mut LogIndex::default());
+        let newest = report.and_then(|mut it| it.main.pop());
+        let said = newest.expect("a delay has a sentence").text().en;
         assert!(said.contains("held up"), "{faults}: {said}");
         assert_eq!(said.contains("timed out"), is_cause, "{faults}: {said}");
     }

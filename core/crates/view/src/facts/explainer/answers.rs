@@ -3,13 +3,15 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
+use zablab_sim::history::Timeline;
 use zablab_sim::world::End::Server;
-use zablab_sim::world::{Client, End, RecipeState, RequestOutcome, World};
+use zablab_sim::world::{Client, End, Message, RecipeState, RequestOutcome, World};
 use zablab_store::base::{Instant, ServerId};
 use zablab_store::model::{ErrorCode, Request, TxnBody, Zxid};
 
 use super::{Explainer, Incidents, clients};
-use crate::facts::incidents::{AnswerFlaw, BadAnswer, Incident, MessageFault};
+use crate::facts::departures;
+use crate::facts::incidents::{AnswerFlaw, BadAnswer, Incident};
 use crate::facts::members::quorum;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::why::{
@@ -102,7 +104,7 @@ impl Explainer<'_> {
                     .or(own)
                     .map(|it| requests::from_leader(world, server, it));
                 let mut all = all.unwrap_or_else(|| servers::not_serving(world, server));
-                all.extend(losses(incidents, (&all, world), server));
+                all.extend(losses(timeline, incidents, &all, world, server));
                 let need = Need::OwnTree { server, missing };
                 self.answer(Wait::new(Question::Stale(asked), need, all), world)
             }
@@ -123,7 +125,7 @@ impl Explainer<'_> {
                     .writes
                     .invocation(WriteId::request(bad.client, bad.entry))?;
                 if let Some(server) = sent.server {
-                    let lost = losses(incidents, (&all, world), server);
+                    let lost = losses(timeline, incidents, &all, world, server);
                     all.retain(|it| lost.is_none() || it.obstacle != Obstacle::Disconnected);
                     all.splice(..0, lost);
                 }
@@ -209,34 +211,29 @@ fn is_expected_by_recipe(client: &Client, request: &Request) -> bool {
 /// The lost or delayed message that has just broken a connection of `server`. The state shows only
 /// that the connection is gone.
 fn losses(
+    timeline: &Timeline,
     incidents: &Incidents,
-    (known, world): (&[Hindrance], &World),
+    known: &[Hindrance],
+    world: &World,
     server: ServerId,
 ) -> Option<Hindrance> {
     known
         .iter()
         .find(|it| matches!(it.obstacle, Obstacle::Disconnected | Obstacle::NotServing))?;
-    let earlier = incidents
-        .iter()
-        .rev()
-        .skip_while(|(step, _)| *step > world.steps());
-    let mut struck = earlier.filter_map(|(_, it)| match it {
-        Incident::Struck(MessageFault::Lost, it)
-            if world.now() <= it.sent + world.config().tick =>
-        {
-            Some((Transit::Lost, it))
-        }
-        Incident::Struck(MessageFault::Delayed(_), it) if world.now() <= it.due => {
-            Some((Transit::Delayed, it))
-        }
-        _ => None,
-    });
-    let is_own = |end: End| matches!(end, Server(_)) || known.iter().any(|it| it.party == end);
-    let (transit, message) = struck.find(|(_, it)| {
-        it.payload.word() != "notification"
-            && [it.from, it.to].contains(&Server(server))
-            && is_own(it.from)
-            && is_own(it.to)
+    let is_recent = |it: &Message| world.now() <= it.due + world.config().tick;
+    let (first, _) = incidents.iter().find(|(_, it)| {
+        matches!(it, Incident::Struck(fault, message) if fault.is_aimed() && is_recent(message))
     })?;
-    Some(Obstacle::Message(transit, Arc::clone(message)).at(server))
+    let is_own = |end: End| matches!(end, Server(_)) || known.iter().any(|it| it.party == end);
+    let causes = departures::replay(timeline, *first..world.steps() + 1, drop);
+    let cause = causes.into_iter().rfind(|it| {
+        let ends = [it.message.from, it.message.to];
+        ends.contains(&Server(server)) && ends.into_iter().all(is_own)
+    })?;
+    let transit = if cause.is_lost {
+        Transit::Lost
+    } else {
+        Transit::Delayed
+    };
+    Some(Obstacle::Message(transit, cause.message).at(server))
 }

@@ -89,7 +89,7 @@ impl Elections {
         if peer.election().is_some() {
             self.note(peer, voter(step, peer));
         }
-        change.map(|(new, old)| VoteComparison::of(new, old, world))
+        change.map(|(new, old)| VoteComparison::of(new, old, world.config()))
     }
 
     /// The election that the acting server wins in a step that has not been passed yet.
@@ -124,7 +124,7 @@ impl Elections {
         let claims = voters.iter().filter_map(|id| Some(self.0.get(id)?.own));
         let beaten = claims.filter(|it| *it != Vote::NOBODY && peer.beats(peer.vote(), *it));
         let best = beaten.reduce(|best, it| if peer.beats(it, best) { it } else { best });
-        let closest = best.map(|it| VoteComparison::of(peer.vote(), it, world));
+        let closest = best.map(|it| VoteComparison::of(peer.vote(), it, world.config()));
         Some(Victory {
             leader,
             closest,

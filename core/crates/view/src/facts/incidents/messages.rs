@@ -8,7 +8,7 @@ use zablab_sim::world::{Cause, Command, End, Message, Outcome, Payload, Step, Wo
 use zablab_store::base::{Duration, ServerId};
 
 use super::Incident;
-use super::breaks::AimedMessages;
+use crate::facts::departures::AimedMessages;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageFault {

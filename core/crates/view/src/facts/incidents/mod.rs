@@ -4,7 +4,6 @@
 //! state of the other servers, the fates of the writes and the checker's verdicts.
 
 mod answers;
-mod breaks;
 mod clients;
 mod discards;
 mod election;
@@ -28,10 +27,10 @@ use zablab_store::model::Zxid;
 use super::why::anomalies::{BackupFailure, FailedRestore, Restores, Rivalry};
 use super::why::{Refusal, SessionEnd, Wait, WatchGap};
 
+pub(crate) use super::departures::FaultyMessage;
 pub use super::votes::VoteComparison;
 pub use answers::{AnswerFlaw, BadAnswer};
 pub(crate) use answers::{is_stale_reply, of as bad_answers};
-pub(crate) use breaks::FaultyMessage;
 pub(crate) use discards::LeadersCopy;
 pub use discards::{Discard, DiscardedWrite};
 pub use election::Victory;
@@ -39,6 +38,7 @@ pub use messages::MessageFault;
 pub use news::SenderState;
 
 use super::decisions;
+use super::departures::AimedMessages;
 use super::lists::{ListTracker, ListsInStep};
 use super::writes::{Notes, Writes};
 
@@ -157,7 +157,7 @@ pub(crate) struct FactTracker<'a> {
     notes: Option<&'a Notes>,
     lists: ListTracker,
     clients: clients::ClientEvents,
-    aimed: breaks::AimedMessages,
+    aimed: AimedMessages,
     election: election::Elections,
     discards: discards::Discards,
     stalls: stalls::Stalls,
@@ -175,7 +175,7 @@ impl<'a> FactTracker<'a> {
             clients: clients::ClientEvents::default(),
             stalls: stalls::Stalls::default(),
             lists: ListTracker::new(world),
-            aimed: breaks::AimedMessages::default(),
+            aimed: AimedMessages::default(),
             election: election::Elections::new(world),
             discards: discards::Discards::new(writes.as_ref()),
             restores: notes.map_or_else(Restores::default, |_| Restores::new(timeline, world)),

@@ -1,14 +1,10 @@
 //! Why a session has expired. The reason is read from the world at the moment of the expiry,
 //! because a client may learn of it only after a repair.
 
-use zablab_sim::history::Timeline;
-use zablab_sim::protocol::Decision;
-use zablab_sim::world::{Client, Command, End, Outcome, Step, World};
+use zablab_sim::world::{Client, End, World};
 use zablab_store::base::{Duration, ServerId};
 
-use super::actions;
 use super::servers::serves;
-use crate::facts::decisions;
 use crate::facts::members::{machines, quorum};
 use crate::facts::service::Service;
 
@@ -25,16 +21,10 @@ pub enum ExpiryReason {
     Refused,
     /// A server would have taken the client, but this timeout ended first.
     TooLate(Duration),
+    /// Only this server knew the session.
+    Local(ServerId),
     /// Nobody timed the session out. A wipe or a restore removed it.
     Unknown,
-}
-
-pub(crate) fn times_out(step: &Step, who: &Client) -> bool {
-    let gives_up =
-        |it: &Outcome| matches!(it, Outcome::GaveUpSession { client } if *client == who.id);
-    step.outcomes.iter().any(gives_up)
-        || decisions(step)
-            .any(|it| matches!(it, Decision::ExpiredSession { session } if *session == who.session))
 }
 
 /// Whether a server has to refuse a client for having seen a newer zxid.
@@ -44,40 +34,6 @@ pub(crate) fn is_behind(world: &World, server: ServerId, client: &Client) -> boo
 }
 
 impl ExpiryReason {
-    /// The reason and its step. `timeout` is a step in which the session is known to time out.
-    pub(crate) fn of(
-        (timeline, now): (&Timeline, &World),
-        who: &Client,
-        timeout: Option<&Step>,
-    ) -> (Self, Option<u64>) {
-        let order = actions::so_far(timeline, now).iter().find(|it| {
-            matches!(&*it.command, Command::Expire { client } if *client == who.name)
-                && (timeline.world_at(it.at_step).client_named(&who.name))
-                    .is_some_and(|then| then.session == who.session)
-        });
-        if let Some(order) = order {
-            return (Self::Ordered, Some(order.at_step));
-        }
-        let earlier = timeline.monitor().seen().filter(|(record, step)| {
-            record.txn.header.session == who.session
-                && record.txn.body.is_of_session()
-                && step.0 < now.steps()
-                && timeline
-                    .steps(step.0..step.0 + 1)
-                    .iter()
-                    .any(|it| times_out(it, who))
-        });
-        let step = earlier
-            .map(|(_, step)| step.0)
-            .chain(timeout.map(|it| it.id.0))
-            .min();
-        let reason = step.map_or(Self::Unknown, |step| {
-            let world = timeline.world_at(step);
-            Self::of_timeout(&world.clients()[usize::from(who.id.0)], &world)
-        });
-        (reason, step)
-    }
-
     pub(super) fn of_timeout(client: &Client, world: &World) -> Self {
         let (known, end) = (client.servers(), End::Client(client.id));
         let all = || machines::in_service(world).map(|host| host.id);

@@ -8,8 +8,6 @@ use zablab_sim::world::{Command, DownReason, End, Message, World};
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::Zxid;
 
-use super::ExpiryReason;
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hindrance {
     pub party: End,
@@ -63,7 +61,6 @@ pub enum Obstacle {
     LostCopy,
     /// It had the write, but no part in the new epoch.
     LeftOut,
-    Expired(ExpiryReason),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

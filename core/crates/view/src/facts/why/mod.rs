@@ -31,7 +31,7 @@ pub use super::znode_changes::Change;
 pub use anomalies::*;
 pub use client_fact::{ClientFact, LostClaim};
 pub use expiry::ExpiryReason;
-pub(crate) use expiry::{is_behind, times_out};
+pub(crate) use expiry::is_behind;
 pub use hindrance::{Hindrance, Obstacle, Transit};
 pub use last_write::{Author, LastWrite};
 pub(crate) use last_write::{disputed_path, is_retried};
@@ -137,7 +137,6 @@ pub enum Need {
     },
     /// The request must suit the tree.
     Valid(ErrorCode),
-    Session,
     /// A write must be in the history that counts.
     History(Gone),
     BestVote(Option<VoteComparison>),

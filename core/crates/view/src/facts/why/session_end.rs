@@ -112,6 +112,15 @@ fn is_turned_down(step: &Step, own: ClientId) -> bool {
 }
 
 impl SessionEnd {
+    pub(crate) fn reason(&self) -> ExpiryReason {
+        match &self.how {
+            Ending::Silence { reason, .. } | Ending::GaveUp(reason) => reason.clone(),
+            Ending::Ordered => ExpiryReason::Ordered,
+            Ending::LocalDropped(id) | Ending::LocalMoved(id) => ExpiryReason::Local(*id),
+            Ending::Forgotten => ExpiryReason::Unknown,
+        }
+    }
+
     /// Whether one sentence of a move can tell both.
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         let is_same_way = match (&self.how, &other.how) {

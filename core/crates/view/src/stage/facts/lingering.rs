@@ -3,9 +3,10 @@
 
 use std::sync::Arc;
 
-use super::scene::{Count, Counted, Scene, VoteComparison};
+use super::scene::{Count, Counted, ReceivedVote, Scene};
 use super::sends::{DeliveryState, Send};
 use super::state::{ShownRole, VoteState};
+use crate::facts::votes::VoteComparison;
 use crate::stage::story::Story;
 use zablab_sim::protocol::Config;
 use zablab_sim::protocol::zab::election::Vote;
@@ -68,10 +69,8 @@ fn keep_ballots(
         }];
         activity.comparison = first
             .filter(|it| *it != ballot.vote)
-            .map(|own| VoteComparison {
-                own,
-                received: ballot.vote,
-                by: ballot.vote.differs_by(own, config.switches),
+            .map(|own| ReceivedVote {
+                votes: VoteComparison::of(ballot.vote, own, config),
                 is_adopted: true,
             });
         Arc::make_mut(server).ballot = Some(VoteState {

@@ -20,12 +20,13 @@ use super::znodes::{self, ZnodeFacts};
 use crate::Lang;
 use crate::facts::decisions;
 use crate::facts::servers::ranges::ZxidRanges;
+use crate::facts::votes::VoteComparison;
 use crate::facts::writes::WriteId;
 use crate::stage::story::Overlay;
 use crate::stage::words;
 use crate::telling::moves::{self, MoveKind, RecoveryPart};
 use zablab_sim::protocol::zab::Packet;
-use zablab_sim::protocol::zab::election::{Criterion, Vote};
+use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::state;
 use zablab_sim::protocol::{Config, Decision};
 use zablab_sim::world::{Actor, Cause, Command, DiskFault, End, Payload, Step, World};
@@ -84,7 +85,7 @@ pub struct Scene {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Activity {
     pub(crate) counts: Vec<Count>,
-    pub(crate) comparison: Option<VoteComparison>,
+    pub(crate) comparison: Option<ReceivedVote>,
     /// The votes with which the server counted a quorum in this move. It forgets them when its
     /// election ends, which may be in the same move.
     pub(crate) quorum_ballot: Option<VoteState>,
@@ -145,10 +146,9 @@ pub(crate) enum Counted {
 
 /// A server compares a vote that it has received with its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct VoteComparison {
-    pub(crate) own: Vote,
-    pub(crate) received: Vote,
-    pub(crate) by: Criterion,
+pub(crate) struct ReceivedVote {
+    pub(crate) votes: VoteComparison,
+    /// Whether the received vote is the better one.
     pub(crate) is_adopted: bool,
 }
 
@@ -516,7 +516,7 @@ fn comparison(
     after: &Server,
     own: &[&Step],
     config: &Config,
-) -> Option<VoteComparison> {
+) -> Option<ReceivedVote> {
     // A server that has just become a voter had no vote to compare.
     let old = before
         .ballot
@@ -533,22 +533,10 @@ fn comparison(
         _ => None,
     };
     let is_adopted = new.vote != old.vote;
-    let received = match is_adopted {
-        true => new.vote,
-        false => own.iter().rev().find_map(heard)?,
+    let votes = match is_adopted {
+        true => VoteComparison::of(new.vote, old.vote, config),
+        false => VoteComparison::of(old.vote, own.iter().rev().find_map(heard)?, config),
     };
-    let by = received.differs_by(old.vote, config.switches);
-    let wins = match by {
-        Criterion::Epoch => received.peer_epoch > old.vote.peer_epoch,
-        Criterion::Zxid => received.zxid > old.vote.zxid,
-        Criterion::Id => received.leader > old.vote.leader,
-    };
-    // Show no comparison if a new election round has begun, because the server then starts with a fresh vote instead of
-    // comparing with its old one.
-    (!own.is_empty() && new.round == old.round && wins == is_adopted).then_some(VoteComparison {
-        own: old.vote,
-        received,
-        by,
-        is_adopted,
-    })
+    (!own.is_empty() && new.round == old.round && votes.holds())
+        .then_some(ReceivedVote { votes, is_adopted })
 }

@@ -79,7 +79,7 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     // There may be room to show only one server's comparison of votes. Prefer a comparison that is decided by epoch or zxid over
     // one that is decided by server id.
     let mut servers: Vec<_> = scene.servers().collect();
-    servers.order_by_key(|(_, it)| it.comparison.is_some_and(|it| it.by == Criterion::Id));
+    servers.order_by_key(|(_, it)| it.comparison.is_some_and(|it| it.votes.by == Criterion::Id));
     let sample = sample(scene, outline).filter(|_| opened.is_none());
     let wants = servers.into_iter().filter_map(|(server, it)| {
         let leads =

@@ -3,7 +3,7 @@
 
 use super::{Layer, MarkCollector, fitting};
 use crate::stage::draw::{Shape, TextBox, VoteFields};
-use crate::stage::facts::scene::{Activity, Count, Counted, DiskActivity, VoteComparison};
+use crate::stage::facts::scene::{Activity, Count, Counted, DiskActivity, ReceivedVote};
 use crate::stage::facts::state::{Server, ShownRole};
 use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, area, point, within};
@@ -158,7 +158,7 @@ impl MarkCollector<'_> {
         (server, column): (ServerId, &ServerColumn),
         card: Area,
         (vote, count): (Vote, &Count),
-        comparison: Option<VoteComparison>,
+        comparison: Option<ReceivedVote>,
     ) {
         let (m, lang, owner) = (self.plan.metrics, self.plan.lang, Some(End::Server(server)));
         let least = m.small + 5.0;
@@ -191,8 +191,11 @@ impl MarkCollector<'_> {
         let comparison = comparison.filter(|_| has_lower);
         let field = |at: usize| card.x + card.width * (at as f32 + 0.5) / 3.0;
         let criteria = self.outline.criteria;
-        let deciding =
-            comparison.and_then(|it| criteria.iter().position(|criterion| *criterion == it.by));
+        let deciding = comparison.and_then(|it| {
+            criteria
+                .iter()
+                .position(|criterion| *criterion == it.votes.by)
+        });
         for (at, criterion) in criteria.into_iter().enumerate().filter(|_| has_heads) {
             let (font, class) = if deciding == Some(at) {
                 (bold as fn(_) -> _, "")
@@ -228,8 +231,12 @@ impl MarkCollector<'_> {
             }
             return;
         };
-        self.ballot(server, upper, it.own, it.is_adopted);
-        self.ballot(server, lower, it.received, !it.is_adopted);
+        let (own, received) = match it.is_adopted {
+            true => (it.votes.worse, it.votes.better),
+            false => (it.votes.better, it.votes.worse),
+        };
+        self.ballot(server, upper, own, it.is_adopted);
+        self.ballot(server, lower, received, !it.is_adopted);
         let stripe = area(
             field(deciding) - card.width / 6.0 - 2.0,
             card.y - 2.0,
@@ -256,7 +263,7 @@ impl MarkCollector<'_> {
         }
         let result = match it.is_adopted {
             true => {
-                say!(lang, "the vote for {it} wins", "投给 {it} 的选票胜出"; it = it.received.leader)
+                say!(lang, "the vote for {it} wins", "投给 {it} 的选票胜出"; it = received.leader)
             }
             false => lang.pick("keeps its vote", "保持原票").to_owned(),
         };

@@ -14,6 +14,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 use super::caption::{Caption, SubjectNames, breach, recipe_phrase, z};
 use super::describe::wire;
 use super::guarantee;
+pub(crate) use super::names::listed;
 use crate::facts::incidents::{Incident, RefusedWrite, SenderState};
 pub(crate) use election::{because, values};
 pub(crate) use messages::described;
@@ -106,15 +107,6 @@ fn names(ends: impl IntoIterator<Item = End>, world: &World) -> SubjectNames {
     ends.order();
     ends.dedup();
     SubjectNames::of(&ends, world)
-}
-
-/// A list with "and" before its last item.
-pub(crate) fn listed(mut all: Vec<Phrase>) -> Phrase {
-    let last = all.pop().unwrap_or_default();
-    match all.is_empty() {
-        true => last,
-        false => phrase!("{all} and {last}", "{all} 和 {last}"; all = Phrase::list(all), last),
-    }
 }
 
 fn disk_full(all: &[(ServerId, RefusedWrite)], world: &World) -> Phrase {

@@ -1,14 +1,15 @@
 //! What became of the writes that were open at an earlier moment of a run, and why.
 
-use zablab_sim::world::{Client, End, Invocation, RequestOutcome, World};
+use zablab_sim::world::{Client, Invocation, RequestOutcome};
 use zablab_store::base::{Order, ServerId};
 use zablab_store::phrase::Phrase;
 
-use super::{Service, lasting};
+use super::Service;
+use crate::facts::changes::data::backups_with;
 use crate::facts::members::quorum;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Fate, Gone, Told, WriteId, WriteState, Writes};
-use crate::words::caption::SubjectNames;
+use crate::words::names::{lasting, server_names};
 
 /// How many of each client's newest requests are looked at, so that the cost does not grow with the run.
 const NEWEST: usize = 24;
@@ -62,7 +63,7 @@ impl OpenWrites {
         })
     }
 
-    pub(crate) fn newest_of_each_client(&self) -> Vec<&WriteState> {
+    fn newest_of_each_client(&self) -> Vec<&WriteState> {
         let client = |it: &WriteState| match it.id {
             WriteId::Request { client, .. } => Some(client),
             _ => None,
@@ -73,6 +74,35 @@ impl OpenWrites {
             newest.push(write);
         }
         newest
+    }
+
+    /// If exactly two clients had writes open, who got an OK, for the newest write of each.
+    pub(crate) fn of_two_clients(&self, writes: &Writes<'_>) -> Option<Vec<Phrase>> {
+        let is_ok = |it: &WriteState| matches!(it.told, Told::Ok(_));
+        let (first, second) = match self.newest_of_each_client()[..] {
+            [first, second] if is_ok(second) && !is_ok(first) => (second, first),
+            [first, second] => (first, second),
+            _ => return None,
+        };
+        let a = WriteOutcome::of(first, writes)?.client();
+        let b = WriteOutcome::of(second, writes)?.client();
+        let mut all = vec![match (is_ok(first), is_ok(second)) {
+            (true, true) => {
+                phrase!("{a} and {b} both get an OK.", "{a}和{b}都收到了成功响应。"; a, b)
+            }
+            (true, false) => {
+                phrase!("{a} gets its OK, but {b} does not.", "{a}收到了成功响应，{b}没有。"; a, b)
+            }
+            _ => phrase!("Neither {a} nor {b} gets an OK.", "{a}和{b}都没有收到成功响应。"; a, b),
+        }];
+        let is_done = |it: &WriteState| is_ok(it) && it.fate == Fate::Kept;
+        if is_done(first) && is_done(second) && first.durable_on == second.durable_on {
+            all.push(phrase!(
+                "{who} both writes on disk: a majority.", "两次写入都已在 {who} 上落盘，达到过半。";
+                who = server_names(&first.durable_on, writes.world()).with("has", "have")
+            ));
+        }
+        Some(all)
     }
 
     /// Counts the writes, if there are several.
@@ -203,12 +233,12 @@ impl<'a> WriteOutcome<'a> {
                 phrase!("No leader proposed it.", "没有 Leader 为它发起提案。")
             }
             _ if !uncounted.is_empty() && self.is_on_majority() => phrase!(
-                "{who} it on disk: a majority. {others} it too, but no vote.",
-                "{who} 已落盘，达到过半。{others} 也已落盘，但没有投票权。";
+                "{who} it on disk: a majority; {others} it too, but no vote.",
+                "{who} 已落盘，达到过半；{others} 也已落盘，但没有投票权。";
                 who, others = names(&uncounted).with("has", "have")
             ),
             _ if !uncounted.is_empty() => phrase!(
-                "{all} it on disk, but only voting members count. {others} not among them, so that is no majority.",
+                "{all} it on disk, but only voting members count; {others} not among them, so that is no majority.",
                 "{all} 已落盘，但 {others} 不是有投票权的成员，不计入，所以没有过半。";
                 all = names(&on_disk).with("has", "have"), others = names(&uncounted).with("is", "are")
             ),
@@ -249,7 +279,26 @@ impl<'a> WriteOutcome<'a> {
         ))
     }
 
-    pub(crate) fn client(&self) -> Phrase {
+    /// Says that the last copy of an uncommitted write has left the disks.
+    pub(crate) fn discarded(&self) -> Option<Phrase> {
+        (matches!(self.state.fate, Fate::Dropped(_)) && self.state.durable_on.is_empty()).then(
+            || {
+                phrase!(
+                    "The write of {who} was never committed, and no server keeps it.",
+                    "{who}的写入从未提交，已没有服务器保留它。"; who = self.client()
+                )
+            },
+        )
+    }
+
+    pub(crate) fn same_without_action() -> Phrase {
+        phrase!(
+            "The write would have ended the same without your action.",
+            "没有你的操作，这次写入的结果也一样。"
+        )
+    }
+
+    fn client(&self) -> Phrase {
         Phrase::client(&self.client.name)
     }
 
@@ -264,18 +313,4 @@ impl<'a> WriteOutcome<'a> {
         let mut lists = quorum::distinct(&self.state.lists);
         lists.all(|it| it.is_quorum(self.state.durable_on.iter().copied()))
     }
-}
-
-/// The backups that hold a write, unless they are known to be useless for a restore.
-pub(crate) fn backups_with<'a>(id: WriteId, writes: &Writes<'a>) -> Vec<&'a str> {
-    let vault = writes.world().vault();
-    let holders = vault.iter().filter(|(name, backup)| {
-        backup.counts() && writes.is_in_backup(id, backup) && vault.chain(name).is_ok()
-    });
-    holders.map(|(name, _)| &**name).collect()
-}
-
-pub(crate) fn server_names(ids: &[ServerId], world: &World) -> SubjectNames {
-    let ends: Vec<End> = ids.iter().copied().map(End::Server).collect();
-    SubjectNames::of(&ends, world)
 }

@@ -48,6 +48,9 @@ impl ExpiryReason {
                 "no heartbeat got through within the timeout of {time}",
                 "心跳没能在 {time}的超时时间内送达"; time = lasting(*timeout)
             ),
+            Self::Local(server) => phrase!(
+                "a local session exists only at {server}", "本地会话只存在于 {server} 上"; server
+            ),
             Self::Unknown => phrase!(
                 "the servers no longer have a record of {it}", "服务器上已经没有会话的记录{it}";
                 it = who.pick("it", "them")

@@ -11,13 +11,8 @@ use crate::words::incident::described;
 use crate::words::rules::Rule;
 
 pub(super) fn sentence(all: &[Hindrance], is_past: bool, world: &World) -> Option<Phrase> {
-    Some(match all.first()? {
-        Hindrance {
-            party,
-            obstacle: Obstacle::Expired(reason),
-        } => reason.sentence(&[*party], world),
-        _ => phrase!("{it}.", "{it}。"; it = clauses(all, (is_past, true), world)),
-    })
+    all.first()?;
+    Some(phrase!("{it}.", "{it}。"; it = clauses(all, (is_past, true), world)))
 }
 
 pub(super) fn clauses(all: &[Hindrance], (is_past, begins): (bool, bool), world: &World) -> Phrase {
@@ -178,7 +173,7 @@ fn clause(
         Obstacle::LeftOut => {
             phrase!("{who} logged the write but did not lead the new epoch", "{who}把这次写入记入了日志，却没有成为新 Leader"; who)
         }
-        Obstacle::Expired(_) => phrase!("{it_has} no session", "{it_has}没有会话"; it_has),
+
         Obstacle::Unconfirmed {
             leader,
             is_established,

@@ -74,12 +74,6 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
             Rule::Serve,
         ),
         Need::Valid(error) => return (clients::condition(*error), None),
-        Need::Session => {
-            return (
-                phrase!("A request needs a session.", "请求必须在会话中发出。"),
-                None,
-            );
-        }
         Need::History(Gone::Overruled { leader, epoch }) => (
             phrase!("Followers adopt their leader’s history, and {leader} began e{epoch} without this write.", "Follower 以 Leader 的历史为准，而 {leader} 开启 e{epoch} 时没有这次写入。"; leader, epoch),
             Rule::Establish,
@@ -100,12 +94,12 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
         Need::BestVote(None) => (
             phrase!(
                 "The best vote of a quorum wins, and it needed to beat nobody.",
-                "足够多的服务器比较选票，最优者当选。这次没有竞争对手。"
+                "足够多的服务器比较选票，最优者当选，这次没有竞争对手。"
             ),
             Rule::Elect,
         ),
         Need::BestVote(Some(it)) => (
-            phrase!("The best vote of a quorum wins, and {leader} beat {rival}: {why}{values}.", "足够多的服务器比较选票，最优者当选。{leader} 胜过 {rival}：{why}{values}。";
+            phrase!("The best vote of a quorum wins, and {leader} beat {rival}: {why}{values}.", "足够多的服务器比较选票，最优者当选，{leader} 胜过 {rival}：{why}{values}。";
                 leader = it.better.leader, rival = it.worse.leader, why = because(it.by, world), values = values(*it)),
             Rule::Prefer,
         ),

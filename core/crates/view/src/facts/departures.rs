@@ -1,17 +1,43 @@
-//! Finds the lost or delayed message because of which a connection ends.
+//! Finds the lost or delayed message because of which a connection ends. Moves, results and answers
+//! all ask here, so that they cannot name different causes.
 
+use std::ops::Range;
 use std::sync::Arc;
 
-use crate::facts::decisions;
+use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step, World};
+use zablab_store::base::Duration;
+
+use super::decisions;
 
 /// A message that a `lose` or `late` command has hit.
 #[derive(Clone, Debug)]
 pub(crate) struct FaultyMessage {
     pub(crate) message: Arc<Message>,
     pub(crate) is_lost: bool,
+    delay: Duration,
+}
+
+/// Hands each of these steps to `visit`, and returns the messages that have ended a connection in
+/// them. Only those that are hit in these steps count.
+pub(super) fn replay(
+    timeline: &Timeline,
+    steps: Range<u64>,
+    mut visit: impl FnMut(Step),
+) -> Vec<FaultyMessage> {
+    let (mut aimed, mut causes) = (AimedMessages::default(), Vec::new());
+    let mut walk = timeline.walk(steps.start);
+    while walk.at() < steps.end
+        && let Some(step) = walk.next(timeline)
+    {
+        if step.id.0 >= steps.start {
+            causes.extend(aimed.pass(&step, walk.world()));
+            visit(step);
+        }
+    }
+    causes
 }
 
 /// The messages that may still end their connections.
@@ -25,8 +51,11 @@ impl AimedMessages {
         let cause = self.0.iter().find(|it| it.explains(step)).cloned();
         for outcome in &step.outcomes {
             if let Outcome::Struck { message, delay } = outcome {
-                let (message, is_lost) = (Arc::clone(message), delay.is_none());
-                self.0.push(FaultyMessage { message, is_lost });
+                self.0.push(FaultyMessage {
+                    message: Arc::clone(message),
+                    is_lost: delay.is_none(),
+                    delay: delay.unwrap_or(Duration::ZERO),
+                });
             }
         }
         self.0.retain(|it| it.still_matters(step, world));
@@ -35,11 +64,15 @@ impl AimedMessages {
 
     /// Whether a message has to wait for a delayed one that is ahead of it.
     pub(super) fn holds_up(&self, later: &Message, world: &World) -> bool {
-        self.0.iter().any(|FaultyMessage { message, is_lost }| {
-            !is_lost
-                && (message.conn, message.to, message.due) == (later.conn, later.to, later.due)
-                && world.in_flight().any(|it| it.id == message.id)
-        })
+        self.0.iter().any(
+            |FaultyMessage {
+                 message, is_lost, ..
+             }| {
+                !is_lost
+                    && (message.conn, message.to, message.due) == (later.conn, later.to, later.due)
+                    && world.in_flight().any(|it| it.id == message.id)
+            },
+        )
     }
 }
 
@@ -77,20 +110,22 @@ impl FaultyMessage {
         let fails =
             |it: &Outcome| matches!(it, Outcome::Unknown { .. } | Outcome::TurnedAway { .. });
         let follows = step.before.is_some_and(|it| it.leader == Some(other));
+        // On a slow link, the message might not have arrived by now even without its delay.
+        let is_late = !self.is_lost && self.message.due < step.at + self.delay;
         match step.cause {
             Cause::ClientDisconnected(_) => self.is_lost && step.before.is_none(),
-            Cause::ClientTimer => !self.is_lost && step.outcomes.iter().any(fails),
+            Cause::ClientTimer => is_late && step.outcomes.iter().any(fails),
             _ => decisions(step).any(|it| match *it {
                 Decision::WentLooking {
                     why: LeaveReason::ConnectionLost,
                 } => follows && self.is_lost,
                 Decision::WentLooking {
                     why: LeaveReason::Silence,
-                } => follows && !self.is_lost,
+                } => follows && is_late,
                 Decision::DroppedLearner {
                     learner,
                     why: LeaveReason::Silence | LeaveReason::SlowAck,
-                } => learner == other && !self.is_lost,
+                } => learner == other && is_late,
                 _ => false,
             }),
         }
