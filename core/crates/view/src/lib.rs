@@ -51,7 +51,7 @@ pub use words::directory::next_step;
 pub use words::text::znode;
 pub use words::{caption, text};
 #[doc(hidden)]
-pub use words::{directory, outcome, rules, value};
+pub use words::{directory, names, outcome, rules, value};
 pub use zablab_store::base::{Lang, Text};
 // Re-exported so that front ends can build bilingual texts without depending on `zablab_store`.
 pub use zablab_store::{say, text};

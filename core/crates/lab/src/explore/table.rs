@@ -7,7 +7,7 @@ use zablab_script::scenario::print;
 use zablab_sim::world::Command;
 use zablab_store::base::{Duration, Order, Text};
 use zablab_store::phrase::{Phrase, Wording};
-use zablab_view::outcome::lasting;
+use zablab_view::names::{exactly, lasting};
 
 use super::REPEATS;
 use super::effect::written_paths;
@@ -176,7 +176,10 @@ impl<'a> Table<'a> {
             place,
             time: match last.is_absent {
                 true => Text::default(),
-                false => time(last.event.at.since(plan.events[0].at)),
+                false => match last.event.at.since(plan.events[0].at) {
+                    Duration::ZERO => exactly(Duration::ZERO).text(),
+                    time => lasting(time).text(),
+                },
             },
             hue: last.event.hue,
             is_absent: last.is_absent,
@@ -240,7 +243,7 @@ impl<'a> Table<'a> {
 
     fn scope(&self) -> Text {
         let (plan, fault) = (&self.grid.plan, self.grid.fault);
-        let (runs, seed, after) = (self.runs(), plan.config().seed, time(plan.repair_after));
+        let (runs, seed, after) = (self.runs(), plan.config().seed, exactly(plan.repair_after));
         let has_servers = fault != FaultKind::Connection;
         let sentences = [
             Some(text!("{runs} runs, seed {seed}.", "共运行 {runs} 次，种子 {seed}。"; runs, seed)),
@@ -252,11 +255,11 @@ impl<'a> Table<'a> {
             self.grid.heals_before_timeout().then(|| text!(
                 "That is before the servers’ timeout of {timeout}; a longer “repair-after” lets them notice the cut.",
                 "此时还没到服务器的超时时间（{timeout}）；加长 repair-after，它们才会察觉。";
-                timeout = time(plan.sync_timeout())
+                timeout = exactly(plan.sync_timeout())
             )),
-            plan.write().is_none().then(|| text!("The fact is checked {time} after the fault.", "故障发生 {time}后检验条件。"; time = time(plan.repair_after + settling_time(plan)))),
+            plan.write().is_none().then(|| text!("The fact is checked {time} after the fault.", "故障发生 {time}后检验条件。"; time = exactly(plan.repair_after + settling_time(plan)))),
             (self.rounds > 1).then(|| match has_servers {
-                true => text!("Each cell is repeated with {n} other seeds, and with repairs in other orders, {gap} apart.", "每格另用 {n} 个种子重复，并按不同顺序、每隔 {gap}修复一台。"; n = REPEATS, gap = time(STAGGER)),
+                true => text!("Each cell is repeated with {n} other seeds, and with repairs in other orders, {gap} apart.", "每格另用 {n} 个种子重复，并按不同顺序、每隔 {gap}修复一台。"; n = REPEATS, gap = exactly(STAGGER)),
                 false => text!("Each cell is repeated with {n} other seeds.", "每格另用 {n} 个种子重复。"; n = REPEATS),
             }),
             (has_servers && plan.roles.shares_rows()).then(|| text!("Of sets with equal roles, only the one shown is tried.", "角色相同的组合只试了图中的那一组。")),
@@ -327,14 +330,6 @@ fn subject(plan: &Plan) -> Text {
 
 fn border(event: &Event, before: Outcome) -> Phrase {
     phrase!("Until {event}, the outcome is “{before}”.", "在 {event} 之前，结果是“{before}”。"; event = event.clause, before = before.name())
-}
-
-fn time(time: Duration) -> Text {
-    match time.as_ms() {
-        0 => text!("0 ms", "0 毫秒"),
-        ms if ms.is_multiple_of(1_000) => text!("{s} s", "{s} 秒"; s = ms / 1_000),
-        _ => lasting(time).text(),
-    }
 }
 
 fn distinct<T: Ord>(mut all: Vec<T>) -> Vec<T> {

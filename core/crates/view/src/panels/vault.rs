@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use crate::panels::full_view::frame::{GapView, Zx};
 use crate::words::caption;
+use crate::words::names::measured;
 use zablab_sim::check::DisasterCost;
 use zablab_sim::world::World;
 pub use zablab_sim::world::vault::BackupKind;
@@ -354,16 +355,6 @@ impl From<&DisasterCost> for DisasterCostView {
     }
 }
 
-/// Formats a duration like `265 ms`, `1.01 s` or `11 min 20 s`.
-fn length(time: Duration) -> String {
-    let ms = time.as_us() / 1_000;
-    match ms {
-        0..1_000 => format!("{ms} ms"),
-        1_000..60_000 => format!("{}.{:02} s", ms / 1_000, ms % 1_000 / 10),
-        _ => format!("{} min {} s", ms / 60_000, ms / 1_000 % 60),
-    }
-}
-
 fn writes(count: usize) -> Text {
     match count {
         1 => text!("1 write with an OK", "1 次已返回成功的写入"),
@@ -380,10 +371,10 @@ fn cost(toll: &DisasterCost) -> Text {
             "RPO 为 0：已返回成功的写入都还在某台服务器上。"
         ),
         (_, Some(rpo)) if toll.undeclared == 0 => text!(
-            "RPO: the restore gave up {lost}, the last {last}.", "RPO：恢复时放弃了 {lost}，即最后 {last} 的数据。"; lost = writes(count), last = length(rpo)
+            "RPO: the restore gave up {lost}, the last {last}.", "RPO：恢复时放弃了 {lost}，即最后 {last} 的数据。"; lost = writes(count), last = measured(rpo)
         ),
         (_, Some(rpo)) => text!(
-            "RPO: {lost} lost, the last {last}.", "RPO：丢失 {lost}，即最后 {last} 的数据。"; lost = writes(count), last = length(rpo)
+            "RPO: {lost} lost, the last {last}.", "RPO：丢失 {lost}，即最后 {last} 的数据。"; lost = writes(count), last = measured(rpo)
         ),
         // Some confirmed writes survived, but none with a zxid below the first lost one (for example because zxids were
         // reused). The RPO's time span then has no starting point.
@@ -396,7 +387,7 @@ fn cost(toll: &DisasterCost) -> Text {
     };
     let down = match toll.rto() {
         Some(rto) => {
-            text!(" RTO: {time} without a successful write.", "RTO：写服务中断 {time}。"; time = length(rto))
+            text!(" RTO: {time} without a successful write.", "RTO：写服务中断 {time}。"; time = measured(rto))
         }
         None => text!(
             " RTO: no write has succeeded since.",

@@ -9,7 +9,7 @@ use crate::telling::moves::RecoveryPart;
 use crate::telling::moves::notation::{numbered_member_list, numbers, short_member_list};
 use crate::telling::moves::recovery::precedes_all_writes;
 use crate::words::caption;
-pub(crate) use crate::words::describe::message::message;
+pub(crate) use crate::words::names::label as message;
 use crate::words::value;
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Criterion;

@@ -8,7 +8,8 @@ pub mod directory;
 pub(crate) mod episode;
 pub(crate) mod guarantee;
 pub(crate) mod incident;
-pub(crate) mod names;
+#[doc(hidden)]
+pub mod names;
 #[doc(hidden)]
 pub mod outcome;
 #[doc(hidden)]

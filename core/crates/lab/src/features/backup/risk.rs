@@ -13,9 +13,11 @@
 use litemap::LiteMap;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
+use zablab_store::phrase::ToPhrase;
 use zablab_view::Frame;
 use zablab_view::frame::{ServerRow, Zx};
 use zablab_view::ledger::{Fate, LedgerView};
+use zablab_view::names::listed;
 
 use super::drill::Plan;
 use crate::playing::screen::Screen;
@@ -355,11 +357,5 @@ impl WritesAtRisk {
 }
 
 fn names(servers: &[ServerId]) -> Text {
-    let all: Vec<String> = servers.iter().map(ToString::to_string).collect();
-    let en = match all.as_slice() {
-        [] => String::new(),
-        [one] => one.clone(),
-        [some @ .., last] => format!("{} and {last}", some.join(", ")),
-    };
-    Text::new(en, all.join("、"))
+    listed(servers.iter().map(ToPhrase::phrase).collect()).text()
 }

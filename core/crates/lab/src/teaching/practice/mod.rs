@@ -32,6 +32,7 @@ pub use search::is_sought;
 pub use streak::Streak;
 use zablab_store::base::rng::Subject;
 use zablab_store::base::{Dice, ServerId, Text};
+use zablab_store::phrase::ToPhrase;
 
 /// The number of difficulty levels, which count from 1.
 pub const LEVELS: u8 = 3;
@@ -232,13 +233,8 @@ fn explained(
 
 /// Joins names as in `S1, S2 and S4`.
 fn listed(names: &[impl ToString]) -> Text {
-    match names {
-        [before @ .., last] if !before.is_empty() => text!(
-            "{before} and {last}", "{before}、{last}";
-            before = Text::list(before.iter().map(ToString::to_string)), last = last.to_string()
-        ),
-        _ => Text::list(names.iter().map(ToString::to_string)),
-    }
+    let all = names.iter().map(|it| it.to_string().phrase());
+    zablab_view::names::listed(all.collect()).text()
 }
 
 /// Picks `count` of these servers at random, and keeps their order.

@@ -2,10 +2,11 @@
 
 use super::file::Tone;
 use crate::panels::full_view::frame::Zx;
+use crate::words::names::exactly;
 use crate::words::text::packet::error;
 use crate::words::text::znode::{DataView, acl_line, client_of, utc};
 use zablab_sim::world::World;
-use zablab_store::base::{SessionId, Text};
+use zablab_store::base::{Duration, SessionId, Text};
 use zablab_store::model::Zxid;
 use zablab_store::storage::anatomy::ItemKind;
 use zablab_store::storage::{Field, Name, Part, PartKind, PartStatus, Value};
@@ -224,7 +225,11 @@ pub(super) fn meaning(reading: &FieldContext<'_>, field: &Field) -> Text {
         Name::Zxid | Name::Czxid | Name::Mzxid | Name::Pzxid => zxid(number),
         Name::Time | Name::Ctime | Name::Mtime => reading.time(number),
         Name::Type | Name::PartType => Text::same(type_word(number)),
-        Name::Timeout | Name::Ttl => Text::same(duration(number)),
+        Name::Timeout | Name::Ttl => match u32::try_from(number) {
+            Ok(ms) => exactly(Duration::from_ms(ms.into())).text(),
+            // A damaged file can hold any number.
+            Err(_) => Text::same(format!("{number} ms")),
+        },
         Name::Code => Text::same(error(number)),
         Name::Digest => Text::same(format!("{number:x}")),
         Name::Checksum => Text::same(format!("{number:08x}")),
@@ -369,14 +374,6 @@ fn type_word(code: i64) -> String {
         _ => return format!("? {code}"),
     };
     word.to_owned()
-}
-
-fn duration(ms: i64) -> String {
-    if ms % 1_000 == 0 {
-        format!("{} s", ms / 1_000)
-    } else {
-        format!("{ms} ms")
-    }
 }
 
 fn short(data: &[u8]) -> String {

@@ -14,7 +14,9 @@ use serde::Serialize;
 
 use zablab_sim::world::vault::{CopyState, Transfer};
 use zablab_sim::world::{Cause, Command, Outcome, Step, VaultEvent, World};
-use zablab_store::base::{Duration, ServerId, Text};
+use zablab_store::base::{ServerId, Text};
+
+use crate::words::names::{exactly, lasting};
 
 /// A bit that is set in the ids of transfers, to keep them distinct from message ids.
 const CARGO: u64 = 1 << 63;
@@ -123,7 +125,7 @@ fn ships(world: &World) -> impl Iterator<Item = CargoView> {
     });
     idle.map(|(at, (name, ship))| {
         let (server, every) = (ship.order.from, ship.order.every);
-        let left = Duration(ship.next.since(world.now()).0 / 1_000 * 1_000);
+        let left = ship.next.since(world.now());
         CargoView {
             id: CARGO | WAITS | at as u64,
             backup: ship.last.to_string(),
@@ -134,8 +136,8 @@ fn ships(world: &World) -> impl Iterator<Item = CargoView> {
             due_us: ship.next.0,
             title: text!(
                 "{name}: the log of {server} is copied every {every}, next in {left}",
-                "{name}：每 {every} 传送一次 {server} 的事务日志，下一次在 {left} 后";
-                name, server, every, left
+                "{name}：每 {every}传送一次 {server} 的事务日志，下一次在 {left}后";
+                name, server, every = exactly(every), left = lasting(left)
             ),
         }
     })

@@ -4,6 +4,7 @@ use super::{InspectContext, Inspection, meaning, words};
 use crate::panels::full_view::frame::Zx;
 use crate::panels::inspect::target::Target;
 use crate::words::describe::wire;
+use crate::words::names::wire_name;
 use crate::words::text::packet;
 use zablab_sim::history::{Arrival, MessageTrace};
 use zablab_sim::world::{End, Message, World};
@@ -13,7 +14,7 @@ pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
     let trace = look.trace?;
     let message = &*trace.message;
     let zxid = message.payload.zxid().filter(|z| z.0 > 0).map(Zx::from);
-    let word = message.payload.word().to_ascii_uppercase();
+    let word = wire_name(message.payload.word());
     let named = zxid.map_or_else(String::new, |z| format!(" {z}"));
     let (from, to) = (name(look.world, message.from), name(look.world, message.to));
     let title = Text::same(format!("{word}{named} {from}→{to}"));

@@ -15,6 +15,7 @@ use crate::facts::members::machines;
 use crate::panels::full_view::frame::Zx;
 use crate::panels::inspect::target::Target;
 use crate::words::caption;
+use crate::words::names::{exactly, wire_name};
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg};
 use zablab_sim::world::command::{Argument, FAULTS, Fault, MenuEntry, MenuSection, Syntax};
@@ -288,7 +289,7 @@ fn link(a: ServerId, b: ServerId, look: &InspectContext<'_>) -> Offers {
                 zxid: None,
                 nth: 1,
             };
-            let big = word.to_ascii_uppercase();
+            let big = wire_name(word);
             let label = text!("Lose the next {big} {from}→{to}", "丢失下一条 {from}→{to} 的 {big}"; big, from, to);
             let id = format!("lose-{word}-{from}-{to}");
             all.push(Offer::command(
@@ -468,7 +469,7 @@ fn what_if(message: u64) -> Offers {
     ];
     for ms in LATE_MS {
         let by = Duration::from_ms(ms);
-        let label = text!("it came {by} late?", "它晚到 {by}？"; by);
+        let label = text!("it came {by} late?", "它晚到 {by}？"; by = exactly(by));
         let late = Operation::WhatIf(PastChange::Late(message, by));
         all.push(
             Offer::new(&format!("what-if-late-{ms}"), label, late)

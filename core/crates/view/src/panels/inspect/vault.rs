@@ -7,6 +7,7 @@ use super::{Citation, InspectContext, Inspection, words};
 use crate::facts::members::machines;
 use crate::panels::inspect::target::Target;
 use crate::words::caption;
+use crate::words::names::exactly;
 use zablab_sim::world::vault::{
     BackupKind, CopyOrder, CopyState, Declared, PolicyOrder, RATE, RestoreOrder, RestorePoint,
     ShipOrder, TakeOrder, VaultFault, VaultOrder,
@@ -170,7 +171,7 @@ fn following(
         .with_effect(text!("Only the log after {base}", "只复制“{base}”之后的事务日志"; base = backup_name(names, &base))),
         Offer::command(
             &format!("ship-{from}"),
-            text!("Copy its log every {SHIP}{after}", "每 {SHIP} 传送日志{after}"; SHIP, after),
+            text!("Copy its log every {time}{after}", "每 {time}传送日志{after}"; time = exactly(SHIP), after),
             ship,
         ),
     ];

@@ -1,6 +1,7 @@
 //! Texts that the inspector uses for several kinds of items.
 
 use crate::panels::full_view::frame::{Cell, CellState};
+pub(super) use crate::words::names::clock as seconds;
 use zablab_sim::protocol::Timer;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_store::base::Text;
@@ -55,12 +56,6 @@ pub(super) fn yes_no(yes: bool) -> Text {
 
 pub(super) fn none() -> Text {
     text!("none", "无")
-}
-
-/// Formats a time like `1.256 s`.
-pub(super) fn seconds(us: u64) -> String {
-    let ms = us / 1_000;
-    format!("{}.{:03} s", ms / 1_000, ms % 1_000)
 }
 
 /// Formats names like `S1, S2`, or returns the word for "none" if there are no names.

@@ -14,6 +14,7 @@ use super::{
 use crate::facts::members::machines;
 use crate::panels::full_view::frame::{EndView, Zx};
 use crate::words::describe::wire;
+use crate::words::names::measured;
 use zablab_sim::history::{StepIndex, classify};
 use zablab_sim::world::{Actor, Cause, Message, Outcome, Step, World};
 use zablab_store::base::{Instant, ServerId};
@@ -120,7 +121,7 @@ impl Weaver {
         };
         self.tile.folds.push(IdleStretch {
             at: cell * 2 - 1,
-            lasts: lasts(brief.at, step.at),
+            lasts: measured(step.at.since(brief.at)),
             quiet: step.id.0 - last - 1,
         });
     }
@@ -302,15 +303,5 @@ fn line(end: EndView, world: &World) -> i64 {
                 servers + 1
             }
         }
-    }
-}
-
-/// Formats a duration like `1.97 s`, `640 ms` or `2 min`.
-fn lasts(from: Instant, to: Instant) -> String {
-    let ms = to.since(from).as_ms();
-    match ms {
-        0..1_000 => format!("{ms} ms"),
-        1_000..100_000 => format!("{}.{:02} s", ms / 1_000, ms % 1_000 / 10),
-        _ => format!("{} min", ms / 60_000),
     }
 }

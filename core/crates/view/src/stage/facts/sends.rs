@@ -11,6 +11,7 @@ use crate::facts::decisions;
 use crate::facts::incidents::{Incident, MessageFault};
 use crate::stage::words;
 use crate::telling::moves::MoveKind;
+use crate::words::names::wire_name;
 use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::Vote;
@@ -420,8 +421,7 @@ pub(crate) fn joined(
                 (send.round, send.candidate) = (round, candidate);
             }
             (Some((send, _)), None) if send.name != name => {
-                (send.name, send.write) =
-                    (Text::same(word.to_ascii_uppercase()), Phrase::default());
+                (send.name, send.write) = (Text::same(wire_name(word)), Phrase::default());
             }
             (Some((send, _)), None) if send.write != write => {
                 let first = all.iter().find(|(it, ..)| it.id == send.id);

@@ -10,6 +10,7 @@ use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::heights::ROLE;
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::words;
+use crate::words::names::exactly;
 use zablab_sim::world::End;
 
 /// The role label below a server's name square, longest form first.
@@ -178,7 +179,6 @@ impl MarkCollector<'_> {
         };
         let (lang, m) = (self.plan.lang, &self.plan.metrics);
         let mut texts = role_words(&self.scene.state, server, lang).map(str::to_owned);
-        let ms = self.outline.patience.as_ms();
         let class = match server.role {
             role if role.is_down() => "text-on-off",
             _ if server.is_frozen => "",
@@ -190,11 +190,7 @@ impl MarkCollector<'_> {
                 ""
             }
             _ if activity.times_out => {
-                let time = if ms.is_multiple_of(1_000) {
-                    format!("{} s", ms / 1_000)
-                } else {
-                    format!("{ms} ms")
-                };
+                let time = self.outline.label(&exactly(self.outline.patience), lang);
                 let silence = if server.role == ShownRole::Leader {
                     lang.pick("hears too few", "回应不足")
                 } else {

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::log::{LiveEvent, LiveLog};
 use crate::Text;
+use crate::words::names::lasting;
 use zablab_sim::world::command::CommandClass;
 use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Command, World};
@@ -109,8 +110,7 @@ impl WriteStrip {
 }
 
 pub(super) fn length_of(outage: &Range<Instant>) -> Text {
-    let tenths = (outage.end.since(outage.start).as_ms() + 50) / 100;
-    text!("{whole}.{tenth} s", "{whole}.{tenth} 秒"; whole = tenths / 10, tenth = tenths % 10)
+    lasting(outage.end.since(outage.start)).text()
 }
 
 fn mark(at: u64, event: &LiveEvent) -> Option<StripMark> {

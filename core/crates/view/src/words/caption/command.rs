@@ -2,6 +2,7 @@
 
 use super::event::moment;
 use super::{alone, from_step, members, outside, recipe, vault, z};
+use crate::words::names::{self, exactly};
 use zablab_sim::match_command;
 use zablab_sim::world::command::FaultCommand;
 use zablab_sim::world::command::WriteBack;
@@ -101,7 +102,7 @@ pub(super) fn sentence(command: &Command) -> Phrase {
         Command::Delays { latency, fsync } => phrase!(
             "From now on, a message takes up to {latency}, and an fsync up to {fsync}.",
             "此后每条消息最多耗时 {latency}，每次 fsync 最多耗时 {fsync}。";
-            latency = latency.hi.to_string(), fsync = fsync.hi.to_string()
+            latency = exactly(latency.hi), fsync = exactly(fsync.hi)
         ),
         Command::Reseed(seed) => {
             phrase!("Random delays now come from seed {seed}.", "此后的随机延迟改用种子 {seed}。"; seed)
@@ -214,15 +215,15 @@ pub(super) fn sentence(command: &Command) -> Phrase {
         ),
         Command::Slow { a, b, by } => phrase!(
             "The link between {a} and {b} is slower by {by}.", "{a} 与 {b} 之间的链路变慢 {by}。";
-            a = end(a), b = end(b), by
+            a = end(a), b = end(b), by = exactly(*by)
         ),
         Command::Lose(p) | Command::LoseAfterEarlier(p) => phrase!(
             "The next {word} from {from} to {to} will be lost.", "{from} 发给 {to} 的下一条 {word} 将丢失。";
-            word = p.word, from = end(&p.from), to = end(&p.to)
+            word = names::kind(&p.word), from = end(&p.from), to = end(&p.to)
         ),
         Command::Late { packet: p, by } => phrase!(
             "The next {word} from {from} to {to} will be late by {by}.", "{from} 发给 {to} 的下一条 {word} 将延迟 {by}。";
-            word = p.word, from = end(&p.from), to = end(&p.to), by
+            word = names::kind(&p.word), from = end(&p.from), to = end(&p.to), by = exactly(*by)
         ),
         Command::Heal(None) => phrase!("All links work again.", "所有链路恢复。"),
     })

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use super::{Caption, MessageRef, QuorumRule, TxnRange, answer, members};
 use crate::facts::members::machines;
 use crate::words::describe::wire;
+use crate::words::names::wire_name;
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::election::Vote;
@@ -123,7 +124,7 @@ impl<'a> Teller<'a> {
     fn message_ref(&self, message: &Message) -> MessageRef {
         let word = match &message.payload {
             Payload::ToServer(ClientPacket::Request { request: asked, .. }) => request(asked),
-            payload => payload.word().to_ascii_uppercase(),
+            payload => wire_name(payload.word()),
         };
         MessageRef {
             from: self.who(message.from),

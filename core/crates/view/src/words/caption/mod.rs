@@ -19,11 +19,11 @@ mod members;
 mod outside;
 mod recipe;
 pub mod source;
-mod subject;
 mod vault;
 
 use std::sync::Arc;
 
+pub(crate) use super::names::{NAMED_MAX, SubjectNames};
 pub(crate) use change::phase;
 pub use change::{change, role};
 #[doc(hidden)]
@@ -34,7 +34,6 @@ pub use from_step::{captions, request};
 pub use members::member_list;
 pub(crate) use members::{added, edited, lists_differ};
 pub(crate) use recipe::state as recipe_state;
-pub(crate) use subject::{NAMED_MAX, SubjectNames};
 pub(crate) use vault::{policy, stopped, time};
 
 use crate::words::value;

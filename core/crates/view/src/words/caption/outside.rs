@@ -1,6 +1,7 @@
 //! The captions for what real programs do, and for the faults that are aimed at requests.
 
 use super::{Caption, from_step};
+use crate::words::names::exactly;
 use zablab_sim::world::CrashKind;
 use zablab_sim::world::Endpoint;
 use zablab_sim::world::aim::{AimedEffect, AimedFault, Leg};
@@ -42,7 +43,7 @@ pub(super) fn aimed(fault: &AimedFault) -> Phrase {
             phrase!("{packet} will be lost.", "{packet}将丢失。"; packet = packet(leg))
         }
         AimedEffect::Late(leg, by) => {
-            phrase!("{packet} will be late by {by}.", "{packet}将延迟 {by}。"; packet = packet(leg), by)
+            phrase!("{packet} will be late by {by}.", "{packet}将延迟 {by}。"; packet = packet(leg), by = exactly(by))
         }
         AimedEffect::Crash(CrashKind::Power) => phrase!(
             "A server will lose power just before it answers the {request}.", "服务器将在响应{request}之前断电。"; request

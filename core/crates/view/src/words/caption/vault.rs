@@ -1,6 +1,7 @@
 //! The captions, in both languages, for an operator's commands to the vault and for their results.
 
 use super::z;
+use crate::words::names::exactly;
 use zablab_sim::world::vault::{
     BackupKind, CopyOrder, Declared, Held, PolicyOrder, RestoreOrder, RestorePoint, StopReason,
     TakeOrder, VaultEvent, VaultFault, VaultOrder,
@@ -14,7 +15,7 @@ pub(in crate::words::caption) fn order(order: &VaultOrder) -> Phrase {
     match order {
         VaultOrder::Take(order) => backup_order(order),
         VaultOrder::Ship(order) => {
-            let (name, from, every) = (&order.name, order.from, order.every);
+            let (name, from, every) = (&order.name, order.from, exactly(order.every));
             phrase!(
                 "From now on, ZabLab copies the log of {from} every {every}, starting after {parent}. The backups are called {name}-1, {name}-2, … With ZooKeeper, this takes a cron job.",
                 "从现在起 ZabLab 每 {every} 传送一次 {from} 的事务日志，从 {parent} 之后开始。增量备份依次为 {name}-1、{name}-2……ZooKeeper 要靠 cron 脚本来做。";
@@ -71,7 +72,7 @@ fn backup_order(order: &TakeOrder) -> Phrase {
 pub(crate) fn policy(order: &PolicyOrder) -> Text {
     let increments = order.incremental.map_or_else(
         Text::default,
-        |every| text!(", an incremental one every {every}", "，每 {every} 一次增量备份"; every),
+        |every| text!(", an incremental one every {every}", "，每 {every}一次增量备份"; every = exactly(every)),
     );
     let keep = order.keep.map_or_else(Text::default, |keep| {
         text!(
@@ -82,12 +83,12 @@ pub(crate) fn policy(order: &PolicyOrder) -> Text {
     });
     let age = order.age.map_or_else(
         Text::default,
-        |age| text!("; backups older than {age} are deleted", "；超过 {age} 的清除"; age),
+        |age| text!("; backups older than {age} are deleted", "；超过 {age}的清除"; age = exactly(age)),
     );
     text!(
         "{from}: a full backup every {full}{increments}{keep}{age}.",
-        "{from}：每 {full} 一次全量备份{increments}{keep}{age}。";
-        from = order.from, full = order.full, increments, keep, age
+        "{from}：每 {full}一次全量备份{increments}{keep}{age}。";
+        from = order.from, full = exactly(order.full), increments, keep, age
     )
 }
 

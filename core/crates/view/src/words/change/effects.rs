@@ -6,7 +6,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 
 use crate::facts::changes::Effect;
 use crate::words::caption::{self, Caption, SubjectNames};
-use crate::words::names::{self, lasting};
+use crate::words::names::{self, exactly};
 
 impl Effect {
     pub(crate) fn phrase(&self, world: &World) -> Phrase {
@@ -38,11 +38,11 @@ impl Effect {
             } => phrase!(
                 "{it} was {by} late, and held up the heartbeats until the connection timed out.",
                 "{it} 延迟 {by}，心跳也堵在它后面，连接因此超时。";
-                it = named(message), by = lasting(*by)
+                it = named(message), by = exactly(*by)
             ),
             Self::Delayed { message, by, .. } => phrase!(
                 "{it} was {by} late, and held up all behind it.",
-                "{it} 延迟 {by}，排在后面的消息都得等。"; it = named(message), by = lasting(*by)
+                "{it} 延迟 {by}，排在后面的消息都得等。"; it = named(message), by = exactly(*by)
             ),
             Self::Reported(id, decision) => Caption::decided(world, *id, decision).phrase(),
             Self::Vault(event) => Caption::Vault(event.clone()).phrase(),
@@ -123,7 +123,7 @@ pub(crate) fn schedule(command: &Command) -> Option<[Phrase; 2]> {
         Command::Vault(VaultOrder::Policy(Some(order))) => caption::policy(order).phrase(),
         Command::Vault(VaultOrder::Ship(order)) => phrase!(
             "The log of {from} is copied every {every}.", "每 {every} 复制一次 {from} 的事务日志。";
-            from = order.from, every = lasting(order.every)
+            from = order.from, every = exactly(order.every)
         ),
         _ => return None,
     };

@@ -1,5 +1,4 @@
-//! Words for things that several views name: a message, and a finding of recovery.
+//! Words for things that several views name: a message in flight, and a finding of recovery.
 
 pub mod findings;
-pub(crate) mod message;
 pub(crate) mod wire;

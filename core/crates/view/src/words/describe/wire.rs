@@ -10,6 +10,8 @@ use zablab_sim::world::{End, Message, Payload, World};
 use zablab_store::base::Text;
 use zablab_store::model::{Zx, Zxid};
 
+use crate::words::names::wire_name;
+
 /// The symbol that is drawn for a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Glyph {
@@ -100,7 +102,7 @@ pub(crate) fn view(message: &Message, world: &World, fate: MessageFate) -> Messa
     let zxid = zxid(&message.payload);
     let word = match &message.payload {
         Payload::ToServer(ClientPacket::Request { request, .. }) => request.word().to_owned(),
-        payload => payload.word().to_ascii_uppercase(),
+        payload => wire_name(payload.word()),
     };
     let word = match zxid {
         Some(zxid) => format!("{word} {}", zxid.on_page()),

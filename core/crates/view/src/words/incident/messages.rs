@@ -1,15 +1,16 @@
 //! The sentences for messages that are lost or held up.
 
 use zablab_sim::history::classify::is_background_message;
+use zablab_sim::protocol::ClientPacket;
 use zablab_sim::protocol::zab::Packet;
-use zablab_sim::protocol::{ClientPacket, ServerPacket};
 use zablab_sim::world::{Message, Payload, World};
 use zablab_store::base::Text;
-use zablab_store::phrase::{Phrase, ToPhrase};
+use zablab_store::phrase::Phrase;
 
 use super::{listed, names};
 use crate::facts::incidents::MessageFault;
 use crate::words::caption::{self, NAMED_MAX, z};
+use crate::words::names::{exactly, message as message_name};
 
 pub(super) fn sentence(fault: MessageFault, all: &[&Message], world: &World) -> Phrase {
     let (it, is_plural) = described(all, world);
@@ -17,7 +18,7 @@ pub(super) fn sentence(fault: MessageFault, all: &[&Message], world: &World) -> 
     match fault {
         MessageFault::Lost => phrase!("The {it} {is} lost.", "{it}丢失了{is}。"; it, is),
         MessageFault::Delayed(by) => {
-            phrase!("The {it} {is} delayed by {by}.", "{it}被延迟 {by}{is}。"; it, is, by)
+            phrase!("The {it} {is} delayed by {by}.", "{it}被延迟 {by}{is}。"; it, is, by = exactly(by))
         }
         MessageFault::LostWithConnection => phrase!(
             "The {it} {is} lost with the broken connection.",
@@ -80,17 +81,13 @@ pub(crate) fn described(all: &[&Message], world: &World) -> (Phrase, bool) {
 
 fn name(message: &Message) -> Phrase {
     let payload = &message.payload;
-    let word = match payload {
-        _ if is_background_message(payload) => return phrase!("heartbeat", "心跳"),
-        Payload::Peer(Packet::Notification { .. }) => return phrase!("vote", "选票"),
-        Payload::ToClient(ServerPacket::Reply { .. }) => return phrase!("reply", "响应"),
-        Payload::ToClient(ServerPacket::Event(_)) => return phrase!("notification", "通知"),
-        Payload::ToServer(ClientPacket::Request { request, .. })
-        | Payload::Peer(Packet::Request { request, .. }) => {
-            return phrase!("request {it}", "请求 {it}"; it = caption::request(request));
-        }
-        _ => payload.word().to_ascii_uppercase(),
-    };
+    let word = message_name(payload);
+    if let Payload::ToServer(ClientPacket::Request { request, .. })
+    | Payload::Peer(Packet::Request { request, .. }) = payload
+        && !is_background_message(payload)
+    {
+        return phrase!("{word} {it}", "{word} {it}"; word, it = caption::request(request));
+    }
     let is_of_write = matches!(
         payload,
         Payload::Peer(
@@ -102,6 +99,6 @@ fn name(message: &Message) -> Phrase {
         .filter(|it| is_of_write && !it.is_epoch_start())
     {
         Some(zxid) => phrase!("{word} {zxid}", "{word} {zxid}"; word, zxid = z(zxid)),
-        None => word.phrase(),
+        None => word,
     }
 }

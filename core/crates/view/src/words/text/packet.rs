@@ -1,6 +1,7 @@
 //! Formats messages, transactions and replies as short phrases for the text trace of a run.
 
 use crate::words::caption;
+use crate::words::names::wire_name;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::protocol::zab::state::Role;
@@ -12,7 +13,7 @@ use zablab_store::storage::{FileLoss, NameChange, PowerLoss};
 
 /// Formats a payload as its wire name in capitals, followed by its important fields.
 pub fn payload(payload: &Payload) -> String {
-    let word = payload.word().to_ascii_uppercase();
+    let word = wire_name(payload.word());
     let rest = match payload {
         Payload::Peer(p) => peer(p),
         Payload::ToServer(ClientPacket::Connect {

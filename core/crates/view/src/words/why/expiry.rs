@@ -5,7 +5,8 @@ use zablab_store::phrase::Phrase;
 
 use crate::facts::why::ExpiryReason;
 use crate::words::caption::SubjectNames;
-use crate::words::outcome::{lasting, server_names};
+use crate::words::names::exactly;
+use crate::words::outcome::server_names;
 
 impl ExpiryReason {
     pub(crate) fn sentence(&self, clients: &[End], world: &World) -> Phrase {
@@ -46,7 +47,7 @@ impl ExpiryReason {
             ),
             Self::TooLate(timeout) => phrase!(
                 "no heartbeat got through within the timeout of {time}",
-                "心跳没能在 {time}的超时时间内送达"; time = lasting(*timeout)
+                "心跳没能在 {time}的超时时间内送达"; time = exactly(*timeout)
             ),
             Self::Local(server) => phrase!(
                 "a local session exists only at {server}", "本地会话只存在于 {server} 上"; server

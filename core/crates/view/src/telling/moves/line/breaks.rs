@@ -3,6 +3,7 @@
 use super::{LineContext, SubjectNames};
 use crate::telling::moves::classifying::dropped;
 use crate::telling::moves::subject::MoveSubject;
+use crate::words::names::the_message;
 use zablab_sim::world::{Actor, End};
 use zablab_store::phrase::Phrase;
 
@@ -15,11 +16,7 @@ impl LineContext<'_> {
             .filter(|_| self.facts.steps == 1)?;
         let (step, who) = (self.facts.first.as_ref()?, &self.actors.text);
         let names = |ends: &[End]| SubjectNames::of(ends, self.world).text;
-        let message = phrase!(
-            "The {word} from {from} to {to}", "{from} 发给 {to} 的 {word}";
-            word = cause.message.payload.word().to_ascii_uppercase(),
-            from = names(&[cause.message.from]), to = names(&[cause.message.to])
-        );
+        let message = the_message(&cause.message, self.world);
         let dropped: Vec<End> = dropped(step).into_iter().map(End::Server).collect();
         let effect = match step.actor {
             Actor::Server(_) if dropped.is_empty() => {

@@ -7,6 +7,7 @@ use crate::telling::moves::classifying::decided;
 use crate::telling::moves::notation::short_member_list;
 use crate::telling::moves::subject::{FoldableActivity, MoveSubject};
 use crate::words::caption::{self, Caption};
+use crate::words::names::wire_name;
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::world::{Command, End, Outcome, SiteChange};
@@ -53,13 +54,13 @@ impl LineContext<'_> {
             MoveSubject::Activate { word, leader, next } if leader == next => phrase!(
                 "{word} from {leader} commits the change, so {who} by {list} alone.",
                 "{leader} 的 {word} 表示变更已提交，{who} 从此只按 {list} 计数。";
-                word = word.to_ascii_uppercase(), leader, who = actors.with("now counts", "now count"),
+                word = wire_name(word), leader, who = actors.with("now counts", "now count"),
                 list = list(&self.facts.lists.as_ref()?.after.active.ensemble)
             ),
             MoveSubject::Activate { word, leader, next } => phrase!(
                 "{word} makes the new list active and names {next} as the next leader, so {who} {leader}.",
                 "{word} 让新列表生效，并指定 {next} 接任 Leader，所以 {who} 离开 {leader}。";
-                word = word.to_ascii_uppercase(), leader, next, who = actors.with("leaves", "leave")
+                word = wire_name(word), leader, next, who = actors.with("leaves", "leave")
             ),
             _ => return None,
         })

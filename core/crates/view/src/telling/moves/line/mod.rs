@@ -22,10 +22,11 @@ use crate::facts::incidents::Incident;
 use crate::words::caption::decision::{self, Deciders};
 use crate::words::caption::{self, Caption, NAMED_MAX, SubjectNames, z};
 use crate::words::incident::because;
+pub(super) use crate::words::names::roughly as time;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{End, World};
-use zablab_store::base::{ClientId, Duration, Order};
+use zablab_store::base::{ClientId, Order};
 use zablab_store::model::{Quorum, Request, Zxid};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
@@ -658,13 +659,6 @@ impl LineContext<'_> {
                 "服务器开始就 epoch 和日志达成一致。"
             ),
         }
-    }
-}
-
-pub(super) fn time(passed: Duration) -> Phrase {
-    match passed.as_ms() {
-        ms @ ..2_000 => phrase!("{ms} ms", "{ms} 毫秒"; ms),
-        ms => phrase!("{s} seconds", "{s} 秒"; s = (ms + 500) / 1_000),
     }
 }
 

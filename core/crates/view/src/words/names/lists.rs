@@ -1,7 +1,6 @@
-//! Servers or clients as the subject of a sentence, with the English verb in the matching form.
+//! Lists, and servers or clients as the subject of a sentence with its English verb.
 
 use crate::Text;
-use crate::words::describe::wire;
 use zablab_sim::world::{End, World};
 use zablab_store::base::ServerId;
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -26,17 +25,16 @@ impl SubjectNames {
     pub(crate) fn of(ends: &[End], world: &World) -> Self {
         let name = |end: &End| match end {
             End::Server(id) => id.phrase(),
-            End::Client(_) => Phrase::client(&wire::name(*end, world)),
+            End::Client(id) => {
+                let client = world.clients().get(usize::from(id.0));
+                Phrase::client(client.map_or("", |it| &it.name))
+            }
         };
         let text = match ends {
-            [] => Phrase::default(),
-            [only] => name(only),
             [End::Server(_), .., End::Server(_)] if ends.len() > NAMED_MAX => {
                 phrase!("{n} servers", "{n} 台服务器"; n = ends.len())
             }
-            [others @ .., last] => phrase!(
-                "{others} and {last}", "{others} 和 {last}"; others = Phrase::list(others.iter().map(name)), last = name(last)
-            ),
+            _ => listed(ends.iter().map(name).collect()),
         };
         Self {
             text,
@@ -53,4 +51,18 @@ impl SubjectNames {
     pub(crate) fn with(&self, one: &str, several: &str) -> Phrase {
         phrase!("{who} {verb}", "{who}{verb}"; who = self.text, verb = self.pick(one, several))
     }
+}
+
+/// A list with "and" before its last item.
+pub fn listed(mut all: Vec<Phrase>) -> Phrase {
+    let last = all.pop().unwrap_or_default();
+    match all.is_empty() {
+        true => last,
+        false => phrase!("{all} and {last}", "{all} 和 {last}"; all = Phrase::list(all), last),
+    }
+}
+
+pub(crate) fn server_names(ids: &[ServerId], world: &World) -> SubjectNames {
+    let ends: Vec<End> = ids.iter().copied().map(End::Server).collect();
+    SubjectNames::of(&ends, world)
 }

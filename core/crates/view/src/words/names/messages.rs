@@ -1,16 +1,54 @@
-//! The name of a message, on the stage and in the sentences about it.
+//! The name of a message, in a sentence and on the stage.
 
+use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::zab::{Packet, state};
 use zablab_sim::protocol::{ClientPacket, ServerPacket};
-use zablab_sim::world::Payload;
+use zablab_sim::world::{Message, Payload, World};
 use zablab_store::base::Text;
 use zablab_store::model::ErrorCode;
 use zablab_store::phrase::{Phrase, ToPhrase};
 
-/// The name of a message and its detail, such as an epoch. Ranges of zxids are not included, because the caller adds them when it
-/// merges messages.
-pub(crate) fn message(payload: &Payload) -> (Text, Phrase) {
-    let wire = || Text::same(payload.word().to_ascii_uppercase());
+use super::SubjectNames;
+
+/// A message in a sentence, from its word in scripts. ZooKeeper calls a vote a notification, but
+/// its users mean a watch event by that.
+pub(crate) fn kind(word: &str) -> Phrase {
+    match word {
+        "notification" => phrase!("vote", "选票"),
+        "ping" => phrase!("heartbeat", "心跳"),
+        "connected" => phrase!("answer to CONNECT", "连接响应"),
+        "request" => phrase!("request", "请求"),
+        "reply" => phrase!("reply", "响应"),
+        "event" => phrase!("notification", "通知"),
+        _ => wire_name(word).phrase(),
+    }
+}
+
+/// A client's heartbeat is a request, so its word alone would misname it.
+pub(crate) fn message(payload: &Payload) -> Phrase {
+    kind(if is_background_message(payload) {
+        "ping"
+    } else {
+        payload.word()
+    })
+}
+
+/// A message with its ends, at the start of a sentence.
+pub(crate) fn the_message(it: &Message, world: &World) -> Phrase {
+    let [from, to] = [it.from, it.to].map(|end| SubjectNames::of(&[end], world).text);
+    let name = message(&it.payload);
+    phrase!("The {name} from {from} to {to}", "{from} 发给 {to} 的 {name}"; name, from, to)
+}
+
+/// The protocol's own name, for the views that list packets.
+pub(crate) fn wire_name(word: &str) -> String {
+    word.to_ascii_uppercase()
+}
+
+/// The label on the stage and its detail, such as an epoch. Ranges of zxids are not included,
+/// because the caller adds them when it merges messages.
+pub(crate) fn label(payload: &Payload) -> (Text, Phrase) {
+    let wire = || Text::same(wire_name(payload.word()));
     let epoch = |epoch| format!("e{epoch}").phrase();
     let packet = match payload {
         Payload::Peer(packet) => packet,
@@ -54,7 +92,7 @@ pub(crate) fn message(payload: &Payload) -> (Text, Phrase) {
                     );
                 }
             };
-            return (text!("vote", "选票"), about);
+            return (message(payload).text(), about);
         }
         Packet::FollowerInfo { accepted, .. } | Packet::ObserverInfo { accepted, .. } => {
             epoch(*accepted)
