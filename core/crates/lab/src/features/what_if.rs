@@ -148,7 +148,7 @@ impl Fork {
         };
         let zxid = message.payload.zxid().filter(|z| z.0 > 0);
         let zxid = zxid.map(|z| format!(" {}", zablab_view::frame::Zx::from(z)));
-        let word = packet.word.to_ascii_uppercase();
+        let word = zablab_view::names::wire_name(&packet.word);
         let (from, to) = (name(&packet.from), name(&packet.to));
         let said = format!("{word} {from}→{to}{}", zxid.unwrap_or_default());
         (packet, said)

@@ -88,7 +88,7 @@ impl Condition {
             Self::WriteLost => text!("a write with OK is lost", "已返回成功的写入丢失"),
             Self::Fsync(server) => text!("fsync done on {server}", "{server} 完成 fsync"; server),
             Self::Message(word) => {
-                text!("{word} arrives", "{word} 到达"; word = word.to_ascii_uppercase())
+                text!("{word} arrives", "{word} 到达"; word = zablab_view::names::wire_name(word))
             }
             Reached(Milestone::Expired) => text!("a session expires", "会话过期"),
             Reached(Milestone::SnapshotBegun) => text!("a snapshot begins", "快照开始"),

@@ -41,7 +41,7 @@ pub(crate) fn the_message(it: &Message, world: &World) -> Phrase {
 }
 
 /// The protocol's own name, for the views that list packets.
-pub(crate) fn wire_name(word: &str) -> String {
+pub fn wire_name(word: &str) -> String {
     word.to_ascii_uppercase()
 }
 

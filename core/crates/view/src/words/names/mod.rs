@@ -8,4 +8,5 @@ pub(crate) use durations::{clock, measured, roughly};
 pub use durations::{exactly, lasting};
 pub use lists::listed;
 pub(crate) use lists::{NAMED_MAX, SubjectNames, server_names};
-pub(crate) use messages::{kind, label, message, the_message, wire_name};
+pub use messages::wire_name;
+pub(crate) use messages::{kind, label, message, the_message};

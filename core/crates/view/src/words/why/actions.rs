@@ -8,7 +8,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 
 use super::joined;
 use crate::words::incident::listed;
-use crate::words::outcome::lasting;
+use crate::words::names;
 
 pub(super) fn clauses(actions: &[&Recorded]) -> Option<Phrase> {
     let mut groups: Vec<Vec<&Command>> = Vec::new();
@@ -54,7 +54,7 @@ fn name(end: &Endpoint) -> Phrase {
 }
 
 fn message(packet: &PacketMatch) -> Phrase {
-    phrase!("the {word} from {from} to {to}", "{from}发给{to}的 {word}"; word = packet.word.to_ascii_uppercase(), from = name(&packet.from), to = name(&packet.to))
+    phrase!("the {word} from {from} to {to}", "{from}发给{to}的 {word}"; word = names::kind(&packet.word), from = name(&packet.from), to = name(&packet.to))
 }
 
 fn any(leg: Leg) -> Phrase {
@@ -116,17 +116,17 @@ fn verb(command: &Command, it: &Phrase) -> Phrase {
             phrase!("cut off {it} from the others", "切断了{it}与外界的连接"; it)
         }
         Command::Slow { by, .. } => {
-            phrase!("slowed {it} by {by}", "让{it}之间的链路慢了 {by}"; it, by = lasting(*by))
+            phrase!("slowed {it} by {by}", "让{it}之间的链路慢了 {by}"; it, by = names::exactly(*by))
         }
         Command::Lose(_) | Command::LoseAfterEarlier(_) => {
             phrase!("chose to lose {it}", "让{it}丢失"; it)
         }
         Command::Late { by, .. } => {
-            phrase!("delayed {it} by {by}", "把{it}延迟了 {by}"; it, by = lasting(*by))
+            phrase!("delayed {it} by {by}", "把{it}延迟了 {by}"; it, by = names::exactly(*by))
         }
         Command::Aim(fault) => match fault.effect {
             AimedEffect::Late(leg, by) => {
-                phrase!("delayed {it} by {by}", "把{it}延迟了 {by}"; it = any(leg), by = lasting(by))
+                phrase!("delayed {it} by {by}", "把{it}延迟了 {by}"; it = any(leg), by = names::exactly(by))
             }
             AimedEffect::Lose(leg) | AimedEffect::LoseAfterEarlier(leg) => {
                 phrase!("chose to lose {it}", "让{it}丢失"; it = any(leg))

@@ -32,7 +32,7 @@ impl Defeat {
         let reason = if winner.ensemble().weight(loser.id()) == 0 {
             DefeatReason::Weightless
         } else if worse.leader == loser.id() && winner.beats(better, worse) {
-            DefeatReason::Outvoted(VoteComparison::of(better, worse, world))
+            DefeatReason::Outvoted(VoteComparison::of(better, worse, world.config()))
         } else {
             DefeatReason::Absent
         };
