@@ -33,7 +33,13 @@ fn why_answers_at_the_end_or_at_a_moment() {
     let script = "until quiet\nclient a server=3\nuntil quiet\nbeat ready\n\
                   pause 1\npause 2\na create /x\nrun 100ms\n";
     put(&home.join("a.zab"), script);
-    run(&home, "run a.zab --why").is(0, &["create /x still waiting?", "You froze S1 and S2."]);
+    run(&home, "run a.zab --why").is(
+        0,
+        &[
+            "create /x still waiting?",
+            "You froze S1 and S2; without that",
+        ],
+    );
     run(&home, "run a.zab --why --lang zh-CN").is(0, &["你冻结了"]);
     run(&home, "run a.zab --why --json").is(0, &[r#""kind":"waiting""#]);
     run(&home, "run a.zab --why --at ready")

@@ -26,7 +26,7 @@ const PRESSES: [(&str, &str, &str); 9] = [
     ("a power loss", "power", "S3"),
     ("Back", "move", "back"),
     ("a step", "move", "next"),
-    ("\"Why?\"", "story", "details"),
+    ("Details", "story", "details"),
     ("", "story", "undo"),
     ("", "target", "vault"),
     ("", "verb", "restore"),

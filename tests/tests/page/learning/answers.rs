@@ -51,7 +51,9 @@ fn a_lecture_has_large_labels_named_dots_and_an_answer_in_place_of_its_caption()
 
         page.press("story", "details").await;
         page.wait_until(&begins_in_sight(".why-answer > p")).await;
-        let others = "[data-kind=result], .why-answer :is(a, button), .asked-why > p";
+        page.wait_until(&format!("{} !== null", of("story", "show-other-run")))
+            .await;
+        let others = "[data-kind=result], .why-answer :is(a, [data-kind=why-step]), .asked-why > p";
         assert_eq!(page.count(others).await, 0);
         let fits = format!("{TEXT}.scrollHeight <= {TEXT}.clientHeight + 1");
         assert_eq!(page.value(&fits).await, true);
@@ -100,6 +102,42 @@ fn revealing_a_lessons_answer_in_a_lecture_leaves_the_stage_alone() {
         let text = page.value(&format!("{TEXT}.innerText")).await.to_string();
         assert!(!text.contains("lost power"), "{text}");
         assert_eq!(page.value(STAGE).await, stage);
+    });
+}
+
+#[test]
+fn the_run_without_the_cause_plays_and_leads_back_to_the_answer() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(1366, 768));
+        let page = browser
+            .open(&site.page(), "s=playground-5&ui=story", SPLIT, &view)
+            .await;
+        page.wait_until(&format!("{} !== null", of("story", "details")))
+            .await;
+        page.press("story", "details").await;
+        page.wait_until(&format!("{} !== null", of("story", "show-other-run")))
+            .await;
+        let (answer, link) = (page.text(".why-answer").await, page.root("data-link").await);
+        assert!(
+            answer.contains("the write is kept in 5 of 5 replays"),
+            "{answer}"
+        );
+        assert_sound(&page, &site).await;
+
+        page.press("story", "show-other-run").await;
+        page.wait_until(&format!("{} !== null", of("story", "back-to-why")))
+            .await;
+        let result = page.text("[data-kind=result]").await;
+        assert!(
+            result.contains("Without “Partition”, the write is kept"),
+            "{result}"
+        );
+        assert_sound(&page, &site).await;
+
+        page.press("story", "back-to-why").await;
+        page.wait_until(&begins_in_sight(".why-answer > p")).await;
+        assert_eq!(page.text(".why-answer").await, answer);
+        assert_eq!(page.root("data-link").await, link);
     });
 }
 

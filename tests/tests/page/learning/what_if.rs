@@ -71,10 +71,13 @@ fn cut_power_and_go_back(views: Vec<(&str, View)>) {
 
             cut_power_of_s1(&page).await;
             page.press("story", "details").await;
-            page.wait_until("document.querySelector('.asked-why').open")
+            page.wait_until("!!document.querySelector('.why-answer[aria-busy=false]')")
                 .await;
             let said = page.text(".asked-why").await;
-            assert!(said.contains("You switched off S1 and S2."), "{ui}: {said}");
+            assert!(
+                said.contains("You switched off S2 and S1; without that"),
+                "{ui}: {said}"
+            );
             // A lecture shows the answer without the other facts.
             let has_details = said.contains("S3 is looking for a leader");
             assert_eq!(has_details, ui != "present", "{ui}: {said}");

@@ -152,6 +152,7 @@ fn title(command: &Command) -> Text {
         Command::Invoke { client, request } => {
             text!("{client}: {it}", "{client}：{it}"; client, it = caption::request(request))
         }
+        Command::Pause(server) => text!("{server} freezes", "{server} 冻结"; server),
         Command::Vault(VaultOrder::Take(it)) => {
             text!("Take backup {name}", "创建备份 {name}"; name = it.name)
         }

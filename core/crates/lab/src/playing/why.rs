@@ -67,10 +67,10 @@ impl WhyAnswer {
     ) {
         let sentence = finding.sentence(&self.facts.wait.question, scripted);
         self.sentences
-            .push(WhySentence::of(&sentence, timeline, wording));
+            .extend(sentence.map(|it| WhySentence::of(&it, timeline, wording)));
         self.is_testing = false;
         self.is_cause_known = finding.is_conclusive();
-        self.has_other_run = !sentence.steps.is_empty();
+        self.has_other_run = !finding.commands().is_empty();
     }
 }
 

@@ -10,6 +10,7 @@ use zablab_store::phrase::{Phrase, ToPhrase};
 use super::caption::{breach, halt_parts, stopped, z};
 use super::guarantee;
 use super::incident::{listed, values};
+use super::names::exactly;
 use super::rules::Rule;
 use crate::facts::why::anomalies::{
     Anomaly, BackupFailure, BackupFault, BackupTrouble, Defeat, DefeatReason, FailedRestore,
@@ -36,7 +37,11 @@ pub(super) fn backup_question(name: &str, trouble: BackupTrouble) -> Phrase {
 
 pub(super) fn guarantee_question(property: Property) -> Phrase {
     match property {
-        Property::S5 | Property::S15 => {
+        Property::S15 => phrase!(
+            "Why does a server have the wrong data?",
+            "为什么有服务器的数据不对？"
+        ),
+        Property::S5 => {
             phrase!(
                 "Why do the servers differ?",
                 "各台服务器的数据为什么不一致？"
@@ -143,7 +148,7 @@ impl Rivalry {
             RivalryEnd::Timeout(limit) => phrase!(
                 "{older} gives up only when too few have answered it for syncLimit ({limit}).",
                 "{older} 要等 syncLimit（{limit}）内都联系不上足够的 Follower，才会退位。";
-                older, limit
+                older, limit = exactly(limit)
             ),
             RivalryEnd::Thaw => phrase!(
                 "{older} is frozen, so it cannot notice that its followers have left.",
@@ -181,8 +186,8 @@ impl BackupFailure {
                 "每次备份都要把 {source} 上的新写入复制到备份存储。"; source
             ),
             BackupTrouble::FailedTrial => phrase!(
-                "A restore needs an intact snapshot and log, which here hold {reach}.",
-                "恢复需要完好的快照和日志，这份备份{reach}。"; reach
+                "It should hold {reach}, in a snapshot and a log that must be intact.",
+                "这份备份本应{reach}，快照和日志都必须完好。"; reach
             ),
             _ => phrase!(
                 "It needs an unbroken copy from {source}, and so far holds {reach}.",

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use zablab_core::base::Instant;
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::history::replay::{Replay, Replayed, ScheduleReader};
-use zablab_core::history::{Recorded, Timeline};
+use zablab_core::history::{Keep, Recorded, Timeline};
 use zablab_core::protocol::zab::state::Role;
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::print;
@@ -83,7 +83,11 @@ fn a_replay_with_nothing_left_out_is_the_same_run(extent: Extent) {
     for seed in seeds(extent.seeds(200)) {
         // The swarm's scripts wait for conditions, and improvised ones for times and steps.
         let timeline = &match seed % 4 {
-            0 => generate::play(seed, Class::A).0.timeline().clone(),
+            0 => {
+                let runner = generate::play(seed, Class::A).0;
+                let run = runner.timeline();
+                Timeline::replay(run.recording(), run.len(), Keep::Everything)
+            }
             _ => played(&mut improvised::script(seed)),
         };
         let from = timeline.len() * (seed % 3) / 3;

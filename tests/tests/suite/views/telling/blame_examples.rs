@@ -49,7 +49,7 @@ fn the_examples_give_their_facts() {
     case!("lost-reply", "failed", None, "lose next reply", 2: Message(Transit::Lost, _));
     case!("stale-read", "stale", None, "late 3 2 commit 800ms", 3: Message(Transit::Delayed, _));
     case!("vote-reason", "won", None, "crash 2 process; crash 3 process", 2: Lacked(_), 3: Down);
-    case!("stalled-election", "no-leader", Some(8_000), "crash 3 power", 2: RepeatsVote, 3: Down);
+    case!("stalled-election", "no-leader", Some(8_000), "crash 1 process; crash 3 power", 2: RepeatsVote, 3: Down);
     case!("stuck-outside", "not-serving", None, "cut 1 3", 3: Cut { .. });
     case!("old-news", "no-leader", None, "slow 2 3 2500ms; crash 1 process", 1: Down, 2: Follows(_));
 }
@@ -128,23 +128,23 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "slow 1 3 9s; slow 2 3 9s; a create /x; run 1700ms; pause 3; run 400ms; \
              slow 1 3 0ms; slow 2 3 0ms; resume 3",
             "waiting",
-            "slow 1 3 9s; slow 2 3 9s; pause 3",
+            "slow 1 3 9s; slow 2 3 9s",
         ),
         // A later crash does not hide why the followers left.
         (
             "pause 3; a create /x; run 3s; crash 1 process; restart 1; crash 2 process; restart 2; \
              resume 3; run 20ms",
             "waiting",
-            "pause 3; crash 1 process; crash 2 process",
+            "pause 3",
         ),
-        // S1 has last stopped because of its damaged log, and not in the crash.
+        // S1 reads its damaged log only because it has crashed.
         (
             &format!(
                 "crash 1 process; {flip}; restart 1; run 1s; {flip}; crash 2 power; restart 1; \
                  restart 2; a create /x; run 15ms"
             ),
             "waiting",
-            &format!("{flip}; crash 2 power"),
+            &format!("crash 1 process; {flip}; crash 2 power"),
         ),
         // Two of three voters are enough.
         ("crash 1 process; a create /x; step 2", "waiting", ""),
@@ -152,14 +152,14 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
         (
             &format!("crash 1 process; {flip}; disk 1 lying; restart 1; run 1s"),
             "not-serving",
-            flip,
+            &format!("crash 1 process; {flip}"),
         ),
         (
             &format!(
                 "crash 1 process; {flip}; disk 1 lying; crash 2 power; restart 2; restart 1; run 2s"
             ),
             "not-serving",
-            flip,
+            &format!("crash 1 process; {flip}"),
         ),
         (
             "a create /x; until quiet; crash 1 process; restart 1; until quiet; crash 1 power; \
@@ -174,11 +174,12 @@ fn an_answer_names_the_actions_that_matter_and_no_others() {
             "no-leader",
             "cut 1 3; crash 2 process",
         ),
+        // S3 leads without these faults too.
         (
             "crash 2 process; a create /x; until quiet; wipe 2; crash 1 process; run 3s; \
              restart 2; run 5s",
             "won",
-            "crash 2 process; wipe 2; crash 1 process",
+            "",
         ),
         (
             "client b server=1; until quiet; pause 1; b get /x; a create /x; until reply a OK; \
@@ -236,7 +237,7 @@ fn a_copy_that_outlives_a_power_loss_is_not_said_to_be_lost_in_it() {
 }
 
 #[test]
-fn four_stopped_servers_are_named_together() {
+fn of_four_stopped_servers_all_are_missing_and_three_are_enough() {
     let stops = [1, 2, 3, 4].map(|id| format!("crash {id} process"));
     let script = format!(
         "ensemble servers=5\nuntil quiet\n{}\nrun 5s",
@@ -245,6 +246,6 @@ fn four_stopped_servers_are_named_together() {
     let down = [1, 2, 3, 4].map(|id| (End::Server(ServerId(id)), Obstacle::Down));
     assert_eq!(
         facts(&script, "no-leader", None),
-        (down.to_vec(), stops.join("; "))
+        (down.to_vec(), stops[..3].join("; "))
     );
 }

@@ -43,7 +43,7 @@ pub struct Finding {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Blame {
-    /// The run has no command that could be blamed.
+    /// The run has no command that could be blamed, or the fact needs none. No sentence says so.
     NoFault,
     /// The fact arises without all such commands too.
     Regardless,
@@ -139,6 +139,14 @@ impl Experiment {
     /// Simulates at most `steps` steps, and returns the finding once there is one. `timeline` must
     /// be that of the question, or continue it.
     pub fn advance(&mut self, timeline: &Timeline, steps: u64) -> Option<Finding> {
+        let mut finding = self.search_on(timeline, steps)?;
+        if self.probe.is_explained_by_record() && finding.commands().is_empty() {
+            finding.blame = Blame::NoFault;
+        }
+        Some(finding)
+    }
+
+    fn search_on(&mut self, timeline: &Timeline, steps: u64) -> Option<Finding> {
         for _ in 0..steps {
             match &mut self.work {
                 _ if self.steps >= STEPS_MAX => return Some(self.search.finding_so_far()),

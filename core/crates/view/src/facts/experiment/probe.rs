@@ -20,7 +20,9 @@ use crate::facts::incidents::{AnswerFlaw, BadAnswer, bad_answers};
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::service::{Service, runs};
 use crate::facts::why::anomalies::{BackupFailure, Restores, Rivalry};
-use crate::facts::why::{Answer, ClientFact, Need, Question, Refusal, ends_session, servers};
+use crate::facts::why::{
+    Answer, Author, ClientFact, Need, Question, Refusal, ends_session, servers,
+};
 use crate::facts::writes::{WriteId, WriteState};
 
 const EVENT_TAIL: Duration = Duration::from_s(2);
@@ -65,18 +67,20 @@ impl Probe {
         let (now, question) = (writes.world(), &answer.wait.question);
         let (error, refusal) = match &answer.wait.need {
             Need::Valid(error) => (Some(*error), None),
-            Need::Client(fact) => match **fact {
-                ClientFact::Written(..) | ClientFact::NeverCreated(_) => return None,
-                ClientFact::Reconfig(error, _) => (Some(error), None),
-                ClientFact::Refused(refusal) => (None, Some(refusal)),
+            Need::Client(fact) => match &**fact {
+                // A replay repeats a retry whether or not the first attempt has failed.
+                ClientFact::Written(_, it) if matches!(it.author, Author::FirstAttempt(..)) => {
+                    return None;
+                }
+                ClientFact::Written(error, _) | ClientFact::Reconfig(error, _) => {
+                    (Some(*error), None)
+                }
+                ClientFact::NeverCreated(_) => (Some(ErrorCode::NoNode), None),
+                ClientFact::Refused(refusal) => (None, Some(*refusal)),
                 _ => (None, None),
             },
             _ => (None, None),
         };
-        // A replay repeats a retry whether or not the first attempt has failed.
-        if error.is_some_and(is_about_znode) {
-            return None;
-        }
         let write = match question {
             Question::Gone(record) => Some(writes.id_of(record)),
             Question::Stale(it)
@@ -146,6 +150,11 @@ impl Probe {
     pub(super) fn latest_start(&self) -> Option<u64> {
         self.command
             .filter(|_| matches!(self.question, Question::Restore { .. }))
+    }
+
+    /// An error about a znode is the right answer for the data, and the record says why.
+    pub(super) fn is_explained_by_record(&self) -> bool {
+        self.error.is_some_and(is_about_znode)
     }
 
     pub(super) const fn needs_checker(&self) -> bool {

@@ -133,7 +133,7 @@ impl Explainer<'_> {
         }
         // A recipe decides by itself which changes it still has to hear of.
         let is_wanted = |gap: &WatchGap| match client.recipe().map(|it| it.recipe) {
-            Some(Recipe::Config) => gap.kind != GapKind::Used,
+            Some(Recipe::Config) => !matches!(gap.kind, GapKind::Used | GapKind::NewChild),
             recipe => recipe.is_none(),
         };
         let missed = WatchGap::missed(client, self.timeline, self.writes);

@@ -4,14 +4,15 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use zablab_sim::world::End::Server;
-use zablab_sim::world::{Cause, World};
+use zablab_sim::world::vault::VaultOrder;
+use zablab_sim::world::{Cause, Command, World};
 use zablab_store::base::ServerId;
 use zablab_store::model::Record;
 
 use super::{Explainer, Incidents};
 use crate::facts::incidents::Incident;
 use crate::facts::servers::log_index::LogIndex;
-use crate::facts::why::{Answer, Need, Obstacle, Question, Wait, actions, servers};
+use crate::facts::why::{Answer, Hindrance, Need, Obstacle, Question, Wait, actions, servers};
 use crate::facts::writes::{Gone, Place, WriteState};
 
 /// How many steps a PROPOSAL is followed for.
@@ -70,10 +71,27 @@ impl Explainer<'_> {
                 hindrances.push(obstacle.at(id));
             }
         }
+        if gone == Gone::Declared {
+            hindrances.extend(self.backup_without(record, proposed));
+        }
         let question = Question::Gone(Arc::clone(record));
         Some(Answer {
             wait: Wait::new(question, Need::History(gone), hindrances),
             steps: [decided.map(|it| it - 1), proposed.checked_sub(1)],
+        })
+    }
+
+    /// The first backup that was restored after `proposed` steps and ends before a record.
+    fn backup_without(self, record: &Record, proposed: u64) -> Option<Hindrance> {
+        let world = self.writes.world();
+        let mut commands = actions::so_far(self.timeline, world).iter();
+        commands.find_map(|recorded| match &*recorded.command {
+            Command::Vault(VaultOrder::Restore(order)) if recorded.at_step >= proposed => {
+                let backup = world.vault().get(&order.name)?;
+                let end = Obstacle::BackedUpOnly(order.name.clone(), backup.zxid);
+                (backup.zxid < record.zxid()).then(|| end.at(backup.source))
+            }
+            _ => None,
         })
     }
 

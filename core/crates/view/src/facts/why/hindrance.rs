@@ -61,6 +61,8 @@ pub enum Obstacle {
     LostCopy,
     /// It had the write, but no part in the new epoch.
     LeftOut,
+    /// The restored backup was taken from it, and ends with this zxid.
+    BackedUpOnly(String, Zxid),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

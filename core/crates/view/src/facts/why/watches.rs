@@ -49,6 +49,10 @@ pub enum GapKind {
     Undone,
     /// A persistent watch has had fewer notifications than changes.
     Skipped,
+    /// A watch on children does not cover this change of data.
+    ChildsData,
+    /// A watch on data does not cover this creation or deletion of a child.
+    NewChild,
 }
 
 impl GapKind {
@@ -168,6 +172,21 @@ impl<'a> Watch<'a> {
             }
         }
         all
+    }
+
+    /// The newest change that a reader may have expected a waiting watch to report.
+    fn uncovered(&self, writes: &Writes<'_>) -> Option<(Zxid, GapKind)> {
+        let mut records = writes.committed_after(self.seen, writes.world().steps());
+        records.find_map(|record| {
+            let mut all = changes(&record.txn.body).into_iter();
+            let kind = all.find_map(|(path, change)| match (self.scope, change) {
+                _ if parent(path) != self.path => None,
+                (Scope::Children, Change::Set) => Some(GapKind::ChildsData),
+                (Scope::Data, Change::Create | Change::Delete) => Some(GapKind::NewChild),
+                _ => None,
+            });
+            Some(record.zxid()).zip(kind)
+        })
     }
 
     fn is_set(&self, client: &Client) -> bool {
@@ -314,6 +333,23 @@ impl WatchGap {
                 delay: world.now().since(commits[0].at),
                 kind,
             }));
+            let has_heard = || client.events.last().is_some_and(|it| it.at >= watch.at);
+            if commits.is_empty()
+                && watch.is_set(client)
+                && !has_heard()
+                && let Some((zxid, kind)) = watch.uncovered(writes)
+                && let Some(count) = writes.commits().committed_in(zxid)
+            {
+                all.push(Self {
+                    client: client.id,
+                    path: watch.path.to_owned(),
+                    zxid,
+                    commit: count - 1,
+                    changes: 0,
+                    delay: Duration::ZERO,
+                    kind,
+                });
+            }
             newer.push(watch);
         }
         all

@@ -98,7 +98,11 @@ impl OpenWrites {
         let is_done = |it: &WriteState| is_ok(it) && it.fate == Fate::Kept;
         if is_done(first) && is_done(second) && first.durable_on == second.durable_on {
             all.push(phrase!(
-                "{who} both writes on disk: a majority.", "两次写入都已在 {who} 上落盘，达到过半。";
+                "{who} {which} on disk: a majority.", "{which}都已在 {who} 上落盘，达到过半。";
+                which = match self.0.len() {
+                    2 => phrase!("both writes", "两次写入"),
+                    _ => phrase!("the last write of each", "各自的最后一次写入"),
+                },
                 who = server_names(&first.durable_on, writes.world()).with("has", "have")
             ));
         }

@@ -30,9 +30,13 @@ pub(super) fn clauses(actions: &[&Recorded]) -> Option<Phrase> {
 }
 
 fn shares_verb(one: &Command, other: &Command) -> bool {
-    use Command::{Crash, Cut, Disk, Late, Lose, LoseAfterEarlier, Pause, Slow, Wipe};
+    use Command::{Crash, Cut, Disk, Late, Lose, LoseAfterEarlier, Pause, PowerLoss, Slow, Wipe};
     match (one, other) {
         (Crash { kind, .. }, Crash { kind: other, .. }) => kind == other,
+        (PowerLoss { .. }, PowerLoss { .. }) => true,
+        (Crash { kind, .. }, PowerLoss { .. }) | (PowerLoss { .. }, Crash { kind, .. }) => {
+            *kind == CrashKind::Power
+        }
         (Disk { fault, .. }, Disk { fault: other, .. }) => fault == other,
         (Slow { by, .. }, Slow { by: other, .. }) | (Late { by, .. }, Late { by: other, .. }) => {
             by == other

@@ -11,7 +11,7 @@ use crate::facts::why::{
     Author, Change, ClaimKind, ClientFact, Ending, ExpiryReason, GapKind, Ground, LastWrite,
     LostClaim, Refusal, SessionEnd, WatchGap,
 };
-use crate::words::caption::z;
+use crate::words::caption::{SubjectNames, z};
 use crate::words::outcome::lasting;
 
 /// What the rule needs, and what was missing if the record says more.
@@ -92,7 +92,8 @@ fn session_end(end: &SessionEnd, world: &World) -> Sentences {
             let why = match reason {
                 ExpiryReason::TooLate(_) => Phrase::default(),
                 _ => phrase!(
-                    " ({it})", "（{it}）"; it = reason.clause(&[End::Client(end.client)], world)
+                    " ({it})", "（{it}）";
+                    it = reason.clause(&SubjectNames::default(), &phrase!("the client", ""), world)
                 ),
             };
             both(
@@ -156,14 +157,14 @@ fn lost_claim(lost: &LostClaim, world: &World) -> Sentences {
         Some(Ending::GaveUp(_)) => phrase!(
             "and {who} gave up the session that owned it", "而{who}放弃了它所属的会话"; who
         ),
-        Some(_) => phrase!("which went with the session", "它已随会话一起消失"),
+        Some(_) => phrase!("which went with the session", "而该节点已随会话消失"),
         None => phrase!(
             "and the store had seen a newer token",
             "而外部存储已经见过更新的令牌"
         ),
     };
     let next = match lost.successor {
-        Some(id) => Some(phrase!("{it} has it now", "现在它属于{it}"; it = name(id, world))),
+        Some(id) => Some(phrase!("{it} has it now", "现在的持有者是{it}"; it = name(id, world))),
         None if lost.claim.kind == ClaimKind::Place => None,
         None => Some(phrase!(
             "No other client has it now",
@@ -178,7 +179,7 @@ fn lost_claim(lost: &LostClaim, world: &World) -> Sentences {
         (None, true) => Some(phrase!("{who} does not know that yet.", "{who}还不知道。"; who)),
         (next, false) => next.map(|it| phrase!("{it}.", "{it}。"; it)),
     };
-    let need = phrase!("It rested on {znode}, {fate}.", "这依靠{znode}，{fate}。"; znode, fate);
+    let need = phrase!("It rested on {znode}, {fate}.", "它靠的是{znode}，{fate}。"; znode, fate);
     Sentences { need, missing }
 }
 
@@ -249,7 +250,7 @@ fn last_write(write: &LastWrite, world: &World) -> Phrase {
             );
         }
         Author::FirstAttempt(client, _) => phrase!(
-            "The first attempt of {it} itself", "{it}自己的第一次尝试"; it = name(client, world)
+            "{it}’s own first attempt", "{it}自己的第一次尝试"; it = name(client, world)
         ),
         Author::Client(client) => name(client, world),
         Author::Servers => phrase!("An earlier write", "之前的一次写入"),
@@ -260,7 +261,7 @@ fn last_write(write: &LastWrite, world: &World) -> Phrase {
         Change::Delete => phrase!("deleted", "删除"),
     };
     let owned = match write.is_ephemeral {
-        true => phrase!(", and its session owned it", "，它属于那个会话"),
+        true => phrase!(", and its session owned it", "，这是它的会话拥有的临时节点"),
         false => Phrase::default(),
     };
     phrase!(
@@ -335,6 +336,14 @@ fn watch(gap: &WatchGap, world: &World) -> Sentences {
             "重连后 Watcher 会重新注册；znode 此时有差异，它才触发一次。"
         ),
         GapKind::Used => phrase!("A watch fires only once.", "Watcher 只触发一次。"),
+        GapKind::ChildsData => phrase!(
+            "A watch on children fires only if one is created or deleted.",
+            "对子节点列表的 Watcher 只在增删子节点时触发。"
+        ),
+        GapKind::NewChild => phrase!(
+            "A watch on a znode’s data does not cover its children.",
+            "对 znode 数据的 Watcher 不管它的子节点。"
+        ),
         GapKind::SessionOver => phrase!(
             "Watches end with their session.",
             "Watcher 随会话一起失效。"
@@ -366,9 +375,15 @@ fn watch(gap: &WatchGap, world: &World) -> Sentences {
             "{server} applied {zxid} about {delay} after its commit.",
             "{zxid} 提交约 {delay}之后，{server} 才应用它。"; server, zxid, delay
         ),
+        GapKind::ChildsData => phrase!(
+            "The write {zxid} only changed data.", "写入 {zxid} 只修改了数据。"; zxid
+        ),
+        GapKind::NewChild => phrase!(
+            "The write {zxid} only created or deleted a child.", "写入 {zxid} 只是增删了子节点。"; zxid
+        ),
         GapKind::Used => phrase!(
-            "It had fired before {zxid}, and {who} had not set it again.",
-            "它在 {zxid} 之前已经触发过，{who}没有重新注册。"; zxid, who
+            "It had fired before the write {zxid}, and {who} had not set it again.",
+            "它在写入 {zxid} 之前已经触发过，{who}没有重新注册。"; zxid, who
         ),
         GapKind::SessionOver => phrase!(
             "The session of {who} ended before it heard of {zxid}.",

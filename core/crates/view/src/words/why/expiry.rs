@@ -13,13 +13,13 @@ impl ExpiryReason {
         let who = SubjectNames::of(clients, world);
         phrase!(
             "The {sessions} of {who} expired, because {why}.", "{who}的会话已过期{sessions}，因为{why}。";
-            sessions = who.pick("session", "sessions"), who = who.text, why = self.clause(clients, world)
+            sessions = who.pick("session", "sessions"), who = who.text,
+            why = self.clause(&who, &who.pick("it", "they"), world)
         )
     }
 
-    pub(super) fn clause(&self, clients: &[End], world: &World) -> Phrase {
-        let who = SubjectNames::of(clients, world);
-        let it = who.pick("it", "they");
+    /// `it` is what the English sentence calls `who`.
+    pub(super) fn clause(&self, who: &SubjectNames, it: &Phrase, world: &World) -> Phrase {
         match self {
             Self::Ordered => phrase!("an operator forced that", "运维人员强制结束了会话"),
             Self::Frozen => phrase!(

@@ -9,7 +9,7 @@ use crate::facts::why::Question;
 
 impl Finding {
     /// `scripted` are the steps of the commands that a lesson has given, and not the reader.
-    pub fn sentence(&self, question: &Question, scripted: &[u64]) -> Sentence {
+    pub fn sentence(&self, question: &Question, scripted: &[u64]) -> Option<Sentence> {
         let mut setting = self.setting;
         let blamed = match &self.blame {
             Blame::Commands(groups, tally) => {
@@ -22,6 +22,7 @@ impl Finding {
                     &counted(question, *tally),
                 ))
             }
+            Blame::NoFault => None,
             _ if setting.is_some() => None,
             Blame::Regardless if matches!(question, Question::Restore { .. }) => Some(phrase!(
                 "No fault is to blame: it also happens in a replay with only the restore.",
@@ -34,13 +35,11 @@ impl Finding {
                 it = name(setting), ending = counted(question, tally))
         });
         let all = [blamed, cure].into_iter().flatten();
-        Sentence {
-            phrase: all
-                .reduce(|a, b| phrase!("{a} {b}", "{a}{b}"; a, b))
-                .unwrap_or_default(),
+        Some(Sentence {
+            phrase: all.reduce(|a, b| phrase!("{a} {b}", "{a}{b}"; a, b))?,
             steps: self.commands().iter().map(|it| it.at_step).collect(),
             rule: None,
-        }
+        })
     }
 
     /// The result of the run that lacks the blamed commands.
@@ -105,7 +104,6 @@ fn of_nothing(blame: &Blame) -> Phrase {
             "the newest faults made no difference, and older ones were not tested",
             "最近的故障与此无关，更早的没有检验"
         ),
-        Blame::NoFault => return phrase!("No fault came before it.", "此前没有发生任何故障。"),
         _ => {
             return phrase!(
                 "No fault is to blame: it also happens in a replay without any.",
@@ -136,13 +134,13 @@ fn counted(question: &Question, tally: Tally) -> Phrase {
         ..
     } = tally;
     let count = phrase!(
-        "{ending} in {prevented} of {all} replays", "{all} 次重放中有 {prevented} 次{ending}";
+        "{ending} in {prevented} of {all} replays", "{ending}（{all} 次重放中有 {prevented} 次）";
         ending = ending(question, tally.ending), prevented, all = TIMINGS
     );
     match 2 * reproduced > TIMINGS {
         true => count,
         false => phrase!(
-            "{count}. It is a race: unchanged, the run ends like this in only {reproduced}",
+            "{count}. This is a race: with nothing left out, only {reproduced} of them had it",
             "{count}。这取决于时序：原样重放也只有 {reproduced} 次如此"; count, reproduced
         ),
     }
@@ -157,25 +155,25 @@ fn ending(question: &Question, ending: ReplayEnding) -> Phrase {
         (ReplayEnding::Leads(id), _) => phrase!("{id} leads", "由 {id} 担任 Leader"; id),
         (_, Question::Gone(_)) => phrase!("no such write is lost", "没有丢失这样的写入"),
         (_, Question::Stale(_)) => phrase!("the read is not stale", "没有读到旧数据"),
-        (_, Question::Failed(_)) => phrase!("the request does not fail so", "请求没有这样失败"),
+        (_, Question::Failed(_)) => phrase!("this failure is avoided", "就不会这样失败"),
         (_, Question::Unanswered(..) | Question::Waiting(_)) => {
             phrase!("the request is answered", "请求得到了响应")
         }
         (_, Question::NoLeader | Question::NoMajority(_)) => {
             phrase!("a leader can commit", "集群可以提交写入")
         }
-        (_, Question::NotServing(id)) => phrase!("{id} serves", " {id} 正常提供服务"; id),
+        (_, Question::NotServing(id)) => phrase!("{id} serves", "{id} 正常提供服务"; id),
         (_, Question::SessionEnded(_)) => phrase!("the session survives", "会话没有结束"),
-        (_, Question::ClaimLost(_)) => phrase!("the client keeps it", "客户端没有失去它"),
-        (_, Question::Refused { .. }) => phrase!("there is no such refusal", "不再有这样的拒绝"),
+        (_, Question::ClaimLost(_)) => phrase!("it is not lost", "就不会失去"),
+        (_, Question::Refused { .. }) => phrase!("the refusals are avoided", "不再有这样的拒绝"),
         (_, Question::Watch { .. }) => phrase!("the notification is on time", "通知及时送达"),
-        (_, Question::NotWon(id)) => phrase!("{id} does not lose", " {id} 没有落选"; id),
+        (_, Question::NotWon(id)) => phrase!("{id} does not lose", "{id} 没有落选"; id),
         (_, Question::TwoLeaders(..)) => {
-            phrase!("there are never two leaders", "没有出现两个 Leader")
+            phrase!("there is one leader at a time", "没有出现两个 Leader")
         }
-        (_, Question::Backup(..)) => phrase!("the backup does not fail so", "备份没有这样失败"),
+        (_, Question::Backup(..)) => phrase!("this failure is avoided", "就不会这样失败"),
         (_, Question::Restore { .. }) => phrase!("the restore holds", "恢复得以生效"),
         (_, Question::Broken(_)) => phrase!("the guarantee holds", "这项保证成立"),
-        (_, Question::Won(id)) => phrase!("{id} does not win", " {id} 没有当选"; id),
+        (_, Question::Won(id)) => phrase!("{id} does not win", "{id} 没有当选"; id),
     }
 }

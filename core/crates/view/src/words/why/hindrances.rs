@@ -167,6 +167,10 @@ fn clause(
         Obstacle::Lacked(zxid) => {
             phrase!("{who} did not have {zxid}", "{who}没有 {zxid}"; who, zxid = z(*zxid))
         }
+        Obstacle::BackedUpOnly(name, last) => phrase!(
+            "{who} was the source of {backup}, which ends at {last}",
+            "{backup}取自{who}，只到 {last} 为止"; who, backup = Phrase::backup(name), last = z(*last)
+        ),
         Obstacle::LostCopy => {
             phrase!("{it_has} got the write but lost it", "{it_has}收到过这次写入，后来又丢了"; it_has)
         }

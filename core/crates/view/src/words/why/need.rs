@@ -85,6 +85,13 @@ pub(super) fn sentence(wait: &Wait, world: &World) -> (Phrase, Option<Rule>) {
             ),
             Rule::Log,
         ),
+        Need::History(Gone::Declared) => {
+            let need = phrase!(
+                "A restore gives up every write after the point that it goes back to.",
+                "恢复备份会放弃恢复点之后的所有写入。"
+            );
+            return (need, None);
+        }
         Need::History(gone) => {
             return (
                 phrase!("The reason is that {why}.", "原因是{why}。"; why = gone.text()),
