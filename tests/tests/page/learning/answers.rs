@@ -53,7 +53,7 @@ fn a_lecture_has_large_labels_named_dots_and_an_answer_in_place_of_its_caption()
         page.wait_until(&begins_in_sight(".why-answer > p")).await;
         page.wait_until(&format!("{} !== null", of("story", "show-other-run")))
             .await;
-        let others = "[data-kind=result], .why-answer :is(a, [data-kind=why-step]), .asked-why > p";
+        let others = "[data-kind=result], .why-answer :is(a, button), .asked-why > p";
         assert_eq!(page.count(others).await, 0);
         let fits = format!("{TEXT}.scrollHeight <= {TEXT}.clientHeight + 1");
         assert_eq!(page.value(&fits).await, true);
@@ -125,8 +125,11 @@ fn the_run_without_the_cause_plays_and_leads_back_to_the_answer() {
         assert_sound(&page, &site).await;
 
         page.press("story", "show-other-run").await;
-        page.wait_until(&format!("{} !== null", of("story", "back-to-why")))
-            .await;
+        page.wait_until(&format!(
+            "{}?.textContent.includes('To the answer')",
+            of("story", "undo")
+        ))
+        .await;
         let result = page.text("[data-kind=result]").await;
         assert!(
             result.contains("Without “Partition”, the write is kept"),
@@ -134,7 +137,7 @@ fn the_run_without_the_cause_plays_and_leads_back_to_the_answer() {
         );
         assert_sound(&page, &site).await;
 
-        page.press("story", "back-to-why").await;
+        page.press("story", "undo").await;
         page.wait_until(&begins_in_sight(".why-answer > p")).await;
         assert_eq!(page.text(".why-answer").await, answer);
         assert_eq!(page.root("data-link").await, link);

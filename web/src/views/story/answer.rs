@@ -20,7 +20,6 @@ crate::base::words::words! {
     Another: "Another question", "换个问题";
     Testing: "Replaying the run to test each cause…", "正在重放，逐一检验起因…";
     ShowMe: "Show me", "演示给我看";
-    Back: "← Back to the answer", "← 回到解答";
 }
 
 /// The first question, or the open one with its answer, the other questions and the other facts.
@@ -35,21 +34,6 @@ pub(crate) fn WhyFold() -> Html {
             show_beginning(&fold);
         }
     });
-    if why.is_other_run {
-        return html! {
-            <p class="why-back" lang={lang.tag()}>
-                <button
-                    type="button"
-                    class="link"
-                    onclick={ask(&context, WhyAction::Back)}
-                    data-kind="story"
-                    data-id="back-to-why"
-                >
-                    { Word::Back.get(lang) }
-                </button>
-            </p>
-        };
-    }
     let Some(shown) = why.answers.get(why.open.unwrap_or(0)) else {
         return Html::default();
     };
@@ -117,6 +101,9 @@ fn lecture_tools(context: &PageContext, open: usize) -> Html {
     let next = (open + 1) % answers.len();
     html! {
         <div class="why-tools">
+            if answers[open].has_other_run {
+                { show_me(context) }
+            }
             if next != open {
                 <button
                     type="button"
@@ -148,7 +135,7 @@ fn ask(context: &PageContext, action: WhyAction) -> Callback<MouseEvent> {
         event.prevent_default();
         act.emit(Action::Why(action));
         if event.detail() == 0 {
-            in_next_frame(|| focus_on(".asked-why > summary, .why-back > button"));
+            in_next_frame(|| focus_on(".asked-why > summary, [data-id=undo]"));
         }
     })
 }
@@ -156,24 +143,15 @@ fn ask(context: &PageContext, action: WhyAction) -> Callback<MouseEvent> {
 /// The third sentence arrives later, so a screen reader is told of it.
 fn sentences(context: &PageContext, answer: &WhyAnswer) -> Html {
     let (lang, count) = (context.lang, answer.sentences.len());
-    let show = WhyAction::ShowOtherRun { watch: !is_still() };
     let paragraph = |(index, it): (usize, &WhySentence)| {
         html! {
             <p>
                 { it.text.get(lang) }
                 { " " }
-                if answer.has_other_run && index + 1 == count {
-                    <button
-                        type="button"
-                        class="why-show"
-                        onclick={ask(context, show)}
-                        data-kind="story"
-                        data-id="show-other-run"
-                    >
-                        { Word::ShowMe.get(lang) }
-                    </button>
-                }
                 if context.ui != Ui::Present {
+                    if answer.has_other_run && index + 1 == count {
+                        { show_me(context) }
+                    }
                     { links(context, it) }
                 }
             </p>
@@ -186,6 +164,20 @@ fn sentences(context: &PageContext, answer: &WhyAnswer) -> Html {
                 <p class="why-testing">{ Word::Testing.get(lang) }</p>
             }
         </div>
+    }
+}
+
+fn show_me(context: &PageContext) -> Html {
+    html! {
+        <button
+            type="button"
+            class={classes!("why-show", (context.ui == Ui::Present).then_some("link"))}
+            onclick={ask(context, WhyAction::ShowOtherRun { watch: !is_still() })}
+            data-kind="story"
+            data-id="show-other-run"
+        >
+            { Word::ShowMe.get(context.lang) }
+        </button>
     }
 }
 

@@ -82,6 +82,7 @@ impl Controls {
             (Button::StepForward, _) => Word::StepForward,
             (Button::SendWrite, _) => Word::SendWrite,
             (Button::WriteSomething, _) => Word::SendAny,
+            (Button::Undo, _) if self.lab.ask(Lab::shows_other_run) => Word::BackToAnswer,
             (Button::Undo, _) => Word::UndoLast,
             (Button::FreePlay, _) if self.story.task.is_some() => Word::DoTask,
             (Button::FreePlay, _) => Word::BreakIt,

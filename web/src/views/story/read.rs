@@ -119,7 +119,7 @@ pub(super) fn chapter(lang: Lang, lesson: &LessonContext, story: &StoryView) -> 
     if lesson.why.open.is_some() {
         return html! { <WhyFold /> };
     }
-    let fold = || match lesson.why.answers.is_empty() && !lesson.why.is_other_run {
+    let fold = || match lesson.why.answers.is_empty() {
         true => result_details(lang, &lesson.result_details),
         false => html! { <WhyFold /> },
     };

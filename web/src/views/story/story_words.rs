@@ -84,6 +84,7 @@ crate::base::words::words! {
     LetTimePass: "Let time pass", "让时间继续";
     Finish: "To the result", "直接看结果";
     UndoLast: "Undo", "撤销";
+    BackToAnswer: "To the answer", "回到解答";
     OwnRun: "Your own run", "你自己的运行";
     BackToLesson: "Back to the lesson", "回到课程";
     BackToSandbox: "Back to the sandbox", "回到沙盒";

@@ -6,8 +6,10 @@ use zablab_sim::history::Recorded;
 use zablab_view::why::{Experiment, Explainer};
 
 use super::jobs::LabJobs;
+use super::map::Maps;
 use super::removal::Removal;
 use super::what_if::WhatIfReplay;
+use crate::playing::controls;
 use crate::playing::player::Player;
 use crate::playing::story::why::{scripted_among, with_wording};
 use crate::playing::why::{Inquiry, WhyView};
@@ -89,11 +91,23 @@ pub(crate) fn shows_other_run(player: &Player) -> bool {
     matches!(player.asking, Some((edition, _)) if edition == player.run.edition())
 }
 
-/// Returns to the open answer, and leaves no branch and no edit behind.
-pub(crate) fn leave_other_run(player: &mut Player) {
-    if shows_other_run(player)
-        && let Some((_, asking)) = player.asking.take()
-    {
-        player.return_to(*asking);
+/// Returns to the open answer, and leaves no branch and no edit behind. The view and the speed stay
+/// as the reader has last chosen them.
+pub(crate) fn leave_other_run(player: &mut Player, maps: &mut Maps) {
+    let is_shown = shows_other_run(player);
+    let Some((_, asking)) = player.asking.take_if(|_| is_shown) else {
+        return;
+    };
+    let (is_story, wants_stage) = (player.mode().is_story(), player.wants_stage);
+    let (speed, old) = (player.clock.speed(), asking.run.edition());
+    player.return_to(*asking);
+    let new = player.run.edition();
+    maps.renumber(old, new);
+    let varied = player.variation.as_mut().map(|((edition, _), _)| edition);
+    for edition in varied.into_iter().chain(&mut player.shared_edition) {
+        *edition = if *edition == old { new } else { *edition };
     }
+    player.clock.set_speed(speed);
+    controls::set_story(player, is_story);
+    controls::show_stage(player, wants_stage);
 }

@@ -107,7 +107,7 @@ impl Removal {
         let (edition, end) = (player.run.edition(), player.run.at());
         player.variation = Some(((edition, end), variation::result(player, old, &change)));
         if let Some((asking, answer)) = asking.zip(self.answer) {
-            (player.why, player.asking) = (None, Some((edition, asking)));
+            player.asking = Some((edition, asking));
             if player.pace() != Pace::Writing {
                 player.pause_at(self.action[0].at_step);
                 player.update_stage();

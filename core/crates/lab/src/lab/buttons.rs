@@ -158,7 +158,7 @@ impl Lab {
             around,
             activity: self.activity(),
         };
-        match (screen.activity, around.kind) {
+        let mut buttons = match (screen.activity, around.kind) {
             (Activity::Task(_), _) if let Some(task) = self.task() => screen.task(&task),
             (Activity::Recording(_), _) if let Some(file) = self.run_file() => {
                 screen.recording(&file)
@@ -167,7 +167,12 @@ impl Lab {
             (_, ScreenKind::Lecture) => screen.with_transport(screen.lecture()),
             (_, ScreenKind::Story) => screen.with_transport(screen.story()),
             (_, ScreenKind::Card) => screen.story(),
+        };
+        if self.shows_other_run() {
+            buttons.beside.retain(|it| *it != Button::Undo);
+            buttons.returns = vec![Button::Undo];
         }
+        buttons
     }
 }
 

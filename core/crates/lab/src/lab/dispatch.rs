@@ -22,7 +22,6 @@ use crate::playing::controls::{
 };
 use crate::playing::player::{ConsolesWanted, Pace};
 use crate::playing::reader::Activity;
-use crate::playing::why::WhyAction;
 use crate::run::step_told;
 use crate::share::share_link::LinkDestination;
 
@@ -64,8 +63,9 @@ impl Lab {
         }
         match action {
             Action::Why(action) => return self.ask_why(action),
-            Action::Undo if causes::shows_other_run(&self.player) => {
-                return self.ask_why(WhyAction::Back);
+            Action::Undo if self.shows_other_run() => {
+                causes::leave_other_run(&mut self.player, &mut self.maps);
+                return self.settle();
             }
             Action::Pause | Action::Hold | Action::Dismiss => {}
             _ => self.player.why = None,

@@ -18,11 +18,7 @@ impl Lab {
     pub fn why(&self) -> WhyView {
         match &self.player.why {
             Some(open) => open.clone(),
-            None if causes::shows_other_run(&self.player) => WhyView {
-                is_other_run: true,
-                ..WhyView::default()
-            },
-            None if self.plays_on() => WhyView::default(),
+            None if self.plays_on() || self.shows_other_run() => WhyView::default(),
             None => self
                 .player
                 .questions
@@ -36,6 +32,11 @@ impl Lab {
         causes::is_busy(&self.player)
     }
 
+    /// Whether the run without an answer's cause is shown, so that Undo returns to that answer.
+    pub fn shows_other_run(&self) -> bool {
+        causes::shows_other_run(&self.player)
+    }
+
     pub(super) fn ask_why(&mut self, action: WhyAction) {
         let (mut view, player) = (self.why(), &mut self.player);
         let mut position = view.asked_at;
@@ -44,10 +45,6 @@ impl Lab {
                 causes::show_other_run(player, &mut self.jobs, watch);
                 self.work(REPLAYED_AT_ONCE);
                 return;
-            }
-            WhyAction::Back => {
-                causes::leave_other_run(player);
-                return self.settle();
             }
             _ if view.answers.is_empty() => return,
             WhyAction::Open(index) => view.open = Some(index.min(view.answers.len() - 1)),

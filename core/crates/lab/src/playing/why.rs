@@ -102,8 +102,6 @@ pub struct WhyView {
     pub open: Option<usize>,
     /// The other facts of that moment's result.
     pub details: Text,
-    /// Whether the run without an answer's cause is shown. It raises no questions of its own.
-    pub is_other_run: bool,
     pub(crate) asked_at: MovePosition,
 }
 
@@ -120,10 +118,8 @@ pub enum WhyAction {
     /// Shows this position, and keeps the answer open.
     Show(u64),
     Close,
-    /// Plays the run without the commands that the open answer blames.
+    /// Plays the run without the commands that the open answer blames. Undo returns from it.
     ShowOtherRun {
         watch: bool,
     },
-    /// Returns from that run to the answer.
-    Back,
 }

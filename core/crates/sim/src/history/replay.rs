@@ -210,7 +210,7 @@ impl Replay {
                 self.events += 1;
                 return true;
             }
-        } else if self.follows_omitted_request()
+        } else if self.awaits_omitted_request(cue)
             || cue.awaited.iter().all(|it| it.is_reached(run.world()))
         {
             due = now;
@@ -229,15 +229,25 @@ impl Replay {
         true
     }
 
+    /// The time of the original run that corresponds to `now` in the replay.
+    pub fn original_time(&self, now: Instant) -> Instant {
+        self.previous[0] + now.since(self.previous[1])
+    }
+
     fn shifted(&self, original: Instant) -> Instant {
         self.previous[1] + original.since(self.previous[0])
     }
 
-    /// A request takes its wait along.
-    fn follows_omitted_request(&self) -> bool {
-        self.schedule.cues[..self.next].last().is_some_and(|it| {
-            matches!(*it.recorded.command, Command::Invoke { .. })
-                && self.omitted.contains(&it.recorded.at_step)
-        })
+    /// A request takes its wait along, also if its answer was what made the ensemble quiet.
+    fn awaits_omitted_request(&self, cue: &Cue) -> bool {
+        let previous = self.schedule.cues[..self.next]
+            .last()
+            .map(|it| &it.recorded);
+        let omitted = previous.filter(|it| self.omitted.contains(&it.at_step));
+        let Some(Command::Invoke { client, .. }) = omitted.map(|it| &*it.command) else {
+            return false;
+        };
+        let mut awaited = cue.awaited.iter();
+        awaited.any(|it| matches!(it, Awaited::Answer(name) if name == client))
     }
 }

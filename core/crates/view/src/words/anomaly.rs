@@ -37,16 +37,11 @@ pub(super) fn backup_question(name: &str, trouble: BackupTrouble) -> Phrase {
 
 pub(super) fn guarantee_question(property: Property) -> Phrase {
     match property {
-        Property::S15 => phrase!(
+        // All servers may agree with each other, and still not with what was committed.
+        Property::S5 | Property::S15 => phrase!(
             "Why does a server have the wrong data?",
             "为什么有服务器的数据不对？"
         ),
-        Property::S5 => {
-            phrase!(
-                "Why do the servers differ?",
-                "各台服务器的数据为什么不一致？"
-            )
-        }
         _ => phrase!(
             "Why is the guarantee “{it}” broken?", "“{it}”这项保证为什么被破坏了？";
             it = guarantee::name(property)

@@ -125,6 +125,7 @@ impl Player {
         shown: u64,
         message: impl FnOnce(&BranchState, &str) -> Text,
     ) {
+        self.why = None;
         branch.name = self.run.free_branch_name();
         self.run.begin_edit(branch.title.clone());
         let text = message(&branch, &self.run.branch().name);

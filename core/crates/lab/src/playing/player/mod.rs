@@ -82,7 +82,7 @@ pub(crate) struct Player {
     pub(crate) shared_edition: Option<u64>,
     staging: Option<Staging>,
     /// Whether the stage is wanted in all views. The story view always has it.
-    wants_stage: bool,
+    pub(crate) wants_stage: bool,
 }
 
 impl Player {
@@ -245,6 +245,7 @@ impl Player {
         at: u64,
         library: &Library,
     ) {
+        self.why = None;
         self.read_lesson(before, library);
         self.cut_at_question();
         self.breakpoints.forget();

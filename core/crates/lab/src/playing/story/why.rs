@@ -66,7 +66,6 @@ pub(crate) fn view(player: &Player) -> WhyView {
                 .collect()
         }),
         open: None,
-        is_other_run: false,
         details: player
             .reader
             .consequence()

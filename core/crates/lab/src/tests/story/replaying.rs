@@ -138,29 +138,54 @@ fn leaving_an_answer_ends_its_search() {
 
 #[test]
 fn the_run_without_the_cause_is_shown_and_leaves_no_trace() {
-    for back in [Action::Why(WhyAction::Back), Action::Undo] {
-        let mut lab = demonstration();
-        replay(&mut lab, ReplayAction::GoTo(2));
+    let mut lab = demonstration();
+    replay(&mut lab, ReplayAction::GoTo(2));
+    lab.dispatch(Action::Why(WhyAction::Open(0)));
+    finish(&mut lab);
+    let state = |lab: &Lab| (lab.why(), lab.position(), lab.script(), lab.transport());
+    let before = state(&lab);
+    lab.dispatch(Action::Why(WhyAction::ShowOtherRun { watch: false }));
+    finish(&mut lab);
+    assert!(
+        lab.shows_other_run() && !lab.script().contains("crash"),
+        "{}",
+        lab.script()
+    );
+    assert!(
+        consequence(&lab).contains("the request gets OK"),
+        "{}",
+        consequence(&lab)
+    );
+    assert_eq!(digest(&at_end(&lab.script())), digest(&lab));
+    lab.dispatch(Action::Undo);
+    assert_eq!(state(&lab), before);
+}
+
+#[test]
+fn the_way_back_keeps_the_chosen_view_and_the_comparison_that_was_shown() {
+    let mut lab = demonstration();
+    replay(&mut lab, ReplayAction::Without(3));
+    let comparison = consequence(&lab);
+    for is_story in [true, false] {
         lab.dispatch(Action::Why(WhyAction::Open(0)));
         finish(&mut lab);
-        let state = |lab: &Lab| (lab.why(), lab.position(), lab.script(), lab.transport());
-        let before = state(&lab);
         lab.dispatch(Action::Why(WhyAction::ShowOtherRun { watch: false }));
-        finish(&mut lab);
-        assert!(
-            lab.why().is_other_run && !lab.script().contains("crash"),
-            "{}",
-            lab.script()
-        );
-        assert!(
-            consequence(&lab).contains("the request gets OK"),
-            "{}",
-            consequence(&lab)
-        );
-        assert_eq!(digest(&at_end(&lab.script())), digest(&lab));
-        lab.dispatch(back);
-        assert_eq!(state(&lab), before);
+        assert_ne!(consequence(&lab), comparison);
+        lab.ask_questions(is_story);
+        lab.dispatch(Action::Undo);
+        assert_eq!(lab.player().mode().is_story(), is_story);
+        assert_eq!(consequence(&lab), comparison);
     }
+}
+
+#[test]
+fn an_answer_does_not_outlive_its_run() {
+    let mut lab = demonstration();
+    lab.dispatch(Action::Load("run 1s".to_owned()));
+    lab.dispatch(Action::Why(WhyAction::Open(0)));
+    assert_eq!(lab.why().open, Some(0));
+    finish(&mut lab);
+    assert_eq!(lab.why().open, None);
 }
 
 #[test]

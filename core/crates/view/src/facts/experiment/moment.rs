@@ -3,11 +3,12 @@
 use zablab_sim::history::Timeline;
 use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Command, World};
-use zablab_store::base::{Duration, Instant};
+use zablab_store::base::{ClientId, Duration, Instant};
 
+use super::probe::EVENT_TAIL;
 use super::request::{TrackedRequest, end_of};
 use crate::facts::why::actions::so_far;
-use crate::facts::why::{Answer, ClientFact, Ending, Need, Question};
+use crate::facts::why::{Answer, BackupTrouble, ClientFact, Ending, Need, Question};
 
 /// A late notification is missing in any timing this long after its commit, and a prompt one is not.
 const OVERDUE: Duration = Duration::from_ms(100);
@@ -55,6 +56,33 @@ pub(super) fn overdue_at(timeline: &Timeline, answer: &Answer) -> Option<Instant
                 && !gap.kind.is_missed() =>
         {
             Some(timeline.index(gap.commit)?.at + gap.delay.divided_by(2).min(OVERDUE))
+        }
+        _ => None,
+    }
+}
+
+/// The time of the run before which a like fact is an earlier one, if such a fact can repeat.
+pub(super) fn earliest(
+    timeline: &Timeline,
+    moment: &World,
+    question: &Question,
+) -> Option<Instant> {
+    let shortly_before = |at: Instant| Instant(at.0.saturating_sub(EVENT_TAIL.as_us()));
+    let has_recipe = |id: ClientId| moment.clients()[usize::from(id.0)].recipe().is_some();
+    match question {
+        Question::TwoLeaders(..) => Some(shortly_before(moment.now())),
+        Question::Backup(_, BackupTrouble::Stalled) => Some(moment.now()),
+        Question::Waiting(it) | Question::Unanswered(it, _) if has_recipe(it.client) => {
+            Some(moment.clients()[usize::from(it.client.0)].history[it.entry as usize].invoked)
+        }
+        // A recipe opens a new session. In another timing, it learns later that the old one is over.
+        Question::SessionEnded(id) | Question::ClaimLost(id) if has_recipe(*id) => {
+            let before = timeline.world_at(moment.steps() - 1);
+            let session = before.clients()[usize::from(id.0)].session;
+            let mut records = timeline.monitor().seen();
+            let (_, step) = records.find(|(it, _)| it.txn.header.session == session)?;
+            let opened = timeline.index(step.0)?.at;
+            Some(opened + moment.now().since(opened).divided_by(2).min(EVENT_TAIL))
         }
         _ => None,
     }

@@ -9,7 +9,7 @@ use std::mem::discriminant;
 use zablab_sim::history::Recorded;
 use zablab_sim::protocol::zab::state::{Role, Status};
 use zablab_sim::world::{Actor, End, Outcome, RecipeState, Step, World};
-use zablab_store::base::{ClientId, Duration, ServerId};
+use zablab_store::base::{ClientId, Duration, Instant, ServerId};
 use zablab_store::model::{ErrorCode, Record};
 
 use super::moment;
@@ -25,7 +25,7 @@ use crate::facts::why::{
 };
 use crate::facts::writes::{WriteId, WriteState};
 
-const EVENT_TAIL: Duration = Duration::from_s(2);
+pub(super) const EVENT_TAIL: Duration = Duration::from_s(2);
 
 /// How a run ends that lacks the fact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +56,8 @@ pub(super) struct Probe {
     restores: Restores,
     /// Whether the latest election has ended as the question says.
     is_same_election: bool,
+    /// Until the replay has reached this time of the original run, a like event is another one.
+    not_before: Option<Instant>,
     is_past_moment: bool,
     has_arisen: bool,
 }
@@ -116,6 +118,7 @@ impl Probe {
             refusal,
             restores: Restores::default(),
             is_same_election: false,
+            not_before: moment::earliest(timeline, &moment, question),
             is_past_moment: false,
             has_arisen: false,
         };
@@ -187,8 +190,18 @@ impl Probe {
         }
     }
 
+    /// The replay stands at `world`, which corresponds to this time of the original run.
+    pub(super) fn reach(&mut self, original: Instant, world: &World) {
+        if self.not_before.take_if(|it| *it <= original).is_some()
+            && let Some(request) = &mut self.request
+        {
+            request.skip_ended(world);
+        }
+    }
+
     /// An earlier election with the same result does not count if another has followed it.
-    pub(super) const fn pass_moment(&mut self) {
+    pub(super) fn pass_moment(&mut self, world: &World) {
+        self.reach(Instant(u64::MAX), world);
         self.is_past_moment = true;
         self.has_arisen |= self.is_same_election;
     }
@@ -205,6 +218,7 @@ impl Probe {
             client.is_some_and(|it| ends_session(step, it))
         };
         self.has_arisen |= match &self.question {
+            _ if self.not_before.is_some() => false,
             Question::Won(id) | Question::NotWon(id) if let Some(winner) = winner => {
                 self.is_same_election = match self.question {
                     Question::Won(_) => winner == *id,

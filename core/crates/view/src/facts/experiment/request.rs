@@ -52,6 +52,16 @@ impl TrackedRequest {
         self.entries = self.made(world)..self.made(world) + 1;
     }
 
+    /// A recipe's requests that have ended by now do not stand for the one in question.
+    pub(super) fn skip_ended(&mut self, world: &World) {
+        if self.entries.end == usize::MAX {
+            self.entries.start += self
+                .asked(world)
+                .take_while(|it| end_of(it).is_some())
+                .count();
+        }
+    }
+
     fn made(&self, world: &World) -> usize {
         let client = world.clients().get(usize::from(self.client.0));
         client.map_or(0, |it| it.history.len())

@@ -129,9 +129,12 @@ impl Trial {
         match self.end {
             _ if run.probe.has_arisen() => {}
             None => {
+                let world = &run.state.world;
+                run.probe
+                    .reach(self.replay.original_time(world.now()), world);
                 if !self.replay.step(run) {
                     self.end = Some(run.state.world.now() + run.probe.tail);
-                    run.probe.pass_moment();
+                    run.probe.pass_moment(&run.state.world);
                 }
                 return None;
             }

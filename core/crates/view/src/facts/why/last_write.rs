@@ -116,7 +116,5 @@ fn author(
 }
 
 pub(crate) fn is_retried(first: &Invocation, again: &Invocation) -> bool {
-    matches!(first.outcome, RequestOutcome::Unknown { .. })
-        && first.request.word() == again.request.word()
-        && first.request.path() == again.request.path()
+    matches!(first.outcome, RequestOutcome::Unknown { .. }) && first.request == again.request
 }

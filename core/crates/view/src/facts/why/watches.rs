@@ -6,7 +6,7 @@ use zablab_sim::world::{
     Actor, Cause, Client, ClientState, End, Invocation, Outcome, Payload, RequestOutcome, Step,
     World,
 };
-use zablab_store::base::{ClientId, Duration, Instant, ServerId};
+use zablab_store::base::{ClientId, ConnId, Duration, Instant, ServerId};
 use zablab_store::model::watch::WatchMode;
 use zablab_store::model::{ErrorCode, EventKind, Request, WatchEvent, Zxid};
 
@@ -264,6 +264,12 @@ pub fn renews_watches(step: &Step) -> Option<(ClientId, ServerId)> {
     }
 }
 
+fn connection(world: &World, client: ClientId) -> Option<ConnId> {
+    let server = world.clients().get(usize::from(client.0))?.server?;
+    let mut all = world.host(server).process.as_ref()?.service().connections();
+    Some(all.find(|(id, _)| *id == client)?.1.conn)
+}
+
 const fn closes_connection(outcome: &Outcome) -> bool {
     matches!(outcome, Outcome::Effect(Effect::CloseClient { .. }))
 }
@@ -281,7 +287,12 @@ impl WatchGap {
         };
         let WatchEvent { path, kind, .. } = &**event;
         let client = &writes.world().clients()[usize::from(id.0)];
-        let watch = Watch::all(client).find(|it| it.covers(path, *kind))?;
+        let has_fired = |watch: &Watch<'_>| {
+            let earlier = client.events.iter().rev().skip(1);
+            let mut since = earlier.take_while(|it| it.at >= watch.at);
+            watch.is_one_shot() && since.any(|it| watch.covers(&it.event.path, it.event.kind))
+        };
+        let watch = Watch::all(client).find(|it| it.covers(path, *kind) && !has_fired(it))?;
         let (sent, most) = (
             message.step.0,
             if watch.is_one_shot() { usize::MAX } else { 1 },
@@ -324,7 +335,15 @@ impl WatchGap {
                 true => continue,
                 false => watch.commits(timeline, writes, world.steps(), usize::MAX),
             };
-            all.extend(watch.shortfall(client, &commits, world).map(|kind| Self {
+            // On a connection that has lasted, it is an ACL that has withheld the notification.
+            let is_true = |kind: &GapKind| {
+                !matches!(kind, GapKind::Skipped | GapKind::Undone) || {
+                    let then = timeline.world_at(timeline.briefs().first_at(watch.at));
+                    connection(&then, client.id) != connection(world, client.id)
+                }
+            };
+            let kind = watch.shortfall(client, &commits, world).filter(is_true);
+            all.extend(kind.map(|kind| Self {
                 client: client.id,
                 path: watch.path.to_owned(),
                 zxid: commits[0].zxid,

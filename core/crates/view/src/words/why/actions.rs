@@ -183,7 +183,7 @@ fn verb(command: &Command, it: &Phrase) -> Phrase {
         Command::Snapshot(_) => phrase!("had {it} take a snapshot", "让{it}生成了快照"; it),
         Command::Purge { .. } => phrase!("purged old files on {it}", "清理了{it}上的旧文件"; it),
         Command::Clock { .. } => phrase!("moved the clock of {it}", "调整了{it}的时钟"; it),
-        Command::Invoke { .. } => phrase!("changed the members", "变更了集群成员"),
+        Command::Invoke { .. } => phrase!("asked for a reconfig", "发起了成员变更"),
         Command::EditMembers { .. } => {
             phrase!("edited the member list of {it}", "修改了{it}的成员列表"; it)
         }
