@@ -225,7 +225,7 @@ fn only_what_made_a_difference_is_blamed(extent: Extent) {
     assert!(counts["answers that blame"] > runs / 2, "{counts:?}");
     // Requests that are milliseconds apart race, and then even such a fault can decide.
     assert!(
-        counts["runs that blame the decoy"] <= runs / 40 + 1,
+        counts["runs that blame the decoy"] <= runs / 50 + 1,
         "{counts:?}"
     );
     assert!(

@@ -116,15 +116,22 @@ impl Search {
         if self.arises(all, 0)? {
             return Ok(unblamed);
         }
+        // In a race, a slower link or disk cannot be told from just another timing.
+        let is_race = self.reproduced()? < MAJORITY;
+        let is_luck = |it: &Suspects| is_race && self.commands(*it).any(suspects::only_slows);
+        let lucky: Suspects = members(all).filter(is_luck).sum();
         // Several faults may each be enough, so that leaving out only one of them changes nothing.
         let (mut groups, mut named) = (Vec::new(), 0);
         while self.arises(named, 0)? {
             let group = self.without_luck(self.enough_among(all & !named)?)?;
-            if group.named == 0 {
-                return Ok(unblamed);
+            let causes = group.named & !lucky;
+            match (group.named, causes) {
+                (0, _) => return Ok(unblamed),
+                (_, 0) => return Ok(Blame::Undetermined(Doubt::Timing)),
+                _ => {}
             }
-            groups.push(self.commands(group.named).cloned().collect());
-            named |= group.named;
+            groups.push(self.commands(causes).cloned().collect());
+            named |= causes;
         }
         Ok(match self.tally(named, None)? {
             Some(tally) => Blame::Commands(groups, tally),
@@ -213,7 +220,7 @@ impl Search {
         let Some(mut ending) = self.result(omitted, setting, 0)?.ending else {
             return Ok(None);
         };
-        let (mut prevented, mut reproduced) = (0, 0);
+        let (mut prevented, reproduced) = (0, self.reproduced()?);
         for timing in 0..TIMINGS {
             if let Some(other) = self.result(omitted, setting, timing)?.ending {
                 prevented += 1;
@@ -223,13 +230,18 @@ impl Search {
                     ReplayEnding::Otherwise
                 };
             }
-            reproduced += u8::from(self.arises(0, timing)?);
         }
         Ok((prevented >= MAJORITY && reproduced > 0).then_some(Tally {
             ending,
             prevented,
             reproduced,
         }))
+    }
+
+    fn reproduced(&self) -> Known<u8> {
+        (0..TIMINGS)
+            .map(|timing| self.arises(0, timing).map(u8::from))
+            .sum()
     }
 
     fn arises(&self, omitted: Suspects, timing: u8) -> Known<bool> {

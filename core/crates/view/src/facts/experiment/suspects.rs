@@ -1,11 +1,11 @@
 //! The commands and settings that may be blamed.
 
 use zablab_sim::check::BrokenAssumption;
-use zablab_sim::history::Timeline;
+use zablab_sim::history::{Recorded, Timeline};
 use zablab_sim::protocol::{Config, Profile, Switch, Switches};
 use zablab_sim::world::command::CommandClass;
 use zablab_sim::world::vault::VaultOrder;
-use zablab_sim::world::{Command, World};
+use zablab_sim::world::{Command, DiskFault, World};
 use zablab_store::base::ClientId;
 
 use crate::facts::why::actions::so_far;
@@ -49,6 +49,17 @@ pub(super) fn is_suspect(command: &Command) -> bool {
             CommandClass::Operation | CommandClass::Repair
         ),
     }
+}
+
+pub(super) fn only_slows(recorded: &Recorded) -> bool {
+    matches!(
+        *recorded.command,
+        Command::Slow { .. }
+            | Command::Disk {
+                fault: DiskFault::Slow(_),
+                ..
+            }
+    )
 }
 
 /// The settings to try. The limit of session timeouts counts only for a fact about `client`.
