@@ -176,19 +176,23 @@ fn a_small_sandbox_cuts_neither_its_question_nor_the_name_of_a_phase() {
         for (width, height) in [(720, 450), (390, 664)] {
             let view = without_motion(View::sized(width, height));
             let page = browser.open(&site.page(), "s=sandbox-5", "", &view).await;
-            // A healthy failover raises no question, but a leader that loses while it runs does.
-            page.open_menu("S5").await;
-            page.press("verb", "isolate").await;
+            page.press("power", "S5").await;
             page.press("episode-phase", "discovery").await;
             page.wait_until("document.documentElement.dataset.episodePhase === 'discovery'")
-                .await;
-            let question = of("story", "details");
-            let bottom = "getBoundingClientRect().bottom";
-            page.wait_until(&format!("{question}?.{bottom} <= {TEXT}.{bottom} + 1"))
                 .await;
             let is_whole = "(it => it.scrollWidth <= it.clientWidth)
                 (document.querySelector('.current .phase-name'))";
             assert_eq!(page.value(is_whole).await, true, "{width}");
+
+            // A healthy failover raises no question, but a server that is cut off does.
+            page.press("story", "undo").await;
+            page.open_menu("S5").await;
+            page.press("verb", "links").await;
+            page.press("verb", "cut-off").await;
+            let question = of("story", "details");
+            let bottom = "getBoundingClientRect().bottom";
+            page.wait_until(&format!("{question}?.{bottom} <= {TEXT}.{bottom} + 1"))
+                .await;
             assert_sound(&page, &site).await;
         }
     });

@@ -205,8 +205,13 @@ fn a_demonstration_is_explained_and_varied_by_keyboard_and_on_a_phone(extent: Ex
             activate(&page, ("story", "details"), by_keyboard).await;
             page.wait_until(&format!("{} !== null", of("pointed", "S2")))
                 .await;
+            page.wait_until(&format!("{} !== null", of("story", "show-other-run")))
+                .await;
             let answer = page.text(".why-answer").await;
-            assert!(answer.contains("You switched off S1 and S2."), "{answer}");
+            assert!(
+                answer.contains("You switched off S1 and S2; without that"),
+                "{answer}"
+            );
             assert_eq!(page.value(size).await, first);
             let is_audited = extent == Extent::Whole || !by_keyboard;
             if is_audited {

@@ -46,7 +46,7 @@ pub(crate) struct WhatIfReplay {
 #[derive(Clone, Debug)]
 enum Stage {
     /// The steps are those of the commands to leave out.
-    Reading(ScheduleReader, Vec<u64>),
+    Reading(Box<ScheduleReader>, Vec<u64>),
     Replaying(Replay),
     GoingOn(Instant),
 }
@@ -184,7 +184,7 @@ impl WhatIfReplay {
                 Stage::Replaying(Replay::new(schedule.into(), Vec::new()))
             }
             None => Stage::Reading(
-                ScheduleReader::new(timeline, fork.after, &end),
+                Box::new(ScheduleReader::new(timeline, fork.after, &end)),
                 vec![fork.after],
             ),
         };

@@ -8,7 +8,7 @@ use super::Lab;
 use super::replay::REPLAYED_AT_ONCE;
 use crate::features::causes;
 use crate::playing::controls::recording;
-use crate::playing::player::Pace;
+use crate::playing::player::{Pace, Player};
 use crate::playing::story::why;
 use crate::playing::why::{WhyAction, WhyView};
 
@@ -35,6 +35,16 @@ impl Lab {
     /// Whether the run without an answer's cause is shown, so that Undo returns to that answer.
     pub fn shows_other_run(&self) -> bool {
         causes::shows_other_run(&self.player)
+    }
+
+    /// The run without a cause is only looked at, so a reload returns to the reader's own.
+    pub(super) fn saved_player(&self) -> &Player {
+        match &self.player.asking {
+            Some((_, asking)) if self.shows_other_run() => {
+                self.maps.linked_player(asking).unwrap_or(asking)
+            }
+            _ => self.linked_player(),
+        }
     }
 
     pub(super) fn ask_why(&mut self, action: WhyAction) {

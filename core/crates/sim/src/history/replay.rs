@@ -215,7 +215,7 @@ impl Replay {
         {
             due = now;
         } else {
-            due = due + PATIENCE;
+            due += PATIENCE;
             if run.step_until(due) {
                 return true;
             }

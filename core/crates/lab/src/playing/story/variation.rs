@@ -70,17 +70,22 @@ pub(crate) fn result(player: &Player, mut old: BranchState, change: &Change<'_>)
             client = Phrase::client(key.0), request = key.2, now = now.phrase(), earlier = earlier.phrase()))
     }));
     let verdict = match differences.len() {
-        _ if let Some(ending) = change.ending => ending.clone(),
         _ if !counts.is_empty() => phrase!("the requests end as follows", "请求的结果如下"),
         0 => phrase!("no request ends differently", "所有请求的结果都不变"),
         1 => phrase!("one request ends differently", "有 1 个请求的结果不同"),
         n => phrase!("{n} requests end differently", "有 {n} 个请求的结果不同"; n),
     };
     let quoted = |all: &[Text]| Phrase::list(all.iter().map(|it| phrase!("“{it}”", "“{it}”"; it)));
-    let mut main = vec![phrase!(
-        "Without {removed}, {verdict} in this run.", "去掉{removed}后，这次运行中{verdict}。";
-        removed = quoted(change.titles), verdict
-    )];
+    let removed = quoted(change.titles);
+    let mut main = vec![match change.ending {
+        Some(ending) => {
+            phrase!("Without {removed}, {ending}.", "去掉{removed}后，{ending}。"; removed, ending)
+        }
+        None => phrase!(
+            "Without {removed}, {verdict} in this run.", "去掉{removed}后，这次运行中{verdict}。";
+            removed, verdict
+        ),
+    }];
     if !change.skipped.is_empty() {
         let all = quoted(change.skipped);
         main.push(

@@ -143,7 +143,7 @@ fn the_run_without_the_cause_is_shown_and_leaves_no_trace() {
     lab.dispatch(Action::Why(WhyAction::Open(0)));
     finish(&mut lab);
     let state = |lab: &Lab| (lab.why(), lab.position(), lab.script(), lab.transport());
-    let before = state(&lab);
+    let (before, saved) = (state(&lab), lab.saved());
     lab.dispatch(Action::Why(WhyAction::ShowOtherRun { watch: false }));
     finish(&mut lab);
     assert!(
@@ -157,6 +157,7 @@ fn the_run_without_the_cause_is_shown_and_leaves_no_trace() {
         consequence(&lab)
     );
     assert_eq!(digest(&at_end(&lab.script())), digest(&lab));
+    assert_eq!(lab.saved(), saved);
     lab.dispatch(Action::Undo);
     assert_eq!(state(&lab), before);
 }

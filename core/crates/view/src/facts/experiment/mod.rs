@@ -96,7 +96,7 @@ pub struct Experiment {
 
 #[derive(Clone, Debug)]
 enum Work {
-    Reading(usize, ScheduleReader),
+    Reading(usize, Box<ScheduleReader>),
     Trying(Variant, Box<Trial>),
 }
 
@@ -199,7 +199,7 @@ impl Experiment {
         let start = self.starts[index].get_or_insert_with(|| Start::new(timeline.world().config()));
         let Some(schedule) = start.schedule.clone() else {
             let reader = ScheduleReader::new(timeline, start.steps(), &self.moment);
-            return Work::Reading(index, reader);
+            return Work::Reading(index, Box::new(reader));
         };
         let replay = Replay::new(schedule, self.search.steps_of(variant.omitted));
         let trial = Trial::new(start, variant, replay, self.probe.clone());
