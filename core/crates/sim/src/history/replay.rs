@@ -3,7 +3,7 @@
 //! A recording has the instant of each command, but not the reason for it. Whoever read a znode as
 //! soon as their `sync` was answered would not have waited that long without the `sync`. So a
 //! command keeps its gap to the one before it, unless it was given just as an answer, a session, a
-//! backup or quiet was reached. Then it waits for that again, at most [`PATIENCE`] longer.
+//! backup or quiet was reached. Then it waits for that again, at most two seconds longer.
 //!
 //! With nothing left out, a replay has the same steps as the run.
 

@@ -13,7 +13,7 @@ use zablab_store::base::{ClientId, Duration, Instant, ServerId};
 use zablab_store::model::{ErrorCode, Record};
 
 use super::moment;
-use super::request::{TrackedRequest, end_of};
+use super::request::TrackedRequest;
 use super::trial::State;
 use crate::facts::explainer::Explainer;
 use crate::facts::incidents::{AnswerFlaw, BadAnswer, bad_answers};
@@ -279,9 +279,7 @@ impl Probe {
     /// Whether the question is about a state, and `world` has it.
     fn lasts(&self, world: &World) -> bool {
         match self.question {
-            Question::Waiting(_) if let Some(request) = &self.request => {
-                request.asked(world).any(|it| end_of(it).is_none())
-            }
+            Question::Waiting(_) if let Some(request) = &self.request => request.lacks_reply(world),
             Question::NoLeader | Question::NoMajority(_) => !Service::of(world).takes_writes(),
             Question::NotServing(id) => !servers::serves(world.host(id)),
             Question::Refused { .. } => self.refusal.is_some_and(|it| it.lasts(world)),

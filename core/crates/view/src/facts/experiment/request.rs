@@ -72,6 +72,15 @@ impl TrackedRequest {
         (self.entries.clone()).map_while(move |entry| Some(&**client?.history.get(entry)?))
     }
 
+    /// A request that loses its connection still lacks its reply, unless a recipe then repeats it.
+    pub(super) fn lacks_reply(&self, world: &World) -> bool {
+        self.asked(world).any(|it| match it.outcome {
+            RequestOutcome::Pending => true,
+            RequestOutcome::Told { .. } => false,
+            _ => self.command.is_some(),
+        })
+    }
+
     /// `None` if it has no reply, or gets `error` again. A recipe may always have a new request
     /// under way, so its requests count only once they have waited for `patience`.
     pub(super) fn reply(

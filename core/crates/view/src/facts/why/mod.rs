@@ -2,7 +2,7 @@
 //!
 //! An [`Answer`] has only what the run has recorded: what the rule needs, and what was missing. It
 //! blames no command, because a fault that is present need not have made a difference. That is
-//! tested by replay, in [`super::experiment`].
+//! tested by replay, in `experiment`.
 
 pub(super) mod actions;
 pub(crate) mod anomalies;
