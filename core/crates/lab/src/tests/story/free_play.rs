@@ -181,5 +181,5 @@ fn the_challenge_knows_when_it_is_won_and_how() {
     }
     let won = lab.story_view().consequence.unwrap_or_default();
     assert!(won.head.en.starts_with("A write is lost"), "{won:?}");
-    assert!(won.text.en.contains("wiped"), "{won:?}");
+    assert!(won.text.en.contains("wipe of S1, S2 and S3"), "{won:?}");
 }

@@ -100,7 +100,7 @@ fn check(before: &World, lab: &Lab, place: &str) -> Vec<&'static str> {
     let commands = &lab.run().branch().timeline.recording().commands;
     let is_wiped = |id| commands.iter().any(|it| *it.command == Command::Wipe(id));
     let all_wiped = hosts().all(|it| is_wiped(it.id));
-    claim("wipes", "You wiped S1, S2 and S3", all_wiped);
+    claim("wipes", "The wipe of S1, S2 and S3", all_wiped);
     for host in hosts() {
         let (id, has_halted) = (host.id, matches!(host.down, Some(DownReason::Halted(_))));
         let leader = host.process.as_ref().and_then(|it| it.status().leader);

@@ -57,8 +57,8 @@ impl LossCause {
     pub(crate) fn phrase(&self) -> Phrase {
         match self {
             Self::Wipes(servers, zxid) => phrase!(
-                "You wiped {who}, which had {zxid} on disk.",
-                "{zxid} 原本在 {who} 上落盘，而你清空了磁盘。";
+                "The wipe of {who} removed {zxid} from disk.",
+                "{zxid} 原本在 {who} 上落盘，但磁盘被清空了。";
                 who = listed(servers.iter().map(ToPhrase::phrase).collect()), zxid = z(*zxid)
             ),
             Self::Assumption(it) => breach::assumption(it).phrase(),
