@@ -96,6 +96,13 @@ fn the_world_and_the_picture_fit_the_answers_that_were_once_wrong() {
     act(&mut lab, Operation::Isolate(ServerId(1)));
     assert!(unfolded(&lab).contains("cannot know whether getChildren /lock"));
 
+    let mut lab = Lab::open_story(Some("majority-gone"));
+    while lab.position().steps < 148 {
+        assert!(forward(&mut lab));
+    }
+    press(&mut lab, &Target::Server(ServerId(3)), "restart");
+    assert!(lab.story_view().plain().en.contains("member lists differ"));
+
     let jump = Command::Clock {
         server: ServerId(1),
         by_ms: 5,

@@ -28,6 +28,7 @@ pub(crate) struct Loss {
     pub(crate) cause: Option<LossCause>,
 }
 
+#[derive(Clone, Debug)]
 pub(crate) enum LossCause {
     /// These servers had this write on disk when they were wiped.
     Wipes(Vec<ServerId>, Zxid),

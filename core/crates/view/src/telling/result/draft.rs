@@ -6,10 +6,12 @@ use zablab_sim::protocol::Decision;
 use zablab_sim::world::{Command, End, World};
 use zablab_store::phrase::Phrase;
 
+use crate::facts::changes::data::LossCause;
 use crate::facts::changes::{Change, Effect};
 use crate::facts::service::Service;
 use crate::facts::why::{Answer, ClientFact, Need};
 use crate::telling::moves::ClientNews;
+use crate::words::caption::breach;
 
 /// How many lines are shown, including the headline.
 pub const SHOWN_MAX: usize = 3;
@@ -32,6 +34,7 @@ pub(super) enum Line {
     Change(Change),
     Effect(Effect),
     News(ClientNews),
+    LossCause(LossCause),
     Service,
     /// A result has at most one line of each of the next four kinds.
     Outage(Phrase),
@@ -57,13 +60,13 @@ impl Line {
         match (self, earlier) {
             (Self::Change(one), Self::Change(other)) => one == other,
             (Self::Effect(one), Self::Effect(other)) => one == other,
-            (Self::News(_) | Self::Said(_), _) => false,
+            (Self::News(_) | Self::LossCause(_) | Self::Said(_), _) => false,
             _ => discriminant(self) == discriminant(earlier),
         }
     }
 
     /// A caption that is borrowed from a step may go on to a second sentence.
-    const fn room(&self) -> usize {
+    fn room(&self) -> usize {
         match self {
             Self::Effect(
                 Effect::Vault(_)
@@ -71,6 +74,7 @@ impl Line {
                 | Effect::Done(Command::CutOneWay { .. }),
             ) => 2,
             Self::News(news) if news.is_unanswered => 2,
+            Self::LossCause(LossCause::Assumption(it)) if breach::is_long(it) => 2,
             _ => 1,
         }
     }
@@ -80,6 +84,7 @@ impl Line {
             Self::Change(it) => it.phrase(world),
             Self::Effect(it) => it.phrase(world),
             Self::News(it) => it.phrase.clone(),
+            Self::LossCause(it) => it.phrase(),
             Self::Service => Service::of(world).sentence(world),
             Self::Outage(it)
             | Self::Guarantee(it)

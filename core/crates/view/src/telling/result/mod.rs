@@ -205,16 +205,16 @@ impl Teller<'_> {
         })
     }
 
-    fn of_loss(&self, loss: &Loss) -> Vec<Phrase> {
-        let cause = loss.cause.as_ref().map(|it| it.phrase()).or_else(|| {
+    fn of_loss(&self, loss: &Loss) -> Vec<Line> {
+        let cause = loss.cause.clone().map(Line::LossCause).or_else(|| {
             let answer = self.explainer().loss_of(loss.writes.first()?)?;
-            answer.cause(self.span.now.world()).pop()
+            answer.cause(self.span.now.world()).pop().map(Line::Said)
         });
         Vec::from_iter(
-            [loss.headline()]
+            [loss.headline().into()]
                 .into_iter()
                 .chain(cause)
-                .chain(loss.extent()),
+                .chain(loss.extent().into_iter().map(Line::Said)),
         )
     }
 

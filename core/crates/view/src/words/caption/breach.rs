@@ -391,6 +391,16 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
     }
 }
 
+/// Whether [`assumption`] goes on after its first sentence.
+pub(crate) fn is_long(assumption: &BrokenAssumption) -> bool {
+    use BrokenAssumption::{ContradictoryCreate, ListsDiffer, Several, SwitchOff, SwitchesUntried};
+    match assumption {
+        ContradictoryCreate | ListsDiffer(_) | SwitchesUntried => true,
+        Several(causes) => !causes.iter().all(|it| matches!(it, SwitchOff(_))),
+        _ => false,
+    }
+}
+
 /// Describes a violation with several causes. Disabled bug fixes ("corrections") are listed in one sentence, because the
 /// guarantee holds only if all of them are enabled.
 fn several(causes: &[BrokenAssumption]) -> Text {
