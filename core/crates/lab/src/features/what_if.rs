@@ -121,6 +121,12 @@ impl Fork {
             ));
         }
         let (packet, said) = Self::match_of(branch, &trace);
+        if is_awaited(&branch.timeline.world_at(trace.sent), &packet) {
+            return Err(text!(
+                "An earlier loss or delay already waits for this message. Choose another one.",
+                "之前设下的丢失或延迟已经针对这条消息，请另选一条。"
+            ));
+        }
         let (command, name) = done(packet, said);
         Ok(Self {
             after: trace.sent,
@@ -373,6 +379,19 @@ impl Replayed for NewBranch {
             self.branch.index.what_ifs.mark(step, number);
         }
     }
+}
+
+/// Only the oldest fault that matches a message sees it, so a newer fault would strike another.
+fn is_awaited(world: &World, message: &PacketMatch) -> bool {
+    world.armed_faults().iter().any(|fault| match fault {
+        Command::Lose(packet)
+        | Command::LoseAfterEarlier(packet)
+        | Command::Late { packet, .. } => {
+            (&packet.from, &packet.to, &packet.word) == (&message.from, &message.to, &message.word)
+                && packet.zxid.is_none_or(|zxid| message.zxid == Some(zxid))
+        }
+        _ => false,
+    })
 }
 
 fn branch_notice(branch: &BranchState, old: &str, skipped: &[(String, Text)]) -> Text {

@@ -2,6 +2,7 @@
 //! replayed.
 
 use super::*;
+use crate::features::what_if::Fork;
 use zablab_sim::history::{Arrival, Recorded};
 use zablab_sim::world::{Cause, CrashPoint, Outcome};
 use zablab_view::inspect::PastChange;
@@ -47,6 +48,22 @@ fn commands(lab: &Lab) -> Vec<String> {
         .lines()
         .filter(|l| !l.starts_with("at ") && !l.starts_with("beat"));
     verbs.map(str::to_owned).collect()
+}
+
+#[test]
+fn a_message_that_the_script_delays_cannot_be_lost_as_well() {
+    let lab = at_end(&LONG.replace("a create /x", "late 3 1 proposal 5ms\na create /x"));
+    let branch = lab.run().branch();
+    let mut proposals = messages(&lab, "proposal");
+    proposals.retain(|message| Fork::of(branch, PastChange::Lost(*message)).is_err());
+    let [refused] = proposals[..] else {
+        panic!("{proposals:?}");
+    };
+    let trace = branch.timeline.message_trace(refused).expect("it was sent");
+    let sending = branch.timeline.steps(trace.sent..trace.sent + 1);
+    let is_struck =
+        |it: &Outcome| matches!(it, Outcome::Struck { message, .. } if message.id == refused);
+    assert!(sending[0].outcomes.iter().any(is_struck));
 }
 
 #[test]
