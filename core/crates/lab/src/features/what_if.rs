@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use zablab_script::scenario::print;
 use zablab_sim::history::replay::{Replay, Replayed, Schedule, ScheduleReader};
-use zablab_sim::history::{MessageTrace, Recorded};
+use zablab_sim::history::{MessageTrace, Recorded, Timeline};
 use zablab_sim::world::{Command, Endpoint, Outcome, PacketMatch, World};
 use zablab_store::base::{Duration, Instant};
 use zablab_view::inspect::PastChange;
@@ -121,9 +121,9 @@ impl Fork {
             ));
         }
         let (packet, said) = Self::match_of(branch, &trace);
-        if is_awaited(&branch.timeline.world_at(trace.sent), &packet) {
+        if is_taken(&branch.timeline, &trace, &packet) {
             return Err(text!(
-                "An earlier loss or delay already waits for this message. Choose another one.",
+                "An earlier loss or delay is aimed at this message. Choose another one.",
                 "之前设下的丢失或延迟已经针对这条消息，请另选一条。"
             ));
         }
@@ -382,8 +382,16 @@ impl Replayed for NewBranch {
 }
 
 /// Only the oldest fault that matches a message sees it, so a newer fault would strike another.
-fn is_awaited(world: &World, message: &PacketMatch) -> bool {
-    world.armed_faults().iter().any(|fault| match fault {
+/// The older fault has either struck the message, or has counted it and still waits.
+fn is_taken(timeline: &Timeline, trace: &MessageTrace, message: &PacketMatch) -> bool {
+    let id = trace.message.id;
+    let strikes = |it: &Outcome| matches!(it, Outcome::Struck { message, .. } if message.id == id);
+    let sending = timeline.steps(trace.sent..trace.sent + 1);
+    if sending.iter().flat_map(|step| &step.outcomes).any(strikes) {
+        return true;
+    }
+    let waiting = timeline.world_at(trace.sent + 1).armed_faults();
+    waiting.iter().any(|fault| match fault {
         Command::Lose(packet)
         | Command::LoseAfterEarlier(packet)
         | Command::Late { packet, .. } => {

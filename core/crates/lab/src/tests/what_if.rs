@@ -51,19 +51,23 @@ fn commands(lab: &Lab) -> Vec<String> {
 }
 
 #[test]
-fn a_message_that_the_script_delays_cannot_be_lost_as_well() {
-    let lab = at_end(&LONG.replace("a create /x", "late 3 1 proposal 5ms\na create /x"));
-    let branch = lab.run().branch();
-    let mut proposals = messages(&lab, "proposal");
-    proposals.retain(|message| Fork::of(branch, PastChange::Lost(*message)).is_err());
-    let [refused] = proposals[..] else {
-        panic!("{proposals:?}");
-    };
-    let trace = branch.timeline.message_trace(refused).expect("it was sent");
-    let sending = branch.timeline.steps(trace.sent..trace.sent + 1);
-    let is_struck =
-        |it: &Outcome| matches!(it, Outcome::Struck { message, .. } if message.id == refused);
-    assert!(sending[0].outcomes.iter().any(is_struck));
+fn only_a_message_that_an_earlier_fault_sees_cannot_be_lost() {
+    // The DIFF for S2 has several proposals, all sent in one step.
+    let behind = LONG.replace("restart 2", "a set /x \"4\"\nrun 1s\nFAULT\nrestart 2");
+    for (script, fault, refused) in [
+        (&behind, "", 0),
+        (&behind, "late 3 2 proposal 5ms", 1),
+        (
+            &LONG.replace("a create", "FAULT\na create"),
+            "late 3 1 proposal 5ms nth=2",
+            2,
+        ),
+    ] {
+        let lab = at_end(&script.replace("FAULT", fault));
+        let mut proposals = messages(&lab, "proposal");
+        proposals.retain(|id| Fork::of(lab.run().branch(), PastChange::Lost(*id)).is_err());
+        assert_eq!(proposals.len(), refused, "{fault}");
+    }
 }
 
 #[test]

@@ -184,14 +184,15 @@ impl Formula {
 }
 
 fn is_too_complex(latex: &str) -> bool {
-    let (mut depth, mut is_escaped, mut is_comment) = (0_usize, false, false);
+    // A brace in a comment cannot close a group that began before the comment.
+    let (mut depth, mut least, mut is_escaped) = (0_usize, 0, false);
     let is_too_deep = |sign: u8| {
         match sign {
-            b'\n' => is_comment = false,
+            b'\n' => least = 0,
             _ if is_escaped => {}
-            b'%' => is_comment = true,
+            b'%' => least = depth,
             b'{' => depth += 1,
-            b'}' if !is_comment => depth = depth.saturating_sub(1),
+            b'}' if depth > least => depth -= 1,
             _ => {}
         }
         is_escaped = sign == b'\\' && !is_escaped;

@@ -136,7 +136,9 @@ fn a_brace_that_closes_no_group_does_not_hide_the_depth() {
         let error = Formula::new(&piece.repeat(30), false).expect_err(piece);
         assert!(error.en.contains("too deeply nested"), "{piece}");
     }
-    assert!(Formula::new(&r"{5\%}\{".repeat(30), false).is_ok());
+    for piece in [r"{5\%}\{", "x % {a}\n"] {
+        assert!(Formula::new(&piece.repeat(30), false).is_ok(), "{piece}");
+    }
 }
 
 /// A converter that recurses or backtracks at each bracket would overflow the stack, or never end.
