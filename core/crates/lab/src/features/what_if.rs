@@ -18,7 +18,7 @@ use std::sync::Arc;
 use zablab_script::scenario::print;
 use zablab_sim::history::replay::{Replay, Replayed, Schedule, ScheduleReader};
 use zablab_sim::history::{MessageTrace, Recorded, Timeline};
-use zablab_sim::world::{Command, Endpoint, Outcome, PacketMatch, World};
+use zablab_sim::world::{Command, Endpoint, Message, Outcome, PacketMatch, World};
 use zablab_store::base::{Duration, Instant};
 use zablab_view::inspect::PastChange;
 use zablab_view::why::OtherRun;
@@ -121,13 +121,13 @@ impl Fork {
             ));
         }
         let (packet, said) = Self::match_of(branch, &trace);
-        if is_taken(&branch.timeline, &trace, &packet) {
+        let Some(nth) = free_nth(&branch.timeline, &trace, &packet) else {
             return Err(text!(
-                "An earlier loss or delay is aimed at this message. Choose another one.",
-                "之前设下的丢失或延迟已经针对这条消息，请另选一条。"
+                "An earlier loss or delay is waiting for such a message. Choose another one.",
+                "之前设下的丢失或延迟正在等这类消息，请另选一条。"
             ));
-        }
-        let (command, name) = done(packet, said);
+        };
+        let (command, name) = done(PacketMatch { nth, ..packet }, said);
         Ok(Self {
             after: trace.sent,
             command: Some(command),
@@ -381,25 +381,44 @@ impl Replayed for NewBranch {
     }
 }
 
-/// Only the oldest fault that matches a message sees it, so a newer fault would strike another.
-/// The older fault has either struck the message, or has counted it and still waits.
-fn is_taken(timeline: &Timeline, trace: &MessageTrace, message: &PacketMatch) -> bool {
-    let id = trace.message.id;
-    let strikes = |it: &Outcome| matches!(it, Outcome::Struck { message, .. } if message.id == id);
-    let sending = timeline.steps(trace.sent..trace.sent + 1);
-    if sending.iter().flat_map(|step| &step.outcomes).any(strikes) {
-        return true;
-    }
-    let waiting = timeline.world_at(trace.sent + 1).armed_faults();
-    waiting.iter().any(|fault| match fault {
+/// The `nth` with which a new fault for `packet` strikes the traced message.
+///
+/// Only the oldest fault that matches a message counts or strikes it. A new fault therefore does
+/// not see what an earlier one takes, and the result is `None` if that is the traced message.
+fn free_nth(timeline: &Timeline, trace: &MessageTrace, packet: &PacketMatch) -> Option<u32> {
+    let world = timeline.world();
+    let selects = |pattern: &PacketMatch, message: &Message| {
+        pattern.from == world.endpoint(message.from)
+            && pattern.to == world.endpoint(message.to)
+            && pattern.word == message.payload.word()
+            && (pattern.zxid.is_none() || pattern.zxid == message.payload.zxid())
+    };
+    let armed = timeline.world_at(trace.sent).armed_faults().into_iter();
+    let mut earlier = Vec::from_iter(armed.filter_map(|fault| match fault {
         Command::Lose(packet)
         | Command::LoseAfterEarlier(packet)
-        | Command::Late { packet, .. } => {
-            (&packet.from, &packet.to, &packet.word) == (&message.from, &message.to, &message.word)
-                && packet.zxid.is_none_or(|zxid| message.zxid == Some(zxid))
+        | Command::Late { packet, .. } => Some(packet),
+        _ => None,
+    }));
+    let step = timeline.steps(trace.sent..trace.sent + 1).pop()?;
+    let sent = step.outcomes.iter().filter_map(|outcome| match outcome {
+        Outcome::Sent(message) | Outcome::Lost(message) => Some(message),
+        _ => None,
+    });
+    let mut nth = 0;
+    for message in sent.filter(|message| message.step == step.id) {
+        let mut waiting = earlier.iter_mut().filter(|fault| fault.nth > 0);
+        let taker = waiting.find(|fault| selects(fault, message));
+        let is_free = taker.is_none();
+        match taker {
+            Some(fault) => fault.nth -= 1,
+            None => nth += u32::from(selects(packet, message)),
         }
-        _ => false,
-    })
+        if message.id == trace.message.id {
+            return is_free.then_some(nth);
+        }
+    }
+    None
 }
 
 fn branch_notice(branch: &BranchState, old: &str, skipped: &[(String, Text)]) -> Text {

@@ -51,22 +51,38 @@ fn commands(lab: &Lab) -> Vec<String> {
 }
 
 #[test]
-fn only_a_message_that_an_earlier_fault_sees_cannot_be_lost() {
-    // The DIFF for S2 has several proposals, all sent in one step.
-    let behind = LONG.replace("restart 2", "a set /x \"4\"\nrun 1s\nFAULT\nrestart 2");
-    for (script, fault, refused) in [
-        (&behind, "", 0),
-        (&behind, "late 3 2 proposal 5ms", 1),
-        (
-            &LONG.replace("a create", "FAULT\na create"),
-            "late 3 1 proposal 5ms nth=2",
-            2,
-        ),
+fn a_what_if_strikes_its_own_message_unless_an_earlier_fault_sees_that() {
+    // The DIFF for S2 has several proposals, and a new client sends its waiting requests at once.
+    let diff = LONG.replace("restart 2", "a set /x \"4\"\nrun 1s\nFAULT\nrestart 2");
+    let writes = LONG.replace("a create", "FAULT\na create");
+    let reads = format!("{LONG}client b server=1\nFAULT\nrepeat 3 b get /x\nrun 1s\n");
+    for (script, fault, word, refusals) in [
+        (&diff, "", "proposal", 0),
+        (&diff, "late 3 2 proposal 5ms", "proposal", 1),
+        (&diff, "late 3 2 proposal 5ms nth=2", "proposal", 2),
+        (&writes, "late 3 1 proposal 5ms nth=2", "proposal", 2),
+        (&reads, "late b 1 request 5ms", "request", 1),
     ] {
         let lab = at_end(&script.replace("FAULT", fault));
-        let mut proposals = messages(&lab, "proposal");
-        proposals.retain(|id| Fork::of(lab.run().branch(), PastChange::Lost(*id)).is_err());
-        assert_eq!(proposals.len(), refused, "{fault}");
+        let mut refused = 0;
+        for id in messages(&lab, word) {
+            let Ok(fork) = Fork::of(lab.run().branch(), PastChange::Lost(id)) else {
+                refused += 1;
+                continue;
+            };
+            let mut other = lab.clone();
+            other.dispatch(Action::WhatIf(PastChange::Lost(id)));
+            finish(&mut other);
+            let timeline = &other.run().branch().timeline;
+            let steps = timeline.steps(fork.after..timeline.len());
+            let mut outcomes = steps.iter().flat_map(|step| &step.outcomes);
+            let lost = outcomes.find_map(|outcome| match outcome {
+                Outcome::Struck { message, delay } => delay.is_none().then_some(message.id),
+                _ => None,
+            });
+            assert_eq!(lost, Some(id), "{fault}");
+        }
+        assert_eq!(refused, refusals, "{fault}");
     }
 }
 
