@@ -364,6 +364,15 @@ fn the_search_honours_the_fact_and_the_fault_and_a_failing_fact_does_not_count()
 }
 
 #[test]
+fn the_table_and_the_picture_say_the_outcomes_of_a_fact_in_words() {
+    let folder = Folder::with(WRITE);
+    let table = folder.zablab("explore . --from ready --fact leader_3 --out map.svg", 0);
+    assert!(table.contains("✓ S3 leads   ✗ S3 does not lead"), "{table}");
+    let picture = fs::read_to_string(folder.0.path().join("map.svg")).expect("it was written");
+    assert!(picture.contains(">S3 does not lead: "), "{picture}");
+}
+
+#[test]
 fn moments_at_which_a_fact_fails_without_a_fault_are_marked() {
     let map = Folder::with(WRITE).json("explore . --fault connection --fact znode_/x", 0);
     let cells = map["cells"].as_array().expect("it is a list");

@@ -1,6 +1,6 @@
 //! The failure map as a figure.
 
-use zablab_lab::explore::figure;
+use zablab_lab::explore::figure::{self, Labels};
 use zablab_lab::map::ShownMap;
 use zablab_view::Lang;
 use zablab_view::figure::{Style, Svg};
@@ -14,9 +14,11 @@ pub(super) fn svg(map: &ShownMap, lang: Lang) -> Option<Svg> {
         .get(map.alternative)
         .filter(|_| map.compares)
         .map(|it| &*it.rules);
-    Some(figure::svg(
-        map.view.as_ref()?,
-        compared,
+    let view = map.view.as_ref()?;
+    Some(figure::labelled_svg(
+        view,
+        figure::title(view, compared),
+        &Labels::of_script(view, &map.outcome_names),
         lang,
         Style::of(&own_files::rules()),
     ))

@@ -204,9 +204,9 @@ impl Sections<'_> {
         let href = writer.links.play(id).filter(|_| !id.is_empty());
         let mut run = href.map(|href| element("a").class("figure-run").with("href", href));
         let label = match chapter.picture.as_ref()? {
-            Picture::Map { title, map: shown } => {
+            Picture::Map(shown) => {
                 picture = picture.child(map(shown, lang));
-                caption = caption.child(title.get(lang));
+                caption = caption.child(shown.title.get(lang));
                 writer.word("span", "Explore the map", "打开故障图")
             }
             Picture::Stage(moment) => {
@@ -305,13 +305,13 @@ fn moves(writer: &Writer, chapter: &Chapter, is_open: bool) -> Option<Element> {
 }
 
 fn predicted_map(writer: &Writer, chapter: &Chapter) -> Option<Element> {
-    let ((title, shown), lang) = (chapter.predicted_map.as_ref()?, writer.lang);
+    let (shown, lang) = (chapter.predicted_map.as_ref()?, writer.lang);
     let summary = lang.pick("Check your answer on the map", "看故障图，核对答案");
     let folded = writer
         .own("details")
         .class("book-hint")
         .child(element("summary").child(summary))
-        .child(element("p").child(title.get(lang)))
+        .child(element("p").child(shown.title.get(lang)))
         .child(map(shown, lang));
     Some(folded)
 }

@@ -11,7 +11,7 @@ use zablab_view::figure::FigureMoment;
 use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
 
-use super::content::{Article, Blocks, Chapter, Exercise, Picture};
+use super::content::{Article, Blocks, Chapter, Exercise, FailureMap, Picture};
 use super::names::Names;
 
 /// Nobody reads a longer list, and a script can have thousands of moves in one chapter.
@@ -142,13 +142,15 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
         if moves.is_empty() || still == Still::AtRest || moment.line == part.moment.text {
             moment.line = Text::default();
         }
-        let mut map = handout.maps.iter().find(|map| map.0 == at);
+        let map = handout.maps.iter().find(|map| map.0 == at);
+        let mut map = map.map(|(_, title, view)| FailureMap {
+            title: title.clone(),
+            view: view.clone(),
+            outcome_names: details.outcome_names.clone(),
+        });
         let predicted_map = map.take_if(|_| details.predicts_map);
-        let picture = if let Some((_, title, map)) = map {
-            Some(Picture::Map {
-                title: title.clone(),
-                map: Box::new(map.clone()),
-            })
+        let picture = if let Some(map) = map {
+            Some(Picture::Map(Box::new(map)))
         } else {
             // A single move may only say that time passes.
             let is_known = !is_chosen
@@ -183,7 +185,7 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
                 question.map_or("", |it| &it.stem.en),
                 &details.shown,
             ]),
-            predicted_map: predicted_map.map(|(_, title, map)| (title.clone(), map.clone())),
+            predicted_map,
             moves: moves[earlier_moves..].to_vec(),
             earlier_moves,
             consoles: printed_since(consoles, &details.consoles),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use zablab_lab::explore::MapView;
+use zablab_lab::explore::{MapView, OutcomeNames};
 use zablab_lab::lesson::{Element, Lesson, Node, Prose};
 use zablab_lab::task::Task;
 use zablab_lab::{ConsoleLine, Question, Still};
@@ -65,8 +65,8 @@ pub(crate) struct Chapter {
     pub(crate) picture: Option<Picture>,
     pub(crate) still: Still,
     pub(crate) names: Names,
-    /// The map that the question predicts, with its title. It is folded away like the replies.
-    pub(crate) predicted_map: Option<(Text, MapView)>,
+    /// The map that the question predicts. It is folded away like the replies.
+    pub(crate) predicted_map: Option<FailureMap>,
     /// The last moves that lead here. Beside a question there are none, as they may hint at the
     /// answer.
     pub(crate) moves: Vec<FigureMoment>,
@@ -79,10 +79,13 @@ pub(crate) struct Chapter {
 pub(crate) enum Picture {
     /// Its `line` is the caption, which is empty at rest and beside a question.
     Stage(FigureMoment),
-    Map {
-        title: Text,
-        map: Box<MapView>,
-    },
+    Map(Box<FailureMap>),
+}
+
+pub(crate) struct FailureMap {
+    pub(crate) title: Text,
+    pub(crate) view: MapView,
+    pub(crate) outcome_names: OutcomeNames,
 }
 
 /// What the reader can do after the last chapter.

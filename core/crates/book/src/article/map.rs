@@ -1,18 +1,22 @@
 //! A failure map as a table, which fits a phone where a drawing would have to shrink.
 
-use zablab_lab::explore::{MapCell, MapColumn, MapRow, MapView, Outcome, figure};
+use zablab_lab::explore::figure::{self, Labels};
+use zablab_lab::explore::{MapCell, MapColumn, MapRow, Outcome, OutcomeNames};
 use zablab_store::text;
 use zablab_view::Lang;
 
+use super::content::FailureMap;
 use super::writer::{div, scrolling, symbol};
 use crate::tree::{Element, element};
 
-pub(crate) fn map(map: &MapView, lang: Lang) -> Element {
+pub(crate) fn map(shown: &FailureMap, lang: Lang) -> Element {
+    let (map, names) = (&shown.view, &shown.outcome_names);
+    let labels = Labels::of_script(map, names);
     let corner = element("th")
         .with("scope", "col")
         .child(
             element("small")
-                .child(figure::columns_heading().get(lang))
+                .child(labels.columns_heading.get(lang))
                 .child(" →"),
         )
         .child(map.rows_heading.get(lang));
@@ -29,8 +33,8 @@ pub(crate) fn map(map: &MapView, lang: Lang) -> Element {
         element("th").with("scope", "col").child(words)
     };
     let cell = |cell: &MapCell| {
-        let original = cell.original.map(|original| outcome(original, lang));
-        outcome(cell.outcome, lang)
+        let original = cell.original.map(|original| outcome(original, names, lang));
+        outcome(cell.outcome, names, lang)
             .children(original)
             .child(element("b").child(figure::marks(cell)))
     };
@@ -56,10 +60,10 @@ pub(crate) fn map(map: &MapView, lang: Lang) -> Element {
     let table = element("table")
         .child(element("thead").child(head))
         .child(element("tbody").children(map.rows.iter().map(row)));
-    let legend = map.legend.iter().map(|(shown, runs)| {
+    let legend = labels.legend.iter().map(|(shown, entry)| {
         element("li")
-            .child(outcome(*shown, lang).with("aria-hidden", "true"))
-            .child(figure::legend_entry(*shown, *runs).get(lang))
+            .child(outcome(*shown, names, lang).with("aria-hidden", "true"))
+            .child(entry.get(lang))
     });
     let compares = figure::cells(map).any(|cell| cell.original.is_some());
     let mut notes = figure::mark_notes(map);
@@ -76,11 +80,11 @@ pub(crate) fn map(map: &MapView, lang: Lang) -> Element {
         .children(notes.iter().map(|note| element("p").child(note.get(lang))))
 }
 
-fn outcome(outcome: Outcome, lang: Lang) -> Element {
+fn outcome(outcome: Outcome, names: &OutcomeNames, lang: Lang) -> Element {
     let (markup, class) = figure::symbol(outcome);
     element("span")
         .class(format!("figure-outcome {class}"))
         .with("role", "img")
-        .with("aria-label", outcome.name().get(lang))
+        .with("aria-label", names.of(outcome).get(lang))
         .child(symbol("-12 -12 24 24", markup))
 }

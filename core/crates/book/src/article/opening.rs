@@ -38,7 +38,7 @@ fn key_figure(article: &Article, writer: &Writer) -> Option<Element> {
     let mut figure = writer.own("figure").class("book-figure key-figure");
     let (mut picture, mut run) = (div("figure-picture"), None);
     match chapter.picture.as_ref()? {
-        Picture::Map { map: shown, .. } => picture = picture.child(map(shown, lang)),
+        Picture::Map(shown) => picture = picture.child(map(shown, lang)),
         Picture::Stage(moment) => {
             for width in [WIDE, NARROW] {
                 let mut painter = Painter::new(slice::from_ref(chapter), width, lang);

@@ -13,7 +13,7 @@ pub(super) fn question(
     chapter: &Chapter,
     question: &Question,
 ) -> Element {
-    let kicker = if matches!(chapter.picture, Some(Picture::Map { .. })) {
+    let kicker = if matches!(chapter.picture, Some(Picture::Map(_))) {
         writer.word("p", "Read the map", "看图作答")
     } else {
         writer.word("p", "Predict", "猜一猜")

@@ -342,6 +342,25 @@ fn a_map_stands_beside_its_question_unless_that_predicts_it() {
     assert!(!before.contains("figure-map") && folded.contains("figure-map"));
 }
 
+#[test]
+#[ignore = "slow"]
+fn the_map_of_a_fact_says_its_outcomes_in_words() {
+    let article = Article::of(&Lab::open_story(Some("crash-during-backup")), false);
+    for (lang, outcomes, bare) in [
+        (Lang::En, ["is complete", "is not complete"], "Holds"),
+        (Lang::Zh, ["完整", "不完整"], "成立"),
+    ] {
+        let html = rendered(&article, lang).to_string();
+        let (_, map) = html.rsplit_once("figure-map").expect("there is a map");
+        let (map, _) = map.split_once("</ul>").expect("it has a legend");
+        let (cells, legend) = map.split_once("</table>").expect("it is a table");
+        for part in [cells, legend] {
+            assert!(outcomes.iter().all(|name| part.contains(name)), "{part}");
+            assert!(!part.contains(bare), "{part}");
+        }
+    }
+}
+
 /// [`LESSON`] with a generated first chapter, a problem, a passage and sources.
 fn with_passages() -> String {
     let opening = "Set-up.\n\n> [!ARTICLE]\n> **The problem** of a quorum.\n\n\

@@ -176,7 +176,7 @@ impl Summary<'_> {
             &self.article.chapters[self.article.pictured(key)?],
         );
         let figure = match chapter.picture.as_ref()? {
-            Picture::Map { map: shown, .. } => element("figure").child(map(shown, lang)),
+            Picture::Map(shown) => element("figure").child(map(shown, lang)),
             Picture::Stage(moment) => {
                 let picture = |(width, class)| {
                     let mut painter = Painter::new(slice::from_ref(chapter), width, lang);

@@ -10,6 +10,7 @@ use zablab_view::figure::{Figure, Style, Svg};
 use zablab_view::guarantee;
 use zablab_view::stage::{Area, Picture, SvgGroup};
 
+use super::fact_words::OutcomeNames;
 use super::view::{MapCell, MapColumn, MapRow, MapView, Outcome};
 
 /// The widths beyond which the columns continue in a further table below.
@@ -28,28 +29,37 @@ const SMALL: Font = regular(13.0);
 const BODY: Font = regular(14.0);
 const HEADING: Font = bold(13.0);
 
-/// The words in which the map of a real program differs from that of a script.
+/// The words that depend on what a map judges: a write, a fact or a real program.
 #[doc(hidden)]
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Labels {
-    pub columns_heading: fn() -> Text,
-    pub legend_entry: fn(Outcome, usize) -> Text,
+    pub columns_heading: Text,
+    pub legend: Vec<(Outcome, Text)>,
 }
 
 impl Labels {
-    pub const OF_SCRIPT: Self = Self {
-        columns_heading,
-        legend_entry,
-    };
+    pub fn of_script(map: &MapView, names: &OutcomeNames) -> Self {
+        let entry = |&(outcome, runs): &(Outcome, usize)| {
+            (
+                outcome,
+                named_legend_entry(names.of(outcome), outcome, runs),
+            )
+        };
+        Self {
+            columns_heading: columns_heading(),
+            legend: map.legend.iter().map(entry).collect(),
+        }
+    }
 }
 
 /// The map as a file of its own. `compared` are the options of the `ensemble` line that are being compared.
 pub fn svg(map: &MapView, compared: Option<&str>, lang: Lang, style: Style) -> Svg {
-    labelled_svg(map, title(map, compared), Labels::OF_SCRIPT, lang, style)
+    let labels = Labels::of_script(map, &OutcomeNames::default());
+    labelled_svg(map, title(map, compared), &labels, lang, style)
 }
 
 #[doc(hidden)]
-pub fn labelled_svg(map: &MapView, title: Text, labels: Labels, lang: Lang, style: Style) -> Svg {
+pub fn labelled_svg(map: &MapView, title: Text, labels: &Labels, lang: Lang, style: Style) -> Svg {
     let figure = Figure::new(title, lang, style);
     let mut drawing = Drawing::new(map, labels, lang, FILE_WIDTH_MAX);
     drawing.y = figure.head(&mut drawing.canvas, drawing.width) + 16.0;
@@ -60,7 +70,8 @@ pub fn labelled_svg(map: &MapView, title: Text, labels: Labels, lang: Lang, styl
 
 /// The map without its title, to be styled by the page that prints it.
 pub fn picture(map: &MapView, lang: Lang) -> Picture {
-    let mut drawing = Drawing::new(map, Labels::OF_SCRIPT, lang, PRINT_WIDTH_MAX);
+    let labels = Labels::of_script(map, &OutcomeNames::default());
+    let mut drawing = Drawing::new(map, &labels, lang, PRINT_WIDTH_MAX);
     drawing.add_all();
     let [left, width, height] =
         [MARGIN, drawing.width - 2.0 * MARGIN, drawing.y].map(|it| it as u32);
@@ -162,7 +173,7 @@ pub const fn symbol(outcome: Outcome) -> (&'static str, &'static str) {
 
 struct Drawing<'a> {
     map: &'a MapView,
-    labels: Labels,
+    labels: &'a Labels,
     lang: Lang,
     canvas: Canvas,
     width: f32,
@@ -175,7 +186,7 @@ struct Drawing<'a> {
 }
 
 impl<'a> Drawing<'a> {
-    fn new(map: &'a MapView, labels: Labels, lang: Lang, width_max: f32) -> Self {
+    fn new(map: &'a MapView, labels: &'a Labels, lang: Lang, width_max: f32) -> Self {
         let width = |font: Font, text: &Text| font.width(text.get(lang)).min(LABEL_WIDTH_MAX);
         let rows = map.rows.iter();
         let names = rows.map(|it| width(BODY, &it.name) + SERVER_WIDTH * it.servers.len() as f32);
@@ -227,11 +238,10 @@ impl<'a> Drawing<'a> {
     fn add_table(&mut self, columns: Range<usize>) {
         let (map, top, left, width) = (self.map, self.y, self.left, self.column_width);
         let middle = |nth: usize| left + width * (nth as f32 + 0.5);
-        let heading = (self.labels.columns_heading)();
         self.label(
             point(left - 10.0, top + 13.0),
             TextAnchor::End,
-            &heading,
+            &self.labels.columns_heading,
             HEADING,
             "",
         );
@@ -374,20 +384,16 @@ impl<'a> Drawing<'a> {
 
     fn add_legend(&mut self) {
         let mut x = MARGIN;
-        for (outcome, runs) in &self.map.legend {
-            let text = (self.labels.legend_entry)(*outcome, *runs);
-            let width = 36.0 + BODY.width(text.get(self.lang));
+        for (outcome, entry) in &self.labels.legend {
+            // The name of a fact's outcome is a sentence, so an entry may take a whole line.
+            let text = BODY.shortened(self.width - 2.0 * MARGIN - 36.0, entry.get(self.lang));
+            let width = 36.0 + BODY.width(&text);
             if x + width > self.width - MARGIN {
                 (x, self.y) = (MARGIN, self.y + 32.0);
             }
             self.add_outcome(*outcome, area(x, self.y, 28.0, 24.0));
-            self.label(
-                point(x + 36.0, self.y + 12.0),
-                TextAnchor::Start,
-                &text,
-                BODY,
-                "",
-            );
+            let at = point(x + 36.0, self.y + 12.0);
+            self.canvas.text(at, TextAnchor::Start, &text, BODY, "");
             x += width + 32.0;
         }
         self.y += 36.0;

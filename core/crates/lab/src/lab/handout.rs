@@ -15,7 +15,7 @@ use super::still::ChapterStill;
 use crate::content::lesson::guide::Question;
 use crate::content::lesson::task::Task;
 use crate::content::lesson::{Lesson, Prose};
-use crate::explore::{MapView, figure};
+use crate::explore::{MapView, OutcomeNames, figure};
 use crate::features::action::Action;
 use crate::features::console::ClientConsole;
 use crate::playing::reader::Given;
@@ -77,6 +77,8 @@ pub struct ChapterDetails {
     pub consoles: Vec<ClientConsole>,
     /// Whether the chapter's map would give away the answer to its question.
     pub predicts_map: bool,
+    /// What the chapter's map calls its outcomes.
+    pub outcome_names: OutcomeNames,
 }
 
 impl Handout {
@@ -138,10 +140,13 @@ impl Handout {
             let block = lesson.and_then(|lesson| lesson.map_at(&beat.name));
             let predicts_map =
                 part.question.is_some() && block.is_some_and(|block| !block.is_always_visible);
+            let mut outcome_names = OutcomeNames::default();
             if !(predicts_map && is_open)
-                && let Some((title, map)) = lesson.and_then(|lesson| map_of(lesson, &beat.name))
+                && let Some((title, map, names)) =
+                    lesson.and_then(|lesson| map_of(lesson, &beat.name))
             {
                 handout.maps.push((handout.chapters.len(), title, map));
+                outcome_names = names;
             }
             handout.chapters.push((part, story.prose));
             let since = previous
@@ -158,6 +163,7 @@ impl Handout {
                 topics: way.map_or_else(Vec::new, |(staging, step)| staging.topics_after(step)),
                 consoles: board.lab.consoles(),
                 predicts_map,
+                outcome_names,
             });
             if is_open {
                 handout.awaits_answer = true;
@@ -172,11 +178,12 @@ impl Handout {
     }
 }
 
-fn map_of(lesson: &Lesson, chapter: &str) -> Option<(Text, MapView)> {
+fn map_of(lesson: &Lesson, chapter: &str) -> Option<(Text, MapView, OutcomeNames)> {
     let mut explorer = lesson.map_at(chapter)?.explorer();
     for _ in 0..MAP_STEPS_MAX / MAP_SLICE {
         explorer.advance(MAP_SLICE);
     }
     let map = lesson.with_wording(|it| explorer.view(it))?;
-    (!explorer.is_busy()).then(|| (figure::title(&map, explorer.compared()), map))
+    let names = lesson.with_wording(|it| explorer.outcome_names(it));
+    (!explorer.is_busy()).then(|| (figure::title(&map, explorer.compared()), map, names))
 }

@@ -10,8 +10,9 @@ use std::sync::Arc;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use rayon::prelude::*;
 use zablab_core::base::{Lang, Text};
+use zablab_core::lab::explore::figure::{self, Labels};
 use zablab_core::lab::explore::{
-    Explorer, MapError, MapRun, MapView, Outcome, SEARCH_BUDGET, Wording, figure,
+    Explorer, MapError, MapRun, MapView, Outcome, SEARCH_BUDGET, Wording,
 };
 use zablab_core::lab::lesson::Lesson;
 use zablab_core::scenario::error::nearest;
@@ -140,13 +141,18 @@ fn print_map(
 ) -> Result<bool, CliError> {
     let map = explorer.view(wording).expect("it ended without an error");
     let (compared, lang) = (explorer.compared(), options.lang);
+    let names = explorer.outcome_names(wording);
     let chosen = options
         .cell
         .as_ref()
         .map(|it| find_cell(&map, it))
         .transpose()?;
     if let Some(out) = out {
-        let svg = figure::svg(&map, compared, lang, Style::of(STYLE));
+        let (title, labels) = (
+            figure::title(&map, compared),
+            Labels::of_script(&map, &names),
+        );
+        let svg = figure::labelled_svg(&map, title, &labels, lang, Style::of(STYLE));
         out.write(svg.text)?;
     }
     let replay = |place: Place<'_>| {
@@ -162,7 +168,7 @@ fn print_map(
     } else if let Some(place) = chosen {
         output::print(&with_comment(&replay(place), lang))?;
     } else {
-        output::print(&table::text(&map, explorer, lang))?;
+        output::print(&table::text(&map, explorer, &names, lang))?;
     }
     Ok(match chosen {
         Some(place) => {

@@ -3,7 +3,7 @@
 use unicode_width::UnicodeWidthStr;
 use zablab_core::base::{Lang, Text};
 use zablab_core::lab::explore::figure::{self, Labels};
-use zablab_core::lab::explore::{Explorer, MapCell, MapRow, MapView, Outcome};
+use zablab_core::lab::explore::{Explorer, MapCell, MapRow, MapView, Outcome, OutcomeNames};
 use zablab_core::text;
 use zablab_core::view::figure::drawing::lines_fitting;
 
@@ -11,18 +11,19 @@ const WIDTH: usize = 100;
 const LEGEND_ENTRIES_PER_LINE: usize = 4;
 const GAP: usize = 2;
 
-pub fn text(map: &MapView, explorer: &Explorer, lang: Lang) -> String {
+pub fn text(map: &MapView, explorer: &Explorer, names: &OutcomeNames, lang: Lang) -> String {
+    let labels = Labels::of_script(map, names);
     let mut parts = vec![wrapped(
         figure::title(map, explorer.compared()).get(lang),
         "",
     )];
     parts.extend(
         explorer
-            .only_outcome()
+            .only_outcome_as(names)
             .map(|why| wrapped(why.get(lang), "")),
     );
-    parts.extend(tables(map, Labels::OF_SCRIPT, lang));
-    parts.extend([legend(map, Labels::OF_SCRIPT, lang), borders(map, lang)]);
+    parts.extend(tables(map, &labels, lang));
+    parts.extend([legend(map, &labels, lang), borders(map, lang)]);
     parts.push(wrapped(map.scope.get(lang), "") + &hint(map, lang).unwrap_or_default());
     parts.retain(|it| !it.is_empty());
     parts.join("\n")
@@ -84,7 +85,7 @@ fn outcomes(row: &MapRow) -> Vec<String> {
 }
 
 /// One table, or several if the sets of servers do not fit side by side.
-pub fn tables(map: &MapView, labels: Labels, lang: Lang) -> Vec<String> {
+pub fn tables(map: &MapView, labels: &Labels, lang: Lang) -> Vec<String> {
     let servers = map.rows.first().map_or(&[][..], |it| &it.servers);
     let mut left = vec![String::new(); servers.len().max(1)];
     let mut right = left.clone();
@@ -92,7 +93,7 @@ pub fn tables(map: &MapView, labels: Labels, lang: Lang) -> Vec<String> {
     if let Some(at) = servers.iter().position(|it| it.leads) {
         right[at] += lang.pick("(leader)", "（Leader）");
     }
-    left.push((labels.columns_heading)().get(lang).to_owned());
+    left.push(labels.columns_heading.get(lang).to_owned());
     right.push(String::new());
     let time_width = map.columns.iter().map(|it| it.time.get(lang).width()).max();
     for column in &map.columns {
@@ -123,10 +124,11 @@ fn beside(left: &[String], right: &[String]) -> Vec<String> {
     left.iter().zip(right).map(|(a, b)| a.clone() + b).collect()
 }
 
-pub fn legend(map: &MapView, labels: Labels, lang: Lang) -> String {
-    let entries = map.legend.iter().map(|(outcome, runs)| {
-        (labels.legend_entry)(*outcome, *runs).map(|it| format!("{} {it}", symbol(*outcome)))
-    });
+pub fn legend(map: &MapView, labels: &Labels, lang: Lang) -> String {
+    let entries = labels
+        .legend
+        .iter()
+        .map(|(outcome, entry)| entry.map(|words| format!("{} {words}", symbol(*outcome))));
     let entries: Vec<Text> = entries.collect();
     let line = |entries: &[Text]| Text::joined(entries.to_vec(), "   ", "   ");
     let mut lines: Vec<Text> = entries.chunks(LEGEND_ENTRIES_PER_LINE).map(line).collect();

@@ -23,10 +23,6 @@ use crate::output::{self, CliError};
 
 const PATH_LENGTH_MAX: usize = 20;
 const COMMAND_LENGTH_MAX: usize = 48;
-const LABELS: Labels = Labels {
-    columns_heading: || text!("Request", "请求"),
-    legend_entry,
-};
 
 pub struct Report<'a> {
     pub options: &'a ExploreOptions,
@@ -88,7 +84,7 @@ impl Report<'_> {
         }
         if let Some(out) = out {
             let title = figure::title(&map, None);
-            let svg = figure::labelled_svg(&map, title, LABELS, lang, Style::of(STYLE));
+            let svg = figure::labelled_svg(&map, title, &labels(&map), lang, Style::of(STYLE));
             out.write(svg.text)?;
         }
         printed
@@ -210,8 +206,9 @@ impl Report<'_> {
         let lang = self.options.lang;
         let wrapped = |text: &Text| table::wrapped(text.get(lang), "");
         let mut parts = vec![wrapped(&figure::title(map, None))];
-        parts.extend(table::tables(map, LABELS, lang));
-        parts.push(table::legend(map, LABELS, lang));
+        let labels = labels(map);
+        parts.extend(table::tables(map, &labels, lang));
+        parts.push(table::legend(map, &labels, lang));
         let mut broken = self
             .cells
             .iter()
@@ -331,6 +328,14 @@ fn row(cells: &[Cell], columns: &BTreeSet<usize>) -> MapRow {
             .map(cell_at)
             .map(|cell| cell.map(drawn))
             .collect(),
+    }
+}
+
+fn labels(map: &MapView) -> Labels {
+    let entry = |&(outcome, runs): &(Outcome, usize)| (outcome, legend_entry(outcome, runs));
+    Labels {
+        columns_heading: text!("Request", "请求"),
+        legend: map.legend.iter().map(entry).collect(),
     }
 }
 
