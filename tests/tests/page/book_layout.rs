@@ -51,6 +51,28 @@ fn a_term_is_explained_at_its_word_and_nothing_moves() {
 }
 
 #[test]
+fn on_a_phone_a_map_has_its_moments_as_rows_and_fits() {
+    const MISPLACED: &str = "[...document.querySelector('.figure-map table').rows]
+        .flatMap((row, _, rows) => [...row.cells].filter((cell, at) => {
+            const [box, moment, servers] = [cell, rows[0].cells[at], row.cells[0]]
+                .map(it => it.getBoundingClientRect());
+            return Math.abs(box.top - moment.top) > 1 || Math.abs(box.left - servers.left) > 1
+                || box.right > 390 || cell.scrollHeight > cell.clientHeight + 1;
+        })).length";
+    in_browser(async |site, browser| {
+        for lang in ["en", "zh-CN"] {
+            let view = View::sized(390, 664).lang(lang);
+            let query = "s=crash-during-backup&ui=read";
+            let page = browser.open(&site.page(), query, "", &view).await;
+            page.wait_until("!!document.querySelector('.figure-map')")
+                .await;
+            assert_eq!(page.value(MISPLACED).await, 0, "{lang}");
+            page.assert_accessible().await;
+        }
+    });
+}
+
+#[test]
 fn the_contents_lead_to_a_chapter_a_lesson_and_a_question() {
     in_browser(async |site, browser| {
         let view = View::sized(390, 664);

@@ -1,7 +1,7 @@
-//! A failure map as a table, which fits a phone where a drawing would have to shrink.
+//! A failure map as a table. On a phone, the style sheet transposes it, so that moments are rows.
 
 use zablab_lab::explore::figure::{self, Labels};
-use zablab_lab::explore::{MapCell, MapColumn, MapRow, Outcome, OutcomeNames};
+use zablab_lab::explore::{MapCell, MapColumn, MapRow, Outcome, OutcomeNames, RowServer};
 use zablab_store::text;
 use zablab_view::Lang;
 
@@ -17,7 +17,7 @@ pub(crate) fn map(shown: &FailureMap, lang: Lang) -> Element {
         .child(
             element("small")
                 .child(labels.columns_heading.get(lang))
-                .child(" →"),
+                .child(element("span").child(" →")),
         )
         .child(map.rows_heading.get(lang));
     let heading = |column: &MapColumn| {
@@ -40,7 +40,7 @@ pub(crate) fn map(shown: &FailureMap, lang: Lang) -> Element {
     };
     let row = |row: &MapRow| {
         let failing = row.servers.iter().filter(|server| server.fails);
-        let servers = element("small").children(failing.map(|server| format!(" {}", server.id)));
+        let servers = element("small").children(failing.map(server));
         let cells = row
             .cells
             .iter()
@@ -49,7 +49,7 @@ pub(crate) fn map(shown: &FailureMap, lang: Lang) -> Element {
             .child(
                 element("th")
                     .with("scope", "row")
-                    .child(row.name.get(lang))
+                    .child(element("span").child(row.name.get(lang)))
                     .child(servers),
             )
             .children(cells)
@@ -78,6 +78,14 @@ pub(crate) fn map(shown: &FailureMap, lang: Lang) -> Element {
         .child(scrolling("div").child(table))
         .child(element("ul").children(legend))
         .children(notes.iter().map(|note| element("p").child(note.get(lang))))
+}
+
+fn server(server: &RowServer) -> Element {
+    let id = element("span").child(format!(" {}", server.id));
+    match server.leads {
+        true => id.class("figure-leader"),
+        false => id,
+    }
 }
 
 fn outcome(outcome: Outcome, names: &OutcomeNames, lang: Lang) -> Element {
