@@ -401,6 +401,12 @@ fn free_nth(timeline: &Timeline, trace: &MessageTrace, packet: &PacketMatch) -> 
         _ => None,
     }));
     let step = timeline.steps(trace.sent..trace.sent + 1).pop()?;
+    // This also finds a fault that is aimed at a client's next request or reply.
+    let id = trace.message.id;
+    let strikes = |it: &Outcome| matches!(it, Outcome::Struck { message, .. } if message.id == id);
+    if step.outcomes.iter().any(strikes) {
+        return None;
+    }
     let sent = step.outcomes.iter().filter_map(|outcome| match outcome {
         Outcome::Sent(message) | Outcome::Lost(message) => Some(message),
         _ => None,
@@ -414,7 +420,7 @@ fn free_nth(timeline: &Timeline, trace: &MessageTrace, packet: &PacketMatch) -> 
             Some(fault) => fault.nth -= 1,
             None => nth += u32::from(selects(packet, message)),
         }
-        if message.id == trace.message.id {
+        if message.id == id {
             return is_free.then_some(nth);
         }
     }

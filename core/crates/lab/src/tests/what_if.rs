@@ -62,6 +62,7 @@ fn a_what_if_strikes_its_own_message_unless_an_earlier_fault_sees_that() {
         (&diff, "late 3 2 proposal 5ms nth=2", "proposal", 2),
         (&writes, "late 3 1 proposal 5ms nth=2", "proposal", 2),
         (&reads, "late b 1 request 5ms", "request", 1),
+        (&writes, "late next reply 5ms", "reply", 1),
     ] {
         let lab = at_end(&script.replace("FAULT", fault));
         let mut refused = 0;
