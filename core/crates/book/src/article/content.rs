@@ -76,6 +76,10 @@ pub(crate) struct Chapter {
     pub(crate) consoles: Vec<(String, Vec<ConsoleLine>)>,
 }
 
+#[allow(
+    clippy::large_enum_variant,
+    reason = "nearly every picture is a stage, so a box would save nothing"
+)]
 pub(crate) enum Picture {
     /// Its `line` is the caption, which is empty at rest and beside a question.
     Stage(FigureMoment),
