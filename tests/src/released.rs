@@ -8,7 +8,7 @@ use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
 /// The commit of each release, and the SHA-256 of its archive. Archives never change, so never edit an existing entry.
-pub const RELEASES: [(&str, &str); 7] = [
+pub const RELEASES: [(&str, &str); 8] = [
     (
         "59eb76c",
         "424a5d8c538942500314330297442c7384b01965cbaf8be870fec589f48263fb",
@@ -37,7 +37,14 @@ pub const RELEASES: [(&str, &str); 7] = [
         "93423480",
         "680f747a057ae5148f4fe3b377b58bb486a97074945c971e4ee1b667af501e22",
     ),
+    (
+        "4d669788",
+        "1a2c0edff6fe74ec4b8715cb76bb45fb07d3beeb67fe9e7ae0fd377d2d8f1a3b",
+    ),
 ];
+
+/// From this release on, an archive has only stored data: no Rust program and no list of names.
+const FIRST_WITHOUT_RUST: &str = "4d669788";
 
 /// The entries of `maps.json` that every test run opens, natively and in the page.
 pub const MAP_SAMPLE: [&str; 5] = [
@@ -85,6 +92,16 @@ impl Release {
         let at = RELEASES.iter().position(|it| it.0 == first);
         let later = RELEASES.into_iter().skip(at.expect("it is a release"));
         later.map(|(name, _)| Self::unpack(name))
+    }
+
+    /// Like [`Self::since`], but only the releases whose archives record the Rust interface.
+    pub fn with_rust_since(first: &str) -> impl Iterator<Item = Self> {
+        Self::since(first).take_while(|it| it.name != FIRST_WITHOUT_RUST)
+    }
+
+    /// The commit of the release.
+    pub const fn name(&self) -> &'static str {
+        self.name
     }
 
     /// The folder that holds the files.

@@ -25,14 +25,14 @@ fn run(release: &Release, line: &str) -> Value {
     printed_json(release, &format!("{line} --json")).expect(line)
 }
 
-fn edit(path: &Path, change: impl FnOnce(&mut Value)) {
+pub fn edit(path: &Path, change: impl FnOnce(&mut Value)) {
     let bytes = fs::read(path).expect("it is archived");
     let mut value = serde_json::from_slice(&bytes).expect("it is JSON");
     change(&mut value);
     fs::write(path, value.to_string()).expect("it is a copy");
 }
 
-fn put_under(root: &Path, value: &mut Value) {
+pub fn put_under(root: &Path, value: &mut Value) {
     match value {
         Value::String(path) if let Some(rest) = path.strip_prefix('/') => {
             let moved = rest

@@ -265,7 +265,7 @@ fn fragment(release: &Release, name: &str) -> String {
     link.trim().trim_start_matches('#').to_owned()
 }
 
-fn carried(fragment: &str) -> Arc<Lesson> {
+pub fn carried(fragment: &str) -> Arc<Lesson> {
     let files = LessonFiles::from_fragment(fragment).expect("it holds a lesson");
     Arc::new(Lesson::read(files.expect("it is whole")).expect("it can be read"))
 }

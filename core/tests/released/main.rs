@@ -14,10 +14,13 @@ mod book;
 mod catalog;
 mod deprecated;
 mod explored;
+mod homework;
+mod job;
 mod lessons;
 mod live;
 mod maps;
 mod names;
+mod notes;
 mod pictures;
 #[allow(deprecated)]
 mod program_313934a9;
@@ -38,6 +41,7 @@ mod pruned;
 mod restore_note;
 mod sandboxes;
 mod vaults;
+mod what_if;
 mod why;
 
 use std::fs::{self, File};
@@ -176,10 +180,13 @@ fn nobody_has_edited_an_archive_or_a_program() {
         let bytes = fs::read(released::archive(name)).expect("the archive is committed");
         let found = data_encoding::HEXLOWER.encode(&Sha256::digest(bytes));
         assert_eq!(found, sum, "the archive of {name} was edited");
+    }
+    for release in Release::with_rust_since(RELEASES[0].0) {
+        let name = release.name();
         let program = format!("tests/released/program_{name}.rs");
         let program = Path::new(env!("CARGO_MANIFEST_DIR")).join(program);
         let program = fs::read_to_string(program).expect("the program is committed");
-        let archived = Release::unpack(name).text("program.rs");
+        let archived = release.text("program.rs");
         assert!(program.lines().eq(archived.lines()), "{name}: its program");
     }
 }

@@ -30,7 +30,7 @@ fn every_released_name_is_imported_or_known_to_be_gone() {
             .strip_suffix(" as _;")
     };
     let imported: BTreeSet<&str> = IMPORTS.lines().filter_map(name).collect();
-    let names = Release::since("c084987e").flat_map(|it| it.lines("names.txt"));
+    let names = Release::with_rust_since("c084987e").flat_map(|it| it.lines("names.txt"));
     let missing: BTreeSet<String> = names.filter(|it| !imported.contains(&**it)).collect();
     assert_eq!(missing, GONE.map(str::to_owned).into());
 }

@@ -7,6 +7,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 use zablab_core::lab::Lab;
 use zablab_tests::browser::{Page, Site, View, in_browser, skip};
+use zablab_tests::released::Release;
 
 use super::hosts::{Generator, Notes, example, in_manual, inside, shows};
 use super::share::copy_page;
@@ -88,6 +89,37 @@ fn each_generators_markup_shows_a_run_and_its_continuation() {
             page.assert_console_clean().await;
             page.assert_loads_only_from(&notes.site.origin()).await;
         }
+    });
+}
+
+#[test]
+fn released_blocks_keep_their_runs_titles_and_options() {
+    let file = Release::unpack("4d669788").text("notes/blocks.md");
+    let scripts = Vec::from_iter(file.split("```").filter_map(|it| it.strip_prefix("zab\n")));
+    let [first, stays_code, continued, shared] = scripts[..] else {
+        panic!("{file}");
+    };
+    in_browser(async |_, browser| {
+        let notes = Notes::served_by(Site::new);
+        let body = blocks(Generator::CommonMark, &[first, stays_code, continued]);
+        let page = notes.open(&browser, SCRIPT, &body).await;
+        wait_for_states(&page, "ready ready").await;
+        assert_eq!(page.value(CODE).await, json!([false, true, false]));
+        let title = format!("{}.querySelector('h1').textContent", inside(0));
+        assert_eq!(page.value(&title).await, "A failover");
+        shows(&page, 1, "theme", "dark").await;
+        let is_chinese = format!("{}.documentElement.lang.startsWith('zh')", inside(1));
+        page.wait_until(&is_chinese).await;
+        shows(&page, 1, "step", &steps_of(first)).await;
+        play_to_end(&page, 1).await;
+        shows(&page, 1, "step", &steps_of(&[first, continued].concat())).await;
+
+        let body = blocks(Generator::CommonMark, &[shared]);
+        let page = notes.open(&browser, SCRIPT, &body).await;
+        wait_for_states(&page, "ready").await;
+        play_to_end(&page, 0).await;
+        shows(&page, 0, "step", &steps_of(shared)).await;
+        page.assert_console_clean().await;
     });
 }
 
