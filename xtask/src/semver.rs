@@ -1,4 +1,4 @@
-//! Compares the public Rust interface with that of the last release, using `cargo-semver-checks`.
+//! Compares the public Rust interface with that of an earlier release, using `cargo-semver-checks`.
 
 use anyhow::{Result, ensure};
 use xshell::{Shell, cmd};
@@ -6,7 +6,7 @@ use xshell::{Shell, cmd};
 use crate::packages::{self, Missing};
 use crate::{places, tools};
 
-/// The commit of the last release, 0.7.0.
+/// The commit of release 0.7.0.
 const BASELINE: &str = "93423480";
 /// `zablab-core` only re-exports the other five, and the tool does not follow re-exports from other crates.
 const PACKAGES: [&str; 6] = ["store", "sim", "view", "script", "lab", "core"];
