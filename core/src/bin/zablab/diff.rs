@@ -60,7 +60,7 @@ impl Differences {
 
 /// True when the trees are equal.
 pub fn run(options: &DiffOptions) -> Result<bool, CliError> {
-    let places = layout::places(&options.servers(), options.setup.profile())?;
+    let places = layout::places(&options.servers(), options.setup.release())?;
     let mut notes = Vec::new();
     let mut load = |place| load(place, options, &mut notes);
     let (first, second) = (load(&places[0])?, load(&places[1])?);

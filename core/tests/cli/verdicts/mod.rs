@@ -12,6 +12,7 @@ pub mod members;
 mod numbers;
 mod past;
 mod rehearsals;
+mod releases;
 mod repairs;
 pub mod restores;
 pub mod starts;

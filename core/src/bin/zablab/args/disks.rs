@@ -9,6 +9,7 @@ use zablab_core::protocol::Profile;
 
 use super::values;
 use crate::server_files::layout::{MayLack, Servers};
+use crate::server_files::release::Release;
 
 /// The largest ensemble that `boot` starts.
 const SERVERS_MAX: usize = 9;
@@ -18,7 +19,7 @@ const SERVERS_MAX: usize = 9;
 pub struct Setup {
     /// Decide as this release would [default: 3.8.0]
     #[arg(long = "as", value_name = "RELEASE", value_parser = values::release())]
-    release: Option<Profile>,
+    release: Option<Release>,
     /// A server's configuration, in place of its DIR or beside it; one for each server, or one for all
     #[arg(long = "config", value_name = "zoo.cfg")]
     configs: Vec<PathBuf>,
@@ -28,8 +29,12 @@ pub struct Setup {
 }
 
 impl Setup {
+    pub fn release(&self) -> Release {
+        self.release.unwrap_or(Release::Of(Profile::V3_8_0))
+    }
+
     pub fn profile(&self) -> Profile {
-        self.release.unwrap_or(Profile::V3_8_0)
+        self.release().profile()
     }
 
     fn servers(&self, dirs: &[PathBuf]) -> Servers {
@@ -37,7 +42,7 @@ impl Setup {
             dirs: dirs.to_vec(),
             configs: self.configs.clone(),
             max_buffer: self.max_buffer,
-            is_release_known: self.release.is_some_and(|it| it != Profile::Zablab),
+            is_release_known: self.release.is_some_and(|it| it != Profile::Zablab.into()),
             ..Servers::default()
         }
     }

@@ -60,7 +60,7 @@ pub struct ExploreOptions {
     #[arg(long, value_name = "ID")]
     pub chapter: Option<String>,
     /// Use this release in place of the script's own
-    #[arg(long = "as", value_name = "RELEASE", value_parser = values::release())]
+    #[arg(long = "as", value_name = "RELEASE", value_parser = values::profile())]
     pub profile: Option<Profile>,
     /// Use other settings, such as force-sync=no, and mark what changes
     #[arg(long, value_name = "RULES")]

@@ -22,7 +22,7 @@ pub struct RunOptions {
     #[arg(value_name = "FILE|DIR")]
     pub path: PathBuf,
     /// Use this release in place of the script's own
-    #[arg(long = "as", value_name = "RELEASE", value_parser = values::release())]
+    #[arg(long = "as", value_name = "RELEASE", value_parser = values::profile())]
     pub profile: Option<Profile>,
     /// Print moves: like events together, with one line that says why
     #[arg(long, group = "sentences")]
@@ -116,7 +116,7 @@ pub struct ReplayOptions {
     #[arg(value_name = "TRACE.json")]
     pub path: PathBuf,
     /// The release that was recorded
-    #[arg(long = "as", value_name = "RELEASE", default_value = "3.8.0", value_parser = values::release())]
+    #[arg(long = "as", value_name = "RELEASE", default_value = "3.8.0", value_parser = values::profile())]
     pub profile: Profile,
     /// Print nothing but JSON on standard output
     #[arg(long)]

@@ -16,25 +16,58 @@ use zablab_core::scenario::parser::value::{parse_date, parse_duration, parse_zxi
 use zablab_core::storage::backup::CopyOrder;
 use zablab_core::view::text::Kind;
 
+use crate::server_files::release::Release;
+
 type Parsed<T> = Result<T, &'static str>;
 
-pub fn release() -> impl TypedValueParser<Value = Profile> {
-    let names = PossibleValuesParser::new(Profile::ALL.map(Profile::name));
-    names.map(|name| Profile::from_name(&name).expect("clap has checked the name"))
+/// What to use for the releases from each of these on, until the next.
+const RELEASE_TIPS: [([u32; 3], &str); 5] = [
+    ([0, 0, 0], "for releases up to 3.8.4, use --as 3.8.0"),
+    (
+        [3, 8, 5],
+        "from 3.8.5 on, 3.8 replays a log as 3.9.4 does, but treats an empty last log and gaps as \
+         3.8.0 does: use --as 3.9.4, and then check with --as 3.8.0",
+    ),
+    (
+        [3, 9, 0],
+        "3.9.0 to 3.9.2 have the features of 3.9.4, but replay a log as 3.8.0 does: use \
+         --as 3.9.4, and then check with --as 3.8.0",
+    ),
+    ([3, 9, 3], "for 3.9 from 3.9.3 on, use --as 3.9.4"),
+    ([3, 10, 0], "from 3.10 on, use --as 3.10.0"),
+];
+
+pub fn release() -> impl TypedValueParser<Value = Release> {
+    PossibleValuesParser::new(Release::all().map(Release::name)).map(|name| {
+        let named = Release::all().find(|it| it.name() == name);
+        named.expect("clap has checked the name")
+    })
 }
 
-/// Says which profile fits a release that `--as` does not know. clap would suggest the most similar
+/// Parses a release for a verb that reads no `zoo.cfg`.
+pub fn profile() -> impl TypedValueParser<Value = Profile> {
+    release().map(Release::profile)
+}
+
+/// The tip for a word with the numbers of a release. `3.9` stands for the newest of its series.
+fn release_tip(word: &str) -> Option<&'static str> {
+    let parts = word.split(|sign: char| !sign.is_ascii_digit());
+    let mut numbers = parts.filter_map(|part| part.parse().ok());
+    let major = numbers.next()?;
+    let mut next = || numbers.next().unwrap_or(u32::MAX);
+    let release = [major, next(), next()];
+    let found = RELEASE_TIPS.iter().rfind(|(first, _)| *first <= release);
+    found.map(|(_, tip)| *tip)
+}
+
+/// Says what to use for a release that `--as` does not know. clap would suggest the most similar
 /// spelling, which need not behave alike.
 pub fn with_release_tips(mut error: clap::Error) -> clap::Error {
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     if context(ContextKind::InvalidArg).ends_with("<RELEASE>")
-        && context(ContextKind::InvalidValue).contains(|sign: char| sign.is_ascii_digit())
+        && let Some(tip) = release_tip(&context(ContextKind::InvalidValue))
     {
-        let tips = [
-            "for releases up to 3.8.4 use 3.8.0, and from 3.9.3 on use 3.9.4",
-            "for those between, try both: from 3.8.5 on, 3.8 replays a log as 3.9.4 does",
-        ];
-        let tips = ContextValue::StyledStrs(tips.map(Into::into).into());
+        let tips = ContextValue::StyledStrs(vec![tip.into()]);
         error.remove(ContextKind::SuggestedValue);
         error.insert(ContextKind::Suggested, tips);
     }

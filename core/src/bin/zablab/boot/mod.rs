@@ -108,7 +108,7 @@ struct BootRun {
 /// Returns true if every server may start and would serve the same tree, with no digest mismatch and without losing a
 /// confirmed write.
 pub fn run(options: &BootOptions) -> Result<bool, CliError> {
-    let places = layout::places(&options.servers(), options.setup.profile())?;
+    let places = layout::places(&options.servers(), options.setup.release())?;
     let (numbers, disks) = disks::read(&places)?;
     let order = options.order.as_ref().map(|order| numbers.order(order));
     let order = order.transpose()?;

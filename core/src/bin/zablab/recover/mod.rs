@@ -76,7 +76,7 @@ struct RecoveryJson<'a> {
 /// Recovers a directory and prints the verdict. Returns false if `--check` is given and the server would not or must
 /// not start, or if `--until` gives no exact tree.
 pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
-    let configs = layout::configs(&options.servers(), options.setup.profile())?;
+    let configs = layout::configs(&options.servers(), options.setup.release())?;
     let faults = configs.first().map_or(&[][..], |config| &config.faults);
     let place = match layout::places_with(&options.servers(), &configs) {
         Ok(mut places) => places.remove(0),

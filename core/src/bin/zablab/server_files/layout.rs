@@ -14,13 +14,13 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use zablab_core::protocol::Profile;
 use zablab_core::storage::jute;
 use zablab_core::storage::recovery::Recovering;
 use zablab_core::storage::{Finding, MyId, ReadFiles, RecoverOptions, Recovery, StartRefusal};
 
 use super::data_dir::{self, DataDir, LoadMode, STAGING, holds};
 use super::log_search::{self, Log};
+use super::release::Release;
 use super::strays;
 use super::zoo_cfg::{self, ConfigFault, MisreadPath, ZooCfg};
 use crate::output::CliError;
@@ -39,7 +39,7 @@ pub struct Servers {
     pub max_buffer: Option<i32>,
     /// `-Dzookeeper.multiAddress.enabled`.
     pub multi_address: bool,
-    /// Whether the user said that the servers run 3.8 or 3.9. Otherwise the lines of later releases are accepted, too.
+    /// Whether the user named the servers' release. Otherwise lines that only 3.10 accepts pass.
     pub is_release_known: bool,
     pub may_lack: MayLack,
 }
@@ -95,14 +95,15 @@ pub struct ServerFolder {
 }
 
 /// Reads the `zoo.cfg` files named on the command line, as the ZooKeeper version `release` would.
-pub fn configs(servers: &Servers, release: Profile) -> Result<Vec<ZooCfg>, CliError> {
+pub fn configs(servers: &Servers, release: Release) -> Result<Vec<ZooCfg>, CliError> {
     let read = |path: &PathBuf| {
         let mut config = zoo_cfg::read(path, release, servers.multi_address)?;
         let too_new = config.too_new();
         if servers.is_release_known {
             config.faults.extend(too_new);
         } else {
-            config.notes.extend(too_new.iter().map(ToString::to_string));
+            let note = |fault: &ConfigFault| format!("{fault}; {}", fault.next);
+            config.notes.extend(too_new.iter().map(note));
         }
         Ok(config)
     };
@@ -110,8 +111,8 @@ pub fn configs(servers: &Servers, release: Profile) -> Result<Vec<ZooCfg>, CliEr
 }
 
 /// Locates the directories of all servers named on the command line.
-pub fn places(servers: &Servers, release: Profile) -> Result<Vec<ServerDirs>, CliError> {
-    places_with(servers, &configs(servers, release)?)
+pub fn places(servers: &Servers, release: impl Into<Release>) -> Result<Vec<ServerDirs>, CliError> {
+    places_with(servers, &configs(servers, release.into())?)
 }
 
 /// Like `places`, with configurations that are already read.

@@ -3,5 +3,6 @@
 pub mod data_dir;
 pub mod layout;
 pub mod log_search;
+pub mod release;
 mod strays;
 pub mod zoo_cfg;

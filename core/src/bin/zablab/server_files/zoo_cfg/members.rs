@@ -126,7 +126,7 @@ impl ConfiguredMembers {
                 "the TLS port in {} needs ZooKeeper 3.10 or later; 3.8 and 3.9 refuse the line",
                 entry.key
             ),
-            "set secureClientPort instead; if the server is that new, leave out --as",
+            "if the server is that new, use --as 3.10.0; otherwise set secureClientPort instead",
         ))
     }
 

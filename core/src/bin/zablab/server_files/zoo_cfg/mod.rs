@@ -15,7 +15,6 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{self, Path, PathBuf};
 
-use zablab_core::protocol::Profile;
 use zablab_core::scenario::decode_any;
 
 pub use self::members::ConfiguredMembers;
@@ -23,6 +22,7 @@ use self::members::{ConfiguredServer, is_of_members};
 pub use self::misread::MisreadPath;
 pub use self::ports::Ports;
 use self::properties::{ConfigEntry, MARK, Properties, as_typed};
+use super::release::Release;
 use crate::output::CliError;
 
 /// The maximum size of a configuration file. A longer file must be something else, such as a log that was named by mistake.
@@ -78,7 +78,7 @@ pub struct ZooCfg {
     /// Notes on lines that may not do what their author meant.
     pub notes: Vec<String>,
     settings: Properties,
-    release: Profile,
+    release: Release,
 }
 
 impl ConfigFault {
@@ -107,7 +107,12 @@ impl fmt::Display for ConfigFault {
 
 /// Reads a `zoo.cfg` as the ZooKeeper version `release` would. `multi_address` is the Java flag
 /// `-Dzookeeper.multiAddress.enabled`.
-pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg, CliError> {
+pub fn read(
+    path: &Path,
+    release: impl Into<Release>,
+    multi_address: bool,
+) -> Result<ZooCfg, CliError> {
+    let release = release.into();
     let mut faults = Vec::new();
     let settings = load(path, &mut faults)?;
     faults.extend(settings::faults(&settings, release));
@@ -142,6 +147,9 @@ pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg
         }
     }
     config.count_members(&settings);
+    config
+        .notes
+        .extend(settings::purge_note(&settings, release));
     config.note_comments();
     Ok(config)
 }
@@ -202,6 +210,9 @@ impl ZooCfg {
 
     /// The faults that releases up to 3.9 find in lines that later ones accept.
     pub fn too_new(&self) -> Vec<ConfigFault> {
+        if self.release == Release::V3_10_0 {
+            return Vec::new();
+        }
         let mut lists = self.members.iter().chain(&self.pending);
         let member = lists.find_map(ConfiguredMembers::too_new);
         member

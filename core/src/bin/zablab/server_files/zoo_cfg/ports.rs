@@ -7,16 +7,20 @@ use super::address::Address;
 use super::members::ConfiguredServer;
 use super::properties::ConfigEntry;
 use super::{ConfigFault, ZooCfg, settings};
+use crate::server_files::release::Release;
 
 const NETTY: &str = "org.apache.zookeeper.server.NettyServerCnxnFactory";
 const NIO: &str = "org.apache.zookeeper.server.NIOServerCnxnFactory";
 const PROMETHEUS: &str = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
-const ADMIN_PORT: u16 = 8080;
-const METRICS_PORT: u16 = 7000;
+const ADMIN_PORT: i32 = 8080;
+const METRICS_PORT: i32 = 7000;
+/// The number that stands for no port.
+const NO_PORT: i32 = -1;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Purpose {
     Metrics,
+    SecureMetrics,
     Clients,
     SecureClients,
     Admin,
@@ -56,14 +60,9 @@ impl<'a> Ports<'a> {
             notes: Vec::new(),
         };
         let value = |key: &str| config.settings.get(key).map(ConfigEntry::value);
-        if value("metricsProvider.className") == Some(PROMETHEUS) {
-            let host = value("metricsProvider.httpHost");
-            ports.add_http(
-                Purpose::Metrics,
-                host,
-                "metricsProvider.httpPort",
-                METRICS_PORT,
-            );
+        let provider = config.settings.get("metricsProvider.className");
+        if let Some(provider) = provider.filter(|it| it.value() == PROMETHEUS) {
+            ports.add_metrics(provider);
         }
         ports.add_clients(
             Purpose::Clients,
@@ -72,8 +71,12 @@ impl<'a> Ports<'a> {
         );
         let secure = line.and_then(|it| it.secure_client.as_ref());
         ports.add_clients(Purpose::SecureClients, "secureClientPort", secure);
-        // Unlike other switches, this one is compared with regard to case.
-        if value("admin.enableServer") != Some("false") {
+        let has_admin = match config.release {
+            Release::V3_10_0 => config.settings.is("admin.enableServer", false),
+            // Unlike other switches, this one is compared with regard to case.
+            Release::Of(_) => value("admin.enableServer") != Some("false"),
+        };
+        if has_admin {
             let host = value("admin.serverAddress");
             ports.add_http(Purpose::Admin, host, "admin.serverPort", ADMIN_PORT);
         }
@@ -136,15 +139,31 @@ impl<'a> Ports<'a> {
         }
     }
 
-    fn add_http(&mut self, purpose: Purpose, host: Option<&str>, key: &str, default: u16) {
-        let entry = self.config.settings.get(key);
-        let port = self
-            .config
-            .settings
-            .number(key)
-            .map_or(Ok(default), u16::try_from);
-        if let Ok(port) = port {
-            self.add(purpose, vec![Address::new(host, port)], entry);
+    fn add_http(&mut self, purpose: Purpose, host: Option<&str>, key: &str, default: i32) {
+        let all = &self.config.settings;
+        if let Ok(port) = u16::try_from(all.number(key).unwrap_or(default)) {
+            self.add(purpose, vec![Address::new(host, port)], all.get(key));
+        }
+    }
+
+    /// Adds the ports of Prometheus. From 3.10 on, there is one for TLS too, and no default.
+    fn add_metrics(&mut self, provider: &ConfigEntry) {
+        let all = &self.config.settings;
+        let host = all.get("metricsProvider.httpHost").map(ConfigEntry::value);
+        let (plain, secure) = ("metricsProvider.httpPort", "metricsProvider.httpsPort");
+        if self.config.release != Release::V3_10_0 {
+            return self.add_http(Purpose::Metrics, host, plain, METRICS_PORT);
+        }
+        let port = |key| all.number(key).unwrap_or(NO_PORT);
+        self.add_http(Purpose::Metrics, host, plain, NO_PORT);
+        // If the two are equal, one listener serves both.
+        if port(plain) != port(secure) {
+            self.add_http(Purpose::SecureMetrics, host, secure, NO_PORT);
+        } else if port(plain) == NO_PORT {
+            self.faults.push(provider.fault(
+                "Prometheus needs a port, and 3.10 has no default for it",
+                format!("set {plain}={METRICS_PORT}, or {secure}"),
+            ));
         }
     }
 
@@ -211,9 +230,14 @@ impl<'a> Ports<'a> {
         let secure = find(Purpose::SecureClients);
         secure.or(find(Purpose::Clients))?;
         let Some(entry) = self.config.settings.get("serverCnxnFactory") else {
+            // From 3.10 on, a server takes Netty for TLS by itself.
+            let secure = secure.filter(|_| self.config.release != Release::V3_10_0);
             return Some(secure?.entry?.fault(
                 "a secureClientPort (TLS) needs Netty, and serverCnxnFactory is not set, unless by the Java flag -Dzookeeper.serverCnxnFactory",
-                format!("add serverCnxnFactory={NETTY}; this check sees no Java flags, and the line does no harm beside one"),
+                format!(
+                    "add serverCnxnFactory={NETTY}; this check sees no Java flags, and the line \
+                     does no harm beside one; 3.10 needs neither, so for it use --as 3.10.0"
+                ),
             ));
         };
         let class = entry.value();
@@ -282,6 +306,9 @@ impl<'a> Ports<'a> {
         let mut next = "give each a port of its own".to_owned();
         if [first.purpose, second.purpose].contains(&Purpose::Admin) {
             why.push_str("; a Java flag such as -Dzookeeper.admin.enableServer=false, or a class path without Jetty, would change that");
+            if self.config.settings.get("admin.enableServer").is_none() {
+                why.push_str("; 3.10 has no AdminServer by default, so for it use --as 3.10.0");
+            }
             next.push_str(", or write admin.enableServer=false; this check sees no Java flags, so repeat them in zoo.cfg");
         }
         let at = second
@@ -301,6 +328,7 @@ impl Listener<'_> {
         let key = self.entry.map(|it| it.key.as_str());
         let kind = match self.purpose {
             Purpose::Metrics => "metricsProvider.httpPort",
+            Purpose::SecureMetrics => "metricsProvider.httpsPort",
             Purpose::Clients => "clientPort",
             Purpose::SecureClients => "secureClientPort",
             Purpose::Admin => "admin.serverPort",

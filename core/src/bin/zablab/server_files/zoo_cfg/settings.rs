@@ -9,6 +9,7 @@ use zablab_core::protocol::Profile;
 
 use super::ConfigFault;
 use super::properties::{ConfigEntry, Properties};
+use crate::server_files::release::Release;
 
 /// Settings that are 32-bit numbers.
 const NUMBERS: [&str; 16] = [
@@ -70,9 +71,12 @@ const PROVIDERS: [&str; 3] = [
 ];
 /// The default `tickTime` in milliseconds.
 const TICK: i32 = 3_000;
+/// An hour in milliseconds.
+const HOUR: i64 = 3_600_000;
+const PURGE_INTERVAL: &str = "autopurge.purgeInterval";
 
 /// The errors for which the ZooKeeper version `release` would reject these settings.
-pub fn faults(settings: &Properties, release: Profile) -> Vec<ConfigFault> {
+pub fn faults(settings: &Properties, release: Release) -> Vec<ConfigFault> {
     let entries = settings.all().into_iter();
     let mut faults: Vec<ConfigFault> = entries.filter_map(value_fault).collect();
     for (key, needed) in NEEDS {
@@ -98,8 +102,8 @@ pub fn faults(settings: &Properties, release: Profile) -> Vec<ConfigFault> {
 }
 
 /// Whether the port `key` is set. Release 3.8.0 treats port 0 as unset, while later releases let the system choose a port.
-pub fn has_port(settings: &Properties, key: &str, release: Profile) -> bool {
-    let is_none = release == Profile::V3_8_0 && settings.number(key) == Some(0);
+pub fn has_port(settings: &Properties, key: &str, release: Release) -> bool {
+    let is_none = release == Profile::V3_8_0.into() && settings.number(key) == Some(0);
     settings.get(key).is_some() && !is_none
 }
 
@@ -128,18 +132,41 @@ pub fn too_new(settings: &Properties) -> Option<ConfigFault> {
             "the unit in {} needs ZooKeeper 3.10 or later; 3.8 and 3.9 refuse the line",
             entry.key
         ),
-        "give whole hours without a unit; if the server is that new, leave out --as",
+        "if the server is that new, use --as 3.10.0; otherwise give whole hours without a unit",
     ))
 }
 
-/// Whether this is a purge interval such as `30m`. In ZooKeeper: `Time.parseTimeInterval`.
+/// Notes a purge interval that overflows, because 3.10 holds it as milliseconds in 32 bits.
+pub fn purge_note(settings: &Properties, release: Release) -> Option<String> {
+    let entry = settings.get(PURGE_INTERVAL)?;
+    let hours = settings.number(PURGE_INTERVAL);
+    let ms = ms_by_unit(entry.value()).or(hours.map(|it| i64::from(it) * HOUR))?;
+    (release == Release::V3_10_0 && ms > i32::MAX.into()).then(|| {
+        format!(
+            "{}: {PURGE_INTERVAL} overflows in 3.10, so the server purges at another interval or \
+             never; give at most 596 hours",
+            entry.at
+        )
+    })
+}
+
+/// Whether this is a purge interval such as `30m`.
 fn is_interval_with_unit(entry: &ConfigEntry) -> bool {
-    let units = ["ms", "MS", "s", "S", "m", "M", "h", "H", "d", "D"];
-    let number = units
-        .into_iter()
-        .find_map(|unit| entry.value().strip_suffix(unit));
-    entry.key == "autopurge.purgeInterval"
-        && number.is_some_and(|number| number.parse::<i32>().is_ok())
+    entry.key == PURGE_INTERVAL && ms_by_unit(entry.value()).is_some()
+}
+
+/// Parses a time with a unit into milliseconds. In ZooKeeper: `Time.parseTimeInterval`.
+fn ms_by_unit(value: &str) -> Option<i64> {
+    let (number, unit) = value.split_at(value.find(char::is_alphabetic)?);
+    let unit = match unit {
+        "ms" | "MS" => 1,
+        "s" | "S" => 1_000,
+        "m" | "M" => 60_000,
+        "h" | "H" => HOUR,
+        "d" | "D" => 24 * HOUR,
+        _ => return None,
+    };
+    Some(i64::from(number.parse::<i32>().ok()?) * unit)
 }
 
 fn value_fault(entry: &ConfigEntry) -> Option<ConfigFault> {
@@ -227,7 +254,7 @@ fn timeouts(settings: &Properties) -> Option<ConfigFault> {
     })
 }
 
-fn ssl_provider(settings: &Properties, release: Profile) -> Option<ConfigFault> {
+fn ssl_provider(settings: &Properties, release: Release) -> Option<ConfigFault> {
     let entry = settings.get("ssl.authProvider")?;
     let key = format!("authProvider.{}", entry.value());
     let is_known = entry.value() == "x509" || settings.get(&key).is_some();
