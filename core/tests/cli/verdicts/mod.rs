@@ -6,6 +6,7 @@ mod advice;
 pub mod configs;
 mod exact;
 pub mod hazards;
+mod keys;
 mod listings;
 mod losses;
 pub mod members;

@@ -82,8 +82,11 @@ pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
         Ok(mut places) => places.remove(0),
         // A server exits on a bad configuration before it looks for any directory.
         Err(_) if options.check && !faults.is_empty() => {
-            let verdict = RecoveryJson::default().refused(faults);
-            return tell(options, &verdict, "").map(|()| false);
+            let mut verdict = RecoveryJson::default().refused(faults);
+            // A note may name the cause, such as a misspelt `dataDir`.
+            verdict.warnings.clone_from(&configs[0].notes);
+            let story: String = verdict.warnings.iter().flat_map(|it| [it, "\n"]).collect();
+            return tell(options, &verdict, &story).map(|()| false);
         }
         Err(failure) => return Err(failure),
     };

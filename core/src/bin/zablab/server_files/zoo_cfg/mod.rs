@@ -4,6 +4,7 @@
 //! inspection needs the directories even if the configuration is broken.
 
 mod address;
+mod keys;
 mod members;
 mod misread;
 mod ports;
@@ -131,7 +132,7 @@ pub fn read(
         faults,
         dynamic_missing: None,
         misread: Vec::new(),
-        notes: notes(&settings),
+        notes: [notes(&settings), keys::notes(&settings)].concat(),
         settings: settings.clone(),
         release,
     };
