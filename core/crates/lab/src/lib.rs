@@ -129,7 +129,7 @@ pub use features::backup::risk;
 pub use features::console::{ClientConsole, Completed, ConsoleView};
 pub use features::demonstration::{ActionChapter, Demonstration};
 pub use features::disks::export::{DiskFile, Download};
-pub use features::disks::import::{ImportId, ImportView, Unread};
+pub use features::disks::import::{ImportId, ImportView, USUAL_RELEASE, Unread};
 pub use features::search::Search;
 #[doc(hidden)]
 pub use lab::{Button, Buttons, ScreenKind, Series, Surroundings};

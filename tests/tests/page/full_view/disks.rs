@@ -38,7 +38,7 @@ fn judged(version_2: &Path) -> Recovery {
         let name = path.file_name().expect("a name").to_string_lossy();
         files.insert(Arc::from(&*name), Content::from(&bytes[..]));
     }
-    recover(&files, &RecoverOptions::V3_9_4)
+    recover(&files, &RecoverOptions::V3_8_0)
 }
 
 fn zxid(recovery: &Recovery) -> String {

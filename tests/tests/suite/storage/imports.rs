@@ -173,13 +173,6 @@ fn another_release_judges_the_same_disks_otherwise() {
     let mut lab = lab();
     bring_files(&mut lab, &files);
     let shown = lab.imported().expect("the disk is shown");
-    assert_eq!(
-        (shown.profile, zxids(&shown)),
-        (Profile::V3_9_4, vec![Some("0x93")])
-    );
-    lab.dispatch(Action::Judge(Profile::V3_8_0));
-    finish(&mut lab);
-    let shown = lab.imported().expect("the disk is shown");
     let verdict = shown.disks[0].verdict.as_ref().expect("it is judged");
     assert_eq!((shown.profile, verdict.starts), (Profile::V3_8_0, false));
     assert!(
@@ -191,6 +184,13 @@ fn another_release_judges_the_same_disks_otherwise() {
         verdict.text.zh.starts_with("无法启动："),
         "{}",
         verdict.text.zh
+    );
+    lab.dispatch(Action::Judge(Profile::V3_9_4));
+    finish(&mut lab);
+    let shown = lab.imported().expect("the disk is shown");
+    assert_eq!(
+        (shown.profile, zxids(&shown)),
+        (Profile::V3_9_4, vec![Some("0x93")])
     );
 }
 

@@ -6,6 +6,7 @@ use clap::{ArgAction, Args};
 use zablab_core::base::ServerId;
 use zablab_core::model::Zxid;
 use zablab_core::protocol::Profile;
+use zablab_lab::USUAL_RELEASE;
 
 use super::values;
 use crate::server_files::layout::{MayLack, Servers};
@@ -17,7 +18,7 @@ const SERVERS_MAX: usize = 9;
 // The options that `recover`, `boot` and `diff` share.
 #[derive(Debug, Args)]
 pub struct Setup {
-    /// Decide as this release would [default: 3.8.0]
+    #[arg(help = format!("Decide as this release would [default: {}]", USUAL_RELEASE.name()))]
     #[arg(long = "as", value_name = "RELEASE", value_parser = values::release())]
     release: Option<Release>,
     /// A server's configuration, in place of its DIR or beside it; one for each server, or one for all
@@ -30,7 +31,7 @@ pub struct Setup {
 
 impl Setup {
     pub fn release(&self) -> Release {
-        self.release.unwrap_or(Release::Of(Profile::V3_8_0))
+        self.release.unwrap_or(Release::Of(USUAL_RELEASE))
     }
 
     pub fn profile(&self) -> Profile {

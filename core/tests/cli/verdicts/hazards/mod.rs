@@ -31,8 +31,8 @@ pub fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// The page's verdict on a data directory, and whether that is `must not start`.
-fn imported(dir: &Path, release: Profile) -> (ImportVerdictView, bool) {
+/// The page after a data directory was dropped on it.
+fn dropped(dir: &Path) -> Lab {
     let mut lab = Lab::new("ensemble servers=3").expect("it is a script");
     let id = lab.begin_import(0);
     for (name, bytes) in files(&dir.join("version-2")) {
@@ -41,6 +41,12 @@ fn imported(dir: &Path, release: Profile) -> (ImportVerdictView, bool) {
     }
     lab.end_import(id);
     while lab.work(500) {}
+    lab
+}
+
+/// The page's verdict on a data directory, and whether that is `must not start`.
+fn imported(dir: &Path, release: Profile) -> (ImportVerdictView, bool) {
+    let mut lab = dropped(dir);
     lab.dispatch(Action::Judge(release));
     while lab.work(500) {}
     let verdict = lab.imported().and_then(|it| it.disks[0].verdict.clone());
@@ -346,4 +352,19 @@ fn a_member_with_a_higher_promise_rejoins_without_breaking_it() {
         put(&home.join(server).join("version-2/acceptedEpoch"), "7");
     }
     run(&home, boot).is(0, &["epochs 8/8"]);
+}
+
+#[test]
+fn the_page_and_the_command_line_begin_with_the_same_release() {
+    let home = scratch("usual-release");
+    let files = Past::default().create(1, "/a", "1").write(&home, 0);
+    // The releases disagree about an empty last log.
+    put(&files.join("log.2"), "");
+    run(&home, "recover . --check --as 3.9.4").is(0, &[]);
+    run(&home, "recover . --check").is(1, &["does not start"]);
+    let shown = dropped(&home).imported().expect("the disk is shown");
+    let starts = shown.disks[0].verdict.as_ref().map(|it| it.starts);
+    assert_eq!(starts, Some(false));
+    let usual = format!("[default: {}]", shown.profile.name());
+    run(&home, "recover --help").is(0, &[&usual]);
 }

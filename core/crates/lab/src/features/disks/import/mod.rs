@@ -28,6 +28,10 @@ use self::sorting::{Refused, Sorting};
 use crate::base::notice::{CurrentNotice, NoticeKind};
 use crate::base::work::{Work, WorkKind};
 
+/// The release that judges real files until the user names one, on the page and on the command
+/// line. The exit codes of the command line depend on it, so it must stay the same.
+pub const USUAL_RELEASE: Profile = Profile::V3_8_0;
+
 /// Converts a work budget in simulation steps into bytes: hashing or recovering this many bytes counts as one step.
 const BYTES_A_STEP: u64 = 1 << 10;
 
@@ -286,7 +290,7 @@ impl ImportHandle<'_> {
         match reading.sorting.finish(reading.goal) {
             Ok(found) => {
                 let profile = self.imports.shown.as_ref().map(|shown| shown.profile);
-                let profile = profile.unwrap_or(Profile::V3_9_4);
+                let profile = profile.unwrap_or(USUAL_RELEASE);
                 self.imports.judging = Some(Judging::new(found, profile));
             }
             Err(refused) => self.refuse(&refused),
