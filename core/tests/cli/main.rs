@@ -11,6 +11,7 @@ mod arguments;
 mod article_text;
 mod backup;
 mod chinese;
+mod closed_pipe;
 mod datadirs;
 mod embed;
 mod explore;

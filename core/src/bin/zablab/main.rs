@@ -11,6 +11,16 @@
     reason = "only the engine is deterministic"
 )]
 
+// These two replace the standard macros in all modules below. Those panic if standard error is
+// closed, as in `2>&1 | head -1`, and the panic's exit code would hide the command's own.
+macro_rules! eprint {
+    ($($text:tt)+) => { $crate::output::print_to_stderr(format_args!($($text)+)) };
+}
+macro_rules! eprintln {
+    () => { eprint!("\n") };
+    ($($text:tt)+) => { eprint!("{}\n", format_args!($($text)+)) };
+}
+
 mod args;
 mod backup;
 mod bench;
@@ -55,8 +65,6 @@ fn main() -> ExitCode {
             eprintln!("{message}");
             ExitCode::from(2)
         }
-        // The reader has closed the pipe, as `head` does. That is no error.
-        Err(CliError::Closed) => ExitCode::SUCCESS,
     }
 }
 

@@ -63,6 +63,7 @@ pub fn run(options: &SwarmOptions) -> Result<bool, CliError> {
     name_seed_on_panic(options.class.letter());
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let begun = Instant::now();
+    let is_endless = options.seeds.end == u64::MAX && options.time.is_none();
     let next = AtomicU64::new(options.seeds.start);
     let mut summary = SwarmSummary {
         seeds: 0,
@@ -99,6 +100,10 @@ pub fn run(options: &SwarmOptions) -> Result<bool, CliError> {
                 told = Instant::now();
                 let failed = summary.failures.len();
                 eprintln!("{} scenarios, {failed} failed", summary.seeds);
+            }
+            // Nothing else would end the pipeline of a search whose reader has gone.
+            if is_endless && output::has_lost_reader() {
+                break;
             }
         }
         Ok(())

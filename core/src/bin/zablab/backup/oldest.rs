@@ -82,7 +82,6 @@ fn replay(
     // A file may have been purged meanwhile, or the older logs may exceed the limit of memory.
     let unread = |error| match error {
         CliError::Input(why) | CliError::NoSpace(why) => why,
-        CliError::Closed => unreachable!("nothing is printed"),
     };
     dir.fill_needed().map_err(unread)?;
     // Later writes may have overwritten the missing ones, but the points between would be wrong.

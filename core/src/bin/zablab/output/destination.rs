@@ -49,14 +49,16 @@ impl Destination {
         }
     }
 
+    pub(super) fn is_stdout(&self) -> bool {
+        matches!(self, Self::Descriptor(path) if path.ends_with("1"))
+    }
+
     /// Opens it for writing in place.
     pub(super) fn open(&self) -> io::Result<File> {
         match self {
             // Opened anew, it would have its own position, and printing would overwrite it.
             #[cfg(unix)]
-            Self::Descriptor(path) if path.ends_with("1") => {
-                Ok(rustix::io::dup(io::stdout())?.into())
-            }
+            Self::Descriptor(_) if self.is_stdout() => Ok(rustix::io::dup(io::stdout())?.into()),
             Self::Descriptor(path) => File::options().append(true).open(path),
             Self::New(path) | Self::Existing(path) | Self::Device(path) => File::create(path),
         }

@@ -122,7 +122,10 @@ impl Target {
             Some(Err(error)) if !self.falls_back(&error) => return Err(error),
             _ => (self.destination.open()?, None),
         };
-        fill(&mut file)?;
+        match fill(&mut file) {
+            Err(error) if self.destination.is_stdout() => super::forgive_closed(error)?,
+            filled => filled?,
+        }
         if matches!(self.destination, Destination::Existing(_)) {
             // Some volumes report only now that they are full.
             fsync(&file)?;

@@ -1,4 +1,7 @@
 //! Printing to standard output, reading scripts, and the error type of all commands.
+//!
+//! A reader may close its pipe early, as `head` does. The rest of the output is then dropped and
+//! the command goes on, because its exit code must still tell its result.
 
 pub mod destination;
 pub mod file;
@@ -8,9 +11,11 @@ mod protected;
 pub mod tree_json;
 pub mod values;
 
+use std::fmt;
 use std::fs::File;
 use std::io::{self, BufWriter, ErrorKind, Read, StdoutLock, Write};
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use serde::Serialize;
 use zablab_core::base::Text;
@@ -30,8 +35,6 @@ pub enum CliError {
     Input(String),
     /// The same for a full volume, on which a backup job can make room.
     NoSpace(String),
-    /// Standard output was closed by its reader.
-    Closed,
 }
 
 impl CliError {
@@ -41,12 +44,43 @@ impl CliError {
     }
 }
 
+static HAS_LOST_READER: AtomicBool = AtomicBool::new(false);
+
+/// Whether some output was dropped. A command that has no end of its own can stop then.
+pub fn has_lost_reader() -> bool {
+    HAS_LOST_READER.load(Ordering::Relaxed)
+}
+
+/// A stream that drops what its reader no longer takes.
+struct Pipe<W>(W);
+
+impl<W: Write> Write for Pipe<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0
+            .write(bytes)
+            .or_else(|error| forgive_closed(error).map(|()| bytes.len()))
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush().or_else(forgive_closed)
+    }
+}
+
+/// Any other error stays one, because a full disk loses output that somebody wants.
+fn forgive_closed(error: io::Error) -> io::Result<()> {
+    if error.kind() != ErrorKind::BrokenPipe {
+        return Err(error);
+    }
+    HAS_LOST_READER.store(true, Ordering::Relaxed);
+    Ok(())
+}
+
 /// Buffered standard output, for results that are too large to be built in memory first.
-pub struct Stdout(BufWriter<StdoutLock<'static>>);
+pub struct Stdout(BufWriter<Pipe<StdoutLock<'static>>>);
 
 impl Stdout {
     pub fn lock() -> Self {
-        Self(BufWriter::with_capacity(1 << 16, io::stdout().lock()))
+        Self(BufWriter::with_capacity(1 << 16, Pipe(io::stdout().lock())))
     }
 
     pub fn text(&mut self, text: &str) -> Result<(), CliError> {
@@ -66,17 +100,20 @@ impl Stdout {
 }
 
 fn unwritable(error: io::Error) -> CliError {
-    match error.kind() {
-        ErrorKind::BrokenPipe => CliError::Closed,
-        _ => CliError::Input(format!("standard output: {error}")),
-    }
+    CliError::Input(format!("standard output: {error}"))
 }
 
 /// Prints text to standard output.
 pub fn print(text: &str) -> Result<(), CliError> {
-    let mut out = io::stdout().lock();
+    let mut out = Pipe(io::stdout().lock());
     let done = out.write_all(text.as_bytes()).and_then(|()| out.flush());
     done.map_err(unwritable)
+}
+
+/// Prints to standard error, for `eprint!` and `eprintln!`. An error is ignored, because there is
+/// no place left to report it.
+pub fn print_to_stderr(text: fmt::Arguments) {
+    let _ = Pipe(io::stderr().lock()).write_fmt(text);
 }
 
 /// Prints one JSON value and a line end.

@@ -33,14 +33,9 @@ impl Report {
             .iter()
             .for_each(|it| eprintln!("warning: {it}"));
         self.why.iter().for_each(|it| eprintln!("failed: {it}"));
-        let printed = match json {
+        match json {
             true => output::print_json(self),
             false => output::print(&self.text()),
-        };
-        // A reader that has closed the pipe must not turn a failure into exit code 0.
-        match printed {
-            Err(CliError::Closed) => Ok(()),
-            other => other,
         }
     }
 

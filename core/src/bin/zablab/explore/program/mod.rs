@@ -10,7 +10,6 @@ mod printed;
 mod report;
 mod run;
 
-use std::io::{self, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -95,14 +94,9 @@ pub fn run(options: &ExploreOptions, out: Option<&Target>) -> Result<bool, CliEr
         can_delay_commits,
         timeout,
     };
-    match report.print(out) {
-        // A reader that has seen enough must not turn a failure into a success.
-        Ok(()) | Err(CliError::Closed) => {
-            let all_hold = cells.iter().all(|cell| cell.verdict == Verdict::Holds);
-            Ok(all_hold && failure_without_fault.is_none())
-        }
-        Err(error) => Err(error),
-    }
+    report.print(out)?;
+    let all_hold = cells.iter().all(|cell| cell.verdict == Verdict::Holds);
+    Ok(all_hold && failure_without_fault.is_none())
 }
 
 impl Mapper<'_> {
@@ -261,9 +255,8 @@ fn refusal(why: &str) -> CliError {
     CliError::Input(format!("zablab explore: {why}"))
 }
 
-/// The runs go on if nobody reads standard error.
 fn tell(news: &Text, lang: Lang) {
-    let _ = writeln!(io::stderr(), "{}", news.get(lang));
+    eprintln!("{}", news.get(lang));
 }
 
 fn whole_seconds(time: base::Duration) -> Duration {
