@@ -18,6 +18,70 @@ fn server(lines: &str) -> PathBuf {
     home
 }
 
+const MEMBERS: &str = "initLimit=10\nsyncLimit=5\n\
+    server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888";
+const WITH_LEADER: &str = "only while the others have a leader without it";
+
+#[test]
+fn a_member_without_myid_and_data_is_told_to_check_its_mount_first() {
+    let mount = "what to do: first check that the volume of data is mounted";
+    let home = server(MEMBERS);
+    check(&home).is(0, &[]).lacks("mounted");
+    fs::remove_file(home.join("data/myid")).expect("it was written");
+    check(&home)
+        .is(1, &["what to do: make myid"])
+        .lacks("mounted");
+
+    fs::remove_dir_all(home.join("data/version-2")).expect("it was written");
+    check(&home).is(1, &["no myid", mount, "Only if it is mounted: make myid"]);
+    // A new ensemble looks the same, so it must still pass.
+    put(&home.join("data/myid"), "1");
+    let says = ["there is no data in data", mount, WITH_LEADER];
+    check(&home).is(0, &says);
+    run(&home, "recover --check data").is(0, &says);
+    let verdict = run(&home, "recover --check --config zoo.cfg --json").json();
+    assert!(verdict["warnings"].to_string().contains("mounted volume"));
+    assert!(verdict["next"].to_string().contains(WITH_LEADER));
+    member(&home.join("two"), "2");
+    member(&home.join("three"), "3");
+    run(&home, "boot data two three").is(0, &[says[0]]);
+
+    fs::create_dir(home.join("data/version-2")).expect("it is new");
+    check(&home).is(0, &says);
+    put(&home.join("data/initialize"), "");
+    check(&home).is(0, &[]).lacks("mounted");
+}
+
+#[test]
+fn no_file_is_to_be_written_before_the_mount_of_an_empty_directory_is_checked() {
+    let first = |dir| format!("what to do: first check that the volume of {dir} is mounted");
+    let without_log = |lines: &str| {
+        let home = server(&format!("dataLogDir=logs\n{lines}"));
+        fs::remove_file(home.join("data/version-2/log.100000001")).expect("it was written");
+        fs::create_dir(home.join("logs")).expect("it is new");
+        home
+    };
+    let home = without_log(MEMBERS);
+    check(&home).is(0, &[&first("logs"), WITH_LEADER]);
+    put(&home.join("data/version-2/currentEpoch"), "2");
+    check(&home).is(1, &[&first("logs"), "mounted: write 2 into acceptedEpoch"]);
+    check(&without_log("datadir.autocreate=false"))
+        .is(1, &[&first("logs"), "mounted: make the directory"])
+        .lacks("member");
+
+    let home = server("dataDir=empty\ndataLogDir=data");
+    fs::remove_file(home.join("data/version-2/snapshot.0")).expect("it was written");
+    fs::create_dir(home.join("empty")).expect("it is new");
+    check(&home).is(1, &[&first("empty"), "snapshot.trust.empty=true"]);
+}
+
+#[test]
+fn a_member_whose_newest_log_is_empty_waits_for_a_leader() {
+    let home = server(MEMBERS);
+    put(&home.join("data/version-2/log.100000002"), "");
+    check(&home).is(1, &["what to do: move log.100000002 out", WITH_LEADER]);
+}
+
 #[test]
 fn a_misread_path_is_explained_by_its_cause() {
     let comment = ["the comment is part of the path", "a line of its own"];

@@ -206,7 +206,7 @@ fn a_repair_that_loses_writes_comes_after_the_leader_and_a_backup() {
     advises(
         &home,
         &[
-            "what to do: if most members are well",
+            "what to do: if it is a member, stop it and start all the others",
             "truncate log.1 to",
             loss,
         ],

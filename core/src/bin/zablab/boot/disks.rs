@@ -7,6 +7,7 @@ use zablab_core::view::directory::RestoreNote;
 
 use super::numbers::ServerNumbers;
 use crate::output::CliError;
+use crate::recover::volume::EmptyDirs;
 use crate::server_files::layout::{self, ServerDirs, ServerFolder};
 use crate::server_files::zoo_cfg::{Ports, ZooCfg};
 
@@ -43,6 +44,7 @@ pub fn read(places: &[ServerDirs]) -> Result<(ServerNumbers, Vec<BootDisk<'_>>),
     let disk = |(at, (place, member)): (usize, (usize, ServerFolder))| {
         let name = &places[place].name;
         let mut notes = member.notes;
+        notes.extend(EmptyDirs::of(&places[place], member.myid).map(|it| it.note()));
         let config = places[place].config.as_ref();
         let is_twin =
             member.myid.is_some() && myids.iter().filter(|it| **it == member.myid).count() > 1;

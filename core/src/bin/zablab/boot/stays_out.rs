@@ -96,7 +96,11 @@ impl Obstacles {
         let next = if restore.is_some_and(|note| *offered < note.epoch) {
             format!("it was restored, and the others were not: {keep}")
         } else if can_win {
-            format!("{keep}. To keep that of the others, {rejoin}")
+            // If the others only lack their volumes, either choice would lose their newest writes.
+            format!(
+                "first check that the volumes of the others are mounted. Then, {keep}. To keep \
+                 that of the others, {rejoin}"
+            )
         } else {
             format!("if the others have the right data, {rejoin}")
         };

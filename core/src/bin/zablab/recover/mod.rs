@@ -4,6 +4,7 @@ mod access;
 mod earlier;
 mod other_release;
 pub mod repair;
+pub mod volume;
 
 use std::fmt::Write;
 
@@ -17,6 +18,7 @@ use zablab_core::tree::Database;
 use zablab_core::view::directory::Judgement;
 use zablab_core::view::{findings, next_step, text};
 
+use self::volume::EmptyDirs;
 use crate::args::RecoverArgs;
 use crate::output::tree_json::{self, Dump};
 use crate::output::values::ZnodeValue;
@@ -104,11 +106,13 @@ pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
     };
     let ServerFolder {
         dir,
+        myid,
         mut notes,
         mut faults,
         stranger,
-        ..
     } = member;
+    let empty = EmptyDirs::of(&place, myid);
+    notes.extend(empty.as_ref().map(EmptyDirs::note));
     // Only `--check` tests write access, so that a read-only copy can be examined without it.
     if options.check {
         faults.extend(access::faults(&place));
@@ -129,6 +133,9 @@ pub fn run(options: &RecoverArgs) -> Result<bool, CliError> {
         verdict.next = verdict.next.or(stranger.as_ref().map(|_| mend));
         verdict.member_error = odd.map(|why| why.en).or(stranger);
         verdict = verdict.refused(&faults);
+        if let Some(empty) = empty {
+            verdict.next = Some(empty.advice(verdict.next.as_deref()));
+        }
         let hazard = judgement.must_not_start();
         verdict.must_not_start.extend(hazard.map(|it| it.text().en));
     }

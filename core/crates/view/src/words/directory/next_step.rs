@@ -48,8 +48,10 @@ fn after(why: &StartRefusal) -> Text {
             offset,
             why: Why::End,
         }) if file.starts_with("log.") && *offset < HEADER_LEN => text!(
-            "{file} holds no transaction: if it is the newest log, move it away and start again",
-            "{file} 里没有事务：如果它是最新的日志，把它移走再启动"; file
+            "{file} holds no transaction: if it is the newest log, move it away. It may have lost \
+             writes, so start a member only while the others have a leader without it",
+            "{file} 里没有事务：如果它是最新的日志，把它移走。它可能丢过写入，\
+             所以集群成员要等其余成员选出 Leader 后再启动"; file
         ),
         _ => text!(
             "run zablab recover on these files to look for a small repair. Failing that, {other}",
@@ -63,18 +65,23 @@ fn after(why: &StartRefusal) -> Text {
 #[doc(hidden)]
 pub fn trust_logs() -> Text {
     text!(
-        "if the logs go back to the first write, start once with snapshot.trust.empty=true",
-        "如果日志从第一次写入开始都在，用 snapshot.trust.empty=true 启动一次"
+        "if the logs go back to the first write and have no gap, start once with \
+         snapshot.trust.empty=true",
+        "如果日志从第一次写入开始都在，中间也没有缺口，用 snapshot.trust.empty=true 启动一次"
     )
 }
 
 /// Advice for when no simple repair applies: replace the server's data with the leader's or with a backup.
+///
+/// Only a leader that was elected without this member is sure to have every confirmed write. A
+/// member that is merely down may have more than a backup, so all the others are started first.
 #[doc(hidden)]
 pub fn other_data() -> Text {
     text!(
-        "if most members are well, {aside}, and start: the leader sends its data. If not, restore \
-         a backup",
-        "如果多数成员正常，{aside}再启动，Leader 会发来数据；否则从备份恢复"; aside = set_aside()
+        "if it is a member, stop it and start all the others. Once they have a leader, {aside}, \
+         and start it: the leader sends its data. If there can be no such leader, restore a backup",
+        "如果它是集群成员，先停掉它，启动其余所有成员。等它们选出 Leader，{aside}再启动，\
+         Leader 会发来数据。实在选不出 Leader，才从备份恢复"; aside = set_aside()
     )
 }
 

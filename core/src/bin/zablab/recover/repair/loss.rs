@@ -130,6 +130,11 @@ impl Loss {
         self.parts.is_empty() && self.blank.is_empty() && self.deleted.is_none()
     }
 
+    /// Whether a log may have lost writes that left no trace.
+    pub fn is_uncertain(&self) -> bool {
+        !self.blank.is_empty()
+    }
+
     /// Whether another member or a backup is likely to have more.
     pub fn is_serious(&self) -> bool {
         !self.parts.is_empty()

@@ -105,6 +105,9 @@ fn in_words(repairs: &[Repair]) -> Option<String> {
             "{}. Without a later backup, keep a copy of the files, and {repair}",
             next_step::other_data().en
         ),
+        false if loss.is_uncertain() => {
+            format!("{repair}. So start a member only while the others have a leader without it")
+        }
         false => repair,
     })
 }
