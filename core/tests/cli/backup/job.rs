@@ -14,25 +14,26 @@ use super::{Told, create, told_in};
 use crate::datadirs::unpack;
 use crate::program::program;
 
-const MONDAY_END: Zxid = Zxid(0x1_0000_0005);
+pub(super) const MONDAY_END: Zxid = Zxid(0x1_0000_0005);
 
-fn set_up(options: &str) -> JobRoom {
+pub(super) fn set_up(options: &str) -> JobRoom {
     let room = JobRoom::new("job");
     export(&room.dir, MONDAY);
-    room.server.answers(Answer::At(MONDAY_END));
+    room.server.answers(Answer::At(MONDAY_END, 4));
     room.init(options).is(0, &[]);
     room
 }
 
 /// Gives the server this many writes after its first, and a snapshot of them.
-fn write(room: &JobRoom, count: i64) {
+pub(super) fn write(room: &JobRoom, count: i64) {
     let writes = format!("repeat {count} {{\na create /n$i\nuntil quiet\n}}\nsnapshot 1\nrun 1s\n");
     export(&room.dir, &[START, &writes]);
-    room.server.answers(Answer::At(Zxid(0x1_0000_0001 + count)));
+    room.server
+        .answers(Answer::At(Zxid(0x1_0000_0001 + count), count as usize));
 }
 
 /// A vault whose job has run on each of these days. The next day has begun.
-fn after_days(options: &str, days: i64) -> JobRoom {
+pub(super) fn after_days(options: &str, days: i64) -> JobRoom {
     let room = JobRoom::new("job");
     for day in 1..=days {
         write(&room, day);
@@ -46,7 +47,7 @@ fn after_days(options: &str, days: i64) -> JobRoom {
     room
 }
 
-fn fulls(room: &JobRoom) -> Vec<String> {
+pub(super) fn fulls(room: &JobRoom) -> Vec<String> {
     let mut names = Vec::from_iter(
         room.backups()
             .into_iter()
@@ -57,7 +58,7 @@ fn fulls(room: &JobRoom) -> Vec<String> {
 }
 
 #[track_caller]
-fn fails_in_one_line(done: &Told, code: i32, says: &[&str]) {
+pub(super) fn fails_in_one_line(done: &Told, code: i32, says: &[&str]) {
     assert_eq!(done.is(code, says).err.lines().count(), 1, "{done:?}");
 }
 
@@ -116,7 +117,10 @@ fn a_vault_belongs_to_one_member() {
     fails_in_one_line(&room.run(), 2, &["for server 1 on", "this is server 2 on"]);
     room.init("--moved").is(2, &["a vault of its own"]);
     room.sh(r#"echo 1 > data/myid; sed -i.old 's/"host": "/"host": "old-/' vault/_job.json"#);
+    // Another ensemble has used the same zxids and names at other times.
+    export(&room.dir, &[START, "run 1s\n", ORDERS]);
     fails_in_one_line(&room.run(), 2, &["on old-", "--moved"]);
+    export(&room.dir, MONDAY);
     room.init("").is(2, &["add --moved"]);
     room.init("--moved").is(0, &[]);
     assert_eq!(taken(room.run().is(0, &[])), ["inc-2"]);
@@ -161,13 +165,22 @@ fn without_the_servers_word_the_job_copies_and_deletes_nothing() {
     for (answer, says) in [
         (Answer::NotServing, "is not serving"),
         (Answer::ReadOnly(MONDAY_END), "is read-only"),
-        (Answer::Nothing, "--server-check off"),
+        (Answer::Nothing, "maxClientCnxns"),
         (Answer::Never, "does not answer within 5s"),
-        (Answer::At(Zxid(0x1_0000_0009)), "does not have 0x100000009"),
+        (
+            Answer::At(Zxid(0x1_0000_0009), 8),
+            "does not have 0x100000009",
+        ),
         // That server does not use this directory, whose snapshot is newer.
-        (Answer::At(Zxid(0x1_0000_0002)), "does not have 0x100000002"),
+        (
+            Answer::At(Zxid(0x1_0000_0002), 1),
+            "does not have 0x100000002",
+        ),
         // The leader of a later epoch has other epoch files.
-        (Answer::At(Zxid(0x2_0000_0000)), "does not have 0x200000000"),
+        (
+            Answer::At(Zxid(0x2_0000_0000), 4),
+            "does not have 0x200000000",
+        ),
     ] {
         room.server.answers(answer);
         let done = room.run();
@@ -184,7 +197,7 @@ fn without_the_servers_word_the_job_copies_and_deletes_nothing() {
 fn a_new_leader_without_a_write_is_backed_up() {
     let room = set_up("");
     room.sh("printf 2 > data/version-2/currentEpoch; printf 2 > data/version-2/acceptedEpoch");
-    room.server.answers(Answer::At(Zxid(0x2_0000_0000)));
+    room.server.answers(Answer::At(Zxid(0x2_0000_0000), 4));
     room.run().is(0, &[]);
     // A leader that has written no snapshot still needs its log.
     room.sh("rm data/version-2/log.*");
@@ -248,7 +261,7 @@ fn a_full_backup_is_due_by_the_policy_and_leaves_no_gap() {
     assert_eq!(taken(&room.run()), ["inc-2"]);
     room.let_pass(HOUR_MS - 10_000);
     export(&room.dir, TUESDAY);
-    room.server.answers(Answer::At(Zxid(0x4_0000_0001)));
+    room.server.answers(Answer::At(Zxid(0x4_0000_0001), 4));
     assert_eq!(taken(room.run().is(0, &[])), ["inc-3", "full-4"]);
     restore(&room.dir, "--until 3.1").is(0, &["from inc-3"]);
 }
@@ -327,23 +340,23 @@ fn an_increment_does_not_trust_a_change_of_epoch() {
 /// With an older snapshot beside them, only a replay shows the SNAP.
 #[test]
 fn an_increment_that_is_not_exact_gives_way_to_a_full_backup() {
-    for (case, end, says, nodes) in [
+    for (case, end, says, (before, znodes)) in [
         (
             "snap-purged",
             0x2_0000_01a4,
             "an earlier log is missing",
-            "306 nodes",
+            (37, 302),
         ),
         (
             "snap-purged-digests",
             0x2_0000_01bd,
             "does not have the digest",
-            "311 nodes",
+            (35, 307),
         ),
     ] {
         let room = around_a_purged_snap(case);
         room.init("").is(0, &[]);
-        room.server.answers(Answer::At(Zxid(0x1_0000_002a)));
+        room.server.answers(Answer::At(Zxid(0x1_0000_002a), before));
         room.run().is(0, &[]);
         room.sh("rm -r data; mv after data; cp before/version-2/snapshot.* data/version-2");
         room.sh("cp -r vault plain; zablab backup incremental --from data --to plain");
@@ -352,16 +365,16 @@ fn an_increment_that_is_not_exact_gives_way_to_a_full_backup() {
             !verified.out.contains("loads the same data"),
             "{verified:?}"
         );
-        room.server.answers(Answer::At(Zxid(end)));
+        room.server.answers(Answer::At(Zxid(end), znodes));
         assert_eq!(taken(room.run().is(0, &[says])), ["full-3"]);
         assert_eq!(room.backups().len(), 2);
-        restore(&room.dir, "").is(0, &[nodes]);
+        restore(&room.dir, "").is(0, &[&format!("{} nodes", znodes + 4)]);
     }
 }
 
 /// Logs one more write, and leaves beside `data` a snapshot in which its znode has another ACL. No
 /// digest covers an ACL, so only a comparison with that snapshot shows the difference.
-fn write_with_two_acls(room: &JobRoom) {
+pub(super) fn write_with_two_acls(room: &JobRoom) {
     let with_acl = |rights: &str| {
         let last = format!("a create /x acl=world:anyone:{rights}\nuntil quiet\n");
         export(&room.dir, &[START, ORDERS, &last, "snapshot 1\nrun 1s\n"]);
@@ -370,7 +383,7 @@ fn write_with_two_acls(room: &JobRoom) {
     room.sh("mv data/version-2/snapshot.100000006 .");
     with_acl("rw");
     room.sh("rm data/version-2/snapshot.100000006");
-    room.server.answers(Answer::At(Zxid(0x1_0000_0006)));
+    room.server.answers(Answer::At(Zxid(0x1_0000_0006), 5));
 }
 
 #[test]
@@ -380,7 +393,11 @@ fn an_increment_that_disagrees_with_the_server_gives_way_to_a_full_backup() {
     write_with_two_acls(&room);
     room.sh("mv snapshot.100000006 data/version-2");
     let done = room.run();
-    done.is(0, &["snapshot.100000006 leads to other data"]);
+    // No election lies in between, so the earlier chain may be at fault too.
+    done.is(
+        1,
+        &["full-3 is good", "snapshot.100000006 leads to other data"],
+    );
     assert_eq!(taken(&done), ["full-3"]);
     restore(&room.dir, "").is(0, &[]);
     let found = shell(&room.dir, "zablab recover out --json").json();
@@ -405,7 +422,7 @@ fn a_chain_that_reaches_the_snapshot_with_other_data_raises_the_alarm() {
 fn a_snap_during_the_copy_is_noticed() {
     let room = around_a_purged_snap("snap-purged");
     room.init("--restore-check off").is(0, &[]);
-    room.server.answers(Answer::At(Zxid(0x1_0000_002a)));
+    room.server.answers(Answer::At(Zxid(0x1_0000_002a), 37));
     // The new write needs no missed znode, so only the name of the SNAP's snapshot shows the gap.
     room.sh("cp data/version-2/snapshot.100000000 snapshot.100000099");
     // The record is appended, so the zeros at the end of the log must go.
@@ -416,7 +433,7 @@ fn a_snap_during_the_copy_is_noticed() {
         scope.spawn(|| {
             room.sh("until test -d vault/full-1.taking; do sleep 0.01; done");
             room.sh("cp snapshot.* data/version-2; cat record >> data/version-2/log.100000001");
-            room.server.answers(Answer::At(Zxid(0x2_0000_0001)));
+            room.server.answers(Answer::At(Zxid(0x2_0000_0001), 38));
         });
         let done = told_in(&room.dir, "run vault --rate 1K --wait 1ms --json");
         assert_eq!(taken(done.is(0, &[])), ["full-2"]);

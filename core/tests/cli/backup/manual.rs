@@ -85,7 +85,7 @@ fn the_guide_prints_what_it_shows_in_both_languages() {
     fs::write(room.dir.join("mistake.zab"), blocks(GUIDE)[0].1).expect("a file of the test");
     assert!(follow(&room.dir, by_hand, str::to_owned) > 5);
     room.sh("cp -r zk1 data");
-    room.server.answers(Answer::At(Zxid(0x1_0000_0008)));
+    room.server.answers(Answer::At(Zxid(0x1_0000_0008), 2));
     let (dir, port) = (room.dir.display(), room.server.port);
     let scheduled = scheduled
         .replace("/etc/zookeeper/conf", &dir.to_string())
@@ -102,17 +102,17 @@ pub fn guide_on_a_scheduled_vault() -> PathBuf {
     room.configure("ssd/wal");
     let script = blocks(GUIDE)[0].1;
     let before = |line: &str| script.split_once(line).expect(line).0.to_owned() + "run 1s\n";
-    for (script, writes, hours) in [
-        (before("you create /routes"), 4, 1),
-        (before("colleague delete"), 6, 1),
-        (script.to_owned(), 8, 24),
-        (format!("{script}snapshot 1\nrun 1s\n"), 8, 0),
+    for (script, writes, znodes, hours) in [
+        (before("you create /routes"), 4, 2, 1),
+        (before("colleague delete"), 6, 3, 1),
+        (script.to_owned(), 8, 2, 24),
+        (format!("{script}snapshot 1\nrun 1s\n"), 8, 2, 0),
     ] {
         fs::write(room.dir.join("now.zab"), script).expect("a file of the test");
         room.sh("rm -rf zk1 data; zablab export now.zab --server 1 --out zk1 && cp -r zk1 data");
         move_logs(&room.dir, "data", "ssd/wal");
         room.server
-            .answers(Answer::At(Zxid(0x1_0000_0000 + writes)));
+            .answers(Answer::At(Zxid(0x1_0000_0000 + writes), znodes));
         room.init("").is(0, &[]);
         room.run().is(0, &[]);
         room.let_pass(hours * HOUR_MS);

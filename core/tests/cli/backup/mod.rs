@@ -6,7 +6,8 @@
 //!   `odd` tests foreign files in a vault.
 //! - `choosing` and `pruning` test vaults with several chains, and `weeks` a vault's whole life.
 //! - `accidents` tests lost logs and damaged vaults, and `manual` the printed commands.
-//! - `job` tests `init` and `run`, and `moves` the other verbs after a move or a copy.
+//! - `job` tests `init` and `run`, and `proof` the accidents that a job must notice.
+//! - `moves` tests the other verbs after a move or a copy.
 #![cfg(unix)]
 
 mod accidents;
@@ -19,6 +20,7 @@ mod moves;
 mod nights;
 mod odd;
 mod oldest;
+mod proof;
 mod pruning;
 mod sources;
 mod stand_in;
@@ -158,6 +160,13 @@ impl Told {
             );
         }
         self
+    }
+
+    /// The `zxid` of the JSON.
+    fn zxid(&self) -> Zxid {
+        let json = self.json();
+        let digits = json["zxid"].as_str().and_then(|it| it.strip_prefix("0x"));
+        Zxid(i64::from_str_radix(digits.expect("it has one"), 16).expect("it is a number"))
     }
 
     fn json(&self) -> Value {

@@ -11,10 +11,14 @@ use zablab_core::model::Zxid;
 
 #[derive(Clone, Copy)]
 pub enum Answer {
-    At(Zxid),
+    /// A follower at this zxid, whose clients have this many znodes.
+    At(Zxid, usize),
+    Standalone(Zxid, usize),
+    /// The same as `At`, but it counts one more znode at each question, as a busy server may.
+    Busy(Zxid, usize),
     ReadOnly(Zxid),
     NotServing,
-    /// It closes the connection at once, as a port with TLS does.
+    /// It closes the connection at once, as a port with TLS or too many clients does.
     Nothing,
     /// It keeps the connection open, as a frozen process does.
     Never,
@@ -35,11 +39,11 @@ impl StandIn {
         let shared = Arc::clone(&answer);
         let (asked, questions) = channel();
         thread::spawn(move || {
-            for stream in listener.incoming().flatten() {
+            for (earlier, stream) in listener.incoming().flatten().enumerate() {
                 let Some(answer) = *shared.lock().expect("nobody panics") else {
                     return;
                 };
-                reply(stream, answer);
+                reply(stream, answer, earlier);
                 let _ = asked.send(());
             }
         });
@@ -69,20 +73,24 @@ impl Drop for StandIn {
     }
 }
 
-fn reply(mut stream: TcpStream, answer: Answer) {
+fn reply(mut stream: TcpStream, answer: Answer, earlier_questions: usize) {
     let mut word = [0; 4];
     if stream.read_exact(&mut word).is_err() || word != *b"srvr" {
         return;
     }
-    let status = |zxid: Zxid, mode: &str| {
+    let status = |zxid: Zxid, znodes: usize, mode: &str| {
+        // A real server without any znode of a client reports 5.
+        let count = znodes + 5;
         format!(
             "Zookeeper version: 3.8.0\nLatency min/avg/max: 0/0.0/0\nReceived: 1\nSent: 0\n\
-             Connections: 1\nOutstanding: 0\nZxid: {zxid:#x}\nMode: {mode}\nNode count: 5\n"
+             Connections: 1\nOutstanding: 0\nZxid: {zxid:#x}\nMode: {mode}\nNode count: {count}\n"
         )
     };
     let text = match answer {
-        Answer::At(zxid) => status(zxid, "follower"),
-        Answer::ReadOnly(zxid) => status(zxid, "read-only"),
+        Answer::At(zxid, znodes) => status(zxid, znodes, "follower"),
+        Answer::Standalone(zxid, znodes) => status(zxid, znodes, "standalone"),
+        Answer::Busy(zxid, znodes) => status(zxid, znodes + earlier_questions, "follower"),
+        Answer::ReadOnly(zxid) => status(zxid, 0, "read-only"),
         Answer::NotServing => "This ZooKeeper instance is not currently serving requests\n".into(),
         Answer::Nothing => return,
         Answer::Never => return drop(stream.read(&mut word)),

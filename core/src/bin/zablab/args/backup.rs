@@ -21,6 +21,8 @@ pub enum BackupVerb {
     /// The scheduled job: take the backup that is due, check it against the server, and prune
     #[command(after_help = MEMORY)]
     Run(JobOptions),
+    /// Accept a break in the server's history that the job has reported, so that it passes again
+    Accept(AcceptOptions),
     /// Back up a data directory into a vault; the server may run meanwhile
     Full {
         #[command(flatten)]
@@ -136,6 +138,15 @@ impl JobOptions {
             ..TakeOptions::default()
         }
     }
+}
+
+#[derive(Debug, Args)]
+pub struct AcceptOptions {
+    /// The vault of the job; the last good backups from before the break stay in it
+    pub vault: PathBuf,
+    /// Print nothing but JSON on standard output
+    #[arg(long)]
+    pub json: bool,
 }
 
 // The options that `full` and `incremental` share.

@@ -24,8 +24,8 @@ use clap_complete::Shell;
 use zablab_core::base::Lang;
 
 pub use self::backup::{
-    BackupVerb, InitOptions, JobOptions, ListOptions, PruneOptions, RestoreOptions, TakeOptions,
-    VerifyOptions,
+    AcceptOptions, BackupVerb, InitOptions, JobOptions, ListOptions, PruneOptions, RestoreOptions,
+    TakeOptions, VerifyOptions,
 };
 pub use self::disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, RecoverArgs};
 pub use self::embed::EmbedOptions;

@@ -1,6 +1,7 @@
 //! The file in which a vault keeps what its manifests cannot say: the order of the backups, whose
-//! they are, and whether each found its server's log. It also shows that a backup existed if its
-//! manifest is lost. Early releases ignore the file, so a vault may hold backups that it lacks.
+//! they are, whether each found its server's log, and what the jobs have found. It also shows that
+//! a backup existed if its manifest is lost. Early releases ignore the file, so a vault may hold
+//! backups that it lacks.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,6 +13,7 @@ use zablab_core::storage::backup::{BackupId, Manifest, SourceFault};
 
 use super::json_file::{self, Unreadable};
 use super::log_state::LogState;
+use super::verdict::{Fault, Hex, Verdict};
 
 pub const FILE: &str = "_catalog.json";
 
@@ -40,6 +42,16 @@ pub struct Entry {
     /// Whether the directory has moved since the backup, so that `source` overrides the manifest's.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub has_moved: bool,
+    /// `None` if it was taken by hand, or by the job of release 0.8.0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub verdict: Option<Verdict>,
+    /// What is wrong with the chains that begin with this backup.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fault: Option<Fault>,
+    /// The highest zxid that the server reported to a job which then failed to copy it, while this
+    /// backup was the newest.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub not_copied: Option<Hex>,
 }
 
 impl Entry {

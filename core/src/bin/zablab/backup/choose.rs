@@ -20,6 +20,8 @@ pub struct Choice<'a> {
     pub data: Result<Rebuilt, String>,
     /// The other chains that should have given the point, each with the reason why it did not.
     pub passed_over: Vec<(Chain<'a>, Refusal)>,
+    /// Whether the chain was refused only because it was not named.
+    pub needs_name: bool,
 }
 
 /// `chains` are all chains of the vault.
@@ -43,8 +45,8 @@ pub fn choose<'a>(
     if named.is_none()
         && let Some(why) = doubt(vault, chains, &choice, point)
     {
-        let id = choice.chain.id();
-        choice.data = Err(format!("{why}. To restore {id} as it is, name it."));
+        choice.data = Err(name_it(&why, &choice.chain));
+        choice.needs_name = true;
     }
     if let (Err(why), RestorePoint::Zxid(zxid)) = (&mut choice.data, point)
         && let Some(meant) = typo::meant(zxid, chains)
@@ -52,6 +54,10 @@ pub fn choose<'a>(
         *why += &format!(" Did you mean {meant:#x}?");
     }
     Ok(choice)
+}
+
+fn name_it(why: &Doubt, chain: &Chain) -> String {
+    format!("{why}. To restore {} as it is, name it.", chain.id())
 }
 
 /// Why the loaded data may not be what was asked for. A zxid is exact in any backup, and so is a
@@ -67,9 +73,11 @@ fn doubt<'a>(
         RestorePoint::Zxid(_) => None,
         RestorePoint::BeforeTime(ms) if chain.reaches(ms) => None,
         _ if chain.id() == newest.id() => judgement::doubt_about(vault, chain),
-        _ => judgement::doubt_about_log(vault, chain),
+        _ => judgement::doubt_about_end(vault, chain),
     };
-    doubt.or(data.warning.as_ref().map(|_| Doubt::Inexact(chain.id())))
+    doubt
+        .or_else(|| judgement::open_break(vault, chain))
+        .or(data.warning.as_ref().map(|_| Doubt::Inexact(chain.id())))
 }
 
 struct Search<'a> {
@@ -259,10 +267,13 @@ impl<'a> Search<'a> {
         chain: &Chain<'a>,
         needed: Zxid,
     ) -> Result<(Chain<'a>, Rebuilt), (Chain<'a>, Refusal)> {
-        let at = |chain: Chain<'a>| match rebuild::at(self.vault, &chain, self.point, self.progress)
-        {
-            Ok(data) => Ok((chain, data)),
-            Err(why) => Err((chain, why)),
+        let at = |chain: Chain<'a>| {
+            let data = rebuild::at(self.vault, &chain, self.point, self.progress);
+            let data = data.map_err(|why| (chain.clone(), why))?;
+            match judgement::wrong_data(self.vault, &chain, data.db.last_zxid) {
+                Some(why) => Err((chain.clone(), Refusal::Verdict(name_it(&why, &chain)))),
+                None => Ok((chain, data)),
+            }
         };
         match (at(chain.clone()), chain.shortened(self.vault, needed)) {
             (Err(failure @ (_, Refusal::Damaged(_) | Refusal::TooLarge(_))), Some(shorter)) => {
@@ -286,7 +297,10 @@ impl<'a> Search<'a> {
     fn give_up(self, (chain, why): (Chain<'a>, Refusal)) -> Result<Choice<'a>, CliError> {
         match why {
             Refusal::TooLarge(why) => Err(refused(&why)),
-            why => Ok(self.choice(chain, Err(why.to_string()))),
+            why => Ok(Choice {
+                needs_name: matches!(why, Refusal::Verdict(_)),
+                ..self.choice(chain, Err(why.to_string()))
+            }),
         }
     }
 
@@ -295,6 +309,7 @@ impl<'a> Search<'a> {
             chain,
             data,
             passed_over: self.failed,
+            needs_name: false,
         }
     }
 }

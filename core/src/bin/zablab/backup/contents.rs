@@ -52,7 +52,7 @@ impl Contents {
     /// Adds chains whose zxids compare. A later backup may reach further back than an earlier one.
     fn add_history(&mut self, vault: &VaultDir, chains: &[Chain]) {
         for chain in chains {
-            self.notes.extend(judgement::log_warning(vault, chain));
+            self.notes.extend(judgement::verdicts(vault, chain));
             self.faults
                 .extend(vault.links(chain.tip()).err().map(|why| why.to_string()));
         }

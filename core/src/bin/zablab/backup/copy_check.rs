@@ -6,7 +6,9 @@ use std::io::{self, BufReader, Read};
 use std::path::Path;
 
 use zablab_core::model::{TxnHeader, Zxid};
-use zablab_core::storage::backup::{FilePart, Manifest, NotRestorable, Source, trial_options};
+use zablab_core::storage::backup::{
+    FilePart, LastRecord, Manifest, NotRestorable, SeenRecords, Source, trial_options,
+};
 use zablab_core::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
 use zablab_core::storage::scan::zxid_in_name;
 use zablab_core::storage::{Corrupt, FileName, decode_txn, snapshot};
@@ -48,7 +50,11 @@ pub fn check(
             .is_some_and(|it| Some(it.zxid) == manifest.follows_zxid),
         needed: None,
         znodes: None,
+        seen: SeenRecords::default(),
     };
+    if let Some(last) = &manifest.follows {
+        history.seen.is_repeat(last.zxid, last.checksum);
+    }
     // An increment without a new record would otherwise vouch for an old log.
     if let Some(last) = manifest.follows.as_ref().filter(|_| history.started)
         && let Some(txn) = header_of(&last.file, last.offset, source)
@@ -130,6 +136,7 @@ struct History<'a> {
     needed: Option<Zxid>,
     /// What the log needs from the snapshot. An increment has none, so it is left to a trial.
     znodes: Option<NeededZnodes>,
+    seen: SeenRecords,
 }
 
 impl History<'_> {
@@ -142,13 +149,16 @@ impl History<'_> {
         let rules = trial_options(None).rules;
         let mut payload = Vec::new();
         while at < log.from + log.len {
-            read_payload(&mut file, &mut payload).map_err(failed)?;
+            let checksum = read_payload(&mut file, &mut payload).map_err(failed)?;
             let txn = decode_txn(&payload).map_err(|corrupt| {
                 let corrupt = Corrupt::at(at, corrupt.why).within(&log.name, 0);
                 damaged(&NotRestorable::Damaged(corrupt))
             })?;
             at += payload.len() as u64 + RECORD_FRAME;
             let zxid = txn.header.zxid;
+            if self.seen.is_repeat(zxid, checksum) && zxid <= self.last {
+                continue;
+            }
             if zxid >= self.last {
                 self.keeps_restore(&log.name, &txn.header)?;
             }
@@ -253,25 +263,41 @@ impl History<'_> {
     }
 }
 
-/// Reads the next record. Its checksum and its end byte were verified when it was copied.
-fn read_payload(file: &mut BufReader<File>, payload: &mut Vec<u8>) -> io::Result<()> {
-    let mut len = [0; 4];
-    file.seek_relative(8)?;
+/// Reads the next record, and returns its checksum. That and its end byte were verified when it was
+/// copied.
+fn read_payload(file: &mut BufReader<File>, payload: &mut Vec<u8>) -> io::Result<u32> {
+    let (mut checksum, mut len) = ([0; 4], [0; 4]);
+    file.seek_relative(4)?;
+    file.read_exact(&mut checksum)?;
     file.read_exact(&mut len)?;
     payload.clear();
     file.by_ref()
         .take(u32::from_be_bytes(len).into())
         .read_to_end(payload)?;
-    file.read_exact(&mut [0])
+    file.read_exact(&mut [0])?;
+    Ok(u32::from_be_bytes(checksum))
+}
+
+fn record_at(path: &Path, offset: u64) -> Option<(TxnHeader, u32)> {
+    let mut file = BufReader::new(File::open(path).ok()?);
+    file.seek_relative(offset.cast_signed()).ok()?;
+    let mut payload = Vec::new();
+    let checksum = read_payload(&mut file, &mut payload).ok()?;
+    Some((decode_txn(&payload).ok()?.header, checksum))
+}
+
+/// Whether a file that holds a log from the offset `from` on has this record at its place.
+pub fn has_record(path: &Path, from: u64, record: &LastRecord) -> bool {
+    let found = record
+        .offset
+        .checked_sub(from)
+        .and_then(|at| record_at(path, at));
+    found.is_some_and(|(txn, checksum)| (txn.zxid, checksum) == (record.zxid, record.checksum))
 }
 
 /// Reads the transaction at `offset` from the server, if it still has that log.
 fn header_of(log: &str, offset: u64, source: &SourceDir) -> Option<TxnHeader> {
-    let mut file = BufReader::new(File::open(source.path(log)).ok()?);
-    file.seek_relative(offset.cast_signed()).ok()?;
-    let mut payload = Vec::new();
-    read_payload(&mut file, &mut payload).ok()?;
-    Some(decode_txn(&payload).ok()?.header)
+    Some(record_at(&source.path(log), offset)?.0)
 }
 
 fn refuse(hazard: Option<Hazard>) -> Result<(), CopyFault> {

@@ -2,11 +2,13 @@
 //! was wiped or restored, or its log was truncated.
 //!
 //! The later backup then does not continue the history of the earlier one. The manifests do not
-//! show this in every case: a directory may have overtaken its old zxid, and purged the evidence.
+//! show this if a directory has overtaken its old zxid and purged the evidence. Then it takes a
+//! comparison of the trees, whose result a job or `prune` stores in the vault.
 
 use std::collections::BTreeMap;
 
 use zablab_core::model::Zxid;
+use zablab_core::storage::backup::BackupId;
 
 use super::chain::{Chain, Presence, Write};
 use super::epoch;
@@ -108,6 +110,11 @@ pub fn went_back(vault: &VaultDir, older: &Chain, next: &Chain) -> Option<String
     }
     if let Some(fork) = Fork::between(older, next) {
         return Some(fork.in_words());
+    }
+    let has = |chain: &Chain, id: &BackupId| chain.links.iter().any(|it| it.id == *id);
+    let mut breaks = vault.breaks().iter();
+    if let Some(found) = breaks.find(|it| has(older, &it.after) && !has(next, &it.after)) {
+        return Some(format!("the directory went back: {found}"));
     }
     let id = older.id();
     if vault

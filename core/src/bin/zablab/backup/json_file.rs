@@ -1,7 +1,7 @@
 //! Writes and reads the JSON files of a vault. Each says its format, and that of a later release
 //! is refused.
 
-use std::io::{ErrorKind, Write};
+use std::io::{self, ErrorKind, Read, Write};
 use std::path::Path;
 use std::{fmt, fs};
 
@@ -17,6 +17,8 @@ use crate::fsync::fsync;
 
 /// The format version that this release reads and writes.
 const NOW: u64 = 1;
+/// A manifest needs about 500 bytes for each file, and a catalog as much for each backup.
+const BYTES_MAX: u64 = 64 << 20;
 
 #[derive(Serialize)]
 struct InFile<'a, T> {
@@ -29,6 +31,17 @@ struct InFile<'a, T> {
 pub enum Unreadable {
     Denied,
     Invalid(String),
+}
+
+impl Unreadable {
+    /// The message for a file that a job cannot write anew.
+    pub fn with_advice(&self, path: &Path) -> String {
+        let next = match self {
+            Self::Denied => "",
+            Self::Invalid(_) => "; get it back from a copy of the vault, or move it away",
+        };
+        format!("{} cannot be read: {self}{next}", path.display())
+    }
 }
 
 impl fmt::Display for Unreadable {
@@ -74,12 +87,23 @@ fn write_with(
 
 /// Returns `None` if there is no such file.
 pub fn read<T: DeserializeOwned>(dir: &Path, name: &str) -> Result<Option<T>, Unreadable> {
-    match fs::read(dir.join(name)) {
+    match bytes(&dir.join(name)) {
         Ok(text) => parse(&text).map(Some).map_err(Unreadable::Invalid),
         Err(e) if e.kind() == ErrorKind::NotFound => Ok(None),
         Err(e) if e.kind() == ErrorKind::PermissionDenied => Err(Unreadable::Denied),
         Err(e) => Err(Unreadable::Invalid(e.to_string())),
     }
+}
+
+/// Fails for a file that is too large to be one of ours.
+pub fn bytes(path: &Path) -> io::Result<Vec<u8>> {
+    let mut text = Vec::new();
+    let mut file = fs::File::open(path)?.take(BYTES_MAX + 1);
+    if file.read_to_end(&mut text)? as u64 > BYTES_MAX {
+        let why = format!("it is larger than the limit of {} MiB", BYTES_MAX >> 20);
+        return Err(io::Error::other(why));
+    }
+    Ok(text)
 }
 
 fn parse<T: DeserializeOwned>(text: &[u8]) -> Result<T, String> {

@@ -5,14 +5,18 @@ use std::fmt;
 use std::fs::File;
 use std::io::ErrorKind;
 
+use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{BackupId, FilePart, Manifest, NotRestorable};
 
-use super::catalog;
+use super::breaks::Break;
 use super::chain::{self, Chain};
 use super::failures::failed;
+use super::history::{self, History};
 use super::json_file::Unreadable;
 use super::log_state::LogState;
 use super::vault::{UnreadableBackup, VaultDir};
+use super::verdict::{Fault, Verdict};
+use super::{catalog, epoch};
 
 /// Why the end of a chain may not be its server's data at the last backup.
 pub enum Doubt<'a> {
@@ -21,6 +25,14 @@ pub enum Doubt<'a> {
     NoLog(&'a BackupId),
     /// Only a verb that has loaded the data can see this.
     Inexact(&'a BackupId),
+    /// The job that took this backup, which is in the chain or before it, has failed it.
+    Failed(&'a BackupId, &'a Verdict),
+    /// A later job has found this in the chains of that full backup.
+    Faulty(&'a BackupId, &'a Fault),
+    /// The server is known to have had this zxid, which the backup does not reach.
+    Lacks(&'a BackupId, Zxid),
+    OpenBreak(&'a Break),
+    BreaksUnknown(&'a str),
 }
 
 impl fmt::Display for Doubt<'_> {
@@ -43,6 +55,15 @@ impl fmt::Display for Doubt<'_> {
                 "{id} is not exact, because its data does not fit its log"
             ),
             Self::NoLog(id) => write!(f, "{id} was taken without its server's log"),
+            Self::Failed(id, verdict) => {
+                write!(f, "{id} {}", verdict.in_words().unwrap_or_default())
+            }
+            Self::Faulty(id, fault) => write!(f, "a job has found {id} to be bad ({fault})"),
+            Self::Lacks(id, zxid) => {
+                write!(f, "{id} lacks writes up to {zxid:#x}, which its server had")
+            }
+            Self::OpenBreak(found) => write!(f, "{found}. Nobody has accepted that break"),
+            Self::BreaksUnknown(why) => why.fmt(f),
         }
     }
 }
@@ -59,12 +80,56 @@ pub fn doubt_about<'a>(vault: &'a VaultDir, newest: &Chain<'a>) -> Option<Doubt<
     let order = vault.catalog_fault().map(Doubt::OrderUnknown);
     order
         .or(newer.map(Doubt::NewerIsUnreadable))
-        .or_else(|| doubt_about_log(vault, newest))
+        .or_else(|| open_break(vault, newest))
+        .or_else(|| doubt_about_end(vault, newest))
+        .or_else(|| doubt_about_later_writes(vault, newest))
 }
 
-pub fn doubt_about_log<'a>(vault: &VaultDir, chain: &Chain<'a>) -> Option<Doubt<'a>> {
-    let lacks_writes = LogState::of(vault, chain).lacks_writes();
-    lacks_writes.then(|| Doubt::NoLog(chain.id()))
+/// Why the end of a chain is not what its server had when it was taken.
+pub fn doubt_about_end<'a>(vault: &'a VaultDir, chain: &Chain<'a>) -> Option<Doubt<'a>> {
+    if LogState::of(vault, chain).lacks_writes() {
+        return Some(Doubt::NoLog(chain.id()));
+    }
+    let failed = vault.verdict(chain.id()).filter(|it| it.has_failed());
+    let failed = failed.map(|it| Doubt::Failed(chain.id(), it));
+    failed.or_else(|| wrong_data(vault, chain, chain.last()))
+}
+
+/// What a job learns of the server stays true when later jobs copy nothing, or get no answer.
+fn doubt_about_later_writes<'a>(vault: &'a VaultDir, newest: &Chain<'a>) -> Option<Doubt<'a>> {
+    let history = History::of(vault, newest.source());
+    if let Some((id, verdict)) = history.last_answered().filter(|(_, it)| it.has_failed()) {
+        return Some(Doubt::Failed(id, verdict));
+    }
+    let zxid = history.server_had().filter(|it| *it > newest.last())?;
+    // No job has seen the note of a restore yet, if the newest backup was taken by hand.
+    let is_restored = vault.verdict(newest.id()).is_none()
+        && epoch::suggests_restore(zxid.epoch(), epoch::of_backup(vault, newest.tip()));
+    (!is_restored).then(|| Doubt::Lacks(newest.id(), zxid))
+}
+
+/// Why a chain may give other data at `zxid` than the ensemble had. A backup that the server has
+/// confirmed vouches for those that it builds on.
+pub fn wrong_data<'a>(vault: &'a VaultDir, chain: &Chain<'a>, zxid: Zxid) -> Option<Doubt<'a>> {
+    let root = &chain.root().id;
+    if let Some(fault @ Fault::WrongData(_)) = vault.fault(root) {
+        return Some(Doubt::Faulty(root, fault));
+    }
+    let links = chain.links.iter().rev();
+    let judged = links.filter_map(|it| Some((it, vault.verdict(&it.id)?)));
+    let (first, verdict) = judged
+        .take_while(|(_, it)| it.confirmed().is_none())
+        .filter(|(_, it)| it.has_other_data())
+        .last()?;
+    (first.follows_zxid < Some(zxid)).then_some(Doubt::Failed(&first.id, verdict))
+}
+
+/// The break that nobody has accepted, if a chain comes after one.
+pub fn open_break<'a>(vault: &'a VaultDir, chain: &Chain) -> Option<Doubt<'a>> {
+    let mut open = vault.open_breaks();
+    let found = open.find(|it| history::start_after(vault, it) <= chain.position);
+    let unknown = vault.breaks_fault().map(|why| Doubt::BreaksUnknown(why));
+    unknown.or(found.map(Doubt::OpenBreak))
 }
 
 /// The doubts about the newest backups of all data directories.
@@ -109,6 +174,35 @@ pub fn check_file(
     }
 }
 
-pub fn log_warning(vault: &VaultDir, chain: &Chain) -> Option<String> {
-    LogState::of(vault, chain).warning(chain.id())
+/// All that is stored against a chain. Every verb that shows or uses the chain repeats this.
+pub fn verdicts(vault: &VaultDir, chain: &Chain) -> Vec<String> {
+    let (id, root) = (chain.id(), &chain.root().id);
+    let own = vault.verdict(id).filter(|it| it.in_words().is_some());
+    let doubts = [
+        own.map(|it| Doubt::Failed(id, it)),
+        wrong_data(vault, chain, chain.last()),
+        vault.fault(root).map(|it| Doubt::Faulty(root, it)),
+        open_break(vault, chain),
+    ];
+    let mut all = Vec::from_iter(LogState::of(vault, chain).warning(id));
+    all.extend(doubts.iter().flatten().map(ToString::to_string));
+    all.dedup();
+    all
+}
+
+/// The last point of a chain that leaves out the writes which its server never confirmed, if the
+/// chain has such writes and a job has taken it.
+pub fn last_confirmed(vault: &VaultDir, chain: &Chain) -> Option<Zxid> {
+    vault.verdict(chain.id())?;
+    let mut links = chain.links.iter().rev();
+    let own = links.find_map(|it| vault.verdict(&it.id)?.confirmed());
+    let earlier = || {
+        let history = History::of(vault, chain.source());
+        let is_own = history.backups().any(|it| it.id == *chain.id());
+        history
+            .confirmed()
+            .filter(|it| is_own && *it >= chain.first())
+    };
+    let zxid = own.or_else(earlier)?.max(chain.first());
+    (zxid < chain.last() && !chain.last().is_epoch_start()).then_some(zxid)
 }

@@ -1,6 +1,8 @@
 //! `backup list`: prints the backups and what they cover. It reads only the manifests, and the
 //! lengths of the files.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{BackupId, Manifest, ManifestState};
@@ -8,6 +10,7 @@ use zablab_core::storage::backup::{BackupId, Manifest, ManifestState};
 use super::chain::{self, Chain};
 use super::moments::{described, utc};
 use super::vault::{UnreadableBackup, VaultDir};
+use super::verdict::Verdict;
 use super::{fork, judgement};
 use crate::args::ListOptions;
 use crate::output::{self, CliError};
@@ -81,9 +84,7 @@ pub fn list(options: &ListOptions) -> Result<bool, CliError> {
             let lost = judgement::lost_file(&vault, chain);
             let lost = lost.map(|why| format!("{} cannot be restored: {why}", chain.id()));
             listing.warnings.extend(lost);
-            listing
-                .warnings
-                .extend(judgement::log_warning(&vault, chain));
+            listing.warnings.extend(judgement::verdicts(&vault, chain));
         }
         listing.add_source(&vault, chains);
     }
@@ -91,6 +92,8 @@ pub fn list(options: &ListOptions) -> Result<bool, CliError> {
     listing
         .warnings
         .extend(doubts.iter().map(ToString::to_string));
+    let mut seen = BTreeSet::new();
+    listing.warnings.retain(|it| seen.insert(it.clone()));
     for warning in &listing.warnings {
         listing.text += &format!("warning: {warning}\n");
     }
@@ -205,7 +208,10 @@ fn row(vault: &VaultDir, backup: &Manifest) -> String {
     let parent = backup.parent.as_ref();
     let kind = parent.map_or("full".to_owned(), |parent| format!("after {parent}"));
     let state = match &backup.state {
-        ManifestState::Whole => "whole".to_owned(),
+        ManifestState::Whole => match vault.verdict(&backup.id).and_then(Verdict::in_words) {
+            Some(verdict) => format!("whole, but {verdict}"),
+            None => "whole".to_owned(),
+        },
         ManifestState::Taking { .. } if vault.is_busy(backup) => "being taken".to_owned(),
         ManifestState::Taking { done, all } => format!("interrupted at {done} of {all} bytes"),
         ManifestState::Broken(why) => format!("given up. {why}"),

@@ -3,7 +3,6 @@
 //! A manifest is untrusted input, because anyone with write access to the vault (the directory that holds the backups)
 //! can edit it. So a file name that leads to another directory is refused.
 
-use std::fs;
 use std::path::{Component, Path};
 
 use serde::Deserialize;
@@ -41,7 +40,7 @@ pub struct Outline {
 
 /// This may succeed where [`read`] refuses a manifest, as it does a later format.
 pub fn outline(dir: &Path) -> Option<Outline> {
-    serde_json::from_slice(&fs::read(dir.join(MANIFEST)).ok()?).ok()
+    serde_json::from_slice(&json_file::bytes(&dir.join(MANIFEST)).ok()?).ok()
 }
 
 /// Returns true for the name of a log, a snapshot or an epoch file that has no directory part.

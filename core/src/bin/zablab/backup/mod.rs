@@ -8,7 +8,7 @@
 //!   verify, list        only read VAULT                                         (verify, list)
 //!   restore             VAULT ──► DIR/version-2.restoring ──► DIR/version-2     (restore)
 //!   prune               VAULT/ID ──► VAULT/_pruning, which is deleted           (prune)
-//!   init, run           set up a vault; take, check and prune on a schedule     (job)
+//!   init, run, accept   set up a vault; take, check and prune on a schedule     (job)
 //! ```
 //!
 //! The directory being backed up is never written to, and its server may be running. An interrupted command leaves nothing under
@@ -16,14 +16,18 @@
 
 mod advice;
 mod bar;
+mod breaks;
+mod candidates;
 mod catalog;
 mod chain;
 mod choose;
 pub mod contents;
+mod continuity;
 mod copy_check;
 mod epoch;
 mod failures;
 mod fork;
+mod history;
 mod job;
 mod json_file;
 mod judgement;
@@ -49,6 +53,7 @@ mod take_report;
 mod target;
 mod typo;
 mod vault;
+mod verdict;
 mod verify;
 
 use zablab_core::storage::backup::{BackupExtent, CopyOrder, Way};
@@ -65,6 +70,7 @@ pub fn run(verb: &BackupVerb) -> Result<bool, CliError> {
     match verb {
         BackupVerb::Init(options) => job::init(options),
         BackupVerb::Run(options) => job::run(options),
+        BackupVerb::Accept(options) => job::accept(options),
         BackupVerb::Full {
             options,
             order,

@@ -1,4 +1,4 @@
-//! Finds the snapshot for `backup full --oldest-snapshot`.
+//! Finds the snapshot for `backup full --oldest-snapshot`, and for a job's new chain after a gap.
 //!
 //! A server does not log the writes that it gets by SNAP. If they are the last of an epoch, its
 //! zxids show no gap, so only a replay can tell whether an older snapshot leads to today's data.
@@ -25,9 +25,14 @@ struct Snapshot {
 }
 
 /// The oldest snapshot whose replay gives the same data as a normal recovery. If there is none,
-/// the backup goes on as usual, and reports what is wrong with the directory.
-pub fn snapshot(server: &Server) -> Result<Option<Zxid>, CliError> {
-    let all = loadable(server)?;
+/// the backup goes on as usual, and reports what is wrong with the directory. The search goes no
+/// further back than it takes to reach `needed`, and `tell` hears why a snapshot is not used.
+pub fn snapshot(
+    server: &Server,
+    needed: Zxid,
+    tell: &dyn Fn(String),
+) -> Result<Option<Zxid>, CliError> {
+    let all = loadable(server, needed)?;
     let dirs = &server.dirs;
     let mut dir = data_dir::read(&dirs.dir, dirs.log_dir.as_deref(), LoadMode::Needed)?;
     let Ok(normal) = layout::recovery(&mut dir, &trial_options(None))?.outcome else {
@@ -35,7 +40,7 @@ pub fn snapshot(server: &Server) -> Result<Option<Zxid>, CliError> {
     };
     let fails = |it: &Snapshot| {
         let why = replay(dir.clone(), it, &all, &normal).err();
-        why.inspect(|why| eprintln!("{} is not used: {why}", it.name))
+        why.inspect(|why| tell(format!("{} is not used: {why}", it.name)))
             .is_some()
     };
     // Writes that the log lacks are missing from every older snapshot too. So a binary search
@@ -48,12 +53,17 @@ pub fn snapshot(server: &Server) -> Result<Option<Zxid>, CliError> {
 }
 
 /// Oldest first.
-fn loadable(server: &Server) -> Result<Vec<Snapshot>, CliError> {
+fn loadable(server: &Server, needed: Zxid) -> Result<Vec<Snapshot>, CliError> {
     let files = server.files();
+    let names = files.names().map_err(|e| words(&e))?;
+    let early_enough = names.iter().map(|it| snapshot::zxid_of(it));
+    let first = early_enough
+        .filter(|it| *it <= needed)
+        .fold(Zxid::ZERO, Zxid::max);
     let mut all = Vec::new();
-    for name in files.names().map_err(|e| words(&e))? {
+    for name in names {
         let zxid = snapshot::zxid_of(&name);
-        if zxid >= Zxid::ZERO
+        if zxid >= first
             && !name.ends_with(".tmp")
             && let Ok(Ok(summary)) = snapshot_check::check(&files.path(&name), true)
         {

@@ -41,7 +41,8 @@ pub fn prune(options: &PruneOptions) -> Result<bool, CliError> {
     vault.pruned().map_err(|why| refused(why))?;
     vault.print_leftovers();
     let verify = |chain: &Chain| restore_failure(&vault, chain, options.progress);
-    let plan = Plan::of(&vault, Keep::Newest(options.keep), &verify);
+    let mut plan = Plan::of(&vault, Keep::Newest(options.keep), &verify);
+    plan.keep_contradicted(options.progress);
     if !options.dry_run {
         carry_out(&vault, &plan)?;
     }
@@ -55,7 +56,8 @@ pub fn carry_out(vault: &VaultDir, plan: &Plan) -> Result<(), CliError> {
     let mut pruned = vault.pruned().map_err(|why| refused(why))?.clone();
     removal::finish(vault)?;
     let going = plan.going();
-    if going.is_empty() {
+    // A comparison of trees is stored, so that each later job need not repeat it.
+    if going.is_empty() && plan.went_back_after.is_subset(&pruned.went_back_after) {
         return Ok(());
     }
     pruned.epoch = epoch::highest(vault).0;

@@ -24,13 +24,7 @@ pub struct Pruned {
 impl Pruned {
     pub fn read(vault: &Path) -> Result<Self, String> {
         let found = json_file::read(vault, FILE).map(Option::unwrap_or_default);
-        found.map_err(|why| {
-            let next = match why {
-                Unreadable::Denied => "",
-                Unreadable::Invalid(_) => "; get it back from a copy of the vault, or move it away",
-            };
-            format!("{} cannot be read: {why}{next}", vault.join(FILE).display())
-        })
+        found.map_err(|why: Unreadable| why.with_advice(&vault.join(FILE)))
     }
 
     pub fn write(&self, vault: &Path) -> Result<(), SourceFault> {

@@ -8,9 +8,9 @@ use std::fmt;
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{
     Assembling, CopyOrder, Links, NotRestorable, NotThere, RestorePoint, TrialResult, Verifying,
-    Warning, Way, trial_options, trial_outcome,
+    Warning, Way, trial_options, trial_outcome, without_repeats,
 };
-use zablab_core::storage::{Content, FileName, LastLog, RecoverOptions, scan};
+use zablab_core::storage::{Content, FileName, LastLog, RecoverOptions, StartRefusal, scan};
 use zablab_core::tree::Database;
 use zablab_core::view::directory::MissingLog;
 
@@ -49,6 +49,8 @@ pub enum Refusal {
     },
     InexactPoint(Doubt),
     InexactEnd(Doubt),
+    /// It would load, but a stored verdict says that it must be named.
+    Verdict(String),
 }
 
 impl From<NotRestorable> for Refusal {
@@ -61,7 +63,7 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Damaged(why) => why.fmt(f),
-            Self::TooLarge(why) => why.fmt(f),
+            Self::TooLarge(why) | Self::Verdict(why) => why.fmt(f),
             Self::TooEarly { first, .. } => NotThere::Before { first: *first }.fmt(f),
             Self::Outside(why) => why.fmt(f),
             Self::NoSuchEpoch { asked, before } => write!(
@@ -210,6 +212,11 @@ pub fn until(files: &Files, chain: &Chain, zxid: Zxid) -> Result<Rebuilt, Refusa
         let exactness = exactness::judge(files, &recovery, finished.as_slice());
         Ok::<_, Infallible>((recovery, exactness))
     });
+    if matches!(recovery.outcome, Err(StartRefusal::Disorder(_)))
+        && let Some(files) = without_repeats(files)
+    {
+        return until(&files, chain, zxid);
+    }
     let db = trial_outcome(&recovery, false)?.clone();
     let ends = db.last_zxid;
     match exactness {

@@ -5,6 +5,7 @@ use serde::Serialize;
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::RestorePoint;
 
+use super::candidates::{self, Candidate};
 use super::chain::Chain;
 use super::choose::Choice;
 use super::epoch::NewEpoch;
@@ -37,6 +38,9 @@ struct RestoreJson<'a> {
     warning: Option<&'a String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<String>,
+    /// What can be restored by name, if the choice was refused.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    candidates: Vec<Candidate<'a>>,
 }
 
 pub struct Report<'a> {
@@ -52,11 +56,13 @@ pub struct Report<'a> {
 
 impl Report<'_> {
     pub fn print(&self, json: bool) -> Result<(), CliError> {
-        let warnings = self.warnings();
-        warnings.iter().for_each(|it| eprintln!("warning: {it}"));
+        let (warnings, text) = (self.warnings(), self.text());
+        // The list of candidates has their verdicts already.
+        let news = warnings.iter().filter(|it| json || !text.contains(*it));
+        news.for_each(|it| eprintln!("warning: {it}"));
         match json {
             true => output::print_json(&self.json(warnings)),
-            false => output::print(&self.text()),
+            false => output::print(&text),
         }
     }
 
@@ -78,6 +84,14 @@ impl Report<'_> {
             next: data.map_or(Vec::new(), |_| self.next()),
             warning: data.and_then(|it| it.warning.as_ref()),
             warnings,
+            candidates: self.candidates(),
+        }
+    }
+
+    fn candidates(&self) -> Vec<Candidate<'_>> {
+        match self.choice.needs_name {
+            true => candidates::instead_of(self.vault, &self.choice.chain, self.point),
+            false => Vec::new(),
         }
     }
 
@@ -86,8 +100,9 @@ impl Report<'_> {
         let data = match &self.choice.data {
             Ok(data) => data,
             Err(why) => {
+                let each = String::from_iter(self.candidates().iter().map(Candidate::in_words));
                 return format!(
-                    "{backup} was not restored. {why}\n\
+                    "{backup} was not restored. {why}\n{each}\
                      `zablab backup list {}` shows the other backups and points\n",
                     self.vault.dir().display()
                 );
@@ -173,7 +188,7 @@ pub fn warnings(
 ) -> Vec<String> {
     let mut all = Vec::from_iter(vault.unreadable().iter().map(ToString::to_string));
     if choice.chain.tip().is_whole() {
-        all.extend(judgement::log_warning(vault, &choice.chain));
+        all.extend(judgement::verdicts(vault, &choice.chain));
     }
     for (chain, why) in &choice.passed_over {
         all.push(format!("{} was passed over. {why}", chain.id()));
@@ -193,6 +208,17 @@ pub fn warnings(
         RestorePoint::BeforeTime(ms) => all.extend(out_of_order(chain, reached, ms)),
         _ => {}
     }
+    // A later increment may have confirmed the end of a backup that is restored by name.
+    let whole = chains
+        .iter()
+        .rfind(|it| it.links.iter().any(|it| it.id == *id));
+    let confirmed = judgement::last_confirmed(vault, whole.unwrap_or(chain));
+    all.extend(confirmed.filter(|it| *it < reached).map(|zxid| {
+        format!(
+            "the server never confirmed the writes after {zxid:#x}, so they may not have been \
+             committed. `--until {zxid:#x}` leaves them out"
+        )
+    }));
     all.extend(fork::concerning(vault, chains, chain, reached));
     all
 }

@@ -6,12 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_core::storage::backup::{BackupId, Manifest, RestorePoint};
 
 use super::chain::{self, Chain};
+use super::continuity::{self, ByLog, Outline};
 use super::fork::{self, Fork};
 use super::judgement::{self, Doubt};
 use super::log_state::LogState;
 use super::rebuild::{self, Refusal};
-use super::removal;
 use super::vault::VaultDir;
+use super::verdict::{HistoryVerdict, Verdict};
+use super::{history, removal};
 use crate::server_files::data_dir::holds;
 
 pub const DAY_MS: i64 = 86_400_000;
@@ -98,6 +100,8 @@ pub struct Plan<'a> {
     pub went_back_after: BTreeSet<BackupId>,
     /// Whether a set failed that should have been among the newest good ones.
     pub has_failed: bool,
+    /// For each directory that is pruned, the chains that show its history.
+    histories: Vec<Vec<Chain<'a>>>,
     /// The position in `sets` for each backup.
     set_of: BTreeMap<&'a str, usize>,
     vault: &'a VaultDir,
@@ -110,6 +114,7 @@ impl<'a> Plan<'a> {
             sets: sets(vault),
             went_back_after: BTreeSet::new(),
             has_failed: false,
+            histories: Vec::new(),
             set_of: BTreeMap::new(),
             vault,
             verify,
@@ -146,11 +151,31 @@ impl<'a> Plan<'a> {
         }
         plan.has_failed = plan.sets.iter().any(|it| it.verified == Some(false));
         chains.retain(|it| fork::shows_history(vault, it));
-        for chains in chain::by_source(&chains) {
+        plan.histories = chain::by_source(&chains);
+        for chains in plan.histories.clone() {
             plan.keep_earlier_histories(&chains);
         }
+        plan.keep_before_breaks();
         plan.keep_unclear();
         plan
+    }
+
+    /// Compares each chain that would go with the next one, unless a job has shown that it
+    /// continues. This loads both where the logs do not overlap.
+    pub fn keep_contradicted(&mut self, progress: bool) {
+        for chains in self.histories.clone() {
+            // What stays for one contradiction need not be compared any more.
+            for end in (0..chains.len() - 1).rev() {
+                let (earlier, later) = chains.split_at(end + 1);
+                let is_going = |it: &Chain| self.sets[self.set_of[&**it.id()]].reasons.is_empty();
+                if is_going(&earlier[end])
+                    && !is_proven(self.vault, &earlier[end], &later[0])
+                    && let Some(how) = contradiction(self.vault, &earlier[end], later, progress)
+                {
+                    self.keep_last_good(earlier, &how);
+                }
+            }
+        }
     }
 
     /// The backups that do not stay, each after its parent.
@@ -224,27 +249,61 @@ impl<'a> Plan<'a> {
 
     fn keep_earlier_histories(&mut self, chains: &[Chain]) {
         for (end, pair) in chains.windows(2).enumerate() {
-            let Some(how) = fork::went_back(self.vault, &pair[0], &pair[1]) else {
-                continue;
-            };
-            self.went_back_after.insert(pair[0].id().clone());
-            for chain in chains[..=end].iter().rev() {
-                let at = self.set_of[&**chain.id()];
-                let is_good = self.keep_and_verify(at);
-                let next = "so it stays until you delete its folders";
-                self.sets[at].reasons.push(format!("{how}, {next}"));
-                if is_good {
-                    break;
-                }
+            if let Some(how) = fork::went_back(self.vault, &pair[0], &pair[1])
+                && !is_proven(self.vault, &pair[0], &pair[1])
+            {
+                self.keep_last_good(&chains[..=end], &how);
             }
+        }
+    }
+
+    /// Keeps the last of the chains, and those before it until one is good.
+    fn keep_last_good(&mut self, chains: &[Chain], how: &str) {
+        let last = chains.last().map(|it| it.id().clone());
+        self.went_back_after.extend(last);
+        for chain in chains.iter().rev() {
+            let at = self.set_of[&**chain.id()];
+            let is_good = self.keep_and_verify(at);
+            let reason = format!("{how}, so it stays until you delete its folders");
+            self.sets[at].reasons.push(reason);
+            if is_good {
+                break;
+            }
+        }
+    }
+
+    /// Until a break is accepted, the earlier history is the one that counts, so all of it stays.
+    fn keep_before_breaks(&mut self) {
+        let vault = self.vault;
+        for found in vault.breaks() {
+            let how = format!("the directory went back: {found}");
+            let is_last = |it: &Chain| it.links.iter().any(|it| it.id == found.after);
+            let chains = chain::all(vault);
+            if let Some(last) = chains.iter().find(|it| is_last(it))
+                && self.set_of.contains_key(&**last.id())
+                && !self.went_back_after.contains(last.id())
+            {
+                let mut own = chain::of_source(vault, last.source());
+                own.retain(|it| {
+                    it.position <= last.position && self.set_of.contains_key(&**it.id())
+                });
+                self.keep_last_good(&own, &how);
+            }
+            if !found.is_accepted {
+                let reason = Doubt::OpenBreak(found).to_string();
+                self.keep_before(history::start_after(vault, found), &reason);
+            }
+        }
+        if let Some(why) = vault.breaks_fault() {
+            self.keep_before(usize::MAX, why);
         }
     }
 
     /// A set that fails stays too, because its earlier points may still be restorable.
     fn keep_and_verify(&mut self, at: usize) -> bool {
         let set = &mut self.sets[at];
-        let without_log = |it| judgement::doubt_about_log(self.vault, it);
-        if let Some(doubt) = set.chains.last().and_then(without_log) {
+        let doubt = |it| judgement::doubt_about_end(self.vault, it);
+        if let Some(doubt) = set.chains.last().and_then(doubt) {
             if set.reasons.is_empty() {
                 set.reasons.push(format!("not counted: {doubt}"));
             }
@@ -254,8 +313,9 @@ impl<'a> Plan<'a> {
             let failure = set.chains.iter().find_map(self.verify);
             let is_good = failure.is_none();
             set.reasons.push(failure.unwrap_or("verified".to_owned()));
-            let warning = |it| judgement::log_warning(self.vault, it);
-            set.reasons.extend(set.chains.last().and_then(warning));
+            let last = set.chains.last().into_iter();
+            set.reasons
+                .extend(last.flat_map(|it| judgement::verdicts(self.vault, it)));
             is_good
         })
     }
@@ -297,6 +357,41 @@ impl<'a> Plan<'a> {
             }
         }
     }
+}
+
+/// Whether a job has shown that `next` has all that the server confirmed of `older`. The rest was
+/// never committed if it is gone.
+fn is_proven(vault: &VaultDir, older: &Chain, next: &Chain) -> bool {
+    let continues = |it: &Verdict| it.history == HistoryVerdict::Continues;
+    let is_good = |it: &Verdict| it.confirmed().is_some() && it.is_in_history();
+    vault.verdict(older.id()).is_some_and(is_good)
+        && vault.verdict(&next.root().id).is_some_and(continues)
+}
+
+/// Says how the directory went back after `older`, if the first of the `later` chains shows that.
+/// A needless chain costs little, so all writes of `older` count as committed.
+fn contradiction(
+    vault: &VaultDir,
+    older: &Chain,
+    later: &[Chain],
+    progress: bool,
+) -> Option<String> {
+    let committed = Some(older.last()).filter(|it| !it.is_epoch_start());
+    let why = match continuity::by_log(vault, older, &later[0], committed) {
+        ByLog::Continues => return None,
+        ByLog::Contradicts(why) => why,
+        ByLog::Unknown => {
+            let (chain, old) = Outline::of_first_sound(vault, [older].into_iter(), progress)?;
+            match Outline::of_first_sound(vault, later.iter(), progress) {
+                Some((_, new)) => new.contradiction(&old, chain.last(), Some(chain.last()))?,
+                None => "no later backup is sound enough to be compared with it".to_owned(),
+            }
+        }
+    };
+    Some(format!(
+        "the directory went back after {}: {why}",
+        older.id()
+    ))
 }
 
 fn sets(vault: &VaultDir) -> Vec<BackupSet<'_>> {

@@ -7,11 +7,12 @@ use std::path::{Path, PathBuf};
 use zablab_core::model::{Epoch, Zxid};
 use zablab_core::protocol::Profile;
 use zablab_core::storage::LastLog;
-use zablab_core::storage::backup::Source;
+use zablab_core::storage::backup::{LastRecord, Source};
 use zablab_core::storage::scan::{self, zxid_in_name};
 use zablab_core::view::directory::RestoreNote;
 
-use super::chain::Write;
+use super::chain::{Chain, Write};
+use super::copy_check;
 use super::failures::{ends_at, words};
 use super::places::{apart, to_be};
 use super::source_dir::{SourceDir, listed};
@@ -129,6 +130,17 @@ impl Server {
             source.trust_empty().map_err(|fault| words(&fault))?;
         }
         Ok(source)
+    }
+
+    /// Whether it still has the last record of a chain or, if that has none, its snapshot.
+    pub fn has_end_of(&self, vault: &VaultDir, chain: &Chain) -> bool {
+        let (files, full) = (self.files(), chain.root());
+        let base = full.snapshot.as_ref().filter(|it| it.zxid == chain.last());
+        let has_record = |end: &LastRecord| copy_check::has_record(&files.path(&end.file), 0, end);
+        chain.tip().end().is_some_and(has_record)
+            || base.is_some_and(|it| {
+                copy_check::is_still_there(&it.file, &vault.dir_of(&full.id), &files)
+            })
     }
 
     pub fn has_log(&self) -> bool {

@@ -22,6 +22,7 @@ use super::source_dir::SourceDir;
 use super::store_dir::StoreDir;
 use super::take_report::Report;
 use super::vault::{VaultDir, check_name};
+use super::verdict::Verdict;
 use super::{advice, judgement, oldest};
 use crate::args::TakeOptions;
 use crate::output::CliError;
@@ -50,7 +51,7 @@ pub fn run(request: &Request) -> Result<bool, CliError> {
         return Err(ends_at(&options.to, &why));
     }
     let base = match request.oldest_snapshot {
-        true => oldest::snapshot(&server)?,
+        true => oldest::snapshot(&server, Zxid::ZERO, &|why| eprintln!("{why}"))?,
         false => None,
     };
     let new_place = mount_warning(&options.to);
@@ -62,7 +63,7 @@ pub fn run(request: &Request) -> Result<bool, CliError> {
     let log = manifest
         .is_whole()
         .then(|| LogState::of_new(&vault, &chain, &server));
-    copied.finish(&vault, &server, log.as_ref())?;
+    copied.finish(&vault, &server, log.as_ref(), None)?;
     if !manifest.is_whole() && !server.has_log() && server.restored.is_none() {
         eprintln!(
             "no log lies in {}. Check that its volume is mounted{}",
@@ -125,6 +126,7 @@ impl Copied {
         vault: &VaultDir,
         server: &Server,
         log: Option<&LogState>,
+        verdict: Option<Verdict>,
     ) -> Result<(), CliError> {
         let Some(log) = log else {
             return self.work.save(&self.manifest);
@@ -133,6 +135,7 @@ impl Copied {
             log: Some(log.clone()),
             log_dir: (*log == LogState::Found).then(|| server.log_dir_name()),
             myid: server.myid,
+            verdict,
             ..Entry::of(&self.manifest)
         })?;
         self.work.save(&self.manifest)?;

@@ -6,7 +6,8 @@
 //!                  b3.beginning/  manifest.json               not begun: it becomes b3.taking
 //!           .busy  _pruning/                                  being deleted
 //!                  _pruned.json                               what is known of deleted backups
-//!                  _catalog.json                              the order of the backups
+//!                  _catalog.json                              the order of the backups, and their verdicts
+//!                  _breaks.json                               where the server's history broke
 //!                  _job.json                                  what `backup init` has set up
 //! ```
 //! A backup is renamed to its final name once all its files are on disk. A process that changes the vault holds the
@@ -29,6 +30,7 @@ use zablab_core::storage::backup::{
     chain_of,
 };
 
+use super::breaks::{Break, Breaks};
 use super::catalog::{Catalog, Entry};
 use super::failures::{ends_at, failed, refused, unwritable, words, words_at};
 use super::json_file::Unreadable;
@@ -38,6 +40,7 @@ use super::places::{create_file, inherit_owner, is_there, make_dirs, open_lock};
 use super::pruned::Pruned;
 use super::source_dir::{SourceDir, listed};
 use super::store_dir::sync_dir;
+use super::verdict::{Fault, Verdict};
 use crate::output::CliError;
 use crate::server_files::data_dir::CONTENT_MAX;
 
@@ -64,6 +67,7 @@ pub struct VaultDir {
     /// while they were being taken.
     leftovers: Vec<BackupId>,
     pruned: Result<Pruned, String>,
+    breaks: Result<Breaks, String>,
     /// It lists every backup, also those that the file does not.
     catalog: Catalog,
     catalog_fault: Option<Unreadable>,
@@ -163,6 +167,7 @@ impl VaultDir {
             unreadable: Vec::new(),
             leftovers: Vec::new(),
             pruned: Ok(Pruned::default()),
+            breaks: Ok(Breaks::default()),
             catalog: Catalog::default(),
             catalog_fault: None,
             positions: BTreeMap::new(),
@@ -187,6 +192,7 @@ impl VaultDir {
             Err(why) => vault.catalog_fault = Some(why),
         }
         vault.pruned = Pruned::read(dir);
+        vault.breaks = Breaks::read(dir);
         vault.follow_moves();
         vault.put_in_order();
         vault.note_lost_backups();
@@ -379,19 +385,65 @@ impl VaultDir {
         self.entry(id)?.log.as_ref()
     }
 
+    pub fn verdict(&self, id: &str) -> Option<&Verdict> {
+        self.entry(id)?.verdict.as_ref()
+    }
+
+    pub fn fault(&self, id: &str) -> Option<&Fault> {
+        self.entry(id)?.fault.as_ref()
+    }
+
+    /// Changes the entry of a backup. An unreadable catalog stays until a new backup replaces it.
+    pub fn amend(&mut self, id: &str, change: impl FnOnce(&mut Entry)) -> Result<(), CliError> {
+        let at = self.position(id);
+        self.catalog.backups.get_mut(at).map(change);
+        if self.catalog_fault.is_some() {
+            return Ok(());
+        }
+        let mut catalog = self.catalog.clone();
+        catalog.backups.retain(|it| !self.is_incomplete(&it.id));
+        self.save(&catalog)
+    }
+
     /// Lists a backup as the newest. That comes before its manifest says "whole", so that a killed
     /// process leaves no whole backup without its place and its warning.
     pub fn record(&self, new: Entry) -> Result<(), CliError> {
         let mut catalog = self.catalog.clone();
-        catalog.backups.retain(|it| {
-            let is_incomplete = self.get(&it.id).is_some_and(|it| !it.is_whole());
-            it.id != new.id && !is_incomplete && self.folder_of(&it.id).is_some()
-        });
+        let is_kept = |it: &Entry| it.id != new.id && self.folder_of(&it.id).is_some();
+        catalog.backups.retain(is_kept);
+        catalog.backups.retain(|it| !self.is_incomplete(&it.id));
         catalog.log_dirs.extend(new.log_dir.clone());
         catalog.backups.push(new);
-        catalog
-            .write(&self.dir)
-            .map_err(|e| words_at(&self.dir, &e))
+        self.save(&catalog)
+    }
+
+    fn is_incomplete(&self, id: &str) -> bool {
+        self.get(id).is_some_and(|it| !it.is_whole())
+    }
+
+    fn save(&self, catalog: &Catalog) -> Result<(), CliError> {
+        let written = catalog.write(&self.dir);
+        written.map_err(|e| words_at(&self.dir, &e))
+    }
+
+    /// Oldest first. There is none if their file is unreadable.
+    pub fn breaks(&self) -> &[Break] {
+        self.breaks.as_ref().map_or(&[], |it| &it.breaks)
+    }
+
+    /// The breaks that nobody has accepted.
+    pub fn open_breaks(&self) -> impl DoubleEndedIterator<Item = &Break> {
+        self.breaks().iter().filter(|it| !it.is_accepted)
+    }
+
+    pub fn breaks_fault(&self) -> Option<&String> {
+        self.breaks.as_ref().err()
+    }
+
+    pub fn change_breaks(&mut self, change: impl FnOnce(&mut Breaks)) -> Result<(), CliError> {
+        let breaks = self.breaks.as_mut().map_err(|why| refused(why))?;
+        change(breaks);
+        breaks.write(&self.dir).map_err(|e| words_at(&self.dir, &e))
     }
 
     /// The temporary name is tried first, because another process may be renaming the folder.

@@ -156,15 +156,18 @@ fn judged(vault: &VaultDir, backup: &Manifest, options: &VerifyOptions) -> Verif
         verdict.warnings.retain(|it| !lacks_digest(it));
     }
     let mut judged = VerifiedBackup::of(id, &verdict);
-    judged
-        .warnings
-        .extend(judgement::log_warning(vault, &chain));
+    judged.warnings.extend(judgement::verdicts(vault, &chain));
     match end {
         Ok(warning) => {
             judged.is_inexact = warning.is_some();
             judged.warnings.extend(warning);
         }
         Err(why) => judged.why = Some(why.to_string()),
+    }
+    if let Some(doubt @ Doubt::Faulty(..)) = judgement::wrong_data(vault, &chain, chain.last()) {
+        let why = doubt.to_string();
+        judged.warnings.retain(|it| *it != why);
+        judged.why.get_or_insert(why);
     }
     judged.restorable = judged.why.is_none();
     judged

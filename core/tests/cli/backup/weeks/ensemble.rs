@@ -35,6 +35,8 @@ pub struct Ensemble {
     pub history: Vec<Entry>,
     /// Transactions that only the third server has logged.
     uncommitted: Vec<Zxid>,
+    /// Whether the clients create ephemeral znodes, which go when they have done.
+    pub is_short_lived: bool,
 }
 
 impl Ensemble {
@@ -62,6 +64,7 @@ impl Ensemble {
             clients: Vec::new(),
             history: restored.map_or(vec![Entry::default()], |(_, it)| it.to_vec()),
             uncommitted: Vec::new(),
+            is_short_lived: false,
         };
         if restored.is_some() {
             ensemble.play("load saved server=1; load saved server=2; load saved server=3");
@@ -127,6 +130,10 @@ impl Ensemble {
                     .values
                     .insert(path, data.expect("the test gives one").to_vec()),
                 TxnBody::Delete { path } => last.values.remove(&path),
+                TxnBody::CloseSession { paths } => {
+                    let gone = paths.unwrap_or_default();
+                    gone.iter().filter_map(|it| last.values.remove(it)).last()
+                }
                 _ => None,
             };
             history.push(last.clone());
@@ -151,6 +158,7 @@ impl Ensemble {
                 dice.below(1 << 30).to_string(),
             );
             let request = match values.insert(path.clone(), value.clone().into()) {
+                None if self.is_short_lived => format!("create {path} \"{value}\" ephemeral"),
                 None => format!("create {path} \"{value}\""),
                 Some(_) if dice.chance(2, 3) => format!("set {path} \"{value}\""),
                 Some(_) => {
@@ -161,7 +169,17 @@ impl Ensemble {
             self.play(&format!("{client} {request}; until reply {client} OK"));
         }
         self.play(&format!("{client} close"));
+        values.retain(|_, _| !self.is_short_lived);
         values
+    }
+
+    /// Creates a znode that no client deletes.
+    pub fn create_for_good(&mut self, path: &str) {
+        let client = self.connect(1);
+        self.play(&format!(
+            "{client} create {path} \"\"; until reply {client} OK; {client} close"
+        ));
+        self.settle();
     }
 
     pub fn elect(&mut self) {

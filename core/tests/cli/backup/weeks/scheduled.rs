@@ -1,11 +1,14 @@
 //! Random weeks of `backup run`, three times a day, with the accidents of ordinary operation.
 //!
-//! After exit code 0, a restore to the zxid that the server reported must give the znodes that it
-//! had in memory. A job may fail only during an accident, or once for each damaged backup.
+//! - After exit code 0, a restore to the zxid that the server reported gives the znodes that it had
+//!   in memory.
+//! - A restore without a name or a point never passes with less than a job has heard of.
+//! - No job deletes the last copy of an earlier history.
+//! - A job may fail only during an accident, or once for each damaged backup.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::Path;
+use std::{fs, mem};
 
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::model::Zxid;
@@ -13,19 +16,19 @@ use zablab_core::storage::{LastLog, encode_txn, log_writer, scan};
 use zablab_tests::{Extent, seeds, sweep};
 
 use super::accidents::{cut_short, files_in};
-use super::ensemble::{Ensemble, Values, image};
+use super::ensemble::{Ensemble, Entry, Values, image};
 use super::verdicts::values;
 use super::{Tally, add_up};
-use crate::backup::Told;
 use crate::backup::job_room::{DAY_MS, JobRoom, taken};
 use crate::backup::manual::move_logs;
 use crate::backup::nights::restore;
 use crate::backup::stand_in::Answer;
+use crate::backup::{Told, told_in};
 use crate::program::zablab;
 
 const JOBS_A_DAY: usize = 3;
 /// These last for some jobs.
-const OUTAGES: [&str; 8] = [
+const OUTAGES: [&str; 12] = [
     "log copied",
     "log not mounted",
     "gap",
@@ -34,7 +37,13 @@ const OUTAGES: [&str; 8] = [
     "vault not mounted",
     "another member",
     "volume full",
+    "member standalone",
+    "server on other files",
+    "ensemble wiped",
+    "restored by hand",
 ];
+/// These outages end only when the operator accepts the break, or restores a backup.
+const BREAKS: [&str; 2] = ["ensemble wiped", "restored by hand"];
 const DAMAGES: [&str; 5] = [
     "byte changed",
     "file missing",
@@ -57,6 +66,16 @@ struct Week {
     alarms_left: u32,
     /// For each job so far, the backups that it took if it passed.
     jobs: Vec<Vec<String>>,
+    /// The ensemble that answers `srvr` in place of the one whose files the job sees.
+    hidden: Option<Ensemble>,
+    /// The highest zxid that a job has heard of in the present history.
+    heard: Zxid,
+    /// The last backup of the last job that passed, and the history that it has.
+    last_good: Option<(String, Vec<Entry>)>,
+    /// The same for each history that has ended.
+    ended: Vec<(String, Vec<Entry>)>,
+    /// Whether the server's newest log has its last records twice.
+    has_repeats: bool,
     tally: Tally,
     /// What has happened, for the message of a failure.
     diary: String,
@@ -79,7 +98,11 @@ impl Week {
 
     /// Nothing here puts the data at risk, so none of it may raise an alarm.
     fn ordinary_event(&mut self) {
+        if let Some(hidden) = &mut self.hidden {
+            return hidden.write(&mut self.dice);
+        }
         let is_stopped = self.is("member stopped");
+        let is_known_by_znodes = !self.ensemble.is_short_lived && !self.has_damage();
         let (ensemble, dice) = (&mut self.ensemble, &mut self.dice);
         match dice.below(16) {
             _ if is_stopped => ensemble.write(dice),
@@ -107,9 +130,74 @@ impl Week {
                     .sh(&format!("mv $(realpath data) {disk}; ln -sfn {disk} data"));
                 self.count("data moved");
             }
+            8 if self.outage.is_none() => self.job_before_a_truncation(),
+            9 if is_known_by_znodes && self.outage.is_none() => {
+                self.room
+                    .sh(r#"sed -i.old 's/"host": "/"host": "old-/' vault/_job.json"#);
+                self.count("new host name");
+                self.job();
+            }
+            10 if self.outage.is_none() => {
+                self.has_repeats = true;
+                self.job();
+            }
             _ => ensemble.write(dice),
         }
         self.ensemble.settle();
+    }
+
+    fn has_damage(&self) -> bool {
+        DAMAGES[..3].iter().any(|it| self.tally.contains_key(it))
+    }
+
+    /// The job copies a write that the leader has logged alone, and that is then truncated.
+    fn job_before_a_truncation(&mut self) {
+        let logged = self.ensemble.lose_a_write();
+        let is_committed = |it: &&Entry| self.ensemble.history.contains(it);
+        let last = logged.iter().rfind(is_committed).expect("it has begun");
+        self.export();
+        self.count("end not confirmed");
+        self.job_with(
+            Answer::At(last.zxid, last.values.len()),
+            Some((last.zxid, last.values.clone())),
+        );
+        self.ensemble.play("restart 3; until synced 3");
+    }
+
+    /// Starts an ensemble with empty disks, or from the restore in `out`.
+    fn start(&mut self, restored: Option<&[Entry]>) -> Ensemble {
+        let dir = self.room.dir.join("out/version-2");
+        let from = restored.map(|history| (&*dir, history));
+        let mut ensemble = Ensemble::start(&mut self.dice, self.ensemble.now_ms(), from);
+        ensemble.is_short_lived = self.ensemble.is_short_lived;
+        if restored.is_none() && !ensemble.is_short_lived {
+            ensemble.create_for_good("/keep");
+        }
+        ensemble
+    }
+
+    /// The server loses a write that the last job has backed up. Returns false if a damaged vault
+    /// stands in the way.
+    fn break_the_history(&mut self, what: &str) -> bool {
+        let before = self.ensemble.history.clone();
+        self.ensemble
+            .create_for_good(&format!("/k-{}", self.jobs.len()));
+        self.job();
+        if self.jobs.last().is_none_or(Vec::is_empty) || self.has_damage() {
+            return false;
+        }
+        let until = format!("--until {:#x}", before[before.len() - 1].zxid);
+        let is_restored = what == "restored by hand";
+        if is_restored && restore(&self.room.dir, &until).code != 0 {
+            return false;
+        }
+        self.room.sh("rm -f out/version-2/zablab-restore");
+        self.ensemble = self.start(is_restored.then_some(&before));
+        self.ended.extend(self.last_good.clone());
+        self.outage = Some((BREAKS[usize::from(is_restored)], 1));
+        // Later writes could make up for the one that is lost, so that no tree would show it.
+        self.job();
+        true
     }
 
     fn begin_outage(&mut self) {
@@ -128,10 +216,19 @@ impl Week {
                 self.ensemble.play("crash 3 process");
                 self.ensemble.settle();
             }
+            // Nothing but an earlier answer shows that this server was a member.
+            "member standalone" if self.heard == Zxid::ZERO => return,
+            "server on other files" if self.heard == Zxid::ZERO => return,
+            "server on other files" => self.hidden = Some(self.start(None)),
+            _ if BREAKS.contains(&what) && !self.break_the_history(what) => return,
             _ => {}
         }
         self.outage = Some((what, self.dice.between(1, 5)));
         self.count(what);
+    }
+
+    fn is_broken(&self) -> bool {
+        BREAKS.iter().any(|it| self.is(it))
     }
 
     fn copied_log_dir(&self) -> String {
@@ -144,7 +241,17 @@ impl Week {
             self.ensemble.settle();
         } else if self.is("log copied") {
             self.log_dir = self.copied_log_dir();
+        } else if self.is_broken() && self.dice.chance(1, 2) {
+            told_in(&self.room.dir, "accept vault").is(0, &["accepted that"]);
+            self.heard = Zxid::ZERO;
+            self.count("break accepted");
+        } else if self.is_broken() {
+            let (name, history) = self.ended.last().expect("one has ended").clone();
+            restore(&self.room.dir, &name).is(0, &[]);
+            self.begin_from(&history);
+            self.count("break mended by a restore");
         }
+        self.hidden = None;
         self.outage = None;
         self.count("repaired");
     }
@@ -172,7 +279,10 @@ impl Week {
                 cut_short(&manifest);
                 self.alarms_left += 1;
             }
-            "catalog damaged" => cut_short(&vault.join("_catalog.json")),
+            "catalog damaged" => {
+                cut_short(&vault.join("_catalog.json"));
+                self.heard = Zxid::ZERO;
+            }
             _ => {
                 self.room.let_pass(self.dice.pick(&[365, -365]) * DAY_MS);
                 // A jump counts as a day at most.
@@ -189,6 +299,9 @@ impl Week {
         self.ensemble.export(&data.join("version-2"));
         if !self.has_digests {
             remove_digests(&data.join("version-2"));
+        }
+        if mem::take(&mut self.has_repeats) && repeat_records(&data.join("version-2")) {
+            self.count("logged twice");
         }
         let myid = if self.is("another member") { "2" } else { "3" };
         fs::write(data.join("myid"), myid).expect("a file of the test");
@@ -220,15 +333,21 @@ impl Week {
 
     fn job(&mut self) {
         self.export();
-        let served = self
-            .ensemble
-            .served()
-            .filter(|_| !self.is("member read-only"));
-        self.room.server.answers(match &served {
-            Some((zxid, _)) => Answer::At(*zxid),
+        let server = self.hidden.as_ref().unwrap_or(&self.ensemble);
+        let served = server.served().filter(|_| !self.is("member read-only"));
+        let answer = match &served {
+            Some((zxid, values)) if self.is("member standalone") => {
+                Answer::Standalone(*zxid, values.len())
+            }
+            Some((zxid, values)) => Answer::At(*zxid, values.len()),
             None if self.is("member read-only") => Answer::ReadOnly(Zxid::ZERO),
             None => *self.dice.pick(&[Answer::Nothing, Answer::NotServing]),
-        });
+        };
+        self.job_with(answer, served);
+    }
+
+    fn job_with(&mut self, answer: Answer, served: Option<(Zxid, Values)>) {
+        self.room.server.answers(answer);
         let before = self.room.backups();
         let done = self.run();
         self.diary += &format!("{}{}[exit {}]\n", done.out, done.err, done.code);
@@ -241,7 +360,9 @@ impl Week {
             });
         }
         if done.code == 0 {
-            let is_ours = !self.is("vault not mounted") && !self.is("another member");
+            let others = ["vault not mounted", "another member", "member standalone"];
+            let is_ours = !others.iter().any(|it| self.is(it)) && self.hidden.is_none();
+            self.check(!self.is_broken(), "the history is broken");
             self.check(
                 is_ours && served.is_some(),
                 "nobody has confirmed this backup",
@@ -249,13 +370,28 @@ impl Week {
             served
                 .iter()
                 .for_each(|(zxid, values)| self.drill(*zxid, values));
+            let last = taken(&done).pop();
+            self.last_good = last.map(|name| (name, self.ensemble.history.clone()));
             self.jobs.push(taken(&done));
             self.count("job passed");
         } else {
             self.judge_failure(&done, has_deleted);
             self.jobs.push(Vec::new());
         }
+        // A job on a full volume cannot note what it hears.
+        let is_heard = done.code < 2 && !self.is("volume full") && self.hidden.is_none();
+        let is_noted = !self.tally.contains_key("catalog damaged") || done.code == 0;
+        let zxid = served.map(|it| it.0).filter(|it| !it.is_epoch_start());
+        self.heard = zxid
+            .filter(|_| is_heard && is_noted)
+            .map_or(self.heard, |it| it.max(self.heard));
+        if done.code != 0 {
+            self.drill_after_failure();
+        }
         self.check_retention();
+        if has_deleted {
+            self.check_ended_histories();
+        }
         self.room.let_pass(DAY_MS / JOBS_A_DAY as i64);
     }
 
@@ -273,6 +409,10 @@ impl Week {
             self.check(self.alarms_left > 0, "each damage raises one alarm");
             self.alarms_left -= 1;
             self.count("alarm for a bad chain");
+        } else if done.err.contains("no earlier backup is sound") {
+            self.check(self.has_damage(), "the earlier backups are sound");
+            told_in(&self.room.dir, "accept vault").is(0, &["accepted that"]);
+            self.count("nothing left to compare");
         } else {
             self.check(self.outage.is_some(), "a false alarm");
             self.count("job failed");
@@ -282,18 +422,62 @@ impl Week {
     /// The start of an epoch is no transaction, so there the end of the backup stands for it.
     fn drill(&mut self, zxid: Zxid, expected: &Values) {
         let until = format!("--until {zxid:#x}");
-        for point in ["", &until]
-            .into_iter()
-            .take(if zxid.is_epoch_start() { 1 } else { 2 })
-        {
-            let done = restore(&self.room.dir, point);
-            self.diary += &format!("restore {point}: {}{}", done.out, done.err);
-            self.check(done.code == 0, "the restore is refused");
-            let found = zablab("recover", &[self.room.dir.join("out")], &[]).expect("a verdict");
-            self.check(values(&found) == *expected, "the restore has other znodes");
+        let end = self.restore("");
+        self.check(end.code == 0, "the restore is refused");
+        let is_named = end.err.contains(&format!("`{until}` leaves them out"));
+        self.check(
+            is_named || self.restored() == *expected,
+            "the restore has other znodes",
+        );
+        if !zxid.is_epoch_start() {
+            let code = self.restore(&until).code;
+            self.check(code == 0, "the restore is refused");
+            self.check(self.restored() == *expected, "the restore has other znodes");
         }
         if zxid.is_epoch_start() {
             self.count("new leader");
+        }
+    }
+
+    fn restore(&mut self, options: &str) -> Told {
+        let done = restore(&self.room.dir, options);
+        self.diary += &format!("restore {options}: {}{}", done.out, done.err);
+        done
+    }
+
+    fn restored(&self) -> Values {
+        values(&zablab("recover", &[self.room.dir.join("out")], &[]).expect("a verdict"))
+    }
+
+    fn drill_after_failure(&mut self) {
+        let done = self.restore("--json");
+        if done.code != 0 {
+            return self.count("restore refused");
+        }
+        let is_elsewhere = self.hidden.is_some() || self.is("member standalone");
+        self.check(
+            !self.is_broken() && !is_elsewhere,
+            "the restore has ignored a verdict",
+        );
+        self.check(
+            done.zxid() >= self.heard,
+            "the restore has less than the server had",
+        );
+        self.count("restore passed after a failed job");
+    }
+
+    fn check_ended_histories(&mut self) {
+        for (name, history) in self.ended.clone() {
+            self.check(
+                self.room.backups().contains(&name),
+                "an earlier history is gone",
+            );
+            if !self.has_damage() {
+                self.restore(&name).is(0, &[]);
+                let is_whole = self.restored() == history[history.len() - 1].values;
+                self.check(is_whole, "an earlier history has other znodes");
+                self.count("earlier history kept");
+            }
         }
     }
 
@@ -309,14 +493,47 @@ impl Week {
         self.check(is_kept, "a backup of the last days is gone");
     }
 
-    /// Every member starts from the newest backup, as in the guide.
-    fn begin_from_backup(&mut self) {
-        let dir = self.room.dir.join("out/version-2");
-        let history = self.ensemble.history.clone();
-        let restored = Some((&*dir, &history[..]));
-        self.ensemble = Ensemble::start(&mut self.dice, self.ensemble.now_ms(), restored);
+    /// Every member starts from the restore in `out`, as in the guide.
+    fn begin_from(&mut self, history: &[Entry]) {
+        self.ensemble = self.start(Some(history));
+        self.heard = Zxid::ZERO;
         self.count("began from a backup");
     }
+
+    /// Undoes the last writes, if the vault has a point before them.
+    fn restore_as_planned(&mut self) {
+        let mut history = self.ensemble.history.clone();
+        history.truncate(
+            history
+                .len()
+                .saturating_sub(self.dice.below(9) as usize)
+                .max(2),
+        );
+        let until = format!("--until {:#x}", history[history.len() - 1].zxid);
+        if self.restore(&until).code == 0 {
+            self.ended.extend(self.last_good.clone());
+            self.begin_from(&history);
+        }
+    }
+}
+
+/// Appends the last records of the newest log once more. Returns false if it has too few.
+fn repeat_records(dir: &Path) -> bool {
+    let files = image(dir);
+    let logs = scan::log_files(files.files());
+    let Some((first, name)) = logs.last() else {
+        return false;
+    };
+    let all = Vec::from_iter(scan::records(files.files(), *first, LastLog::MayBeTorn).flatten());
+    let Some(last) = all.last_chunk::<3>() else {
+        return false;
+    };
+    let mut bytes = log_writer::header().to_vec();
+    for found in all.iter().chain(last) {
+        bytes.extend_from_slice(&log_writer::frame(&found.record.payload));
+    }
+    fs::write(dir.join(&**name), bytes).expect("ours");
+    true
 }
 
 /// Makes the files those of a server with `digest.enabled=false`.
@@ -353,10 +570,20 @@ fn live_through(seed: u64) -> Tally {
         outage: None,
         alarms_left: 0,
         jobs: Vec::new(),
+        hidden: None,
+        heard: Zxid::ZERO,
+        last_good: None,
+        ended: Vec::new(),
+        has_repeats: false,
         tally: Tally::new(),
         diary: format!("week {seed}\n"),
         dice,
     };
+    week.ensemble.is_short_lived = seed % 8 == 4;
+    match week.ensemble.is_short_lived {
+        true => week.count("short-lived znodes"),
+        false => week.ensemble.create_for_good("/keep"),
+    }
     week.room.configure(&week.log_dir);
     week.export();
     week.room
@@ -372,7 +599,7 @@ fn live_through(seed: u64) -> Tally {
             Some((_, jobs)) => *jobs -= 1,
             None if has_accidents && week.dice.chance(1, 4) => week.begin_outage(),
             None if has_accidents && week.dice.chance(1, 4) => week.damage(),
-            None if !has_accidents && week.dice.chance(1, 20) => week.begin_from_backup(),
+            None if !has_accidents && week.dice.chance(1, 20) => week.restore_as_planned(),
             None => {}
         }
     }
@@ -412,6 +639,15 @@ fn in_many_weeks_a_passed_job_has_the_servers_data(extent: Extent) {
         "data moved",
         "new leader",
         "alarm for a bad chain",
+        "end not confirmed",
+        "new host name",
+        "logged twice",
+        "short-lived znodes",
+        "break accepted",
+        "break mended by a restore",
+        "earlier history kept",
+        "restore refused",
+        "restore passed after a failed job",
     ];
     let rare = [&OUTAGES[..], &DAMAGES, &others].concat();
     let seeds = seeds::or_fresh(0..extent.seeds(extent.pick(24, 300)));

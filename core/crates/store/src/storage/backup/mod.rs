@@ -44,6 +44,7 @@ mod copying;
 mod frames;
 mod look;
 mod manifest;
+mod repeats;
 mod restore;
 mod seal;
 mod source;
@@ -66,7 +67,11 @@ pub use taking::{CannotResume, CopyResult, Stopped, Taking};
 pub use trial::rules as trial_options;
 pub use verify::{NotRestorable, RestorableRange, TrialResult, Verifying, Warning};
 #[doc(hidden)]
-pub use {trial::reached as trial_outcome, writing::RestoreWriter};
+pub use {
+    repeats::{SeenRecords, without_repeats},
+    trial::reached as trial_outcome,
+    writing::RestoreWriter,
+};
 
 /// An alias of [`TrialResult`], kept because an earlier release used this name.
 pub use TrialResult as Verdict;

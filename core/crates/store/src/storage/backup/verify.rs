@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 
 use super::chain::{Assembling, Links};
 use super::manifest::{BackupId, BackupTail, ManifestState};
+use super::repeats::without_repeats;
 use super::source::{Source, SourceFault};
 use super::trial;
 use crate::model::{Epoch, Zxid};
@@ -23,7 +24,7 @@ use crate::storage::content::Content;
 use crate::storage::corrupt::Corrupt;
 use crate::storage::op::FileName;
 use crate::storage::recovery::{Recovering, Recovery};
-use crate::storage::report::Misplaced;
+use crate::storage::report::{Misplaced, StartRefusal};
 use crate::tree::Database;
 
 /// The result of a trial recovery.
@@ -177,7 +178,7 @@ impl<S: Source> Verifying<S> {
     }
 
     /// Reports a digest mismatch as [`Warning::DigestMismatch`] instead of failing. A real server starts in spite of one, and
-    /// even a healthy one can log wrong digests.
+    /// even a healthy one can log wrong digests. Writes that it has logged twice are replayed once.
     #[must_use]
     pub const fn of_real_server(mut self) -> Self {
         self.real_server = true;
@@ -202,6 +203,14 @@ impl<S: Source> Verifying<S> {
                 }
                 let nothing = Recovering::new(&BTreeMap::new(), &trial::rules(None));
                 let recovery = std::mem::replace(&mut **work, nothing).finish();
+                if self.real_server
+                    && matches!(recovery.outcome, Err(StartRefusal::Disorder(_)))
+                    && let Some(files) = without_repeats(&self.files)
+                {
+                    self.files = files;
+                    **work = Recovering::new(&self.files, &trial::rules(None));
+                    return false;
+                }
                 VerifyPhase::Done(Box::new(self.judge(recovery)))
             }
             VerifyPhase::Done(_) => return true,

@@ -6,15 +6,19 @@ use zablab_core::storage::backup::{
 };
 use zablab_core::storage::snapshot;
 
-use super::check::{self, Snapshots, Verdict};
+use super::check::{self, Checked, NodeCount, Snapshots};
+use super::proof::{self, Answers, Evidence};
 use super::report::TakenBackup;
 use super::run::Job;
-use super::{setup, srvr};
+use super::setup;
+use super::srvr::{self, Answer};
+use crate::backup::breaks::Break;
 use crate::backup::chain::{self, Chain};
 use crate::backup::log_state::{CHECK_DIRECTORIES, LogState};
 use crate::backup::source_dir::SourceDir;
 use crate::backup::take::{self, Request};
-use crate::backup::{advice, fork};
+use crate::backup::verdict::{Fault, HistoryVerdict, Verdict};
+use crate::backup::{advice, fork, oldest};
 use crate::output::CliError;
 
 pub const WAY: Way = Way::Copy(CopyOrder::SnapshotFirst);
@@ -33,32 +37,49 @@ pub enum Outcome {
 pub struct Attempt<'a, 'o> {
     job: &'a mut Job<'o>,
     snapshots: Snapshots,
-    /// The server's last zxid before the copy.
-    reported: Option<Zxid>,
+    /// What the server said before the copy.
+    answer: Option<Answer>,
     /// Why that is unknown, although the policy asks for it.
     no_answer: Option<String>,
     /// Whether the job has waited in vain for that zxid to be logged.
     is_log_behind: bool,
 }
 
+fn ask(job: &Job) -> Result<Answer, String> {
+    let mut verdicts = job
+        .vault
+        .catalog()
+        .backups
+        .iter()
+        .flat_map(|it| &it.verdict);
+    let has_answered = verdicts.any(|it| it.confirmed().is_some());
+    srvr::answer(&setup::client_address(&job.server)?, has_answered)
+}
+
 impl<'a, 'o> Attempt<'a, 'o> {
     pub fn after_asking(job: &'a mut Job<'o>) -> Self {
         let snapshots = Snapshots::of(&job.server);
-        let ask = || srvr::last_zxid(&setup::client_address(&job.server)?);
-        let answer = job.setup.policy.server_check.then(ask).transpose();
-        let reported = answer.clone().unwrap_or_default();
+        let asked = job.setup.policy.server_check.then(|| ask(job)).transpose();
+        let answer = asked.clone().unwrap_or_default();
+        let reported = answer.map(|it| it.zxid);
         job.report.server_zxid = reported.map(|it| format!("{it:#x}"));
+        job.reported = job.reported.max(reported.filter(|it| !it.is_epoch_start()));
         let arrives = |zxid| check::wait_for_log(&job.server, &snapshots, zxid, job.options.wait);
         Self {
             is_log_behind: !reported.is_none_or(arrives),
-            no_answer: answer.err(),
+            no_answer: asked.err(),
             job,
             snapshots,
-            reported,
+            answer,
         }
     }
 
-    pub fn take(mut self, kind: BackupExtent) -> Result<Outcome, CliError> {
+    /// A full backup begins early enough to have the zxid `reach_back`, or as early as it can.
+    pub fn take(
+        mut self,
+        kind: BackupExtent,
+        reach_back: Option<Zxid>,
+    ) -> Result<Outcome, CliError> {
         let request = Request {
             options: &self.job.options.to_take(self.job.vault.dir()),
             kind,
@@ -66,44 +87,73 @@ impl<'a, 'o> Attempt<'a, 'o> {
             parent: None,
             oldest_snapshot: false,
         };
-        // A restore can reach the reported zxid only from a snapshot that was finished by then.
-        let needs_base = kind == BackupExtent::Full && self.can_confirm();
+        let base = (kind == BackupExtent::Full).then(|| self.base(reach_back));
+        let (base, is_early) = base.unwrap_or_default();
         let Job { vault, server, .. } = self.job;
-        let base = self
-            .snapshots
-            .newest_unchanged(server)
-            .filter(|_| needs_base);
         let mut source = server.files_to_copy()?;
         let mut copied = take::copy(&request, vault, server, &mut source, base)?;
+        let answers = self.answer.map(|before| Answers {
+            before,
+            after: ask(self.job).ok(),
+        });
+        let (checked, count) = self.check(&copied.manifest, answers);
         let (mut inexact, mut wrong) = (None, None);
-        match self.check(&copied.manifest) {
-            Verdict::Good => {}
-            Verdict::Inexact(why) => inexact = Some(why),
-            Verdict::Wrong(why) => wrong = Some(why),
-            Verdict::Differs(file) => wrong = Some(self.note_difference(&copied.manifest, &file)),
+        match checked {
+            Checked::Good => {}
+            Checked::Inexact(why) => inexact = Some(why),
+            Checked::Wrong(why) => wrong = Some(why),
+            Checked::Differs(file) => wrong = Some(self.note_difference(&copied.manifest, &file)?),
         }
         if let Some(why) = wrong {
             copied.manifest.state = ManifestState::Broken(BrokenReason::FailedCheck(why.into()));
         }
         let (manifest, Job { vault, server, .. }) = (&copied.manifest, &*self.job);
         if let ManifestState::Broken(why) = &manifest.state {
-            copied.finish(vault, server, None)?;
+            copied.finish(vault, server, None, None)?;
             let has_changed = self.snapshots != Snapshots::of(server);
             return Ok(Outcome::GivenUp {
                 why: self.why_given_up(manifest, why, &source),
-                may_retry: copied.is_resumed || has_changed,
+                may_retry: copied.is_resumed || has_changed || is_early,
             });
         }
         let log = self.log_state(manifest);
-        copied.finish(vault, server, Some(&log))?;
-        Ok(self.note_kept(manifest, &log, inexact))
+        let evidence = Evidence {
+            chain: &Chain::to(vault, manifest),
+            log: &log,
+            snapshots: &self.snapshots,
+            answers,
+            count,
+        };
+        let (verdict, found) = proof::judge(self.job, &evidence);
+        // This comes first, so that a killed job leaves no backup that hides a break.
+        found.map_or(Ok(()), |found| self.note_break(found))?;
+        let Job { vault, server, .. } = &*self.job;
+        copied.finish(vault, server, Some(&log), Some(verdict.clone()))?;
+        Ok(self.note_kept(manifest, &log, &verdict, inexact))
+    }
+
+    fn reported(&self) -> Option<Zxid> {
+        self.answer.map(|it| it.zxid)
     }
 
     const fn can_confirm(&self) -> bool {
-        self.reported.is_some() && !self.is_log_behind
+        self.answer.is_some() && !self.is_log_behind
     }
 
-    fn check(&self, backup: &Manifest) -> Verdict {
+    /// The snapshot of a full backup, and whether an older one than usual was chosen.
+    fn base(&self, reach_back: Option<Zxid>) -> (Option<Zxid>, bool) {
+        let (server, may_load) = (&self.job.server, self.job.setup.policy.restore_check);
+        let newest = self.snapshots.newest_unchanged(server);
+        let early = reach_back
+            .filter(|zxid| may_load && Some(*zxid) < newest)
+            .and_then(|zxid| oldest::snapshot(server, zxid, &drop).ok()?)
+            .filter(|zxid| Some(*zxid) < newest);
+        // A restore can reach the reported zxid only from a snapshot that was finished by then.
+        let usual = newest.filter(|_| self.can_confirm());
+        (early.or(usual), early.is_some())
+    }
+
+    fn check(&self, backup: &Manifest, answers: Option<Answers>) -> (Checked, Option<NodeCount>) {
         let Job {
             vault,
             server,
@@ -111,38 +161,59 @@ impl<'a, 'o> Attempt<'a, 'o> {
             options,
             ..
         } = &*self.job;
-        let chain = Chain::to(vault, backup);
-        if !backup.is_whole() {
-            return Verdict::Good;
-        }
-        if self.can_confirm() && !self.snapshots.had_finished(backup) {
-            return Verdict::Wrong("Its snapshot is newer than the server's answer.".to_owned());
-        }
-        match (vault.too_long(chain.root()), vault.too_long(backup)) {
-            // Its files can still be copied back by hand.
-            (Some(why), _) => Verdict::Inexact(format!("{why}. Reduce the data.")),
-            (None, Some(why)) => Verdict::Wrong(why),
-            _ if setup.policy.restore_check => {
-                check::by_restore(vault, &chain, server, &self.snapshots, options.progress)
+        let (chain, snapshots) = (Chain::to(vault, backup), &self.snapshots);
+        let checked = match (vault.too_long(chain.root()), vault.too_long(backup)) {
+            _ if !backup.is_whole() => Checked::Good,
+            _ if self.can_confirm() && !snapshots.had_finished(backup) => {
+                Checked::Wrong("Its snapshot is newer than the server's answer.".to_owned())
             }
-            _ => check::changed_file(vault, &chain).map_or(Verdict::Good, Verdict::Wrong),
-        }
+            // Its files can still be copied back by hand.
+            (Some(why), _) => Checked::Inexact(format!("{why}. Reduce the data.")),
+            (None, Some(why)) => Checked::Wrong(why),
+            _ if setup.policy.restore_check => {
+                let zxid = answers.and_then(Answers::to_count).map(|it| it.zxid);
+                return check::by_restore(vault, &chain, server, snapshots, zxid, options.progress);
+            }
+            _ => check::changed_file(vault, &chain).map_or(Checked::Good, Checked::Wrong),
+        };
+        (checked, None)
     }
 
-    /// If the earlier backups reach that snapshot, the difference lies in them.
-    fn note_difference(&mut self, backup: &Manifest, file: &str) -> String {
+    /// The earlier backups may be at fault, unless a SNAP since then can explain the difference.
+    /// That takes an election, and a snapshot that they do not reach.
+    fn note_difference(&mut self, backup: &Manifest, file: &str) -> Result<String, CliError> {
         let why = format!("The server's {file} leads to other data.");
-        let root = Chain::to(&self.job.vault, backup).root().id.to_string();
-        let setup = &mut self.job.setup;
-        if backup.follows_zxid >= Some(snapshot::zxid_of(file)) && !setup.reported.contains(&root) {
-            setup.unreported.insert(root, why.clone());
+        let zxid = snapshot::zxid_of(file);
+        let root = Chain::to(&self.job.vault, backup).root().id.clone();
+        let may_be_snap = |end: Zxid| end < zxid && end.epoch() < zxid.max(backup.zxid()).epoch();
+        if backup.follows_zxid.is_some_and(|end| !may_be_snap(end)) {
+            let (fault, setup) = (Fault::WrongData(why.clone()), &mut self.job.setup);
+            if !setup.reported.contains(&*root) {
+                setup.unreported.insert(root.to_string(), why.clone());
+            }
+            self.job.vault.amend(&root, |it| it.fault = Some(fault))?;
         }
-        why
+        Ok(why)
+    }
+
+    /// A restore is the operator's answer to the breaks before it, too.
+    fn note_break(&mut self, found: Break) -> Result<(), CliError> {
+        // The job fails for that file anyway, and the copy should not be lost with it.
+        if self.job.vault.breaks_fault().is_some() {
+            return Ok(());
+        }
+        self.job.vault.change_breaks(|all| {
+            if found.is_accepted {
+                all.accept_all();
+            }
+            all.breaks.retain(|it| it.first != found.first);
+            all.breaks.push(found);
+        })
     }
 
     fn why_given_up(&self, backup: &Manifest, why: &BrokenReason, source: &SourceDir) -> String {
         let id = &backup.id;
-        if let Some(zxid) = self.reported.filter(|_| self.is_log_behind) {
+        if let Some(zxid) = self.reported().filter(|_| self.is_log_behind) {
             return format!("{id} was given up, as the log lacks {zxid:#x}. {CHECK_DIRECTORIES}");
         }
         match advice::next_step(backup, source, true) {
@@ -160,7 +231,7 @@ impl<'a, 'o> Attempt<'a, 'o> {
         let chain = Chain::to(vault, backup);
         let is_confirmed =
             |zxid| check::has_zxid(vault, &chain, zxid) && self.snapshots.had_finished(backup);
-        match self.reported {
+        match self.reported() {
             Some(zxid) if !is_confirmed(zxid) => LogState::Behind(format!("{zxid:#x}")),
             Some(zxid) if !zxid.is_epoch_start() => match server.has_log() {
                 true => LogState::Found,
@@ -170,7 +241,13 @@ impl<'a, 'o> Attempt<'a, 'o> {
         }
     }
 
-    fn note_kept(self, backup: &Manifest, log: &LogState, inexact: Option<String>) -> Outcome {
+    fn note_kept(
+        self,
+        backup: &Manifest,
+        log: &LogState,
+        verdict: &Verdict,
+        inexact: Option<String>,
+    ) -> Outcome {
         let Job {
             vault,
             setup,
@@ -185,20 +262,39 @@ impl<'a, 'o> Attempt<'a, 'o> {
         });
         // The failure of this job is the alarm for an inexact chain.
         let root = chain.root().id.to_string();
-        match inexact {
-            Some(_) => setup.reported.insert(root),
-            None => setup.reported.remove(&root),
-        };
+        if inexact.is_some() {
+            setup.reported.insert(root);
+        }
         let before = chain::of_source(vault, chain.source()).pop();
-        let before = before.filter(|_| !log.lacks_writes());
-        report
-            .warnings
-            .extend(before.and_then(|it| fork::went_back(vault, &it, &chain)));
-        let failure = (log.warning(&id).filter(|_| log.lacks_writes()))
+        if let Some(before) = before.filter(|_| verdict.is_in_history()) {
+            let went_back = fork::went_back(vault, &before, &chain);
+            // A break that nobody has accepted is the job's failure.
+            let is_failure = vault.open_breaks().any(|it| it.first == id);
+            let warning = went_back.or_else(|| gap(&before, &chain));
+            report.warnings.extend(warning.filter(|_| !is_failure));
+        }
+        if verdict.history == HistoryVerdict::NotCompared {
+            report
+                .not_checked
+                .push("whether the history goes on across a gap");
+        }
+        let refuted = (verdict.in_words().zip(verdict.server.advice()))
+            .map(|(why, next)| format!("{id} {why}. {next}"));
+        let failure = refuted
+            .or(log.warning(&id).filter(|_| log.lacks_writes()))
             .or(inexact.map(|why| format!("{id}: {why}")))
-            .or(self
-                .no_answer
-                .map(|why| format!("{id} may lack writes, because {why}")));
+            .or((self.no_answer).map(|why| format!("{id} may lack writes, because {why}")));
         failure.map_or(Outcome::Good(id), Outcome::Unconfirmed)
     }
+}
+
+fn gap(before: &Chain, new: &Chain) -> Option<String> {
+    let (after, first) = (before.last(), new.first());
+    (after.next() < first && new.links.len() == 1).then(|| {
+        format!(
+            "no backup restores a point between {after:#x} and {first:#x}, because the server has \
+             purged that log or got a SNAP. If it purges, run the job more often, or raise \
+             autopurge.snapRetainCount"
+        )
+    })
 }

@@ -12,17 +12,19 @@ use std::time::{Duration, Instant};
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{Manifest, Source, Sum, trial_options, trial_outcome};
 use zablab_core::storage::{Content, FileName, Finding, snapshot};
-use zablab_core::tree::{Database, is_local};
+use zablab_core::tree::{DataTree, Database, is_local, path};
 
+use super::srvr::Answer;
 use crate::backup::chain::{Chain, Presence};
-use crate::backup::rebuild::Trial;
+use crate::backup::rebuild::{self, Trial};
 use crate::backup::server::Server;
 use crate::backup::vault::VaultDir;
+use crate::backup::verdict::{Hex, ServerVerdict};
 use crate::backup::{PIECE, copy_check, epoch};
 use crate::server_files::{data_dir, layout};
 
-const RESYNC: &str = "If another has the right data, stop this one, set its version-2 folders \
-    aside, and let it rejoin.";
+const RESYNC: &str = "If the others have the right data, stop this member. Once they have a \
+    leader without it, set its version-2 folders aside, and let it rejoin.";
 
 /// The server's snapshots with their lengths, newest first. They are listed before the server is
 /// asked, so one that keeps its length has no write beyond the reported zxid. A later one may have
@@ -46,6 +48,10 @@ impl Snapshots {
             .collect();
         all.sort_by(|a, b| b.cmp(a));
         Self(all)
+    }
+
+    pub fn newest(&self) -> Option<Zxid> {
+        self.0.first().map(|it| it.0)
     }
 
     /// The newest one that has not changed since the listing.
@@ -104,7 +110,7 @@ pub fn has_zxid(vault: &VaultDir, chain: &Chain, zxid: Zxid) -> bool {
     }
 }
 
-pub enum Verdict {
+pub enum Checked {
     Good,
     /// The backup stays, but a restore may not give the right data.
     Inexact(String),
@@ -114,31 +120,70 @@ pub enum Verdict {
     Differs(FileName),
 }
 
-/// Restores a chain in memory. Only a hash of that tree is kept while the server's is built.
+/// The number of znodes in a restored tree.
+#[derive(Clone, Copy)]
+pub struct NodeCount {
+    znodes: u64,
+    has_config_node: bool,
+}
+
+impl NodeCount {
+    fn of(tree: &DataTree) -> Self {
+        Self {
+            znodes: tree.len() as u64,
+            has_config_node: tree.node(path::CONFIG).is_some(),
+        }
+    }
+
+    /// The verdict for a count that does not fit the server's. No transaction creates the config
+    /// node, so across an upgrade from 3.4 either side may be alone in having it.
+    pub fn other_than(self, answer: Answer) -> Option<ServerVerdict> {
+        let (server, copy) = (answer.nodes, self.znodes + 1);
+        let with_config =
+            copy + u64::from(answer.has_config_node) - u64::from(self.has_config_node);
+        let zxid = Hex(answer.zxid);
+        (server != copy && server != with_config).then_some(ServerVerdict::OtherNodeCount {
+            zxid,
+            server,
+            copy,
+        })
+    }
+}
+
+/// Restores a chain in memory, and counts its znodes at `count_at` if the chain has that point.
+/// Only a hash of that tree is kept while the server's is built.
 pub fn by_restore(
     vault: &VaultDir,
     chain: &Chain,
     server: &Server,
     snapshots: &Snapshots,
+    count_at: Option<Zxid>,
     progress: bool,
-) -> Verdict {
+) -> (Checked, Option<NodeCount>) {
     let restored = Trial::of(vault, chain, progress).and_then(|trial| {
-        let mut logs = trial.files.clone();
-        logs.retain(|name, _| name.starts_with("log."));
-        trial
-            .end(vault, chain)
-            .map(|end| (logs, hash(&end.db), end.warning))
+        let files = trial.files.clone();
+        let end = trial.end(vault, chain)?;
+        Ok((
+            files,
+            hash(&end.db),
+            NodeCount::of(&end.db.tree),
+            end.warning,
+        ))
     });
-    let (logs, restored, warning) = match restored {
+    let (mut files, restored, at_end, warning) = match restored {
         Ok(found) => found,
-        Err(why) => return Verdict::Wrong(why.to_string()),
+        Err(why) => return (Checked::Wrong(why.to_string()), None),
     };
-    match disagreement(vault, chain, server, snapshots, logs, restored) {
-        Some(verdict) => verdict,
-        None => warning.map_or(Verdict::Good, |why| {
-            Verdict::Inexact(format!("{why} {RESYNC}"))
-        }),
-    }
+    let count = count_at.and_then(|zxid| match zxid.max(chain.first()) {
+        zxid if zxid >= chain.last() => Some(at_end),
+        zxid => Some(NodeCount::of(
+            &rebuild::until(&files, chain, zxid).ok()?.db.tree,
+        )),
+    });
+    files.retain(|name, _| name.starts_with("log."));
+    let inexact = warning.map(|why| Checked::Inexact(format!("{why} {RESYNC}")));
+    let differs = disagreement(vault, chain, server, snapshots, files, restored);
+    (differs.or(inexact).unwrap_or(Checked::Good), count)
 }
 
 /// Replays the chain's logs onto the newest snapshot that the server could start from.
@@ -149,7 +194,7 @@ fn disagreement(
     snapshots: &Snapshots,
     logs: BTreeMap<FileName, Content>,
     restored: u64,
-) -> Option<Verdict> {
+) -> Option<Checked> {
     let (files, base) = (server.files(), &chain.root().snapshot.as_ref()?.file);
     let candidates = snapshots
         .0
@@ -170,13 +215,13 @@ fn disagreement(
         let is_loaded = |it: &Finding| matches!(it, Finding::SnapshotLoaded { .. });
         if recovery.report.iter().any(is_loaded) {
             let is_equal = trial_outcome(&recovery, false).is_ok_and(|db| hash(db) == restored);
-            return (!is_equal).then(|| Verdict::Differs(name.clone()));
+            return (!is_equal).then(|| Checked::Differs(name.clone()));
         }
     }
     // A full backup begins at a snapshot that came after the listing, or at the empty tree.
     let has_no_snapshot = snapshots.0.is_empty();
     (chain.links.len() > 1 && !has_no_snapshot)
-        .then(|| Verdict::Wrong("The server has no snapshot left to compare it with.".to_owned()))
+        .then(|| Checked::Wrong("The server has no snapshot left to compare it with.".to_owned()))
 }
 
 /// Covers all that clients can see, which ZooKeeper's own digest does not. A server writes the

@@ -11,6 +11,7 @@ use crate::backup::chain::{self, Chain};
 use crate::backup::retention::{Keep, Plan, Verify, restore_failure};
 use crate::backup::take::now_ms;
 use crate::backup::vault::VaultDir;
+use crate::backup::verdict::Fault;
 use crate::backup::{judgement, prune};
 use crate::output::CliError;
 
@@ -42,6 +43,24 @@ pub fn known_failure(setup: &Setup, chain: &Chain) -> Option<String> {
     is_reported.then(|| "it has failed a check".to_owned())
 }
 
+/// Checks a chain as thoroughly as the policy allows.
+pub fn failure(vault: &VaultDir, setup: &Setup, chain: &Chain, progress: bool) -> Option<String> {
+    match setup.policy.restore_check {
+        true => restore_failure(vault, chain, progress),
+        false => check::changed_file(vault, chain),
+    }
+}
+
+/// The end of the older chain whose checksums are due. The turns go from new to old, because in the
+/// other direction they could move with the expiry, and never reach the later chains.
+pub fn next_to_check(vault: &VaultDir, setup: &Setup) -> Option<BackupId> {
+    let mut older = chain::of_source(vault, &setup.source);
+    older.pop();
+    let last = setup.last_checked.as_ref().map(|it| vault.position(it));
+    let next = older.iter().rfind(|it| Some(it.position) < last);
+    Some(next.or(older.last())?.id().clone())
+}
+
 impl<'a> Expiry<'a> {
     pub fn new(
         vault: &'a VaultDir,
@@ -59,9 +78,14 @@ impl<'a> Expiry<'a> {
     }
 
     /// Looks for the damage that shows without loading data. The chain of `suspect`, which this
-    /// job could not continue, is loaded too.
-    pub fn look_for_damage(&self, suspect: Option<&BackupId>) {
-        let vault = self.vault;
+    /// job could not continue, is loaded too, and that of `due` has its checksums compared. Returns
+    /// the latter's full backup if it was bad and has been repaired.
+    pub fn look_for_damage(
+        &self,
+        suspect: Option<&BackupId>,
+        due: Option<&BackupId>,
+    ) -> Option<BackupId> {
+        let (vault, mut repaired) = (self.vault, None);
         for backup in vault.unreadable() {
             self.note(&backup.name, format!("it cannot be read: {}", backup.why));
         }
@@ -71,8 +95,18 @@ impl<'a> Expiry<'a> {
                 self.note(&chain.root().id, why.to_string());
             } else if Some(chain.id()) == suspect {
                 self.verify(&chain);
+            } else if Some(chain.id()) == due {
+                let root = &chain.root().id;
+                if let Some(why) = check::changed_file(vault, &chain) {
+                    self.note(root, why);
+                } else if matches!(vault.fault(root), Some(Fault::Unusable(_)))
+                    && failure(vault, self.setup, &chain, self.progress).is_none()
+                {
+                    repaired = Some(root.clone());
+                }
             }
         }
+        repaired
     }
 
     /// Deletes the expired backups, and returns their names. A newly found bad backup prevents
@@ -86,6 +120,9 @@ impl<'a> Expiry<'a> {
         let mut plan = Plan::of(self.vault, keep, trust);
         if may_delete() && !plan.going().is_empty() {
             plan = Plan::of(self.vault, keep, verify);
+            if self.setup.policy.restore_check {
+                plan.keep_contradicted(self.progress);
+            }
         }
         if !may_delete() {
             return Ok(Vec::new());
@@ -109,10 +146,7 @@ impl<'a> Expiry<'a> {
         }
         let why = self
             .failure_so_far(chain)
-            .or_else(|| match self.setup.policy.restore_check {
-                true => restore_failure(self.vault, chain, self.progress),
-                false => check::changed_file(self.vault, chain),
-            })?;
+            .or_else(|| failure(self.vault, self.setup, chain, self.progress))?;
         self.note(&chain.root().id, why.clone());
         Some(why)
     }

@@ -1,7 +1,7 @@
 //! `backup init`: sets up a vault for one member, and prints the line that schedules its job.
 
 use std::env;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use zablab_core::storage::backup::BackupId;
@@ -32,6 +32,9 @@ pub fn init(options: &InitOptions) -> Result<bool, CliError> {
     let config = setup::whole_path(&options.config)?;
     let crontab = crontab_line(&dir)?;
     let server = setup::locate(&config, &dir)?;
+    if let Some(why) = setup::without_log(&server) {
+        return Err(refused(&why));
+    }
     let before = if dir.is_dir() {
         Setup::read(&dir)?
     } else {
@@ -108,10 +111,28 @@ fn other_server(before: &Setup, new: &Setup, has_moved: bool) -> Option<String> 
     ))
 }
 
-/// The program has its whole path, because cron searches only a few folders.
+/// The whole path by which the program was called, because cron searches only a few folders. A
+/// symbolic link is kept, as an upgrade often points it at a new release.
+fn program() -> Result<PathBuf, CliError> {
+    let real = env::current_exe().map_err(|e| refused(&e.to_string()))?;
+    let called = PathBuf::from(env::args_os().next().unwrap_or_default());
+    let folders = match called.components().count() {
+        1 => env::var_os("PATH").unwrap_or_default(),
+        _ => ".".into(),
+    };
+    let paths = env::split_paths(&folders).map(|it| it.join(&called));
+    let mut same = paths.filter(|it| same_file::is_same_file(it, &real).unwrap_or(false));
+    same.next()
+        .map_or(Ok(real.clone()), |it| setup::whole_path(&it))
+}
+
 fn crontab_line(vault: &Path) -> Result<String, CliError> {
-    let program = env::current_exe().map_err(|e| refused(&e.to_string()))?;
+    let program = program()?;
     let [program, vault] = [&*program, vault].map(Path::to_string_lossy);
+    if let Some(path) = [&program, &vault].into_iter().find(|it| it.contains('\n')) {
+        let why = format!("a crontab cannot hold the line break in {path:?}: use another path");
+        return Err(refused(&why));
+    }
     let command = shlex::try_join([&*program, "backup", "run", &*vault]);
     let command = command.map_err(|e| refused(&e.to_string()))?;
     // For cron, a percent sign ends the command.

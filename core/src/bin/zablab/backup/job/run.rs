@@ -2,19 +2,23 @@
 
 use std::mem;
 
+use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{BackupExtent, BackupId};
 
 use super::attempt::{Attempt, Outcome, WAY};
-use super::expiry::Expiry;
+use super::expiry::{self, Expiry};
+use super::identity;
 use super::report::Report;
 use super::setup::{self, Member, Setup};
 use crate::args::JobOptions;
+use crate::backup::chain::Chain;
 use crate::backup::failures::ends_at;
 use crate::backup::judgement::Doubt;
 use crate::backup::retention::ages_ms;
 use crate::backup::server::Server;
 use crate::backup::take::now_ms;
 use crate::backup::vault::VaultDir;
+use crate::backup::verdict::{Fault, Hex};
 use crate::backup::{chain, removal};
 use crate::output::CliError;
 use crate::server_files::data_dir::CONTENT_MAX;
@@ -25,40 +29,38 @@ const FULL_TRIES: u32 = 3;
 
 /// Returns true if the vault now has a checked backup of the server's last write.
 pub fn run(options: &JobOptions) -> Result<bool, CliError> {
-    let dir = setup::whole_path(&options.vault)?;
-    let read_setup = || {
-        Setup::read(&dir)?.ok_or_else(|| {
-            let why = "no vault is set up here. Mount its volume or, if it is a new one, run \
-                `zablab backup init`";
-            ends_at(&dir, &why)
-        })
-    };
-    // Locking would create the vault, so it is looked at first.
-    read_setup()?;
-    let vault = VaultDir::change(&dir)?;
-    let saved = read_setup()?;
+    let (mut vault, saved) = Setup::lock_vault(&options.vault)?;
+    let dir = vault.dir().to_owned();
     let server = setup::locate(&saved.config, &dir)?;
-    let member = Member::of(&server);
-    if member != saved.member {
+    let mut setup = saved.clone();
+    setup.member = Member::of(&server);
+    setup.follow(&server);
+    let is_same_member = setup.member.myid == saved.member.myid && {
+        server.claim(&mut vault, &setup.earlier_sources)?;
+        setup.member == saved.member
+            || identity::continues_the_vault(&vault, &server, saved.policy.restore_check)
+    };
+    if !is_same_member {
         let why = format!(
-            "it was set up for {}, and this is {member}. Give each member a vault of its own or, \
-             if this one has moved, run `zablab backup init --moved`",
-            saved.member
+            "it was set up for {}, and this is {}, whose files do not continue its backups. Give \
+             each member a vault of its own or, if this one has moved, run `zablab backup init \
+             --moved`",
+            saved.member, setup.member
         );
         return Err(ends_at(&dir, &why));
     }
     let mut job = Job {
         options,
         vault,
-        setup: saved.clone(),
+        setup,
         server,
         suspect: None,
+        reported: None,
         report: Report {
             not_checked: saved.policy.not_checked(),
             ..Report::default()
         },
     };
-    job.setup.follow(&job.server);
     let done = job.carry_out();
     let noted = match job.setup == saved {
         true => Ok(()),
@@ -84,6 +86,8 @@ pub struct Job<'a> {
     pub setup: Setup,
     pub server: Server,
     pub report: Report,
+    /// The highest zxid of a write that the server has reported before a copy.
+    pub reported: Option<Zxid>,
     /// The end of the chain that could not be continued.
     suspect: Option<BackupId>,
 }
@@ -91,38 +95,110 @@ pub struct Job<'a> {
 impl Job<'_> {
     /// Returns why the job has failed, if it has.
     fn carry_out(&mut self) -> Result<Option<String>, CliError> {
-        self.claim()?;
         let doubt = self.vault.catalog_fault().map(Doubt::OrderUnknown);
         let has_order = doubt.is_none();
         self.report.warnings.extend(doubt.map(|it| it.to_string()));
-        let (checked, failure) = match self.back_up_with_room()? {
-            Outcome::Good(id) => (Some(id), None),
-            Outcome::Unconfirmed(why) | Outcome::GivenUp { why, .. } => (None, Some(why)),
+        self.report
+            .warnings
+            .extend(setup::without_log(&self.server));
+        let outcome = self.back_up_with_room();
+        self.note_not_copied();
+        let (checked, failure) = match (outcome?, self.open_break()) {
+            (Outcome::Good(id), None) => (Some(id), None),
+            (Outcome::Good(_), failure) => (None, failure),
+            (Outcome::Unconfirmed(why) | Outcome::GivenUp { why, .. }, also) => {
+                self.report.warnings.extend(also);
+                (None, Some(why))
+            }
         };
+        let due = expiry::next_to_check(&self.vault, &self.setup);
+        self.setup.last_checked.clone_from(&due);
         let expiry = Expiry::new(
             &self.vault,
             &self.setup,
             checked.as_ref(),
             self.options.progress,
         );
-        expiry.look_for_damage(self.suspect.as_ref());
+        let repaired = expiry.look_for_damage(self.suspect.as_ref(), due.as_ref());
         let removed = match checked.is_some() && has_order {
             true => expiry.prune(false),
             false => Ok(Vec::new()),
         };
         self.setup.unreported = expiry.into_bad();
         self.note_removed(removed?);
+        let newest = checked.as_ref().and_then(|it| self.vault.get(it));
+        let newest = newest.map(|it| Chain::to(&self.vault, it).root().id.clone());
+        for sound in repaired.iter().chain(&newest) {
+            self.forget_damage(sound)?;
+        }
+        self.store_faults()?;
         Ok(failure.or_else(|| self.alarm(&checked?)))
     }
 
-    fn claim(&mut self) -> Result<(), CliError> {
-        self.server
-            .claim(&mut self.vault, &self.setup.earlier_sources)
+    /// The failure for a break that nobody has accepted.
+    fn open_break(&self) -> Option<String> {
+        let Some(found) = self.vault.open_breaks().next() else {
+            return self.vault.breaks_fault().cloned();
+        };
+        let dir = self.vault.dir().to_string_lossy();
+        Some(format!(
+            "{found}. Check that the server has its own volumes and data; if that is lost, \
+             restore {}. If its data is as you want it, run `zablab backup accept {}`",
+            found.after,
+            shlex::try_quote(&dir).expect("a path has no NUL")
+        ))
+    }
+
+    /// Tells later restores that the server had more than the newest backup. The job has failed
+    /// then, perhaps for lack of space, so another error would only hide the first.
+    fn note_not_copied(&mut self) {
+        let newest = chain::of_source(&self.vault, &self.server.name).pop();
+        let behind = newest.filter(|it| Some(it.last()) < self.reported);
+        if let Some(id) = behind.map(|it| it.id().clone()) {
+            let zxid = self.reported;
+            let _ = self.vault.amend(&id, |it| {
+                it.not_copied = zxid.max(it.not_copied.map(|it| it.0)).map(Hex);
+            });
+        }
+    }
+
+    /// Lets the other verbs know which chains are bad, including those that release 0.8.0 has
+    /// noted only in the setup. One that loads well can only have had the wrong data.
+    fn store_faults(&mut self) -> Result<(), CliError> {
+        let Self { vault, setup, .. } = self;
+        for id in setup.reported.iter().chain(setup.unreported.keys()) {
+            let mut chains = chain::of_source(vault, &setup.source);
+            chains.retain(|it| *it.root().id == **id && vault.fault(id).is_none());
+            let Some(chain) = chains.last() else {
+                continue;
+            };
+            let why = setup
+                .unreported
+                .get(id)
+                .map_or("it has failed a check", String::as_str);
+            let fault = match expiry::failure(vault, setup, chain, false) {
+                Some(_) => Fault::Unusable(why.to_owned()),
+                None => Fault::WrongData(why.to_owned()),
+            };
+            vault.amend(id, |it| it.fault = Some(fault))?;
+        }
+        Ok(())
+    }
+
+    /// Lets a chain count again whose files the operator has repaired.
+    fn forget_damage(&mut self, full: &BackupId) -> Result<(), CliError> {
+        if !matches!(self.vault.fault(full), Some(Fault::Unusable(_))) {
+            return Ok(());
+        }
+        self.setup.reported.remove(&**full);
+        self.setup.unreported.remove(&**full);
+        self.vault.amend(full, |it| it.fault = None)
     }
 
     fn reload(&mut self) -> Result<(), CliError> {
         self.vault.reload()?;
-        self.claim()
+        let earlier = &self.setup.earlier_sources;
+        self.server.claim(&mut self.vault, earlier)
     }
 
     fn back_up_with_room(&mut self) -> Result<Outcome, CliError> {
@@ -154,10 +230,11 @@ impl Job<'_> {
     /// A full backup reaches back only to the server's newest snapshot, so an increment comes first
     /// even if a full backup is due.
     fn back_up(&mut self) -> Result<Outcome, CliError> {
+        let mut reach_back = None;
         if let Some(chain) = chain::of_source(&self.vault, &self.server.name).pop() {
-            let end = chain.id().clone();
+            let (end, last) = (chain.id().clone(), chain.last());
             let outcome = match self.vault.links(chain.tip()) {
-                Ok(_) => self.take(BackupExtent::Incremental)?,
+                Ok(_) => self.take(BackupExtent::Incremental, None)?,
                 Err(why) => Outcome::GivenUp {
                     why: why.to_string(),
                     may_retry: false,
@@ -165,23 +242,24 @@ impl Job<'_> {
             };
             if let Outcome::GivenUp { why, .. } = outcome {
                 (self.report.replaced, self.suspect) = (Some(why), Some(end));
+                reach_back = Some(last);
             } else if !self.is_full_due() {
                 return Ok(outcome);
             }
         }
         for _ in 1..FULL_TRIES {
-            match self.take(BackupExtent::Full)? {
+            match self.take(BackupExtent::Full, reach_back.take())? {
                 Outcome::GivenUp {
                     may_retry: true, ..
                 } => {}
                 outcome => return Ok(outcome),
             }
         }
-        self.take(BackupExtent::Full)
+        self.take(BackupExtent::Full, None)
     }
 
-    fn take(&mut self, kind: BackupExtent) -> Result<Outcome, CliError> {
-        let outcome = Attempt::after_asking(self).take(kind)?;
+    fn take(&mut self, kind: BackupExtent, reach_back: Option<Zxid>) -> Result<Outcome, CliError> {
+        let outcome = Attempt::after_asking(self).take(kind, reach_back)?;
         self.reload()?;
         Ok(outcome)
     }
@@ -201,6 +279,7 @@ impl Job<'_> {
         let period = i64::from(self.setup.policy.full_every_hours) * HOUR_MS;
         let bytes = chain.links.iter().map(|it| it.bytes());
         age >= period - HOUR_MS / 12
+            || matches!(vault.fault(&full.id), Some(Fault::WrongData(_)))
             || nears_limit(full.bytes(), bytes.fold(0, u64::saturating_add))
             || vault
                 .interrupted(BackupExtent::Full, WAY, source, None)

@@ -6,11 +6,13 @@ use std::{env, fmt, mem, path};
 
 use serde::{Deserialize, Serialize};
 use zablab_core::protocol::Profile;
+use zablab_core::storage::backup::BackupId;
 
 use super::srvr::ClientAddress;
 use crate::backup::failures::{ends_at, refused, words_at};
 use crate::backup::json_file::{self, Unreadable};
 use crate::backup::server::Server;
+use crate::backup::vault::VaultDir;
 use crate::output::CliError;
 use crate::server_files::layout::{self, MayLack, Servers};
 
@@ -28,6 +30,9 @@ pub struct Setup {
     pub reported: BTreeSet<String>,
     /// Those that a job has found while it failed for another reason, each with what is wrong.
     pub unreported: BTreeMap<String, String>,
+    /// The end of the older chain whose checksums a job has checked last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_checked: Option<BackupId>,
 }
 
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -84,6 +89,21 @@ impl Setup {
             };
             ends_at(&vault.join(FILE), &format!("{why}{next}"))
         })
+    }
+
+    /// Locks a vault that has been set up, and reads its setup.
+    pub fn lock_vault(dir: &Path) -> Result<(VaultDir, Self), CliError> {
+        let dir = whole_path(dir)?;
+        let read = || {
+            Self::read(&dir)?.ok_or_else(|| {
+                let why = "no vault is set up here. Mount its volume or, if it is a new one, run \
+                    `zablab backup init`";
+                ends_at(&dir, &why)
+            })
+        };
+        // Locking would create the vault, so it is looked at first.
+        read()?;
+        Ok((VaultDir::change(&dir)?, read()?))
     }
 
     pub fn write(&self, vault: &Path) -> Result<(), CliError> {
@@ -151,6 +171,16 @@ pub fn locate(config: &Path, vault: &Path) -> Result<Server, CliError> {
         return Err(ends_at(&server.dirs.dir, &why));
     }
     Ok(server)
+}
+
+/// Says why a server cannot be backed up by a job, if it keeps its writes only in memory.
+pub fn without_log(server: &Server) -> Option<String> {
+    let config = server.dirs.config.as_ref()?;
+    let at = config.log_turned_off(server.myid)?;
+    Some(format!(
+        "{at}: with syncEnabled=false an observer writes no log, so its files lack the latest \
+         writes. Remove that line and restart it, or back up a voter"
+    ))
 }
 
 /// The error says what to do.

@@ -187,6 +187,15 @@ impl ZooCfg {
         Some(Ports::of(self, myid).clients()?.to_connect())
     }
 
+    /// The place of the setting by which this server, an observer, writes no log.
+    pub fn log_turned_off(&self, myid: Option<i64>) -> Option<&str> {
+        self.line_of(myid).filter(|it| !it.votes)?;
+        // The first is passed on as a system property, which wins.
+        let mut keys = ["observer.syncEnabled", "syncEnabled"].into_iter();
+        let entry = keys.find_map(|key| self.settings.get(key))?;
+        (!entry.value().eq_ignore_ascii_case("true")).then_some(&*entry.at)
+    }
+
     pub fn is_reconfigurable(&self) -> bool {
         self.settings.is("reconfigEnabled", false)
     }
