@@ -106,8 +106,9 @@ class Trial:
     def passes(self, n: int) -> dict[str, Any]:
         done = self.run('backup', 'run', self.vault(n))
         # Under load, 3.8.0 may fail during a synchronization (ZOOKEEPER-4394), and then leaves
-        # writes out of its log or logs them twice. Its next snapshot repairs that.
+        # writes out of its log. Its next snapshot repairs that.
         while 'was given up' in done.stderr and 'Learner.syncWithLeader' in self.zk.members[n].log():
+            assert 'out of order' not in done.stderr, done
             self.tally['server spoiled its log'] += 1
             assert done.returncode == 1 and self.tally['server spoiled its log'] < 20, done
             self.load.wait_for_writes(2 * SNAP_COUNT)

@@ -1,4 +1,5 @@
-//! Runs the scheduled job on three real members under load. `scheduled.py` has the events.
+//! Runs the scheduled job on three real members. `scheduled.py` has the events under load, and
+//! `breaks.py` the lost volumes.
 
 #![cfg(unix)]
 
@@ -23,4 +24,13 @@ fn a_job_that_passes_has_what_a_real_client_wrote(extent: Extent) {
         assert_eq!(seen["job passed"], 11 * rounds, "{seen}");
         assert_eq!(seen["job failed"], 5 * rounds, "{seen}");
     }
+}
+
+#[test]
+#[ignore = "starts real servers: cargo xtask test oracle"]
+fn a_job_fails_after_a_late_mount_and_on_wiped_volumes() {
+    let seen = run_oracle("backups/breaks.py", [&*program().to_string_lossy()]);
+    let seen = seen.unwrap_or_else(|why| panic!("{why}"));
+    assert_eq!(seen["job passed"], 18, "{seen}");
+    assert_eq!(seen["job failed"], 12, "{seen}");
 }

@@ -132,7 +132,8 @@ impl Ensemble {
                 TxnBody::Delete { path } => last.values.remove(&path),
                 TxnBody::CloseSession { paths } => {
                     let gone = paths.unwrap_or_default();
-                    gone.iter().filter_map(|it| last.values.remove(it)).last()
+                    last.values.retain(|path, _| !gone.contains(path));
+                    None
                 }
                 _ => None,
             };

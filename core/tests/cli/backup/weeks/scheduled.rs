@@ -170,7 +170,11 @@ impl Week {
         let from = restored.map(|history| (&*dir, history));
         let mut ensemble = Ensemble::start(&mut self.dice, self.ensemble.now_ms(), from);
         ensemble.is_short_lived = self.ensemble.is_short_lived;
-        if restored.is_none() && !ensemble.is_short_lived {
+        if ensemble.is_short_lived {
+            // The restored sessions must expire before the next client uses their names.
+            ensemble.play("run 1m");
+            ensemble.settle();
+        } else if restored.is_none() {
             ensemble.create_for_good("/keep");
         }
         ensemble
@@ -339,6 +343,8 @@ impl Week {
             Some((zxid, values)) if self.is("member standalone") => {
                 Answer::Standalone(*zxid, values.len())
             }
+            // No answer would show other files that have the same zxid and as many znodes.
+            Some((zxid, values)) if self.hidden.is_some() => Answer::At(*zxid, values.len() + 50),
             Some((zxid, values)) => Answer::At(*zxid, values.len()),
             None if self.is("member read-only") => Answer::ReadOnly(Zxid::ZERO),
             None => *self.dice.pick(&[Answer::Nothing, Answer::NotServing]),
@@ -430,8 +436,13 @@ impl Week {
             "the restore has other znodes",
         );
         if !zxid.is_epoch_start() {
-            let code = self.restore(&until).code;
-            self.check(code == 0, "the restore is refused");
+            let mut done = self.restore(&until);
+            // A wiped ensemble uses its zxids again, so only a name says which history is meant.
+            if self.tally.contains_key("ensemble wiped") && done.err.contains("which backup?") {
+                let name = end.out.split([' ', ':']).skip_while(|it| *it != "from").nth(1);
+                done = self.restore(&format!("{until} {}", name.unwrap_or_default()));
+            }
+            self.check(done.code == 0, "the restore is refused");
             self.check(self.restored() == *expected, "the restore has other znodes");
         }
         if zxid.is_epoch_start() {
@@ -441,7 +452,8 @@ impl Week {
 
     fn restore(&mut self, options: &str) -> Told {
         let done = restore(&self.room.dir, options);
-        self.diary += &format!("restore {options}: {}{}", done.out, done.err);
+        let result = done.out.split("what to do").next().unwrap_or_default();
+        self.diary += &format!("restore {options}: {result}{}", done.err);
         done
     }
 
