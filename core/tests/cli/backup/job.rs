@@ -188,7 +188,7 @@ fn without_the_servers_word_the_job_copies_and_deletes_nothing() {
         assert!(!taken(&done).is_empty() && room.backups().contains("full-1"));
     }
     restore(&room.dir, "").is(1, &["which its server reported", "name it"]);
-    write(&room, 4);
+    write(&room, 8);
     room.run().is(0, &[]);
     assert_eq!(fulls(&room), ["full-3", "full-5"]);
 }

@@ -13,6 +13,8 @@ use crate::datadirs::scratch;
 
 pub const HOUR_MS: i64 = 3_600_000;
 pub const DAY_MS: i64 = 24 * HOUR_MS;
+/// Makes the vault one of another host, which a job cannot tell from a new host name.
+pub const RENAME_HOST: &str = r#"sed -i.old 's/"host": "/"host": "old-/' vault/_job.json"#;
 const RUN: &str = "run vault --wait 1ms --json";
 
 pub struct JobRoom {

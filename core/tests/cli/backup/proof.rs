@@ -8,7 +8,7 @@ use zablab_core::model::Zxid;
 
 use super::job::write_with_two_acls;
 use super::job::{MONDAY_END, after_days, fails_in_one_line, fulls, set_up, write};
-use super::job_room::{DAY_MS, JobRoom, taken};
+use super::job_room::{DAY_MS, JobRoom, RENAME_HOST, taken};
 use super::manual::shell;
 use super::nights::{MONDAY, ORDERS, START, damage, export, restore};
 use super::stand_in::Answer;
@@ -106,6 +106,11 @@ fn across_a_purge_the_trees_show_a_break() {
         ),
         // An older copy was restored by hand.
         (&temp, ["", keep, ""], "\"/\" has a lower cversion"),
+        (
+            &set.repeat(2),
+            ["", keep, &(idle.clone() + &set)],
+            "has no higher version",
+        ),
         (&set, ["", keep, ""], "\"/keep\" has an older value"),
         (
             &other("a delete /keep"),
@@ -191,9 +196,10 @@ fn a_server_on_other_files_fails_the_job_until_it_is_back() {
         room.server.answers(answer);
         fails_in_one_line(&room.run(), 1, &[says]);
         fails_in_one_line(&room.run(), 1, &[says]);
-        // A later job that gets no answer does not make the vault forget it.
+        // Neither a job without an answer nor a backup by hand makes the vault forget it.
         room.server.answers(Answer::NotServing);
         room.run().is(1, &[]);
+        room.sh("zablab backup full --from data --to vault");
         restore(&room.dir, "").is(1, &[says, "full-1 ends at"]);
         restore(&room.dir, "inc-2").is(0, &[says]);
         told_in(&room.dir, "list vault").is(0, &[says]);
@@ -213,6 +219,7 @@ fn only_a_member_may_not_be_standalone() {
     room.run().is(0, &[]);
     room.server.answers(Answer::Standalone(MONDAY_END, 4));
     room.run().is(1, &["zablab backup accept"]);
+    room.sh("printf 'initLimit=5\nsyncLimit=5\nserver.1=a:1:2\nserver.2=b:1:2' >> zoo.cfg");
     accept(&room);
     room.run().is(0, &[]);
     restore(&room.dir, "").is(0, &[]);
@@ -225,6 +232,7 @@ fn the_count_of_a_busy_server_neither_fails_nor_clears_a_backup() {
     room.run().is(0, &[]);
     room.server.answers(Answer::At(MONDAY_END, 9));
     room.run().is(1, &["node count"]);
+    room.sh("zablab backup incremental --from data --to vault");
     room.server.answers(Answer::Busy(MONDAY_END, 9));
     room.run().is(1, &["node count"]);
 }
@@ -269,11 +277,84 @@ fn a_gap_gets_a_warning_and_is_as_short_as_the_server_allows() {
 }
 
 #[test]
-fn without_the_restore_check_a_gap_is_named_and_does_not_fail() {
-    let room = backed_up(MONDAY, "--restore-check off");
+fn without_the_restore_check_a_gap_is_named_and_the_chain_before_it_stays() {
+    let room = backed_up(MONDAY, "--restore-check off --keep-days 1");
     wipe(&room, "");
     room.run()
         .is(0, &["whether the history goes on across a gap"]);
+    for day in 1..5 {
+        room.let_pass(DAY_MS);
+        wipe(
+            &room,
+            &"a create /beat sequential\nuntil quiet\n".repeat(day),
+        );
+        room.run().is(0, &[]);
+    }
+    assert!(room.backups().contains("full-1") && !room.backups().contains("full-3"));
+}
+
+#[test]
+fn a_server_that_goes_on_without_a_write_that_it_reported_has_a_break() {
+    let room = backed_up(MONDAY, "");
+    room.server.answers(Answer::At(Zxid(0x1_0000_0009), 8));
+    room.run().is(1, &["does not have 0x100000009"]);
+    room.server.answers(Answer::At(MONDAY_END, 4));
+    room.run().is(1, &["it lacks the write 0x100000009"]);
+    restore(&room.dir, "").is(1, &[]);
+    accept(&room);
+    room.run().is(0, &[]);
+}
+
+#[test]
+fn a_break_is_found_again_if_it_could_not_be_stored() {
+    let room = backed_up(MONDAY, "");
+    wipe(&room, "");
+    room.sh("echo > vault/_breaks.json");
+    assert_eq!(
+        taken(room.run().is(1, &["_breaks.json cannot be read"])).len(),
+        1
+    );
+    room.sh("rm vault/_breaks.json");
+    room.run().is(1, &["does not continue full-1"]);
+}
+
+#[test]
+fn a_manifest_that_is_put_back_makes_its_chain_good_again() {
+    let room = after_days("", 1);
+    room.run().is(0, &[]);
+    room.sh("mv vault/full-1/manifest.json .");
+    room.run().is(1, &["full-1 ("]);
+    room.sh("mv manifest.json vault/full-1");
+    room.run().is(0, &[]);
+    assert!(
+        !told_in(&room.dir, "verify --vault vault")
+            .is(0, &[])
+            .out
+            .contains("bad")
+    );
+}
+
+#[test]
+fn a_restore_on_another_host_may_be_a_drill() {
+    let room = backed_up(MONDAY, "");
+    restore(&room.dir, "--until 1.3").is(0, &[]);
+    room.sh("rm -r data/version-2; mv out/version-2 data");
+    room.sh(RENAME_HOST);
+    answer_from_files(&room);
+    room.run()
+        .is(1, &["restored to 0x100000003 on another host"]);
+    restore(&room.dir, "").is(1, &["full-1 ends at"]);
+}
+
+#[test]
+fn an_announced_move_holds_for_the_next_container() {
+    let room = backed_up(MONDAY, "");
+    wipe(&room, "");
+    room.sh(RENAME_HOST);
+    room.run().is(2, &["--moved"]);
+    room.init("--moved").is(0, &[]);
+    room.sh(RENAME_HOST);
+    room.run().is(1, &["does not continue full-1"]);
 }
 
 #[test]
@@ -389,7 +470,7 @@ fn a_new_container_passes_if_its_files_continue_the_backups() {
         &[BUSY_START, ORDERS, PURGE],
     ] {
         serve(&room, script);
-        room.sh(r#"sed -i.old 's/"host": "/"host": "old-/' vault/_job.json"#);
+        room.sh(RENAME_HOST);
         room.run().is(0, &[]);
         room.sh("! grep old- vault/_job.json");
     }

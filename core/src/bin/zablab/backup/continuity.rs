@@ -23,15 +23,15 @@ pub enum ByLog {
     Unknown,
 }
 
-/// `committed` is the last write of `older` that is known to be committed.
+/// `committed` is a write that `newer` must have.
 pub fn by_log(vault: &VaultDir, older: &Chain, newer: &Chain, committed: Option<Zxid>) -> ByLog {
-    if newer.links.iter().any(|it| it.id == *older.id()) {
-        return ByLog::Continues;
-    }
     if let Some(zxid) = committed
         .filter(|it| newer.last() < *it || matches!(newer.presence(*it), Presence::SkippedAfter(_)))
     {
         return ByLog::Contradicts(format!("it lacks the write {zxid:#x}"));
+    }
+    if newer.links.iter().any(|it| it.id == *older.id()) {
+        return ByLog::Continues;
     }
     let mut reused = newer.writes();
     if let Some(write) = reused.find(|it| older.time_of(it.zxid).is_some_and(|ms| ms != it.ms)) {
@@ -100,9 +100,10 @@ impl Outline {
         };
         let all = chains.flat_map(with_full);
         let mut sound = all.filter(|it| judgement::wrong_data(vault, it, it.last()).is_none());
-        sound
-            .find_map(|it| Some((Self::load(vault, &it, progress).ok()?, it)))
-            .map(|(a, b)| (b, a))
+        sound.find_map(|chain| {
+            let outline = Self::load(vault, &chain, progress).ok()?;
+            Some((chain, outline))
+        })
     }
 
     fn get(&self, path: &str) -> Option<&NodeStat> {
@@ -123,7 +124,7 @@ impl Outline {
     }
 
     /// Says why no writes can lead from `older`, the tree at the zxid `last`, to this one.
-    /// `committed` is as for [`by_log`].
+    /// `committed` is the last write of `older` that is known to be committed.
     pub fn contradiction(
         &self,
         older: &Self,
@@ -158,6 +159,16 @@ impl Outline {
             Some(old) if old.ctime != new.ctime => "has another ctime",
             Some(old) if old.pzxid <= kept && new.cversion < old.cversion => "has a lower cversion",
             Some(old) if old.mzxid <= kept && new.mzxid < old.mzxid => "has an older value",
+            Some(old)
+                if old.mzxid <= kept
+                    && old.mzxid < new.mzxid
+                    && !has_grown(old.version, new.version) =>
+            {
+                "was set since, but has no higher version"
+            }
+            Some(old) if last <= kept && has_grown(new.aversion, old.aversion) => {
+                "has an older ACL"
+            }
             Some(old) if new.mzxid <= last && (new.mzxid, new.mtime) > (old.mzxid, old.mtime) => {
                 "has a value that it did not have then"
             }
@@ -173,4 +184,9 @@ impl Outline {
         };
         Some(format!("{path:?} {how}"))
     }
+}
+
+/// A version wraps around after 2³¹ changes.
+const fn has_grown(from: i32, to: i32) -> bool {
+    to.wrapping_sub(from) > 0
 }

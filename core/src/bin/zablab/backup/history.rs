@@ -91,19 +91,30 @@ impl<'a> History<'a> {
         reported.chain(self.confirmed()).max()
     }
 
-    /// Whether the server was last confirmed as the member of an ensemble.
-    pub fn is_of_member(&self) -> bool {
-        let mode = |it: &Verdict| match it.server {
-            ServerVerdict::Confirmed { is_member, .. } => Some(is_member),
-            _ => None,
-        };
-        self.verdicts().find_map(mode).unwrap_or(false)
+    /// Whether the server belongs to an ensemble, if its answers or the operator have said so.
+    pub fn is_of_member(&self) -> Option<bool> {
+        self.entries
+            .iter()
+            .find_map(|it| match it.verdict.as_ref()?.server {
+                ServerVerdict::Confirmed { is_member, .. } => Some(is_member),
+                ServerVerdict::Standalone if Some(&it.id) == self.first => Some(false),
+                _ => None,
+            })
     }
 
-    /// The newest backup for which the server answered, if only jobs have taken backups since.
+    /// The newest backup whose job did not miss the server's answer.
     pub fn last_answered(&self) -> Option<(&'a BackupId, &'a Verdict)> {
         let entries = self.entries.iter();
-        let mut judged = entries.map_while(|it| Some((&it.id, it.verdict.as_ref()?)));
+        let mut judged = entries.filter_map(|it| Some((&it.id, it.verdict.as_ref()?)));
         judged.find(|(_, it)| it.server != ServerVerdict::Unanswered)
+    }
+
+    /// The last node count that differed, with its zxid, unless a backup was confirmed since.
+    pub fn other_count(&self) -> Option<(Zxid, ServerVerdict)> {
+        let mut unconfirmed = self.verdicts().take_while(|it| it.confirmed().is_none());
+        unconfirmed.find_map(|it| match it.server {
+            ServerVerdict::OtherNodeCount { zxid, .. } => Some((zxid.0, it.server)),
+            _ => None,
+        })
     }
 }

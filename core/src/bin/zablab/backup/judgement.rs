@@ -98,21 +98,26 @@ pub fn doubt_about_end<'a>(vault: &'a VaultDir, chain: &Chain<'a>) -> Option<Dou
 /// What a job learns of the server stays true when later jobs copy nothing, or get no answer.
 fn doubt_about_later_writes<'a>(vault: &'a VaultDir, newest: &Chain<'a>) -> Option<Doubt<'a>> {
     let history = History::of(vault, newest.source());
-    if let Some((id, verdict)) = history.last_answered().filter(|(_, it)| it.has_failed()) {
-        return Some(Doubt::Failed(id, verdict));
-    }
-    let zxid = history.server_had().filter(|it| *it > newest.last())?;
+    let answered = history.last_answered();
     // No job has seen the note of a restore yet, if the newest backup was taken by hand.
-    let is_restored = vault.verdict(newest.id()).is_none()
-        && epoch::suggests_restore(zxid.epoch(), epoch::of_backup(vault, newest.tip()));
-    (!is_restored).then(|| Doubt::Lacks(newest.id(), zxid))
+    if vault.verdict(newest.id()).is_none()
+        && let Some(before) = answered.and_then(|(id, _)| vault.get(id))
+        && let [was, is] = [before, newest.tip()].map(|it| epoch::of_backup(vault, it))
+        && epoch::suggests_restore(was, is)
+    {
+        return None;
+    }
+    let failed = answered.filter(|(_, it)| it.has_failed());
+    let lacking = history.server_had().filter(|it| *it > newest.last());
+    let failed = failed.map(|(id, verdict)| Doubt::Failed(id, verdict));
+    failed.or(lacking.map(|zxid| Doubt::Lacks(newest.id(), zxid)))
 }
 
 /// Why a chain may give other data at `zxid` than the ensemble had. A backup that the server has
 /// confirmed vouches for those that it builds on.
 pub fn wrong_data<'a>(vault: &'a VaultDir, chain: &Chain<'a>, zxid: Zxid) -> Option<Doubt<'a>> {
     let root = &chain.root().id;
-    if let Some(fault @ Fault::WrongData(_)) = vault.fault(root) {
+    if let Some(fault @ (Fault::WrongData(_) | Fault::Unexplained)) = vault.fault(root) {
         return Some(Doubt::Faulty(root, fault));
     }
     let links = chain.links.iter().rev();

@@ -178,6 +178,22 @@ impl<'a> Plan<'a> {
         }
     }
 
+    /// For a machine that cannot load the trees: keeps each chain that only they could judge.
+    pub fn keep_uncompared(&mut self) {
+        for pair in self.histories.iter().flat_map(|it| it.windows(2)) {
+            let (older, next) = (&pair[0], &pair[1]);
+            let by_log = || continuity::by_log(self.vault, older, next, None);
+            let reasons = &mut self.sets[self.set_of[&**older.id()]].reasons;
+            if reasons.is_empty()
+                && !is_proven(self.vault, older, next)
+                && !matches!(by_log(), ByLog::Continues)
+            {
+                reasons
+                    .push("only `backup prune` can show that the next chain continues it".into());
+            }
+        }
+    }
+
     /// The backups that do not stay, each after its parent.
     pub fn going(&self) -> Vec<&'a Manifest> {
         let sets = self.sets.iter().filter(|set| set.reasons.is_empty());
@@ -362,7 +378,9 @@ impl<'a> Plan<'a> {
 /// Whether a job has shown that `next` has all that the server confirmed of `older`. The rest was
 /// never committed if it is gone.
 fn is_proven(vault: &VaultDir, older: &Chain, next: &Chain) -> bool {
-    let continues = |it: &Verdict| it.history == HistoryVerdict::Continues;
+    let continues = |it: &Verdict| {
+        it.history == HistoryVerdict::Continues && it.compared_with.as_ref() == Some(older.id())
+    };
     let is_good = |it: &Verdict| it.confirmed().is_some() && it.is_in_history();
     vault.verdict(older.id()).is_some_and(is_good)
         && vault.verdict(&next.root().id).is_some_and(continues)

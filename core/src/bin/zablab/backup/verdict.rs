@@ -5,6 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use zablab_core::model::Zxid;
+use zablab_core::storage::backup::BackupId;
 
 use super::log_state::CHECK_DIRECTORIES;
 
@@ -18,6 +19,9 @@ pub struct Hex(pub Zxid);
 pub struct Verdict {
     pub server: ServerVerdict,
     pub history: HistoryVerdict,
+    /// The backup that `history` is about. Pruning may make another one the neighbour.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub compared_with: Option<BackupId>,
 }
 
 /// Whether a backup is of the running server.
@@ -71,6 +75,8 @@ pub enum Fault {
     Unusable(String),
     /// It loads, but may give other data than its server had.
     WrongData(String),
+    /// It loads, and the reason for its alarm is lost. Release 0.8.0 stored none.
+    Unexplained,
 }
 
 impl From<Hex> for String {
@@ -172,7 +178,9 @@ impl ServerVerdict {
 
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (Self::Unusable(why) | Self::WrongData(why)) = self;
-        f.write_str(why.trim_end_matches('.'))
+        f.write_str(match self {
+            Self::Unusable(why) | Self::WrongData(why) => why.trim_end_matches('.'),
+            Self::Unexplained => "it has failed a check",
+        })
     }
 }

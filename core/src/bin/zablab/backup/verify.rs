@@ -11,6 +11,7 @@ use super::judgement::{self, Doubt};
 use super::rebuild::{self, Trial};
 use super::restore_report;
 use super::vault::{UnreadableBackup, VaultDir};
+use super::verdict::Fault;
 use crate::args::VerifyOptions;
 use crate::output::{self, CliError};
 
@@ -164,7 +165,9 @@ fn judged(vault: &VaultDir, backup: &Manifest, options: &VerifyOptions) -> Verif
         }
         Err(why) => judged.why = Some(why.to_string()),
     }
-    if let Some(doubt @ Doubt::Faulty(..)) = judgement::wrong_data(vault, &chain, chain.last()) {
+    if let Some(doubt @ Doubt::Faulty(_, Fault::WrongData(_))) =
+        judgement::wrong_data(vault, &chain, chain.last())
+    {
         let why = doubt.to_string();
         judged.warnings.retain(|it| *it != why);
         judged.why.get_or_insert(why);

@@ -19,7 +19,7 @@ use super::accidents::{cut_short, files_in};
 use super::ensemble::{Ensemble, Entry, Values, image};
 use super::verdicts::values;
 use super::{Tally, add_up};
-use crate::backup::job_room::{DAY_MS, JobRoom, taken};
+use crate::backup::job_room::{DAY_MS, JobRoom, RENAME_HOST, taken};
 use crate::backup::manual::move_logs;
 use crate::backup::nights::restore;
 use crate::backup::stand_in::Answer;
@@ -68,6 +68,8 @@ struct Week {
     jobs: Vec<Vec<String>>,
     /// The ensemble that answers `srvr` in place of the one whose files the job sees.
     hidden: Option<Ensemble>,
+    /// Whether such an ensemble has lost its writes, and nobody has accepted that yet.
+    has_hidden_writes: bool,
     /// The highest zxid that a job has heard of in the present history.
     heard: Zxid,
     /// The last backup of the last job that passed, and the history that it has.
@@ -102,7 +104,9 @@ impl Week {
             return hidden.write(&mut self.dice);
         }
         let is_stopped = self.is("member stopped");
-        let is_known_by_znodes = !self.ensemble.is_short_lived && !self.has_damage();
+        // A restore on a new host may be a drill, so the job asks the operator then.
+        let is_known_by_znodes =
+            !self.ensemble.is_short_lived && !self.has_damage() && self.heard > Zxid::ZERO;
         let (ensemble, dice) = (&mut self.ensemble, &mut self.dice);
         match dice.below(16) {
             _ if is_stopped => ensemble.write(dice),
@@ -132,8 +136,7 @@ impl Week {
             }
             8 if self.outage.is_none() => self.job_before_a_truncation(),
             9 if is_known_by_znodes && self.outage.is_none() => {
-                self.room
-                    .sh(r#"sed -i.old 's/"host": "/"host": "old-/' vault/_job.json"#);
+                self.room.sh(RENAME_HOST);
                 self.count("new host name");
                 self.job();
             }
@@ -255,7 +258,7 @@ impl Week {
             self.begin_from(&history);
             self.count("break mended by a restore");
         }
-        self.hidden = None;
+        self.has_hidden_writes |= self.hidden.take().is_some();
         self.outage = None;
         self.count("repaired");
     }
@@ -415,6 +418,11 @@ impl Week {
             self.check(self.alarms_left > 0, "each damage raises one alarm");
             self.alarms_left -= 1;
             self.count("alarm for a bad chain");
+        } else if self.outage.is_none() && done.err.contains("it lacks the write") {
+            let has_lost_writes = mem::take(&mut self.has_hidden_writes);
+            self.check(has_lost_writes, "no write is lost");
+            told_in(&self.room.dir, "accept vault").is(0, &["accepted that"]);
+            self.count("hidden writes given up");
         } else if done.err.contains("no earlier backup is sound") {
             self.check(self.has_damage(), "the earlier backups are sound");
             told_in(&self.room.dir, "accept vault").is(0, &["accepted that"]);
@@ -439,7 +447,11 @@ impl Week {
             let mut done = self.restore(&until);
             // A wiped ensemble uses its zxids again, so only a name says which history is meant.
             if self.tally.contains_key("ensemble wiped") && done.err.contains("which backup?") {
-                let name = end.out.split([' ', ':']).skip_while(|it| *it != "from").nth(1);
+                let name = end
+                    .out
+                    .split([' ', ':'])
+                    .skip_while(|it| *it != "from")
+                    .nth(1);
                 done = self.restore(&format!("{until} {}", name.unwrap_or_default()));
             }
             self.check(done.code == 0, "the restore is refused");
@@ -515,12 +527,9 @@ impl Week {
     /// Undoes the last writes, if the vault has a point before them.
     fn restore_as_planned(&mut self) {
         let mut history = self.ensemble.history.clone();
-        history.truncate(
-            history
-                .len()
-                .saturating_sub(self.dice.below(9) as usize)
-                .max(2),
-        );
+        // The first four entries lead to the znode that stays for good.
+        let undone = self.dice.below(9) as usize;
+        history.truncate(history.len().saturating_sub(undone).max(4));
         let until = format!("--until {:#x}", history[history.len() - 1].zxid);
         if self.restore(&until).code == 0 {
             self.ended.extend(self.last_good.clone());
@@ -583,6 +592,7 @@ fn live_through(seed: u64) -> Tally {
         alarms_left: 0,
         jobs: Vec::new(),
         hidden: None,
+        has_hidden_writes: false,
         heard: Zxid::ZERO,
         last_good: None,
         ended: Vec::new(),

@@ -14,6 +14,7 @@ use super::setup;
 use super::srvr::{self, Answer};
 use crate::backup::breaks::Break;
 use crate::backup::chain::{self, Chain};
+use crate::backup::history::History;
 use crate::backup::log_state::{CHECK_DIRECTORIES, LogState};
 use crate::backup::source_dir::SourceDir;
 use crate::backup::take::{self, Request};
@@ -63,7 +64,11 @@ impl<'a, 'o> Attempt<'a, 'o> {
         let answer = asked.clone().unwrap_or_default();
         let reported = answer.map(|it| it.zxid);
         job.report.server_zxid = reported.map(|it| format!("{it:#x}"));
-        job.reported = job.reported.max(reported.filter(|it| !it.is_epoch_start()));
+        // What a member writes on its own is no part of the ensemble's history.
+        let is_member = History::of(&job.vault, &job.server.name).is_of_member() == Some(true);
+        let write =
+            answer.filter(|it| !it.zxid.is_epoch_start() && !(is_member && it.is_standalone));
+        job.reported = job.reported.max(write.map(|it| it.zxid));
         let arrives = |zxid| check::wait_for_log(&job.server, &snapshots, zxid, job.options.wait);
         Self {
             is_log_behind: !reported.is_none_or(arrives),
@@ -124,9 +129,14 @@ impl<'a, 'o> Attempt<'a, 'o> {
             answers,
             count,
         };
-        let (verdict, found) = proof::judge(self.job, &evidence);
-        // This comes first, so that a killed job leaves no backup that hides a break.
-        found.map_or(Ok(()), |found| self.note_break(found))?;
+        let (mut verdict, found) = proof::judge(self.job, &evidence);
+        match found {
+            // The job fails for that file anyway, and a later one finds the break again.
+            Some(_) if vault.breaks_fault().is_some() => verdict.history = HistoryVerdict::Unknown,
+            // This comes first, so that a killed job leaves no backup that hides a break.
+            Some(found) => self.note_break(found)?,
+            None => {}
+        }
         let Job { vault, server, .. } = &*self.job;
         copied.finish(vault, server, Some(&log), Some(verdict.clone()))?;
         Ok(self.note_kept(manifest, &log, &verdict, inexact))
@@ -198,10 +208,6 @@ impl<'a, 'o> Attempt<'a, 'o> {
 
     /// A restore is the operator's answer to the breaks before it, too.
     fn note_break(&mut self, found: Break) -> Result<(), CliError> {
-        // The job fails for that file anyway, and the copy should not be lost with it.
-        if self.job.vault.breaks_fault().is_some() {
-            return Ok(());
-        }
         self.job.vault.change_breaks(|all| {
             if found.is_accepted {
                 all.accept_all();
@@ -276,7 +282,7 @@ impl<'a, 'o> Attempt<'a, 'o> {
         if verdict.history == HistoryVerdict::NotCompared {
             report
                 .not_checked
-                .push("whether the history goes on across a gap");
+                .push("whether the history goes on across a gap, so the chain before it stays");
         }
         let refuted = (verdict.in_words().zip(verdict.server.advice()))
             .map(|(why, next)| format!("{id} {why}. {next}"));

@@ -44,11 +44,18 @@ pub fn known_failure(setup: &Setup, chain: &Chain) -> Option<String> {
 }
 
 /// Checks a chain as thoroughly as the policy allows.
-pub fn failure(vault: &VaultDir, setup: &Setup, chain: &Chain, progress: bool) -> Option<String> {
+fn failure(vault: &VaultDir, setup: &Setup, chain: &Chain, progress: bool) -> Option<String> {
     match setup.policy.restore_check {
         true => restore_failure(vault, chain, progress),
         false => check::changed_file(vault, chain),
     }
+}
+
+/// Looks again at a full backup whose alarm has left no reason behind.
+pub fn fault_of_reported(vault: &VaultDir, setup: &Setup, full: &str) -> Option<Fault> {
+    let chains = chain::of_source(vault, &setup.source);
+    let chain = chains.iter().rfind(|it| *it.root().id == *full)?;
+    Some(failure(vault, setup, chain, false).map_or(Fault::Unexplained, Fault::Unusable))
 }
 
 /// The end of the older chain whose checksums are due. The turns go from new to old, because in the
@@ -117,12 +124,18 @@ impl<'a> Expiry<'a> {
         // Old chains are loaded only if the plan that trusts them deletes something.
         let trust: Verify = &|chain| self.failure_so_far(chain);
         let verify: Verify = &|chain| self.verify(chain);
-        let mut plan = Plan::of(self.vault, keep, trust);
-        if may_delete() && !plan.going().is_empty() {
-            plan = Plan::of(self.vault, keep, verify);
-            if self.setup.policy.restore_check {
-                plan.keep_contradicted(self.progress);
+        let plan_by = |verify, may_load: bool| {
+            let mut plan = Plan::of(self.vault, keep, verify);
+            match self.setup.policy.restore_check {
+                true if may_load => plan.keep_contradicted(self.progress),
+                true => {}
+                false => plan.keep_uncompared(),
             }
+            plan
+        };
+        let mut plan = plan_by(trust, false);
+        if may_delete() && !plan.going().is_empty() {
+            plan = plan_by(verify, true);
         }
         if !may_delete() {
             return Ok(Vec::new());

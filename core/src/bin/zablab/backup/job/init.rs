@@ -46,6 +46,7 @@ pub fn init(options: &InitOptions) -> Result<bool, CliError> {
     });
     (setup.config, setup.member) = (config, Member::of(&server));
     setup.policy = policy(options, setup.policy);
+    setup.has_moved |= options.moved;
     setup.follow(&server);
     if let Some(why) = before.and_then(|it| other_server(&it, &setup, options.moved)) {
         return Err(ends_at(&dir, &why));

@@ -62,21 +62,21 @@ pub struct Evidence<'a> {
 /// Also returns the break that begins with this backup, if there is one.
 pub fn judge(job: &Job, evidence: &Evidence) -> (Verdict, Option<Break>) {
     let history = History::of(&job.vault, &job.server.name);
-    let unknown = |server| {
-        let history = HistoryVerdict::Unknown;
-        (Verdict { server, history }, None)
-    };
-    let server = server_verdict(job, &history, evidence);
-    let mut verdict = Verdict {
+    let verdict = |server, history| Verdict {
         server,
-        history: HistoryVerdict::Begins,
+        history,
+        compared_with: None,
     };
+    let unknown = |server| (verdict(server, HistoryVerdict::Unknown), None);
+    let server = server_verdict(job, &history, evidence);
+    let mut verdict = verdict(server, HistoryVerdict::Begins);
     if verdict.has_failed() || evidence.log.lacks_writes() {
         return unknown(server);
     }
     let Some(older) = history.last_good().map(|it| Chain::to(&job.vault, it)) else {
         return (verdict, None);
     };
+    verdict.compared_with = Some(older.id().clone());
     let begins = |why: String, is_accepted| Break {
         after: older.id().clone(),
         first: evidence.chain.id().clone(),
@@ -85,7 +85,14 @@ pub fn judge(job: &Job, evidence: &Evidence) -> (Verdict, Option<Break>) {
     };
     if let Some(zxid) = restored_since(job, &older, evidence.chain) {
         let why = format!("the server was restored to {zxid:#x}");
-        return (verdict, Some(begins(why, true)));
+        // A restored copy on another host may be a drill, while the real server goes on.
+        let why = why
+            + if job.is_on_new_host {
+                " on another host"
+            } else {
+                ""
+            };
+        return (verdict, Some(begins(why, !job.is_on_new_host)));
     }
     verdict.history = match continues(job, &history, &older, evidence.chain) {
         Ok(found) => found,
@@ -112,7 +119,7 @@ fn server_verdict(job: &Job, history: &History, evidence: &Evidence) -> ServerVe
         .config
         .as_ref()
         .is_some_and(|it| it.is_member);
-    if !is_member && (is_configured || history.is_of_member()) {
+    if !is_member && history.is_of_member().unwrap_or(is_configured) {
         return ServerVerdict::Standalone;
     }
     if evidence.log.lacks_writes() {
@@ -121,13 +128,10 @@ fn server_verdict(job: &Job, history: &History, evidence: &Evidence) -> ServerVe
     let other_count = match evidence.count.zip(answers.to_count()) {
         Some((count, answer)) => count.other_than(answer),
         // A busy server cannot be counted, and only a later snapshot can mend what a count found.
-        None => history
-            .last_answered()
-            .map(|(_, it)| it.server)
-            .filter(|it| {
-                matches!(it, ServerVerdict::OtherNodeCount { zxid, .. }
-                if job.setup.policy.restore_check && evidence.snapshots.newest() < Some(zxid.0))
-            }),
+        None => history.other_count().and_then(|(zxid, verdict)| {
+            let is_mended = evidence.snapshots.newest() >= Some(zxid);
+            (job.setup.policy.restore_check && !is_mended).then_some(verdict)
+        }),
     };
     match other_count {
         // The lower zxid is the plainer sign of a server that runs on other files.
@@ -166,7 +170,7 @@ fn continues(
     newer: &Chain,
 ) -> Result<HistoryVerdict, String> {
     let (vault, committed, progress) = (&job.vault, history.confirmed(), job.options.progress);
-    match continuity::by_log(vault, older, newer, committed) {
+    match continuity::by_log(vault, older, newer, history.server_had()) {
         ByLog::Continues => return Ok(HistoryVerdict::Continues),
         ByLog::Contradicts(why) => return Err(why),
         ByLog::Unknown => {}

@@ -35,9 +35,10 @@ pub fn run(options: &JobOptions) -> Result<bool, CliError> {
     let mut setup = saved.clone();
     setup.member = Member::of(&server);
     setup.follow(&server);
+    let is_on_new_host = !mem::take(&mut setup.has_moved) && setup.member.host != saved.member.host;
     let is_same_member = setup.member.myid == saved.member.myid && {
         server.claim(&mut vault, &setup.earlier_sources)?;
-        setup.member == saved.member
+        !is_on_new_host
             || identity::continues_the_vault(&vault, &server, saved.policy.restore_check)
     };
     if !is_same_member {
@@ -54,6 +55,7 @@ pub fn run(options: &JobOptions) -> Result<bool, CliError> {
         vault,
         setup,
         server,
+        is_on_new_host,
         suspect: None,
         reported: None,
         report: Report {
@@ -86,6 +88,8 @@ pub struct Job<'a> {
     pub setup: Setup,
     pub server: Server,
     pub report: Report,
+    /// Whether the host's name has changed since the last job, and nobody has announced that.
+    pub is_on_new_host: bool,
     /// The highest zxid of a write that the server has reported before a copy.
     pub reported: Option<Zxid>,
     /// The end of the chain that could not be continued.
@@ -162,25 +166,20 @@ impl Job<'_> {
         }
     }
 
-    /// Lets the other verbs know which chains are bad, including those that release 0.8.0 has
-    /// noted only in the setup. One that loads well can only have had the wrong data.
+    /// Lets the other verbs know which chains are bad, because they do not read the setup.
     fn store_faults(&mut self) -> Result<(), CliError> {
         let Self { vault, setup, .. } = self;
         for id in setup.reported.iter().chain(setup.unreported.keys()) {
-            let mut chains = chain::of_source(vault, &setup.source);
-            chains.retain(|it| *it.root().id == **id && vault.fault(id).is_none());
-            let Some(chain) = chains.last() else {
+            if vault.entry(id).is_none_or(|it| it.fault.is_some()) {
                 continue;
+            }
+            let fault = match setup.unreported.get(id) {
+                Some(why) => Some(Fault::Unusable(why.clone())),
+                None => expiry::fault_of_reported(vault, setup, id),
             };
-            let why = setup
-                .unreported
-                .get(id)
-                .map_or("it has failed a check", String::as_str);
-            let fault = match expiry::failure(vault, setup, chain, false) {
-                Some(_) => Fault::Unusable(why.to_owned()),
-                None => Fault::WrongData(why.to_owned()),
-            };
-            vault.amend(id, |it| it.fault = Some(fault))?;
+            if fault.is_some() {
+                vault.amend(id, |it| it.fault = fault)?;
+            }
         }
         Ok(())
     }
@@ -279,7 +278,10 @@ impl Job<'_> {
         let period = i64::from(self.setup.policy.full_every_hours) * HOUR_MS;
         let bytes = chain.links.iter().map(|it| it.bytes());
         age >= period - HOUR_MS / 12
-            || matches!(vault.fault(&full.id), Some(Fault::WrongData(_)))
+            || matches!(
+                vault.fault(&full.id),
+                Some(Fault::WrongData(_) | Fault::Unexplained)
+            )
             || nears_limit(full.bytes(), bytes.fold(0, u64::saturating_add))
             || vault
                 .interrupted(BackupExtent::Full, WAY, source, None)

@@ -1,6 +1,7 @@
 //! The file that ties a vault to one member and to a policy.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Not;
 use std::path::{Path, PathBuf};
 use std::{env, fmt, mem, path};
 
@@ -30,6 +31,10 @@ pub struct Setup {
     pub reported: BTreeSet<String>,
     /// Those that a job has found while it failed for another reason, each with what is wrong.
     pub unreported: BTreeMap<String, String>,
+    /// Whether the next job may run on any host, because the operator has announced a move. In a
+    /// container, the host of `init` is not that of the job.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub has_moved: bool,
     /// The end of the older chain whose checksums a job has checked last.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_checked: Option<BackupId>,
