@@ -1,4 +1,4 @@
-"""Runs `zablab backup run` on three idle members whose volumes are mounted late, or come back empty.
+"""Runs `zablab backup run` on three members whose volumes are mounted late, or come back empty.
 
     breaks.py ZABLAB
 

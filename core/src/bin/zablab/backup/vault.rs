@@ -6,7 +6,7 @@
 //!                  b3.beginning/  manifest.json               not begun: it becomes b3.taking
 //!           .busy  _pruning/                                  being deleted
 //!                  _pruned.json                               what is known of deleted backups
-//!                  _catalog.json                              the order of the backups, and their verdicts
+//!                  _catalog.json                              the backups' order and verdicts
 //!                  _breaks.json                               where the server's history broke
 //!                  _job.json                                  what `backup init` has set up
 //! ```

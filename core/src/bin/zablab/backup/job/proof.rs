@@ -84,14 +84,11 @@ pub fn judge(job: &Job, evidence: &Evidence) -> (Verdict, Option<Break>) {
         is_accepted,
     };
     if let Some(zxid) = restored_since(job, &older, evidence.chain) {
-        let why = format!("the server was restored to {zxid:#x}");
         // A restored copy on another host may be a drill, while the real server goes on.
-        let why = why
-            + if job.is_on_new_host {
-                " on another host"
-            } else {
-                ""
-            };
+        let why = match job.is_on_new_host {
+            true => format!("the server was restored to {zxid:#x} on another host"),
+            false => format!("the server was restored to {zxid:#x}"),
+        };
         return (verdict, Some(begins(why, !job.is_on_new_host)));
     }
     verdict.history = match continues(job, &history, &older, evidence.chain) {
@@ -113,12 +110,8 @@ fn server_verdict(job: &Job, history: &History, evidence: &Evidence) -> ServerVe
         };
     };
     let is_member = answers.all().all(|it| !it.is_standalone);
-    let is_configured = job
-        .server
-        .dirs
-        .config
-        .as_ref()
-        .is_some_and(|it| it.is_member);
+    let config = job.server.dirs.config.as_ref();
+    let is_configured = config.is_some_and(|it| it.is_member);
     if !is_member && history.is_of_member().unwrap_or(is_configured) {
         return ServerVerdict::Standalone;
     }

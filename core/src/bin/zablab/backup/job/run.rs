@@ -43,9 +43,8 @@ pub fn run(options: &JobOptions) -> Result<bool, CliError> {
     };
     if !is_same_member {
         let why = format!(
-            "it was set up for {}, and this is {}, whose files do not continue its backups. Give \
-             each member a vault of its own or, if this one has moved, run `zablab backup init \
-             --moved`",
+            "it was set up for {}, and this is {}. Give each member a vault of its own or, if \
+             this one has moved, run `zablab backup init --moved`",
             saved.member, setup.member
         );
         return Err(ends_at(&dir, &why));

@@ -1,5 +1,5 @@
-//! Asks a running server for its last zxid and its number of znodes. `srvr` is the one four-letter word that every server
-//! answers, whatever its whitelist says.
+//! Asks a running server for its last zxid and its number of znodes. `srvr` is the one four-letter
+//! word that every server answers, whatever its whitelist says.
 //!
 //! In ZooKeeper: `StatCommand`, `FourLetterCommands`.
 
