@@ -67,7 +67,7 @@ pub fn trust_logs() -> Text {
     text!(
         "if the logs go back to the first write and have no gap, start once with \
          snapshot.trust.empty=true",
-        "如果日志从第一次写入开始都在，中间也没有缺口，用 snapshot.trust.empty=true 启动一次"
+        "如果日志从第一次写入开始都在，中间也没有空洞，用 snapshot.trust.empty=true 启动一次"
     )
 }
 
