@@ -24,7 +24,7 @@ const COMMANDS: &[(i32, &str)] = &[
     #[cfg(unix)]
     (0, "lesson grade leader-dies hand-in.txt --csv /dev/stdout"),
     (0, "figure good.zab --out good.svg"),
-    (0, "embed good.zab --picture --site https://example.org/"),
+    (0, "embed good.zab --picture --site http://127.0.0.1/"),
     (0, "backup list vault"),
     (0, "backup full --from good --to new/vault"),
     (1, "run failing.zab"),
@@ -36,7 +36,7 @@ const COMMANDS: &[(i32, &str)] = &[
     (1, "explore unsafe.zab"),
     (1, "explore unsafe.zab --find"),
     (1, "figure failing.zab --out failing.svg"),
-    (1, "embed failing.zab --site https://example.org/"),
+    (1, "embed failing.zab --site http://127.0.0.1/"),
     (1, "export failing.zab --server 1 --out exported"),
     (1, "lesson check failing.md"),
     (1, "replay failing.json"),
