@@ -534,6 +534,8 @@ impl Week {
         if self.restore(&until).code == 0 {
             self.ended.extend(self.last_good.clone());
             self.begin_from(&history);
+            // As in the guide, a job comes next. A member that is wiped first loses the note.
+            self.job();
         }
     }
 }

@@ -243,6 +243,7 @@ impl Vault {
                 assert!(stays(full), "{} is gone: {done:?}", full.id);
             } else if states.len() >= keep
                 && is_one_history
+                && !set[set.len() - 1].loses_every_znode_until(newest)
                 && self.epoch < 1_000
                 && self.pruned.is_empty()
             {
@@ -261,6 +262,15 @@ impl Vault {
 }
 
 impl Backup {
+    /// Whether it has znodes, and clients have deleted each by the time of a backup that continues
+    /// it. Without the log in between, nothing tells that from a wipe.
+    fn loses_every_znode_until(&self, later: &Self) -> bool {
+        let (own, since) = later.history.split_at(self.history.len());
+        let is_deleted = |path| since.iter().any(|it| !it.values.contains_key(path));
+        let znodes = &own[own.len() - 1].values;
+        !znodes.is_empty() && znodes.keys().all(is_deleted)
+    }
+
     pub fn is_continued_by(&self, later: &Self) -> bool {
         later.history.starts_with(&self.history) && later.last >= self.last
     }
