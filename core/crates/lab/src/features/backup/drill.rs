@@ -304,11 +304,11 @@ impl Drills {
         self.current = None;
         let from = kept.from;
         player.adopt(BranchState::clone(&kept), from, |branch, _| {
-            let (name, from) = (&branch.name, branch.from);
+            // A branch's name, such as b2, would pass for that of a backup here.
             text!(
-                "New branch {name} shows the drill from step {from}. Play it, or step through it.",
-                "新分支 {name} 是这次演练，从第 {from} 步开始。可以播放，也可以逐步查看。";
-                name, from
+                "A new branch shows the drill from step {from}. Play it, or step through it.",
+                "新分支是这次演练，从第 {from} 步开始。可以播放，也可以逐步查看。";
+                from = branch.from
             )
         });
     }

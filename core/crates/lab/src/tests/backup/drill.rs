@@ -81,6 +81,8 @@ fn the_worst_trial_loses_what_clients_were_told_and_can_be_kept() {
     assert!(paths.contains(&"/q") && paths.contains(&"/r"), "{paths:?}");
     lab.dispatch(Action::KeepTrial(at));
     assert_eq!(lab.transport().branches.len(), 2);
+    let notice = format!("{:?}", lab.notice().expect("it is announced"));
+    assert!(!notice.contains("b2"), "a backup has that name: {notice}");
     assert_eq!(lab.drill(), None, "another branch is shown");
     lab.dispatch(Action::Seek(u64::MAX));
     assert_eq!(lab.ledger().lost, 2);
