@@ -75,3 +75,21 @@ fn practice_is_found_answered_on_the_stage_and_gets_harder() {
         page.assert_console_clean().await;
     });
 }
+
+#[test]
+fn a_reloaded_question_does_not_count_again() {
+    in_browser(async |site, browser| {
+        let view = super::story::without_motion(View::default());
+        let page = browser.open(&site.page(), "practice=sync", "", &view).await;
+        for is_repeat in [false, true] {
+            let letter = char::from(b'a' + asked(&page).await.right() as u8);
+            page.press("practice-answer", &letter.to_string()).await;
+            judged(&page, "right").await;
+            assert_eq!(page.text("[data-id=streak]").await, "1 in a row");
+            let note = page.text(".practice-move").await;
+            assert_eq!(note.starts_with("Not counted"), is_repeat, "{note}");
+            page.client().refresh().await.expect("it loads again");
+            page.wait_ready().await;
+        }
+    });
+}

@@ -8,12 +8,14 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use zablab_lab::lesson::Lesson;
-use zablab_lab::practice::{Case, PracticeKind, Streak};
+use zablab_lab::practice::{AnsweredCases, Case, PracticeKind, Streak};
 use zablab_view::Text;
 
 use crate::browser::storage;
 
 pub(crate) use view::PracticeView;
+
+const ANSWERED_KEY: &str = "practice-answered";
 
 /// A request from the practice view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,6 +36,8 @@ pub(crate) struct PracticeState {
     lesson: Arc<Lesson>,
     streak: Streak,
     chosen: Option<usize>,
+    /// Whether the reader had answered this case before, so that `chosen` does not count.
+    is_repeat: bool,
 }
 
 impl PracticeState {
@@ -45,6 +49,7 @@ impl PracticeState {
             case: Rc::new(case),
             streak,
             chosen: None,
+            is_repeat: false,
         }
     }
 
@@ -97,7 +102,14 @@ impl PracticeState {
     }
 
     pub(crate) fn answer(&mut self, at: usize) {
+        let saved = storage::remembered(ANSWERED_KEY).unwrap_or_default();
+        let mut answered = AnsweredCases::from_saved(&saved);
         self.chosen = Some(at);
+        self.is_repeat = !answered.insert(self.name());
+        if self.is_repeat {
+            return;
+        }
+        storage::remember(ANSWERED_KEY, &answered.saved());
         self.streak.note(at == self.case.right());
         let kind = self.case.kind();
         storage::remember("practice", kind.name());

@@ -234,6 +234,8 @@ fn verdict(context: &PageContext, props: &Props) -> Html {
                 <p class="practice-move">
                     if props.story.is_between_chapters() {
                         { props.story.text.get(lang) }
+                    } else if practice.is_repeat {
+                        { Word::Repeat.get(lang) }
                     }
                 </p>
                 <ScrollingText moment={(0, 0, true)}>

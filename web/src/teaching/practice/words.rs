@@ -13,6 +13,7 @@ crate::base::words::words! {
     Lesson: "Lesson", "相关课程";
     NextDrill: "Next drill", "下一组练习";
     EndRoute: "Finish", "完成";
+    Repeat: "Not counted, because you have answered it before.", "这道题你已答过，本次不计。";
     Servers: "Press the one that will lead", "点一下将要当选的服务器";
 }
 

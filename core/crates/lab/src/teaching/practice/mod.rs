@@ -29,7 +29,7 @@ use crate::content::gallery::Group;
 use crate::content::lesson::Lesson;
 pub use kind::PracticeKind;
 pub use search::is_sought;
-pub use streak::Streak;
+pub use streak::{AnsweredCases, Streak};
 use zablab_store::base::rng::Subject;
 use zablab_store::base::{Dice, ServerId, Text};
 use zablab_store::phrase::ToPhrase;

@@ -78,9 +78,45 @@ impl Streak {
     }
 }
 
+/// The names of the cases that were answered last. A reload or Back asks a case again, but by then
+/// the student has seen its answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct AnsweredCases(Vec<String>);
+
+impl AnsweredCases {
+    const KEPT: usize = 50;
+
+    pub fn from_saved(saved: &str) -> Self {
+        Self(saved.split_whitespace().map(str::to_owned).collect())
+    }
+
+    pub fn saved(&self) -> String {
+        self.0.join(" ")
+    }
+
+    /// Returns true for a first answer, which is the one that counts.
+    pub fn insert(&mut self, name: String) -> bool {
+        let is_first = !self.0.contains(&name);
+        if is_first {
+            self.0.insert(0, name);
+            self.0.truncate(Self::KEPT);
+        }
+        is_first
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_case_counts_once_while_it_is_among_the_last_ones() {
+        let mut answered = AnsweredCases::default();
+        assert!((0..=AnsweredCases::KEPT).all(|seed| answered.insert(format!("sync-1-{seed}"))));
+        let mut answered = AnsweredCases::from_saved(&answered.saved());
+        assert!(!answered.insert("sync-1-1".to_owned()));
+        assert!(answered.insert("sync-1-0".to_owned()));
+    }
 
     #[test]
     fn five_in_a_row_raise_the_level_up_to_the_last_one() {
