@@ -111,6 +111,7 @@ fn an_article_is_continued_finished_reviewed_and_started_again() {
             wait_for(&page, ".book:lang(zh) [data-option][open]").await;
             page.press("tool", "lang").await;
             page.press("tool", "start-again").await;
+            page.press("erase", "confirm").await;
             page.wait_until(&format!("!{OPEN_OPTIONS}.length")).await;
             page.press("tool", "front-page").await;
             wait_for(&page, ".front-start").await;

@@ -16,7 +16,8 @@ use crate::teaching::editor::edit_button;
 use crate::teaching::exam::{self, ExamButton};
 use crate::teaching::share::dialog::Share;
 use crate::views::help::Help;
-use crate::widgets::context::{PageContext, use_page_context};
+use crate::views::story::erase::erase_lesson_sheet;
+use crate::widgets::context::{PageContext, set_to, use_page_context};
 use crate::widgets::destination::{Destination, LinkTo};
 use crate::widgets::icon::{Icon, logo};
 use crate::widgets::requests::{EditorRequest, Start, StoryRequest};
@@ -34,7 +35,7 @@ crate::base::words::words! {
     Teachers: "For teachers", "教师工具";
     Write: "Write a lesson", "编写课程";
     Lecture: "Lecture mode", "课堂投影";
-    StartAgain: "Start this lesson again", "重学这一课";
+    StartAgain: "Clear this lesson’s progress…", "清除本课进度……";
     ShowRules: "Show the rule of each step", "显示每一步的规则";
     LeaveFullView: "Leave full view", "退出完整视图";
     Back: "Back", "返回";
@@ -74,6 +75,7 @@ pub(crate) struct ShownRun {
 pub(crate) fn Header(props: &Props) -> Html {
     let context = use_page_context();
     let (lang, run) = (context.lang, props.run.as_ref());
+    let erase_requests = use_state(|| 0_u32);
     let is_in = |ui| run.is_some() && context.ui == ui;
     let (is_full, is_minimal) = (is_in(Ui::Full), is_in(Ui::Min));
     let switch = run.filter(|_| !is_minimal).and_then(|run| match is_full {
@@ -204,7 +206,7 @@ pub(crate) fn Header(props: &Props) -> Html {
                                 { entry("files", context.word(PageWord::OpenDisks), "", run.on_files.clone()) }
                             }
                             if run.has_record {
-                                { entry("start-again", Word::StartAgain.get(lang), "", run.on_story.reform(|_| StoryRequest::StartAgain)) }
+                                { entry("start-again", Word::StartAgain.get(lang), "", set_to(&erase_requests, *erase_requests + 1)) }
                             }
                         }
                         <details>
@@ -240,6 +242,7 @@ pub(crate) fn Header(props: &Props) -> Html {
                 </Menu>
                 if let Some(run) = run {
                     <Help summons={run.help} has_button=false />
+                    { erase_lesson_sheet(lang, &run.title, *erase_requests, &run.on_story) }
                 }
             </div>
         </@>

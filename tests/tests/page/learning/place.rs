@@ -243,8 +243,42 @@ fn a_second_visit_continues_and_reviews_the_missed_question() {
             .await;
         visit(&page, &site, "").await;
         page.press("story", "start-again").await;
+        page.press("erase", "confirm").await;
         shows(&page, "?s=leader-dies", "[data-kind=chapter]:disabled").await;
         assert_eq!(page.count(".resume").await, 0);
+    });
+}
+
+#[test]
+fn no_button_erases_progress_without_asking() {
+    in_browser(async |site, browser| {
+        let page = open(&browser, &site, "", "").await;
+        let record = "zablab-progress 1\nfinished leader-dies\nsolved leader-dies\n";
+        for (address, kind, id) in [
+            ("", "story", "start-again"),
+            ("?s=leader-dies&ui=read", "tool", "start-again"),
+            ("?course=recovery", "unit", "clear"),
+        ] {
+            page.value(&format!("{RECORD} = {}", json!(record))).await;
+            visit(&page, &site, address).await;
+            page.press(kind, id).await;
+            page.wait_until(&format!(
+                "document.activeElement === {}",
+                of("erase", "keep")
+            ))
+            .await;
+            assert_sound(&page, &site).await;
+            let second_half =
+                "dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))";
+            page.value(&format!("{}.{second_half}", of("erase", "confirm")))
+                .await;
+            page.press("erase", "keep").await;
+            assert_eq!(page.value(RECORD).await, record, "{address}");
+            page.press(kind, id).await;
+            page.press("erase", "confirm").await;
+            page.wait_until(&format!("!{RECORD}.includes('finished')"))
+                .await;
+        }
     });
 }
 

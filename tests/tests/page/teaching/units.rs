@@ -80,9 +80,8 @@ fn a_unit_is_completed_with_one_score_that_survives_a_reload() {
             shown.contains("Score: 1 of 2") && shown.contains("2 of 2 finished"),
             "{shown}"
         );
-        for _ in 0..2 {
-            page.press("unit", "clear").await;
-        }
+        page.press("unit", "clear").await;
+        page.press("erase", "confirm").await;
         wait_for_title(&page, "八个选项").await;
 
         fs::write(&html, saved(&page, "file").await).expect("it is written");

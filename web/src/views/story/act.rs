@@ -6,6 +6,7 @@ use zablab_lab::{Activity, Button, Buttons, Lab, Question, ScreenKind, StoryView
 use zablab_view::Text;
 use zablab_view::episodes::PhaseStrip;
 
+use super::erase::EraseLessonLink;
 use super::faces::{Face, main_id};
 use super::story_words::Word;
 use super::{many, story_words as say, what_if};
@@ -234,6 +235,13 @@ impl Controls {
                 }
             }
             Button::Confidence => self.confidence(context),
+            Button::StartAgain => html! {
+                <EraseLessonLink
+                    label={self.face(context, button).label}
+                    title={story.title.clone()}
+                    on_story={&self.on_story}
+                />
+            },
             Button::WhatIf => what_if::link(lang),
             Button::OpenMap => what_if::map_link(lang, self.face(context, button).onclick),
             Button::Speed => speed(context, self.lab.ask(Lab::speed)),

@@ -16,6 +16,7 @@
 mod act;
 mod answer;
 mod ending;
+pub(crate) mod erase;
 mod faces;
 mod image;
 mod own_actions;

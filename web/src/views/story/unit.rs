@@ -7,6 +7,7 @@ use zablab_lab::course::{Score, UnitEntry, UnitRecord};
 use zablab_lab::practice::PracticeKind;
 use zablab_view::Lang;
 
+use super::erase::EraseSheet;
 use super::prose::formatted;
 use crate::sources::lesson_source::{InUnit, LoadedUnit};
 use crate::widgets::context::{PageContext, set_to, use_page_context};
@@ -26,8 +27,9 @@ crate::base::words::words! {
     ToDrills: "On to the drills", "去做练习";
     Drill: "drill: new cases, not scored", "练习：题目自动生成，不计分";
     FirstTry: "Only your first answer to a question counts.", "每道题只计第一次作答。";
-    Clear: "Start again", "重新开始";
-    ReallyClear: "Delete my answers and start again", "清除作答记录，重新开始";
+    Clear: "Clear my progress…", "清除进度……";
+    LossOfUnit: "This deletes your ticks and answers in all lessons of this unit. You cannot undo this.", "将删除本单元每一课的完成标记和作答，无法撤销。";
+    LossOfCourse: "This deletes your ticks, answers and solved tasks for everything on this list, also where another list has the same lesson. You cannot undo this.", "将删除这份列表里的全部完成标记、作答和任务记录，其他列表里的同一节课也一样，无法撤销。";
 }
 
 crate::base::words::phrases! {
@@ -96,7 +98,7 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
     let context = use_page_context();
     let (lang, course) = (context.lang, &props.unit.course);
     let node = use_sheet(props.calls);
-    let asks_again = use_state(|| false);
+    let erase_requests = use_state(|| 0_u32);
     let (whole, text_lang) = (props.record.score(), &props.unit.lang_tag(lang));
     let is_begun = whole.answered + whole.finished > 0;
     let scores = props.record.scores();
@@ -160,9 +162,13 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
             }
         }
     };
-    let (clear, on_clear) = match *asks_again {
-        true => (Word::ReallyClear, closing(Some(StoryRequest::ClearAnswers))),
-        false => (Word::Clear, set_to(&asks_again, true)),
+    let on_erase = callback!([node, props.on_story], move |()| {
+        sheet::close(&node);
+        on_story.emit(StoryRequest::ClearAnswers);
+    });
+    let loss = match props.unit.is_recorded() {
+        true => Word::LossOfCourse,
+        false => Word::LossOfUnit,
     };
     // Links in the unit's text are relative to the unit's file, not to that of the open lesson.
     let lesson = LessonContext {
@@ -181,7 +187,7 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
         drill_row(lang, kind, number, is_next, follow)
     };
     let drills: Html = props.unit.drills().iter().enumerate().map(drill).collect();
-    html! {
+    let list = html! {
         <Sheet node={node.clone()} id="unit" title={course.title.get(lang).to_owned()}>
             <ContextProvider<PageContext> context={PageContext { lesson, go, ..context }}>
                 <div class="unit-body">
@@ -207,12 +213,12 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
                                 <button
                                     type="button"
                                     class="link"
-                                    onclick={on_clear}
-                                    onblur={set_to(&asks_again, false)}
+                                    onclick={set_to(&erase_requests, *erase_requests + 1)}
+                                    aria-haspopup="dialog"
                                     data-kind="unit"
                                     data-id="clear"
                                 >
-                                    { clear.get(lang) }
+                                    { Word::Clear.get(lang) }
                                 </button>
                             }
                         </p>
@@ -221,6 +227,12 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
                 </div>
             </ContextProvider<PageContext>>
         </Sheet>
+    };
+    html! {
+        <>
+            { list }
+            <EraseSheet calls={*erase_requests} loss={loss.get(lang)} {on_erase} />
+        </>
     }
 }
 
