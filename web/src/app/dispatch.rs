@@ -17,14 +17,12 @@ use super::navigation::Wanted;
 use super::postponed::Postponed;
 use super::practising::PracticeEffect;
 use super::story_state::StoryEffect;
-use super::teachers_lesson::TeachersLesson;
 use super::unit_state::UnitEffect;
 use super::{App, Msg, keyboard};
 use crate::browser::host::HostRequest;
 use crate::browser::{document, storage};
 use crate::sources::lesson_source::bundled;
 use crate::sources::link::copy;
-use crate::sources::upload::{self, Picked};
 use crate::teaching::{homework, practice};
 use crate::views::help::shortcuts::Shortcut;
 use crate::views::panels::Panel;
@@ -114,14 +112,7 @@ impl App {
                 }
                 return false;
             }
-            Msg::Dragged(dragged) => {
-                return std::mem::replace(&mut self.is_dragging, dragged) != dragged;
-            }
-            Msg::Take(picked) => self.on_files(link, picked),
-            Msg::TakeLesson(picked) => link.send_future(TeachersLesson::read(picked)),
-            Msg::Grade(picked) => link.send_future(async move {
-                Msg::Homework(homework::HomeworkRequest::Grade(picked.plain_files().await))
-            }),
+            Msg::Drop(msg) => return self.on_drop(link, msg),
             Msg::OpenRunFile(name, text) => self.open_run_file(name, text),
             Msg::RunFile(input) => {
                 // Most news of a running ensemble are heartbeats, which need no render.
@@ -438,22 +429,5 @@ impl App {
         }
         let (lang, theme) = (asked.lang.as_deref(), asked.theme.as_deref());
         self.session.look_like(lang, theme);
-    }
-
-    /// Opens dropped or picked files as homework submissions, as a lesson or as server disks, depending on what they are.
-    fn on_files(&mut self, link: &Scope<Self>, picked: Picked) {
-        self.is_dragging = false;
-        // An embedded page opens no dropped lesson, because its host chooses what it shows.
-        let opens_lessons = self.session.place.ui != Ui::Embed;
-        if self.homework.is_grading() {
-            link.send_message(Msg::Grade(picked));
-        } else if picked.is_markdown() && opens_lessons {
-            link.send_future(TeachersLesson::read(picked));
-        } else {
-            self.looks.show(Panel::Files);
-            let take_lesson = opens_lessons.then(|| self.callbacks.take_lesson.clone());
-            let on_progress = self.callbacks.brought.clone();
-            upload::read(&self.session.lab, picked, on_progress, take_lesson);
-        }
     }
 }

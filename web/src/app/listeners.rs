@@ -4,6 +4,7 @@ use gloo_events::EventListener;
 use web_sys::{DragEvent, Event, KeyboardEvent, MessageEvent};
 use yew::html::Scope;
 
+use super::drops::DropMsg;
 use super::{App, Msg};
 use crate::browser::listen::listen;
 use crate::browser::{address, history, host, scheduler};
@@ -16,7 +17,7 @@ pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
         let link = link.clone();
         listen(&window, name, move |_: &Event| link.send_message(message()))
     };
-    let drag = |name, handle: fn(&DragEvent) -> Option<Msg>| {
+    let drag = |name, handle: fn(&DragEvent) -> Option<DropMsg>| {
         let link = link.clone();
         listen(&document, name, move |event: &DragEvent| {
             // Handle only dragged files, and leave other drags to the browser.
@@ -24,7 +25,7 @@ pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
             if types.is_some_and(|types| types.includes(&"Files".into(), 0)) {
                 event.prevent_default();
                 if let Some(message) = handle(event) {
-                    link.send_message(message);
+                    link.send_message(Msg::Drop(message));
                 }
             }
         })
@@ -57,14 +58,17 @@ pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
             scheduler::flush();
         }),
         send("visibilitychange", || Msg::Seen),
-        drag("dragover", |_| Some(Msg::Dragged(true))),
+        drag("dragover", |_| Some(DropMsg::Dragged(true))),
         drag("dragleave", |event| {
             // `dragleave` also fires when the drag moves from one element of the page to another.
             let outside = event.related_target().is_none();
-            outside.then_some(Msg::Dragged(false))
+            outside.then_some(DropMsg::Dragged(false))
         }),
         drag("drop", |event| {
-            Some(Msg::Take(Picked::dropped(&event.data_transfer()?)))
+            Some(DropMsg::Take(
+                Picked::dropped(&event.data_transfer()?),
+                None,
+            ))
         }),
     ]
 }

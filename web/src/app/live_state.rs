@@ -8,7 +8,6 @@ use super::screen::RenderState;
 use crate::views::live::{Channel, LiveScreen};
 use crate::views::story;
 use crate::widgets::live_region::LiveRegion;
-use crate::widgets::toast::veil;
 
 #[derive(Default)]
 pub(super) struct LiveState {
@@ -95,9 +94,6 @@ impl LiveState {
                     { story::lecture_keys(context, controls, screen.help_requests, is_blank) }
                 }
                 { screen.notice() }
-                if screen.is_dragging {
-                    { veil(lang) }
-                }
                 <LiveRegion
                     text={view.sentence.get(lang).to_owned()}
                     {lang}

@@ -3,12 +3,13 @@
 use yew::html::Scope;
 use yew::prelude::*;
 use zablab_lab::answers::ArticleEvent;
-use zablab_lab::navigation::{Address, Entry, ServerDisplay};
+use zablab_lab::navigation::{Address, DropScreen, Entry, ServerDisplay};
 use zablab_lab::run_file::RunFileInput;
 use zablab_lab::{Action, ServerId};
 use zablab_view::Target;
 
 use super::App;
+use super::drops::DropMsg;
 use crate::browser::host::HostRequest;
 use crate::sources::lesson_source::LoadResult;
 use crate::sources::upload::Picked;
@@ -61,13 +62,8 @@ pub enum Msg {
     Leaves,
     /// The reader dismissed the page's notice.
     Understood,
-    /// Whether files are being dragged over the page.
-    Dragged(bool),
-    /// Files were dropped or picked.
-    Take(Picked),
-    /// Files were picked as a lesson.
-    TakeLesson(Picked),
-    Grade(Picked),
+    /// Something has happened to files that are dropped or picked.
+    Drop(DropMsg),
     /// The files of a lesson were read.
     Lesson(LoadResult),
     /// The fetch of the bundled lesson with this id has ended; true if it succeeded.
@@ -126,6 +122,7 @@ pub(super) struct Callbacks {
 
 impl Callbacks {
     pub(super) fn new(link: &Scope<App>) -> Self {
+        let take = |button| link.callback(move |picked| Msg::Drop(DropMsg::Take(picked, button)));
         Self {
             act: link.callback(Msg::Act),
             go: link.callback(Msg::Visit),
@@ -142,9 +139,9 @@ impl Callbacks {
             link: link.callback(|_| Msg::Link),
             understood: link.callback(|_| Msg::Understood),
             files: link.callback(|_| Msg::Show(Panel::Files)),
-            take: link.callback(Msg::Take),
-            grade: link.callback(Msg::Grade),
-            take_lesson: link.callback(Msg::TakeLesson),
+            take: take(None),
+            grade: take(Some(DropScreen::Grading)),
+            take_lesson: take(Some(DropScreen::LessonButton)),
             run_file: link.callback(Msg::RunFile),
             copy_connect: link.callback(|_| Msg::CopyConnect),
             brought: link.callback(|()| Msg::Brought),

@@ -16,6 +16,7 @@
 
 mod bundled_lesson;
 mod dispatch;
+mod drops;
 mod editing;
 mod framed;
 mod history;
@@ -48,6 +49,7 @@ use zablab_lab::navigation::{Address, Entry, Event, History, LabOptions, Ui};
 use zablab_lab::{Action, Activity, Button, Lab, ScreenKind, Series, Shared, Surroundings};
 
 use self::bundled_lesson::AwaitedLesson;
+use self::drops::Drops;
 use self::editing::Editing;
 use self::framed::HostFrame;
 use self::history::SavedVisit;
@@ -119,8 +121,7 @@ pub struct App {
     frame: HostFrame,
     autosave: Autosave,
     recovery: RecoveryLink,
-    /// Whether files are being dragged over the page.
-    is_dragging: bool,
+    drops: Drops,
     callbacks: Callbacks,
     /// Kept here because dropping a listener removes it.
     _listeners: Vec<EventListener>,
@@ -191,7 +192,7 @@ impl Component for App {
             editing: Editing::default(),
             frame: HostFrame::default(),
             recovery: RecoveryLink::default(),
-            is_dragging: false,
+            drops: Drops::default(),
             callbacks: Callbacks::new(ctx.link()),
             _listeners: listeners(ctx.link()),
         };
@@ -250,7 +251,6 @@ impl Component for App {
             has_article: self.has_article(&lab),
             callbacks: &self.callbacks,
             help_requests: self.keyboard.help_requests(),
-            is_dragging: self.is_dragging,
             shows_script: self.looks.panel() == Panel::Script || host::is_code_block(),
         };
         html! {
@@ -278,6 +278,7 @@ impl Component for App {
                 { self.unit.sheet(&lab, self.record.progress(), &self.callbacks.story) }
                 { self.lesson.problem_sheet() }
                 { self.unsaved_notice() }
+                { self.drop_view() }
                 <crate::teaching::exam::LinkedExam query={self.first_query.clone()} />
             </ContextProvider<PageContext>>
         }

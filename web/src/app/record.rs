@@ -77,11 +77,11 @@ impl App {
             .homework
             .assigned()
             .and_then(|it| it.unsaved_file(lang)))
-        .or_else(|| self.unit.unsaved_file(lang))
-        .or_else(|| self.record.is_unsaved().then(progress));
+        .or_else(|| self.unit.unsaved_file(lang));
+        let is_progress = file.is_none();
         html! {
-            if let Some((name, text)) = file {
-                <Unsaved {lang} {name} {text} />
+            if let Some((name, text)) = file.or_else(|| self.record.is_unsaved().then(progress)) {
+                <Unsaved {lang} {name} {text} {is_progress} />
             }
         }
     }

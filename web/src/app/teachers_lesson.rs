@@ -5,12 +5,8 @@ use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_lab::navigation::{Address, Key};
 
-use super::Msg;
 use crate::browser::address;
-use crate::sources::hand_ins::has_hand_in;
 use crate::sources::lesson_source::{self, LoadProblems, LoadResult, LoadedLesson, ServedScript};
-use crate::sources::upload::Picked;
-use crate::teaching::homework::HomeworkRequest;
 use crate::widgets::problem_sheet::ProblemSheet;
 
 /// What the page keeps about a teacher's lesson in addition to the simulator's state.
@@ -31,18 +27,6 @@ impl TeachersLesson {
             home,
             script,
             ..Self::default()
-        }
-    }
-
-    /// Reads picked files as a lesson or a run file, or as submitted homework if any of them is a student's submission.
-    pub(super) async fn read(picked: Picked) -> Msg {
-        let files = picked.plain_files().await;
-        if let Some((name, text)) = crate::sources::run_file::read_run_file(&files).await {
-            return Msg::OpenRunFile(name, text);
-        }
-        match has_hand_in(&files).await {
-            true => Msg::Homework(HomeworkRequest::Grade(files)),
-            false => Msg::Lesson(lesson_source::from_files(files).await),
         }
     }
 

@@ -152,9 +152,6 @@ words! {
     Files: "Files", "文件";
     Inspect: "Details", "详情";
     OpenDisks: "Import disks of real servers", "导入真实服务器的磁盘";
-    DropHere: "Drop them here", "拖放到这里";
-    DropWhat: "A lesson (.md), a version-2 directory, a .tar.gz of one, single files or a run file. Nothing is uploaded.",
-        "课程文件（.md）、version-2 目录、它的 .tar.gz、单个文件或运行文件。不会上传任何内容。";
     TryEveryMoment: "Try every moment", "试遍每个时刻";
     OpenLesson: "Open the lesson", "打开原课程";
     LinkCopied: "The link is copied.", "链接已复制。";

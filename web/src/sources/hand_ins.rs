@@ -16,7 +16,8 @@ use crate::sources::upload::paths_in_zip;
 /// How many of the dropped files are inspected to decide whether the drop contains hand-ins.
 const LOOKED_AT_MAX: usize = 30;
 
-pub(crate) async fn has_hand_in(files: &[(String, File)]) -> bool {
+/// The path of a file that is a hand-in, or a zip of them.
+pub(super) async fn first_hand_in(files: &[(String, File)]) -> Option<&String> {
     let others = files
         .iter()
         .filter(|(path, _)| !is_lesson(path) && !is_hidden(path));
@@ -30,10 +31,10 @@ pub(crate) async fn has_hand_in(files: &[(String, File)]) -> bool {
             false => HandIn::is_in(&start),
         };
         if is_meant {
-            return true;
+            return Some(path);
         }
     }
-    false
+    None
 }
 
 /// A zip may also hold the disks of servers, with gigabytes of logs. So only its names are read, unless `start` is all of it.

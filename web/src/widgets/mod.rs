@@ -2,6 +2,7 @@
 
 pub(crate) mod context;
 pub(crate) mod destination;
+pub(crate) mod drop;
 pub(crate) mod icon;
 pub(crate) mod lesson_context;
 pub(crate) mod lists;

@@ -1,4 +1,4 @@
-//! Overlays on the run: notices, such as "branch created" or a refused command, and the drop zone for files.
+//! Notices over the run, such as "branch created" or a refused command.
 
 use yew::prelude::*;
 use zablab_view::Lang;
@@ -29,18 +29,6 @@ pub(crate) fn toast(
                 </button>
             }
             { icon_button("tool i", Icon::Close.at(12), Word::Dismiss.get(lang), "notice", "close", on_close) }
-        </div>
-    }
-}
-
-/// The overlay that shows that dragged files can be dropped anywhere.
-pub(crate) fn veil(lang: Lang) -> Html {
-    html! {
-        <div class="veil" role="status" data-kind="drop" data-id="veil">
-            <p>
-                <b>{ Word::DropHere.get(lang) }</b>
-                { Word::DropWhat.get(lang) }
-            </p>
         </div>
     }
 }

@@ -9,6 +9,7 @@ use crate::browser::download;
 crate::base::words::words! {
     NotStored: "This browser could not store your work. Save it as a file before you leave.",
         "浏览器未能保存你的进度，请在离开前保存为文件。";
+    DropLater: " To load it later, drop it on this page.", "以后把它拖到本页即可载入。";
     SaveFile: "Save as a file", "保存为文件";
 }
 
@@ -17,6 +18,8 @@ pub(crate) struct UnsavedProps {
     pub(crate) lang: Lang,
     pub(crate) name: String,
     pub(crate) text: String,
+    /// Whether it is the reader's progress, which a drop loads again.
+    pub(crate) is_progress: bool,
 }
 
 /// It stays dismissed for one file, because without storage it would return at every press.
@@ -33,7 +36,12 @@ pub(crate) fn Unsaved(props: &UnsavedProps) -> Html {
     let label = crate::base::words::Word::Dismiss.get(lang);
     html! {
         <div class="toast bad unsaved" role="alert" data-kind="notice" data-id="unsaved">
-            <span>{ Word::NotStored.get(lang) }</span>
+            <span>
+                { Word::NotStored.get(lang) }
+                if props.is_progress {
+                    { Word::DropLater.get(lang) }
+                }
+            </span>
             <button type="button" class="btn" {onclick} data-kind="notice" data-id="save-file">
                 { Word::SaveFile.get(lang) }
             </button>

@@ -237,10 +237,7 @@ fn what_is_no_disk_is_told_and_the_run_stays(extent: Extent) {
         let file = fs::File::create(&large).expect("it can be made");
         file.set_len((1 << 30) + 1).expect("it is sparse");
         let cases = [
-            (
-                write("picture.png", b"\x89PNG\r\n\x1a\n"),
-                "No server files were found",
-            ),
+            (write("myid", b"1\n"), "No server files were found"),
             (
                 write("cut.tar.gz", &whole[..whole.len() / 2]),
                 "cut.tar.gz cannot be unpacked",

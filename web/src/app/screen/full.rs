@@ -30,7 +30,6 @@ use crate::views::story::{self, LessonCard};
 use crate::views::transport::{ComparePanel, TransportBar, edits};
 use crate::widgets::context::{Layout, PageContext};
 use crate::widgets::live_region::LiveRegion;
-use crate::widgets::toast::veil;
 
 /// In a window at least this many pixels high, the `Embed` layout also shows the event list below the caption.
 const TALL: u32 = 640;
@@ -66,9 +65,6 @@ impl FullView<'_> {
                 { self.screen.notice() }
                 <Hints />
                 { self.screen.session.time.pane("menu", || html! { <ContextMenu lab={self.moment()} /> }) }
-                if self.screen.is_dragging {
-                    { veil(self.screen.context.lang) }
-                }
                 if let Some(pair) = transport.compared {
                     <ComparePanel lab={to_ask.clone()} {pair} />
                 }

@@ -36,8 +36,6 @@ pub(super) struct RenderState<'a> {
     pub(super) callbacks: &'a Callbacks,
     /// How often the keyboard shortcut for Help was pressed. The dialog opens when this count grows.
     pub(super) help_requests: u32,
-    /// Whether files are being dragged over the page.
-    pub(super) is_dragging: bool,
     /// Whether the script panel or a code block shows a script's errors, so that they need no notice.
     pub(super) shows_script: bool,
 }

@@ -16,7 +16,6 @@ use crate::views::map::MapScreen;
 use crate::views::story::{self, Present, Story, rules};
 use crate::views::task::TaskScreen;
 use crate::widgets::live_region::LiveRegion;
-use crate::widgets::toast::veil;
 
 pub(in crate::app) fn story_view(
     screen: &RenderState,
@@ -166,9 +165,6 @@ pub(in crate::app) fn story_view(
                 <Story controls={controls.clone()} {pictures} {timeline} {whole} {sandbox} />
             }
             { screen.notice() }
-            if screen.is_dragging && !embedded {
-                { veil(lang) }
-            }
             { spoken }
         </div>
     }

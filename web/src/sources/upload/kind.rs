@@ -9,7 +9,7 @@ use zablab_lab::Unpacking;
 use super::inflate::GZIP;
 
 /// How many bytes are examined: enough for a tar header after a gzip header with a long name.
-pub(super) const HEAD: u64 = 16 << 10;
+pub(crate) const HEAD: u64 = 16 << 10;
 
 /// The magic bytes of a zip: with a member, empty, or split.
 const ZIP: [&[u8]; 3] = [b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08"];
@@ -81,8 +81,15 @@ impl UploadKind {
 
 /// Whether a file's name looks like that of an archive. A file inside an archive can be judged only by its name, because its
 /// bytes are not read unless it is a file that ZooKeeper would read.
-pub(super) fn is_named_like_archive(path: &str) -> bool {
+pub(crate) fn is_named_like_archive(path: &str) -> bool {
     UploadKind::by_name(path) != UploadKind::Plain
+}
+
+/// Whether a file with these first bytes is an archive. An office document is a zip too, but no one means it as such.
+pub(crate) fn is_archive(path: &str, head: &[u8]) -> bool {
+    const OFFICE: [&str; 6] = [".docx", ".pptx", ".xlsx", ".odt", ".odp", ".ods"];
+    let name = name(path);
+    UploadKind::of(path, head) != UploadKind::Plain && !OFFICE.iter().any(|it| name.ends_with(it))
 }
 
 fn name(path: &str) -> String {

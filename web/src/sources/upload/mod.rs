@@ -28,11 +28,14 @@ use zablab_view::Text;
 
 use self::inflate::Inflating;
 use self::kind::UploadKind;
-use self::words::{Skipped, Skips};
+use self::words::Skipped;
+use super::dropped::Dropped;
 use crate::browser::saved_run;
 use crate::browser::scheduler::now_ms;
 
+pub(super) use self::kind::{HEAD, is_archive, is_named_like_archive};
 pub use self::picked::Picked;
+pub(super) use self::words::Skips;
 pub(crate) use self::zip::paths_in_zip;
 
 /// How many bytes are read at once: few enough not to delay an animation frame.
@@ -40,29 +43,12 @@ const PIECE: u64 = 256 << 10;
 /// Milliseconds between two progress updates.
 const TELL_MS: f64 = 100.0;
 
-/// Imports the picked files as servers' disks. `on_progress` is called at intervals and at the end. If the files turn out
-/// to be lessons, a run file or students' homework submissions, they go to `take_lesson` instead.
-pub(crate) fn read(
-    lab: &Rc<RefCell<Lab>>,
-    picked: Picked,
-    on_progress: Callback<()>,
-    take_lesson: Option<Callback<Picked>>,
-) {
-    let lab = Rc::clone(lab);
+/// Imports files as servers' disks, or as a script. `on_progress` is called at intervals and at the end.
+pub(crate) fn read(lab: &Rc<RefCell<Lab>>, dropped: Dropped, on_progress: Callback<()>) {
+    let (lab, Dropped { files, skips, .. }) = (Rc::clone(lab), dropped);
+    let total = files.iter().map(|(_, file)| file.size() as u64).sum();
+    let id = lab.borrow_mut().begin_import(total);
     spawn_local(async move {
-        let mut skips = Skips::default();
-        let files = picked.files(&mut skips).await;
-        if let Some(take) = take_lesson
-            && (picked::are_lessons(&files)
-                || crate::sources::hand_ins::has_hand_in(&files).await
-                || crate::sources::run_file::run_file_in(&files)
-                    .await
-                    .is_some())
-        {
-            return take.emit(Picked::Files(files));
-        }
-        let total = files.iter().map(|(_, file)| file.size() as u64).sum();
-        let id = lab.borrow_mut().begin_import(total);
         // Scripts refer to a disk by its path inside the archive. So if there is only one archive, its name is not put in
         // front of those paths.
         let alone = files
@@ -161,7 +147,7 @@ impl Upload {
 
     async fn file(&mut self, source: UploadedFile<'_>) -> Result<(), ImportStopped> {
         let (path, len) = (source.path, source.len());
-        let head = self.bytes(source, 0..kind::HEAD).await?;
+        let head = self.bytes(source, 0..HEAD).await?;
         match UploadKind::of(path, &head) {
             UploadKind::Tar => return self.tar(source, Inflating::Stored).await,
             UploadKind::GzippedTar => return self.tar(source, Inflating::gzip()).await,
@@ -184,7 +170,7 @@ impl Upload {
 
     /// Whether to read a member of an archive. If not, records why it was skipped.
     fn wants_member(&mut self, path: &str) -> Result<bool, ImportStopped> {
-        if kind::is_named_like_archive(path) {
+        if is_named_like_archive(path) {
             self.skips.add(Skipped::Nested, path);
             return Ok(false);
         }

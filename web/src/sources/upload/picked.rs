@@ -9,11 +9,9 @@ use web_sys::{
     DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
 };
 use zablab_lab::Lab;
-use zablab_lab::lesson::is_markdown;
 
 use super::kind::is_named_like_archive;
 use super::words::{Skipped, Skips};
-use crate::sources::lesson_source::is_image;
 
 /// The maximum number of files and directories that are visited.
 pub(super) const ENTRIES_MAX: usize = 10_000;
@@ -48,24 +46,13 @@ impl Picked {
         Self::Files(files.map(of).unwrap_or_default())
     }
 
-    /// Whether at least one file is Markdown, and all others are images. Among other files, Markdown is probably a note beside a
-    /// server's data, not a lesson.
-    pub(crate) fn is_markdown(&self) -> bool {
-        let names: Vec<String> = match self {
-            Self::Entries(entries) => entries.iter().map(FileSystemEntry::name).collect(),
-            Self::Files(files) => files.iter().map(|(path, _)| path.clone()).collect(),
-        };
-        names.iter().any(|name| is_markdown(name))
-            && names.iter().all(|name| is_markdown(name) || is_image(name))
-    }
-
     /// The files, for a caller that does not report skipped ones.
     pub(crate) async fn plain_files(self) -> Vec<(String, File)> {
         self.files(&mut Skips::default()).await
     }
 
     /// Every file with its path.
-    pub(super) async fn files(self, skips: &mut Skips) -> Vec<(String, File)> {
+    pub(crate) async fn files(self, skips: &mut Skips) -> Vec<(String, File)> {
         let files = match self {
             Self::Entries(entries) => return walk(entries, skips).await,
             Self::Files(files) => files,
@@ -74,15 +61,6 @@ impl Picked {
         let named = |(path, file): (String, File)| Some((names.unique(&path, true, skips)?, file));
         files.into_iter().filter_map(named).collect()
     }
-}
-
-/// Whether the files are one or more lessons: at least one is Markdown, and none is a file that a ZooKeeper server would
-/// read.
-pub(super) fn are_lessons(files: &[(String, File)]) -> bool {
-    let paths = || files.iter().map(|(path, _)| path.as_str());
-    let is_of_server =
-        |path: &str| !is_markdown(path) && (Lab::wants_file(path) || is_named_like_archive(path));
-    paths().any(is_markdown) && !paths().any(is_of_server)
 }
 
 /// The path of a file inside the directory that was picked, or its name.

@@ -24,7 +24,7 @@ pub(super) enum Skipped {
 
 /// For each reason to skip a file, the first few skipped paths and a count of the rest.
 #[derive(Default)]
-pub(super) struct Skips(BTreeMap<Skipped, (Vec<String>, usize)>);
+pub(crate) struct Skips(BTreeMap<Skipped, (Vec<String>, usize)>);
 
 impl Skips {
     pub(super) fn add(&mut self, why: Skipped, path: &str) {
@@ -38,7 +38,7 @@ impl Skips {
         }
     }
 
-    pub(super) fn notes(&self) -> Vec<Text> {
+    pub(crate) fn notes(&self) -> Vec<Text> {
         let note = |(why, (paths, more)): (&Skipped, &(Vec<String>, usize))| match more {
             0 => why.note(&paths.join(", ")),
             _ => why.note(&format!("{} +{more}", paths.join(", "))),

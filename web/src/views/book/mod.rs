@@ -20,6 +20,7 @@ use crate::views::figure::Scoring;
 use crate::widgets::lesson_context::LessonContext;
 
 pub(crate) use figure::LiveFigure;
+pub(crate) use progress::show_answers;
 pub(crate) use reading::Reading;
 pub(crate) use tree::{in_article, in_player};
 

@@ -5,7 +5,7 @@ use zablab_lab::answers::ArticleEvent;
 use zablab_lab::progress::{LessonPart, Progress};
 use zablab_lab::{Given, Lab};
 
-pub(super) fn show_answers(lab: &Lab, progress: &Progress) {
+pub(crate) fn show_answers(lab: &Lab, progress: &Progress) {
     let Some(lesson) = lab.lesson() else { return };
     for (chapter, given) in progress.responses(lesson) {
         if let Given::Answer(choice) = given

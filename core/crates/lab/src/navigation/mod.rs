@@ -8,6 +8,7 @@
 
 mod address;
 mod author_link;
+mod dropped;
 mod history;
 mod key;
 mod lab_options;
@@ -19,6 +20,7 @@ mod viewed;
 
 pub use self::address::{ADDRESS_MAX, Address, Overlay};
 pub use self::author_link::{AuthorLink, UnitFile};
+pub use self::dropped::{DropKind, DropRefusal, DropScreen, DroppedFile, FileFormat, Taker};
 pub use self::history::{BrowserEffect, Effect, Entry, Event, History, PageEffect, Report};
 pub use self::key::{Key, Role};
 pub use self::lab_options::LabOptions;

@@ -141,6 +141,12 @@ impl ReaderRecord {
         });
     }
 
+    /// Adds a record that was saved as a file.
+    pub fn merge(&mut self, other: Progress) {
+        self.recalled_at = None;
+        self.saved.change(move |it| it.merge(&other));
+    }
+
     pub fn start_again(&mut self, lessons: Vec<String>) {
         self.saved
             .change(move |it| lessons.iter().for_each(|id| it.start_again(id)));

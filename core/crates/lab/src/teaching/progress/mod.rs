@@ -3,6 +3,7 @@
 //! It holds only what the reader has done. A question that a link passes over is not in it.
 
 mod format;
+mod merge;
 #[cfg(test)]
 mod tests;
 
@@ -11,6 +12,8 @@ use super::course::{Course, LinkTarget, UnitEntry, UnitRecord};
 use crate::content::lesson::Lesson;
 use crate::content::lesson::guide::Question;
 use crate::playing::reader::Given;
+
+pub use self::merge::ProgressFileError;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
