@@ -8,7 +8,7 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, FocusOptions, HtmlTextAreaElement};
 use yew::prelude::*;
-use zablab_lab::editor::{Edit, LineKind, line_kinds};
+use zablab_lab::editor::{Edit, LineKind, first_claim, line_kinds};
 use zablab_lab::lesson::LessonProblem;
 use zablab_view::Lang;
 
@@ -107,7 +107,7 @@ const fn class(kind: LineKind) -> Option<&'static str> {
 fn marked(text: &str, kind: LineKind) -> Html {
     let hidden = match kind {
         LineKind::Chapter => text.rfind("{#"),
-        LineKind::Answer => text.find("`expect "),
+        LineKind::Answer => first_claim(text),
         _ => None,
     };
     let (words, hidden) = text.split_at(hidden.unwrap_or(text.len()));

@@ -4,5 +4,6 @@ pub mod answers;
 pub mod course;
 pub mod exam;
 pub mod homework;
+mod lesson_check;
 pub mod practice;
 pub mod progress;

@@ -16,7 +16,7 @@ use zablab_core::lab::homework::{Gradebook, HAND_IN_BYTES_MAX, Homework, Mark, R
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::{say, text};
 
-use super::file::{LessonPaths, is_markdown, labelled, start_of};
+use super::file::{LessonPaths, is_markdown, start_of};
 use crate::args::GradeOptions;
 use crate::output::destination::Destination;
 use crate::output::file::Target;
@@ -53,12 +53,10 @@ impl fmt::Display for VariantReport {
     }
 }
 
-/// Adds warnings about problems that the lesson would have as homework, and reports its variants if it has any.
-pub fn check(lesson: &Lesson, warnings: &mut Vec<String>) -> Option<VariantReport> {
-    warnings.extend(Homework::practice_problem(lesson).map(|it| labelled(&it, false)));
+/// Reports the lesson's variants, if it has any.
+pub fn variants(lesson: &Lesson) -> Option<VariantReport> {
     lesson.task().filter(|it| it.varies())?;
     let variants = Variants::of(lesson);
-    warnings.extend(variants.warning().map(|it| labelled(&it, false)));
     let left_out = variants.left_out().map(|(numbering, why)| LeftOut {
         numbering,
         reason: why.get(lang()).to_owned(),

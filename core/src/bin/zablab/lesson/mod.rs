@@ -67,9 +67,9 @@ impl LessonCheckJson {
         }
     }
 
-    fn with_homework(mut self, lesson: Option<Lesson>) -> Self {
+    fn with_variants(mut self, lesson: Option<Lesson>) -> Self {
         if let Some(lesson) = lesson.filter(|_| self.flaws.is_empty()) {
-            self.variants = homework::check(&lesson, &mut self.warnings);
+            self.variants = homework::variants(&lesson);
         }
         self
     }
@@ -84,7 +84,7 @@ impl LessonCheckJson {
                     what: it.what.get(lang()).to_owned(),
                 }),
         );
-        Self::of(own.id.to_owned(), &flaws).with_homework(Some(lesson))
+        Self::of(own.id.to_owned(), &flaws).with_variants(Some(lesson))
     }
 
     /// The result of checking a Markdown lesson. `holds` is false if the lesson cannot be shown or claims something that does not
@@ -102,7 +102,7 @@ impl LessonCheckJson {
             &mut checked.flaws
         };
         list.extend(problems.iter().map(|it| paths.describe(it)));
-        checked.with_homework(paths.read().ok())
+        checked.with_variants(paths.read().ok())
     }
 }
 

@@ -4,11 +4,11 @@ use std::path::Path;
 use std::sync::Arc;
 
 use zablab_core::base::Text;
+use zablab_core::lab::Library;
 use zablab_core::lab::course::{
     Course, FileReport, Reading, UnitSource, bundled, is_unit, without_waiting,
 };
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
-use zablab_core::lab::{Handout, Library};
 
 use super::file::{LessonPaths, text_of};
 use super::image::{Capitals, image_beside};
@@ -59,8 +59,7 @@ pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, FileReport)>, CliEr
         let (files, failures) = paths.with_images(files, Capitals::AsOnTheWeb);
         let (mut problems, holds) = match Lesson::read(files) {
             Ok(lesson) => {
-                let mut checked = lesson.check();
-                checked.problems.extend(Handout::picture_problems(&lesson));
+                let checked = lesson.check();
                 (checked.problems, checked.holds)
             }
             Err(problems) => (problems, false),

@@ -35,6 +35,8 @@ pub struct Checked {
     /// Whether the script ran without an error with its own seed, and all checks of that run and of the exercise passed. A
     /// failure with another seed is only a warning, and reaching the step limit is not a failure.
     pub holds: bool,
+    /// Whether the run with the lesson's own seed reached the step limit.
+    pub is_cut_short: bool,
 }
 
 /// The failures of one run, by their line numbers in the Markdown file.
@@ -59,39 +61,35 @@ impl Lesson {
         LessonScript { lines }.program()
     }
 
-    /// Runs the lesson with its own seed. If all claims hold, it runs it again with each of [`OTHER_SEEDS`] other seeds.
-    pub fn check(&self) -> Checked {
-        self.check_within(u64::MAX)
-    }
-
-    /// Like [`Self::check`], with a limit on the steps of the runs with all seeds together, for a page that must not freeze.
-    /// `expect` assertions beyond the limit are not checked. The check of the lesson's exercise does not count against the
-    /// limit, and its maps get the same number of steps again.
-    pub fn check_within(&self, steps: u64) -> Checked {
-        self.check_with(OTHER_SEEDS, steps)
-    }
-
     /// Dead links and misplaced pictures. Only the author is told of them, and not a reader who
     /// opens the lesson.
     pub(crate) fn article_warnings(&self) -> &[LessonProblem] {
         &self.source.article_warnings
     }
 
+    /// The part of [`Self::check`] that plays the script, the maps and the task.
     pub(crate) fn check_with(&self, other_seeds: u64, steps: u64) -> Checked {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
         problems.all.extend_from_slice(self.article_warnings());
-        let holds = check(&self.source, other_seeds, steps, &mut problems)
+        let script = check(&self.source, other_seeds, steps, &mut problems);
+        let holds = script.holds
             && super::map_block::check(self, steps, &mut problems)
             && super::task_block::check(self, &mut problems);
         Checked {
             problems: problems.sorted(),
             holds,
+            ..script
         }
     }
 }
 
-fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut Problems) -> bool {
+fn check(
+    source: &LessonSource,
+    other_seeds: u64,
+    mut steps: u64,
+    problems: &mut Problems,
+) -> Checked {
     let (mut script, answers) = with_claims(source);
     let mut unread = Problems::default();
     let program = script.parse_leniently(&mut unread);
@@ -101,7 +99,7 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
         problems.warn(problem.line, problem.what);
     }
     let Some(program) = program else {
-        return false;
+        return Checked::default();
     };
     let mut play = |program: Program| failures(program, &script, &answers, &mut steps);
     let own = play(program.clone());
@@ -110,6 +108,11 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
         && own.claims.is_empty()
         && own.stop.is_none()
         && source.claims.iter().all(is_placed);
+    let checked = Checked {
+        problems: Vec::new(),
+        holds,
+        is_cut_short: own.is_cut_short,
+    };
     for (line, what) in own.claims {
         problems.warn(line, what);
     }
@@ -117,13 +120,13 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
         problems.error(line, what);
     }
     if !holds {
-        return false;
+        return checked;
     }
     let mut unlucky: LiteMap<u32, (u64, u64, Text)> = LiteMap::new();
     for seed in (1..=other_seeds).map(|n| program.config().seed.wrapping_add(n)) {
         let run = play(reseeded(&program, seed));
         if run.is_cut_short {
-            return true;
+            return checked;
         }
         // Only the first failure of a run is counted, because later ones usually follow from it.
         if let Some((line, what)) = run.claims.into_iter().chain(run.stop).min_by_key(|it| it.0) {
@@ -137,7 +140,7 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
             count, all = other_seeds, seed, what
         ));
     }
-    true
+    checked
 }
 
 /// Inserts the `expect` assertions of each answer into the script, just before the `beat` line (the pause) of the chapter at

@@ -29,6 +29,11 @@ impl FrontMatter {
         self.0.settings.value(key)
     }
 
+    /// The line of a setting, or 1 if it is not set.
+    pub(crate) fn line_of(&self, key: &str) -> u32 {
+        self.0.settings.get(key).map_or(1, |it| it.line)
+    }
+
     pub(crate) fn has_write(&self) -> bool {
         !self.0.writes.is_empty()
     }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
+use super::claim_span::is_claim;
 use super::events::events;
 use super::images::{FileImages, not_carried};
 use super::problem::Problems;
@@ -266,14 +267,7 @@ fn answer(line: u32, is_right: bool, item: Node, file: &mut FileContext) -> Answ
                 inner.into_iter().for_each(|it| take(it, answer, words));
                 words.push(Node::Break);
             }
-            Node::Code(code)
-                if code
-                    .trim_start()
-                    .to_ascii_lowercase()
-                    .starts_with("expect ") =>
-            {
-                answer.claims.push(code);
-            }
+            Node::Code(code) if is_claim(&code) => answer.claims.push(code),
             other => words.push(other),
         }
     }

@@ -8,6 +8,7 @@ mod answer_order;
 pub(crate) mod article_text;
 mod assemble;
 mod check;
+pub(crate) mod claim_span;
 pub(crate) mod comments;
 mod dollars;
 pub(crate) mod drawn;
@@ -265,6 +266,11 @@ impl Lesson {
     /// The warnings from parsing.
     pub fn warnings(&self) -> &[LessonProblem] {
         &self.source.warnings
+    }
+
+    /// The line of the task's `vary` setting, or 0.
+    pub(crate) const fn vary_line(&self) -> u32 {
+        self.source.task_lines.vary
     }
 
     /// Returns the line number in the Markdown file that corresponds to a line of [`Self::script`].

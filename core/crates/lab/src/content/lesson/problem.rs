@@ -21,6 +21,18 @@ pub struct LessonProblem {
     pub what: Text,
 }
 
+impl LessonProblem {
+    /// A warning about a line of the lesson's own file.
+    pub(crate) const fn warning(line: u32, what: Text) -> Self {
+        Self {
+            in_translation: false,
+            line,
+            is_error: false,
+            what,
+        }
+    }
+}
+
 /// Collects the problems of one file.
 #[derive(Debug, Default)]
 pub(super) struct Problems {

@@ -27,11 +27,12 @@ const GOALS_MAX: usize = 6;
 /// This is the maximum number of requests taken.
 const REQUESTS_MAX: usize = 4;
 
-/// The lines of the Markdown file at which problems with a task's goal and solution are reported.
+/// The lines of the Markdown file at which problems with a task are reported.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct TaskLines {
     goal: u32,
     solution: u32,
+    pub(super) vary: u32,
 }
 
 impl Assembly {
@@ -121,6 +122,7 @@ impl Assembly {
         self.task_lines = TaskLines {
             goal: keys.all("goal").next()?.line,
             solution: solution.map_or(pair.0.line, |(line, _)| *line),
+            vary: keys.get("vary").map_or(0, |it| it.line),
         };
         if let Err(error) = task.read_actions(&task.solution) {
             let line = pair.0.solution.line_in_file(error.at.line);

@@ -23,8 +23,9 @@ mod waits;
 
 use std::sync::Arc;
 
+pub use crate::content::lesson::claim_span::first_claim;
 use crate::content::lesson::{
-    Lesson, LessonFiles, LessonImages, LessonProblem, with_plain_spelling,
+    Checked, Lesson, LessonFiles, LessonImages, LessonProblem, with_plain_spelling,
 };
 pub use facts::{SuggestedFacts, TrueFact};
 pub(crate) use from_run::{CHAPTERS_MAX, as_lesson, files_to_copy, heading, shortened};
@@ -241,20 +242,19 @@ impl Draft {
         self.playable.as_ref().zip(self.runs.last())
     }
 
-    /// Whether the script or an `expect` assertion has changed since the last [`Self::check`].
+    /// Whether anything that the check reads has changed since the last [`Self::check`].
     pub fn needs_check(&self) -> bool {
         let playable = self.playable.as_ref();
         playable.is_some_and(|it| self.verdict_on(&judged(&it.lines).1).is_none())
     }
 
-    /// Checks the draft's `expect` assertions, with the lesson's own seed and with others, and also its exercise. This
-    /// blocks. The assertions get at most 42,000 steps in total, and the check of the exercise comes on top of that.
-    pub fn check(&mut self) {
+    /// The body of [`Self::check`], which is defined in a higher layer because it knows homework.
+    pub(crate) fn check_by(&mut self, check: impl FnOnce(&Lesson, u64) -> Checked) {
         let Some(playable) = &self.playable else {
             return;
         };
         let (numbers, judged) = judged(&playable.lines);
-        let found = playable.lesson.check_within(STEPS_MAX).problems.into_iter();
+        let found = check(&playable.lesson, STEPS_MAX).problems.into_iter();
         let of_text = [
             playable.lesson.warnings(),
             playable.lesson.article_warnings(),

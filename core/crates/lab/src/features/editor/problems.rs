@@ -2,7 +2,11 @@
 //! rest can be previewed.
 
 use super::lines::{LessonLines, LineRole};
+use crate::content::lesson::claim_span::first_claim;
 use crate::content::lesson::{LessonFiles, LessonProblem};
+
+/// The settings that the check reads, apart from those of tasks and maps.
+const CHECKED_KEYS: [&str; 4] = ["checked-at", "picture", "practice", "show"];
 
 /// The cached result of checking a draft's `expect` assertions. It stays valid as long as the author changes only prose.
 #[derive(Clone, Debug)]
@@ -22,10 +26,14 @@ pub(super) fn judged(lines: &LessonLines) -> (Vec<u32>, Vec<String>) {
             _ if lines.is_in_checked_block(line) => text.to_owned(),
             LineRole::Title | LineRole::Question => "#".to_owned(),
             LineRole::Chapter => format!("##{}", text.rsplit_once("{#").map_or("", |it| it.1)),
-            LineRole::Setting => lines.setting(line, "checked-at")?.to_owned(),
+            LineRole::Setting => {
+                let mut keys = CHECKED_KEYS.iter();
+                keys.find_map(|key| lines.setting(line, key))
+                    .map(|_| text.to_owned())?
+            }
             LineRole::Answer => format!("{}{}", is_ticked(text), code_spans(text)),
             // An answer's `expect` assertions may continue on a second line.
-            _ if text.contains("`expect") => code_spans(text),
+            _ if first_claim(text).is_some() => code_spans(text),
             _ => return None,
         })
     };

@@ -9,6 +9,7 @@ use zablab_script::scenario::parse;
 use zablab_sim::world::config::Config;
 
 use super::variant::Variant;
+use crate::content::lesson::claim_span::is_claim;
 use crate::content::lesson::events::OPTIONS;
 use crate::content::lesson::{FileImages, LessonFiles, with_plain_spelling};
 
@@ -130,7 +131,7 @@ impl Rewriter<'_> {
     }
 
     fn is_script(&self, code: &str) -> bool {
-        code.trim_start().to_lowercase().starts_with("expect ")
+        is_claim(code)
             || parse(&format!(
                 "ensemble servers={}\n{code}",
                 self.variant.voters()
