@@ -165,6 +165,96 @@ fn the_backup_that_a_task_adds_has_a_name_in_each_language() {
     assert!(!restore.label.zh.contains("bridge"), "{}", restore.label.zh);
 }
 
+/// Plays each way to win with one of its actions left out, and with only its first ones.
+#[test]
+#[ignore = "slow"]
+fn the_result_of_a_wrong_attempt_names_the_missed_goal_and_no_older_write() {
+    for (id, way) in WAYS_TO_WIN {
+        let all: Vec<ReaderInput> = presses(way).collect();
+        let actions = (0..all.len()).filter(|at| matches!(all[*at], ReaderInput::Menu(..)));
+        let attempts =
+            actions.flat_map(|at| [[&all[..at], &all[at + 1..]].concat(), all[..=at].to_vec()]);
+        let mut failures = 0;
+        for attempt in attempts.chain([vec![ReaderInput::Menu("client-a", "offer-1")]]) {
+            let mut lab = in_task(id);
+            for input in attempt.into_iter().chain([ReaderInput::Skip]) {
+                match input {
+                    ReaderInput::Next => lab.dispatch(Action::Next { watch: false }),
+                    ReaderInput::Skip => lab.dispatch(Action::NextChapter),
+                    // An entry may be missing because an earlier action was left out.
+                    ReaderInput::Menu(thing, lines) => _ = choose(&mut lab, thing, lines, false),
+                }
+            }
+            let task = lab.task().expect("it is still open");
+            if task.is_solved || task.actions.is_empty() {
+                continue;
+            }
+            failures += 1;
+            let script = lab.attempt().expect("it is the learner's").to_string();
+            let result = lab.story_view().consequence;
+            let result = result.unwrap_or_else(|| panic!("{id} has no result for\n{script}"));
+            let (head, text) = (&result.head.en, &result.text.en);
+            println!(
+                "{id} {:?}\n   {head}\n   {text}\n   {}",
+                task.actions
+                    .iter()
+                    .map(|it| &it.label.en)
+                    .collect::<Vec<_>>(),
+                result.text.zh
+            );
+            let missed = task
+                .goals
+                .iter()
+                .find(|it| !it.holds)
+                .expect("it is unsolved");
+            assert!(head.ends_with(&missed.label.en), "{id}: {head}\n{script}");
+            assert!(
+                !text.is_empty() && !result.is_success,
+                "{id}: {text}\n{script}"
+            );
+            let has_written = [" create ", " set ", " delete "]
+                .iter()
+                .any(|it| script.contains(it));
+            assert!(
+                has_written || !text.contains("The write is committed."),
+                "{id}: {text}\n{script}"
+            );
+        }
+        assert!(failures > 0, "{id}: no attempt has failed");
+    }
+}
+
+/// Types each solution without one of its lines. The result is always about the last line.
+#[test]
+#[ignore = "slow"]
+fn the_result_of_a_wrong_typed_attempt_is_about_its_last_line() {
+    for (id, lines) in typed_ways() {
+        for left_out in 0..lines.len() {
+            let (mut lab, mut lines) = (in_task(&id), lines.clone());
+            lines.remove(left_out);
+            for (client, text) in lines.clone() {
+                let watch = false;
+                lab.dispatch(Action::Type {
+                    client,
+                    text,
+                    watch,
+                });
+            }
+            if lab.task().is_some_and(|it| it.is_solved) {
+                continue;
+            }
+            let (_, last) = lines.last().expect("a solution has several lines");
+            let start = last.split(' ').next().expect("a line has a command");
+            let head = lab
+                .story_view()
+                .consequence
+                .map(|it| it.head.en)
+                .unwrap_or_default();
+            assert!(head.contains(start), "{id}: {last}: {head}");
+        }
+    }
+}
+
 fn operations(rows: Vec<MenuRow>) -> Vec<Operation> {
     let of = |row: MenuRow| match row.press {
         Press::Opens(page) => operations(page.rows),

@@ -11,6 +11,7 @@ use crate::base::client_log::ClientLog;
 use crate::content::lesson::Prose;
 use crate::content::lesson::guide::Guide;
 use crate::content::lesson::task::judge::GoalHistory;
+use crate::content::lesson::task::shortfall::Shortfall;
 use crate::content::lesson::task::{Goal, attempt, words};
 
 /// What the page shows of a task at the current step.
@@ -211,6 +212,13 @@ impl TaskSession {
             .iter()
             .rposition(|(begins, _)| *begins <= end.cause)?;
         Some((action, end.goal))
+    }
+
+    /// What the end of the attempt lacks. A typed task has none, because each of its lines is
+    /// answered in its console.
+    pub(crate) fn shortfall(&self) -> Option<&Shortfall> {
+        let shortfall = self.goals.shortfall.as_ref();
+        shortfall.filter(|_| !self.judge.task().is_typed)
     }
 
     pub(crate) const fn set_shows_solution(&mut self, shows: bool) {

@@ -14,6 +14,7 @@ use super::backup_outcome::backup_outcome;
 use super::request_outcome::{read_outcome, request_outcome};
 use super::summary::Summary;
 use super::why;
+use crate::content::task::TaskSession;
 use crate::playing::consequence::RunResult;
 use crate::playing::player::Player;
 use crate::run::{BranchState, Run};
@@ -21,17 +22,14 @@ use crate::run::{BranchState, Run};
 /// A longer run is not simulated a second time for comparison.
 const COMPARED_STEPS: usize = 4_000;
 
-/// Describes the effect of the reader's last command, or in a task that of the whole attempt. It is
-/// `None` before their first command.
+/// Describes the effect of the reader's last command. It is `None` before their first command.
 pub(crate) fn consequence(player: &Player) -> Option<RunResult> {
     let (run, start) = (&player.run, own_start(player));
     let (last, _) = run.last_action().filter(|it| it.0 >= start)?;
-    let since = match player.mode().is_task() {
-        _ if run.branch().is_untouched() => return None,
-        true => start,
-        false => start_of_pause(run, last).max(start),
-    };
-    consequence_since(player, since)
+    if run.branch().is_untouched() {
+        return None;
+    }
+    consequence_since(player, start_of_pause(run, last).max(start))
 }
 
 /// In a sandbox, the actions before a fork are the reader's too.
@@ -70,10 +68,8 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
     let (run, mode) = (&player.run, player.mode());
     let (branch, world) = (run.branch(), run.world()?);
     let (earlier, now) = (branch.timeline.world_at(since), branch.writes(world));
-    // A task is answered as a whole, and the table has little room for text.
-    let action = run
-        .last_action()
-        .filter(|_| mode.has_stage() && !mode.is_task());
+    // The table has little room for text.
+    let action = run.last_action().filter(|_| mode.has_stage());
     // A request alone is no fault, so there is nothing to compare.
     let is_compared = branch.departure().is_some()
         && action.is_some_and(|(step, it)| step > since || !matches!(it, Command::Invoke { .. }));
@@ -112,7 +108,14 @@ pub(crate) fn consequence_since(player: &Player, since: u64) -> Option<RunResult
         last_move: player.move_line().map(|it| it.phrase()),
     };
     let report = span.report(&audience, &mut player.screen.logs().clone())?;
-    Some(Summary(report).worded(player))
+    let Some(shortfall) = player.reader.session(run).and_then(TaskSession::shortfall) else {
+        return Some(Summary(report).worded(player));
+    };
+    let cause = why::answers_since(player, own_start(player))
+        .iter()
+        .find(|it| shortfall.is_explained_by(&it.wait.question, world))
+        .map(|it| it.cause(world));
+    Some(Summary(report).of_attempt(shortfall, cause, player))
 }
 
 fn topic(player: &Player, command: Option<&Command>, news: &[ClientNews]) -> Topic {
@@ -148,10 +151,12 @@ fn sent_by(command: &Command, world: &World) -> Option<WriteId> {
     Some(WriteId::request(client.id, entry as u32))
 }
 
-/// The table and free play follow one write, even when that was decided long ago.
+/// The table and free play follow one write, even when that was decided long ago. A task's result
+/// is about the attempt, which that write may have preceded.
 fn followed_write(player: &Player, now: &Writes<'_>) -> Option<WriteId> {
     let mode = player.mode();
-    let is_about_it = !mode.has_stage() || mode.uses_hints() && player.reader.guide()?.has_write();
+    let is_about_it = !mode.has_stage()
+        || mode.uses_hints() && !mode.is_task() && player.reader.guide()?.has_write();
     let zxid = player.screen.frame().followed.as_ref()?.zxid?;
     is_about_it.then(|| now.named_by(zxid.into()))
 }

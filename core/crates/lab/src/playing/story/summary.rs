@@ -4,6 +4,7 @@ use zablab_store::base::Text;
 use zablab_store::phrase::{Phrase, Wording};
 use zablab_view::result::{Report, SHOWN_MAX};
 
+use crate::content::lesson::task::shortfall::Shortfall;
 use crate::playing::consequence::{Consequence, RunResult};
 use crate::playing::player::Player;
 
@@ -15,6 +16,32 @@ impl Summary {
             main,
             ..Report::default()
         })
+    }
+
+    /// Leads with the goal that a task's attempt has missed. Its `cause` follows, or without one the
+    /// outcome of the last action and the first reason for that. The rest is folded away.
+    pub(super) fn of_attempt(
+        mut self,
+        shortfall: &Shortfall,
+        cause: Option<Vec<Phrase>>,
+        player: &Player,
+    ) -> RunResult {
+        let report = &mut self.0;
+        let folded = match cause {
+            Some(cause) => std::mem::replace(&mut report.main, cause),
+            None => report.main.split_off(report.main.len().min(SHOWN_MAX - 1)),
+        };
+        report.details.splice(..0, folded);
+        report.is_success = false;
+        let goal = &shortfall.label;
+        let head = phrase!("Not yet: {goal}", "还没做到：{goal}"; goal);
+        report.main.insert(0, head);
+        let mut result = self.worded(player);
+        if let Some(instead) = &shortfall.instead {
+            let instead = with_wording(player, |wording| instead.worded(wording));
+            result.own.text = Text::joined([instead, result.own.text], " ", "");
+        }
+        result
     }
 
     pub(super) fn worded(&self, player: &Player) -> RunResult {

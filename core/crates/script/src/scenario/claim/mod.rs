@@ -210,7 +210,7 @@ impl ClaimContext<'_> {
     }
 
     /// Like [`Self::saw`], in both languages. What a script would spell the same way stays as it is.
-    pub(crate) fn reason(&self, claim: &Claim) -> Text {
+    pub fn reason(&self, claim: &Claim) -> Text {
         match &claim.fact {
             Fact::Leader(_) => match self.leader() {
                 Some(leader) => text!("{leader} leads", "Leader 是 {leader}"; leader),

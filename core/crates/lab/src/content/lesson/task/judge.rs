@@ -9,13 +9,14 @@ use zablab_script::scenario::{
     recorded,
 };
 use zablab_sim::history::{Keep, Timeline};
-use zablab_sim::world::{Cause, Command, Step};
+use zablab_sim::world::{Cause, Command, Step, World};
 use zablab_store::base::{Duration, StepLog, Text};
 
 use super::Task;
 use super::attempt::Attempt;
 use super::dead_end::DeadEnd;
 use super::rules::is_fault;
+use super::shortfall::Shortfall;
 use crate::content::lesson::Lesson;
 
 /// The maximum number of steps of an attempt. With only heartbeats, that is about a quarter of an hour of simulated time.
@@ -46,6 +47,8 @@ pub(crate) struct GoalHistory {
     changes: Vec<(u64, Vec<bool>)>,
     pub(crate) solved_at: Option<u64>,
     pub(crate) dead_end: Option<DeadEnd>,
+    /// What is missing after the last action, before any wait.
+    pub(crate) shortfall: Option<Shortfall>,
     faults: u32,
 }
 
@@ -93,6 +96,17 @@ impl GoalWatcher {
         }
         if history.changes.last().is_none_or(|(_, last)| *last != held) {
             history.changes.push((timeline.len(), held));
+        }
+    }
+
+    fn note_shortfall(&mut self, timeline: &Timeline, start: &World) {
+        let scene = ClaimContext {
+            world: timeline.world(),
+            monitor: timeline.monitor(),
+            book: &self.book,
+        };
+        if let Some(history) = self.history.as_mut().filter(|it| it.solved_at.is_none()) {
+            history.shortfall = Shortfall::find(&self.task, &scene, start);
         }
     }
 
@@ -230,6 +244,7 @@ impl Judge {
                 played.err().map(|it| explain(&it))
             });
         }
+        watcher.note_shortfall(runner.timeline(), self.runner.world());
         let seconds = if waits && problem.is_none() {
             WAIT_S
         } else {

@@ -10,6 +10,7 @@ pub(crate) mod attempt;
 mod dead_end;
 pub(crate) mod judge;
 pub(crate) mod rules;
+pub(crate) mod shortfall;
 mod typed;
 pub(crate) mod words;
 
