@@ -88,6 +88,10 @@
 
   // The lesson's link in the catalogue, the words before its title, and the place in its article.
   const offer = (lines, links) => {
+    // The player knows the route's next step. An article that was read since then comes first.
+    const isOnRoute = lines.some(([kind, , state]) => kind === 'route' && state === 'on');
+    const route = document.querySelector('.front-route');
+    if (route && isOnRoute && !lines.some(([kind]) => kind === 'read')) return [route, '', ''];
     const isPlace = words => ['place', 'read'].includes(words[0]) && words.length === 4;
     const [, lesson, chapter, part] = lines.findLast(isPlace) ?? [];
     const last = links.find(link => link.dataset.lesson === lesson);
@@ -109,9 +113,10 @@
       else delete dataset.finished;
     }
     const [link, words, place] = offer(lines, links);
+    const title = link?.querySelector('b') ?? link;
     button.classList.toggle('continues', !!link);
     button.href = link ? link.href + place : links[0].href;
-    document.getElementById('front-place').textContent = link ? words + link.textContent : '';
+    document.getElementById('front-place').textContent = link ? words + title.textContent : '';
   };
 
   // A reply is unfolded while the document is parsed, so that no painted text has to move.

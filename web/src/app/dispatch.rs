@@ -314,10 +314,12 @@ impl App {
             self.presses.count_place();
             self.follow_answers();
         }
+        let is_progress = self.counts_as_progress(&self.session.lab.borrow());
         let effect = self.unit.handle(
             request,
             &mut self.session.lab.borrow_mut(),
             &mut self.record,
+            is_progress,
         );
         match effect {
             None => return false,

@@ -437,7 +437,7 @@ impl App {
             },
             _ if self.record.is_reviewing() => Series::Review,
             (None, Some(unit)) => Series::Unit {
-                has_next: unit.next().is_some(),
+                has_next: unit.next(self.record.progress()).is_some(),
             },
             (None, None) => Series::Library,
         };

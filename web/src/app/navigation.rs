@@ -5,9 +5,11 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use wasm_bindgen_futures::spawn_local;
+use zablab_lab::course::BuiltInUnit;
 use zablab_lab::homework::Homework;
 use zablab_lab::lesson::Lesson;
 use zablab_lab::navigation::{Address, Complaint, Event, Key, LabOptions, Overlay, Ui};
+use zablab_lab::progress::{LessonPart, RouteStep};
 use zablab_lab::search::PageTool;
 use zablab_lab::share_link::Unreadable;
 use zablab_lab::{Action, Activity, Group, Lab, Shared};
@@ -22,7 +24,7 @@ use crate::sources::lesson_source::{self, LoadResult, bundled};
 use crate::teaching::editor::storage::Stored;
 use crate::teaching::homework::Assigned;
 use crate::teaching::practice::PracticeState;
-use crate::widgets::destination::Destination;
+use crate::widgets::destination::{Destination, in_unit};
 
 /// What to show of a lesson, once it has been fetched and played.
 pub(super) enum Wanted {
@@ -92,6 +94,19 @@ impl App {
             Destination::Script(script) => {
                 self.begin_visit();
                 self.act(Action::Load(script));
+            }
+            Destination::Route(step, place) => {
+                self.record.take_up(step);
+                match step {
+                    RouteStep::Drill(kind) => self.visit(Destination::Practice(Some(kind))),
+                    RouteStep::Lesson(index) => {
+                        let fragment = in_unit(index, place.as_ref()).fragment();
+                        self.open_when_read(lesson_source::from_course(
+                            BuiltInUnit::Route,
+                            fragment,
+                        ));
+                    }
+                }
             }
             Destination::Course(unit) => {
                 self.open_when_read(lesson_source::from_course(unit, String::new()))
@@ -406,10 +421,17 @@ impl App {
 
     /// Opens a lesson that the reader supplies while the page is open. It starts in the story view.
     pub(super) fn open_brought_lesson(&mut self, outcome: LoadResult) {
-        // Add a history entry only for a lesson from files. For a lesson in the URL fragment, the browser has already added
-        // one.
-        if outcome.as_ref().is_ok_and(|it| it.fragment.is_empty()) {
+        // For a lesson in the URL fragment, the browser has already added a history entry.
+        if let Ok(found) = &outcome
+            && (found.fragment.is_empty() || found.unit.as_ref().is_some_and(|it| it.is_recorded()))
+        {
             self.begin_visit();
+            if Address::default()
+                .with_fragment(&found.fragment)
+                .is_on(Key::Task)
+            {
+                self.wanted = Some(Wanted::Task);
+            }
         }
         if outcome.is_ok() && self.session.place.ui == Ui::Full {
             self.show_view(Ui::Story);
@@ -434,6 +456,17 @@ impl App {
         // Answers that came from the reader's own record must not count for a teacher's unit.
         if found.unit.is_some() && self.is_recorded(&self.session.lab.borrow()) {
             self.session.change(Lab::forget_answers);
+        }
+        // The list's Continue only closes it, so the lesson behind it opens at the reader's place.
+        if shows_list
+            && self.wanted.is_none()
+            && self.session.place.ui != Ui::Present
+            && found.unit.as_ref().is_some_and(|it| it.is_recorded())
+            && let Some(place) = &self.record.progress().place
+            && found.lesson.id.as_ref() == Some(&place.lesson)
+            && matches!(place.part, LessonPart::Chapter(_))
+        {
+            self.wanted = Some(Wanted::Chapter(place.chapter.clone()));
         }
         self.unit.open(found.unit);
         if shows_list {

@@ -3,6 +3,7 @@
 use std::ops::ControlFlow;
 
 use yew::prelude::*;
+use zablab_lab::answers::ReaderRecord;
 use zablab_lab::navigation::{Address, Complaint, Key, Ui};
 use zablab_lab::{Action, Lab};
 
@@ -51,6 +52,14 @@ impl Practising {
         lab.forget_answers();
         lab.dispatch(Action::OpenLesson(practice.lesson().clone()));
         self.practice = Some(practice);
+    }
+
+    /// Called for each answer that the lab gets.
+    pub(super) fn note_answer(&mut self, lab: &Lab, record: &mut ReaderRecord) {
+        let is_shown = self.shown(lab).is_some();
+        if let Some(practice) = self.practice.as_mut().filter(|_| is_shown) {
+            practice.count_for_route(record);
+        }
     }
 
     pub(super) fn close(&mut self) {

@@ -3,9 +3,10 @@
 //! The rules are in [`zablab_lab::answers`].
 
 use yew::prelude::*;
-use zablab_lab::Action;
 use zablab_lab::answers::{ArticleEvent, ReaderEvent};
 use zablab_lab::navigation::Event;
+use zablab_lab::progress::RouteStep;
+use zablab_lab::{Action, Lab};
 
 use super::App;
 use crate::widgets::unsaved::Unsaved;
@@ -50,19 +51,35 @@ impl App {
     pub(super) fn note_in_article(&mut self, chapter: String, event: ArticleEvent) {
         let lab = self.session.lab.borrow();
         if let Some(lesson) = lab.scenario().filter(|_| self.counts_as_progress(&lab)) {
+            if let Some(step) = self.step_on_route(&lab) {
+                self.record.take_up(step);
+            }
             self.record.note_in_article(lesson, chapter, event);
         }
     }
 
     fn note_event(&mut self, event: ReaderEvent) {
         let lab = self.session.lab.borrow();
+        if matches!(event, ReaderEvent::Answered { .. }) {
+            self.practice.note_answer(&lab, &mut self.record);
+        }
         if self.is_recorded(&lab) {
+            if let Some(step) = self.step_on_route(&lab) {
+                self.record.take_up(step);
+            }
             self.record.note(&lab, event);
         } else if self.homework.is_open() {
             self.homework.note(&lab, event);
         } else if !self.frame.is_slide() {
             self.unit.note(&lab, event);
         }
+    }
+
+    /// The shown lesson, if it is open as a part of the short route.
+    fn step_on_route(&self, lab: &Lab) -> Option<RouteStep> {
+        let shown = self.unit.shown(lab)?;
+        (shown.unit.is_route() && !self.record.is_reviewing())
+            .then_some(RouteStep::Lesson(shown.at))
     }
 
     pub(super) fn unsaved_notice(&self) -> Html {

@@ -9,7 +9,7 @@ use zablab_lab::answers::{ReaderEvent, ReaderRecord, UnitAnswers};
 use zablab_lab::course::UnitRecord;
 use zablab_lab::lesson::Lesson;
 use zablab_lab::navigation::{Address, Key};
-use zablab_lab::progress::Progress;
+use zablab_lab::progress::{Progress, RouteStep};
 use zablab_view::Lang;
 
 use crate::browser::host;
@@ -137,10 +137,20 @@ impl UnitState {
         request: StoryRequest,
         lab: &mut Lab,
         reader: &mut ReaderRecord,
+        is_progress: bool,
     ) -> Option<UnitEffect> {
         let shown = self.shown(lab)?;
+        let next = match request {
+            StoryRequest::NextLesson => shown.next(reader.progress()),
+            StoryRequest::Part(at) => Some(at),
+            _ => None,
+        };
+        // Choosing a later lesson is how a reader skips one.
+        if let Some(at) = next.filter(|_| is_progress && shown.unit.is_route()) {
+            reader.take_up(RouteStep::Lesson(at));
+        }
         Some(match request {
-            StoryRequest::NextLesson if shown.next().is_some() => UnitEffect::Visit(shown.at + 1),
+            StoryRequest::NextLesson if let Some(at) = next => UnitEffect::Visit(at),
             StoryRequest::NextLesson | StoryRequest::UnitList => {
                 self.show_list();
                 UnitEffect::Render
@@ -156,6 +166,9 @@ impl UnitState {
                         reader.start_again(lessons.iter().map(|card| card.id.clone()).collect());
                     }
                     None => answers.start_again(),
+                }
+                if shown.unit.is_route() {
+                    reader.forget_route();
                 }
                 lab.forget_answers();
                 UnitEffect::Reopen(0)

@@ -4,6 +4,7 @@ use yew::prelude::*;
 use zablab_lab::course::BuiltInUnit;
 use zablab_lab::navigation::{Address, Key, Overlay, Role};
 use zablab_lab::practice::PracticeKind;
+use zablab_lab::progress::{LastPlace, LessonPart, Progress, RouteStep};
 use zablab_lab::search::PageTool;
 
 use crate::browser::{address, book};
@@ -20,6 +21,8 @@ pub enum Destination {
     Lesson(String),
     /// All lessons of a bundled course or of the short route, opened as one sequence.
     Course(BuiltInUnit),
+    /// A step of the short route, at the place where the reader stopped in it.
+    Route(RouteStep, Option<LastPlace>),
     /// Practice questions of this kind, or of the kind that was practised last.
     Practice(Option<PracticeKind>),
     /// The simulation that this scenario script describes.
@@ -53,6 +56,11 @@ pub enum Destination {
 }
 
 impl Destination {
+    pub(crate) fn resuming(step: RouteStep, progress: &Progress) -> Self {
+        let place = progress.place.clone();
+        Self::Route(step, place.filter(|place| place.lesson == step.id()))
+    }
+
     /// The file to which this leads a reader who has come from the book.
     pub(crate) fn in_book(&self) -> Option<String> {
         match self {
@@ -93,6 +101,11 @@ impl Destination {
                 .with_chapter(chapter.as_str()),
             Self::Task(lesson) => in_story(lesson).with(Key::Task, "on"),
             Self::Course(unit) => named(Key::Course, unit.id()),
+            Self::Route(RouteStep::Drill(kind), _) => named(Key::Practice, kind.name()),
+            Self::Route(RouteStep::Lesson(index), place) => {
+                named(Key::Course, BuiltInUnit::Route.id())
+                    .with_fragment_of(&in_unit(*index, place.as_ref()))
+            }
             Self::Practice(kind) => {
                 named(Key::Practice, kind.unwrap_or(PracticeKind::Survival).name())
             }
@@ -114,6 +127,16 @@ impl Destination {
             Some(chapter) => Self::Chapter { lesson, chapter },
             None => Self::Lesson(lesson),
         }
+    }
+}
+
+/// The fragment that names a unit's lesson, and a place in it.
+pub(crate) fn in_unit(index: usize, place: Option<&LastPlace>) -> Address {
+    let lesson = Address::default().with_part(Some(index));
+    match place {
+        Some(place) if place.part == LessonPart::Task => lesson.with(Key::Task, "on"),
+        Some(place) => lesson.with_chapter(place.chapter.as_str()),
+        None => lesson,
     }
 }
 

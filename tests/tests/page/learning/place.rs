@@ -16,7 +16,7 @@ async fn open(browser: &Browser, site: &Site, query: &str, hash: &str) -> Page {
 }
 
 /// Comes back as on another day, with nothing but local storage.
-async fn visit(page: &Page, site: &Site, address: &str) {
+pub(super) async fn visit(page: &Page, site: &Site, address: &str) {
     page.go("about:blank").await;
     page.go(&(site.page() + address)).await;
     page.wait_ready().await;

@@ -6,6 +6,7 @@ use zablab_book::site::catalogue::{
     about, courses, lessons_and_minutes, lessons_of, revise, revision_name,
 };
 use zablab_lab::course::{BuiltInUnit, recommended};
+use zablab_lab::progress::RouteStep;
 use zablab_lab::{Card, Group};
 use zablab_view::Lang;
 
@@ -167,6 +168,14 @@ fn progress(lang: Lang, lessons: &[(&Card, bool)]) -> Html {
 /// The short route, and a link to each course, because most lie below the first screen.
 pub(super) fn shortcuts(context: &PageContext, cards: &[Card]) -> Html {
     let (lang, route) = (context.lang, BuiltInUnit::Route);
+    let (all, open) = (
+        RouteStep::all().count(),
+        context.progress.open_steps().count(),
+    );
+    let length = match context.progress.has_joined_route() {
+        true => done_of(lang, all - open, all),
+        false => route_length(lang, cards),
+    };
     let link = |(nth, group): (usize, Group)| {
         let onclick = move |_: MouseEvent| show_course(nth);
         html! {
@@ -191,7 +200,7 @@ pub(super) fn shortcuts(context: &PageContext, cards: &[Card]) -> Html {
             >
                 <span class="list-names">
                     <b>{ route_name(lang) }</b>
-                    <small>{ route_length(lang, cards) }</small>
+                    <small>{ length }</small>
                 </span>
                 { Icon::Next.html() }
             </LinkTo>

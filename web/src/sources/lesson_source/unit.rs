@@ -7,12 +7,11 @@ use std::sync::Arc;
 use web_sys::File;
 use yew::AttrValue;
 use zablab_lab::answers::UnitAnswers;
-use zablab_lab::course::{
-    self, BuiltInUnit, Course, CourseFiles, LinkTarget, UnitEntry, is_unit, normalized,
-};
+use zablab_lab::course::{self, BuiltInUnit, Course, CourseFiles, LinkTarget, is_unit, normalized};
 use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translation_names};
 use zablab_lab::navigation::{Address, UnitFile};
 use zablab_lab::practice::PracticeKind;
+use zablab_lab::progress::{Progress, RouteStep};
 use zablab_lab::{Gather, LESSON_LINK_MAX};
 use zablab_view::{Lang, Text};
 
@@ -44,6 +43,11 @@ impl LoadedUnit {
         self.built_in.is_some() && host::window().is_none()
     }
 
+    /// Whether this is the short route, and the reader's progress keeps their place on it.
+    pub(crate) fn is_route(&self) -> bool {
+        self.built_in == Some(BuiltInUnit::Route) && self.is_recorded()
+    }
+
     pub(crate) fn drills(&self) -> &'static [PracticeKind] {
         self.built_in.map_or(&[], BuiltInUnit::drills)
     }
@@ -55,7 +59,11 @@ impl LoadedUnit {
     fn first_unfinished(&self) -> Option<usize> {
         if self.is_recorded() {
             let record = progress::read(&bundled::library().cards());
-            return record.progress().of_course(&self.course).next();
+            return match record.progress().next_step() {
+                _ if !self.is_route() => record.progress().of_course(&self.course).next(),
+                Some(RouteStep::Lesson(index)) => Some(index),
+                _ => Some(RouteStep::LESSONS - 1),
+            };
         }
         self.answers().record().next()
     }
@@ -273,7 +281,12 @@ impl InUnit {
         }
     }
 
-    pub(crate) fn next(&self) -> Option<&UnitEntry> {
-        self.unit.course.parts.get(self.at + 1)
+    /// The index of the lesson to which this one leads.
+    pub(crate) fn next(&self, progress: &Progress) -> Option<usize> {
+        let next = self.at + 1;
+        match self.unit.is_route() {
+            true => progress.route_lesson_after(self.at),
+            false => (next < self.unit.course.parts.len()).then_some(next),
+        }
     }
 }

@@ -7,6 +7,7 @@ mod words;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use zablab_lab::answers::ReaderRecord;
 use zablab_lab::lesson::Lesson;
 use zablab_lab::practice::{AnsweredCases, Case, PracticeKind, Streak};
 use zablab_view::Text;
@@ -38,6 +39,8 @@ pub(crate) struct PracticeState {
     chosen: Option<usize>,
     /// Whether the reader had answered this case before, so that `chosen` does not count.
     is_repeat: bool,
+    /// Whether `chosen` has completed a drill of the short route.
+    completes_drill: bool,
 }
 
 impl PracticeState {
@@ -50,6 +53,7 @@ impl PracticeState {
             streak,
             chosen: None,
             is_repeat: false,
+            completes_drill: false,
         }
     }
 
@@ -114,6 +118,14 @@ impl PracticeState {
         let kind = self.case.kind();
         storage::remember("practice", kind.name());
         storage::remember(&streak_key(kind), &self.streak.saved());
+    }
+
+    pub(crate) fn count_for_route(&mut self, record: &mut ReaderRecord) {
+        let (kind, is_right) = (self.case.kind(), self.chosen == Some(self.case.right()));
+        if is_right && !self.is_repeat && record.progress().awaits_drill(kind) {
+            record.pass_drill(kind);
+            self.completes_drill = true;
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use zablab_lab::StoryView;
 use zablab_lab::course::BuiltInUnit;
 use zablab_lab::practice::{LEVELS, PracticeKind, Streak};
+use zablab_lab::progress::RouteStep;
 use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
 
@@ -14,10 +15,9 @@ use super::words::Word;
 use super::{PracticeRequest, PracticeState, words as say};
 use crate::browser::focus::focus_on;
 use crate::browser::styles;
-use crate::sources::lesson_source::bundled;
 use crate::views::story::{Hint, ScrollingText, Word as StoryWord, open_whole, paragraph};
 use crate::widgets::context::{PageContext, use_page_context};
-use crate::widgets::destination::Destination;
+use crate::widgets::destination::{Destination, LinkTo};
 use crate::widgets::icon::Icon;
 use crate::widgets::live_region::LiveRegion;
 use crate::widgets::picker::Picker;
@@ -66,7 +66,7 @@ pub(crate) fn PracticeView(props: &Props) -> Html {
     };
     html! {
         <main class="practice" data-kind="practice" data-id={props.practice.name()}>
-            { head(lang, props) }
+            { head(&context, props) }
             <div class="practice-stage">
                 { props.pictures.clone() }
                 if let Some(shot) = props.shot.clone().filter(|_| has_servers) {
@@ -85,7 +85,8 @@ pub(crate) fn PracticeView(props: &Props) -> Html {
     }
 }
 
-fn head(lang: Lang, props: &Props) -> Html {
+fn head(context: &PageContext, props: &Props) -> Html {
+    let lang = context.lang;
     let PracticeState { case, streak, .. } = &props.practice;
     let kinds = PracticeKind::ALL.map(|it| (it.name().to_owned(), it.title().get(lang).to_owned()));
     let levels = (1..=LEVELS).map(|it| (it.to_string(), say::level(lang, it)));
@@ -126,6 +127,7 @@ fn head(lang: Lang, props: &Props) -> Html {
                 </span>
                 <b key="count" data-kind="practice" data-id="streak">{ count }</b>
             </div>
+            { route_link(context, case.kind()) }
             { open_whole(lang, props.whole.as_deref()) }
         </div>
     }
@@ -182,22 +184,53 @@ fn verdict_words(lang: Lang, practice: &PracticeState) -> [&str; 3] {
     [judged, case.summary().get(lang), answer.why.get(lang)]
 }
 
-/// The link that continues the short route after this drill, for a reader who has finished its
-/// lessons. The last drill leads back to the route's list, which says what to read next.
-fn along_route(
-    context: &PageContext,
-    kind: PracticeKind,
-) -> Option<(&'static str, Word, Destination)> {
-    let (route, cards) = (BuiltInUnit::Route, bundled::library().cards());
-    let position = route.drills().iter().position(|it| *it == kind)?;
-    let link = match route.drills().get(position + 1).copied() {
-        None => ("end-route", Word::EndRoute, Destination::Course(route)),
-        next => ("next-drill", Word::NextDrill, Destination::Practice(next)),
+/// The way back to the route's list, for a reader to whom this kind of question is a step of it.
+fn route_link(context: &PageContext, kind: PracticeKind) -> Html {
+    let (lang, step, route) = (context.lang, RouteStep::Drill(kind), BuiltInUnit::Route);
+    let (number, all) = step.number();
+    html! {
+        if context.progress.has_joined_route() && route.drills().contains(&kind) {
+            <LinkTo to={Destination::Course(route)} class="btn unit-button" kind="unit" id="list">
+                if context.progress.is_done(step) {
+                    { Icon::Tick.html() }
+                } else {
+                    { Icon::Story.html() }
+                }
+                <span>{ route.title().get(lang) }</span>
+                <b>{ say::drill(lang, number, all) }</b>
+            </LinkTo>
+        }
+    }
+}
+
+/// The main button after the answer that has completed a drill of the short route.
+fn along_route(context: &PageContext) -> Html {
+    let list = Destination::Course(BuiltInUnit::Route);
+    let (id, word, to) = match context.progress.next_step() {
+        Some(step @ RouteStep::Drill(_)) => (
+            "next-drill",
+            Word::NextDrill,
+            Destination::Route(step, None),
+        ),
+        _ if context.progress.is_at_end_of_route() => ("end-route", Word::EndRoute, list),
+        _ => ("route", Word::BackToRoute, list),
     };
-    let mut lessons = route.lessons(&cards).into_iter();
-    lessons
-        .all(|it| context.progress.is_finished(&it.id))
-        .then_some(link)
+    onward(id, word.get(context.lang), context.visit(to))
+}
+
+fn onward(id: &'static str, label: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button
+            type="button"
+            class="btn primary onward"
+            {onclick}
+            data-kind="practice"
+            data-id={id}
+        >
+            <span>{ label }</span>
+            { Icon::Next.html() }
+        </button>
+    }
 }
 
 fn verdict(context: &PageContext, props: &Props) -> Html {
@@ -219,14 +252,17 @@ fn verdict(context: &PageContext, props: &Props) -> Html {
         true => (StoryWord::NextStep.get(lang), StoryRequest::Next),
         false => (Word::Again.get(lang), StoryRequest::Again),
     };
-    // After a right answer, the way on is of more use than the way back to the lesson.
-    let (onward_id, onward, to) = match along_route(context, case.kind()) {
-        Some(link) if id == "right" => link,
-        _ => (
-            "lesson",
-            Word::Lesson,
-            Destination::Lesson(case.kind().lesson_id().to_owned()),
-        ),
+    let ask_next = props
+        .ask
+        .reform(|_: MouseEvent| PracticeRequest::Next(None));
+    let (main, (link_id, link, on_link)) = if practice.completes_drill {
+        (along_route(context), ("next", next.as_str(), ask_next))
+    } else {
+        let to_lesson = context.visit(Destination::Lesson(case.kind().lesson_id().to_owned()));
+        (
+            onward("next", &next, ask_next),
+            ("lesson", Word::Lesson.get(lang), to_lesson),
+        )
     };
     html! {
         <>
@@ -255,16 +291,7 @@ fn verdict(context: &PageContext, props: &Props) -> Html {
                 </ScrollingText>
             </div>
             <div class="act">
-                <button
-                    type="button"
-                    class="btn primary onward"
-                    onclick={props.ask.reform(|_| PracticeRequest::Next(None))}
-                    data-kind="practice"
-                    data-id="next"
-                >
-                    <span>{ next }</span>
-                    { Icon::Next.html() }
-                </button>
+                { main }
                 <div class="links">
                     <button
                         type="button"
@@ -279,11 +306,11 @@ fn verdict(context: &PageContext, props: &Props) -> Html {
                         <button
                             type="button"
                             class="link"
-                            onclick={context.visit(to)}
+                            onclick={on_link}
                             data-kind="practice"
-                            data-id={onward_id}
+                            data-id={link_id}
                         >
-                            { onward.get(lang) }
+                            { link }
                         </button>
                     }
                 </div>

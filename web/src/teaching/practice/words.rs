@@ -12,13 +12,15 @@ crate::base::words::words! {
     Again: "Watch again", "再看一遍";
     Lesson: "Lesson", "相关课程";
     NextDrill: "Next drill", "下一组练习";
-    EndRoute: "Finish", "完成";
+    EndRoute: "Finish the route", "完成路线";
+    BackToRoute: "Back to the route", "回到路线";
     Repeat: "Not counted, because you have answered it before.", "这道题你已答过，本次不计。";
     Servers: "Press the one that will lead", "点一下将要当选的服务器";
 }
 
 crate::base::words::phrases! {
     level(level: u8): "Level {level}", "难度 {level}";
+    drill(number: usize, all: usize): "Drill {number}/{all}", "练习 {number}/{all}";
     /// The main button once the reader has enough right answers in a row for the next level.
     on_to(level: u8): "On to level {level}", "进入难度 {level}";
     in_a_row(length: u32): "{length} in a row", "连对 {length} 题";

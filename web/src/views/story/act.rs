@@ -195,7 +195,7 @@ impl Controls {
                 html! { <span>{ &face.label }</span> }
             }
             Button::NextLesson if let Some(unit) = &lesson.unit => {
-                let (above, title) = unit.onward(lang);
+                let (above, title) = unit.onward(context);
                 two_lines(&above, title)
             }
             Button::NextLesson if let Some(course) = story.next_course => {

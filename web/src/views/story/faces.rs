@@ -27,9 +27,9 @@ impl Controls {
             Button::StepByStep => say::step_by_step(context.lang, self.story.moves.of).into(),
             Button::NextLesson
                 if let Some(unit) = &context.lesson.unit
-                    && unit.next().is_none() =>
+                    && unit.next(&context.progress).is_none() =>
             {
-                unit.onward(context.lang).1.to_owned().into()
+                unit.onward(context).1.to_owned().into()
             }
             _ => self.word(button).get(context.lang).into(),
         };
@@ -47,7 +47,7 @@ impl Controls {
         match (button, &context.lesson.unit) {
             _ if !context.lesson.opens_lessons => None,
             (Button::NextLesson, Some(shown)) => {
-                shown.next().map(|_| shown.unit.link_to(shown.at + 1))
+                Some(shown.unit.link_to(shown.next(&context.progress)?))
             }
             (Button::NextLesson, None) => {
                 Some(Destination::Lesson(self.story.then.as_ref()?.id.clone()).href())

@@ -25,6 +25,7 @@ mod pictures;
 mod present;
 mod prose;
 mod read;
+mod route;
 pub(crate) mod rules;
 mod scrolling;
 mod size;

@@ -26,7 +26,7 @@ crate::base::words::words! {
     TryYourself: "Now you try", "自己试一遍";
     AnotherWay: "Another way", "换个办法";
     NextLesson: "Next lesson", "下一课";
-    StartAgain: "Start again", "重新开始";
+    StartAgain: "Clear progress…", "清除进度……";
     Review: "Review", "复习";
     NextReview: "Next question", "下一题";
     TryAgain: "Try it again", "再答一次";

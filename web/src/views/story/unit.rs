@@ -5,13 +5,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 use zablab_lab::course::{Score, UnitEntry, UnitRecord};
 use zablab_lab::practice::PracticeKind;
+use zablab_lab::progress::RouteStep;
 use zablab_view::Lang;
 
 use super::erase::EraseSheet;
 use super::prose::formatted;
+use super::route;
 use crate::sources::lesson_source::{InUnit, LoadedUnit};
 use crate::widgets::context::{PageContext, set_to, use_page_context};
-use crate::widgets::destination::{Destination, in_this_tab};
+use crate::widgets::destination::in_this_tab;
 use crate::widgets::icon::Icon;
 use crate::widgets::lesson_context::LessonContext;
 use crate::widgets::requests::StoryRequest;
@@ -22,10 +24,10 @@ crate::base::words::words! {
     Start: "Start", "开始";
     Continue: "Continue", "继续";
     End: "End of the unit", "本单元结束";
+    EndOfRoute: "End of the route", "路线终点";
     SeeResult: "See your result", "查看结果";
-    AfterLessons: "After the last lesson", "课已学完";
+    AfterLessons: "Next on the route", "路线的下一步";
     ToDrills: "On to the drills", "去做练习";
-    Drill: "drill: new cases, not scored", "练习：题目自动生成，不计分";
     FirstTry: "Only your first answer to a question counts.", "每道题只计第一次作答。";
     Clear: "Clear my progress…", "清除进度……";
     LossOfUnit: "This deletes your ticks and answers in all lessons of this unit. You cannot undo this.", "将删除本单元每一课的完成标记和作答，无法撤销。";
@@ -48,10 +50,17 @@ impl InUnit {
     /// The two lines of the main button's label at the end of the lesson. The small line gives the next lesson's number, and
     /// the large line its title. After the last lesson, they invite the reader to see the result,
     /// or to do the drills.
-    pub(super) fn onward(&self, lang: Lang) -> (String, &str) {
-        let all = self.unit.course.parts.len();
-        match self.next() {
-            Some(next) => (next_lesson(lang, self.at + 2, all), next.title.get(lang)),
+    pub(super) fn onward(&self, context: &PageContext) -> (String, &str) {
+        let (lang, parts) = (context.lang, &self.unit.course.parts);
+        match self.next(&context.progress) {
+            Some(at) => (
+                next_lesson(lang, at + 1, parts.len()),
+                parts[at].title.get(lang),
+            ),
+            None if self.unit.is_route() && context.progress.is_at_end_of_route() => (
+                Word::EndOfRoute.get(lang).to_owned(),
+                Word::SeeResult.get(lang),
+            ),
             None if !self.unit.drills().is_empty() => (
                 Word::AfterLessons.get(lang).to_owned(),
                 Word::ToDrills.get(lang),
@@ -100,10 +109,17 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
     let node = use_sheet(props.calls);
     let erase_requests = use_state(|| 0_u32);
     let (whole, text_lang) = (props.record.score(), &props.unit.lang_tag(lang));
-    let is_begun = whole.answered + whole.finished > 0;
+    let is_on_route = props.unit.is_route() && context.progress.has_joined_route();
+    let is_at_end = is_on_route && context.progress.is_at_end_of_route();
+    let is_begun = whole.answered + whole.finished > 0 || is_on_route;
     let scores = props.record.scores();
     let unfinished = props.shown.filter(|at| scores[*at].finished == 0);
-    let next = unfinished.or(props.record.next());
+    let next = match unfinished.or(props.record.next()) {
+        _ if is_at_end => None,
+        _ if is_on_route => context.progress.next_step(),
+        Some(at) => Some(RouteStep::Lesson(at)),
+        None => props.unit.drills().first().copied().map(RouteStep::Drill),
+    };
     let closing = |request: Option<StoryRequest>| {
         let (node, to) = (node.clone(), props.on_story.clone());
         in_this_tab(Callback::from(move |_: MouseEvent| {
@@ -112,7 +128,7 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
         }))
     };
     let row = |(at, (part, score)): (usize, (&UnitEntry, &Score))| {
-        let (is_next, is_shown) = (next == Some(at), props.shown == Some(at));
+        let (is_next, is_shown) = (next == Some(RouteStep::Lesson(at)), props.shown == Some(at));
         // A click on the lesson in progress only closes the dialog, so that the lesson continues where the reader left it.
         let onclick = closing((unfinished != Some(at)).then_some(StoryRequest::Part(at)));
         let go = if is_begun {
@@ -181,17 +197,19 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
         sheet::close(&node);
         go.emit(destination);
     });
-    let drill = |(at, &kind): (usize, &PracticeKind)| {
-        let (number, is_next) = (scores.len() + at + 1, next.is_none() && at == 0);
-        let follow = context.lesson.opens_lessons.then_some(&go);
-        drill_row(lang, kind, number, is_next, follow)
+    let inner = PageContext { go, ..context };
+    let drill =
+        |&kind: &PracticeKind| route::drill_row(&inner, kind, next == Some(RouteStep::Drill(kind)));
+    let drills: Html = props.unit.drills().iter().map(drill).collect();
+    let above = match is_at_end {
+        true => route::end(&inner).unwrap_or_default(),
+        false => prose(course.above.get(lang)),
     };
-    let drills: Html = props.unit.drills().iter().enumerate().map(drill).collect();
     let list = html! {
         <Sheet node={node.clone()} id="unit" title={course.title.get(lang).to_owned()}>
-            <ContextProvider<PageContext> context={PageContext { lesson, go, ..context }}>
+            <ContextProvider<PageContext> context={PageContext { lesson, ..inner }}>
                 <div class="unit-body">
-                    { prose(course.above.get(lang)) }
+                    { above }
                     <section class="glessons">
                         <div class="ghead" data-kind="unit" data-id="score">
                             if whole.questions > 0 && is_begun {
@@ -233,39 +251,6 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
             { list }
             <EraseSheet calls={*erase_requests} loss={loss.get(lang)} {on_erase} />
         </>
-    }
-}
-
-/// Without `follow`, the drill opens in a new tab, so that a frame keeps its unit.
-fn drill_row(
-    lang: Lang,
-    kind: PracticeKind,
-    number: usize,
-    is_next: bool,
-    follow: Option<&Callback<Destination>>,
-) -> Html {
-    let to = Destination::Practice(Some(kind));
-    html! {
-        <li>
-            <a
-                href={to.href()}
-                target={follow.is_none().then_some("_blank")}
-                class={classes!("scn", "lsrow", is_next.then_some("next"))}
-                onclick={follow.map(|go| in_this_tab(go.reform(move |_| to.clone())))}
-                autofocus={is_next}
-                data-kind="practise"
-                data-id={kind.name()}
-            >
-                <span class="lno">{ number }</span>
-                <span class="ltitle">
-                    { kind.title().get(lang) }
-                    <small>{ Word::Drill.get(lang) }</small>
-                </span>
-                if is_next {
-                    <span class="btn primary">{ Word::Start.get(lang) }{ Icon::Next.html() }</span>
-                }
-            </a>
-        </li>
     }
 }
 

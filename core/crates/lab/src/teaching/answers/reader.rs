@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use super::presses::ReaderEvent;
 use super::saved::{Record, Saved, Storage};
-use crate::teaching::progress::{LastPlace, LessonPart, Progress};
+use crate::teaching::practice::PracticeKind;
+use crate::teaching::progress::{LastPlace, LessonPart, Progress, RouteStep};
 use crate::{Action, Activity, Card, Lab};
 
 const KEY: &str = "progress";
@@ -150,6 +151,18 @@ impl ReaderRecord {
     pub fn start_again(&mut self, lessons: Vec<String>) {
         self.saved
             .change(move |it| lessons.iter().for_each(|id| it.start_again(id)));
+    }
+
+    pub fn take_up(&mut self, step: RouteStep) {
+        self.saved.change(move |it| it.take_up(step));
+    }
+
+    pub fn pass_drill(&mut self, kind: PracticeKind) {
+        self.saved.change(move |it| it.pass_drill(kind));
+    }
+
+    pub fn forget_route(&mut self) {
+        self.saved.change(Progress::forget_route);
     }
 
     /// Closes the questions of a newly opened lesson that the reader has answered before.

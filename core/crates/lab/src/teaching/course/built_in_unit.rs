@@ -7,19 +7,6 @@ use crate::content::gallery::{Card, Group};
 use crate::content::lesson::{LessonFiles, escaped};
 use crate::teaching::practice::PracticeKind;
 
-/// The lessons of the short route. They keep their places in their own courses.
-const ROUTE: [&str; 9] = [
-    "leader-dies",
-    "ok-and-lost",
-    "half-a-write",
-    "one-write",
-    "election",
-    "new-epoch",
-    "catching-up",
-    "where-a-write-lives",
-    "automatic-recovery",
-];
-
 /// What `?course=` can name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BuiltInUnit {
@@ -29,6 +16,19 @@ pub enum BuiltInUnit {
 }
 
 impl BuiltInUnit {
+    /// The lessons of the short route. They keep their places in their own courses.
+    pub(crate) const ROUTE_LESSONS: [&str; 9] = [
+        "leader-dies",
+        "ok-and-lost",
+        "half-a-write",
+        "one-write",
+        "election",
+        "new-epoch",
+        "catching-up",
+        "where-a-write-lives",
+        "automatic-recovery",
+    ];
+
     pub(crate) fn all() -> impl Iterator<Item = Self> {
         let courses = Group::all().filter(|group| group.is_course());
         courses.map(Self::Course).chain([Self::Route])
@@ -52,7 +52,7 @@ impl BuiltInUnit {
         let card = |id: &&str| cards.iter().find(|card| card.id == *id);
         match self {
             Self::Course(group) => lessons_of(cards, group).collect(),
-            Self::Route => ROUTE.iter().filter_map(card).collect(),
+            Self::Route => Self::ROUTE_LESSONS.iter().filter_map(card).collect(),
         }
     }
 
@@ -145,12 +145,15 @@ mod tests {
     fn the_route_is_short_keeps_the_courses_order_and_teaches_its_drills() {
         let cards = Lab::gallery();
         let lessons = BuiltInUnit::Route.lessons(&cards);
-        assert_eq!(lessons.len(), ROUTE.len());
+        assert_eq!(lessons.len(), BuiltInUnit::ROUTE_LESSONS.len());
         assert!(lessons.is_sorted_by_key(|it| (it.group.position(), it.order())));
         let minutes: u32 = lessons.iter().map(|it| it.minutes).sum();
         assert!((40..=50).contains(&minutes), "{minutes}");
         for drill in BuiltInUnit::Route.drills() {
-            assert!(ROUTE.contains(&drill.lesson_id()), "{drill:?}");
+            assert!(
+                BuiltInUnit::ROUTE_LESSONS.contains(&drill.lesson_id()),
+                "{drill:?}"
+            );
         }
     }
 }

@@ -6,6 +6,8 @@
 //! finished leader-dies
 //! solved leader-dies
 //! answer leader-dies power-loss 0 missed   the choice or `-`; `right`, `missed` or `reviewed`
+//! route election on                        the step of the short route; `on`, `aside` or `done`
+//! drilled sync
 //! ```
 //! The book's files have no simulator, so `static/book_progress.js` only keeps notes. They have a
 //! key of their own, because release 0.5.0 shares the storage and drops unknown lines.
@@ -19,10 +21,11 @@
 
 use std::fmt;
 
-use super::{AnswerResult, FirstAnswer, LastPlace, LessonPart, Progress};
+use super::{AnswerResult, FirstAnswer, LastPlace, LessonPart, Progress, RoutePlace, RouteStep};
 use crate::content::gallery::Card;
 use crate::teaching::course::LinkTarget;
 use crate::teaching::course::record::key;
+use crate::teaching::practice::PracticeKind;
 
 const HEAD: &str = "zablab-progress";
 const RESULTS: [(AnswerResult, &str); 3] = [
@@ -50,6 +53,12 @@ impl Progress {
                 [HEAD, number] if number != "1" => return None,
                 ["finished", lesson] => progress.finished.push(lesson.to_owned()),
                 ["solved", lesson] => progress.solved.push(lesson.to_owned()),
+                ["drilled", kind] => progress.drilled.extend(PracticeKind::from_name(kind)),
+                ["route", id, state] => {
+                    let step = RouteStep::all().find(|step| step.id() == id);
+                    let is_set_aside = state == "aside";
+                    progress.route = step.map(|step| RoutePlace { step, is_set_aside });
+                }
                 [kind @ ("place" | "read"), lesson, chapter, part] => {
                     let part = match part {
                         "end" => LessonPart::End,
@@ -164,6 +173,18 @@ impl fmt::Display for Progress {
             let choice = choice.map_or("-".to_owned(), |choice| choice.to_string());
             let (_, result) = RESULTS[*result as usize];
             writeln!(out, "answer {lesson} {question} {choice} {result}")?;
+        }
+        if let Some(RoutePlace { step, is_set_aside }) = self.route {
+            // Only the book's script needs `done`, because it does not know the steps.
+            let state = match self.next_step() {
+                _ if is_set_aside => "aside",
+                Some(_) => "on",
+                None => "done",
+            };
+            writeln!(out, "route {} {state}", step.id())?;
+        }
+        for kind in &self.drilled {
+            writeln!(out, "drilled {}", kind.name())?;
         }
         Ok(())
     }

@@ -44,7 +44,11 @@ impl Progress {
             finished,
             solved,
             answers,
+            route,
+            drilled,
         } = other;
+        self.route = self.route.or(*route);
+        drilled.iter().for_each(|kind| self.pass_drill(*kind));
         for (own, other) in [(&mut self.finished, finished), (&mut self.solved, solved)] {
             for id in other {
                 if !own.contains(id) {
@@ -128,6 +132,23 @@ answer watches once 0 right
             .replace("solved znodes", "solved znodes\nsolved leader-dies")
             .replace("first 2 missed", "first 2 reviewed");
         assert_eq!(merged(own), format!("zablab-progress 1\n{expected}"));
+    }
+
+    #[test]
+    fn a_file_brings_its_drills_and_its_place_on_the_route_if_there_is_none() {
+        let read = |text| Progress::read(text).expect("it is format 1");
+        let file = read("route restart on\ndrilled sync");
+        for (own, both) in [
+            ("", "route restart on\ndrilled sync"),
+            (
+                "route election on\ndrilled sync",
+                "route election on\ndrilled sync",
+            ),
+        ] {
+            let mut record = read(own);
+            record.merge(&file);
+            assert_eq!(record, read(both));
+        }
     }
 
     #[test]

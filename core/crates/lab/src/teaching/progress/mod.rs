@@ -4,16 +4,20 @@
 
 mod format;
 mod merge;
+mod route;
 #[cfg(test)]
 mod tests;
 
+use self::route::RoutePlace;
 use super::course::record::key;
 use super::course::{Course, LinkTarget, UnitEntry, UnitRecord};
+use super::practice::PracticeKind;
 use crate::content::lesson::Lesson;
 use crate::content::lesson::guide::Question;
 use crate::playing::reader::Given;
 
 pub use self::merge::ProgressFileError;
+pub use self::route::RouteStep;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
@@ -22,6 +26,9 @@ pub struct Progress {
     solved: Vec<String>,
     /// In the order in which the missed ones are asked again.
     answers: Vec<FirstAnswer>,
+    /// `None` until the reader begins a step of the short route as part of it.
+    route: Option<RoutePlace>,
+    drilled: Vec<PracticeKind>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,6 +98,7 @@ impl Progress {
 
     /// A look into a finished lesson does not replace the place in an unfinished one.
     pub fn reach(&mut self, place: LastPlace) {
+        self.move_on_route(&place.lesson);
         if self.is_finished(&place.lesson)
             && self
                 .place
