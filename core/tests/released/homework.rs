@@ -3,9 +3,11 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
-use zablab_core::lab::homework::{Homework, Student};
+use zablab_core::lab::homework::{Gradebook, HandIn, Homework, Student};
+use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_lab::answers::{HomeworkAnswers, Storage};
 use zablab_tests::released::Release;
 
@@ -30,20 +32,84 @@ impl Storage for LocalStorage {
     }
 }
 
-/// Two students share the browser, and one has begun two homeworks that differ only in their title.
-#[test]
-fn each_student_gets_back_the_work_on_each_homework() {
+/// The homework of a link, after the teacher has edited its lesson.
+fn edited(link: &Value, edit: impl Fn(&Lesson) -> LessonFiles) -> Homework {
+    let fragment = text(link).trim_start_matches('#');
+    let lesson = Lesson::read(edit(&carried(fragment))).expect("it can be read");
+    let homework = Homework::from_fragment(fragment, &Arc::new(lesson));
+    homework.expect("it holds homework").expect("it is whole")
+}
+
+fn retitled(mut files: LessonFiles) -> LessonFiles {
+    files.lesson = files.lesson.replacen("# Who leads", "# Who will lead", 1);
+    files
+}
+
+fn lines_without<'a>(hand_in: &'a str, keys: &[&str]) -> Vec<&'a str> {
+    let is_kept = |line: &&str| !keys.iter().any(|key| line.starts_with(key));
+    hand_in.lines().filter(is_kept).collect()
+}
+
+/// Opens each stored work after each of these edits in turn. Its hand-in may differ only in the
+/// lines with these keys, and both get the points that the release gave.
+fn assert_work_comes_back(edits: &[fn(&Lesson) -> LessonFiles], keys: &[&str]) {
     let stored = Release::unpack(RELEASE).text("stored-homework.json");
     let then: Value = serde_json::from_str(&stored).expect("it is JSON");
     let texts = serde_json::from_value(then["localStorage"].clone()).expect("they are texts");
     let storage = Rc::new(LocalStorage(texts));
-    for work in list(&then["works"]) {
-        let fragment = text(&work["link"]).trim_start_matches('#');
-        let homework = Homework::from_fragment(fragment, &carried(fragment));
-        let homework = homework.expect("it holds homework").expect("it is whole");
-        let student = Student::named(text(&work["name"])).expect("it is a name");
-        let answers = HomeworkAnswers::open(storage.clone(), &homework, student, None);
-        let hand_in = answers.expect("it begins").work().hand_in().to_string();
-        assert_eq!(hand_in, text(&work["hand-in"]));
+    for edit in edits {
+        let mut points = Vec::new();
+        for work in list(&then["works"]) {
+            let (homework, before) = (edited(&work["link"], edit), text(&work["hand-in"]));
+            let student = Student::named(text(&work["name"])).expect("it is a name");
+            let answers = HomeworkAnswers::open(storage.clone(), &homework, student, None);
+            let now = answers.expect("it begins").work().hand_in().clone();
+            assert_eq!(
+                lines_without(&now.to_string(), keys),
+                lines_without(before, keys)
+            );
+            let mut book = Gradebook::new(homework);
+            let old = book.grade(&HandIn::read(before.as_bytes()).expect("it is a hand-in"));
+            let new = book.grade(&now);
+            assert!(old.is_graded && new.notes.is_empty(), "{old:?} {new:?}");
+            assert_eq!((&old.answers, old.task), (&new.answers, new.task));
+            points.push(old.points());
+        }
+        assert_eq!(points, [2, 0, 0]);
     }
+}
+
+/// Two students share the browser, and one has begun two homeworks that differ only in their title.
+#[test]
+fn each_student_gets_back_the_work_on_each_homework() {
+    assert_work_comes_back(&[|lesson| lesson.files().clone()], &["checksum:"]);
+}
+
+#[test]
+fn the_work_stays_when_its_lesson_gains_an_id_and_then_another_title() {
+    fn with_id(lesson: &Lesson) -> LessonFiles {
+        let is_second_week = lesson.title().en.contains("two");
+        lesson.files().with_new_id(is_second_week.into())
+    }
+    let keys = ["checksum:", "id:", "lesson:"];
+    assert_work_comes_back(&[with_id, |lesson| retitled(with_id(lesson))], &keys);
+}
+
+#[test]
+fn the_work_stays_when_its_lesson_takes_the_old_title_as_its_id() {
+    let edit = |lesson: &Lesson| retitled(lesson.files().with_id(&lesson.work_id()));
+    assert_work_comes_back(&[edit], &["checksum:", "id:", "lesson:"]);
+}
+
+#[test]
+fn a_hand_in_gets_the_same_grade_and_no_note() {
+    let release = Release::unpack(RELEASE);
+    let link = Value::from(release.text("links/homework.txt").trim());
+    let mut book = Gradebook::new(edited(&link, |lesson| lesson.files().with_new_id(1)));
+    book.add("a.txt", Ok(release.text("homework/perfect.txt").as_bytes()));
+    let row = &book.rows()[0];
+    assert_eq!(
+        (row.points(), row.faults(), &*row.note().en),
+        (6, Some(2), "")
+    );
 }

@@ -77,18 +77,19 @@ impl Editing {
     ) -> Option<EditorEffect> {
         match request {
             EditorRequest::Open(start) => {
-                let lab = session.lab.borrow();
-                let files = match start {
-                    Start::Shown => (lab.files_to_copy().cloned())
-                        .or_else(|| Some(lab.as_lesson(session.place.lang))),
-                    Start::LastDraft => storage::all().into_iter().next().map(|it| it.files),
+                let (lab, lang) = (session.lab.borrow(), session.place.lang);
+                let draft = match start {
+                    Start::Shown => Some(match lab.files_to_copy().and(lab.lesson()) {
+                        Some(lesson) => Stored::copy_of(lesson),
+                        None => Stored::new_lesson(&lab.as_lesson(lang)),
+                    }),
+                    Start::LastDraft => storage::all().into_iter().next(),
                     Start::Example => None,
                 };
-                Some(EditorEffect::Open(Stored::of(
-                    &files.unwrap_or_else(|| editor::example(session.place.lang)),
-                )))
+                let example = || Stored::new_lesson(&editor::example(lang));
+                Some(EditorEffect::Open(draft.unwrap_or_else(example)))
             }
-            EditorRequest::OpenFiles(files) => Some(EditorEffect::Open(Stored::of(&files))),
+            EditorRequest::OpenFiles(files) => Some(EditorEffect::Open(Stored::new_lesson(&files))),
             EditorRequest::Preview { .. } if !self.is_open() => None,
             EditorRequest::Preview {
                 lesson,

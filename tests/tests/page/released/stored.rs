@@ -35,10 +35,13 @@ async fn begin(page: &Page, site: &Site, link: &Value, name: &str) {
     shows(page, HAND_IN).await;
 }
 
+/// The file without its checksum, which the release did not write.
 async fn hand_in(page: &Page) -> String {
     page.value(KEEP).await;
     page.click(HAND_IN).await;
-    String::from_utf8(kept(page).await).expect("it is text")
+    let file = String::from_utf8(kept(page).await).expect("it is text");
+    let lines = file.split_inclusive('\n');
+    lines.filter(|it| !it.starts_with("checksum: ")).collect()
 }
 
 #[test]

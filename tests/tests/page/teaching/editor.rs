@@ -18,13 +18,19 @@ fn still_view(width: u32, height: u32) -> View {
     view
 }
 
-async fn text(page: &Page) -> String {
+pub(super) async fn text(page: &Page) -> String {
     page.wait_until(&format!("Boolean({AREA}?.value)")).await;
     let text = page.value(&format!("{AREA}.value")).await;
     text.as_str().expect("a text").to_owned()
 }
 
-async fn put_cursor_behind(page: &Page, words: &str) {
+fn id_and_rest(text: &str) -> (String, String) {
+    let (before, rest) = text.split_once("id: ").expect("it has an id");
+    let (id, after) = rest.split_once('\n').expect("the line ends");
+    (id.to_owned(), format!("{before}{after}"))
+}
+
+pub(super) async fn put_cursor_behind(page: &Page, words: &str) {
     let put = format!(
         "(area => {{ const at = area.value.indexOf({words:?}) + {words:?}.length;
             area.focus(); area.setSelectionRange(at, at); return true; }})({AREA})"
@@ -43,7 +49,7 @@ fn a_copy_is_edited_beside_its_preview_and_survives_a_reload_and_a_second_copy()
         let (view, query) = (still_view(1440, 900), "lesson=examples/two-disks.md");
         let page = browser.open(&site.page(), query, "", &view).await;
         page.press("tool", "edit").await;
-        assert_eq!(text(&page).await, TWO_DISKS);
+        assert_eq!(id_and_rest(&text(&page).await).1, TWO_DISKS);
 
         put_cursor_behind(&page, "The other three elect S3.").await;
         wait_for_words(&page, ".tell", "What becomes of the write?").await;
@@ -54,10 +60,10 @@ fn a_copy_is_edited_beside_its_preview_and_survives_a_reload_and_a_second_copy()
 
         put_cursor_behind(&page, "until synced 1").await;
         page.keys("x").await;
-        wait_for_words(&page, "[data-kind=problem][data-id='47']", "1x").await;
-        wait_for_words(&page, "[data-kind=editor][data-id=cut]", "line 47").await;
+        wait_for_words(&page, "[data-kind=problem][data-id='48']", "1x").await;
+        wait_for_words(&page, "[data-kind=editor][data-id=cut]", "line 48").await;
         assert_eq!(
-            page.count(".editor-lines > .has-error:nth-child(47)").await,
+            page.count(".editor-lines > .has-error:nth-child(48)").await,
             1
         );
         assert_sound(&page, &site).await;
@@ -102,7 +108,7 @@ fn a_copy_is_edited_beside_its_preview_and_survives_a_reload_and_a_second_copy()
         page.go(&view.address(&site.page(), query, "")).await;
         page.wait_ready().await;
         page.press("tool", "edit").await;
-        assert_eq!(text(&page).await, TWO_DISKS);
+        assert_eq!(id_and_rest(&text(&page).await).1, TWO_DISKS);
         page.press("editor", "drafts").await;
         assert_sound(&page, &site).await;
         page.click(".drafts li:nth-child(2) [data-kind=draft]")
@@ -113,7 +119,15 @@ fn a_copy_is_edited_beside_its_preview_and_survives_a_reload_and_a_second_copy()
         page.wait_ready().await;
         assert_eq!(page.count(".editor").await, 0);
         page.press("tool", "edit").await;
+        let [copy, original] = [&text(&page).await, &written].map(|it| id_and_rest(it));
+        assert!(copy.0 != original.0 && copy.1 == original.1, "{copy:?}");
+        assert_sound(&page, &site).await;
+        page.press("editor", "keep-work").await;
+        page.wait_until(&format!("{} === null", of("editor", "keep-work")))
+            .await;
         assert_eq!(text(&page).await, written);
+        page.press("editor", "drafts").await;
+        assert_eq!(page.count("[data-kind=draft]").await, 2);
     });
 }
 

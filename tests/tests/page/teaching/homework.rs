@@ -6,6 +6,7 @@ use std::path::Path;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 use zablab_tests::zips::{bomb, zip};
 
+use super::editor::{put_cursor_behind, text};
 use super::share::{KEEP, kept};
 use super::teachers_lesson::{complete, drop_files};
 use crate::learning::consoles::{enter, wait_until_solved};
@@ -32,9 +33,14 @@ async fn begin_as_student(browser: &Browser, site: &Site, lesson: &Path, title: 
         "document.querySelector('.story-title').textContent.startsWith('{title}')"
     ))
     .await;
+    share_and_begin(&page).await;
+    page
+}
+
+async fn share_and_begin(page: &Page) {
     page.press("tool", "share").await;
     page.press("share", "homework").await;
-    shows(&page, "share", "contents").await;
+    shows(page, "share", "contents").await;
     let link = page
         .value(&format!("{}.value", of("share-text", "link")))
         .await;
@@ -43,8 +49,7 @@ async fn begin_as_student(browser: &Browser, site: &Site, lesson: &Path, title: 
     page.wait_ready().await;
 
     page.keys("Ｓ １０４２\u{e007}").await;
-    shows(&page, "homework", "hand-in").await;
-    page
+    shows(page, "homework", "hand-in").await;
 }
 
 async fn grade(page: &Page, site: &Site, hand_ins: &Path, lesson: &Path) {
@@ -143,6 +148,58 @@ fn a_task_that_was_solved_by_typing_is_handed_in_and_graded() {
         grade(&page, &site, folder.path(), &lesson).await;
         let csv = saved_text(&page, "grades", "csv").await;
         assert!(csv.contains(",solved,0,"), "{csv}");
+    });
+}
+
+#[test]
+fn work_survives_a_corrected_title_and_task_of_a_lesson_that_had_no_id() {
+    in_browser(async |site, browser| {
+        let lesson = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/examples/homework.md");
+        let lesson = lesson.canonicalize().expect("it is committed");
+        let page = begin_as_student(&browser, &site, &lesson, "Who leads").await;
+        complete(&page).await;
+        page.press("next", "story").await;
+        for server in ["S4", "S3"] {
+            page.open_menu(server).await;
+            page.press("verb", "crash-power").await;
+        }
+        page.press("story", "finish").await;
+        let solved = saved_text(&page, "homework", "hand-in").await;
+        assert!(solved.contains("task: solved"), "{solved}");
+
+        page.go(&format!("{}?lesson=examples/homework.md", site.page()))
+            .await;
+        page.wait_ready().await;
+        page.press("tool", "edit").await;
+        page.press("editor", "keep-work").await;
+        page.wait_until(&format!("{} === null", of("editor", "keep-work")))
+            .await;
+        assert!(
+            text(&page)
+                .await
+                .contains("\nid: Who leads after the split?\n")
+        );
+        for (place, typed) in [
+            ("# Who leads", " now"),
+            ("goal: leader 3", "\u{e007}goal: crash 1"),
+        ] {
+            put_cursor_behind(&page, place).await;
+            page.keys(typed).await;
+        }
+        share_and_begin(&page).await;
+        shows(&page, "homework", "changed").await;
+        assert_eq!(
+            page.text("[data-kind=homework][data-id=lesson] small")
+                .await,
+            "2/3"
+        );
+        assert_sound(&page, &site).await;
+        let later = saved_text(&page, "homework", "hand-in").await;
+        assert!(later.contains("lesson: Who leads now after"), "{later}");
+        assert_eq!(
+            later.split_once("version:").map(|it| it.1),
+            solved.split_once("version:").map(|it| it.1)
+        );
     });
 }
 

@@ -92,7 +92,7 @@ pub(super) fn Drafts(props: &Props) -> Html {
                         <button
                             type="button"
                             class="btn"
-                            onclick={on_open.reform(move |_| Stored::of(&example(lang)))}
+                            onclick={on_open.reform(move |_| Stored::new_lesson(&example(lang)))}
                             data-kind="editor"
                             data-id="new"
                         >

@@ -10,6 +10,7 @@ mod drafts;
 mod entry;
 mod field;
 mod format;
+mod identity;
 pub(crate) mod storage;
 mod view;
 mod words;
@@ -28,6 +29,7 @@ use zablab_lab::editor::{
 use zablab_lab::lesson::{LessonFiles, LessonImages, LessonProblem, is_same_file_name};
 use zablab_view::{Lang, Text};
 
+use self::identity::Original;
 use self::storage::Stored;
 use self::words::Word;
 use crate::base::lab_handle::LabHandle;
@@ -97,6 +99,8 @@ pub(crate) enum Msg {
     ShowTranslation(bool),
     ShowPreview(bool),
     RemoveTranslation,
+    /// Gives the draft the id under which students have begun its original.
+    KeepWork,
     Download,
     Close,
     ShowDrafts,
@@ -126,6 +130,7 @@ pub(crate) struct Editor {
     /// Why an image of the last drop was not added.
     image_refusal: Option<Text>,
     draft: Draft,
+    original: Option<Original>,
     is_read: bool,
     problems: Rc<[LessonProblem]>,
     facts: SuggestedFacts,
@@ -177,6 +182,7 @@ impl Component for Editor {
             images: LessonImages::default(),
             image_refusal: None,
             draft: Draft::default(),
+            original: None,
             is_read: false,
             problems: Rc::default(),
             facts: SuggestedFacts::default(),
@@ -237,6 +243,7 @@ impl Component for Editor {
                 self.take_text(ctx);
                 ctx.link().send_message(Msg::ShowTranslation(false));
             }
+            Msg::KeepWork => self.keep_work(ctx),
             Msg::Download => self.download(ctx.props().lang),
             Msg::Close if self.may_leave(ctx) => ctx.props().ask.emit(EditorRequest::Close),
             Msg::ShowDrafts => (self.drafts_calls, self.refusal) = (self.drafts_calls + 1, None),
@@ -336,6 +343,7 @@ impl Editor {
         (self.is_read, self.line, self.shows_preview) = (true, 1, false);
         self.pending = Some(AfterRender::Place { takes_focus: true });
         self.work(ctx, true);
+        self.original = self.find_original();
     }
 
     fn take_text(&mut self, ctx: &Context<Self>) {
@@ -360,6 +368,9 @@ impl Editor {
         if !std::mem::replace(&mut self.is_read, true) {
             self.draft
                 .read_with(self.files.clone(), self.images.clone());
+            if let Some(original) = &mut self.original {
+                original.compare(&self.files);
+            }
         }
         let until_ms = now_ms() + SLICE_MS;
         while self.draft.work() {

@@ -1,9 +1,9 @@
 //! Stores drafts (lessons being written) in local storage. Each has its own key, so no draft overwrites another.
 
-use js_sys::Date;
+use js_sys::{Date, Math};
 use web_sys::Storage;
 use zablab_lab::Order;
-use zablab_lab::lesson::LessonFiles;
+use zablab_lab::lesson::{Lesson, LessonFiles};
 
 const PREFIX: &str = "zablab.draft.";
 /// The session storage key that holds the key of the open draft.
@@ -16,6 +16,8 @@ pub(crate) struct Stored {
     /// The Unix time of the last save, in milliseconds.
     pub(super) saved_ms: f64,
     pub(crate) files: LessonFiles,
+    /// For a copy that has just been made, the id that finds the students' work on its original.
+    pub(super) copied_id: Option<String>,
 }
 
 impl Stored {
@@ -27,7 +29,21 @@ impl Stored {
             key: free_key(),
             saved_ms: 0.0,
             files,
+            copied_id: None,
         })
+    }
+
+    /// A new draft with a new id, which is not saved yet.
+    pub(crate) fn new_lesson(files: &LessonFiles) -> Self {
+        let random = (Math::random() * f64::from(u32::MAX)) as u32;
+        Self::of(&files.with_new_id(random))
+    }
+
+    pub(crate) fn copy_of(lesson: &Lesson) -> Self {
+        Self {
+            copied_id: (!lesson.is_bundled()).then(|| lesson.work_id()),
+            ..Self::new_lesson(lesson.files())
+        }
     }
 
     /// Saves the draft. Returns false if the storage is unavailable or full.
@@ -67,6 +83,7 @@ fn read(key: &str) -> Option<Stored> {
         key: key.to_owned(),
         saved_ms: saved_ms.parse::<u64>().ok()? as f64,
         files: decoded(files)?,
+        copied_id: None,
     })
 }
 

@@ -204,6 +204,7 @@ impl Editor {
                 if let Some(why) = &self.image_refusal {
                     <p class="editor-note" role="alert">{ why.get(lang) }</p>
                 }
+                { self.offer_to_keep_work(ctx) }
                 if !self.is_saved {
                     <p class="editor-note" role="alert">{ Word::NotSaved.get(lang) }</p>
                 }

@@ -10,6 +10,11 @@ crate::base::words::words! {
     Saved: "Saved in this browser, which may delete it", "已存入浏览器，但可能被清除";
     NotSaved: "This browser does not save your draft. Download it before you leave.", "浏览器无法保存草稿，请在离开前下载。";
     ReallyLeave: "This browser has not saved your draft. Leave it all the same?", "浏览器没有保存这份草稿，仍然要离开吗？";
+    CopyIsNewHomework: "This copy is a new homework. Are you correcting one that students have begun?",
+        "这个副本是一份新作业。你是在更正学生已经开始做的作业吗？";
+    TitleMakesNewHomework: "With a new title, students who have begun this homework start afresh.",
+        "改了标题，已经开始做这份作业的学生就得从头做起。";
+    KeepWork: "Keep their work", "保留学生的进度";
     Drafts: "Drafts", "草稿";
     AboutDrafts: "Drafts are only in this browser, which may delete them. Download a lesson to keep it.",
         "草稿只存在于这个浏览器中，可能被浏览器清除。如需长期保留，请下载。";

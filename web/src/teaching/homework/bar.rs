@@ -101,48 +101,57 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
     let context = use_page_context();
     let (lang, node) = (context.lang, use_sheet(props.receipt.calls));
     html! {
-        <header class="top homework-bar">
-            <span class="brand">
-                { logo() }
-                <span>{ "ZabLab" }</span>
-            </span>
-            if let Some(work) = &props.work {
+        <>
+            <header class="top homework-bar">
+                <span class="brand">
+                    { logo() }
+                    <span>{ "ZabLab" }</span>
+                </span>
+                if let Some(work) = &props.work {
+                    <button
+                        type="button"
+                        class="tool student"
+                        disabled={props.storage.is_some()}
+                        onclick={props.ask.reform(|_| HomeworkRequest::OtherName)}
+                        title={Word::OtherName.get(lang)}
+                        data-kind="homework"
+                        data-id="student"
+                    >
+                        <span>{ work.student().name() }</span>
+                    </button>
+                    { parts(lang, work, props) }
+                    <button
+                        type="button"
+                        class={classes!("btn", work.progress().is_complete().then_some("complete"))}
+                        onclick={props.ask.reform(|_| HomeworkRequest::HandIn)}
+                        aria-haspopup="dialog"
+                        data-kind="homework"
+                        data-id="hand-in"
+                    >
+                        { Word::HandIn.get(lang) }
+                    </button>
+                    { receipt(lang, work, props, node) }
+                }
                 <button
                     type="button"
-                    class="tool student"
-                    disabled={props.storage.is_some()}
-                    onclick={props.ask.reform(|_| HomeworkRequest::OtherName)}
-                    title={Word::OtherName.get(lang)}
-                    data-kind="homework"
-                    data-id="student"
+                    class="tool"
+                    onclick={props.on_lang.clone()}
+                    lang={lang.other().tag()}
+                    data-kind="tool"
+                    data-id="lang"
                 >
-                    <span>{ work.student().name() }</span>
+                    { context.word(PageWord::OtherLanguage) }
                 </button>
-                { parts(lang, work, props) }
-                <button
-                    type="button"
-                    class={classes!("btn", work.progress().is_complete().then_some("complete"))}
-                    onclick={props.ask.reform(|_| HomeworkRequest::HandIn)}
-                    aria-haspopup="dialog"
-                    data-kind="homework"
-                    data-id="hand-in"
-                >
-                    { Word::HandIn.get(lang) }
-                </button>
-                { receipt(lang, work, props, node) }
+                { icon_button("tool", Icon::Theme.html(), context.word(PageWord::Theme), "tool", "theme", props.on_theme.clone()) }
+            </header>
+            if props.part == 0 && props.work.as_ref().is_some_and(|it| it.has_outdated_solution()) {
+                <aside class="homework-changed" aria-label={Word::Task.get(lang)}>
+                    <p role="status" data-kind="homework" data-id="changed">
+                        { Word::TaskHasChanged.get(lang) }
+                    </p>
+                </aside>
             }
-            <button
-                type="button"
-                class="tool"
-                onclick={props.on_lang.clone()}
-                lang={lang.other().tag()}
-                data-kind="tool"
-                data-id="lang"
-            >
-                { context.word(PageWord::OtherLanguage) }
-            </button>
-            { icon_button("tool", Icon::Theme.html(), context.word(PageWord::Theme), "tool", "theme", props.on_theme.clone()) }
-        </header>
+        </>
     }
 }
 

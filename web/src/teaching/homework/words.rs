@@ -16,6 +16,8 @@ crate::base::words::words! {
     Begin: "Begin", "开始";
     FileLetters: "The letters follow the lesson's file. Students saw the answers in a mixed order.",
         "字母按课程文件里的顺序编排；学生看到的选项顺序是打乱的。";
+    TaskHasChanged: "Your teacher has changed the task since you solved it. Solve it again. Your answers still count.",
+        "你完成任务之后，老师改动了任务，请重新完成。已经作答的问题仍然有效。";
     OtherName: "Use another name", "换一个姓名";
     Lesson: "Lesson", "课程";
     Practice: "Practice", "练习";

@@ -34,6 +34,7 @@ impl SettingScope {
         match self {
             Self::Top => &[
                 "format",
+                "id",
                 "lang",
                 "minutes",
                 "term",

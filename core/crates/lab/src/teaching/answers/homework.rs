@@ -22,6 +22,38 @@ impl Record for Assignment {
     }
 }
 
+/// The keys of one student's work in the storage.
+struct Keys<'a> {
+    homework: &'a Homework,
+    student: String,
+}
+
+impl Keys<'_> {
+    fn version(&self) -> String {
+        format!("{:08x}", self.homework.version())
+    }
+
+    fn prefix(&self, version: &str) -> String {
+        format!("homework.{version}.{}", self.student)
+    }
+
+    /// `name` is the id, or else the title. They share this place, so a lesson that was handed out
+    /// without an id can take its old title as one.
+    fn work(&self, version: &str, name: &str) -> String {
+        format!("{}.{name}", self.prefix(version))
+    }
+
+    /// For each title of a homework with an id, the key of a line with the version that was last
+    /// opened and the marks of its questions.
+    fn last_opened(&self) -> Vec<String> {
+        let Some(id) = self.homework.id() else {
+            return Vec::new();
+        };
+        let key = |title| format!("opened-homework.{}.{id}.{title}", self.student);
+        self.homework.titles().map(key).into()
+    }
+}
+
 pub struct HomeworkAnswers(Saved<Assignment>);
 
 impl HomeworkAnswers {
@@ -35,19 +67,44 @@ impl HomeworkAnswers {
         student: Student,
         hosted: Option<&str>,
     ) -> Result<Self, Text> {
-        let prefix = format!("homework.{:08x}.{}", homework.version(), student.key());
-        let [key, untranslated] = homework.titles().map(|title| format!("{prefix}.{title}"));
-        let storage = hosted.is_none().then_some(storage);
-        let stored = |key| storage.as_ref().and_then(|it| it.read(key));
-        // Up to release 0.6.0 the key had no title, so that record may be another homework's.
-        let mut work = Assignment::begin(homework, student, &stored(&prefix).unwrap_or_default())?;
+        let keys = Keys {
+            homework,
+            student: student.key().to_owned(),
+        };
+        let mut work = Assignment::begin(homework, student, "")?;
         if let Some(record) = hosted {
             // A host keeps one record for each homework, so another title is a corrected one.
             work.take_over(record);
-        } else if untranslated != key {
-            work.take_over(&stored(&untranslated).unwrap_or_default());
+            return Ok(Self(Saved::open(None, String::new(), work)));
         }
-        Ok(Self(Saved::open(storage, key, work)))
+        let (blank, version) = (work.hand_in().clone(), keys.version());
+        let stored = |key: &str| storage.read(key).unwrap_or_default();
+        // Up to release 0.6.0 the key had no title, so that record may be another homework's.
+        work.take_over_if_named(homework, &stored(&keys.prefix(&version)));
+        let [title, untranslated] = homework.titles();
+        let name = homework.id().unwrap_or(&title);
+        let last_opened = keys.last_opened();
+        if let Some(line) = last_opened.iter().find_map(|key| storage.read(key))
+            && let [other, marks @ ..] = &line.split(' ').collect::<Vec<_>>()[..]
+            && *other != version
+        {
+            work.carry_over(homework, &stored(&keys.work(other, name)), marks);
+        }
+        // The work may have been begun before the lesson got its translation or its id.
+        for earlier in [&untranslated, &title].into_iter().filter(|it| *it != name) {
+            work.take_over_if_named(homework, &stored(&keys.work(&version, earlier)));
+        }
+        let has_moved = *work.hand_in() != blank;
+        let mut saved = Saved::open(Some(Rc::clone(&storage)), keys.work(&version, name), work);
+        // After the next correction, only the keys with the id lead to this work.
+        if let Some(key) = last_opened.first()
+            && (!has_moved || saved.save())
+        {
+            let line = [vec![version], homework.question_marks()].concat();
+            // A storage that refuses this refuses the first answer too, and that is reported.
+            let _ = storage.write(key, &line.join(" "));
+        }
+        Ok(Self(saved))
     }
 
     pub const fn work(&self) -> &Rc<Assignment> {

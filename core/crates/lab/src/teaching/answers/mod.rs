@@ -8,6 +8,7 @@
 //! record instead.
 
 mod homework;
+mod hosted;
 mod presses;
 mod reader;
 mod saved;
@@ -16,6 +17,7 @@ mod tests;
 mod unit;
 
 pub use homework::HomeworkAnswers;
+pub use hosted::CountedAnswer;
 pub use presses::{Presses, ReaderEvent};
 pub use reader::{ArticleEvent, ReaderRecord};
 pub use saved::Storage;

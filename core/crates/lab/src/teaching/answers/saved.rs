@@ -72,6 +72,17 @@ impl<R: Record> Saved<R> {
         true
     }
 
+    /// Stores a record that was opened with more than its key held. Returns false if that fails.
+    pub(super) fn save(&mut self) -> bool {
+        let text = self.record.replacing(&self.stored);
+        let write = |storage: &Rc<dyn Storage>| storage.write(&self.key, &text);
+        let is_saved = text == self.stored || self.storage.as_ref().is_some_and(write);
+        if is_saved {
+            self.stored = text;
+        }
+        is_saved
+    }
+
     pub(super) fn change(&mut self, change: impl Fn(&mut R) + 'static) {
         self.apply(Box::new(change));
     }

@@ -1,12 +1,14 @@
 //! One reader's progress in a unit: the first result of each question, and which lessons are finished.
 //!
 //! The record is saved as text such as `5d41402a:rw!,7d793037:r--`. Each lesson has a key, then `r` (right), `w` (wrong) or `-`
-//! (unanswered) for each question, and a final `!` if the lesson is finished.
+//! (unanswered) for each question, and a final `!` if the lesson is finished. A host's record has the capital
+//! letter of a wrong answer in place of `w`.
 //!
 //! The key comes from the lesson's link, so a teacher can add and reorder lessons. The text is short because a SCORM 1.2
 //! platform keeps only 4,096 characters.
 
 use super::{Course, LinkTarget, UnitEntry};
+use crate::teaching::answers::CountedAnswer;
 use crate::{Lab, StoryView};
 
 /// One reader's progress in a unit, with one entry for each lesson.
@@ -16,9 +18,9 @@ pub struct UnitRecord(Vec<LessonRecord>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct LessonRecord {
     key: String,
-    /// For each question, whether the first answer was right, or `None` if it is unanswered. A skipped question counts as
+    /// For each question, the first answer, or `None` if it is unanswered. A skipped question counts as
     /// wrong, because the reader then sees the answer.
-    results: Vec<Option<bool>>,
+    results: Vec<Option<CountedAnswer>>,
     is_finished: bool,
 }
 
@@ -69,7 +71,9 @@ impl UnitRecord {
             let kept = text.split(',').find_map(|entry| own.signs_in(entry));
             let result = |at: usize| match kept?.as_bytes()[at] {
                 b'-' => None,
-                sign => Some(sign == b'r'),
+                b'r' => Some(CountedAnswer::Right),
+                letter @ b'A'..=b'Z' => Some(CountedAnswer::Wrong(Some((letter - b'A').into()))),
+                _ => Some(CountedAnswer::Wrong(None)),
             };
             LessonRecord {
                 results: (0..own.results.len()).map(result).collect(),
@@ -88,7 +92,12 @@ impl UnitRecord {
     /// Encodes the record as one line of text, which [`Self::read`] parses.
     pub fn text(&self) -> String {
         let lesson = |it: &LessonRecord| {
-            let sign = |it: &Option<bool>| it.map_or('-', |right| if right { 'r' } else { 'w' });
+            let sign = |it: &Option<CountedAnswer>| match *it {
+                None => '-',
+                Some(CountedAnswer::Right) => 'r',
+                Some(CountedAnswer::Wrong(Some(at @ ..26))) => char::from(b'A' + at as u8),
+                Some(CountedAnswer::Wrong(_)) => 'w',
+            };
             let results: String = it.results.iter().map(sign).collect();
             format!(
                 "{}:{results}{}",
@@ -107,7 +116,11 @@ impl UnitRecord {
         let (before, results) = (self.0[part].clone(), lab.results());
         for (index, question) in course.parts[part].questions().enumerate() {
             if let Some((_, result)) = results.iter().find(|it| it.0 == question.at) {
-                self.answer(part, index, *result == Some(true));
+                let counted = match result {
+                    Some(true) => CountedAnswer::Right,
+                    _ => CountedAnswer::Wrong(None),
+                };
+                self.answer(part, index, counted);
             }
         }
         self.0[part].is_finished |=
@@ -115,12 +128,12 @@ impl UnitRecord {
         self.0[part] != before
     }
 
-    pub(crate) fn results(&self, part: usize) -> &[Option<bool>] {
+    pub(crate) fn results(&self, part: usize) -> &[Option<CountedAnswer>] {
         &self.0[part].results
     }
 
-    pub(crate) fn answer(&mut self, part: usize, question: usize, is_right: bool) {
-        self.0[part].results[question].get_or_insert(is_right);
+    pub(crate) fn answer(&mut self, part: usize, question: usize, counted: CountedAnswer) {
+        self.0[part].results[question].get_or_insert(counted);
     }
 
     /// A lecture, or a tab that has missed a new start, can reach the end past open questions.
@@ -155,7 +168,9 @@ impl StoryView {
 fn score(lessons: &[LessonRecord]) -> Score {
     let results = || lessons.iter().flat_map(|it| &it.results);
     Score {
-        right: results().filter(|it| **it == Some(true)).count(),
+        right: results()
+            .filter(|it| **it == Some(CountedAnswer::Right))
+            .count(),
         answered: results().flatten().count(),
         questions: results().count(),
         finished: lessons.iter().filter(|it| it.is_finished).count(),

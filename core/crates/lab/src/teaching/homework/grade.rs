@@ -154,7 +154,7 @@ pub struct Gradebook {
 
 struct Prepared {
     lesson: Arc<Lesson>,
-    judge: Option<Judge>,
+    judge: Judge,
 }
 
 impl Gradebook {
@@ -208,55 +208,89 @@ impl Gradebook {
             );
         }
         if !homework.is_named_by(hand_in) {
-            row.notes.push(text!(
-                "Made for another lesson, or under an earlier title: “{title}”",
-                "属于另一节课，或用的是旧标题：“{title}”"; title
-            ));
+            row.notes
+                .push(match homework.id().and(hand_in.id.as_ref()) {
+                    Some(_) => text!(
+                        "Made for a lesson with another id, such as a copy: “{title}”",
+                        "属于 id 不同的另一节课，例如它的副本：“{title}”"; title
+                    ),
+                    None => text!(
+                        "Made for another lesson, or under an earlier title: “{title}”",
+                        "属于另一节课，或用的是旧标题：“{title}”"; title
+                    ),
+                });
         }
-        if hand_in.version != homework.version() {
+        let has_other_task = hand_in.checksum.is_some_and(|it| it != homework.checksum());
+        let has_changed = has_other_task || hand_in.version != homework.version();
+        if has_changed {
             row.notes.push(text!(
                 "Made with another version of the lesson",
                 "用的是这节课的另一个版本"
             ));
         }
-        let variant = homework.variant_of(&hand_in.student);
-        row.variant = Some(variant + 1);
-        match homework
-            .variants
-            .iter()
-            .position(|it| *it == hand_in.variant)
-        {
-            Some(made) if made == variant => {}
-            Some(made) => {
+        let own = homework.variant_of(&hand_in.student);
+        row.variant = Some(own + 1);
+        let made = (homework.variants.iter()).position(|it| *it == hand_in.variant);
+        let variant = made.ok_or_else(|| {
+            text!(
+                "Made for a variant that this lesson does not have ({made})",
+                "属于这节课没有的变体（{made}）"; made = hand_in.variant.to_string()
+            )
+        });
+        // Another task can have other variants, and that is not the student's doing.
+        match variant {
+            Ok(made) if made == own => {}
+            Ok(made) if has_other_task => {
+                row.variant = Some(made + 1);
+                row.notes.push(text!(
+                    "This name now gets variant {own}", "这个姓名现在对应变体 {own}"; own = own + 1
+                ));
+            }
+            Ok(made) => {
                 return Err(
                     text!("Made for another variant ({made})", "属于另一个变体（{made}）"; made = made + 1),
                 );
             }
-            None => {
-                return Err(text!(
-                    "Made for a variant that this lesson does not have ({made})",
-                    "属于这节课没有的变体（{made}）"; made = hand_in.variant.to_string()
-                ));
-            }
+            Err(why) if !has_other_task => return Err(why),
+            Err(_) => {}
         }
+        let right = homework.questions().iter();
+        let right = right.map(|it| it.answers.iter().position(|it| it.right));
+        row.answers = marks(right, &hand_in.answers);
+        let cases = (homework.practice).cases(&hand_in.student, hand_in.practice_version);
+        row.practice = marks(cases.map(|it| Some(it.right())), &hand_in.practice);
+        row.is_graded = true;
+        row.task = homework.lesson().task().map(|_| TaskResult::NotSolved);
+        if row.task.is_none() || hand_in.actions.is_empty() && !hand_in.claims_solved {
+            return Ok(());
+        }
+        let variant = variant?;
         let Prepared { lesson, judge } = &*match self.variants.entry(variant) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => {
                 let lesson = homework.lesson_in(variant)?;
-                let judge = lesson.task().map(|_| Judge::new(&lesson)).transpose()?;
+                let judge = Judge::new(&lesson)?;
                 new.insert(Prepared { lesson, judge })
             }
         };
-        let right = questions(lesson)
-            .iter()
-            .map(|it| it.answers.iter().position(|it| it.right));
-        row.answers = marks(right, &hand_in.answers);
-        let cases = homework.practice.cases(&hand_in.student, hand_in.version);
-        row.practice = marks(cases.map(|it| Some(it.right())), &hand_in.practice);
-        row.is_graded = true;
-        judge
-            .as_ref()
-            .map_or(Ok(()), |judge| replay(row, hand_in, lesson, judge))
+        replay(row, hand_in, lesson, judge)?;
+        if !hand_in.claims_solved || row.faults().is_some() {
+            return Ok(());
+        }
+        Err(match hand_in.checksum {
+            _ if has_changed => text!(
+                "The actions do not solve the task as it is now",
+                "这些操作不能完成现在的任务"
+            ),
+            Some(_) => text!(
+                "Claims “solved”, but the replay fails",
+                "声称“已完成”，但重放没有达到目标"
+            ),
+            None => text!(
+                "Marked “solved”, but the replay fails. The task may have changed since",
+                "标记为“已完成”，但重放没有达到目标，任务可能后来改动过"
+            ),
+        })
     }
 
     /// Returns all rows, sorted by name. A row gets a note if its student handed in several files, or if its actions are
@@ -349,7 +383,6 @@ fn replay(
     lesson: &Arc<Lesson>,
     judge: &Judge,
 ) -> Result<(), Text> {
-    row.task = Some(TaskResult::NotSolved);
     if !hand_in.actions.is_empty() {
         let attempt = Attempt::parse(&hand_in.actions)?;
         let outcome = judge.replay(&attempt)?;
@@ -359,16 +392,9 @@ fn replay(
         });
         if outcome.is_solved {
             row.task = Some(TaskResult::Solved(outcome.faults));
-            return Ok(());
         }
     }
-    match hand_in.claims_solved {
-        true => Err(text!(
-            "Claims “solved”, but the replay fails",
-            "声称“已完成”，但重放没有达到目标"
-        )),
-        false => Ok(()),
-    }
+    Ok(())
 }
 
 fn same_actions(others: Vec<&String>) -> Option<Text> {

@@ -4,7 +4,9 @@
 //! ZabLab hand-in 1
 //! name: Amara Okafor
 //! lesson: I got an OK. Can it still be lost?
+//! id: 7c1e90ab                      if the lesson has one
 //! version: 5d41402a                 a hash of the lesson's script and right answers
+//! checksum: 0b9f3c21                a hash of its task; files up to release 0.8.0 have none
 //! variant: 132-7
 //! answers: B ? -                    a letter, skipped, not reached
 //! practice: A C
@@ -37,7 +39,13 @@ const HEAD: &str = "ZabLab hand-in";
 pub struct HandIn {
     pub(super) student: Student,
     pub(super) title: String,
+    pub(super) id: Option<String>,
     pub(super) version: u32,
+    /// The checksum of the homework in which `actions` were performed.
+    pub(super) checksum: Option<u32>,
+    /// The version that seeds the practice questions. It is an earlier one than `version` if they
+    /// were begun before a correction.
+    pub(super) practice_version: u32,
     pub(super) variant: Variant,
     pub(super) answers: Vec<Option<Given>>,
     pub(super) practice: Vec<Option<Given>>,
@@ -104,7 +112,17 @@ impl HandIn {
 impl fmt::Display for HandIn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{HEAD} 1\nname: {}", self.student.name())?;
-        writeln!(f, "lesson: {}\nversion: {:08x}", self.title, self.version)?;
+        writeln!(f, "lesson: {}", self.title)?;
+        if let Some(id) = &self.id {
+            writeln!(f, "id: {id}")?;
+        }
+        writeln!(f, "version: {:08x}", self.version)?;
+        if let Some(checksum) = self.checksum {
+            writeln!(f, "checksum: {checksum:08x}")?;
+        }
+        if self.practice_version != self.version {
+            writeln!(f, "practice-version: {:08x}", self.practice_version)?;
+        }
         writeln!(f, "variant: {}", self.variant)?;
         for (key, all) in [("answers", &self.answers), ("practice", &self.practice)] {
             if !all.is_empty() {
@@ -165,8 +183,17 @@ fn format_in(line: &str) -> Option<u32> {
 #[derive(Default)]
 struct Fields([Option<String>; KEYS.len()]);
 
-const KEYS: [&str; 7] = [
-    "name", "lesson", "version", "variant", "answers", "practice", "task",
+const KEYS: [&str; 10] = [
+    "name",
+    "lesson",
+    "id",
+    "version",
+    "checksum",
+    "practice-version",
+    "variant",
+    "answers",
+    "practice",
+    "task",
 ];
 
 impl Fields {
@@ -184,8 +211,18 @@ impl Fields {
 
     fn hand_in(self, actions: String) -> Result<HandIn, Text> {
         let damaged = |key: &str| text!("The line “{key}:” is missing or damaged", "“{key}:”这一行缺失或已损坏"; key);
-        let [name, title, version, variant, answers, practice, task] =
-            self.0.map(Option::unwrap_or_default);
+        let [
+            name,
+            title,
+            id,
+            version,
+            checksum,
+            practice_version,
+            variant,
+            answers,
+            practice,
+            task,
+        ] = self.0.map(Option::unwrap_or_default);
         if name.contains(char::REPLACEMENT_CHARACTER) {
             return Err(text!(
                 "The name is not UTF-8 text. Save the file as UTF-8",
@@ -193,10 +230,19 @@ impl Fields {
             ));
         }
         let narrow = |text: &str| text.chars().map(half_width).collect::<String>();
+        let hash = |text: &str| u32::from_str_radix(&narrow(text), 16).ok();
+        let student = Student::named(&name).map_err(|_| damaged("name"))?;
+        let version = hash(&version).ok_or_else(|| damaged("version"))?;
         Ok(HandIn {
-            student: Student::named(&name).map_err(|_| damaged("name"))?,
+            student,
             title,
-            version: u32::from_str_radix(&narrow(&version), 16).map_err(|_| damaged("version"))?,
+            id: (!id.is_empty()).then_some(id),
+            version,
+            checksum: hash(&checksum),
+            practice_version: match &*practice_version {
+                "" => version,
+                text => hash(text).ok_or_else(|| damaged("practice-version"))?,
+            },
             variant: Variant::parse(&narrow(&variant)).ok_or_else(|| damaged("variant"))?,
             answers: givens(&narrow(&answers)).ok_or_else(|| damaged("answers"))?,
             practice: givens(&narrow(&practice)).ok_or_else(|| damaged("practice"))?,

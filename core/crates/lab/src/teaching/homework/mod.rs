@@ -8,6 +8,7 @@ mod csv;
 mod grade;
 mod hand_in;
 mod html;
+mod identity;
 #[doc(hidden)]
 pub mod platform;
 mod practice;
@@ -26,7 +27,6 @@ use zablab_store::base::Text;
 
 use crate::content::lesson::comments::without_comments;
 use crate::content::lesson::guide::Question;
-use crate::content::lesson::script::beat_of;
 use crate::content::lesson::{Lesson, LessonFiles};
 use crate::share::share_link::value;
 pub use grade::{AttemptReplay, GradeRow, Gradebook, QuestionResult, TaskResult};
@@ -53,6 +53,7 @@ pub struct Homework {
     /// ones requires the exercise's solution, which the URL leaves out.
     variants: Vec<Variant>,
     practice: PracticeSetting,
+    id: Option<String>,
 }
 
 impl Homework {
@@ -102,6 +103,7 @@ impl Homework {
     fn with(lesson: Arc<Lesson>, variants: Vec<Variant>) -> Result<Self, Text> {
         Ok(Self {
             practice: PracticeSetting::of(&lesson)?,
+            id: lesson.files().id(),
             lesson,
             variants,
         })
@@ -137,38 +139,6 @@ impl Homework {
     /// The maximum score: one point for each question and each practice question, and one for the task.
     pub fn points_max(&self) -> usize {
         self.questions().len() + self.practice.count + usize::from(self.lesson.task().is_some())
-    }
-
-    /// A hash of the lesson's commands and right answers. Editing only the prose does not change it.
-    pub fn version(&self) -> u32 {
-        let lines = self.lesson.script().lines();
-        let commands = lines.filter(|it| beat_of(it).is_none());
-        let words =
-            commands.flat_map(|it| it.split_whitespace().take_while(|it| !it.starts_with('#')));
-        let answers = self.questions().iter().flat_map(|it| &it.answers);
-        student::hash(words.chain(answers.map(|it| if it.right { "x" } else { "" }))) as u32
-    }
-
-    /// Whether a hand-in was made for this homework. It is enough that either the version or the title matches, so that a
-    /// teacher can still fix the lesson after handing it out.
-    pub fn is_meant_by(&self, hand_in: &HandIn) -> bool {
-        hand_in.version == self.version() || hand_in.title == self.title()
-    }
-
-    /// Whether a hand-in has this lesson's title, which tells apart homework of the same version.
-    fn is_named_by(&self, hand_in: &HandIn) -> bool {
-        let named = hand_in.title.to_lowercase();
-        self.titles().iter().any(|it| it.to_lowercase() == named)
-    }
-
-    /// The English title and the Chinese one. Work bears the latter if it was begun before a
-    /// Chinese lesson got its translation.
-    pub(crate) fn titles(&self) -> [String; 2] {
-        [self.title(), student::one_line(&self.lesson.title().zh)]
-    }
-
-    fn title(&self) -> String {
-        student::one_line(&self.lesson.title().en)
     }
 
     /// Selects a student's variant by rendezvous hashing: the variant with the highest hash of student and variant wins. So

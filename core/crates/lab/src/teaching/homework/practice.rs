@@ -46,6 +46,12 @@ impl PracticeSetting {
         Ok(Self { count, kinds })
     }
 
+    /// The kind of each question.
+    pub(super) fn words(&self) -> impl Iterator<Item = String> {
+        let kinds = self.kinds.iter().cycle().take(self.count);
+        kinds.map(|it| it.name().to_owned())
+    }
+
     /// Generates a student's practice questions. They cycle through the kinds, and each cycle is one level harder, up to the
     /// highest level. `version` is part of the seed, so that the same student gets different questions in different
     /// homework.

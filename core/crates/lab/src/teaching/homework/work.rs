@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use zablab_store::base::{Gather, Text};
 
-use super::{HandIn, Homework, Student, questions};
+use super::{HandIn, Homework, PracticeSetting, Student, Variant, questions};
 use crate::content::lesson::Lesson;
 use crate::content::task::{Attempt, Judge};
 use crate::{Action, Given, Lab};
@@ -17,6 +17,11 @@ pub struct Assignment {
     hand_in: HandIn,
     /// The number of faults that the student injected in the recorded attempt at the exercise, or `None` if it is not solved.
     solved_with: Option<u32>,
+    /// The student's variant and the homework's checksum. The hand-in has earlier ones while its
+    /// solution is outdated.
+    variant: Variant,
+    checksum: u32,
+    practice: PracticeSetting,
 }
 
 /// How much of an assignment is done.
@@ -53,60 +58,109 @@ impl Assignment {
     /// # Errors
     /// If the student's variant cannot be parsed. That happens only with a link that was edited by hand.
     pub fn begin(homework: &Homework, student: Student, kept: &str) -> Result<Self, Text> {
-        let (variant, version) = (homework.variant_of(&student), homework.version());
-        let mut parts = vec![homework.lesson_in(variant)?];
-        parts.extend(
-            homework
-                .practice
-                .cases(&student, version)
-                .map(|it| Arc::new(it.lesson())),
-        );
+        let (index, version) = (homework.variant_of(&student), homework.version());
+        let (variant, checksum) = (homework.variants[index].clone(), homework.checksum());
         let mut work = Self {
-            parts,
+            parts: vec![homework.lesson_in(index)?],
             hand_in: HandIn {
                 student,
                 title: homework.title(),
+                id: homework.id.clone(),
                 version,
-                variant: homework.variants[variant].clone(),
+                checksum: Some(checksum),
+                practice_version: version,
+                variant: variant.clone(),
                 answers: vec![None; homework.questions().len()],
-                practice: vec![None; homework.practice.count],
+                practice: Vec::new(),
                 claims_solved: false,
                 actions: String::new(),
             },
             solved_with: None,
+            variant,
+            checksum,
+            practice: homework.practice.clone(),
         };
-        if HandIn::read(kept.as_bytes()).is_ok_and(|it| homework.is_named_by(&it)) {
-            work.take_over(kept);
-        }
+        work.begin_practice(version);
+        work.take_over_if_named(homework, kept);
         Ok(work)
+    }
+
+    fn begin_practice(&mut self, version: u32) {
+        let cases = self.practice.cases(&self.hand_in.student, version);
+        self.parts.truncate(1);
+        self.parts.extend(cases.map(|it| Arc::new(it.lesson())));
+        self.hand_in.practice = vec![None; self.practice.count];
+        self.hand_in.practice_version = version;
+    }
+
+    /// Like [`Self::take_over`], for a text that may be another homework's.
+    pub(crate) fn take_over_if_named(&mut self, homework: &Homework, kept: &str) {
+        if HandIn::read(kept.as_bytes()).is_ok_and(|it| homework.is_named_by(&it)) {
+            self.take_over(kept);
+        }
     }
 
     /// Adds the text of a saved hand-in of any title. Its answers were saved first, so they count.
     pub(crate) fn take_over(&mut self, kept: &str) {
-        let Ok(kept) = HandIn::read(kept.as_bytes()) else {
+        if let Ok(kept) = HandIn::read(kept.as_bytes())
+            && kept.version == self.hand_in.version
+        {
+            self.merge(kept);
+        }
+    }
+
+    /// Adds the work on another version, whose questions had these [`Homework::question_marks`].
+    pub(crate) fn carry_over(&mut self, homework: &Homework, kept: &str, marks: &[&str]) {
+        let Ok(mut kept) = HandIn::read(kept.as_bytes()) else {
             return;
         };
-        let own = &mut self.hand_in;
-        if (kept.student.key(), kept.version, &kept.variant)
-            != (own.student.key(), own.version, &own.variant)
-        {
+        let mut earlier: Vec<_> = marks.iter().copied().zip(kept.answers).collect();
+        let answer = |mark: String| {
+            let index = earlier.iter().position(|it| it.0 == mark)?;
+            earlier.remove(index).1
+        };
+        kept.answers = homework.question_marks().into_iter().map(answer).collect();
+        self.merge(kept);
+    }
+
+    /// The answers have the same letters in every variant, so only the actions depend on it.
+    fn merge(&mut self, kept: HandIn) {
+        if kept.student.key() != self.student().key() {
             return;
         }
-        for (own, kept) in [
-            (&mut own.answers, kept.answers),
-            (&mut own.practice, kept.practice),
-        ] {
-            own.iter_mut()
-                .zip(kept)
-                .for_each(|(own, kept)| *own = kept.or(*own));
+        let add = |own: &mut [Option<Given>], kept: &[Option<Given>]| {
+            (own.iter_mut().zip(kept)).for_each(|(own, kept)| *own = kept.or(*own));
+        };
+        add(&mut self.hand_in.answers, &kept.answers);
+        if kept.practice.iter().any(Option::is_some) {
+            if kept.practice_version != self.hand_in.practice_version {
+                self.begin_practice(kept.practice_version);
+            }
+            add(&mut self.hand_in.practice, &kept.practice);
         }
-        let judged = Attempt::parse(&kept.actions).ok().and_then(|attempt| {
-            let judge = Judge::new(&self.parts[0]).ok()?;
-            judge.replay(&attempt).ok()
-        });
-        if let Some(outcome) = judged {
-            self.attempt(&kept.actions, outcome.is_solved.then_some(outcome.faults));
+        let attempt = Attempt::parse(&kept.actions).ok();
+        let attempt = attempt.filter(|_| kept.variant == self.variant);
+        let outcome = attempt.and_then(|it| Judge::new(&self.parts[0]).ok()?.replay(&it).ok());
+        let has_solved_other_task = kept.claims_solved
+            && !kept.actions.is_empty()
+            && kept.checksum != Some(self.checksum)
+            && self.parts[0].task().is_some();
+        match outcome {
+            Some(outcome) if outcome.is_solved => self.attempt(&kept.actions, Some(outcome.faults)),
+            _ if has_solved_other_task && self.solved_with.is_none() => {
+                // The teacher can still grade this solution by the earlier lesson.
+                let own = &mut self.hand_in;
+                (own.actions, own.claims_solved) = (kept.actions, true);
+                (own.variant, own.checksum) = (kept.variant, kept.checksum.or(Some(0)));
+            }
+            Some(_) => self.attempt(&kept.actions, None),
+            None => {}
         }
+    }
+
+    /// Whether the student has solved the task only as it was before the teacher changed it.
+    pub const fn has_outdated_solution(&self) -> bool {
+        self.hand_in.claims_solved && self.solved_with.is_none()
     }
 
     /// The chapter of each question of a part, with its first answer.
@@ -131,7 +185,13 @@ impl Assignment {
 
     /// Keeps the solution with the fewest faults, and the latest attempt until there is one.
     pub(crate) fn attempt(&mut self, actions: &str, solved_with: Option<u32>) {
-        if (self.solved_with).is_none_or(|best| solved_with.is_some_and(|it| it < best)) {
+        let is_better = match solved_with {
+            Some(faults) => self.solved_with.is_none_or(|best| faults < best),
+            None => !self.hand_in.claims_solved,
+        };
+        if is_better {
+            self.hand_in.variant = self.variant.clone();
+            self.hand_in.checksum = Some(self.checksum);
             actions.clone_into(&mut self.hand_in.actions);
             self.hand_in.claims_solved = solved_with.is_some();
             self.solved_with = solved_with;
@@ -199,8 +259,8 @@ impl Assignment {
         let last = given.last().map(|it| it.0.clone());
         lab.set_answers(given.into_iter().gather());
         let attempt = Attempt::parse(&self.hand_in.actions).ok();
-        match attempt.filter(|_| part == 0 && chapter.is_none() && !self.hand_in.actions.is_empty())
-        {
+        let attempt = attempt.filter(|it| !it.is_empty() && !self.has_outdated_solution());
+        match attempt.filter(|_| part == 0 && chapter.is_none()) {
             Some(attempt) => finish(lab, Action::ReplayAttempt(attempt)),
             None => match chapter.map(str::to_owned).or(last) {
                 Some(chapter) => finish(lab, Action::SeekBeat(chapter)),

@@ -38,6 +38,11 @@ impl Allowed {
         (Self(Some(verbs)), problems)
     }
 
+    /// The verbs of the `allow` setting, if there is one.
+    pub(crate) fn listed(&self) -> Option<&[String]> {
+        self.0.as_deref()
+    }
+
     pub(crate) fn has(&self, verb: &str) -> bool {
         let verbs = self.0.as_ref();
         verbs.is_none_or(|all| all.iter().any(|it| it == verb))

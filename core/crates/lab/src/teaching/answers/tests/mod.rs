@@ -1,5 +1,7 @@
 //! Tests of tabs that share one storage. They check the stored text, and not the records.
 
+mod corrections;
+
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
