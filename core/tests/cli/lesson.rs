@@ -193,7 +193,7 @@ fn the_zip_of_a_platform_is_graded_like_its_files_and_names_the_participants() {
     let rows = |name: &str| -> Vec<serde_json::Value> {
         let (code, said) = zablab(
             dir.path(),
-            &format!("lesson grade a.md {name} --json --csv out.csv"),
+            &format!("lesson grade a.md {name} --individual --json --csv out.csv"),
         );
         assert_eq!(code, Some(0), "{said}");
         serde_json::from_str(&said).expect("it is JSON")
@@ -245,6 +245,13 @@ fn the_zip_of_a_platform_is_graded_like_its_files_and_names_the_participants() {
         "{csv}"
     );
 
+    let (_, said) = zablab(dir.path(), "lesson grade a.md moodle.ZIP --csv out.csv");
+    let csv = fs::read_to_string(dir.path().join("out.csv")).expect("it was written");
+    assert!(
+        said.contains("--individual") && !csv.contains("Participant"),
+        "{said}{csv}"
+    );
+
     let canvas = zip(&[("okaforamara_LATE_77_880213_hand-in.txt", HAND_IN)]);
     write("submissions", &canvas);
     assert_eq!(rows("submissions")[0]["participant"], "77");
@@ -286,7 +293,10 @@ fn every_upload_gets_a_row_in_a_zip_and_in_its_folder() {
     fs::write(dir.path().join("class.zip"), packed).expect("it is written");
     fs::write(dir.path().join("a.md"), HOMEWORK).expect("it is written");
     for class in ["class", "class.zip"] {
-        let (_, said) = zablab(dir.path(), &format!("lesson grade a.md {class} --json"));
+        let (_, said) = zablab(
+            dir.path(),
+            &format!("lesson grade a.md {class} --individual --json"),
+        );
         let rows: Vec<serde_json::Value> = serde_json::from_str(&said).expect("it is JSON");
         let numbers: Vec<_> = rows.iter().map(|row| row["participant"].clone()).collect();
         assert_eq!(numbers, ["1", "2", "3", "4"], "{said}");

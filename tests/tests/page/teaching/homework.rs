@@ -225,6 +225,17 @@ fn the_zip_of_a_platform_is_graded_and_one_that_unpacks_to_gigabytes_is_refused(
         );
         page.wait_until(&is_refused).await;
         grade(&page, &site, &moodle, &released.join("lesson.md")).await;
+        assert!(
+            !page
+                .text(".grades-rows table")
+                .await
+                .contains("Participant")
+        );
+        page.press("grades", "individual").await;
+        page.wait_until(
+            "document.querySelector('.grades-rows thead').textContent.includes('Participant')",
+        )
+        .await;
         let rows = page.text(".grades-rows table").await;
         assert!(
             ["Participant", "4101", "Not a hand-in"]

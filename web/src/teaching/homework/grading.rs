@@ -100,6 +100,7 @@ pub(crate) enum GradingMsg {
     /// The search for the homework that the submitted files belong to has ended.
     Found(Result<Homework, Text>),
     GradeMore,
+    ToggleIndividual,
     SaveCsv,
 }
 
@@ -111,6 +112,8 @@ pub(crate) struct Grading {
     graded: usize,
     book: Option<Gradebook>,
     rows: Rc<Vec<Row>>,
+    /// Whether the teacher has said that no groups handed in.
+    is_individual: bool,
     /// Why no lesson was found to grade against, or why the lesson file that the teacher added is not used.
     problem: Option<Text>,
     /// Why a zip of the last drop was refused.
@@ -163,6 +166,7 @@ impl Component for Grading {
             }
             GradingMsg::Found(Err(why)) => self.problem = Some(why),
             GradingMsg::GradeMore => {}
+            GradingMsg::ToggleIndividual => self.is_individual = !self.is_individual,
             GradingMsg::SaveCsv => {
                 let lang = ctx.props().lang;
                 if let Some(book) = &self.book {
@@ -222,6 +226,18 @@ impl Component for Grading {
                 <p class="grades-status" role="status" data-kind="grades" data-id="status">
                     { status }
                 </p>
+                if is_done && self.rows.iter().any(|it| it.may_be_from_group()) {
+                    <label class="grades-individual">
+                        <input
+                            type="checkbox"
+                            checked={self.is_individual}
+                            onchange={ctx.link().callback(|_| GradingMsg::ToggleIndividual)}
+                            data-kind="grades"
+                            data-id="individual"
+                        />
+                        { Word::Individual.get(lang) }
+                    </label>
+                }
                 if let Some(homework) = homework {
                     <Table rows={Rc::clone(&self.rows)} homework={homework.clone()} />
                 }
@@ -242,6 +258,7 @@ impl Grading {
         let Some(book) = &mut self.book else {
             return;
         };
+        book.set_individual(self.is_individual);
         let until_ms = now_ms() + SLICE_MS;
         for (path, bytes) in &self.files[self.graded..] {
             book.add(path, bytes.as_deref().map_err(Text::clone));

@@ -61,6 +61,7 @@ crate::base::words::words! {
     WithNote: "With a note", "有备注";
     Name: "Name", "姓名";
     Participant: "Participant", "平台编号";
+    Individual: "This was not group work, so show Moodle’s participant numbers", "这不是小组作业，显示 Moodle 的平台编号";
     Variant: "Variant", "变体";
     Faults: "Faults", "故障";
     Points: "Points", "得分";

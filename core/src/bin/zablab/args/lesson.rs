@@ -105,6 +105,9 @@ pub struct GradeOptions {
     /// Hand-ins, folders of them, or the zip that Moodle or Canvas delivers
     #[arg(value_name = "FILE|DIR", required = true)]
     pub hand_ins: Vec<PathBuf>,
+    /// No groups handed in, so the numbers in Moodle's paths are those of students
+    #[arg(long)]
+    pub individual: bool,
     #[command(flatten)]
     language: LangOption,
 }

@@ -115,6 +115,7 @@ impl<'a> Graded<'a> {
 /// Grades the hand-ins. A file that cannot be graded does not fail the command, but gets a row that says why.
 pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(), CliError> {
     let mut book = Gradebook::new(homework(&options.lesson)?);
+    book.set_individual(options.individual);
     let mut files = Vec::new();
     for path in &options.hand_ins {
         collect(path, 0, &mut files)?;
@@ -150,6 +151,13 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
         csv.write(book.csv(lang()))?;
     }
     let (rows, out_of) = (book.rows(), book.homework().points_max());
+    let advice = match !options.individual && rows.iter().any(|it| it.may_be_from_group()) {
+        true => lang().pick(
+            "Moodle's numbers are left out, because they may be those of groups. If this was not group work, add --individual.\n",
+            "Moodle 的平台编号可能属于小组，所以没有列出。如果这不是小组作业，请加上 --individual。\n",
+        ),
+        false => "",
+    };
     match json {
         true => output::print_json(
             &rows
@@ -157,7 +165,7 @@ pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(
                 .map(|it| Graded::of(it, out_of))
                 .collect::<Vec<_>>(),
         ),
-        false => output::print(&(table(&rows, out_of) + &totals(&rows, book.homework()))),
+        false => output::print(&(table(&rows, out_of) + &totals(&rows, book.homework()) + advice)),
     }
 }
 

@@ -76,6 +76,8 @@ pub struct GradeRow {
     student_key: Option<String>,
     /// Whether other files show that the number in the path may belong to several students.
     shares_number: bool,
+    /// Whether the teacher has said that no groups handed in.
+    is_individual: bool,
 }
 
 /// A student's actions in the task, with the variant of the lesson in which they were performed.
@@ -113,10 +115,15 @@ impl GradeRow {
 
     /// The student's number on Moodle or Canvas, if the path of the file leaves no doubt about it.
     pub fn participant(&self) -> Option<&str> {
-        if self.shares_number {
-            return None;
-        }
-        Uploader::of(&self.file)?.number
+        let uploader = Uploader::of(&self.file)?;
+        let is_students = !self.shares_number && (self.is_individual || !uploader.may_be_group);
+        uploader.number.filter(|_| is_students)
+    }
+
+    /// Whether the path has a number that only the teacher can tell from a group's; see
+    /// [`Gradebook::set_individual`].
+    pub fn may_be_from_group(&self) -> bool {
+        Uploader::of(&self.file).is_some_and(|it| it.may_be_group && it.number.is_some())
     }
 
     /// The number of faults that the student used, if the task is solved.
@@ -150,6 +157,7 @@ pub struct Gradebook {
     /// however many students have it.
     variants: BTreeMap<usize, Prepared>,
     rows: Vec<GradeRow>,
+    is_individual: bool,
 }
 
 struct Prepared {
@@ -163,7 +171,13 @@ impl Gradebook {
             homework,
             variants: BTreeMap::new(),
             rows: Vec::new(),
+            is_individual: false,
         }
+    }
+
+    /// Says that each student has handed in alone. Until then, Moodle's numbers are left out.
+    pub const fn set_individual(&mut self, is_individual: bool) {
+        self.is_individual = is_individual;
     }
 
     pub const fn homework(&self) -> &Homework {
@@ -308,8 +322,9 @@ impl Gradebook {
             Some((row.variant?, attempt.to_string()))
         };
         for row in &self.rows {
-            if let Some((participant, key)) = row.participant().zip(row.student_key.as_ref()) {
-                names.entry(participant).or_default().push(key);
+            let number = Uploader::of(&row.file).and_then(|it| it.number);
+            if let Some((number, key)) = number.zip(row.student_key.as_ref()) {
+                names.entry(number).or_default().push(key);
             }
         }
         for row in &rows {
@@ -322,6 +337,7 @@ impl Gradebook {
             }
         }
         for row in &mut rows {
+            row.is_individual = self.is_individual;
             let key = row.student_key.as_ref();
             if let Some(count) = key.map(|it| files[it]).filter(|it| *it > 1) {
                 row.notes.push(text!("One of {count} files with this name", "同名的文件共有 {count} 份"; count));

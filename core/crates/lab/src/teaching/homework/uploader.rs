@@ -31,8 +31,10 @@ const GROUP_SIGNS: [&str; 7] = ["组", "組", "队", "隊", "グループ", "チ
 
 pub(super) struct Uploader<'a> {
     name: &'a str,
-    /// The platform's number for the student, if the path leaves no doubt about it.
+    /// The platform's number for the uploader, if the path has only one reading.
     pub(super) number: Option<&'a str>,
+    /// Moodle's paths have the same form for a group and a student, and a group can have any name.
+    pub(super) may_be_group: bool,
 }
 
 impl<'a> Uploader<'a> {
@@ -67,6 +69,7 @@ impl<'a> Uploader<'a> {
         Some(Self {
             name,
             number: is_student.then_some(number),
+            may_be_group: !is_member,
         })
     }
 
@@ -76,6 +79,7 @@ impl<'a> Uploader<'a> {
             return Some(Self {
                 name: "",
                 number: None,
+                may_be_group: false,
             });
         }
         let name_end = words
@@ -101,7 +105,11 @@ impl<'a> Uploader<'a> {
             }
             _ => return None,
         };
-        Some(Self { name, number })
+        Some(Self {
+            name,
+            number,
+            may_be_group: false,
+        })
     }
 }
 
@@ -115,7 +123,7 @@ fn is_upload(word: &str) -> bool {
     is_number(word) && word.len() > 2 && !word.starts_with('0') && !is_year
 }
 
-/// Moodle's paths have the same form for a group and a student, so only the name can tell.
+/// Guards against a teacher who has called group work individual by mistake.
 fn is_group(name: &str) -> bool {
     let name = name.to_lowercase();
     let mut words = name.split(|sign: char| !sign.is_alphabetic());

@@ -53,6 +53,26 @@ fn the_participant_is_found_in_the_paths_of_moodle_and_canvas_and_in_no_others()
 }
 
 #[test]
+fn a_number_that_may_be_a_groups_is_left_out_until_the_teacher_says_otherwise() {
+    let file = perfect(&homework(), "Red Pandas").to_string();
+    for (path, is_certain) in [
+        ("Red Pandas_17_assignsubmission_file/a.txt", false),
+        ("Ann Lee_17_assignsubmission_file_a.txt", false),
+        ("Red Pandas-Ann Lee_17_assignsubmission_file_/a.txt", true),
+        ("leeann_17_880213_a.txt", true),
+    ] {
+        let mut book = Gradebook::new(homework());
+        book.add(path, Ok(file.as_bytes()));
+        let row = &book.rows()[0];
+        assert_eq!(row.participant(), is_certain.then_some("17"), "{path}");
+        assert_eq!(row.may_be_from_group(), !is_certain, "{path}");
+        assert_eq!(book.csv(Lang::En).contains(",17\r\n"), is_certain, "{path}");
+        book.set_individual(true);
+        assert_eq!(book.rows()[0].participant(), Some("17"), "{path}");
+    }
+}
+
+#[test]
 fn two_names_are_held_against_a_participant_only_if_that_is_one_student() {
     let homework = homework();
     let shared = "Several names share the number 17, which may be a group's";
@@ -66,6 +86,7 @@ fn two_names_are_held_against_a_participant_only_if_that_is_one_student() {
         ("leeann_17_880213_", Some("17"), renamed),
     ] {
         let mut book = Gradebook::new(homework.clone());
+        book.set_individual(true);
         for name in ["Ann Lee", "Bo Chen"] {
             let file = perfect(&homework, name).to_string();
             book.add(&format!("{start}{name}.txt"), Ok(file.as_bytes()));
