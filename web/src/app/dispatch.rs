@@ -387,6 +387,10 @@ impl App {
         if let Some(is_scored) = asked.scored {
             self.frame.set_scored(is_scored);
         }
+        for (chapter, counted) in &asked.answers {
+            let mut lab = self.session.lab.borrow_mut();
+            lab.show_counted_answer(chapter, *counted);
+        }
         // The host steps through the lesson, and knows nothing of the reader's own run.
         if asked.step != 0
             && self.session.place.ui.view() == "story"

@@ -7,6 +7,8 @@
 //!        ◄── { zablab: { height } }              the height that the frame wants; see `static/embed.js`
 //!        ◄── { zablab: { mistake } }             only to a code block; see `static/embed_blocks.js`
 //! ```
+//! A host that keeps a lesson's score may send `results` and `chosen` back, to show a returning reader their answers.
+//!
 //! In a unit, the host may also send `part` (a lesson, numbered from 1) and `record` (the reader's stored progress), and receives
 //! `unit: { part, parts, finished, right, answered, questions, record, hosted }`.
 //!
@@ -24,6 +26,7 @@
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Window};
+use zablab_lab::answers::CountedAnswer;
 use zablab_lab::course::Score;
 use zablab_lab::homework::GradeRow;
 use zablab_lab::{Given, Lab, StoryView};
@@ -57,6 +60,8 @@ pub struct HostRequest {
     pub(crate) student: Option<String>,
     /// Whether the host has stored the homework that was last reported.
     pub(crate) stored: Option<bool>,
+    /// The answers that the host has counted in earlier visits, by the ids of their chapters.
+    pub(crate) answers: Vec<(String, CountedAnswer)>,
 }
 
 /// The state of a homework, as reported to the host.
@@ -145,7 +150,31 @@ pub(crate) fn read(event: &MessageEvent) -> Option<HostRequest> {
         stored: get("stored").and_then(|it| it.as_bool()),
         part: get("part").and_then(|it| it.as_f64()).map(|it| it as usize),
         record: get("record").and_then(|it| it.as_string()),
+        answers: counted_answers(get("results"), get("chosen")).unwrap_or_default(),
     })
+}
+
+/// Reads what [`Reported::add_results`] has sent.
+fn counted_answers(
+    results: Option<JsValue>,
+    chosen: Option<JsValue>,
+) -> Option<Vec<(String, CountedAnswer)>> {
+    let results = results?.dyn_into::<Object>().ok()?;
+    let word = |object: &JsValue, id: &JsValue| Reflect::get(object, id).ok()?.as_string();
+    let choice = |id: &JsValue| match *word(chosen.as_ref()?, id)?.as_bytes() {
+        [letter @ b'a'..=b'z'] => Some(usize::from(letter - b'a')),
+        _ => None,
+    };
+    let answer = |id: JsValue| {
+        let counted = match &*word(&results, &id)? {
+            "right" => CountedAnswer::Right,
+            "wrong" => CountedAnswer::Wrong(choice(&id)),
+            "skipped" => CountedAnswer::Wrong(None),
+            _ => return None,
+        };
+        Some((id.as_string()?, counted))
+    };
+    Some(Object::keys(&results).iter().filter_map(answer).collect())
 }
 
 /// The state last reported to the host, so that only changes are sent.

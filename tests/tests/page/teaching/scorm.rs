@@ -163,6 +163,20 @@ impl Learner {
             .to_owned()
     }
 
+    /// Waits until the lesson has closed a question with this result and letter, and asks none.
+    async fn has_counted(&self, chapter: &str, shown: &str) {
+        let told = "new Promise(done => { frames.sco.addEventListener('message', ({ data }) => data.zablab?.ready && done(data.zablab));
+            frames.sco.setTimeout('tell({})'); })";
+        let words = format!("`${{it.results['{chapter}']}} ${{it.chosen['{chapter}'] ?? '-'}}`");
+        self.lesson_shows("querySelector('[data-kind=skip]') === null")
+            .await;
+        let found = self
+            .page
+            .value(&format!("{told}.then(it => {words})"))
+            .await;
+        assert_eq!(found, shown);
+    }
+
     /// Waits until the warning above the lesson has these words, or until there is none.
     async fn warns(&self, words: Option<&str>) {
         let text = "frames.sco.document.getElementById('warning').textContent";
@@ -249,15 +263,30 @@ fn a_learning_platform_keeps_place_score_and_end() {
         learner.lesson_shows("querySelector('.task') != null").await;
         assert_eq!(learner.kept("score.raw").await, "0");
         assert_eq!(learner.kept("lesson_location").await, "beat:returned");
+        learner.open().await;
+        learner.has_counted("power-loss", "wrong a").await;
+        assert_eq!(learner.kept("score.raw").await, "0");
 
-        // Skipping a question reveals its answer, so answering it correctly afterwards earns no points.
+        // Release 0.8.0 kept only whether an answer was right.
+        for (kept, shown) in [("true", "right b"), ("false", "skipped -")] {
+            let answers = format!(r#"{{"power-loss":{kept}}}"#);
+            let place = "beat:power-loss";
+            learner
+                .open_with(
+                    json!({ "cmi.core.lesson_location": place, "cmi.suspend_data": answers }),
+                )
+                .await;
+            learner.has_counted("power-loss", shown).await;
+        }
+
+        // Skipping a question reveals its answer, so it is not asked again for points.
         learner
             .open_with(json!({ "cmi.core.lesson_location": "beat:power-loss" }))
             .await;
         learner.press("skip", "question").await;
         learner.wait_kept("score.raw", "0").await;
         learner.open().await;
-        learner.answer("b").await;
+        learner.has_counted("power-loss", "skipped -").await;
         assert_eq!(learner.kept("score.raw").await, "0");
         learner.reports("power-loss - wrong").await;
 
@@ -317,9 +346,9 @@ fn a_package_of_a_unit_has_one_score_and_is_completed_with_its_last_lesson() {
         learner.answer("a").await;
         assert_eq!(learner.kept("lesson_status").await, "incomplete");
 
-        // The student comes back to the same question, and the first answer still counts.
+        // The student comes back to the same question, and sees the answer that has counted.
         learner.open().await;
-        learner.answer("b").await;
+        learner.has_counted("two-disks", "wrong a").await;
         assert_eq!(learner.kept("score.raw").await, "33");
         learner.go("new-leader").await;
         learner.answer("b").await;
