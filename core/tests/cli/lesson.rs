@@ -63,6 +63,18 @@ fn a_new_lesson_is_checked_run_and_drawn_and_a_mistake_names_its_line() {
 }
 
 #[test]
+fn each_new_lesson_has_its_own_id() {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let [first, second] = ["a.md", "b.md"].map(|name| {
+        assert_eq!(zablab(dir.path(), &format!("lesson new {name}")).0, Some(0));
+        let text = fs::read_to_string(dir.path().join(name)).expect("it was written");
+        let id = text.lines().find_map(|it| it.strip_prefix("id: "));
+        id.expect("it has an id").to_owned()
+    });
+    assert_ne!(first, second);
+}
+
+#[test]
 fn wrong_capitals_are_named_in_any_part_of_an_images_path() {
     let dir = tempfile::tempdir().expect("there is a folder for temporary files");
     let (dir, file) = (dir.path(), dir.path().join("a.md"));

@@ -19,7 +19,7 @@ use serde::Serialize;
 use zablab_core::base::{Lang, Text};
 use zablab_core::lab::course::FileReport;
 use zablab_core::lab::editor::example;
-use zablab_core::lab::lesson::{Lesson, convert_lesson};
+use zablab_core::lab::lesson::{Lesson, LessonFiles, convert_lesson};
 use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::lab::{Flaw, Handout, check_lesson};
 use zablab_core::scenario::decode;
@@ -173,7 +173,18 @@ fn unused(path: &Path) -> Result<Target, CliError> {
 }
 
 fn begin_markdown(path: &Path) -> Result<(), CliError> {
-    unused(path)?.write(example(lang()))?;
+    let random = getrandom::u32().map_err(|error| {
+        let why = text!(
+            "the system gave no random number for the lesson's id ({error}); try again",
+            "系统没能为课程的 id 提供随机数（{error}），请重试"; error = error.to_string()
+        );
+        CliError::at(path, &why)
+    })?;
+    let files = LessonFiles {
+        lesson: example(lang()).to_owned(),
+        translation: None,
+    };
+    unused(path)?.write(files.with_new_id(random).lesson)?;
     let name = path.display();
     let advice = say!(
         lang(),
