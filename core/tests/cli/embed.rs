@@ -69,6 +69,27 @@ fn a_picture_lies_beside_its_script_and_links_to_the_same_run() {
 }
 
 #[test]
+fn no_sign_of_a_file_name_or_of_the_site_ends_an_address() {
+    let folder = folder_with("a.zab", SCRIPT);
+    let mut names = vec![("a&b #1 (锁).svg", "a%26b%20%231%20%28锁%29.svg")];
+    if cfg!(unix) {
+        names.push(("week1: who leads?.svg", "week1%3A%20who%20leads%3F.svg"));
+    }
+    for (name, address) in names {
+        let markdown = printed(&folder, &["a.zab", "--picture", "--out", name]);
+        assert_eq!(between(&markdown, "](", ")"), address);
+        assert!(folder.path().join(name).is_file());
+    }
+    let mut command = Command::new(program());
+    command.args(["embed", "election", "--site", "https://HOST:8/a\"<b>%20c/"]);
+    let frame = command.output().expect("the program starts").stdout;
+    assert_eq!(
+        between(&String::from_utf8_lossy(&frame), "src=\"", "\""),
+        "https://HOST:8/a%22%3Cb%3E%20c/?s=election&ui=embed"
+    );
+}
+
+#[test]
 fn a_script_too_long_for_a_link_is_served_instead() {
     let folder = folder_with("long.zab", &("# 一行很长的注释\n".repeat(1_000) + SCRIPT));
     let refused = embed(&folder, &["long.zab", "--picture"]);

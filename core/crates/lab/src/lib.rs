@@ -103,6 +103,8 @@ pub use teaching::progress;
 
 pub use base::anchor::{Anchor, AnchorOffer};
 pub use base::client_log::{ConsoleLine, LineKind};
+#[doc(hidden)]
+pub use base::percent::{encoded_address, encoded_path};
 pub use base::unit::Unit;
 pub use base::work::{Work, WorkKind};
 #[cfg(feature = "embedded")]

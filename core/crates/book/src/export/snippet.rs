@@ -1,7 +1,7 @@
 //! The markup that shows a lesson or a script in another page.
 
 use zablab_lab::navigation::{Address, Key, Ui};
-use zablab_lab::{LESSON_LINK_MAX, Lab};
+use zablab_lab::{LESSON_LINK_MAX, Lab, encoded_address, encoded_path};
 use zablab_view::Lang;
 
 use crate::site::SiteAddress;
@@ -58,14 +58,8 @@ impl Snippet<'_> {
             title.extend(r"\[]*_`{}<>&$".contains(sign).then_some('\\'));
             title.push(sign);
         }
-        let file = destination(&file.replace('%', "%25").replace('#', "%23"));
+        let (file, address) = (encoded_path(file), encoded_address(&address));
         let action = lang.pick("Run it in ZabLab", "在 ZabLab 中运行");
-        format!("[![{title}]({file}) {action}]({})", destination(&address))
+        format!("[![{title}]({file}) {action}]({address})")
     }
-}
-
-/// Escapes the signs that would end the destination of a Markdown link.
-fn destination(address: &str) -> String {
-    let address = address.replace(' ', "%20");
-    address.replace('(', "%28").replace(')', "%29")
 }

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use zablab_lab::navigation::{Address, Key, UnitFile};
-use zablab_lab::{Card, Group};
+use zablab_lab::{Card, Group, encoded_address};
 use zablab_view::Lang;
 
 use crate::article::Links;
@@ -28,7 +28,7 @@ impl FromStr for SiteAddress {
         match address.split_once("://") {
             Some(("http" | "https", rest)) if !rest.starts_with('/') && !rest.contains(' ') => {
                 let end = if rest.ends_with(".html") { "" } else { "/" };
-                Ok(Self(format!("{address}{end}")))
+                Ok(Self(encoded_address(address) + end))
             }
             _ => Err("give the address at which ZabLab is served, such as https://HOST/zablab/"),
         }

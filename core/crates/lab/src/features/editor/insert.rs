@@ -16,6 +16,7 @@ use super::moments::counterpart;
 use super::played::{Played, SEARCHED_STEPS_MAX, USUAL_WAIT};
 use super::problems::is_ticked;
 use super::{Draft, PreviewMoment};
+use crate::base::percent::encoded_path;
 use zablab_script::scenario::ast::{Claim, Line};
 use zablab_script::scenario::{Action, print};
 use zablab_store::base::Lang;
@@ -354,13 +355,7 @@ impl Draft {
 /// The name of a file as an address in Markdown.
 #[doc(hidden)]
 pub fn image_address(name: &str) -> String {
-    let escaped = |sign: char| match sign {
-        ' ' | '(' | ')' | '<' | '>' | '%' | '#' | '?' | '&' | ':' | '\\' => {
-            format!("%{:02X}", sign as u8)
-        }
-        _ => sign.to_string(),
-    };
-    name.chars().map(escaped).collect()
+    encoded_path(name)
 }
 
 const fn heading(lang: Lang) -> &'static str {
