@@ -412,6 +412,27 @@ fn the_check_reports_a_solution_that_cannot_be_typed() {
 }
 
 #[test]
+fn a_task_opens_on_the_console_of_the_client_that_acts_first() {
+    let current = |lab: &Lab| {
+        let all = lab.consoles().into_iter().filter(|it| it.is_current);
+        all.map(|it| it.name).collect::<String>()
+    };
+    // In `access-control`, all goals are about b, but a must first allow them.
+    for (id, first) in [("versions", "a"), ("access-control", "a"), ("fencing", "b")] {
+        let mut lab = Lab::open_story(Some(id));
+        lab.dispatch(Action::FreePlay);
+        assert_eq!(current(&lab), first, "{id}");
+    }
+    let versions = include_str!("../../../../static/scenarios/versions.md");
+    let (unsolved, _) = versions.split_once("```zab solution").expect("it has one");
+    let mut lab = Lab::open_lesson(Arc::new(read(unsolved))).expect("it runs");
+    lab.dispatch(Action::FreePlay);
+    assert_eq!(current(&lab), "a");
+    enter(&mut lab, "b", "get /stock", false);
+    assert_eq!(current(&lab), "b");
+}
+
+#[test]
 fn a_third_console_replaces_the_least_recently_used() {
     let mut lab = lesson();
     for (used, open) in [(1, "ab"), (2, "bc"), (0, "ac")] {

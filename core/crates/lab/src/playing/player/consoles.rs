@@ -1,5 +1,6 @@
 //! Which consoles stand below the stage. The stage needs to know, because it draws each client above its console.
 
+use zablab_script::scenario::ast::Fact;
 use zablab_store::base::{ClientId, Order};
 
 use super::Player;
@@ -90,9 +91,31 @@ impl Player {
         self.consoles
             .chosen
             .filter(exists)
+            .or_else(|| self.opening_console())
             .or_else(active)
             .filter(exists)
             .unwrap_or(ClientId(0))
+    }
+
+    /// The console in which a task begins, until a client has acted in the attempt.
+    fn opening_console(&self) -> Option<ClientId> {
+        let start = self.reader.task_start(&self.run)?;
+        let log = &self.run.branch().index.clients;
+        if log.last_input(self.run.at()) != log.last_input(start) {
+            return None;
+        }
+        let names = self.console_names();
+        let console = |name: &str| (0..).map(ClientId).zip(&names).find(|(_, it)| *it == name);
+        let task = self.run.lesson()?.task()?;
+        let in_solution = (task.solution.lines()).filter_map(|line| line.split_whitespace().next());
+        // Homework has no solution, so its goals must tell.
+        let claims = task.goals.iter().flat_map(|goal| &goal.claims);
+        let in_goals = claims.filter_map(|claim| match &claim.fact {
+            Fact::Request(request) if !claim.not => Some(&*request.client),
+            _ => None,
+        });
+        let (id, _) = in_solution.chain(in_goals).find_map(console)?;
+        Some(id)
     }
 
     pub(crate) fn choose_console(&mut self, id: ClientId) {
