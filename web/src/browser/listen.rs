@@ -2,7 +2,7 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{EventTarget, KeyboardEvent};
+use web_sys::{DataTransfer, Event, EventTarget, KeyboardEvent};
 
 /// Listens to an event until the returned value is dropped. The listener may call `prevent_default`.
 pub(crate) fn listen<E: JsCast>(
@@ -20,4 +20,11 @@ pub(crate) fn listen<E: JsCast>(
 /// the final Enter, so that key can only be recognized by its key code, 229.
 pub(crate) fn is_composing(event: &KeyboardEvent) -> bool {
     event.is_composing() || event.key_code() == 229
+}
+
+/// The plain text of a `paste` event.
+pub(crate) fn pasted_text(event: &Event) -> Option<String> {
+    let clipboard = js_sys::Reflect::get(event, &"clipboardData".into()).ok()?;
+    let clipboard: DataTransfer = clipboard.dyn_into().ok()?;
+    clipboard.get_data("text/plain").ok()
 }

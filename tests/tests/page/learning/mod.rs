@@ -20,6 +20,7 @@ mod reading;
 mod recovery;
 mod route;
 mod sandbox;
+mod search;
 mod stage;
 pub(crate) mod story;
 mod story_fit;

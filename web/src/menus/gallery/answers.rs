@@ -12,15 +12,15 @@ use crate::widgets::destination::{Destination, LinkTo};
 
 pub(super) fn answer(lang: Lang, asked: &CommonQuestion, is_open: bool) -> Html {
     let id = AttrValue::from(asked.id.clone());
-    let to = Destination::Chapter {
-        lesson: asked.lesson.clone(),
-        chapter: asked.chapter.clone(),
-    };
+    let shown = asked.shown.clone().and_then(|(lesson, chapter)| {
+        let card = bundled::card(&lesson)?;
+        Some((card, Destination::Chapter { lesson, chapter }))
+    });
     html! {
         <details key={&*asked.id} class="list-answer" open={is_open}>
             <summary>{ asked.question.get(lang) }</summary>
             { in_player(&short_answer(asked, lang)) }
-            if let Some(card) = bundled::card(&asked.lesson) {
+            if let Some((card, to)) = shown {
                 <LinkTo {to} kind="short-answer" {id}>{ shown_in(lang, &card) }</LinkTo>
             }
         </details>

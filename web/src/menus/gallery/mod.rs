@@ -8,7 +8,9 @@ mod courses;
 mod emblems;
 mod gallery_words;
 mod glossary;
+mod index;
 mod lesson_file;
+mod log;
 mod practice;
 mod results;
 mod resume;
@@ -18,21 +20,25 @@ mod sandbox;
 mod shelves;
 mod teaching;
 
+use std::rc::Rc;
+
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_book::rules::Sought;
 use zablab_book::site::catalogue::{errors_title, questions_title};
 use zablab_lab::navigation::Overlay;
 use zablab_lab::practice::is_sought;
-use zablab_lab::search::PageTool;
+use zablab_lab::search::{PageTool, PastedLog, QUERY_MAX, seeks_teaching};
 use zablab_view::Lang;
 use zablab_view::rules::Clause;
 
 use self::courses::Courses;
 use self::gallery_words::Word;
+use self::index::IndexState;
+use self::log::Log;
 use self::sandbox::Sandbox;
 use crate::browser::focus::{find_all, focus, focus_on};
-use crate::browser::listen::is_composing;
+use crate::browser::listen::{is_composing, pasted_text};
 use crate::browser::styles;
 use crate::menus::header::{Header, Word as HeaderWord};
 use crate::sources::lesson_source::bundled;
@@ -94,7 +100,7 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     let is_search = matches!(props.overlay, Some(Overlay::Search(_)));
     use_effect_with(is_search, |is_search| {
         if *is_search {
-            focus_on("[data-kind=gallery][data-id=filter]");
+            focus_field();
         }
     });
     let reference = props
@@ -102,14 +108,37 @@ pub(crate) fn Gallery(props: &Props) -> Html {
         .as_ref()
         .filter(|it| matches!(it, Overlay::Glossary(_) | Overlay::Rules(_)));
     let title = reference.map_or(Word::Gallery.get(lang), |it| overlay_title(it, lang));
-    let found = results::use_search(&query);
+    let log = use_state(|| None);
+    let is_waiting = is_search && matches!(*log, Some(Log::Waiting(_)));
+    let index = index::use_index(is_waiting || !query.trim().is_empty());
+    // Otherwise an index that arrives late would reopen a search that the reader has left.
+    let can_read = is_search && index == IndexState::Whole;
+    log::use_reading(&log, can_read, &props.on_search);
+    let findings = match &*log {
+        Some(Log::Read(findings)) if is_search && findings.offers(&query) => Some(findings),
+        _ => None,
+    };
+    let on_text = callback!([log, props.on_search], move |text: String| {
+        let is_log = text.len() > QUERY_MAX;
+        // The field is emptied first, because reading a log may fill it at once.
+        on_search.emit(if is_log { String::new() } else { text.clone() });
+        log.set(is_log.then(|| Log::Waiting(Rc::new(PastedLog::new(&text)))));
+    });
+    let found = results::use_search(&query, index);
     let seeks_practice = is_sought(&query);
     let tools = PageTool::sought(&query);
-    let seeks_teaching = teaching::is_sought(&query);
+    let seeks_teaching = seeks_teaching(&query);
     let has_results = found.as_deref().is_some_and(results::has_results);
     let rule = Sought::by(&query);
     let seeks_rule = rule.is_some_and(|it| it.is_certain || !has_results);
     let seeks_more = seeks_rule || seeks_practice || seeks_teaching || !tools.is_empty();
+    let has_verdict = found.is_some() && !seeks_more;
+    let status = match (index.status(lang), findings, &found) {
+        (Some(status), ..) if has_verdict || is_waiting => status.to_owned(),
+        (_, Some(findings), _) => log::status(lang, findings),
+        (_, _, Some(found)) if has_verdict => results::status(lang, found, &query),
+        _ => String::new(),
+    };
     // No autofocus on a phone, where the on-screen keyboard would cover half of the list.
     let calm = context.layout == Layout::Phone || reference.is_some();
     let head = html! {
@@ -122,16 +151,20 @@ pub(crate) fn Gallery(props: &Props) -> Html {
             if props.overlay == Some(Overlay::List) {
                 { resume_line(&context, "gallery") }
             }
-            { field(&context, !calm, &query, &props.on_search) }
+            { field(&context, !calm, &query, &on_text) }
         </>
     };
     let (cards, shown) = (bundled::library().cards(), props.shown.clone());
     html! {
         <Sheet {node} id="gallery" {title} {head} {calm} {on_close}>
             <div class="list-body" onkeydown={walk}>
-                <p class="list-status" role="status">
-                    { found.as_ref().filter(|_| !seeks_more).map(|it| results::status(lang, it, &query)) }
-                </p>
+                <p class="list-status" role="status">{ status }</p>
+                if index == IndexState::Failed && (has_verdict || is_waiting) {
+                    { index::retry_button(lang) }
+                }
+                if let Some(findings) = findings {
+                    { log::others(lang, findings, &query, &props.on_search) }
+                }
                 if !tools.is_empty() {
                     { results::tools(&context, &tools) }
                 }
@@ -167,16 +200,22 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     }
 }
 
+fn focus_field() {
+    focus_on("[data-kind=gallery][data-id=filter]");
+}
+
 /// The search field. Enter opens the best result.
-fn field(
-    context: &PageContext,
-    autofocus: bool,
-    query: &str,
-    on_search: &Callback<String>,
-) -> Html {
+fn field(context: &PageContext, autofocus: bool, query: &str, on_text: &Callback<String>) -> Html {
     let lang = context.lang;
-    let oninput = on_search
+    let oninput = on_text
         .reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let onpaste = callback!([on_text], move |event: Event| {
+        // The field would lose a log's line breaks, and be slow to lay out so much text.
+        if let Some(log) = pasted_text(&event).filter(|text| text.len() > QUERY_MAX) {
+            event.prevent_default();
+            on_text.emit(log);
+        }
+    });
     let onkeydown = callback!([context.go], move |event: KeyboardEvent| {
         // The field can be ahead of the last render, if the reader types quickly.
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
@@ -200,8 +239,8 @@ fn field(
                 type="search"
                 value={query.to_owned()}
                 placeholder={Word::Example.get(context.lang)}
-                maxlength="4000"
                 {oninput}
+                {onpaste}
                 {onkeydown}
                 {autofocus}
                 autocomplete="off"

@@ -1,18 +1,17 @@
-//! The search in the lesson list: its index, and the results that replace the list.
+//! The search in the lesson list: the results that replace the list.
 
-use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_book::rules::Sought;
 use zablab_lab::practice::is_sought;
-use zablab_lab::search::{Hit, Index, PageTool, Quote, SearchResults};
+use zablab_lab::search::{Hit, PageTool, Quote, SearchResults};
 use zablab_lab::{Card, CommonQuestion};
 use zablab_view::Lang;
 
 use super::answers::answer;
 use super::gallery_words::{best_of, further_from, in_course, lessons, none_has, nothing};
+use super::index::{IndexState, with_index};
 use super::row::{minutes, names, row};
 use super::rules;
 use crate::sources::lesson_source::bundled;
@@ -39,29 +38,11 @@ const POOR_RESULTS_MAX: usize = 5;
 /// The maximum number of results shown. A common word occurs in nearly every lesson.
 const RESULTS_MAX: usize = 20;
 
-thread_local! {
-    /// The search index of the lessons' full texts, once they have been fetched.
-    static WHOLE_INDEX: RefCell<Option<Index>> = const { RefCell::new(None) };
-    static IS_FETCHING: Cell<bool> = const { Cell::new(false) };
-}
-
-/// The search results, or `None` if the query is empty or has only stop words. Typing the first letter starts fetching the
-/// full texts of the lessons. Until they arrive, only what the lesson list already has, such as the titles, is searched.
+/// The search results, or `None` if the query is empty or has only stop words.
 #[hook]
-pub(super) fn use_search(query: &str) -> Option<Rc<SearchResults>> {
-    let redraw = use_force_update();
+pub(super) fn use_search(query: &str, index: IndexState) -> Option<Rc<SearchResults>> {
     let query = query.trim().to_owned();
-    let is_whole = WHOLE_INDEX.with_borrow(Option::is_some);
-    use_effect_with(!query.is_empty() && !is_whole, move |is_wanted| {
-        if *is_wanted && !IS_FETCHING.replace(true) {
-            spawn_local(async move {
-                WHOLE_INDEX.set(bundled::all().await.map(|all| Index::new(&all)));
-                IS_FETCHING.set(false);
-                redraw.force_update();
-            });
-        }
-    });
-    let found = use_memo((query, is_whole), |(query, _)| {
+    let found = use_memo((query, index == IndexState::Whole), |(query, _)| {
         let found = (!query.is_empty()).then(|| find(query));
         found.filter(|it| !it.is_blank()).map(Rc::new)
     });
@@ -69,10 +50,7 @@ pub(super) fn use_search(query: &str) -> Option<Rc<SearchResults>> {
 }
 
 fn find(query: &str) -> SearchResults {
-    WHOLE_INDEX.with_borrow(|index| match index {
-        Some(index) => index.find(query),
-        None => Index::from_cards(&bundled::library().cards()).find(query),
-    })
+    with_index(|index| index.find(query))
 }
 
 /// Where the best result leads.
@@ -185,7 +163,8 @@ pub(super) fn list(
     });
     let answers = found.answers().iter().map(|asked| {
         // An answer could give away that of the lesson's open question.
-        let is_secret = context.asks && shown == Some(asked.lesson.as_str());
+        let lesson = asked.shown.as_ref().map(|(lesson, _)| lesson.as_str());
+        let is_secret = context.asks && lesson.is_some() && shown == lesson;
         answer(lang, asked, found.is_answered() && !is_secret)
     });
     let (first, related): (Vec<Html>, Vec<Html>) = answers.partition(|_| found.is_answered());

@@ -7,28 +7,6 @@ use super::gallery_words::Word;
 use crate::teaching::exam::{self, ExamButton};
 use crate::views::help::{how_to_add_manual, manual_page};
 
-const ENGLISH: [&str; 12] = [
-    "exam",
-    "exams",
-    "homework",
-    "assignment",
-    "assignments",
-    "grade",
-    "grades",
-    "grading",
-    "moodle",
-    "canvas",
-    "scorm",
-    "lms",
-];
-const CHINESE: [&str; 7] = ["试卷", "考试", "出题", "作业", "批改", "评分", "学习平台"];
-
-pub(super) fn is_sought(query: &str) -> bool {
-    let query = query.to_lowercase();
-    let mut words = query.split(|it: char| !it.is_ascii_alphabetic());
-    words.any(|it| ENGLISH.contains(&it)) || CHINESE.iter().any(|it| query.contains(it))
-}
-
 pub(super) fn results(lang: Lang) -> Html {
     let names = |name: &'static str, about: &'static str| {
         html! {

@@ -3,14 +3,13 @@
 //! The `<input>` is uncontrolled: its text lives in the DOM, not in Yew state. Tab completes the command. On an empty line, or
 //! right after Escape, Tab moves the focus as usual.
 
-use wasm_bindgen::JsCast;
-use web_sys::{DataTransfer, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::{ClientConsole, ClientId, ConsoleView};
 
 use crate::base::lab_handle::LabHandle;
 use crate::browser::focus::focus;
-use crate::browser::listen::is_composing;
+use crate::browser::listen::{is_composing, pasted_text};
 
 /// The keyboard state of the input field.
 #[derive(Default)]
@@ -111,12 +110,7 @@ fn around_cursor(input: &HtmlInputElement) -> (String, String) {
 
 /// Takes pasted text of several lines, which the field would join into one. A single line is left to the browser.
 pub(super) fn take_pasted(event: &Event) -> Option<String> {
-    let clipboard = js_sys::Reflect::get(event, &"clipboardData".into()).ok()?;
-    let text = clipboard
-        .dyn_into::<DataTransfer>()
-        .ok()?
-        .get_data("text/plain")
-        .ok()?;
+    let text = pasted_text(event)?;
     text.trim().find(['\n', '\r'])?;
     event.prevent_default();
     let input = event.target_unchecked_into();

@@ -75,13 +75,15 @@ fn article(
 ) -> Element {
     let links = book.links("", lang);
     let answer = |asked: &CommonQuestion| {
-        let address = links.lesson(&asked.lesson, Some(&asked.chapter));
-        let lesson = address.zip(book.card(&asked.lesson));
-        let lesson = lesson.map(|(address, card)| link(address).child(shown_in(lang, card)));
+        let lesson = asked.shown.as_ref().and_then(|(lesson, chapter)| {
+            let to = link(links.lesson(lesson, Some(chapter))?);
+            let note = element("p").class("book-note");
+            Some(note.child(to.child(shown_in(lang, book.card(lesson)?))))
+        });
         let text = element("div")
             .class("book-prose")
             .children(short_answer(asked, lang))
-            .child(element("p").class("book-note").children(lesson));
+            .children(lesson);
         element("div")
             .class("short-answer")
             .with("id", &asked.id)

@@ -11,17 +11,26 @@ pub struct CommonQuestion {
     /// The heading under which it is listed.
     pub topic: Text,
     pub question: Text,
-    /// The ids of the lesson and of the chapter that show the answer.
-    pub lesson: String,
-    pub chapter: String,
+    /// The ids of the lesson and of the chapter that show the answer, if any does.
+    pub shown: Option<(String, String)>,
     /// The error messages that it explains, as a server prints them. `…` stands for a part that
     /// varies.
     pub messages: Vec<String>,
-    /// Whether its messages only say that something failed, and another one says what.
-    pub(crate) is_general: bool,
+    pub(crate) kind: MessageKind,
     /// Other ways to ask it, in both languages.
     pub(crate) wordings: Vec<String>,
     pub(crate) markdown: Text,
+}
+
+/// How much the messages of an entry say about a failure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum MessageKind {
+    #[default]
+    Cause,
+    /// They only say that something failed, and another message says what.
+    General,
+    /// A healthy server prints them too.
+    Harmless,
 }
 
 impl CommonQuestion {
@@ -30,16 +39,15 @@ impl CommonQuestion {
         let [english, chinese] = files.map(entries);
         let joined = |en: &Entry| {
             let zh = chinese.iter().find(|zh| zh.id == en.id)?;
-            let (lesson, chapter) = en.shown.split_once(' ')?;
+            let shown = en.shown.split_once(' ');
             let wordings = en.wordings.iter().chain(&zh.wordings);
             Some(Self {
                 id: en.id.to_owned(),
                 topic: Text::new(en.topic, zh.topic),
                 question: Text::new(en.question, zh.question),
-                lesson: lesson.to_owned(),
-                chapter: chapter.to_owned(),
+                shown: shown.map(|(lesson, chapter)| (lesson.to_owned(), chapter.to_owned())),
                 messages: en.messages.iter().map(|&line| line.to_owned()).collect(),
-                is_general: en.is_general,
+                kind: en.kind,
                 wordings: wordings.map(|words| words.trim().to_owned()).collect(),
                 markdown: Text::new(en.answer.trim(), zh.answer.trim()),
             })
@@ -66,7 +74,7 @@ struct Entry<'a> {
     question: &'a str,
     shown: &'a str,
     messages: Vec<&'a str>,
-    is_general: bool,
+    kind: MessageKind,
     wordings: Vec<&'a str>,
     answer: String,
 }
@@ -88,7 +96,8 @@ fn entries(file: &str) -> Vec<Entry<'_>> {
             }
             (Some(("shown:", place)), Some(entry)) => entry.shown = place,
             (Some(("logged:", message)), Some(entry)) => entry.messages.push(message),
-            (Some(("general:", value)), Some(entry)) => entry.is_general = value == "yes",
+            (Some(("general:", "yes")), Some(entry)) => entry.kind = MessageKind::General,
+            (Some(("harmless:", "yes")), Some(entry)) => entry.kind = MessageKind::Harmless,
             (Some(("words:", list)), Some(entry)) => entry.wordings.extend(list.split([';', '；'])),
             (_, Some(entry)) => entry.answer.extend([line, "\n"]),
             (_, None) => {}

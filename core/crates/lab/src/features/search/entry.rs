@@ -13,7 +13,8 @@ use zablab_store::base::Text;
 /// The weights of a match in the lesson's title, in the textbook terms below the title, in the author's extra search words, and
 /// in the first paragraph.
 const WEIGHTS: [u32; 4] = [14, 18, 14, 6];
-/// The position of the author's extra search words among the fields.
+/// The positions of the textbook terms and of the author's extra search words among the fields.
+const TERMS: usize = 1;
 const KEYWORDS: usize = 2;
 /// If a sentence has several terms, each counts as this many more matches.
 const TOGETHER: u32 = 3;
@@ -42,6 +43,8 @@ pub(super) struct Matches {
     pub(super) weight: u32,
     /// Whether the lesson's card says that it is about the term.
     is_topic: bool,
+    /// Whether it stands among the textbook terms below the title, and not only as a synonym.
+    pub(super) is_taught: bool,
     /// For each language, the positions of the matching sentences, with the weight of the form.
     sentences: [Vec<(usize, u32)>; 2],
 }
@@ -123,6 +126,7 @@ impl LessonWords {
                 matches.weight += WEIGHTS[at] * form.weight;
                 // A synonym of a keyword is two guesses away from what the lesson says.
                 matches.is_topic |= at != KEYWORDS || !form.is_synonym();
+                matches.is_taught |= at == TERMS && !form.is_synonym();
             }
         }
         let mut in_chapters = 0;

@@ -11,7 +11,9 @@ mod answers;
 mod entry;
 #[cfg(test)]
 mod long_tests;
+mod names;
 mod one_card;
+mod pasted;
 mod query;
 mod quote;
 mod sentences;
@@ -33,11 +35,16 @@ use crate::content::glossary;
 use crate::content::questions::CommonQuestion;
 use answers::{AnswerWords, Certainty};
 use entry::LessonWords;
+pub(crate) use names::Names;
 pub use one_card::Search;
+#[doc(hidden)]
+pub use pasted::{KnownLine, LogFindings, PastedLog, QUERY_MAX};
 use query::{Form, Query};
 #[doc(hidden)]
 pub use quote::Quote;
 pub use tools::PageTool;
+#[doc(hidden)]
+pub use tools::seeks_teaching;
 use zablab_store::base::Order;
 
 /// A query is answered well if one of this many first hits fits it.
@@ -191,7 +198,14 @@ impl Index {
         hits.retain(|hit| 2 * hit.matched >= best);
         let (glossary, explained) = query.glossary(in_lessons);
         let answers = answers::find(&self.answers, &query, &whole);
+        // One phrase of a short query must not outweigh another that a lesson teaches, as "best
+        // practice" would outweigh "backups".
+        let misses_subject = !query.is_long
+            && terms.iter().any(|(term, _, matches)| {
+                term.parts & !answers.parts != 0 && matches.iter().any(|it| it.is_taught)
+            });
         let is_answered = match answers.certainty {
+            _ if misses_subject => false,
             Certainty::High => true,
             Certainty::Fair => hits.first().is_none_or(|hit| !hit.fits),
             Certainty::Low => hits.is_empty() && !answers.best.is_empty(),

@@ -132,6 +132,11 @@ pub(super) fn kind(word: &str) -> WordKind {
     }
 }
 
+/// The stop words, and the Chinese characters that only join words.
+pub(super) fn stop_words<'a>() -> impl Iterator<Item = &'a str> {
+    FILLERS.split(',').chain(JOINERS.matches(|_| true))
+}
+
 /// Like [`kind`], for a word of a long question.
 pub(super) fn kind_in_question(word: &str) -> WordKind {
     match ORDINARY.split(',').any(|it| it == word) {

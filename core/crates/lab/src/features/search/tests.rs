@@ -41,7 +41,7 @@ why are reads not linearizable = old-value stale-read
 冷备份|热备份|冷备|zkBackup|高可用 = cold-and-hot-backup
 自动恢复 = automatic-recovery
 手动恢复 = manual-recovery
-备份策略|监控备份进度|灾备 = backup-policy
+备份策略|监控备份进度|灾备|备份的最佳实践|What is the best practice for backups? = backup-policy
 快照|事务日志|快照 + 事务日志 = where-a-write-lives
 新节点加入 = replace-a-machine
 preAllocSize|预分配|64 MB|64MB = data-directory
@@ -131,6 +131,37 @@ fn the_name_of_a_subject_or_tool_finds_it_first_even_before_the_chapters_are_fet
         "故障",
     ] {
         assert_eq!(PageTool::sought(query), [], "{query}");
+    }
+}
+
+#[test]
+fn a_tool_comes_first_only_if_the_query_is_its_name() {
+    let is_named = |query: &str| {
+        !PageTool::sought(query).is_empty() || seeks_teaching(query) || tools::seeks_glossary(query)
+    };
+    for query in [
+        "How do I open the console?",
+        "ZooKeeper CLI",
+        "控制台在哪里",
+        "Moodle",
+        "paper exam",
+        "How do I grade homework in Canvas?",
+        "怎么给学生布置作业",
+        "ZooKeeper terminology",
+    ] {
+        assert!(is_named(query), "{query}");
+    }
+    for query in [
+        "zkCli hangs at CONNECTING, why?",
+        "zkCli 连不上",
+        "how does leader assignment work?",
+        "定时作业怎么加锁",
+        "Can I use ZooKeeper as a map?",
+        "What does it cost in terms of latency?",
+        "open the",
+        "students",
+    ] {
+        assert!(!is_named(query), "{query}");
     }
 }
 

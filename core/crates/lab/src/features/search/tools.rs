@@ -1,32 +1,37 @@
 //! The parts of the page that a search finds although they are not lessons.
 
-use super::words::plain;
+use super::names::Names;
 use crate::features::action::Action;
 use crate::features::map_action::MapAction;
 use zablab_store::base::Text;
 
-/// The start of a name matches from this many bytes on, so that results appear while the user is typing.
-const PREFIX_MIN: usize = 5;
+/// With fewer letters, "term" would be the start of "terminal".
+const START_MIN: usize = 5;
 
-const GLOSSARY_NAMES: &str = "\
-glossary,terms,terminology,vocabulary,dictionary,definitions,jargon,术语,词汇,名词,词典";
+const GLOSSARY: Names = Names {
+    own: "glossary,terms,terminology,vocabulary,dictionary,definitions,jargon,\
+          术语,术语表,词汇,词汇表,名词,词典",
+    beside: "zookeeper,zk,zab,list,key,解释,常用,专业",
+    start_min: START_MIN,
+};
+
+const TEACHING: Names = Names {
+    own: "exam,exams,homework,assignment,assignments,grade,grades,grading,moodle,canvas,scorm,lms,\
+          learning platform,试卷,考试,出题,作业,批改,评分,学习平台",
+    beside: "zookeeper,zk,zab,paper,make,create,set,give,print,export,import,package,student,\
+             students,class,course,布置,生成,打印,导出,导入,学生,纸质,自动,给,出",
+    start_min: START_MIN,
+};
 
 /// Whether a query asks for the glossary page.
 pub(super) fn seeks_glossary(query: &str) -> bool {
-    is_named(query, GLOSSARY_NAMES)
+    GLOSSARY.are_all_of(query)
 }
 
-/// Whether a query has one of the names, which are separated by commas.
-fn is_named(query: &str, names: &str) -> bool {
-    let typed = plain(query);
-    let start = typed.trim();
-    names.split(',').any(|name| {
-        if !name.is_ascii() {
-            return typed.contains(name);
-        }
-        typed.contains(&plain(name))
-            || start.len() >= PREFIX_MIN && name.starts_with(start) && !name.contains(' ')
-    })
+/// Whether a query asks for exams, homework or a learning platform.
+#[doc(hidden)]
+pub fn seeks_teaching(query: &str) -> bool {
+    TEACHING.are_all_of(query)
 }
 
 /// A tool that opens from the search results. The sandboxes are found like lessons, and practice by
@@ -39,18 +44,29 @@ pub enum PageTool {
 }
 
 impl PageTool {
-    /// The tools that a query names, in either language.
+    /// The tools that a query names, in either language. A query that asks about anything else as
+    /// well names none.
     pub fn sought(query: &str) -> Vec<Self> {
         let all = [Self::Console, Self::FailureMap].into_iter();
-        all.filter(|tool| is_named(query, tool.names())).collect()
+        all.filter(|tool| tool.names().are_all_of(query)).collect()
     }
 
-    const fn names(self) -> &'static str {
-        match self {
-            Self::Console => {
-                "zkcli,cli,console,consoles,terminal,shell,command line,控制台,命令行,终端,客户端命令"
-            }
-            Self::FailureMap => "map,maps,fault injection,故障图,故障地图,故障注入",
+    const fn names(self) -> Names {
+        let (own, beside) = match self {
+            Self::Console => (
+                "zkcli,cli,console,consoles,terminal,shell,command line,\
+                 控制台,命令行,终端,客户端命令",
+                "zookeeper,zk,sh,cmd,client,command,commands,命令,客户端",
+            ),
+            Self::FailureMap => (
+                "map,maps,fault injection,故障图,故障地图,故障注入",
+                "failure,failures,fault,crash",
+            ),
+        };
+        Names {
+            own,
+            beside,
+            start_min: START_MIN,
         }
     }
 

@@ -1,35 +1,19 @@
 //! The search words for which the list of lessons suggests the practice questions.
 
-/// Any prefix of at least four letters of these words matches too, so that results appear while the user is typing.
-const ENGLISH: [&str; 7] = [
-    "practice",
-    "practise",
-    "practicing",
-    "quizzes",
-    "exercises",
-    "training",
-    "questions",
-];
-const PHRASES: [&str; 11] = [
-    "test yourself",
-    "test myself",
-    "self-test",
-    "练习",
-    "习题",
-    "测验",
-    "自测",
-    "刷题",
-    "做题",
-    "题库",
-    "题目",
-];
+use crate::features::search::Names;
 
-/// Does a search ask for practice?
+const NAMES: Names = Names {
+    own: "practice,practise,practicing,quiz,quizzes,exercises,exercise,training,questions,drills,\
+          drill,test yourself,test myself,self-test,练习,练习题,习题,测验,自测,自测题,刷题,做题,题库,题目",
+    // Together with its subject, a name means one of the drills.
+    beside: "zookeeper,zk,zab,election,elections,leader election,commit,sync,synchronization,\
+             survival,restart,backup,backups,选举,提交,同步,重启,备份,做",
+    start_min: 4,
+};
+
+/// Does a search ask for practice, and for nothing else?
 pub fn is_sought(query: &str) -> bool {
-    let query = query.to_lowercase();
-    let mut words = query.split(|it: char| !it.is_ascii_alphabetic());
-    words.any(|word| word.len() >= 4 && ENGLISH.iter().any(|it| it.starts_with(word)))
-        || PHRASES.iter().any(|it| query.contains(it))
+    NAMES.are_all_of(query)
 }
 
 #[cfg(test)]
@@ -41,7 +25,18 @@ mod tests {
         for query in ["Practice", "prac", "election quiz", "exercise", "选举练习"] {
             assert!(is_sought(query), "{query}");
         }
-        for query in ["", "qu", "quorum", "queue", "transaction", "选举"] {
+        for query in [
+            "",
+            "qu",
+            "quorum",
+            "queue",
+            "transaction",
+            "选举",
+            "What is the best practice for backups?",
+            "how big is a znode in practice",
+            "restore drill",
+            "这道题目里的 zxid 是什么",
+        ] {
             assert!(!is_sought(query), "{query}");
         }
     }

@@ -9,6 +9,7 @@ use std::cmp::Reverse;
 use zablab_store::base::Order;
 
 use self::messages::Message;
+pub(super) use self::messages::quoted;
 use super::query::{Form, PartSet, Query};
 use super::synonyms::{self, WordKind};
 use super::words::{self, is_chinese, plain, stem};
@@ -137,8 +138,9 @@ fn pieces(text: &str) -> Vec<Piece> {
 pub(super) fn find(all: &[AnswerWords], query: &Query<'_>, whole: &str) -> Answers {
     let quoted = quoted(all, &plain(whole));
     if !quoted.is_empty() {
+        let best = quoted.into_iter().take(ANSWERS_MAX);
         return Answers {
-            best: quoted,
+            best: best.map(|(question, _)| question.clone()).collect(),
             parts: query.searched(),
             certainty: Certainty::High,
         };
@@ -158,23 +160,6 @@ pub(super) fn find(all: &[AnswerWords], query: &Query<'_>, whole: &str) -> Answe
         parts: found.iter().fold(0, |parts, (_, fit)| parts | fit.anywhere),
         certainty: first.certainty(&fits, query),
     }
-}
-
-/// The entries whose messages are in the text. The last one comes first, because a log names a
-/// failure before its cause. The general messages of a server that exits follow all others.
-fn quoted(all: &[AnswerWords], text: &str) -> Vec<CommonQuestion> {
-    let place = |words: &AnswerWords| {
-        let messages = words.messages.iter();
-        messages.filter_map(|message| message.end_in(text)).min()
-    };
-    let places = all.iter().filter_map(|words| Some((place(words)?, words)));
-    let mut places: Vec<_> = places.collect();
-    places.order_by_key(|(end, words)| match words.question.is_general {
-        true => (Some(*end), Reverse(0)),
-        false => (None, Reverse(*end)),
-    });
-    let last = places.into_iter().take(ANSWERS_MAX);
-    last.map(|(_, words)| words.question.clone()).collect()
 }
 
 const fn is_close(score: u32, best: u32) -> bool {

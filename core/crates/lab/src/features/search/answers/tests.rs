@@ -40,6 +40,8 @@ Why run 3 or 5 nodes, an odd count?|集群最少要几台机器，集群规则�
 Which port does it listen on?|what is ticktime = ports
 What tools are there for monitoring?|四字命令有哪些 = monitoring
 What are snapshots and transaction logs for?|数据是怎么持久化的 = storage
+write-ahead log|预写日志 = storage
+best practices|最佳实践|fsync-ing the write ahead log = limits
 How do I add a node to a running cluster?|集群支持动态添加机器吗？ = growing
 target workload|设计初衷 = designed-for
 serializability|可串行化 = serializable
@@ -128,6 +130,38 @@ fn the_cause_of_a_pasted_exception_comes_before_the_failure_that_it_caused() {
 }
 
 #[test]
+fn a_servers_lines_about_its_clients_find_their_answers() {
+    let index = bundled();
+    for (line, id) in [
+        (
+            "java.io.IOException: Len error. A message from /127.0.0.1:40982 with advertised length \
+             of 2000051 is either a malformed message or too large to process (length is greater \
+             than jute.maxbuffer=1048575)",
+            "too-large",
+        ),
+        ("java.io.IOException: Len error 1195725856", "too-large"),
+        (
+            "EndOfStreamException: Unable to read additional data from client, it probably closed \
+             the socket: address = /127.0.0.1:41006, session = 0x0",
+            "client-closed",
+        ),
+        (
+            "Unable to read additional data from server sessionid 0x0",
+            "not-serving",
+        ),
+    ] {
+        assert_eq!(first(&index, line).as_deref(), Some(id), "{line}");
+    }
+}
+
+#[test]
+fn a_name_for_the_log_does_not_open_the_size_limits() {
+    let found = bundled().find("write-ahead log");
+    let ids: Vec<&str> = found.answers().iter().map(|answer| &*answer.id).collect();
+    assert_eq!(ids, ["storage"]);
+}
+
+#[test]
 fn an_entry_that_only_shares_words_with_the_query_does_not_come_first() {
     let index = bundled();
     for query in [
@@ -137,6 +171,8 @@ fn an_entry_that_only_shares_words_with_the_query_does_not_come_first() {
         "Why is the log file 64MB?",
         "增量备份怎么做",
         "节点可以重命名吗",
+        "备份的最佳实践",
+        "What is the best practice for backups?",
     ] {
         assert_eq!(first(&index, query), None, "{query}");
     }
@@ -149,14 +185,16 @@ fn every_answer_has_both_languages_and_a_chapter_that_shows_it() {
         QUESTIONS.map(|file| file.matches("\n## ").count()),
         [all.len(); 2]
     );
+    let mut without_chapter = Vec::new();
     for asked in all {
-        let scenario = Scenario::find(&asked.lesson).expect(&asked.id);
-        assert!(scenario.card().is_listed(), "{}", asked.id);
-        assert!(
-            scenario.beats().contains_key(&asked.chapter),
-            "{}",
-            asked.id
-        );
+        match &asked.shown {
+            Some((lesson, chapter)) => {
+                let scenario = Scenario::find(lesson).expect(&asked.id);
+                assert!(scenario.card().is_listed(), "{}", asked.id);
+                assert!(scenario.beats().contains_key(chapter), "{}", asked.id);
+            }
+            None => without_chapter.push(asked.id.clone()),
+        }
         for answer in [Lang::En, Lang::Zh].map(|lang| asked.answer(lang)) {
             // An error has one paragraph for its cause, and one for its repair.
             let paragraphs = if asked.is_about_error() { 2 } else { 1 };
@@ -166,6 +204,11 @@ fn every_answer_has_both_languages_and_a_chapter_that_shows_it() {
             );
         }
     }
+    // The simulator has neither Java nor ports.
+    assert_eq!(
+        without_chapter,
+        ["no-java", "port-taken", "foreign-address"]
+    );
 }
 
 #[test]
