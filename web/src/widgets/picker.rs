@@ -23,9 +23,18 @@ pub(crate) fn Picker(props: &Props) -> Html {
         let list: HtmlSelectElement = event.target_unchecked_into();
         list.value()
     });
+    // Once the reader has chosen an option, the browser ignores its attribute `selected`.
+    let node = use_node_ref();
+    let chosen = props.options.iter().position(|it| *it.0 == *props.value);
+    use_effect_with((node.clone(), chosen), |(node, chosen)| {
+        if let Some((list, at)) = node.cast::<HtmlSelectElement>().zip(*chosen) {
+            list.set_selected_index(at as i32);
+        }
+    });
     html! {
         <span class={classes!("picker", props.class.clone())}>
             <select
+                ref={node}
                 {onchange}
                 aria-label={props.label.clone()}
                 title={props.label.clone()}

@@ -2,6 +2,7 @@
 
 use zablab_core::lab::practice::{Case, PracticeKind};
 use zablab_tests::browser::{Page, in_browser};
+use zablab_tests::released::Release;
 use zablab_tests::{Extent, sweep};
 
 use super::teachers_lesson::still_view;
@@ -30,8 +31,7 @@ fn the_key_has_the_answers_of_the_sheets_and_no_sheet_leads_to_them() {
         let page = browser
             .open(&site.page(), "s=leader-dies", "", &still_view())
             .await;
-        page.press("tool", "menu").await;
-        page.press("share", "exam").await;
+        open_form(&page).await;
         for kind in ["sync", "survival", "restart", "backups"] {
             page.press("exam", kind).await;
         }
@@ -118,6 +118,93 @@ fn the_key_has_the_answers_of_the_sheets_and_no_sheet_leads_to_them() {
             page.value("location.href.includes('987654321')").await,
             false
         );
+    });
+}
+
+async fn open_form(page: &Page) {
+    page.press("tool", "menu").await;
+    page.press("share", "exam").await;
+}
+
+/// Prints, and returns the print mark and the names of the cases.
+async fn mark_and_key(page: &Page, id: &str) -> (String, Vec<String>) {
+    print(page, id).await;
+    let labels = printed(page, "small", "textContent.slice(-5)").await;
+    assert!(labels.iter().all(|it| *it == labels[0]), "{labels:?}");
+    let key = printed(page, ".exam-key code", "textContent").await;
+    (labels[0].clone(), key)
+}
+
+#[test]
+fn sheets_find_their_key_after_a_reload_and_after_a_new_exam() {
+    in_browser(async |site, browser| {
+        let page = browser
+            .open(&site.page(), "s=leader-dies", "", &still_view())
+            .await;
+        let come_back = async || {
+            page.go(&format!("{}?s=backup", site.page())).await;
+            page.wait_ready().await;
+            open_form(&page).await;
+        };
+        open_form(&page).await;
+        choose(&page, "exam-questions", "2").await;
+        let first = mark_and_key(&page, "print").await;
+        come_back().await;
+        assert_eq!(mark_and_key(&page, "sheets").await.0, first.0);
+        assert_eq!(mark_and_key(&page, "key").await, first);
+
+        page.press("exam", "new").await;
+        let second = mark_and_key(&page, "key").await;
+        assert!(second.0 != first.0 && second.1 != first.1);
+        choose(&page, "exam-questions", "1").await;
+        let marks = format!("[...{}.options]", of("picker", "exam-mark"));
+        let listed = format!(
+            "{marks}.find(it => it.text.startsWith('{}')).value",
+            first.0
+        );
+        let listed = page.value(&listed).await;
+        choose(&page, "exam-mark", listed.as_str().expect("a value")).await;
+        assert_eq!(mark_and_key(&page, "key").await, first);
+        let questions = format!("{}.value", of("picker", "exam-questions"));
+        assert_eq!(page.value(&questions).await, "2");
+        assert_sound(&page, &site).await;
+
+        // In another browser, only the link gives that mark, and the number alone does not.
+        let link = page.value(&format!("{}.value", of("exam", "link"))).await;
+        let link = link.as_str().expect("a link");
+        for (link, has_mark) in [(link, true), (&link.replace("mark=", "x="), false)] {
+            page.value("localStorage.clear()").await;
+            page.go(link).await;
+            let (mark, key) = mark_and_key(&page, "key").await;
+            assert_eq!((mark == first.0, &key), (has_mark, &first.1));
+        }
+
+        page.value("void (Storage.prototype.setItem = () => { throw Error() })")
+            .await;
+        page.press("exam", "new").await;
+        page.wait_until(&format!("!!{}", of("exam", "not-kept")))
+            .await;
+    });
+}
+
+#[test]
+fn a_number_of_a_release_without_print_marks_gives_the_same_sheets_and_key() {
+    let exams = Release::unpack("4d669788").text("exams.json");
+    let exams: serde_json::Value = serde_json::from_str(&exams).expect("it is JSON");
+    let then: Vec<String> = serde_json::from_value(exams["4711"]["key"][0].clone()).expect("a key");
+    in_browser(async |site, browser| {
+        let query = "exam=4711&questions=2&variants=1&level=1&kinds=commit,sync";
+        let page = browser.open(&site.page(), query, "", &still_view()).await;
+        let (_, names) = mark_and_key(&page, "print").await;
+        let letters = printed(&page, ".exam-key tbody td", "textContent").await;
+        let situations = printed(&page, ".exam-sheet section > p", "textContent").await;
+        assert_eq!(names.len(), then.len());
+        for (at, entry) in then.iter().enumerate() {
+            let name = names[at].trim_start_matches("?practice=");
+            assert_eq!(format!("{name} {}", letters[at]), *entry);
+            let case: Case = name.parse().expect("it names a case");
+            assert_eq!(situations[at], case.situation().en);
+        }
     });
 }
 

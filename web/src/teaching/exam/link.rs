@@ -1,11 +1,11 @@
 //! The link to an exam, such as `?exam=4711&questions=6&variants=2&level=rising&kinds=commit,sync`.
 
-use zablab_lab::exam::ExamPlan;
+use zablab_lab::exam::{ExamPlan, MarkedExam, PrintMark};
 use zablab_lab::navigation::{Address, Key, Role};
 use zablab_lab::practice::{LEVELS, PracticeKind};
 use zablab_view::Lang;
 
-use super::words;
+use super::words::{self, Word};
 use crate::browser::address::absolute;
 use crate::teaching::practice::new_seed;
 
@@ -14,11 +14,12 @@ pub(super) const TITLE_MAX: usize = 120;
 /// How much of a wrong value an error repeats.
 const QUOTED_MAX: usize = 60;
 
-/// What the form begins with.
+/// What a link asks for.
 #[derive(Clone, PartialEq)]
 pub(super) struct Settings {
     pub(super) plan: ExamPlan,
     pub(super) title: String,
+    pub(super) mark: Option<PrintMark>,
     /// A sentence for each value of the link that could not be used.
     pub(super) problems: Vec<String>,
 }
@@ -35,6 +36,7 @@ impl Settings {
                 seed: new_seed(),
             },
             title: String::new(),
+            mark: None,
             problems: Vec::new(),
         }
     }
@@ -51,6 +53,8 @@ impl Settings {
                     .push(words::bad_value(lang, key.name(), &quoted, &allowed));
             }
         }
+        // With a wrong value the questions may be other ones, which must not get the link's mark.
+        settings.mark.take_if(|_| !settings.problems.is_empty());
         Some(settings)
     }
 
@@ -80,6 +84,10 @@ impl Settings {
                     named.ok_or_else(|| words::some_of(lang, &names(&PracticeKind::ALL)))?;
                 plan.kinds.retain(|kind| named.contains(kind));
             }
+            Key::Mark => {
+                let allowed = || Word::MarkOfSheets.get(lang).to_owned();
+                self.mark = Some(PrintMark::parse(value).ok_or_else(allowed)?);
+            }
             _ => self.title = value.chars().take(TITLE_MAX).collect(),
         }
         Ok(())
@@ -91,7 +99,8 @@ fn names(kinds: &[PracticeKind]) -> String {
     names.join(",")
 }
 
-pub(super) fn address(plan: &ExamPlan, title: &str, lang: Lang) -> String {
+pub(super) fn address(exam: &MarkedExam) -> String {
+    let (plan, title) = (&exam.plan, exam.title.as_str());
     let level = plan
         .level
         .map_or_else(|| RISING.to_owned(), |level| level.to_string());
@@ -103,6 +112,7 @@ pub(super) fn address(plan: &ExamPlan, title: &str, lang: Lang) -> String {
             .with(Key::Level, &*level)
             .with(Key::Kinds, &*names(&plan.kinds))
             .with(Key::Title, Some(title).filter(|title| !title.is_empty()))
-            .with_lang(lang),
+            .with(Key::Mark, &*exam.mark.to_string())
+            .with_lang(exam.lang),
     )
 }

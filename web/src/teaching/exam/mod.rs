@@ -7,7 +7,7 @@ mod words;
 use gloo_timers::callback::Timeout;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_lab::exam::{Exam, ExamPlan};
+use zablab_lab::exam::{Exam, ExamPlan, ExamRegister, MarkedExam, PrintMark};
 use zablab_lab::navigation::Address;
 use zablab_lab::practice::{LEVELS, PracticeKind};
 use zablab_view::Lang;
@@ -15,8 +15,9 @@ use zablab_view::Lang;
 use self::link::Settings;
 use self::pages::Printed;
 use crate::browser::scheduler::now_ms;
-use crate::browser::styles;
+use crate::browser::{progress, styles};
 use crate::sources::link::copy;
+use crate::teaching::practice::new_seed;
 use crate::views::figure::print_pages;
 use crate::widgets::context::{set_to, use_page_context};
 use crate::widgets::picker::Picker;
@@ -54,7 +55,7 @@ pub(crate) fn ExamButton(props: &ButtonProps) -> Html {
                 { props.children.clone() }
             </button>
             if *calls > 0 {
-                { dialog(node, lang, None) }
+                { dialog(node, lang, *calls, None) }
             }
         </>
     }
@@ -82,15 +83,15 @@ pub(crate) fn LinkedExam(props: &LinkedProps) -> Html {
     let node = use_sheet(u32::from(linked.is_some()));
     html! {
         if linked.is_some() {
-            { dialog(node, lang, (*linked).clone()) }
+            { dialog(node, lang, 1, (*linked).clone()) }
         }
     }
 }
 
-fn dialog(node: NodeRef, lang: Lang, linked: Option<Settings>) -> Html {
+fn dialog(node: NodeRef, lang: Lang, openings: u32, linked: Option<Settings>) -> Html {
     let sheet = html! {
         <Sheet {node} id="exam" title={Word::PaperExam.get(lang)}>
-            <ExamForm {lang} {linked} />
+            <ExamForm {lang} {openings} {linked} />
         </Sheet>
     };
     create_portal(sheet, gloo_utils::body().into())
@@ -99,11 +100,15 @@ fn dialog(node: NodeRef, lang: Lang, linked: Option<Settings>) -> Html {
 #[derive(PartialEq, Properties)]
 struct Props {
     lang: Lang,
+    openings: u32,
     linked: Option<Settings>,
 }
 
 enum ExamMsg {
     Plan(ExamPlan),
+    NewNumber,
+    /// Goes back to the exam at this position of `issued`.
+    Earlier(Option<usize>),
     Title(String),
     Lang(Option<Lang>),
     TypedNumber(String),
@@ -117,6 +122,11 @@ enum ExamMsg {
 
 struct ExamForm {
     exam: Exam,
+    mark: PrintMark,
+    register: ExamRegister,
+    issued: Vec<MarkedExam>,
+    /// Whether the storage took the last change.
+    is_kept: bool,
     title: String,
     /// The language of the printed pages, if the teacher has chosen one.
     lang: Option<Lang>,
@@ -142,18 +152,32 @@ impl Component for ExamForm {
         );
         styles::load_once("exam-pages", &pages::numbering());
         ctx.link().send_message(ExamMsg::Work);
-        let Settings {
-            plan,
-            title,
-            mut problems,
-        } = ctx.props().linked.clone().unwrap_or_else(Settings::usual);
+        let (register, linked) = (ExamRegister::new(progress::storage()), &ctx.props().linked);
+        let (mut problems, kept) = match linked {
+            Some(linked) => (linked.problems.clone(), None),
+            None => (Vec::new(), register.current()),
+        };
         if !problems.is_empty() {
             problems.push(Word::OtherExam.get(ctx.props().lang).to_owned());
         }
+        let shown = kept.unwrap_or_else(|| {
+            let asked = linked.clone().unwrap_or_else(Settings::usual);
+            MarkedExam {
+                mark: register.mark_for(&asked.plan, asked.mark, new_seed),
+                plan: asked.plan,
+                title: asked.title,
+                lang: None,
+            }
+        });
         Self {
-            exam: Exam::new(plan),
-            title,
-            lang: None,
+            // A broken link must not take the place of the exam that the teacher is working on.
+            is_kept: !problems.is_empty() || register.set_current(&shown),
+            exam: Exam::new(shown.plan),
+            mark: shown.mark,
+            issued: register.issued(),
+            register,
+            title: shown.title,
+            lang: shown.lang,
             typed_number: None,
             problems,
             copied: None,
@@ -163,12 +187,31 @@ impl Component for ExamForm {
         }
     }
 
+    /// Each button has a form of its own, so another one may have changed the exam meanwhile.
+    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
+        if ctx.props().openings != before.openings
+            && self.is_kept
+            && let Some(current) = self.register.current()
+        {
+            self.issued = self.register.issued();
+            self.show(current);
+            ctx.link().send_message(ExamMsg::Work);
+        }
+        true
+    }
+
     fn update(&mut self, ctx: &Context<Self>, msg: ExamMsg) -> bool {
+        let before = self.shown();
         match msg {
-            ExamMsg::Plan(plan) => {
-                (self.exam, self.wanted) = (Exam::new(plan), None);
-                self.typed_number = None;
-                self.problems.clear();
+            ExamMsg::Plan(plan) => self.change(plan),
+            ExamMsg::NewNumber => self.change(ExamPlan {
+                seed: new_seed(),
+                ..self.exam.plan().clone()
+            }),
+            ExamMsg::Earlier(at) => {
+                if let Some(earlier) = at.and_then(|at| self.issued.get(at)) {
+                    self.show(earlier.clone());
+                }
             }
             ExamMsg::Lang(lang) => self.lang = lang,
             ExamMsg::TypedNumber(typed) => self.typed_number = Some(typed),
@@ -179,7 +222,8 @@ impl Component for ExamForm {
             }
             ExamMsg::Copy => {
                 // The same press may have confirmed a new number that is not rendered yet.
-                let address = link::address(self.exam.plan(), &self.title, self.text_lang(ctx));
+                let address = link::address(&self.as_printed(ctx));
+                self.issue(ctx);
                 ctx.link().send_future(async move {
                     let is_copied = copy(&address).await.is_ok();
                     ExamMsg::Copied(address, is_copied)
@@ -201,12 +245,17 @@ impl Component for ExamForm {
                     .wanted
                     .take_if(|_| self.exam.generated() == self.exam.plan().total())
                 {
-                    let pages = pages::pages(self.text_lang(ctx), &self.title, &self.exam, printed);
+                    self.issue(ctx);
+                    let lang = self.text_lang(ctx);
+                    let pages = pages::pages(lang, &self.title, self.mark, &self.exam, printed);
                     // The browser lays out the pages during the call, and Yew cannot render them while it runs this component.
                     self.timer = Some(Timeout::new(0, move || print_pages(pages)));
                     return true;
                 }
             }
+        }
+        if self.shown() != before {
+            self.is_kept = self.register.set_current(&self.shown());
         }
         if self.wanted.is_some() || self.left() > 0 {
             let link = ctx.link().clone();
@@ -240,8 +289,12 @@ impl Component for ExamForm {
         };
         html! {
             <div class="exam-form" data-kind="exam" data-id="form" data-state={state}>
-                if self.problems.is_empty() {
+                if self.problems.is_empty() && self.is_kept {
                     <p>{ Word::About.get(lang) }</p>
+                } else if self.problems.is_empty() {
+                    <p role="alert" data-kind="exam" data-id="not-kept">
+                        { Word::NotKept.get(lang) }
+                    </p>
                 } else {
                     <p role="alert" data-kind="exam" data-id="problem">
                         { self.problems.join(lang.pick(" ", "")) }
@@ -252,6 +305,7 @@ impl Component for ExamForm {
                     { for PracticeKind::ALL.map(|it| self.kind(ctx, it)) }
                 </fieldset>
                 { self.fields(ctx) }
+                { self.marks(ctx) }
                 { self.link(ctx) }
                 <div class="exam-print">
                     { print("print", "btn primary", Word::PrintAll, Printed::All) }
@@ -273,12 +327,94 @@ impl ExamForm {
         self.lang.unwrap_or(ctx.props().lang)
     }
 
+    fn shown(&self) -> MarkedExam {
+        MarkedExam {
+            mark: self.mark,
+            plan: self.exam.plan().clone(),
+            title: self.title.clone(),
+            lang: self.lang,
+        }
+    }
+
+    fn as_printed(&self, ctx: &Context<Self>) -> MarkedExam {
+        MarkedExam {
+            lang: Some(self.text_lang(ctx)),
+            ..self.shown()
+        }
+    }
+
+    fn show(&mut self, exam: MarkedExam) {
+        if exam.plan != *self.exam.plan() {
+            (self.exam, self.wanted) = (Exam::new(exam.plan), None);
+        }
+        (self.mark, self.title, self.lang) = (exam.mark, exam.title, exam.lang);
+        self.typed_number = None;
+        self.problems.clear();
+    }
+
+    fn change(&mut self, plan: ExamPlan) {
+        let same = (plan == *self.exam.plan()).then_some(self.mark);
+        let mark = self.register.mark_for(&plan, same, new_seed);
+        self.show(MarkedExam {
+            mark,
+            plan,
+            ..self.shown()
+        });
+    }
+
+    fn issue(&mut self, ctx: &Context<Self>) {
+        self.is_kept =
+            self.register.issue(&self.as_printed(ctx)) && self.register.set_current(&self.shown());
+        self.issued = self.register.issued();
+    }
+
+    /// The list that leads from a print mark back to its exam.
+    fn marks(&self, ctx: &Context<Self>) -> Html {
+        let lang = ctx.props().lang;
+        let entry = |(at, exam): (usize, &MarkedExam)| {
+            let title = Some(exam.title.trim()).filter(|it| !it.is_empty());
+            let title = title.unwrap_or(Word::Exam.get(exam.lang.unwrap_or(lang)));
+            (at.to_string(), format!("{} · {title}", exam.mark))
+        };
+        let position = self.issued.iter().position(|it| it.mark == self.mark);
+        let fresh = position.is_none().then(|| {
+            let label = format!("{} · {}", self.mark, Word::NotPrinted.get(lang));
+            (String::new(), label)
+        });
+        let earlier = self.issued.iter().enumerate().map(entry);
+        let options: Vec<_> = fresh.into_iter().chain(earlier).collect();
+        html! {
+            <div class="exam-fields exam-link">
+                <label>
+                    { Word::Mark.get(lang) }
+                    <Picker
+                        label={Word::Mark.get(lang)}
+                        class=""
+                        kind="exam-mark"
+                        {options}
+                        value={position.map(|at| at.to_string()).unwrap_or_default()}
+                        on_pick={ctx.link().callback(|at: String| ExamMsg::Earlier(at.parse().ok()))}
+                    />
+                </label>
+                <button
+                    type="button"
+                    class="btn"
+                    onclick={ctx.link().callback(|_| ExamMsg::NewNumber)}
+                    data-kind="exam"
+                    data-id="new"
+                >
+                    { Word::NewExam.get(lang) }
+                </button>
+            </div>
+        }
+    }
+
     fn link(&self, ctx: &Context<Self>) -> Html {
         let (lang, plan) = (ctx.props().lang, self.exam.plan());
         let address = if plan.kinds.is_empty() {
             String::new()
         } else {
-            link::address(plan, &self.title, self.text_lang(ctx))
+            link::address(&self.as_printed(ctx))
         };
         let copied = self.copied.as_ref().filter(|(last, _)| *last == address);
         let (disabled, value) = (address.is_empty(), address.clone());

@@ -1,9 +1,10 @@
 //! Renders a paper exam: the sheets of each variant, and then the key.
 //!
 //! The name of a case and the number of the exam both lead to the answers, so only the key has them.
+//! The print mark, which leads nowhere by itself, shows which sheets and key belong together.
 
 use yew::prelude::*;
-use zablab_lab::exam::{Exam, ExamPlan, ExamQuestion};
+use zablab_lab::exam::{Exam, ExamPlan, ExamQuestion, PrintMark};
 use zablab_lab::practice::Case;
 use zablab_view::Lang;
 use zablab_view::stage::{self, Animation, Picture};
@@ -18,41 +19,47 @@ pub(crate) enum Printed {
     Key,
 }
 
-pub(super) fn pages(lang: Lang, title: &str, exam: &Exam, printed: Printed) -> Html {
+pub(super) fn pages(
+    lang: Lang,
+    title: &str,
+    mark: PrintMark,
+    exam: &Exam,
+    printed: Printed,
+) -> Html {
     let title = Some(title.trim()).filter(|it| !it.is_empty());
     let title = title.unwrap_or(Word::Exam.get(lang));
-    let sheet = |(at, questions)| sheet(lang, title, &variant_name(lang, exam, at), questions);
+    let sheet = |(at, questions)| sheet(lang, title, &label(lang, mark, exam, at), questions);
     html! {
         <>
             if printed != Printed::Key {
                 { for exam.variants().enumerate().map(sheet) }
             }
             if printed != Printed::Sheets {
-                { key(lang, title, exam) }
+                { key(lang, title, mark, exam) }
             }
         </>
     }
 }
 
 /// The only variant of an exam needs no name.
-fn variant_name(lang: Lang, exam: &Exam, at: usize) -> String {
+fn label(lang: Lang, mark: PrintMark, exam: &Exam, at: usize) -> String {
     match exam.plan().variants {
-        1 => String::new(),
-        _ => words::variant(lang, at + 1),
+        1 => mark.to_string(),
+        _ => format!("{} · {mark}", words::variant(lang, at + 1)),
     }
 }
 
-fn sheet(lang: Lang, title: &str, variant: &str, questions: &[ExamQuestion]) -> Html {
+fn sheet(lang: Lang, title: &str, label: &str, questions: &[ExamQuestion]) -> Html {
     // At the width of an A4 page, this size makes the smallest font 9 points.
     let lay_out = |question: &ExamQuestion| question.moment.shot.animation(696, 316, lang);
     let stages: Vec<Animation> = questions.iter().map(lay_out).collect();
-    // Each question names its variant, because pages come apart.
+    // Each question names its variant and its exam, because pages come apart.
     let question = |(at, ExamQuestion { case, .. }): (usize, &ExamQuestion)| {
         html! {
             <section>
                 <h2>
                     { words::question(lang, at + 1) }
-                    <small>{ variant }</small>
+                    <small>{ label }</small>
                 </h2>
                 <p>{ case.situation().get(lang) }</p>
                 <figure>{ svg(&stages[at].at(u32::MAX), case.situation().get(lang)) }</figure>
@@ -68,7 +75,7 @@ fn sheet(lang: Lang, title: &str, variant: &str, questions: &[ExamQuestion]) -> 
             <header>
                 <h1>
                     { title }
-                    <small>{ variant }</small>
+                    <small>{ label }</small>
                 </h1>
                 <p class="exam-student">
                     <span>{ Word::Name.get(lang) }</span>
@@ -86,7 +93,7 @@ fn letter(case: &Case) -> char {
     char::from(b'A' + case.right() as u8)
 }
 
-fn key(lang: Lang, title: &str, exam: &Exam) -> Html {
+fn key(lang: Lang, title: &str, mark: PrintMark, exam: &Exam) -> Html {
     let plan = exam.plan();
     let letters = |(at, questions): (usize, &[ExamQuestion])| {
         html! {
@@ -115,7 +122,10 @@ fn key(lang: Lang, title: &str, exam: &Exam) -> Html {
     let reasons = |(at, questions): (usize, &[ExamQuestion])| {
         html! {
             <>
-                <h2>{ words::variant(lang, at + 1) }</h2>
+                <h2>
+                    { words::variant(lang, at + 1) }
+                    <small>{ mark.to_string() }</small>
+                </h2>
                 <ol>{ for questions.iter().map(reason) }</ol>
             </>
         }
@@ -131,9 +141,12 @@ fn key(lang: Lang, title: &str, exam: &Exam) -> Html {
     html! {
         <article class="exam-key" lang={lang.tag()}>
             <header>
-                <h1>{ words::key_of(lang, title) }</h1>
+                <h1>
+                    { words::key_of(lang, title) }
+                    <small>{ mark.to_string() }</small>
+                </h1>
                 <p class="handout-note">
-                    { words::settings(lang, plan.seed, &level, &kinds.join(lang.pick(" ", ""))) }
+                    { words::settings(lang, &mark.to_string(), plan.seed, &level, &kinds.join(lang.pick(" ", ""))) }
                 </p>
             </header>
             <table>

@@ -14,6 +14,12 @@ crate::base::words::words! {
     Level: "Level", "难度";
     Rising: "rising", "由易到难";
     Number: "Exam number", "试卷编号";
+    Mark: "Print mark, on the sheets and the key", "识别码（印在试卷和答案上）";
+    MarkOfSheets: "the print mark of the sheets", "试卷上印的识别码";
+    NotPrinted: "not printed yet", "尚未打印";
+    NewExam: "New exam", "重新出题";
+    NotKept: "This browser cannot keep the exam. Copy the link, or print the key now.",
+        "这个浏览器无法保存试卷。请复制链接，或者现在就打印答案。";
     Title: "Title", "标题";
     Language: "Language", "语言";
     Link: "Link to this exam and its key, not for students", "链接（含答案，请勿发给学生）";
@@ -28,8 +34,8 @@ crate::base::words::words! {
     OnlyKey: "Only the key…", "只打印答案……";
     ChooseKind: "Choose at least one kind of question.", "请至少选择一种题型。";
     Working: "Generating the questions…", "正在出题……";
-    KeyIsLast: "The key has the last pages to itself, so print on one side. The same number and settings give the same exam again.",
-        "答案单独印在最后几页，请单面打印。编号和设置不变，就能再次得到同一份试卷。";
+    KeyIsLast: "The key has the last pages to itself, so print on one side. For the key of earlier sheets, choose their print mark.",
+        "答案单独印在最后几页，请单面打印。要补印以前试卷的答案，请选择那份试卷的识别码。";
     Exam: "ZooKeeper exam", "ZooKeeper 测验";
     Name: "Name", "姓名";
     StudentNumber: "Student number", "学号";
@@ -48,8 +54,8 @@ crate::base::words::phrases! {
     either(word: &str, other: &str): "“{word}” or {other}", "{word} 或 {other}";
     some_of(names: &str): "one or more of {names}", "{names} 中的一个或多个";
     key_of(title: &str): "Key: {title}", "{title}：参考答案";
-    settings(number: u32, level: &str, kinds: &str): "Not for students. Exam number {number}, level {level}. Kinds: {kinds}",
-        "请勿发给学生。试卷编号 {number}，难度：{level}。题型：{kinds}";
+    settings(mark: &str, number: u32, level: &str, kinds: &str): "Not for students. This key is for the sheets marked {mark}. Exam number {number}, level {level}. Kinds: {kinds}",
+        "请勿发给学生。本答案对应识别码为 {mark} 的试卷。试卷编号 {number}，难度：{level}。题型：{kinds}";
 }
 
 crate::base::words::plurals! {

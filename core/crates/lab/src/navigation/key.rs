@@ -75,6 +75,7 @@ keys! {
     Level: Query, "level", Exam;
     Kinds: Query, "kinds", Exam;
     Title: Query, "title", Exam;
+    Mark: Query, "mark", Exam;
 
     Lessons: Fragment, "lessons", Overlay;
     Search: Fragment, "search", Overlay;

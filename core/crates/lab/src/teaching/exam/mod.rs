@@ -3,6 +3,8 @@
 //! At each position, all variants ask the same kind of question at the same level, so they are about equally hard. The same plan
 //! always gives the same exam, so a teacher can print it again.
 
+mod register;
+
 use std::sync::Arc;
 
 use crate::Handout;
@@ -10,6 +12,8 @@ use crate::teaching::practice::{Case, LEVELS, PracticeKind};
 use zablab_store::base::Dice;
 use zablab_store::base::rng::Subject;
 use zablab_view::figure::FigureMoment;
+
+pub use register::{ExamRegister, MarkedExam, PrintMark};
 
 /// Some kinds have only a handful of different cases at a level, so the search for a new one has to end.
 const TRIES_MAX: usize = 12;
