@@ -138,6 +138,9 @@ pub struct Story {
     pub shows_vault: bool,
     /// Whether some explanation draws a bracket below the servers that it refers to, which needs space there.
     pub has_brackets: bool,
+    /// The run is a plain script, which a later code block may continue. What comes later must then
+    /// not move a client to the other side.
+    pub may_go_on: bool,
 }
 
 impl Default for Story {
@@ -159,6 +162,7 @@ impl Default for Story {
             shows_trees: false,
             shows_vault: false,
             has_brackets: false,
+            may_go_on: false,
         }
     }
 }

@@ -25,6 +25,7 @@ impl StageInput<'_> {
     pub(super) fn stage_story(&self, timeline: &Timeline) -> Story {
         let mut story = Story {
             shows_vault: self.run.origin() == Origin::Sandbox,
+            may_go_on: self.run.origin() == Origin::Script,
             ..Story::default()
         };
         let Some(source) = self.run.lesson() else {

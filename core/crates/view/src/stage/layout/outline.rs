@@ -248,7 +248,7 @@ impl Outline {
         };
         match (suit(false), suit(true)) {
             (true, _) => {}
-            (_, true) if !is_sandbox => outline
+            (_, true) if !is_sandbox && !outline.story.may_go_on => outline
                 .clients
                 .iter_mut()
                 .for_each(|(_, is_right)| *is_right ^= true),
@@ -441,6 +441,21 @@ fn clients(
             let place = order.iter().position(|it| Some(*it) == person.server);
             found.push((person.id, place.unwrap_or(0)));
         }
+    }
+    if story.may_go_on {
+        // The first client stands at the nearer edge, and the second one at the other.
+        let starts_right = found
+            .first()
+            .is_some_and(|(_, place)| 2 * place >= order.len());
+        let mut sides = Vec::from_iter(found.iter().map(|(id, _)| (*id, false)));
+        if starts_right && sides.len() > 1 {
+            sides.swap(0, 1);
+        }
+        let is_pair = sides.len() > 1;
+        if let Some((_, is_right)) = sides.get_mut(usize::from(is_pair)) {
+            *is_right = is_pair || starts_right;
+        }
+        return sides;
     }
     if story.is_sandbox() {
         found.order_by_key(|(_, place)| *place);
