@@ -25,11 +25,33 @@ pub fn with_origin(document: &str, origin: &str) -> String {
     }
 }
 
-/// The articles of 0.5.0, and those that the page saves, have none.
+/// The articles of 0.5.0 have none, and neither have those that the page saved up to 0.8.0.
 pub fn origin(document: &str) -> Option<&str> {
     document.lines().rev().find_map(|line| {
         [HTML_ORIGIN, MARKDOWN_ORIGIN]
             .into_iter()
             .find_map(|[start, end]| line.strip_prefix(start)?.strip_suffix(end))
     })
+}
+
+/// Whether `document` has the title and all chapters of `earlier`. Nothing else tells whose article
+/// that is, if it has no origin.
+pub fn has_outline_of(document: &str, earlier: &str) -> bool {
+    let own = chapters(document);
+    title(earlier).is_some_and(|it| title(document) == Some(it))
+        && chapters(earlier).iter().all(|it| own.contains(it))
+}
+
+fn title(document: &str) -> Option<&str> {
+    let mut lines = document.lines();
+    lines.find(|line| line.starts_with("<title>") || line.starts_with("# "))
+}
+
+/// The ids of the chapters in HTML, or their numbered headings in Markdown.
+fn chapters(document: &str) -> Vec<&str> {
+    let ids = document.split(" id=\"ch-").skip(1);
+    let headings = document.lines().filter_map(|line| line.strip_prefix("## "));
+    ids.filter_map(|rest| rest.split('"').next())
+        .chain(headings.filter(|it| it.starts_with(|sign: char| sign.is_ascii_digit())))
+        .collect()
 }

@@ -3,6 +3,7 @@
 mod heading_links;
 pub mod mark;
 mod markdown;
+pub mod origin;
 mod pictures;
 pub mod snippet;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use zablab_book::export::origin::{Origin, checksum};
 use zablab_book::export::{Exported, mark};
 
-use super::origin::{Origin, checksum};
 use crate::output::CliError;
 use crate::output::file::{Target, write_together};
 
@@ -22,13 +22,16 @@ pub fn write(
         let path = out.join(&document.path);
         let text = earlier_article(&path)?;
         let earlier = mark::origin(&text).and_then(Origin::parse);
-        if let Some(earlier) = &earlier {
-            if !earlier.is_same_lesson(origin) {
+        let fresh = String::from_utf8_lossy(&document.content);
+        match &earlier {
+            Some(earlier) if !earlier.is_same_lesson(origin) => {
                 return Err(refusal(&path, "is the article of another lesson or unit"));
             }
-            if earlier.lang != origin.lang {
-                other_lang = Some(earlier.lang.clone());
+            Some(earlier) if earlier.lang != origin.lang => other_lang = Some(earlier.lang.clone()),
+            None if !text.is_empty() && !mark::has_outline_of(&fresh, &text) => {
+                return Err(refusal(&path, "has another title or other chapters"));
             }
+            _ => {}
         }
         // Pictures that are no longer shown stay on record, since the lesson may grow again.
         let mut own = own_pictures(&path, &text, earlier.as_ref());
@@ -48,10 +51,9 @@ pub fn write(
         }
         let mut origin = origin.clone();
         origin.pictures.extend(own.into_values());
-        let text = String::from_utf8_lossy(&document.content);
         files.push((
             target(&path)?,
-            mark::with_origin(&text, &origin.to_string()).into_bytes(),
+            mark::with_origin(&fresh, &origin.to_string()).into_bytes(),
         ));
     }
     write_together(&files)?;

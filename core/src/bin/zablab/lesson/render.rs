@@ -3,13 +3,13 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use zablab_book::export::origin::Origin;
 use zablab_book::export::{Export, ExportError, Exported};
 use zablab_core::base::Lang;
 use zablab_core::lab::course::{LinkTarget, is_unit};
 
 use super::file::{LessonPaths, is_markdown};
-use super::origin::Origin;
-use super::{article_files, bundled, unit};
+use super::{article_files, bundled, origin, unit};
 use crate::args::RenderOptions;
 use crate::output::{self, CliError};
 
@@ -59,13 +59,13 @@ fn render(options: &RenderOptions) -> Result<(Vec<Exported>, Origin, Vec<PathBuf
             LinkTarget::File(name) | LinkTarget::BuiltIn(name) => name.as_str(),
         });
         let parts: String = parts.collect();
-        let origin = Origin::of_file(file, out, &unit.title.en, &parts, export.lang);
+        let origin = origin::of_file(file, out, &unit.title.en, &parts, export.lang);
         return Ok((export.unit(&unit).map_err(explained)?, origin, inputs));
     }
     let lesson = Arc::new(paths.read()?);
     let export = export(lesson.lang().or(named_lang));
     let article = export.lesson(&file.to_string_lossy(), &lesson);
-    let origin = Origin::of_file(file, out, &lesson.title().en, lesson.script(), export.lang);
+    let origin = origin::of_file(file, out, &lesson.title().en, lesson.script(), export.lang);
     Ok((vec![article.map_err(explained)?], origin, inputs))
 }
 
