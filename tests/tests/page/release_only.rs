@@ -4,6 +4,7 @@ use zablab_tests::browser::{View, in_browser};
 use zablab_tests::download_size;
 
 use crate::dist;
+use crate::teaching::share::saved;
 
 #[test]
 fn the_download_stays_below_its_limit() {
@@ -31,5 +32,22 @@ fn the_single_file_of_the_release_opens_the_first_lesson_with_its_styles() {
         assert_eq!(page.value(looks).await, served);
         assert_eq!(page.root("data-chapter").await.as_deref(), Some("1/6"));
         page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn a_package_has_about_the_size_that_its_row_gives() {
+    in_browser(async |site, browser| {
+        let page = browser
+            .open(&site.page(), "s=leader-dies", "", &View::default())
+            .await;
+        let megabytes = saved(&page, "platform").await.len() as f64 / 1e6;
+        let row = page
+            .text("li:has([data-kind=share][data-id=platform])")
+            .await;
+        assert!(
+            row.contains(&format!("about {megabytes:.0} MB")),
+            "{megabytes}: {row}"
+        );
     });
 }

@@ -3,11 +3,13 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 
 use data_encoding::BASE64;
 use flate2::bufread::DeflateDecoder;
 use rawzip::ZipArchive;
 use zablab_tests::browser::{Page, Site, View, in_browser, temp_folder};
+use zablab_tests::live::program;
 use zablab_tests::{Extent, sweep};
 
 use crate::{assert_sound, assert_sound_again, digest, dist, of, script};
@@ -381,6 +383,33 @@ fn everything_in_share_works_from_a_plain_trunk_build_under_any_path() {
         assert_eq!(page.value(looks).await, served);
         assert_eq!(help_links(&page).await, []);
         page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn only_its_own_lesson_replaces_an_article_that_the_page_has_saved() {
+    const LESSON: &str = include_str!("../../../../static/examples/two-disks.md");
+    in_browser(async |site, browser| {
+        let query = "lesson=examples/two-disks.md";
+        let page = browser
+            .open(&site.page(), query, "", &View::default())
+            .await;
+        let (folder, article) = (temp_folder(), saved(&page, "reading").await);
+        let file = folder.path().join("in.html");
+        fs::write(&file, &article).expect("it can be written");
+        // The other lesson has the same title and the same chapters.
+        let other = LESSON.replacen("\nheal\n", "\nrun 1ms\nheal\n", 1);
+        for (lesson, is_replaced) in [(other.as_str(), false), (LESSON, true)] {
+            fs::write(folder.path().join("in.md"), lesson).expect("it can be written");
+            let done = Command::new(program())
+                .args(["lesson", "render", "in.md", "--out", "."])
+                .current_dir(folder.path())
+                .output()
+                .expect("it starts");
+            let said = String::from_utf8_lossy(&done.stderr);
+            assert_eq!(said.contains("another lesson"), !is_replaced, "{said}");
+            assert_eq!(fs::read(&file).is_ok_and(|it| it != article), is_replaced);
+        }
     });
 }
 

@@ -46,6 +46,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     let node = use_sheet(*opened);
     let (begins, language) = (use_state(|| false), use_state(|| None));
     let (is_lesson, lesson_begins) = (use_state(|| false), use_state(|| true));
+    let packs_run = use_state(|| false);
     let typed_title = use_state(String::new);
     let demonstration = use_memo(*opened, |_| OnceCell::new());
     let (frame_kind, theme) = (use_state(|| FrameKind::Lesson), use_state(|| Theme::Auto));
@@ -74,6 +75,7 @@ pub(crate) fn Share(props: &Props) -> Html {
             begins,
             homework,
             frame_kind,
+            packs_run,
             props.lab,
             context.act
         ],
@@ -93,6 +95,7 @@ pub(crate) fn Share(props: &Props) -> Html {
             });
             done.set(None);
             homework.set(None);
+            packs_run.set(false);
             opened.set(*opened + 1);
         }
     );
@@ -172,6 +175,7 @@ pub(crate) fn Share(props: &Props) -> Html {
         lang,
         subject,
         done,
+        packs_run,
     };
     let languages = rows.choices(Word::Language, &language, &LANGUAGES);
     if let Some(made) = &*homework {

@@ -42,6 +42,8 @@ pub(super) struct Rows {
     pub(super) lang: Lang,
     pub(super) subject: Rc<Subject>,
     pub(super) done: UseStateHandle<Option<ButtonResult>>,
+    /// Whether the teacher wants a package of their own run, and not of the lesson that it changes.
+    pub(super) packs_run: UseStateHandle<bool>,
 }
 
 impl Rows {
@@ -144,7 +146,9 @@ impl Rows {
     }
 
     pub(super) fn one_file(&self) -> Html {
-        self.file("file", Word::OneFile, Word::AboutFile, self.subject.wanted)
+        let onclick = self.saving("file", |subject| subject.file(subject.wanted));
+        let words = [Word::OneFile, Word::AboutFile, Word::Save];
+        self.button("file", words, onclick)
     }
 
     /// A package always starts at the beginning, because a learning platform scores the whole
@@ -155,16 +159,38 @@ impl Rows {
             ui: Some(Ui::Embed),
             ..self.subject.wanted
         };
-        self.file("platform", Word::Platform, about, wanted)
+        let (original, packs_run) = (self.subject.original(wanted), *self.packs_run);
+        let contents = [
+            ("pack-lesson", Word::PackLesson, false),
+            ("pack-run", Word::PackRun, true),
+        ];
+        let choice = html! {
+            if original.is_some() {
+                { self.choices(Word::Pack, &self.packs_run, &contents) }
+            }
+        };
+        let onclick = self.saving("platform", move |subject| match &original {
+            Some(original) if !packs_run => original.clone(),
+            _ => subject.file(wanted),
+        });
+        self.row(
+            "platform",
+            [Word::Platform, about, Word::Save],
+            choice,
+            onclick,
+        )
     }
 
-    fn file(&self, id: &'static str, head: Word, about: Word, wanted: LinkOptions) -> Html {
+    fn saving(
+        &self,
+        id: &'static str,
+        file: impl Fn(&Subject) -> Saved + 'static,
+    ) -> Callback<MouseEvent> {
         let lang = self.lang;
-        let onclick = callback!([self.subject, self.done], move |_| {
+        callback!([self.subject, self.done], move |_| {
             done.set(ButtonResult::fine(id, Word::Saving));
-            spawn_local(save(subject.file(wanted), id, lang, done.setter()));
-        });
-        self.button(id, [head, about, Word::Save], onclick)
+            spawn_local(save(file(&subject), id, lang, done.setter()));
+        })
     }
 
     /// Each choice is an id, a label and the value that it gives to `state`.

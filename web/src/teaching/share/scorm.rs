@@ -5,7 +5,7 @@
 //!   index.html        relays between the platform's API and the lesson in its frame (see [`crate::browser::host`])
 //!   lesson.html       the page as one file
 //! ```
-//! The files are deflated, because many platforms keep PHP's limit of 2 MB for an upload.
+//! The files are deflated, because platforms limit the size of an upload.
 
 use std::error::Error;
 use std::io::Write;

@@ -5,8 +5,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::UseStateHandle;
+use zablab_book::export::mark;
+use zablab_book::export::origin::Origin;
 use zablab_lab::lesson::{Lesson, LessonFiles};
-use zablab_lab::navigation::{Address, Ui};
+use zablab_lab::navigation::{Address, Key, LabOptions, Ui};
 use zablab_lab::{Demonstration, LESSON_LINK_MAX, LINK_MAX, Lab, SlideStep};
 use zablab_view::Lang;
 
@@ -128,6 +130,26 @@ impl Subject {
         }
     }
 
+    /// The lesson or the script as its author wrote it, if the reader's changes would otherwise
+    /// take its place.
+    pub(super) fn original(&self, wanted: LinkOptions) -> Option<Saved> {
+        if !self.is_on_screen() || self.unit().is_some() {
+            return None;
+        }
+        self.lab.ask(|lab| {
+            let keys = Address::default()
+                .with_fragment(&lab.fragment_of_original()?)
+                .with(Key::Scenario, lab.scenario().as_deref());
+            let address = link::finished(LabOptions::of(lab).written_into(keys), wanted);
+            Some(Saved {
+                title: lab.title().get(self.context.lang).to_owned(),
+                address: on_site(address, self.site.as_deref()),
+                lang: self.lang(),
+                still: false,
+            })
+        })
+    }
+
     pub(super) fn slide_steps(&self) -> Vec<SlideStep> {
         match self.own_lesson(self.wanted) {
             Some(lesson) => lesson.slide_steps(self.wanted.begin),
@@ -143,14 +165,21 @@ impl Subject {
         };
         let (address, scoring, lang) = (&self.address(wanted), &self.scoring, self.lang());
         let saved = |lab: &Lab, lesson: &LessonContext| {
-            Handout {
+            let article = Handout {
                 lab,
                 lesson,
                 scoring,
                 lang,
                 address,
             }
-            .saved(&self.title)
+            .saved(&self.title);
+            // By this, `zablab lesson render` knows which lesson may replace the file.
+            let origin = match lab.lesson().filter(|_| lesson.unit.is_none()) {
+                Some(_) if let Some(id) = lab.scenario() => Origin::of_bundled(&id, lang),
+                Some(own) => Origin::of_saved(&own.title().en, own.script(), lang),
+                None => Origin::of_saved(&self.title, "", lang),
+            };
+            mark::with_origin(&article, &origin.to_string())
         };
         let own = self
             .own_lesson(wanted)

@@ -48,7 +48,10 @@ crate::base::words::words! {
     OneFile: "One HTML file", "单个 HTML 文件";
     AboutFile: "the whole simulator, a few MB; works offline", "完整的模拟器，大小几 MB，无需联网";
     Platform: "Learning platform", "学习平台";
-    AboutPlatform: "a zip (SCORM 1.2) for Moodle and others; always starts at the beginning", "zip 包（SCORM 1.2），用于 Moodle 等，总是从头开始";
+    AboutPlatform: "a zip of about 4 MB (SCORM 1.2) for Moodle and others; always starts at the beginning", "约 4 MB 的 zip 包（SCORM 1.2），用于 Moodle 等，总是从头开始";
+    Pack: "Contents", "打包内容";
+    PackLesson: "the lesson", "原课程";
+    PackRun: "your run, without a score", "你的运行（不计分）";
     Picture: "Picture", "图片";
     AboutPicture: "PNG, SVG, GIF or video, for slides and papers", "PNG、SVG、GIF 或视频，用于幻灯片和论文";
     Handout: "Handout", "讲义";
@@ -59,7 +62,7 @@ crate::base::words::words! {
     AboutHomework: "one link for the class; each student hands in a small file, and this page grades them", "全班共用一个链接，每人交一个小文件，由本页面批改";
     AboutHomeworkOfUnit: "of this lesson alone, not of the whole unit", "只包含当前这一课，不含整个单元";
     AboutHomeworkLink: "the same for all students; it has no solution", "所有学生用同一个链接，其中不含参考解法";
-    AboutHomeworkPlatform: "a zip (SCORM 1.2) for Moodle and others; the points become the score", "zip 包（SCORM 1.2），用于 Moodle 等，得分会计入成绩";
+    AboutHomeworkPlatform: "a zip of about 4 MB (SCORM 1.2) for Moodle and others; the points become the score", "约 4 MB 的 zip 包（SCORM 1.2），用于 Moodle 等，得分会计入成绩";
     HomeworkTooLong: "This homework is too long for a link. Save it as a file.", "这份作业太长，放不进链接。请保存为文件。";
     AboutHandIns: "choose the students' files or the zip from Moodle or Canvas, or drop them on this page", "选择学生交来的文件或 Moodle、Canvas 导出的 zip，也可以直接拖到页面上";
     NoSecret: "A determined student can read the right answers from the link. Use it for practice, not for an exam.",

@@ -10,7 +10,7 @@ use crate::content::lesson::Lesson;
 use crate::playing::controls::{places, questions};
 use crate::playing::player::Player;
 use crate::playing::story;
-use crate::run::Run;
+use crate::run::{Origin, Run};
 use crate::share::share_link::{LinkDestination, Shared, encoded};
 
 /// Returns what a link to the current moment carries: the script of the shown history, the step, and the hash expected there.
@@ -31,17 +31,35 @@ pub(crate) fn fragment_from_beginning(player: &Player) -> String {
     if player.run.teachers_files().is_some() {
         return String::new();
     }
+    let branch = player.run.branch();
+    let script = saved_run::saved(player).map(|_| branch.whole().script());
+    beginning(player, branch.beat_names(), script)
+}
+
+/// Like [`fragment_from_beginning`], for the bundled lesson or the script that the reader has left
+/// for a run of their own. A sandbox has no original that is worth a link.
+pub(crate) fn fragment_of_original(player: &Player) -> Option<String> {
+    let (run, main) = (&player.run, player.run.branches()[0].whole());
+    if run.branch().source.is_some() || run.teachers_files().is_some() {
+        return None;
+    }
+    let script = match run.origin() {
+        Origin::Lesson => None,
+        Origin::Script => Some(main.source.as_deref()?.to_owned()),
+        Origin::Sandbox | Origin::RunFile => return None,
+    };
+    Some(beginning(player, main.beat_names(), script))
+}
+
+fn beginning(player: &Player, beats: Vec<String>, script: Option<String>) -> String {
     let scenario = player.run.lesson();
-    let first = scenario.and(player.run.branch().beat_names().into_iter().next());
+    let first = scenario.and(beats.into_iter().next());
     let at = first.map_or(opening(player), Anchor::Beat).to_string();
     let opens_there =
         |it: &Arc<Lesson>| it.guide.is_some() || it.start.as_ref().is_none_or(|start| *start == at);
     let moment = format!("at={}", encoded(&at));
-    match saved_run::saved(player) {
-        Some(_) => format!(
-            "{moment}&run={}",
-            encoded(&player.run.branch().whole().script())
-        ),
+    match script {
+        Some(script) => format!("{moment}&run={}", encoded(&script)),
         None if scenario.is_some_and(opens_there) => String::new(),
         None => moment,
     }

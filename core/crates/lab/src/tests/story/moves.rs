@@ -47,7 +47,7 @@ pub(super) fn forward(lab: &mut Lab) -> bool {
 }
 
 /// Plays until playback stops, and returns the time that this took.
-fn play_out(lab: &mut Lab) -> u64 {
+pub(super) fn play_out(lab: &mut Lab) -> u64 {
     let mut played_us = 0;
     while let Some(wait_us) = lab.wait_us() {
         played_us += wait_us.max(16_000);

@@ -4,6 +4,7 @@ use zablab_store::base::rng::{Dice, Subject};
 use zablab_view::Lang;
 use zablab_view::inspect::Operation;
 
+use super::moves::play_out;
 use super::own_run::random_offer;
 use super::*;
 use crate::content::lesson::Lesson;
@@ -288,5 +289,93 @@ fn the_code_block_of_a_random_own_run_opens_before_its_first_action_and_ends_as_
         let end = sender.run().branch().timeline.len();
         assert_eq!(block.run().branch().timeline.len(), end, "{script}");
         assert!(block.run().branch().agrees_with(sender.run().branch(), end));
+    }
+}
+
+fn of_script(script: &str) -> Lab {
+    let mut lab = Lab::open_story(None);
+    lab.dispatch(Action::Load(script.replace("; ", "\n")));
+    finish(&mut lab);
+    assert_eq!(lab.notice(), None, "{script}");
+    lab
+}
+
+fn cut_power(lab: &mut Lab) {
+    lab.dispatch(Action::Perform(crash(1, CrashKind::Power)));
+    finish(lab);
+}
+
+#[test]
+fn the_original_of_a_changed_run_is_the_lesson_or_the_script_as_it_was_opened() {
+    let script = of_script("zablab 1; until quiet; client a; a create /x; until quiet");
+    for mut lab in [Lab::open_story(Some("leader-dies")), script] {
+        let before = lab.fragment_from_beginning();
+        assert_eq!(lab.fragment_of_original(), None);
+        cut_power(&mut lab);
+        assert_ne!(lab.fragment_from_beginning(), before);
+        assert_eq!(lab.fragment_of_original(), Some(before));
+    }
+    let mut task = Lab::open_story(Some("backup"));
+    let before = task.fragment_from_beginning();
+    task.go_to_task();
+    cut_power(&mut task);
+    assert_eq!(task.fragment_of_original(), Some(before));
+
+    let mut sandbox = Lab::open_story(Some(SANDBOXES[0]));
+    cut_power(&mut sandbox);
+    assert_eq!(sandbox.fragment_of_original(), None);
+}
+
+#[test]
+fn the_main_button_leads_to_the_end_of_a_script_wherever_its_beats_are() {
+    for script in [
+        "until leader",
+        "run 1s",
+        "until quiet; client a; until quiet",
+        "until quiet; client a; a create /x; until quiet; run 30s",
+        "until quiet; client a; a get /; until quiet; a close; until quiet",
+        "until quiet; crash 1 power",
+        "until quiet; beat start; crash 3 power; until leader 2; expect lost none",
+        "until leader; beat elected; run 5s",
+    ] {
+        let mut lab = of_script(&format!("zablab 1; {script}"));
+        lab.go_to_opening();
+        assert!(!lab.is_at_end(&lab.story_view()), "{script}");
+        let ends = (0..200).any(|_| {
+            lab.dispatch(Action::Next { watch: true });
+            play_out(&mut lab);
+            lab.is_at_end(&lab.story_view())
+        });
+        assert!(ends, "{script}");
+    }
+}
+
+#[test]
+fn a_script_that_goes_on_leaves_its_clients_on_their_sides() {
+    let sides = |script: &str| {
+        let mut lab = of_script(script);
+        lab.dispatch(Action::Go("beat:seen".to_owned()));
+        let stage = lab.shot().expect("a stage").animation(1_220, 600, Lang::En);
+        let svg = stage.at(u32::MAX).to_svg("");
+        ["a", "b"].map(|name| {
+            let (before, _) = svg.split_once(&format!(">{name}</text>"))?;
+            let x = before.rsplit_once(" x=\"")?.1.split('"').next()?;
+            Some(x.parse::<f32>().ok()? > 610.0)
+        })
+    };
+    for (a, b) in [(1, 3), (3, 1), (3, 3), (2, 1), (1, 1)] {
+        let start = format!("zablab 1; until quiet; client a server={a}; until quiet");
+        let one = format!("{start}; a create /x; until quiet");
+        let two = format!("{one}; client b server={b}; b create /y; until quiet; beat seen");
+        let both = sides(&two);
+        assert!(
+            both[0].is_some() && both[1] == both[0].map(|it| !it),
+            "{two}"
+        );
+        assert_eq!(sides(&format!("{one}; beat seen"))[0], both[0], "{two}");
+        for split in ["1,a 2,3,b", "1,b 2,3,a", "1,2 3"] {
+            let more = format!("{two}; run 1s; partition {split}; run 5s");
+            assert_eq!(sides(&more), both, "{more}");
+        }
     }
 }
