@@ -172,7 +172,7 @@ fn sheets_find_their_key_after_a_reload_and_after_a_new_exam() {
         // In another browser, only the link gives that mark, and the number alone does not.
         let link = page.value(&format!("{}.value", of("exam", "link"))).await;
         let link = link.as_str().expect("a link");
-        for (link, has_mark) in [(link, true), (&link.replace("mark=", "x="), false)] {
+        for (link, has_mark) in [(link, true), (&*link.replace("mark=", "x="), false)] {
             page.value("localStorage.clear()").await;
             page.go(link).await;
             let (mark, key) = mark_and_key(&page, "key").await;
