@@ -314,8 +314,7 @@ impl Reported {
             .then(|| lab.anchor().to_string());
         let given = story_view.answer.as_ref().zip(story_view.question.as_ref());
         let answered = given.map(|((_, choice), question)| (question.at.clone(), choice.right));
-        let last = story_view.here && story_view.number == story_view.chapters.len();
-        let ended = self.ended || last && anchor.is_some();
+        let ended = self.ended || lab.is_at_end(story_view) && anchor.is_some();
         let at = anchor.unwrap_or_else(|| self.at.clone());
         if self.at != at || again {
             set(news, "at", (&at).into());

@@ -10,7 +10,8 @@ use serde_json::json;
 use tempfile::TempDir;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 
-use super::share::{KEEP, kept, saved};
+use super::share::{KEEP, kept, saved, unzipped};
+use crate::assert_sound;
 use crate::learning::story::without_motion;
 
 /// A mock learning platform with Moodle's rules. `kept` is its server, and survives a reload. A
@@ -306,17 +307,49 @@ fn a_learning_platform_keeps_place_score_and_end() {
 #[test]
 fn a_package_of_an_own_script_is_completed_only_by_going_through_it() {
     in_browser(async |site, browser| {
-        let hash = "at=beat:elected&run=zablab+1~ensemble+servers=3~until+leader~beat+elected";
-        let learner = Learner::with_package(&browser, &site, "ui=story", hash).await;
-        learner.wait_kept("lesson_location", "t=0").await;
-        assert_eq!(learner.kept("lesson_status").await, "incomplete");
-        // Press the main button until the end. Each press skips an animation or a pause.
-        let on = format!(
-            "({LESSON}.querySelector('[data-kind=next]').click(), {LESSON}.documentElement.dataset.chapter === '1/1')"
-        );
-        learner.page.wait_until(&on).await;
-        learner.wait_kept("lesson_status", "completed").await;
-        assert_eq!(learner.kept("score.raw").await, "");
+        // The second script has no chapter at all.
+        for end in ["until+leader~beat+elected", "run+1ms"] {
+            let hash = format!("run=zablab+1~ensemble+servers=3~{end}");
+            let learner = Learner::with_package(&browser, &site, "ui=story", &hash).await;
+            learner.wait_kept("lesson_location", "t=0").await;
+            assert_eq!(learner.kept("lesson_status").await, "incomplete");
+            // Press the main button until the end. Each press skips an animation or a pause.
+            let on = format!(
+                "({LESSON}.querySelector('[data-kind=next]')?.click(),
+                    kept['cmi.core.lesson_status'] === 'completed')"
+            );
+            learner.page.wait_until(&on).await;
+            assert_eq!(learner.kept("score.raw").await, "");
+        }
+    });
+}
+
+#[test]
+fn a_package_is_of_the_lesson_unless_the_teacher_chooses_the_run() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::sized(1280, 800));
+        let page = browser
+            .open(&site.page(), "s=leader-dies", "at=beat:returned", &view)
+            .await;
+        page.value(KEEP).await;
+        let manifest = async |choice: Option<&str>| {
+            page.value("delete window.saved").await;
+            page.press("tool", "share").await;
+            if let Some(id) = choice {
+                page.press("share-choice", id).await;
+            }
+            page.press("share", "platform").await;
+            let zip = kept(&page).await;
+            assert_sound(&page, &site).await;
+            page.press("sheet-close", "share").await;
+            unzipped(zip, "imsmanifest.xml")
+        };
+        let untouched = manifest(None).await;
+        page.open_menu("S1").await;
+        page.press("verb", "crash-power").await;
+        assert!(manifest(Some("pack-run")).await.contains("A demonstration"));
+        // The identifier in the manifest is a checksum of what the package opens.
+        assert_eq!(manifest(None).await, untouched);
     });
 }
 

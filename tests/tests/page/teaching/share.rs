@@ -420,7 +420,7 @@ fn code(file: &str) -> &str {
 }
 
 /// The text of one file in a zip.
-fn unzipped(zip: Vec<u8>, name: &str) -> String {
+pub(crate) fn unzipped(zip: Vec<u8>, name: &str) -> String {
     let zip = ZipArchive::from_slice(zip).expect("it is a zip");
     let mut entries = zip.entries().flatten();
     let entry = entries.find(|it| it.file_path().as_bytes() == name.as_bytes());
