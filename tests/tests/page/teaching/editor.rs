@@ -195,3 +195,31 @@ fn the_preview_follows_the_cursor_into_a_task_and_a_hidden_map() {
         assert_sound(&page, &site).await;
     });
 }
+
+#[test]
+fn share_says_that_an_error_leaves_a_question_out_of_the_homework() {
+    in_browser(async |site, browser| {
+        let (view, query) = (still_view(1440, 900), "lesson=examples/two-disks.md");
+        let page = browser.open(&site.page(), query, "", &view).await;
+        page.press("tool", "edit").await;
+        text(&page).await;
+        page.press("tool", "share").await;
+        page.wait_until("!!document.querySelector('.share-groups')")
+            .await;
+        assert_eq!(page.count(".share-findings").await, 0);
+        page.press("sheet-close", "share").await;
+
+        page.value(&format!(
+            "(area => {{ area.value = area.value.replace('[x]', '[ ]');
+                area.dispatchEvent(new InputEvent('input', {{ bubbles: true }})) }})({AREA})"
+        ))
+        .await;
+        wait_for_words(&page, ".editor-note", "").await;
+        page.press("tool", "share").await;
+        wait_for_words(&page, ".share-findings li", "the question at line").await;
+        page.press("share", "homework").await;
+        wait_for_words(&page, "[data-kind=share][data-id=contents]", "").await;
+        wait_for_words(&page, ".share-findings li", "[x]").await;
+        assert_sound(&page, &site).await;
+    });
+}

@@ -14,6 +14,7 @@ use super::{Editor, Insert, Msg};
 use crate::base::words::Word as PageWord;
 use crate::sources::upload::Picked;
 use crate::teaching::share::dialog::Share;
+use crate::teaching::share::omissions::Findings;
 use crate::views::panels::pressing;
 use crate::widgets::icon::{Icon, icon_button, logo};
 
@@ -109,7 +110,14 @@ impl Editor {
                         <span>{ Word::Download.get(lang) }</span>
                     </button>
                     if let Some(lesson) = self.draft.playable().filter(|_| !is_coming) {
-                        <Share title={lesson.title().clone()} lab={props.shared.clone()} />
+                        <Share
+                            title={lesson.title().clone()}
+                            lab={props.shared.clone()}
+                            findings={Findings {
+                                omissions: self.draft.omissions().into(),
+                                warnings: self.problems.iter().filter(|it| !it.is_error).count(),
+                            }}
+                        />
                         { crate::teaching::exam::button_for_scripts() }
                     }
                     <button

@@ -11,6 +11,7 @@ use zablab_view::{Lang, Text};
 
 use super::embed::{self, FrameKind};
 use super::groups::Groups;
+use super::omissions::Findings;
 use super::rows::Rows;
 use super::subject::{Content, Subject};
 use super::words::Word;
@@ -35,6 +36,8 @@ pub(crate) struct Props {
     /// The title of what is shared.
     pub(crate) title: Text,
     pub(crate) lab: LabHandle<()>,
+    #[prop_or_default]
+    pub(crate) findings: Findings,
 }
 
 /// The Share button and its dialog.
@@ -120,7 +123,12 @@ pub(crate) fn Share(props: &Props) -> Html {
                     { Icon::Share.html() }
                     <span class="sr">{ name }</span>
                 </button>
-                <Sheet node={node.clone()} id="share" title={heading.get(lang)}>{ inside }</Sheet>
+                <Sheet node={node.clone()} id="share" title={heading.get(lang)}>
+                    if *opened > 0 && !*is_picture {
+                        { props.findings.view(lang) }
+                    }
+                    { inside }
+                </Sheet>
             </>
         }
     };

@@ -4,6 +4,7 @@ pub(crate) mod dialog;
 mod embed;
 mod groups;
 mod homework;
+pub(crate) mod omissions;
 mod own_lesson;
 mod rows;
 pub(crate) mod scorm;

@@ -91,6 +91,8 @@ crate::base::words::words! {
         "在网站的 <head> 里加一次，代码块需要它才能运行";
     CodeBlock: "Code block", "代码块";
     AboutCodeBlock: "for course notes in Markdown", "用于 Markdown 讲义";
+    Omitted: "Until you fix the errors in the editor, your readers do not get:", "在编辑器里改正错误之前，读者看不到以下内容：";
+    WithoutTranslation: "the whole translation", "全部译文";
     Copy: "Copy", "复制";
     Copied: "Copied", "已复制";
     Selected: "Selected: press Ctrl+C", "已选中，请按 Ctrl+C";
@@ -105,4 +107,13 @@ crate::base::words::phrases! {
     /// Says why the page could not be saved as a single file.
     not_delivered(name: &str): "Nothing was saved, because the server did not deliver {name}. The site may have been updated, or you are offline. Reload the page and save again.",
         "服务器没有返回 {name}，因此未能保存。可能是网站已更新或网络已断开，请刷新页面后重试。";
+    without_question(line: u32): "the question at line {line}", "第 {line} 行的问题";
+    without_check(line: u32): "the check in line {line}", "第 {line} 行的检查";
+    without_rest(line: u32): "everything from line {line} to the end", "从第 {line} 行到结尾的全部内容";
+}
+
+crate::base::words::plurals! {
+    warnings(n: usize): "The editor lists {n} warning. Read it before you share the lesson."
+        | "The editor lists {n} warnings. Read them before you share the lesson.",
+        "编辑器里有 {n} 条警告，分享之前请先查看。";
 }

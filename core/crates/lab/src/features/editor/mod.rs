@@ -14,6 +14,7 @@ mod from_run;
 mod insert;
 mod lines;
 mod moments;
+mod omissions;
 mod played;
 mod problems;
 mod task;
@@ -36,6 +37,7 @@ pub use lines::{Edit, LineRole, end_of_line, line_at_offset, line_kinds};
 #[doc(hidden)]
 pub use moments::PreviewBlock;
 pub use moments::PreviewMoment;
+pub use omissions::{Omission, Omitted};
 use played::{Played, STEPS_MAX};
 use problems::{CheckResult, judged};
 use zablab_script::scenario::Program;

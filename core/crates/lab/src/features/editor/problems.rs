@@ -2,6 +2,7 @@
 //! rest can be previewed.
 
 use super::lines::{LessonLines, LineRole};
+use super::omissions::Omitted;
 use crate::content::lesson::claim_span::first_claim;
 use crate::content::lesson::{LessonFiles, LessonProblem};
 
@@ -65,12 +66,12 @@ pub(super) fn without_errors(
         .iter()
         .filter(|it| it.is_error && !it.in_translation);
     for line in errors.map(|it| it.line) {
-        let emptied = match lines.kind(line) {
-            LineRole::Check => line..line + 1,
-            LineRole::Question | LineRole::Answer => lines
+        let emptied = match Omitted::for_error_in(lines.kind(line)) {
+            Omitted::Check => line..line + 1,
+            Omitted::Question => lines
                 .question(line)
                 .unwrap_or(line..lines.section(line).end),
-            _ => {
+            Omitted::Rest | Omitted::Translation => {
                 left.truncate((line as usize).saturating_sub(1));
                 cut = Some(line);
                 break;
