@@ -104,6 +104,10 @@ fn pasted_lines_wait_in_sight_and_run_in_the_typed_order() {
         assert_sound(&page, &site).await;
         reload(&page).await;
         wait_for_output(&page, "b", "<i>bCreated /q/n-0000000001").await;
+        open(&page, "b").await;
+        page.keys(UP).await;
+        let recalled = format!("{}.value", of("console-line", "b"));
+        assert_eq!(page.value(&recalled).await, "create -s /q/n- <i>b");
     });
 }
 

@@ -52,6 +52,8 @@ impl ConsoleLine {
 pub(crate) struct TypedLine {
     pub(crate) prompt: String,
     pub(crate) text: String,
+    /// The text that `task` was parsed from, which for `redo` is the repeated line.
+    pub(crate) command: String,
     /// What is printed before any reply.
     pub(crate) output: Vec<ConsoleLine>,
     /// The command before its first request.

@@ -126,9 +126,9 @@ impl LabJobs {
         }
     }
 
-    /// Begins to run the branches of a saved run again.
-    pub(crate) fn restore(&mut self, context: JobContext, saved: &str) {
-        match SavedRun::read(saved, context.library) {
+    /// Begins to run the branches of a saved run again. `None` is one that could not be read.
+    pub(crate) fn restore(&mut self, context: JobContext, saved: Option<SavedRun>) {
+        match saved {
             Some(saved) => self.restore_next(context, Box::new(saved)),
             None => context.player.status.say(NoticeKind::Refused, unreadable()),
         }

@@ -308,7 +308,7 @@ impl Lab {
             } => self.follow_link(scenario, &script, LinkDestination::Named(at)),
             Action::Restore(saved) => {
                 self.maps = Maps::default();
-                self.with_jobs(|jobs, context| jobs.restore(context, &saved));
+                self.restore(&saved);
             }
             Action::Stop if self.jobs.is_busy() => self.jobs.cancel(),
             Action::Stop => self.imports.stop(),
@@ -361,6 +361,7 @@ impl Lab {
                 true => timeline.len(),
                 false => last.map_or(0, |last| last.at_step + 1),
             };
+            acting::hide_fork(&mut self.player);
             acting::play_out(&mut self.player, from, min_steps, watch);
             if let PastChange::Lost(message) | PastChange::Late(message, _) = change {
                 acting::show_message_fault(&mut self.player, message, watch);

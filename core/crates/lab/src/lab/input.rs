@@ -21,6 +21,7 @@ use crate::playing::controls::{self, playing, questions};
 use crate::playing::player::Player;
 use crate::playing::reader::Given;
 use crate::run::compare::ComparedBranches;
+use crate::share::saved_run::SavedRun;
 use crate::share::share_link::{LinkDestination, Unreadable, read_lesson_link};
 
 impl Lab {
@@ -284,10 +285,19 @@ impl Lab {
                         .note_after_script(&mut self.player.status, Text::joined(notes, " ", ""));
                 }
             }
-            Some(Imported::SavedRun(saved)) => self.with_jobs(|jobs, it| jobs.restore(it, &saved)),
+            Some(Imported::SavedRun(saved)) => self.restore(&saved),
             None => {}
         }
         self.imports.is_judging() || self.jobs.is_busy()
+    }
+
+    pub(super) fn restore(&mut self, saved: &str) {
+        self.close_run_file();
+        let saved = SavedRun::read(saved, &self.library);
+        if let Some(saved) = &saved {
+            self.consoles = Consoles::restored(&saved.consoles, &mut self.player);
+        }
+        self.with_jobs(|jobs, context| jobs.restore(context, saved));
     }
 
     pub(super) fn with_jobs<T>(&mut self, act: impl FnOnce(&mut LabJobs, JobContext) -> T) -> T {

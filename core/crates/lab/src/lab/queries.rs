@@ -685,12 +685,14 @@ impl Lab {
     /// The run as text for [`crate::Action::Restore`]; `None` while it is an unchanged lesson without further branches,
     /// bookmarks or breakpoints.
     pub fn saved(&self) -> Option<String> {
-        saved_run::saved(self.saved_player())
+        let player = self.saved_player();
+        Some(saved_run::saved(player)? + &self.consoles.saved(player))
     }
 
     /// Like [`Lab::saved`], but also for an unchanged lesson, to keep the reader's answers and place.
     pub fn saved_in_any_case(&self) -> String {
-        saved_run::saved_in_any_case(self.saved_player())
+        let player = self.saved_player();
+        saved_run::saved_in_any_case(player) + &self.consoles.saved(player)
     }
 
     /// The lesson's Markdown files for the editor to copy, or `None` if the user has left the lesson's scripted run.

@@ -2,6 +2,7 @@
 
 pub(crate) mod lesson_link;
 pub(crate) mod links;
+pub(crate) mod saved_consoles;
 pub(crate) mod saved_run;
 pub(crate) mod senders_view;
 pub mod share_link;

@@ -18,6 +18,7 @@
 //! S3 断电                           and in Chinese
 //! …the script
 //! ```
+//! What was typed in the consoles comes last, see [`super::saved_consoles`].
 
 use std::collections::VecDeque;
 use std::iter::Peekable;
@@ -26,6 +27,7 @@ use std::sync::Arc;
 
 use zablab_store::base::Text;
 
+use super::saved_consoles::SavedConsoles;
 use crate::content::gallery::Library;
 use crate::content::lesson::{Lesson, LessonFiles};
 use crate::playing::player::Player;
@@ -43,6 +45,7 @@ pub(crate) struct SavedRun {
     pub(crate) state: RunState,
     pub(crate) breakpoints: Vec<Condition>,
     pub(crate) reader: ReaderProgress,
+    pub(crate) consoles: SavedConsoles,
     /// The branches whose scripts have not been run yet.
     pub(crate) left: VecDeque<SavedBranch>,
 }
@@ -153,14 +156,16 @@ impl SavedRun {
     /// removed, and supplies the branch's name, title and parent.
     pub(crate) fn add_branch(&mut self, branch: BranchState) {
         if let Some(line) = self.left.pop_front() {
-            self.state.branches.push(Arc::new(BranchState {
+            let mut branch = BranchState {
                 name: line.name,
                 title: line.title,
                 from: line.from,
                 parent: line.parent,
                 source: branch.source.filter(|_| !line.is_own),
                 ..branch
-            }));
+            };
+            self.consoles.add_to(&mut branch);
+            self.state.branches.push(Arc::new(branch));
         }
     }
 
@@ -231,6 +236,7 @@ impl SavedRun {
             state,
             breakpoints,
             reader,
+            consoles: SavedConsoles::read(lines),
             left,
         })
     }

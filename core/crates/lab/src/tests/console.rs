@@ -201,7 +201,7 @@ fn watches_are_heard() {
     let said = answered(&mut lab, "set /x other");
     assert_eq!(said[..3], ["", "WATCHER::", ""]);
     let event = "WatchedEvent state:SyncConnected type:NodeDataChanged path:/x";
-    assert!(said[3].starts_with(event), "{said:?}");
+    assert_eq!(said[3], event);
     assert_eq!(said.len(), 4, "the event is heard once");
 }
 
@@ -257,4 +257,68 @@ fn a_console_keeps_so_many_lines() {
         enter(&mut lab, "nonsense");
     }
     assert_eq!(lab.console().lines.len(), 500);
+}
+
+fn reloaded(saved: String) -> Lab {
+    let mut lab = Lab::open_story(None);
+    lab.dispatch(Action::ShowConsoles(true));
+    lab.dispatch(Action::Restore(saved));
+    finish(&mut lab);
+    lab
+}
+
+fn typed_in_sandbox(lines: &[(&str, &str)]) -> Lab {
+    let mut lab = Lab::open_story(Some("playground-3"));
+    lab.dispatch(Action::ShowConsoles(true));
+    for (client, text) in lines {
+        lab.dispatch(Action::Type {
+            client: (*client).to_owned(),
+            text: (*text).to_owned(),
+            watch: false,
+        });
+        wait(&mut lab);
+    }
+    lab
+}
+
+#[test]
+fn a_reload_keeps_what_was_typed_and_printed() {
+    let mut lab = typed_in_sandbox(&[
+        ("a", "create /app \"100%\t锁 sha256=\""),
+        ("a", "create /app/db"),
+        ("b", "get -s -w /app"),
+        ("b", "lss /app"),
+        ("b", "redo 0"),
+        ("a", "srvr"),
+        ("a", "printwatches off"),
+        ("a", "ls -w /app"),
+        ("a", "deleteall /app"),
+        ("b", "connect s2:2181"),
+        ("c", "ls /"),
+    ]);
+    let saved = lab.saved().expect("it was edited");
+    let mut again = reloaded(saved.clone());
+    assert_eq!(again.consoles(), lab.consoles());
+    assert_eq!(again.saved(), Some(saved));
+    assert_eq!(again.consoles()[0].view.history.len(), 6);
+    for it in [&mut lab, &mut again] {
+        it.dispatch(Action::Console(A));
+        assert_eq!(answered(it, "printwatches"), ["printwatches is off"]);
+    }
+    assert_eq!(again.console(), lab.console());
+}
+
+#[test]
+fn a_saved_run_opens_without_its_typed_lines_and_with_damaged_ones() {
+    let lab = typed_in_sandbox(&[("a", "create /app"), ("a", "deleteall /app")]);
+    let saved = lab.saved().expect("it was edited");
+    let (run, _) = saved.split_once("\nopen\t").expect("lines were typed");
+    let line = "\t0\t\tls /\tls /\ton";
+    let damaged =
+        format!("\nopen\t9\n%\nbranch\tmain\ntyped\t0{line}\ntyped\t99999{line}\nlocal\t1\t0");
+    for rest in ["", &damaged] {
+        let again = reloaded(format!("{run}{rest}"));
+        assert_eq!(again.frame().digest, lab.frame().digest);
+        assert!(texts(&again).contains(&"[zk: a] ls /app".to_owned()));
+    }
 }

@@ -49,6 +49,7 @@ pub(super) fn enter(
     let mut line = TypedLine {
         prompt,
         text: text.to_owned(),
+        command: shell.history().last().cloned().unwrap_or_default(),
         output: output_of(entered, text),
         task: None,
         prints_watches: shell.prints_watches(),
@@ -163,6 +164,7 @@ pub(super) fn connect(player: &mut Player, server: ServerId) -> Option<Result<Ru
     let line = TypedLine {
         prompt: brief_prompt(&name),
         text: format!("connect s{}:2181", server.0),
+        command: String::new(),
         output: Vec::new(),
         task: None,
         prints_watches: true,

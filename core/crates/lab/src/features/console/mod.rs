@@ -27,6 +27,7 @@ use crate::base::notice::NoticeKind;
 use crate::features::action::Action;
 use crate::playing::controls::{self, moves};
 use crate::playing::player::Player;
+use crate::share::saved_consoles::{self, SavedConsoles};
 
 pub use self::input::Completed;
 pub(crate) use self::view::complete_at;
@@ -49,6 +50,22 @@ pub(crate) struct Consoles {
 }
 
 impl Consoles {
+    /// The text to append to the saved run of `player`.
+    pub(crate) fn saved(&self, player: &Player) -> String {
+        saved_consoles::written(player, &self.shells)
+    }
+
+    pub(crate) fn restored(saved: &SavedConsoles, player: &mut Player) -> Self {
+        player.consoles.forget_clients();
+        for id in &saved.open {
+            player.choose_console(*id);
+        }
+        Self {
+            shells: saved.shells.clone(),
+            ..Self::default()
+        }
+    }
+
     /// Called before each action.
     pub(crate) fn note_action(&mut self, player: &mut Player, action: &Action) {
         match action {

@@ -102,12 +102,12 @@ impl Transcript {
             ClientEvent::Answered(entry) => self.answer(entry, client.history.get(entry)?)?,
             ClientEvent::Notified(entry) => {
                 let event = &client.events.get(entry)?.event;
-                let zxid = event.zxid.map(|it| it.0);
+                // The release that the console imitates does not print the event's zxid.
                 self.hear(wording::watched(
                     "SyncConnected",
                     event.kind.name(),
                     Some(&event.path),
-                    zxid,
+                    None,
                 ));
             }
             // zkCli.sh reports its first connection before its first prompt.
