@@ -80,7 +80,9 @@ pub(crate) fn show_other_run(player: &mut Player, jobs: &mut LabJobs, watch: boo
         .find(|it| Some(it.index) == view.open)?;
     let finding = inquiry.finding.as_ref()?;
     let blamed: Vec<Recorded> = finding.commands().into_iter().cloned().collect();
-    let removal = Removal::of_answer(&blamed, finding.other_ending(question)?, watch);
+    let branch = &inquiry.branch;
+    let asked = question.request(&branch.writes(&branch.timeline.world_at(view.asked_at.steps)));
+    let removal = Removal::of_answer(&blamed, finding.other_ending(question)?, asked, watch);
     let other = inquiry.experiment.other_run(finding)?;
     jobs.replay(WhatIfReplay::of_answer(&player.run, other, removal), player);
     Some(())

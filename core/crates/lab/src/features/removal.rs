@@ -8,6 +8,7 @@ use zablab_sim::world::vault::VaultOrder;
 use zablab_sim::world::{Command, Endpoint};
 use zablab_store::phrase::Phrase;
 use zablab_view::inspect::offers::with_client_sides;
+use zablab_view::writes::WriteId;
 use zablab_view::{Text, caption};
 
 use crate::playing::controls::acting;
@@ -28,6 +29,7 @@ pub(crate) struct Removal {
 #[derive(Clone, Debug)]
 struct ShownAnswer {
     ending: Phrase,
+    asked: Option<WriteId>,
     watch: bool,
 }
 
@@ -45,10 +47,20 @@ impl Removal {
         }
     }
 
-    /// `ending` is what the answer says of the run without these commands.
-    pub(crate) fn of_answer(blamed: &[Recorded], ending: Phrase, watch: bool) -> Self {
+    /// `ending` is what the answer says of the run without these commands, and `asked` is the
+    /// request that its question is about.
+    pub(crate) fn of_answer(
+        blamed: &[Recorded],
+        ending: Phrase,
+        asked: Option<WriteId>,
+        watch: bool,
+    ) -> Self {
         Self {
-            answer: Some(ShownAnswer { ending, watch }),
+            answer: Some(ShownAnswer {
+                ending,
+                asked,
+                watch,
+            }),
             ..Self::of(blamed, &[])
         }
     }
@@ -103,6 +115,7 @@ impl Removal {
             titles: &titles,
             skipped: &self.impossible,
             ending: self.answer.as_ref().map(|it| &it.ending),
+            asked: self.answer.as_ref().and_then(|it| it.asked),
         };
         let (edition, end) = (player.run.edition(), player.run.at());
         player.variation = Some(((edition, end), variation::result(player, old, &change)));

@@ -59,7 +59,6 @@ impl RunningLine {
         let mut it = Self::perform(player, client, line, opening)
             .inspect_err(|_| player.return_to(earlier))?;
         player.reader.set_shows_solution(false);
-        acting::hide_fork(player);
         it.play(player, from, watch);
         Ok(it)
     }

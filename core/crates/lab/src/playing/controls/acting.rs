@@ -70,7 +70,6 @@ pub(crate) fn act_with(player: &mut Player, commands: Vec<Command>, watch: bool)
 /// Shows the effects of an edit that was made at position `from`. The run continues for at least
 /// `min_steps` steps in all, and from there until no server or write changes its state any more.
 pub(crate) fn play_out(player: &mut Player, from: MovePosition, min_steps: u64, watch: bool) {
-    hide_fork(player);
     if player.pace() == Pace::Writing {
         return go_on_writing(player);
     }

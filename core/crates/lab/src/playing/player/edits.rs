@@ -134,10 +134,33 @@ impl Player {
         self.status.say(NoticeKind::Branched, text);
     }
 
+    fn own_actions_after(&self, steps: u64) -> usize {
+        let branch = self.run.branch();
+        let start = self.reader.unplanned_from(&self.run);
+        let start = start.filter(|_| branch.source.is_none());
+        let all = start.map_or_else(Vec::new, |start| branch.own_actions(start));
+        all.iter().filter(|it| it[0].at_step >= steps).count()
+    }
+
     fn begin_branch(&mut self, branch: BranchState) {
         let (name, old) = (branch.name.clone(), self.run.branch().name.clone());
         let from = branch.from;
+        let dropped = self.own_actions_after(from);
         self.run.add_branch(branch);
+        // Without a list of branches, the later actions are gone for the reader.
+        if self.mode().hides_branches() {
+            let text = match dropped {
+                0 => return,
+                1 => text!(
+                    "This replaces one later action.",
+                    "这个操作取代了之后的 1 个操作。"
+                ),
+                n => {
+                    text!("This replaces {n} later actions.", "这个操作取代了之后的 {n} 个操作。"; n)
+                }
+            };
+            return self.status.say(NoticeKind::Branched, text);
+        }
         self.status.say(
             NoticeKind::Branched,
             text!(

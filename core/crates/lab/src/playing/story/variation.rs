@@ -41,6 +41,8 @@ pub(crate) struct Change<'a> {
     pub(crate) skipped: &'a [Text],
     /// What an answer to "Why?" has said of this run.
     pub(crate) ending: Option<&'a Phrase>,
+    /// The old run's request that the answer is about. It comes first, even if it ends alike.
+    pub(crate) asked: Option<WriteId>,
 }
 
 /// Compares the end of the shown run with that of `old`.
@@ -64,11 +66,27 @@ pub(crate) fn result(player: &Player, mut old: BranchState, change: &Change<'_>)
         shifts.then(|| phrase!("Requests of {client} with OK: {now} (before: {earlier}).", "{client}成功的请求：{now} 个（原来：{earlier} 个）。";
             client = Phrase::client(&client.name), now, earlier))
     }));
-    let differences = Vec::from_iter(after.iter().filter_map(|(key, now)| {
-        let earlier = before.get(key).filter(|it| *it != now)?;
-        Some(phrase!("For {client}, {request}: {now} (before: {earlier}).", "{client}的 {request}：{now}（原来：{earlier}）。";
-            client = Phrase::client(key.0), request = key.2, now = now.phrase(), earlier = earlier.phrase()))
-    }));
+    let (mut asked, mut differences) = (None, Vec::new());
+    for (key, (_, now)) in &after {
+        let Some((id, earlier)) = before.get(key) else {
+            continue;
+        };
+        let (client, request) = (Phrase::client(key.0), &key.2);
+        let sentence = match earlier == now {
+            true => {
+                phrase!("For {client}, {request}: {now}.", "{client}的 {request}：{now}。"; client, request, now = now.phrase())
+            }
+            false => {
+                phrase!("For {client}, {request}: {now} (before: {earlier}).", "{client}的 {request}：{now}（原来：{earlier}）。";
+                client, request, now = now.phrase(), earlier = earlier.phrase())
+            }
+        };
+        if change.asked == Some(*id) {
+            asked = Some(sentence);
+        } else if earlier != now {
+            differences.push(sentence);
+        }
+    }
     let verdict = match differences.len() {
         _ if !counts.is_empty() => phrase!("the requests end as follows", "请求的结果如下"),
         0 => phrase!("no request ends differently", "所有请求的结果都不变"),
@@ -86,6 +104,7 @@ pub(crate) fn result(player: &Player, mut old: BranchState, change: &Change<'_>)
             removed, verdict
         ),
     }];
+    main.extend(asked);
     if !change.skipped.is_empty() {
         let all = quoted(change.skipped);
         main.push(
@@ -106,7 +125,7 @@ fn got_ok(asked: &Invocation) -> bool {
 fn endings(
     branch: &BranchState,
     left_out: Option<WriteId>,
-) -> BTreeMap<(&str, usize, String), Ending> {
+) -> BTreeMap<(&str, usize, String), (WriteId, Ending)> {
     let (world, mut logs, mut all) = (
         branch.timeline.world(),
         LogIndex::default(),
@@ -130,7 +149,7 @@ fn endings(
             while all.contains_key(&key) {
                 key.1 += 1;
             }
-            all.insert(key, Ending::of(asked, id, &writes, &mut logs));
+            all.insert(key, (id, Ending::of(asked, id, &writes, &mut logs)));
         }
     }
     all

@@ -259,3 +259,68 @@ fn commands_that_are_chosen_one_by_one_in_a_pause_stay_separate_actions() {
         assert_eq!(lab.own_actions().total, count + 1, "{}", lab.script());
     }
 }
+
+#[test]
+fn the_run_without_the_cause_tells_the_request_of_the_question_first() {
+    let mut lab = Lab::open_story(Some("playground-3"));
+    for id in [1, 2] {
+        act(&mut lab, Operation::Do(crash(id, CrashKind::Power)));
+    }
+    lab.dispatch(Action::StayPaused);
+    for (client, path) in [("a", "/one"), ("b", "/two")] {
+        lab.dispatch(Action::Type {
+            client: client.to_owned(),
+            text: format!("create {path}"),
+            watch: false,
+        });
+    }
+    lab.dispatch(Action::NextChapter);
+    let mut asked = Vec::new();
+    for (index, answer) in lab.why().answers.iter().enumerate() {
+        let paths = ["/one", "/two"];
+        let Some(path) = paths.into_iter().find(|it| answer.question.en.contains(it)) else {
+            continue;
+        };
+        lab.dispatch(Action::Why(WhyAction::Open(index)));
+        finish(&mut lab);
+        lab.dispatch(Action::Why(WhyAction::ShowOtherRun { watch: false }));
+        finish(&mut lab);
+        let text = lab.story_view().consequence.expect("a result").text.en;
+        let first = text.split(". ").next().unwrap_or_default();
+        assert!(first.contains(path), "{path}: {text}");
+        asked.push(path);
+        lab.dispatch(Action::Undo);
+    }
+    assert!(asked.contains(&"/two"), "{:?}", lab.why().answers);
+}
+
+#[test]
+fn an_action_at_an_earlier_moment_says_how_many_later_ones_it_replaces() {
+    let ways = [
+        Action::Act {
+            operation: Operation::Write(ServerId(3)),
+            watch: false,
+        },
+        Action::Type {
+            client: "a".to_owned(),
+            text: "ls /".to_owned(),
+            watch: false,
+        },
+    ];
+    let places = [
+        (1, Some("This replaces 2 later actions.")),
+        (2, Some("This replaces one later action.")),
+        (3, None),
+    ];
+    for way in ways {
+        for (index, expected) in places {
+            let mut lab = demonstration();
+            replay(&mut lab, ReplayAction::GoTo(index));
+            lab.dispatch(way.clone());
+            let said = lab.notice().map(|it| it.text.en.clone());
+            assert_eq!(said.as_deref(), expected, "{way:?}");
+            lab.dispatch(Action::Undo);
+            assert_eq!(lab.own_actions().total, 4);
+        }
+    }
+}

@@ -83,14 +83,7 @@ impl Probe {
             },
             _ => (None, None),
         };
-        let write = match question {
-            Question::Gone(record) => Some(writes.id_of(record)),
-            Question::Stale(it)
-            | Question::Failed(it)
-            | Question::Unanswered(it, _)
-            | Question::Waiting(it) => Some(WriteId::request(it.client, it.entry)),
-            _ => None,
-        };
+        let write = question.request(writes);
         let request = match write {
             Some(WriteId::Request { client, entry }) => {
                 Some(TrackedRequest::new(timeline, now, client, entry as usize))

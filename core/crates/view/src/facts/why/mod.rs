@@ -25,7 +25,7 @@ use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{ErrorCode, Record, Request, Zxid};
 
 use super::votes::VoteComparison;
-use super::writes::Gone;
+use super::writes::{Gone, WriteId, Writes};
 
 pub use super::znode_changes::Change;
 pub use anomalies::*;
@@ -192,6 +192,17 @@ impl Wait {
 }
 
 impl Question {
+    /// The request or the write that the question is about.
+    pub fn request(&self, writes: &Writes<'_>) -> Option<WriteId> {
+        match self {
+            Self::Gone(record) => Some(writes.id_of(record)),
+            Self::Stale(it) | Self::Failed(it) | Self::Unanswered(it, _) | Self::Waiting(it) => {
+                Some(WriteId::request(it.client, it.entry))
+            }
+            _ => None,
+        }
+    }
+
     /// The server or client that the question is about.
     pub const fn subject(&self) -> Option<End> {
         match self {
