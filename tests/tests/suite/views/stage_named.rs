@@ -5,7 +5,7 @@
 
 use zablab_core::base::Lang;
 use zablab_core::lab::lesson::Node;
-use zablab_core::lab::{Lab, Library, StoryView};
+use zablab_core::lab::{Action, Lab, Library, StoryView};
 use zablab_core::tree::DataTree;
 use zablab_core::view::stage::{Server, Shot, StageLayout, SvgGroup};
 
@@ -52,6 +52,29 @@ fn every_chapter_of_a_course_keeps_what_it_names_on_a_phone() {
     wrong.dedup();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(checked > 1_000, "only {checked} names were looked for");
+}
+
+#[test]
+fn a_sandbox_counts_a_parent_that_it_does_not_draw() {
+    let mut lab = Lab::open_story(Some("playground-3"));
+    for path in ["/app", "/app/db", "/app/q"] {
+        lab.dispatch(Action::Type {
+            client: "a".to_owned(),
+            text: format!("create {path}"),
+            watch: false,
+        });
+    }
+    let (shot, mut counts) = (lab.shot().expect("it has a stage"), Vec::new());
+    for height in (240..560).step_by(40) {
+        let animation = shot.scrolled((1200, height), Lang::En, None);
+        let groups = animation.at(u32::MAX).groups;
+        let drawn = groups.iter().filter(|it| it.key.starts_with("S1/znode"));
+        let mark = groups.iter().filter(|it| &*it.key == "S1/more");
+        let count: usize = String::from_iter(mark.flat_map(texts)).parse().unwrap_or(0);
+        assert_eq!(drawn.count() + count, 3, "{height}");
+        counts.push(count);
+    }
+    assert!(counts.iter().any(|it| *it > 0), "{counts:?}");
 }
 
 /// The picture at a chapter, with the questions before it answered.

@@ -115,6 +115,17 @@ pub(crate) fn count_others<'a>(
         .saturating_sub(Database::new().tree.len() + known.len())
 }
 
+/// Like [`count_others`], but ancestors are counted. A lesson's parents only group its znodes,
+/// while the reader of a sandbox has created them, and looks for them.
+pub(crate) fn count_undrawn<'a>(
+    tree: &DataTree,
+    shown: impl Iterator<Item = &'a ZnodeFacts>,
+) -> usize {
+    let built_in = Database::new().tree;
+    let drawn = shown.filter(|it| !it.is_gone && built_in.node(&it.path).is_none());
+    tree.len().saturating_sub(built_in.len() + drawn.count())
+}
+
 /// The paths of the root's children, without `/zookeeper`.
 pub(crate) fn top_level(tree: &DataTree) -> impl Iterator<Item = Arc<str>> {
     let names = tree

@@ -246,7 +246,11 @@ impl MarkCollector<'_> {
             );
             self.label((owner, &format!("{key}/hidden")), at(1), left(words));
         }
-        if let Some(others @ 1..) = tree.map(|it| znodes::count_others(it, znodes.iter()))
+        let others = tree.map(|it| match self.plan.znode_rows {
+            Some(_) => znodes::count_undrawn(it, znodes.iter()),
+            None => znodes::count_others(it, znodes.iter()),
+        });
+        if let Some(others @ 1..) = others
             && file.state != SnapshotState::Writing
         {
             let top = (znodes.len() + usize::from(has_title)).min(lines.saturating_sub(1));

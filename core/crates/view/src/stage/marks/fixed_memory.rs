@@ -12,7 +12,7 @@ use super::{MarkCollector, fitting};
 use crate::stage::draw::VoteFields;
 use crate::stage::facts::scene::{Activity, Count, Counted};
 use crate::stage::facts::state::Server;
-use crate::stage::facts::znodes::{ZnodeFacts, count_others};
+use crate::stage::facts::znodes::{ZnodeFacts, count_undrawn};
 use crate::stage::layout::columns::ServerColumn;
 use crate::stage::layout::geometry::{Area, Point, area, point};
 use crate::stage::layout::heights::{ROLE, ZNODE};
@@ -133,7 +133,7 @@ impl MarkCollector<'_> {
             self.plan.metrics.small,
             self.scene.slots.of_tree(rows, tree, recent),
         );
-        let more = match count_others(tree, slots.iter().flatten()) {
+        let more = match count_undrawn(tree, slots.iter().flatten()) {
             hidden @ 1.. if card.width >= COUNT_FROM => format!("+{hidden}"),
             _ => String::new(),
         };
