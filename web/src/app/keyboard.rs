@@ -1,7 +1,7 @@
 //! Translates key presses into messages. The key bindings are in [`crate::views::help::shortcuts`].
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, KeyboardEvent};
+use web_sys::{Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 use zablab_lab::navigation::Ui;
 use zablab_lab::{
@@ -15,6 +15,7 @@ use super::session::PageSession;
 use super::story_state::open_answers;
 use crate::browser::document::toggle_full_screen;
 use crate::browser::focus::focus_on;
+use crate::browser::listen::is_composing;
 use crate::views::help::shortcuts::{self, Shortcut};
 use crate::widgets::motion::is_still;
 use crate::widgets::requests::StoryRequest;
@@ -60,7 +61,7 @@ pub(super) fn has_modifier(event: &KeyboardEvent) -> bool {
 pub(super) fn take_shortcut(event: &KeyboardEvent, session: &PageSession) -> Option<Shortcut> {
     let (ui, lab) = (session.place.ui, session.lab.borrow());
     let taken = event.default_prevented() || event.alt_key() || !session.place.keys;
-    if taken || typing(event) || !is_meant(event, &session.root) {
+    if taken || typing(event) && !drives_lecture(event) || !is_meant(event, &session.root) {
         return None;
     }
     let ctrl = event.ctrl_key() || event.meta_key();
@@ -227,6 +228,29 @@ fn action(shortcut: Shortcut, transport: &Transport) -> Option<Action> {
         Shortcut::Redo => Action::Redo,
         _ => return None,
     })
+}
+
+/// Whether the key is one that a lecture's footer names, and the focused control can do without
+/// it. The focus stays where the speaker has last acted, which must not change what those keys do.
+fn drives_lecture(event: &KeyboardEvent) -> bool {
+    let target = event.target_dyn_into::<Element>();
+    let is_in_lecture = |it: &Element| it.matches(".presents :not(dialog *, [role=dialog] *)");
+    let Some(target) = target.filter(|it| is_in_lecture(it) == Ok(true)) else {
+        return false;
+    };
+    let key = event.key();
+    match target.dyn_ref::<HtmlInputElement>() {
+        // No command begins with one of these.
+        Some(field) if target.matches("[data-kind=console-line]") == Ok(true) => {
+            let is_named = matches!(
+                &*key,
+                " " | "." | "k" | "K" | "ArrowLeft" | "ArrowRight" | "End" | "PageUp" | "PageDown"
+            );
+            is_named && field.value().is_empty() && !is_composing(event)
+        }
+        // Enter still presses a button.
+        _ => key == " " && matches!(&*target.tag_name(), "BUTTON" | "A" | "SUMMARY"),
+    }
 }
 
 /// Whether the focused form field or button handles this key itself.

@@ -36,6 +36,10 @@ pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
     vec![
         listen(&document, "keydown", move |event: &KeyboardEvent| {
             key.emit(event.clone());
+            // If the message waited, the space bar would also press the focused button.
+            if event.key() == " " {
+                scheduler::flush();
+            }
         }),
         listen(&window, "message", move |event: &MessageEvent| {
             if let Some(asked) = host::read(event) {

@@ -10,6 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 use yew::prelude::*;
 use zablab_lab::map::MapAction;
+use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, Lab, ServerId, Tool, ToolButton};
 use zablab_view::inspect::Operation;
 use zablab_view::stage::{Animation, Area, Pressable, Shot, StageLayout};
@@ -216,6 +217,7 @@ pub(super) fn Hands(props: &Props) -> Html {
         || props
             .lab
             .ask(|lab| lab.can_undo_own() || lab.task().is_some());
+    let is_lecture = context.ui == Ui::Present && props.lab.ask(|lab| lab.task().is_none());
     let onkeydown = callback!(
         [
             props.layout,
@@ -234,6 +236,8 @@ pub(super) fn Hands(props: &Props) -> Html {
             };
             match &*key {
                 _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+                // A lecture keeps the keys that its footer names and that a clicker sends.
+                " " | "ArrowRight" | "ArrowLeft" | "End" if is_lecture => return,
                 "ArrowRight" | "ArrowDown" => go((stop + 1) % count),
                 "ArrowLeft" | "ArrowUp" => go((stop + count - 1) % count),
                 "Home" => go(0),

@@ -252,6 +252,52 @@ fn after_a_mouse_press_the_keys_of_a_clicker_reach_the_page_and_digits_do_not() 
 }
 
 #[test]
+fn a_lectures_keys_work_wherever_the_speaker_has_left_the_focus() {
+    in_browser(async |site, browser| {
+        let view = without_motion(View::default());
+        let query = "s=playground-5&ui=present&consoles=on";
+        let page = browser.open(&site.page(), query, "", &view).await;
+        wait_for(&page, "target", "S4").await;
+        crate::focus(&page, "target", "S4").await;
+        for next in ["target S4-S5", "target S5"] {
+            page.keys(DOWN).await;
+            assert_eq!(focused(&page).await, next);
+        }
+        page.keys("x").await;
+        wait_for_state(&page, "S5", "down").await;
+        let places = [
+            ("target", "S5"),
+            ("story", "undo"),
+            ("popover", "keys"),
+            ("console-line", "a"),
+        ];
+        let at =
+            "document.documentElement.dataset.step + ' ' + document.documentElement.dataset.move";
+        for (kind, id) in places {
+            crate::focus(&page, kind, id).await;
+            for key in [
+                "\u{e008}\u{e012}",
+                "\u{e008}\u{e014}",
+                "\u{e012}",
+                " ",
+                "\u{e012}",
+                "\u{e010}",
+            ] {
+                let before = page.value(at).await;
+                page.keys(key).await;
+                page.wait_until(&format!("{at} !== {before}")).await;
+                assert_eq!(focused(&page).await, format!("{kind} {id}"), "{key:?}");
+                assert_eq!(page.count("[data-kind=menu], [data-kind=box]").await, 0);
+                assert_eq!(page.count(".action-dot").await, 1, "{id} {key:?}");
+            }
+        }
+        crate::focus(&page, "target", "S5").await;
+        page.keys(ENTER).await;
+        wait_for(&page, "menu", "stage").await;
+    });
+}
+
+#[test]
 fn a_pressed_snapshot_lists_its_values_and_the_link_to_the_map_has_a_label() {
     in_browser(async |site, browser| {
         for (width, height) in [(1366, 768), (720, 450), (390, 664)] {

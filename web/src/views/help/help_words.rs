@@ -20,6 +20,8 @@ crate::base::words::words! {
     AboutVersions: "for links that last a semester", "链接整个学期都不会变";
     Marks: "What the marks mean", "图例";
     Keys: "Keys", "按键";
+    LectureStage: "On the stage, ↑ and ↓ choose an item, and Enter opens its menu.",
+        "焦点在画面上时，用 ↑ 和 ↓ 选择对象，按 Enter 打开它的菜单。";
     KeysNote: "They work when the focus is on this page and not in a text field.", "焦点在本页面上、且不在输入框中时有效。";
     About: "What this is, and what it is not", "它是什么，不是什么";
     Stage: "The picture of a story", "故事中的画面";

@@ -90,6 +90,9 @@ pub(crate) fn Help(props: &Props) -> Html {
                         <section class="keysof">
                             <h3>{ Word::Keys.get(lang) }</h3>
                             <p class="hnote">{ Word::KeysNote.get(lang) }</p>
+                            if context.ui == zablab_lab::navigation::Ui::Present {
+                                <p class="hnote">{ Word::LectureStage.get(lang) }</p>
+                            }
                             <table>
                                 <tbody>
                                     { for keys(context.ui).map(|key| html! {

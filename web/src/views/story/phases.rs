@@ -34,13 +34,6 @@ pub(super) fn over_title(context: &PageContext, controls: &Controls, title: Html
     let name = strip.title.get(lang);
     let face = html! { <><span aria-hidden="true">{ name }</span>{ Icon::Down.at(12) }</> };
     let phase = |(index, phase)| button(context, index, phase);
-    // A button with the focus would take the space bar, which must go on driving a lecture.
-    let is_lecture = controls.kind == zablab_lab::ScreenKind::Lecture;
-    let onmousedown = move |event: MouseEvent| {
-        if is_lecture {
-            event.prevent_default();
-        }
-    };
     html! {
         <div class="under-strip">
             { title }
@@ -55,7 +48,7 @@ pub(super) fn over_title(context: &PageContext, controls: &Controls, title: Html
                 </Popover>
                 <div class={classes!("phase-room", (strip.phases.len() < 4).then_some("few"))}>
                     if !strip.phases.is_empty() {
-                        <ol {onmousedown}>{ for strip.phases.iter().enumerate().map(phase) }</ol>
+                        <ol>{ for strip.phases.iter().enumerate().map(phase) }</ol>
                     }
                     { why(context, controls, strip) }
                 </div>

@@ -2,6 +2,7 @@
 //!
 //! The lesson and its questions are the same as for a single reader, but the whole audience answers and the speaker
 //! advances. The text has a fixed number of lines, and a longer one continues on the next press.
+//! Only an answer to "Why?" takes further lines from the picture.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -92,17 +93,14 @@ fn chapters(lang: Lang, controls: &Controls) -> Html {
             </button>
         }
     };
-    // A button with the focus would take the space bar, which must go on driving the lecture.
-    let onmousedown = |event: MouseEvent| event.prevent_default();
     html! {
-        <nav class="lecture-chapters" aria-label={Word::Chapters.get(lang)} {onmousedown}>
+        <nav class="lecture-chapters" aria-label={Word::Chapters.get(lang)} onclick={release_focus}>
             { for (1..).zip(controls.lab.ask(Lab::chapter_titles)).map(chapter) }
         </nav>
     }
 }
 
-/// A button that kept the focus after a click would take the space bar, which must go on driving
-/// the lecture.
+/// A button that kept the focus after a click would show the hall a focus ring at the next key.
 fn release_focus(event: MouseEvent) {
     const PRESSED: &str = ":is(button, summary):not([aria-expanded=true], .box *, dialog *)";
     if event.detail() > 0 {
