@@ -53,21 +53,23 @@ fn a_lecture_has_large_labels_named_dots_and_an_answer_in_place_of_its_caption()
         page.wait_until(&begins_in_sight(".why-answer > p")).await;
         page.wait_until(&format!("{} !== null", of("story", "show-other-run")))
             .await;
-        let others = "[data-kind=result], .why-answer :is(a, button), .asked-why > p";
+        let others = "[data-kind=result], .why-answer :is(a, button), .why-rest";
         assert_eq!(page.count(others).await, 0);
         let fits = format!("{TEXT}.scrollHeight <= {TEXT}.clientHeight + 1");
         assert_eq!(page.value(&fits).await, true);
         assert_eq!(page.value(STAGE).await, stage);
         assert_sound(&page, &site).await;
 
-        restyle(&page, ".why-answer { width: 400px }").await;
+        // A longer answer takes lines from the stage, and only a much longer one continues.
+        restyle(&page, ".why-answer { width: 800px }").await;
+        assert_eq!(page.value(&fits).await, true);
+        restyle(&page, ".why-answer { max-width: 300px }").await;
         page.wait_until("document.activeElement === document.body")
             .await;
         page.keys(" ").await;
         page.wait_until(&format!("{TEXT}.scrollTop > 90")).await;
         let question = begins_in_sight(".asked-why[open] > summary");
         assert_eq!(page.value(&question).await, true);
-        assert_eq!(page.value(STAGE).await, stage);
 
         page.press("story", "close-why").await;
         page.press("power", "S1").await;
@@ -135,12 +137,43 @@ fn the_run_without_the_cause_plays_and_leads_back_to_the_answer() {
             result.contains("Without “Partition”, the write is kept"),
             "{result}"
         );
+        assert_eq!(page.text(".stopbar .own").await, "Without the cause");
         assert_sound(&page, &site).await;
 
         page.press("story", "undo").await;
         page.wait_until(&begins_in_sight(".why-answer > p")).await;
         assert_eq!(page.text(".why-answer").await, answer);
         assert_eq!(page.root("data-link").await, link);
+    });
+}
+
+sweep!(a_whole_answer_is_in_sight_beside_the_write_form);
+fn a_whole_answer_is_in_sight_beside_the_write_form(extent: Extent) {
+    in_browser(async |site, browser| {
+        let windows = [
+            (1280, 720, "en", ""),
+            (1280, 720, "zh-CN", "&consoles=on"),
+            (1440, 900, "en", "&consoles=on"),
+            (1920, 1080, "en", ""),
+        ];
+        for (width, height, lang, consoles) in extent.only(&[0], windows) {
+            let view = without_motion(View::sized(width, height).lang(lang));
+            let query = format!("s=playground-5&ui=story{consoles}");
+            let page = browser.open(&site.page(), &query, SPLIT, &view).await;
+            page.wait_until(&format!("{} !== null", of("story", "details")))
+                .await;
+            page.press("replay", "take-over").await;
+            page.press("story", "details").await;
+            page.wait_until(&format!("{} !== null", of("story", "show-other-run")))
+                .await;
+            let is_whole = format!(
+                "(bottom => {TEXT}.scrollTop === 0 && bottom('.why-answer') <= bottom('.prose')
+                    && bottom('.stopbar') <= innerHeight)
+                (css => Math.round(document.querySelector(css).getBoundingClientRect().bottom))"
+            );
+            assert_eq!(page.value(&is_whole).await, true, "{width} {lang}");
+            assert_sound(&page, &site).await;
+        }
     });
 }
 

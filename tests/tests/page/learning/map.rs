@@ -285,3 +285,22 @@ fn neither_a_menu_nor_a_link_opens_a_map_before_a_scored_question() {
         assert_eq!(page.count("[data-kind=map], [data-id=map]").await, 0);
     });
 }
+
+#[test]
+fn the_label_of_a_maps_run_stays_inside_a_crowded_footer() {
+    in_browser(async |site, browser| {
+        let view = View::sized(1280, 720);
+        let page = browser
+            .open(&site.page(), "s=leader-dies", "at=beat:copies", &view)
+            .await;
+        page.open_menu("S2").await;
+        page.press("verb", "map").await;
+        wait_for_map(&page, "complete").await;
+        page.press("map", "watch").await;
+        wait_for(&page, "story", "map").await;
+        let is_inside =
+            "(bar => bar.scrollHeight <= bar.offsetHeight && bar.scrollWidth <= bar.offsetWidth)
+            (document.querySelector('.stopbar'))";
+        assert_eq!(page.value(is_inside).await, true);
+    });
+}

@@ -73,10 +73,12 @@ pub(crate) fn WhyFold() -> Html {
                 { sentences(&context, shown) }
             } else if why.open.is_some() {
                 { sentences(&context, shown) }
-                <div class="why-others">{ for why.answers.iter().enumerate().map(other) }</div>
-                if !why.details.is_empty() {
-                    <p>{ with_issues(why.details.get(lang)) }</p>
-                }
+                <div class="why-rest">
+                    <div class="why-others">{ for why.answers.iter().enumerate().map(other) }</div>
+                    if !why.details.is_empty() {
+                        <p>{ with_issues(why.details.get(lang)) }</p>
+                    }
+                </div>
             }
         </details>
     }

@@ -33,11 +33,14 @@ pub(super) fn bar(context: &PageContext, controls: &Controls) -> Html {
         .iter()
         .partition(|button| **button == Button::Home);
     let actions = controls.lab.ask(Lab::own_actions);
+    let is_other_run = controls.lab.ask(Lab::shows_other_run);
     let quiet = |button| controls.button(context, button, "btn quiet");
     html! {
         <footer class="stopbar">
-            if buttons.has_transport() && controls.lab.ask(Lab::stays_paused) {
+            if buttons.has_transport() && controls.lab.ask(Lab::stays_paused) && !is_other_run {
                 <span class="own">{ Word::Paused.get(lang) }</span>
+            } else if is_other_run {
+                <span class="own">{ Word::OtherRun.get(lang) }</span>
             } else if story.own {
                 <span class="own">
                     { Word::OwnRun.get(lang) }

@@ -85,6 +85,7 @@ crate::base::words::words! {
     UndoLast: "Undo", "撤销";
     BackToAnswer: "To the answer", "回到解答";
     OwnRun: "Your own run", "你自己的运行";
+    OtherRun: "Without the cause", "去掉起因的运行";
     BackToLesson: "Back to the lesson", "回到课程";
     BackToSandbox: "Back to the sandbox", "回到沙盒";
     BackToMap: "Back to the map", "回到故障图";
