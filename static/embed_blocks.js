@@ -218,10 +218,19 @@
   });
   addEventListener('slidechanged', () => [...shown.values()].reverse().forEach(it => it.takeKeys()));
 
+  // Some hosts send finished HTML, which their framework then takes over. If our elements are
+  // already there, VitePress deletes as many paragraphs, and Docusaurus reports an error.
+  const awaitsFramework = () => document.documentElement.dataset.hasHydrated === 'false'
+    || window.__VP_HASH_MAP__ && !document.getElementById('app')?.__vue_app__;
   // A host may swap in another page, or another version of this one, without a load.
+  let retry;
   const update = () => {
-    // Docusaurus reports an error if the page changes before React has taken it over.
-    if (document.documentElement.dataset.hasHydrated === 'false') return;
+    clearTimeout(retry);
+    if (awaitsFramework()) {
+      // Vue may take over without any change that could be observed.
+      retry = setTimeout(update, 100);
+      return;
+    }
     const blocks = [...document.querySelectorAll('pre')].map(read).filter(Boolean);
     const wanted = new Map();
     let run = [];
@@ -246,8 +255,8 @@
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(STYLES);
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-    const changes = { childList: true, characterData: true, attributeFilter: ['data-has-hydrated'] };
-    new MutationObserver(update).observe(document, { subtree: true, ...changes });
+    const changes = { subtree: true, childList: true, characterData: true };
+    new MutationObserver(update).observe(document, changes);
     update();
   };
   if (document.readyState === 'loading') addEventListener('DOMContentLoaded', start);

@@ -63,6 +63,8 @@ async fn assert_shows_the_example(page: &Page) {
     let [first, second] = example();
     wait_for_states(page, "ready ready").await;
     assert_eq!(page.value(CODE).await, json!([false, false]));
+    let messages = format!("/NEWLEADER|COMMIT/.test({}.body.innerText)", inside(0));
+    assert_eq!(page.value(&messages).await, false, "it opens at rest");
     shows(page, 1, "step", &steps_of(first)).await;
     let back = format!("{}.querySelector('[data-id=back]')", inside(1));
     assert_eq!(page.value(&back).await, Value::Null);
@@ -88,6 +90,50 @@ fn each_generators_markup_shows_a_run_and_its_continuation() {
             assert_eq!(page.value(&title).await, "Week 7", "{generator:?}");
             page.assert_console_clean().await;
             page.assert_loads_only_from(&notes.site.origin()).await;
+        }
+    });
+}
+
+#[test]
+fn the_manuals_html_for_any_other_site_is_shown() {
+    in_browser(async |_, browser| {
+        let notes = Notes::served_by(Site::new);
+        let page = (notes.open(&browser, SCRIPT, in_manual("Without Markdown", "```"))).await;
+        wait_for_states(&page, "ready").await;
+        assert_eq!(page.count(".zablab-mistake").await, 0);
+    });
+}
+
+#[test]
+fn a_framework_that_starts_late_finds_its_page_as_it_was_sent() {
+    // Like Vue, this counts the elements that it has sent, and deletes the rest.
+    let take_over = "[...document.getElementById('app').children].slice(5).map(it => it.remove())";
+    in_browser(async |_, browser| {
+        let notes = Notes::served_by(Site::new);
+        for (generator, before, after) in [
+            (
+                Generator::VitePress,
+                "window.__VP_HASH_MAP__ = {}",
+                "document.getElementById('app').__vue_app__ = {}",
+            ),
+            (
+                Generator::Docusaurus,
+                "document.documentElement.dataset.hasHydrated = false",
+                "document.documentElement.dataset.hasHydrated = true",
+            ),
+        ] {
+            let body = format!(
+                "<div id=app>{}<p>Last but one.</p><p>Last.</p></div><script>{before}</script>",
+                blocks(generator, &example())
+            );
+            let page = notes.open(&browser, SCRIPT, &body).await;
+            // The script adds its styles just before it first looks for blocks.
+            page.wait_until("document.adoptedStyleSheets.length === 1")
+                .await;
+            page.value(&format!("void ({take_over}, {after})")).await;
+            assert_eq!(page.count("#app > p").await, 3, "{generator:?}");
+            wait_for_states(&page, "ready ready").await;
+            page.assert_console_clean().await;
         }
     });
 }

@@ -30,15 +30,17 @@ pub(super) enum Generator {
     Sphinx,
     Quarto,
     Docusaurus,
+    VitePress,
 }
 
 impl Generator {
-    pub(super) const ALL: [Self; 5] = [
+    pub(super) const ALL: [Self; 6] = [
         Self::CommonMark,
         Self::MkDocs,
         Self::Sphinx,
         Self::Quarto,
         Self::Docusaurus,
+        Self::VitePress,
     ];
 
     pub(super) fn block(self, script: &str) -> String {
@@ -67,6 +69,11 @@ impl Generator {
                     let token = if line.is_empty() { "\n" } else { line };
                     format!("<div class=token-line><span>{token}</span><br></div>")
                 })
+            ),
+            Self::VitePress => format!(
+                "<div class='language-zab vp-adaptive-theme'><button class=copy title=Copy></button>\
+                 <span class=lang>zab</span><pre class='shiki vp-code'><code>{}</code></pre></div>",
+                each(|_, line| format!("<span class=line><span>{line}</span></span>\n"))
             ),
         }
     }
