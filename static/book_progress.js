@@ -3,31 +3,66 @@
 // describes the lines, and decides what they count for.
 {
   const [RECORD, NOTES] = ['zablab.progress', 'zablab.progress-notes'];
+  const HEAD = 'zablab-progress';
   const say = (english, chinese) => document.documentElement.lang === 'en' ? english : chinese;
   const all = (css, inside = document) => [...inside.querySelectorAll(css)];
   const openLesson = () => document.querySelector('main[data-article]')?.dataset.article;
 
-  const read = key =>
-    (localStorage.getItem(key) ?? '').split('\n').filter(Boolean).map(line => line.split(' '));
-  const write = (key, lines) => lines.length
-    ? localStorage.setItem(key, lines.map(words => `${words.join(' ')}\n`).join(''))
-    : localStorage.removeItem(key);
+  const read = key => {
+    try {
+      return localStorage.getItem(key).split('\n').filter(Boolean).map(line => line.split(' '));
+    } catch {
+      return [];
+    }
+  };
+  const textOf = lines => lines.map(words => `${words.join(' ')}\n`).join('');
+  const write = (key, lines) =>
+    lines.length ? localStorage.setItem(key, textOf(lines)) : localStorage.removeItem(key);
   const isNote = ([kind]) => kind === 'read' || kind === 'opened';
 
-  // The words of each line, with the notes last. There is no record in a frame, with forbidden
-  // storage, or if a later release has written it.
+  // The notes that the storage has refused. They are tried again with the next one.
+  let unsaved = [];
+  const stored = () => [...read(RECORD), ...read(NOTES)];
+  // The words of each line, with the notes last. There is no record in a frame, or if a later
+  // release has written it.
   const record = () => {
-    try {
-      const lines = [...read(RECORD), ...read(NOTES)];
-      const isLater = lines.some(([kind, format]) => kind === 'zablab-progress' && format !== '1');
-      if (parent === window && !isLater) return lines;
-    } catch {}
+    const lines = [...stored(), ...unsaved];
+    const isLater = lines.some(([kind, format]) => kind === HEAD && format !== '1');
+    if (parent === window && !isLater) return lines;
   };
+
+  const saveAsFile = () => {
+    const lines = [[HEAD, 1], ...(record() ?? unsaved).filter(([kind]) => kind !== HEAD)];
+    const href = URL.createObjectURL(new Blob([textOf(lines)]));
+    Object.assign(document.createElement('a'), { href, download: 'progress.txt' }).click();
+  };
+  const makeWarning = () => {
+    const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
+    const box = create('div', { className: 'site-unsaved' });
+    box.setAttribute('role', 'alert');
+    box.append(
+      create('span', { textContent: say(
+        'This browser could not store your progress. Save it as a file before you leave. '
+          + 'To load it later, press Play and drop it on the page.',
+        '浏览器未能保存你的进度，请在离开前保存为文件。以后切换到“互动”，把它拖到页面上即可载入。',
+      ) }),
+      create('button', { textContent: say('Save as a file', '保存为文件'), onclick: saveAsFile }),
+      create('button', { textContent: say('Close', '关闭'), onclick: () => box.remove() }),
+    );
+    document.body.append(box);
+    return box;
+  };
+  // It stays closed, because without storage it would return at every chapter.
+  let warning;
   const store = lines => {
     try {
       write(NOTES, lines.filter(isNote));
       if (read(RECORD).some(isNote)) write(RECORD, lines.filter(words => !isNote(words)));
     } catch {}
+    const kept = new Set(stored().map(String));
+    unsaved = lines.filter(words => isNote(words) && !kept.has(String(words)));
+    if (unsaved.length) warning ??= makeWarning();
+    if (warning) warning.hidden = !unsaved.length;
   };
   // Release 0.6.0 kept its notes inside the record, where they are not safe.
   if (record() && read(RECORD).some(isNote)) store(record());
