@@ -5,7 +5,7 @@ use zablab_core::lab::course::{Course, CourseFiles, LinkTarget, as_unit, without
 use zablab_core::lab::scenarios::Scenario;
 use zablab_core::lab::{Given, Group, Lab};
 use zablab_lab::progress::Progress;
-use zablab_tests::released::Release;
+use zablab_tests::released::{self, Release};
 
 use crate::{each_entry, follow, same, text};
 
@@ -41,6 +41,32 @@ fn a_record_keeps_its_place_lessons_and_answers() {
         follow(&format!("?s=election#at=beat:{}", place.chapter)),
         Ok(())
     );
+}
+
+/// The page of 0.8.0 offered this file after a failed save. It is also the text that it stored.
+#[test]
+fn a_saved_file_opens_with_the_same_answers() {
+    let file = std::fs::read(released::folder().join("progress/4d669788.txt"));
+    let file = file.expect("it is committed");
+    assert!(Progress::is_file(&file));
+    let mut record = Progress::default();
+    record.merge(&Progress::from_file(&file).expect("its format is known"));
+    for (id, is_finished, answers) in [
+        ("leader-dies", true, &[("power-loss", 0)][..]),
+        (
+            "election",
+            false,
+            &[("first", 1), ("logs", 1), ("stopped", 1)],
+        ),
+    ] {
+        let lesson = Scenario::find(id).expect("it is bundled").lesson();
+        let then = (answers.iter()).map(|&(at, choice)| (at.to_owned(), Given::Answer(choice)));
+        assert_eq!(record.responses(&lesson), Vec::from_iter(then));
+        assert_eq!(record.is_finished(id), is_finished);
+    }
+    assert!(record.missed().eq(["leader-dies", "election", "election"]));
+    let place = record.place.expect("it has a place");
+    assert_eq!([place.lesson, place.chapter], ["election", "stopped"]);
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod book_layout;
 mod book_prefetch;
 mod book_progress;
 mod browsers;
+mod drops;
 mod full_view;
 mod layout;
 mod learning;

@@ -4,7 +4,7 @@ mod archives;
 mod clients;
 mod console;
 mod disk_pane;
-mod disks;
+pub(crate) mod disks;
 mod faults;
 mod inspect;
 mod like_the_story;
