@@ -150,7 +150,14 @@ pub(crate) fn Veil(props: &VeilProps) -> Html {
         DropScreen::Embedded => return Html::default(),
     };
     html! {
-        <div ref={node} class="veil" popover="manual" role="status" data-kind="drop" data-id="veil">
+        <div
+            ref={node}
+            class="drop-veil"
+            popover="manual"
+            role="status"
+            data-kind="drop"
+            data-id="veil"
+        >
             <p>
                 <b>{ Word::DropHere.get(props.lang) }</b>
                 { what.get(props.lang) }

@@ -35,6 +35,13 @@ pub(crate) fn FilesPanel(props: &Props) -> Html {
     let fields = [use_node_ref(), use_node_ref()];
     let durable = use_state(|| false);
     let plan = use_state(|| (Vec::new(), Vec::new()));
+    let disks = props.view.iter().flat_map(|view| &view.disks);
+    use_effect_with(Vec::from_iter(disks.map(|it| it.name.clone())), |_| {
+        // In a small window, the first verdict lies below the panel's edge.
+        if let Ok(Some(card)) = gloo_utils::document().query_selector("[data-kind=brought]") {
+            card.scroll_into_view();
+        }
+    });
     let [files, directory] = &fields;
     let picks = html! {
         <>
