@@ -116,7 +116,8 @@ impl App {
             Ok(Taker::Grading) => {
                 link.send_message(Msg::Homework(HomeworkRequest::Grade(dropped.files)));
             }
-            Ok(Taker::Lesson | Taker::Editor) => link
+            Ok(Taker::Editor) => self.editing.take(dropped.files),
+            Ok(Taker::Lesson) => link
                 .send_future(async { Msg::Lesson(lesson_source::from_files(dropped.files).await) }),
             Ok(Taker::RunFile) => link.send_future(async move {
                 let (name, text) = dropped.run_file().await;

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use web_sys::File;
 use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_lab::editor::PreviewBlock;
@@ -28,6 +29,7 @@ pub(super) struct Editing {
     lang: Option<Lang>,
     /// What the preview opens as soon as the draft's script has run.
     awaited: Option<PreviewBlock>,
+    dropped: Rc<Vec<(String, File)>>,
 }
 
 /// What the page has to do after a request to or from the editor.
@@ -61,6 +63,10 @@ impl Editing {
 
     pub(super) fn open(&mut self, draft: Stored) {
         (self.first, self.lang) = (Some(Rc::new(draft)), None);
+    }
+
+    pub(super) fn take(&mut self, dropped: Vec<(String, File)>) {
+        self.dropped = Rc::new(dropped);
     }
 
     /// Closes the editor. The draft stays in the browser's storage, and the page keeps showing the drafted lesson.
@@ -153,6 +159,7 @@ impl Editing {
         html! {
             <Editor
                 first={Rc::clone(first)}
+                dropped={Rc::clone(&self.dropped)}
                 lab={session.handle(Lab::version)}
                 shared={session.handle(|_| ())}
                 {story}

@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use web_sys::HtmlTextAreaElement;
+use web_sys::{File, HtmlTextAreaElement};
 use yew::prelude::*;
 use zablab_lab::Lab;
 use zablab_lab::editor::{
@@ -63,6 +63,8 @@ fn confirms(question: &str) -> bool {
 pub(crate) struct Props {
     /// The draft that the editor opens with.
     pub(crate) first: Rc<Stored>,
+    /// The files of the last drop that was meant for the editor.
+    pub(crate) dropped: Rc<Vec<(String, File)>>,
     pub(crate) lab: LabHandle<u64>,
     /// A separate handle to the simulator for the Share button. Unlike `lab` it never changes, so the button is not rendered
     /// again at every step.
@@ -258,7 +260,11 @@ impl Component for Editor {
         true
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let dropped = &ctx.props().dropped;
+        if !Rc::ptr_eq(dropped, &old.dropped) {
+            (ctx.link()).send_message(Msg::Files(Picked::Files(dropped.to_vec())));
+        }
         self.preview_moved(ctx);
         true
     }

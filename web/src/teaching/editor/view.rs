@@ -21,23 +21,8 @@ use crate::widgets::icon::{Icon, icon_button, logo};
 impl Editor {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
-        // Files dropped here become a draft, so the event must not reach the page's own drop handler.
-        let takes = |event: &DragEvent| {
-            let transfer = event.data_transfer()?;
-            transfer.types().includes(&"Files".into(), 0).then(|| {
-                event.prevent_default();
-                event.stop_propagation();
-                transfer
-            })
-        };
-        let ondrop =
-            link.batch_callback(move |event| Some(Msg::Files(Picked::dropped(&takes(&event)?))));
         html! {
-            <div
-                class={classes!("editor", self.shows_preview.then_some("shows-preview"))}
-                ondragover={move |event| drop(takes(&event))}
-                {ondrop}
-            >
+            <div class={classes!("editor", self.shows_preview.then_some("shows-preview"))}>
                 { self.top(ctx) }
                 <section class="editor-text" aria-label={Word::Text.get(ctx.props().lang)}>
                     { self.tool_bar(ctx) }
