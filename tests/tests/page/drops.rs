@@ -213,7 +213,7 @@ fn back_returns_from_dropped_disks_to_the_lesson() {
         drop_on(&page, &[&files.of(Kind::Disks)]).await;
         sees(&page, "[data-kind=brought]", "s1").await;
         page.value("void history.back()").await;
-        page.wait_until("document.documentElement.dataset.view === 'read'")
+        page.wait_until("!!document.querySelector('.reading .book')")
             .await;
     });
 }
