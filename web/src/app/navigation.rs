@@ -463,7 +463,7 @@ impl App {
             && self.session.place.ui != Ui::Present
             && found.unit.as_ref().is_some_and(|it| it.is_recorded())
             && let Some(place) = &self.record.progress().place
-            && found.lesson.id.as_ref() == Some(&place.lesson)
+            && found.lesson.bundled_id() == Some(&place.lesson)
             && matches!(place.part, LessonPart::Chapter(_))
         {
             self.wanted = Some(Wanted::Chapter(place.chapter.clone()));

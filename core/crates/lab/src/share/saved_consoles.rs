@@ -39,12 +39,15 @@ const KINDS: [(LineKind, &str); 4] = [
     (LineKind::Advice, "advice"),
 ];
 
+/// An event with its step and its client.
+type PlacedEvent = (u64, ClientId, ClientEvent);
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SavedConsoles {
     pub(crate) shells: LiteMap<ClientId, Shell>,
     pub(crate) open: Vec<ClientId>,
     /// What the reader has done in each named branch, in order.
-    branches: Vec<(String, Vec<(u64, ClientId, ClientEvent)>)>,
+    branches: Vec<(String, Vec<PlacedEvent>)>,
 }
 
 /// The text to append to a saved run. It is empty if nothing was typed.

@@ -211,6 +211,11 @@ impl Lesson {
         self.id.is_some()
     }
 
+    /// The id by which links name a bundled lesson.
+    pub fn bundled_id(&self) -> Option<&str> {
+        self.id.as_deref()
+    }
+
     /// The lesson's title. Without a translation, it is the same in both languages.
     pub const fn title(&self) -> &Text {
         &self.title

@@ -16,9 +16,7 @@ impl Progress {
     pub const FILE_BYTES_MAX: usize = 128 << 10;
 
     pub fn is_file(start: &[u8]) -> bool {
-        // Dropping the other bytes skips a byte order mark, and reads UTF-16.
-        let ascii = start.iter().take(64).filter(|it| (1..128).contains(*it));
-        Self::has_head(&String::from_iter(ascii.map(|it| char::from(*it))))
+        Self::has_head(decode_any(start).trim_start_matches('\u{feff}'))
     }
 
     /// # Errors
