@@ -109,7 +109,7 @@ fn a_framework_that_starts_late_finds_its_page_as_it_was_sent() {
     // Like Vue, this counts the elements that it has sent, and deletes the rest.
     let take_over = "[...document.getElementById('app').children].slice(5).map(it => it.remove())";
     in_browser(async |_, browser| {
-        let notes = Notes::served_by(Site::new);
+        let notes = Notes::served_by(Site::lenient);
         for (generator, before, after) in [
             (
                 Generator::VitePress,
