@@ -72,7 +72,8 @@ fn the_route_leads_over_breaks_and_a_skipped_lesson_through_both_drills_to_its_e
         wait_for_lesson(&page, 4).await;
         reload(&page).await;
         page.press("next", "story").await;
-        page.wait_until("location.hash.includes('at=beat:')").await;
+        page.wait_until("/at=beat:(?!ready)/.test(location.hash)")
+            .await;
         let is_back = format!("location.href === {}", page.value("location.href").await);
 
         visit(&page, &site, "").await;
@@ -84,7 +85,7 @@ fn the_route_leads_over_breaks_and_a_skipped_lesson_through_both_drills_to_its_e
         page.click(".front-start.continues").await;
         page.wait_until(IS_LISTED).await;
         page.click(".unit .next").await;
-        page.wait_until("location.hash.startsWith('#part=4&at=beat:')")
+        page.wait_until("/^#part=4&at=beat:(?!ready)/.test(location.hash)")
             .await;
         for number in 4..=9 {
             finish_lesson(&page, number).await;
