@@ -71,6 +71,7 @@ fn the_route_leads_over_breaks_and_a_skipped_lesson_through_both_drills_to_its_e
         page.press("part", "4").await;
         wait_for_lesson(&page, 4).await;
         reload(&page).await;
+        page.press("skip", "question").await;
         page.press("next", "story").await;
         page.wait_until("/at=beat:(?!ready)/.test(location.hash)")
             .await;
