@@ -34,13 +34,17 @@ async fn wait_for_lesson(page: &Page, number: usize) {
     .await;
 }
 
+async fn go_on(page: &Page) {
+    match page.count("#stem").await {
+        0 => page.press("next", "story").await,
+        _ => page.press("skip", "question").await,
+    }
+}
+
 async fn finish_lesson(page: &Page, number: usize) {
     wait_for_lesson(page, number).await;
     while page.count("[data-kind=end]").await == 0 {
-        match page.count("#stem").await {
-            0 => page.press("next", "story").await,
-            _ => page.press("skip", "question").await,
-        }
+        go_on(page).await;
     }
     assert_eq!(page.count(".further").await, 0, "{number}");
 }
@@ -71,10 +75,9 @@ fn the_route_leads_over_breaks_and_a_skipped_lesson_through_both_drills_to_its_e
         page.press("part", "4").await;
         wait_for_lesson(&page, 4).await;
         reload(&page).await;
-        page.press("skip", "question").await;
-        page.press("next", "story").await;
-        page.wait_until("/at=beat:(?!ready)/.test(location.hash)")
-            .await;
+        while page.value("/at=beat:(?!ready)/.test(location.hash)").await != true {
+            go_on(&page).await;
+        }
         let is_back = format!("location.href === {}", page.value("location.href").await);
 
         visit(&page, &site, "").await;
@@ -135,7 +138,7 @@ fn a_task_on_the_route_is_continued_and_another_lesson_leaves_a_way_back() {
         page.wait_until(in_task).await;
 
         visit(&page, &site, "?s=znodes").await;
-        page.press("next", "story").await;
+        go_on(&page).await;
         page.wait_until("localStorage['zablab.progress'].includes(' aside')")
             .await;
         visit(&page, &site, "").await;
