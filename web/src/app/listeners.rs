@@ -62,6 +62,8 @@ pub(super) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
             scheduler::flush();
         }),
         send("visibilitychange", || Msg::Seen),
+        // When the element under the pointer changes, this comes in place of `dragover`.
+        drag("dragenter", |_| Some(DropMsg::Dragged(true))),
         drag("dragover", |_| Some(DropMsg::Dragged(true))),
         drag("dragleave", |event| {
             // `dragleave` also fires when the drag moves from one element of the page to another.
