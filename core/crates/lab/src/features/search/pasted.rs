@@ -95,18 +95,17 @@ fn to_end_of_line(text: &str, piece: Range<usize>) -> String {
     words.join(" ")
 }
 
-/// An exception says more than the last line of a server, which only reports its exit.
+/// An exception says more than the last line of a server, which only reports its exit. A warning
+/// does not count, because a healthy server prints some as it starts.
 fn last_error(text: &str) -> Option<String> {
-    let line = ["Exception:", "Error:", "ERROR", "WARN"]
-        .iter()
-        .find_map(|mark| {
-            let at = text.rfind(mark)?;
-            // The name of an exception begins after its package, and a time stands before a level.
-            let is_in_name = |sign: char| sign.is_ascii_alphabetic();
-            let before = &text[text.ceil_char_boundary(at.saturating_sub(LINE_MAX))..at];
-            let start = at - (before.len() - before.trim_end_matches(is_in_name).len());
-            Some(to_end_of_line(text, start..at))
-        })?;
+    let line = ["Exception:", "Error:", "ERROR"].iter().find_map(|mark| {
+        let at = text.rfind(mark)?;
+        // The name of an exception begins after its package, and a time stands before a level.
+        let is_in_name = |sign: char| sign.is_ascii_alphabetic();
+        let before = &text[text.ceil_char_boundary(at.saturating_sub(LINE_MAX))..at];
+        let start = at - (before.len() - before.trim_end_matches(is_in_name).len());
+        Some(to_end_of_line(text, start..at))
+    })?;
     // A thread and a class stand between the level and the message.
     let message = line
         .split_once(" - ")
@@ -212,7 +211,8 @@ mod tests {
                 "java.lang.OutOfMemoryError: Java heap space\nERROR [main] - Exiting JVM\n",
                 "OutOfMemoryError: Java heap space",
             ),
-            ("04:00 WARN  [main:Main@1] - Too slow\n", "Too slow"),
+            ("04:00 ERROR [main:Main@1] - Too slow\n", "Too slow"),
+            ("04:00 WARN  [main] - maxCnxns is not configured\n", ""),
             ("", ""),
         ] {
             let findings = PastedLog::new(&[QUIET, end, QUIET].concat()).read(&index);
@@ -232,7 +232,7 @@ mod tests {
             "1.",
             "数",
             "\n",
-            "WARN",
+            "ERROR",
             "Error:",
         ] {
             let log = piece.repeat(LOG_MAX / piece.len());

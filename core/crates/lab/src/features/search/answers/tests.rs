@@ -23,7 +23,7 @@ What are the different types of ZooKeeper nodes?|What is an ephemeral node?|有�
 How do I remove a znode?|说几个常用的命令 = commands
 How do watches work?|对节点的 watch 监听通知是永久的吗？|使用watch的注意事项 = watches
 What happens when a session expires?|会话是如何管理的 = sessions
-How do you handle connection loss? = connection
+How do you handle connection loss?|zkCli hangs at CONNECTING, why? = connection
 How would you secure a cluster?|ACL 权限控制机制 = acl
 What is Apache Curator?|java 客户端都有哪些 = clients
 How would you implement distributed locks?|分布式锁的实现原理 = lock
