@@ -82,7 +82,10 @@ fn assert_work_comes_back(edits: &[fn(&Lesson) -> LessonFiles], keys: &[&str]) {
 /// Two students share the browser, and one has begun two homeworks that differ only in their title.
 #[test]
 fn each_student_gets_back_the_work_on_each_homework() {
-    assert_work_comes_back(&[|lesson| lesson.files().clone()], &["checksum:"]);
+    assert_work_comes_back(
+        &[|lesson| lesson.files().clone()],
+        &["checksum:", "practice-kinds:"],
+    );
 }
 
 #[test]
@@ -91,14 +94,17 @@ fn the_work_stays_when_its_lesson_gains_an_id_and_then_another_title() {
         let is_second_week = lesson.title().en.contains("two");
         lesson.files().with_new_id(is_second_week.into())
     }
-    let keys = ["checksum:", "id:", "lesson:"];
+    let keys = ["checksum:", "practice-kinds:", "lesson-id:", "lesson:"];
     assert_work_comes_back(&[with_id, |lesson| retitled(with_id(lesson))], &keys);
 }
 
 #[test]
 fn the_work_stays_when_its_lesson_takes_the_old_title_as_its_id() {
     let edit = |lesson: &Lesson| retitled(lesson.files().with_id(&lesson.work_id()));
-    assert_work_comes_back(&[edit], &["checksum:", "id:", "lesson:"]);
+    assert_work_comes_back(
+        &[edit],
+        &["checksum:", "practice-kinds:", "lesson-id:", "lesson:"],
+    );
 }
 
 #[test]

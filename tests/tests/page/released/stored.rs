@@ -41,7 +41,8 @@ async fn hand_in(page: &Page) -> String {
     page.click(HAND_IN).await;
     let file = String::from_utf8(kept(page).await).expect("it is text");
     let lines = file.split_inclusive('\n');
-    lines.filter(|it| !it.starts_with("checksum: ")).collect()
+    let is_new = |it: &&str| it.starts_with("checksum: ") || it.starts_with("practice-kinds: ");
+    lines.filter(|it| !is_new(it)).collect()
 }
 
 #[test]

@@ -7,7 +7,8 @@ use zablab_script::scenario::parser::{CLIENT_FACTS, FACTS};
 /// Whether a code span is meant as an `expect`.
 ///
 /// A misspelt one counts too, so that it never gives the answer away, and the check rejects it.
-/// It must go on like a fact, because `export PATH` or `except KeeperException` is ordinary code.
+/// It must go on like a whole fact, because `except KeeperException` or `expected epoch` is
+/// ordinary code.
 pub(crate) fn is_claim(code: &str) -> bool {
     const ZERO_WIDTH_SPACE: char = '\u{200b}';
     let code = code.to_ascii_lowercase().replace(ZERO_WIDTH_SPACE, " ");
@@ -21,7 +22,11 @@ pub(crate) fn is_claim(code: &str) -> bool {
     match verb.strip_prefix("expect") {
         Some("") => next.is_some(),
         Some(rest) if is_fact(rest.trim_start_matches([':', '：', '-', '_'])) => true,
-        _ => nearest(verb, ["expect"]).is_some() && next.is_some_and(is_fact),
+        _ => {
+            let is_whole = matches!(next, Some("leader" | "quiet")) || words.next().is_some();
+            let is_near = verb != "export" && nearest(verb, ["expect"]).is_some();
+            is_near && next.is_some_and(is_fact) && is_whole
+        }
     }
 }
 
@@ -40,7 +45,8 @@ mod tests {
         let code = [
             "",
             "expect",
-            "export PATH",
+            "export data now",
+            "expected epoch",
             "except Exception",
             "expect(leader)",
             "leader 1",

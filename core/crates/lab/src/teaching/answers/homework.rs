@@ -54,7 +54,12 @@ impl Keys<'_> {
     }
 }
 
-pub struct HomeworkAnswers(Saved<Assignment>);
+pub struct HomeworkAnswers {
+    saved: Saved<Assignment>,
+    /// Where a homework with an id keeps a copy of the solved work. The links from before and after
+    /// a correction of the task share `saved`, so one could overwrite the other's solution.
+    solution: Option<(Rc<dyn Storage>, String)>,
+}
 
 impl HomeworkAnswers {
     /// `hosted` is the work that a frame's host has kept. The storage is then left alone.
@@ -75,7 +80,10 @@ impl HomeworkAnswers {
         if let Some(record) = hosted {
             // A host keeps one record for each homework, so another title is a corrected one.
             work.take_over(record);
-            return Ok(Self(Saved::open(None, String::new(), work)));
+            return Ok(Self {
+                saved: Saved::open(None, String::new(), work),
+                solution: None,
+            });
         }
         let (blank, version) = (work.hand_in().clone(), keys.version());
         let stored = |key: &str| storage.read(key).unwrap_or_default();
@@ -94,6 +102,15 @@ impl HomeworkAnswers {
         for earlier in [&untranslated, &title].into_iter().filter(|it| *it != name) {
             work.take_over_if_named(homework, &stored(&keys.work(&version, earlier)));
         }
+        let solution = homework.id().map(|id| {
+            let key = format!(
+                "solved-{}.{:08x}",
+                keys.work(&version, id),
+                homework.checksum()
+            );
+            work.take_over(&stored(&key));
+            (Rc::clone(&storage), key)
+        });
         let has_moved = *work.hand_in() != blank;
         let mut saved = Saved::open(Some(Rc::clone(&storage)), keys.work(&version, name), work);
         // After the next correction, only the keys with the id lead to this work.
@@ -104,25 +121,26 @@ impl HomeworkAnswers {
             // A storage that refuses this refuses the first answer too, and that is reported.
             let _ = storage.write(key, &line.join(" "));
         }
-        Ok(Self(saved))
+        Ok(Self { saved, solution })
     }
 
     pub const fn work(&self) -> &Rc<Assignment> {
-        self.0.record()
+        self.saved.record()
     }
 
     pub const fn is_unsaved(&self) -> bool {
-        self.0.is_unsaved()
+        self.saved.is_unsaved()
     }
 
     pub fn refresh(&mut self) {
-        self.0.refresh();
+        self.saved.refresh();
     }
 
     pub fn note(&mut self, lab: &Lab, event: ReaderEvent) {
         match (self.work().part_in(lab), event) {
             (Some(part), ReaderEvent::Answered { chapter, given }) => {
-                self.0.change(move |it| it.answer(part, &chapter, given));
+                self.saved
+                    .change(move |it| it.answer(part, &chapter, given));
             }
             (
                 Some(0),
@@ -131,7 +149,14 @@ impl HomeworkAnswers {
                     solved_with,
                 },
             ) => {
-                self.0.change(move |it| it.attempt(&actions, solved_with));
+                self.saved
+                    .change(move |it| it.attempt(&actions, solved_with));
+                if let Some((storage, key)) =
+                    self.solution.as_ref().filter(|_| solved_with.is_some())
+                {
+                    // A storage that refuses this has just refused the work, and that is reported.
+                    let _ = storage.write(key, &self.work().hand_in().to_string());
+                }
             }
             _ => {}
         }

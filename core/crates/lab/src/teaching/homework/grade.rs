@@ -244,29 +244,27 @@ impl Gradebook {
         }
         let own = homework.variant_of(&hand_in.student);
         row.variant = Some(own + 1);
-        let made = (homework.variants.iter()).position(|it| *it == hand_in.variant);
-        let variant = made.ok_or_else(|| {
-            text!(
+        let mut variants = homework.variants.iter();
+        let variant = match variants.position(|it| *it == hand_in.variant) {
+            Some(made) if made == own => Ok(own),
+            Some(made) => Err(
+                text!("Made for another variant ({made})", "属于另一个变体（{made}）"; made = made + 1),
+            ),
+            None => Err(text!(
                 "Made for a variant that this lesson does not have ({made})",
                 "属于这节课没有的变体（{made}）"; made = hand_in.variant.to_string()
-            )
-        });
-        // Another task can have other variants, and that is not the student's doing.
-        match variant {
-            Ok(made) if made == own => {}
-            Ok(made) if has_other_task => {
-                row.variant = Some(made + 1);
-                row.notes.push(text!(
-                    "This name now gets variant {own}", "这个姓名现在对应变体 {own}"; own = own + 1
-                ));
-            }
-            Ok(made) => {
-                return Err(
-                    text!("Made for another variant ({made})", "属于另一个变体（{made}）"; made = made + 1),
-                );
-            }
-            Err(why) if !has_other_task => return Err(why),
-            Err(_) => {}
+            )),
+        };
+        // Another task can have other variants, so the answers count then. The actions do not,
+        // because whoever copies a file can also edit its checksum.
+        if !has_other_task {
+            variant.clone()?;
+        }
+        if hand_in.practice_version != hand_in.version {
+            row.notes.push(text!(
+                "The practice questions are those of an earlier version",
+                "练习题来自较早的版本"
+            ));
         }
         let right = homework.questions().iter();
         let right = right.map(|it| it.answers.iter().position(|it| it.right));

@@ -4,7 +4,7 @@
 //! ZabLab hand-in 1
 //! name: Amara Okafor
 //! lesson: I got an OK. Can it still be lost?
-//! id: 7c1e90ab                      if the lesson has one
+//! lesson-id: 7c1e90ab               if the lesson has one
 //! version: 5d41402a                 a hash of the lesson's script and right answers
 //! checksum: 0b9f3c21                a hash of its task; files up to release 0.8.0 have none
 //! variant: 132-7
@@ -46,6 +46,8 @@ pub struct HandIn {
     /// The version that seeds the practice questions. It is an earlier one than `version` if they
     /// were begun before a correction.
     pub(super) practice_version: u32,
+    /// The kind and level of each practice question. Files up to release 0.8.0 have none.
+    pub(super) practice_kinds: Vec<String>,
     pub(super) variant: Variant,
     pub(super) answers: Vec<Option<Given>>,
     pub(super) practice: Vec<Option<Given>>,
@@ -114,7 +116,7 @@ impl fmt::Display for HandIn {
         writeln!(f, "{HEAD} 1\nname: {}", self.student.name())?;
         writeln!(f, "lesson: {}", self.title)?;
         if let Some(id) = &self.id {
-            writeln!(f, "id: {id}")?;
+            writeln!(f, "lesson-id: {id}")?;
         }
         writeln!(f, "version: {:08x}", self.version)?;
         if let Some(checksum) = self.checksum {
@@ -122,6 +124,9 @@ impl fmt::Display for HandIn {
         }
         if self.practice_version != self.version {
             writeln!(f, "practice-version: {:08x}", self.practice_version)?;
+        }
+        if !self.practice_kinds.is_empty() {
+            writeln!(f, "practice-kinds: {}", self.practice_kinds.join(" "))?;
         }
         writeln!(f, "variant: {}", self.variant)?;
         for (key, all) in [("answers", &self.answers), ("practice", &self.practice)] {
@@ -183,13 +188,14 @@ fn format_in(line: &str) -> Option<u32> {
 #[derive(Default)]
 struct Fields([Option<String>; KEYS.len()]);
 
-const KEYS: [&str; 10] = [
+const KEYS: [&str; 11] = [
     "name",
     "lesson",
-    "id",
+    "lesson-id",
     "version",
     "checksum",
     "practice-version",
+    "practice-kinds",
     "variant",
     "answers",
     "practice",
@@ -218,6 +224,7 @@ impl Fields {
             version,
             checksum,
             practice_version,
+            practice_kinds,
             variant,
             answers,
             practice,
@@ -243,6 +250,10 @@ impl Fields {
                 "" => version,
                 text => hash(text).ok_or_else(|| damaged("practice-version"))?,
             },
+            practice_kinds: practice_kinds
+                .split_whitespace()
+                .map(str::to_owned)
+                .collect(),
             variant: Variant::parse(&narrow(&variant)).ok_or_else(|| damaged("variant"))?,
             answers: givens(&narrow(&answers)).ok_or_else(|| damaged("answers"))?,
             practice: givens(&narrow(&practice)).ok_or_else(|| damaged("practice"))?,

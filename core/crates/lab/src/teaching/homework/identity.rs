@@ -148,7 +148,7 @@ impl Homework {
 
     /// A hash of what decides a grade besides [`Self::version`]. Texts, hints and the solution
     /// are left out.
-    pub(super) fn checksum(&self) -> u32 {
+    pub(crate) fn checksum(&self) -> u32 {
         let mut words: Vec<String> = self.variants.iter().map(ToString::to_string).collect();
         words.extend(self.practice.words());
         if let Some(task) = self.lesson.task() {

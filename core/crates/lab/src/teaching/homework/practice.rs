@@ -46,10 +46,16 @@ impl PracticeSetting {
         Ok(Self { count, kinds })
     }
 
-    /// The kind of each question.
+    /// The kind and level of each question, such as `sync-2`.
     pub(super) fn words(&self) -> impl Iterator<Item = String> {
-        let kinds = self.kinds.iter().cycle().take(self.count);
-        kinds.map(|it| it.name().to_owned())
+        (self.questions()).map(|(kind, level)| format!("{}-{level}", kind.name()))
+    }
+
+    fn questions(&self) -> impl Iterator<Item = (PracticeKind, u8)> {
+        (0..self.count).map(|at| {
+            let level = (1 + at / self.kinds.len()).min(LEVELS.into()) as u8;
+            (self.kinds[at % self.kinds.len()], level)
+        })
     }
 
     /// Generates a student's practice questions. They cycle through the kinds, and each cycle is one level harder, up to the
@@ -60,11 +66,12 @@ impl PracticeSetting {
         student: &'a Student,
         version: u32,
     ) -> impl Iterator<Item = Case> + 'a {
-        (0..self.count).map(move |at| {
-            let level = (1 + at / self.kinds.len()).min(LEVELS.into()) as u8;
-            let seed = student.draw(&format!("practice {version:08x} {at}")) as u32;
-            Case::new(self.kinds[at % self.kinds.len()], level, seed)
-        })
+        self.questions()
+            .enumerate()
+            .map(move |(at, (kind, level))| {
+                let seed = student.draw(&format!("practice {version:08x} {at}")) as u32;
+                Case::new(kind, level, seed)
+            })
     }
 }
 

@@ -69,6 +69,7 @@ impl Assignment {
                 version,
                 checksum: Some(checksum),
                 practice_version: version,
+                practice_kinds: homework.practice.words().collect(),
                 variant: variant.clone(),
                 answers: vec![None; homework.questions().len()],
                 practice: Vec::new(),
@@ -124,7 +125,7 @@ impl Assignment {
     }
 
     /// The answers have the same letters in every variant, so only the actions depend on it.
-    fn merge(&mut self, kept: HandIn) {
+    fn merge(&mut self, mut kept: HandIn) {
         if kept.student.key() != self.student().key() {
             return;
         }
@@ -132,6 +133,10 @@ impl Assignment {
             (own.iter_mut().zip(kept)).for_each(|(own, kept)| *own = kept.or(*own));
         };
         add(&mut self.hand_in.answers, &kept.answers);
+        let kinds = kept.practice_kinds.iter().zip(&self.hand_in.practice_kinds);
+        for ((then, now), answer) in kinds.zip(&mut kept.practice) {
+            answer.take_if(|_| then != now);
+        }
         if kept.practice.iter().any(Option::is_some) {
             if kept.practice_version != self.hand_in.practice_version {
                 self.begin_practice(kept.practice_version);

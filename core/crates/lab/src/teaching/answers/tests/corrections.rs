@@ -101,6 +101,36 @@ fn a_solution_of_the_earlier_task_stays_until_the_corrected_one_is_solved() {
 }
 
 #[test]
+fn a_tab_with_the_earlier_task_cannot_take_the_new_solution_away() {
+    let (memory, second) = (Rc::default(), text(Some("a"), &[GOAL]));
+    let mut old = tab(&text(Some("a"), &[]), &memory);
+    tab(&second, &memory).attempt(&[1, 5]);
+    old.attempt(&[5]);
+    let later = tab(&second, &memory);
+    assert_eq!(graded(&second, work(&later).hand_in()), (4, String::new()));
+}
+
+#[test]
+fn an_answer_to_a_practice_question_of_another_kind_is_not_kept() {
+    let with = |kinds: &str| {
+        let block = format!("```lesson\npractice: 2 {kinds}\n```\n```zab");
+        text(Some("a"), &[("```zab", &block)])
+    };
+    let memory = Rc::default();
+    let mut before = tab(&with("commit election"), &memory);
+    let own = work(&before).clone();
+    own.open(1, None, &mut before.lab);
+    before.act(Action::Give(Given::Answer(1)));
+    for (kinds, kept) in [("commit survival", "B -"), ("election commit", "- -")] {
+        let hand_in = work(&tab(&with(kinds), &memory)).hand_in().to_string();
+        assert!(
+            hand_in.contains(&format!("practice: {kept}\n")),
+            "{hand_in}"
+        );
+    }
+}
+
+#[test]
 fn another_version_asks_a_changed_question_again_and_keeps_the_practice_questions() {
     let practice = ("```zab", "```lesson\npractice: 2 commit\n```\n```zab");
     let swapped = (
@@ -129,7 +159,10 @@ fn another_version_asks_a_changed_question_again_and_keeps_the_practice_question
         let points = graded(&first, work(&before).hand_in()).0;
         assert_eq!(
             graded(&second, work(&after).hand_in()),
-            (points - 1, String::new())
+            (
+                points - 1,
+                "The practice questions are those of an earlier version".to_owned()
+            )
         );
     }
 }

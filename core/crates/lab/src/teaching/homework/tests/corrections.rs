@@ -156,10 +156,10 @@ fn other_variants_cost_a_student_no_answer() {
     let name = names.find(|it| all.variant_of(&student(it)) == 2);
     let name = name.expect("every variant is given out");
     let first = corrected(None, &[], "12345-7");
-    let moved = format!("{OTHER_VERSION}; This name now gets variant 3");
+    let moved = format!("{OTHER_VERSION}; Made for another variant (1)");
     assert_eq!(
         graded(all.clone(), &perfect(&first, &name)),
-        (Some(6), moved)
+        (Some(5), moved)
     );
 
     let hand_in = perfect(&all, &name);
