@@ -1,15 +1,7 @@
 //! Shows a returning reader the answers that a frame's host has counted.
 
+use crate::teaching::course::record::CountedAnswer;
 use crate::{Given, Lab, Question};
-
-/// The first answer to a question, as a host has kept it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CountedAnswer {
-    Right,
-    /// It has the index of the chosen answer, unless the question was skipped or the record is
-    /// from a release that did not keep it.
-    Wrong(Option<usize>),
-}
 
 impl CountedAnswer {
     pub(super) fn of(question: &Question, given: Given) -> Self {

@@ -16,8 +16,8 @@ mod saved;
 mod tests;
 mod unit;
 
+pub use super::course::record::CountedAnswer;
 pub use homework::HomeworkAnswers;
-pub use hosted::CountedAnswer;
 pub use presses::{Presses, ReaderEvent};
 pub use reader::{ArticleEvent, ReaderRecord};
 pub use saved::Storage;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::hosted::CountedAnswer;
+use super::CountedAnswer;
 use super::presses::ReaderEvent;
 use super::saved::{Record, Saved, Storage};
 use crate::Lab;

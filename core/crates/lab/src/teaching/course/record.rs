@@ -8,8 +8,16 @@
 //! platform keeps only 4,096 characters.
 
 use super::{Course, LinkTarget, UnitEntry};
-use crate::teaching::answers::CountedAnswer;
 use crate::{Lab, StoryView};
+
+/// The first answer to a question, as a host has kept it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CountedAnswer {
+    Right,
+    /// It has the index of the chosen answer, unless the question was skipped or the record is
+    /// from a release that did not keep it.
+    Wrong(Option<usize>),
+}
 
 /// One reader's progress in a unit, with one entry for each lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
