@@ -22,6 +22,7 @@ use crate::browser::scheduler::now_ms;
 use crate::sources::hand_ins::{is_hidden, is_lesson, submissions_in};
 use crate::sources::lesson_source::{self, bundled};
 use crate::sources::upload::Picked;
+use crate::teaching::editor::storage;
 use crate::views::panels::pressing;
 use crate::widgets::icon::Icon;
 use crate::widgets::sheet::Sheet;
@@ -332,7 +333,7 @@ async fn read(files: Rc<HandInFiles>) -> GradingMsg {
 }
 
 /// Finds the homework that the submitted files belong to; `typical` is one of them. It tries the open homework link or,
-/// without one, the open lesson, and then the bundled lesson with the title that `typical` names.
+/// without one, the open lesson, then the editor's drafts, and then the bundled lesson with the title that `typical` names.
 async fn find(
     typical: Option<HandIn>,
     assigned: Option<Rc<Homework>>,
@@ -349,6 +350,13 @@ async fn find(
     };
     if let Some(open) = open.filter(is_meant) {
         return Ok(open);
+    }
+    let drafts = storage::all().into_iter();
+    let mut drafts = drafts.filter_map(|it| Lesson::read(it.files).ok());
+    if let Some(typical) = &typical
+        && let Some(draft) = drafts.find(|it| typical.is_for(it))
+    {
+        return Homework::of(&draft);
     }
     let title = typical.as_ref().map_or("?", HandIn::title);
     let cards = bundled::library().cards();

@@ -10,8 +10,8 @@ crate::base::words::words! {
         "请按老师的要求填写。它决定你拿到哪一份题目，也会写进你提交的文件。";
     Rules: "Your first answer to each question counts. A task can be tried as often as you like.",
         "每道题以第一次作答为准，任务可以反复尝试。";
-    AboutStorage: "This browser keeps your work, but may delete it. “Hand in” saves it as a file.",
-        "进度保存在这个浏览器里，但可能被浏览器清除。点“交作业”可以保存为文件。";
+    AboutStorage: "This browser keeps your work under that name, but may delete it. “Hand in” saves it as a file.",
+        "进度按这个姓名保存在浏览器里，但可能被浏览器清除。点“交作业”可以保存为文件。";
     OneVariant: "The lesson is the same for all students.", "所有学生拿到的课程相同。";
     Begin: "Begin", "开始";
     FileLetters: "The letters follow the lesson's file. Students saw the answers in a mixed order.",

@@ -56,7 +56,8 @@ mod tests {
         ```zab\nuntil quiet\n```\n\n## A {#a}\n\n```lesson\npicture: end\n```\n\n\
         ```zab\nrun 1s\n```\n\n### Who leads?\n\n\
         - [x] S3 `expect leader 3`\n  > Yes.\n- [ ] S1\n  > No.\n\n\
-        ## Task: Depose it\n\nGo on.\n\n```task\nfrom: a\ngoal: leader 2\nfaults: 1\nallow: crash\n```\n";
+        ## Task: Depose it\n\nGo on.\n\n```task\nfrom: a\ngoal: leader 2\nlabel: S2 leads\n\
+        faults: 1\nallow: crash\n```\n";
 
     fn files(text: &str) -> LessonFiles {
         LessonFiles {

@@ -85,7 +85,7 @@ mod tests {
             (&unticked, None, &[Question]),
             (&unticked, Some("# 标题\n"), &[Question, Translation]),
             (&LESSON.replace("run 2s", "rnu 2s"), None, &[Rest]),
-            (&LESSON.replace("run 2s", "until leader 1"), None, &[Rest]),
+            (&LESSON.replace("run 2s", "restart 1"), None, &[Rest]),
             (&unticked.replace("run 2s", "rnu"), None, &[Question, Rest]),
         ] {
             let mut draft = Draft::default();

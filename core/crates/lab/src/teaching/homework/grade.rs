@@ -291,8 +291,9 @@ impl Gradebook {
         }
         Err(match hand_in.checksum {
             _ if has_changed => text!(
-                "The actions do not solve the task as it is now",
-                "这些操作不能完成现在的任务"
+                "Marked “solved”, but not for the task as it is now. To grade it as the student saw \
+                 it, drop the file on the earlier link",
+                "标记为“已完成”，但不能完成现在的任务。要按学生当时的任务评分，请把文件拖到原来的链接上"
             ),
             Some(_) => text!(
                 "Claims “solved”, but the replay fails",

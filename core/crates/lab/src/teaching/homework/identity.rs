@@ -129,6 +129,14 @@ impl Lesson {
     }
 }
 
+impl HandIn {
+    /// Whether it was made for this lesson, and not just for one with the same commands.
+    pub fn is_for(&self, lesson: &Lesson) -> bool {
+        let has_id = self.id.is_some() && self.id == lesson.files().id();
+        self.title == one_line(&lesson.title().en) || has_id && self.version == lesson.version()
+    }
+}
+
 fn command_words(script: &str) -> impl Iterator<Item = &str> {
     let commands = script.lines().filter(|it| beat_of(it).is_none());
     commands.flat_map(|it| it.split_whitespace().take_while(|it| !it.starts_with('#')))

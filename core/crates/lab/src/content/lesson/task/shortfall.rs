@@ -2,6 +2,7 @@
 
 use zablab_script::scenario::ast::{Claim, Fact, On, TxnTarget};
 use zablab_script::scenario::claim::ClaimContext;
+use zablab_sim::history::quiet;
 use zablab_sim::world::{Client, Host, RequestOutcome, World};
 use zablab_store::base::Text;
 use zablab_store::model::{ErrorCode, ReplyBody};
@@ -97,13 +98,15 @@ fn instead(claim: &Claim, scene: &ClaimContext<'_>, start: &World) -> Option<Phr
     })
 }
 
-/// The znode on the first server for which the claim is false.
+/// The znode on a server for which the claim is false. That is the leader if possible.
 fn znode_at_fault(claim: &Claim, path: &str, on: &On, scene: &ClaimContext<'_>) -> Option<Phrase> {
-    let mut hosts = scene.world.hosts().iter().filter(|host| match on {
+    let hosts = scene.world.hosts().iter().filter(|host| match on {
         On::All => host.is_up(),
         On::Servers(all) => all.contains(&host.id),
     });
-    let host = hosts.find(|host| !scene.holds(&only_on(claim, host)))?;
+    let leader = quiet::leader(scene.world).and_then(|status| status.leader);
+    let at_fault = hosts.filter(|host| !scene.holds(&only_on(claim, host)));
+    let host = at_fault.min_by_key(|host| Some(host.id) != leader)?;
     let (id, Some(peer)) = (host.id, &host.process) else {
         return Some(server(host));
     };

@@ -76,7 +76,7 @@ fn the_checksum_follows_the_rules_of_the_task_and_the_version_does_not() {
     let original = homework();
     assert_eq!(
         (original.version(), original.checksum()),
-        (0xf548_4eee, 0x7e8f_261a)
+        (0xf548_4eee, 0x2118_58c0)
     );
     for (edit, changes) in [
         (GOAL, true),
@@ -106,7 +106,10 @@ fn the_checksum_follows_the_rules_of_the_task_and_the_version_does_not() {
 
 #[test]
 fn a_hand_in_is_graded_after_a_correction_and_no_note_blames_its_student() {
-    let unsolved = format!("{OTHER_VERSION}; The actions do not solve the task as it is now");
+    let unsolved = format!(
+        "{OTHER_VERSION}; Marked “solved”, but not for the task as it is now. To grade it as \
+         the student saw it, drop the file on the earlier link"
+    );
     let old_title = "“Who leads after the split?”";
     let renamed = format!("Made for another lesson, or under an earlier title: {old_title}");
     let copied = format!("Made for a lesson with another id, such as a copy: {old_title}");
