@@ -192,19 +192,8 @@ fn the_result_of_a_wrong_attempt_names_the_missed_goal_and_no_older_write() {
             failures += 1;
             let script = lab.attempt().expect("it is the learner's").to_string();
             let result = lab.story_view().consequence;
-            let Some(result) = result else {
-                println!("NORESULT {id} {script}");
-                continue;
-            };
+            let result = result.unwrap_or_else(|| panic!("{id} has no result for\n{script}"));
             let (head, text) = (&result.head.en, &result.text.en);
-            println!(
-                "{id} {:?}\n   {head}\n   {text}\n   {}",
-                task.actions
-                    .iter()
-                    .map(|it| &it.label.en)
-                    .collect::<Vec<_>>(),
-                result.text.zh
-            );
             let missed = task
                 .goals
                 .iter()
@@ -218,14 +207,18 @@ fn the_result_of_a_wrong_attempt_names_the_missed_goal_and_no_older_write() {
             let has_written = [" create ", " set ", " delete "]
                 .iter()
                 .any(|it| script.contains(it));
+            // There the last write is on one disk only, so the attempt decides it.
+            let is_at_stake = matches!(id, "replace-a-machine" | "one-to-three");
             assert!(
-                has_written || !text.contains("The write is committed."),
+                has_written || is_at_stake || !text.contains("The write is committed."),
                 "{id}: {text}\n{script}"
             );
         }
-        if failures == 0 {
-            println!("NOFAIL {id}");
-        }
+        // Behind its slow links, the run of `old-value` never comes to rest.
+        assert!(
+            failures > 0 || id == "old-value",
+            "{id}: no attempt has failed"
+        );
     }
 }
 

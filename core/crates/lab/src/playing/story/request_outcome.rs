@@ -88,8 +88,9 @@ pub(super) fn request_outcome(player: &Player, is_wanted: bool) -> Option<Vec<Ph
 
 /// Describes the value that the server returned, if the last command was a read.
 pub(super) fn read_outcome(player: &Player) -> Option<Vec<Phrase>> {
-    let (_, Command::Invoke { client, .. }) = player.run.last_command()? else {
-        return None;
+    let client = match player.run.last_command()? {
+        (_, Command::Invoke { client, request }) if !request.is_write() => client,
+        _ => return None,
     };
     let client = player
         .screen

@@ -44,9 +44,6 @@ impl Shortfall {
             _ if claim.not => false,
             (Fact::Data { .. } | Fact::Absent { .. }, Question::Restore { .. })
             | (Fact::Leader(None | Some(Some(_))), Question::NoLeader) => true,
-            (Fact::Data { path, .. }, Question::Gone(record)) => {
-                record.txn.body.path() == Some(path)
-            }
             (Fact::Leader(Some(Some(wanted))), Question::Won(winner)) => winner != wanted,
             (Fact::Synced(id), Question::NotServing(other)) => {
                 id == other && world.host(*id).is_up()
@@ -67,7 +64,7 @@ fn instead(claim: &Claim, scene: &ClaimContext<'_>, start: &World) -> Option<Phr
         (Fact::Role(id, _) | Fact::Crash(id) | Fact::Synced(id) | Fact::Started(id, _), _) => {
             server(world.host(*id))
         }
-        (Fact::RoleInRound(..) | Fact::Sync(..), _) => {
+        (Fact::RoleInRound(..), _) => {
             phrase!("{state}.", "{state}。"; state = scene.reason(claim))
         }
         (Fact::Reply { client, .. }, _) => last_reply(world.client_named(client)?, start),
