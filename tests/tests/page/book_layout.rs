@@ -100,7 +100,9 @@ fn the_contents_lead_to_a_chapter_a_lesson_and_a_question() {
         let page = read(&browser, &site, "zh/errors", &view).await;
         let entries = page.count(".short-answer").await;
         assert_eq!(page.count(".short-answer .logged").await, entries);
-        assert_eq!(page.count(".short-answer .book-note a").await, entries);
+        // No lesson shows Java or a socket.
+        let shown = ".short-answer:not(#no-java, #port-taken, #foreign-address) .book-note a";
+        assert_eq!(page.count(shown).await, entries - 3);
         assert!(page.text("#old-epoch samp").await.contains("last zxid"));
         let is_wide = "document.documentElement.scrollWidth > innerWidth";
         assert_eq!(page.value(is_wide).await, false);

@@ -206,6 +206,30 @@ fn each_kind_of_file_has_a_visible_result_on_each_screen(extent: Extent) {
 }
 
 #[test]
+fn hand_ins_are_graded_by_a_draft_that_is_not_open() {
+    in_browser(async |site, browser| {
+        let files = Files::new();
+        let editor = open(&browser, &site, Screen::Editor, &files).await;
+        editor
+            .value(
+                "(field => {
+                    field.value += '\\n';
+                    field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+                })(document.querySelector('textarea'))",
+            )
+            .await;
+        editor
+            .wait_until("Object.keys(localStorage).some(it => it.startsWith('zablab.draft.'))")
+            .await;
+        editor.value("sessionStorage.clear()").await;
+        let page = open(&browser, &site, Screen::Story, &files).await;
+        drop_on(&page, &[&files.of(Kind::HandIn)]).await;
+        sees(&page, "[data-kind=hand-in]", "").await;
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
 fn back_returns_from_dropped_disks_to_the_lesson() {
     in_browser(async |site, browser| {
         let files = Files::new();

@@ -7,7 +7,8 @@
 //!        ◄── { zablab: { height } }              the height that the frame wants; see `static/embed.js`
 //!        ◄── { zablab: { mistake } }             only to a code block; see `static/embed_blocks.js`
 //! ```
-//! A host that keeps a lesson's score may send `results` and `chosen` back, to show a returning reader their answers.
+//! A host that keeps a lesson's score may send `results` and `chosen` back, to show a returning
+//! reader their answers.
 //!
 //! In a unit, the host may also send `part` (a lesson, numbered from 1) and `record` (the reader's stored progress), and receives
 //! `unit: { part, parts, finished, right, answered, questions, record, hosted }`.

@@ -29,7 +29,7 @@ async fn wait_for_lesson(page: &Page, number: usize) {
     let title = &BuiltInUnit::Route.lessons(&cards)[number - 1].title.en;
     page.wait_until(&format!(
         "document.querySelector('.story-title')?.textContent === {title:?}
-          && location.search === '?course=recovery'"
+          && new URLSearchParams(location.search).get('course') === 'recovery'"
     ))
     .await;
 }

@@ -177,7 +177,7 @@ fn work_survives_a_corrected_title_and_task_of_a_lesson_that_had_no_id() {
         assert!(
             text(&page)
                 .await
-                .contains("\nlesson-id: Who leads after the split?\n")
+                .contains("\nid: Who leads after the split?\n")
         );
         for (place, typed) in [
             ("# Who leads", " now"),

@@ -204,7 +204,7 @@ fn the_result_of_a_wrong_attempt_names_the_missed_goal_and_no_older_write() {
                 !text.is_empty() && !result.is_success,
                 "{id}: {text}\n{script}"
             );
-            let has_written = [" create ", " set ", " delete "]
+            let has_written = [" create ", " set ", " delete ", " reconfig "]
                 .iter()
                 .any(|it| script.contains(it));
             // There the last write is on one disk only, so the attempt decides it.

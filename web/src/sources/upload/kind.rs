@@ -85,7 +85,8 @@ pub(crate) fn is_named_like_archive(path: &str) -> bool {
     UploadKind::by_name(path) != UploadKind::Plain
 }
 
-/// Whether a file with these first bytes is an archive. An office document is a zip too, but no one means it as such.
+/// Whether a file with these first bytes is an archive. An office document is a zip too, but no one
+/// means it as such.
 pub(crate) fn is_archive(path: &str, head: &[u8]) -> bool {
     const OFFICE: [&str; 6] = [".docx", ".pptx", ".xlsx", ".odt", ".odp", ".ods"];
     let name = name(path);

@@ -43,7 +43,8 @@ const PIECE: u64 = 256 << 10;
 /// Milliseconds between two progress updates.
 const TELL_MS: f64 = 100.0;
 
-/// Imports files as servers' disks, or as a script. `on_progress` is called at intervals and at the end.
+/// Imports files as servers' disks, or as a script. `on_progress` is called at intervals and at the
+/// end.
 pub(crate) fn read(lab: &Rc<RefCell<Lab>>, dropped: Dropped, on_progress: Callback<()>) {
     let (lab, Dropped { files, skips, .. }) = (Rc::clone(lab), dropped);
     let total = files.iter().map(|(_, file)| file.size() as u64).sum();

@@ -332,8 +332,9 @@ async fn read(files: Rc<HandInFiles>) -> GradingMsg {
     }
 }
 
-/// Finds the homework that the submitted files belong to; `typical` is one of them. It tries the open homework link or,
-/// without one, the open lesson, then the editor's drafts, and then the bundled lesson with the title that `typical` names.
+/// Finds the homework that the submitted files belong to; `typical` is one of them. It tries the
+/// open homework link or, without one, the open lesson, then the editor's drafts, and then the
+/// bundled lesson with the title that `typical` names.
 async fn find(
     typical: Option<HandIn>,
     assigned: Option<Rc<Homework>>,

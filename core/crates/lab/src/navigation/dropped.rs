@@ -23,7 +23,8 @@ pub struct DroppedFile {
 pub enum FileFormat {
     Image,
     Archive,
-    /// An archive by its first bytes only. Beside a lesson, that is probably a book or a slide deck.
+    /// An archive by its first bytes only. Beside a lesson, that is probably a book or a slide
+    /// deck.
     RenamedArchive,
     /// A hand-in, or a zip of them.
     HandIns,

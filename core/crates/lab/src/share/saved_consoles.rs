@@ -1,7 +1,8 @@
 //! The part of a [saved run](super::saved_run) that says what was typed. The scripts only have the
 //! requests, and a line such as `deleteall /app` sends several.
 //!
-//! It follows the branches after an empty line. Tabs separate the fields, which are percent-encoded.
+//! It follows the branches after an empty line. Tabs separate the fields, which are
+//! percent-encoded.
 //!
 //! ```text
 //! history    client, text                       for the up arrow, oldest first

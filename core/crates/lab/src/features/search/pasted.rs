@@ -1,6 +1,7 @@
 //! Reads a pasted log once, and picks the lines of it that are worth a search.
 //!
-//! Only such a line goes into the search field and the address, so that neither has to hold the log.
+//! Only such a line goes into the search field and the address, so that neither has to hold the
+//! log.
 
 use std::ops::Range;
 

@@ -18,8 +18,8 @@ impl Summary {
         })
     }
 
-    /// Leads with the goal that a task's attempt has missed. Its `cause` follows, or without one the
-    /// outcome of the last action and the first reason for that. The rest is folded away.
+    /// Leads with the goal that a task's attempt has missed. Its `cause` follows, or without one
+    /// the outcome of the last action and the first reason for that. The rest is folded away.
     pub(super) fn of_attempt(
         mut self,
         shortfall: &Shortfall,

@@ -1,8 +1,8 @@
 //! One reader's progress in a unit: the first result of each question, and which lessons are finished.
 //!
-//! The record is saved as text such as `5d41402a:rw!,7d793037:r--`. Each lesson has a key, then `r` (right), `w` (wrong) or `-`
-//! (unanswered) for each question, and a final `!` if the lesson is finished. A host's record has the capital
-//! letter of a wrong answer in place of `w`.
+//! The record is saved as text such as `5d41402a:rw!,7d793037:r--`. Each lesson has a key, then `r`
+//! (right), `w` (wrong) or `-` (unanswered) for each question, and a final `!` if the lesson is
+//! finished. A host's record has the capital letter of a wrong answer in place of `w`.
 //!
 //! The key comes from the lesson's link, so a teacher can add and reorder lessons. The text is short because a SCORM 1.2
 //! platform keeps only 4,096 characters.
@@ -26,8 +26,8 @@ pub struct UnitRecord(Vec<LessonRecord>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct LessonRecord {
     key: String,
-    /// For each question, the first answer, or `None` if it is unanswered. A skipped question counts as
-    /// wrong, because the reader then sees the answer.
+    /// For each question, the first answer, or `None` if it is unanswered. A skipped question
+    /// counts as wrong, because the reader then sees the answer.
     results: Vec<Option<CountedAnswer>>,
     is_finished: bool,
 }
