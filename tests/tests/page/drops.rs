@@ -122,7 +122,17 @@ async fn open(browser: &Browser, site: &Site, screen: Screen, files: &Files) -> 
             sees(&page, "h1", "kazoo-1").await;
         }
         Screen::Grading => {
-            drop_files(&page, &[&files.of(Kind::HandIn)]).await;
+            // The table takes the same file only once, so it begins with another student's.
+            let (other, text) = (
+                files.0.path().join("ann.txt"),
+                fs::read_to_string(files.of(Kind::HandIn)),
+            );
+            fs::write(
+                &other,
+                text.expect("it is committed").replace("José", "Ann"),
+            )
+            .expect("it is written");
+            drop_files(&page, &[&other]).await;
             sees(&page, "[data-id=grades]>*", "Add the Markdown file").await;
             drop_files(&page, &[&released::folder().join("homework/lesson.md")]).await;
             sees(&page, "[data-kind=hand-in]", "").await;
@@ -142,7 +152,7 @@ fn result(kind: Kind, screen: Screen) -> (&'static str, &'static str) {
     let is_editing = matches!(screen, Screen::Editor | Screen::EditorsHomework);
     match (kind, screen) {
         (_, Screen::Embedded) => (REPORT, "tab of its own"),
-        (Kind::HandIn, Screen::Grading) => ("[data-id=grades]>*", "hand-in-1.txt"),
+        (Kind::HandIn, Screen::Grading) => ("[data-kind=hand-in]", "José"),
         (Kind::Lesson, Screen::Grading) => ("[data-kind=grades][data-id=status]", " "),
         (_, Screen::Grading) => ("[data-id=grades]>*", "Not a hand-in"),
         (Kind::HandIn, _) if is_editing || screen == Screen::Homework => {
