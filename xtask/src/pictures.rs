@@ -52,7 +52,7 @@ const PICTURES: &[(&str, &str)] = &[
     ("images/editor.png", "--size 1366x768 --query s=leader-dies --click [data-kind=tool][data-id=menu] --click [data-id=teachers] --click [data-kind=tool][data-id=edit] --wait 3000"),
     ("images/editor.zh-CN.png", "--lang zh-CN --size 1366x768 --query s=leader-dies --click [data-kind=tool][data-id=menu] --click [data-id=teachers] --click [data-kind=tool][data-id=edit] --wait 3000"),
     ("images/image-and-formula.png", "--query lesson=examples/quorums.md --hash at=beat:quorums-overlap"),
-    ("images/exam.png", "--query s=leader-dies&exam=4711 --wait 3000"),
+    ("images/exam.png", "--size 1100x750 --query s=leader-dies&exam=4711 --wait 3000"),
     ("images/practice.png", "--query practice=election-2-4711"),
 ];
 
