@@ -8,9 +8,93 @@
 //! line (`src/bin/zablab`) and the page (package `zablab-web`). A program that needs only the engine
 //! sets `default-features = false`, which leaves out the dependencies of the command line.
 //!
+//! # What programs may rely on
+//!
+//! Later releases keep the modules, items and methods that this page names, and its examples keep
+//! working. Everything else that is public serves ZabLab's own front ends, and may change in any
+//! release. That includes the fields of what the methods return. Enums may gain variants.
+//!
+//! This runs a script and reads its verdicts:
+//!
+//! ```
+//! use std::sync::Arc;
+//! use zablab_core::scenario::{Options, Runner, parse};
+//!
+//! let script = "zablab 1
+//! ensemble servers=3
+//! until leader within=10s
+//! client a server=1
+//! a create /x \"1\"
+//! until reply a within=5s
+//! expect data /x \"1\" on=1
+//! expect lost none
+//! ";
+//! let program = parse(script).expect("the script is correct");
+//! let mut runner = Runner::new(Arc::new(program), Options::default());
+//! runner.finish_with(&mut ());
+//! assert!(runner.all_held());
+//! assert!(runner.timeline().monitor().verdicts().violations().next().is_none());
+//! ```
+//!
+//! A front end sends [`Action`](lab::Action)s to a [`Lab`](lab::Lab), and reads
+//! [`Frame`](view::Frame)s and views from it. An action that cannot be performed changes nothing
+//! and leaves a [`Notice`](lab::Notice).
+//!
+//! ```
+//! use std::sync::Arc;
+//! use zablab_core::lab::{Action, Lab, Notice};
+//! use zablab_core::view::Frame;
+//!
+//! let mut lab = Lab::new("zablab 1\nensemble servers=3\nuntil leader").expect("it is correct");
+//! let start: Arc<Frame> = lab.frame();
+//! lab.dispatch(Action::Step(5));
+//! while lab.work(500) {} // Runs a long job, such as loading a script, in slices.
+//! assert_ne!(lab.frame(), start);
+//! let refusal: Option<Notice> = lab.notice();
+//! assert!(refusal.is_none());
+//!
+//! // Playback, and the state of the timeline.
+//! let _ = (Lab::advance, Lab::transport);
+//! // A lesson's chapters, text and question, and the goals of its task.
+//! let _ = (Lab::story_view, Lab::task);
+//! // The move on the stage, and the progress of its animation.
+//! let _ = (Lab::shot, Lab::motion_ms);
+//! // The state, history and menu of a server or a message, and the data of two panels.
+//! let _ = (Lab::explain, Lab::menu_page, Lab::tree, Lab::ledger);
+//! // A server's files field by field, and what it would recover from them.
+//! let _ = (Lab::disk, Lab::file, Lab::outlook);
+//! // The risks of a restore, and a trial of it on copies of the run.
+//! let _ = (Lab::risks, Lab::drill);
+//! // A client's prompt.
+//! let _ = (Lab::console, Lab::complete);
+//! // Real disks, read and written in chunks.
+//! let _ = (Lab::begin_import, Lab::import_file, Lab::import_bytes, Lab::end_import);
+//! let _ = (Lab::download_disk, Lab::download_disks, Lab::download_run);
+//! ```
+//!
+//! A projection in [`view`] never changes the world, and has every text in English and Chinese:
+//!
+//! ```
+//! // Where each write is, what became of it, and what its client was told.
+//! use zablab_core::view::writes;
+//! // Sentences about a step, about a group of similar steps, and about a violated guarantee.
+//! use zablab_core::view::{breach, caption, moves};
+//! // The picture of a run as SVG, on the page or as a file.
+//! use zablab_core::view::{figure, stage};
+//! // The data of the panels.
+//! use zablab_core::view::{disk, ledger, space_time, tree, vault};
+//! # // The test of this example also guards the paths that the following sections name.
+//! # use zablab_core::check::{Monitor, verdict};
+//! # use zablab_core::history::{Recording, Timeline};
+//! # use zablab_core::protocol::{Effect, Input, zab};
+//! # use zablab_core::world::{Step, agenda};
+//! # use zablab_core::{base, console, model, storage::disk as _, tree as _};
+//! ```
+//!
 //! # The layers
 //!
-//! This crate only re-exports the modules of five others, which lie in `core/crates/`. A layer uses those below it.
+//! This crate re-exports five others, which lie in `core/crates/`. A layer uses those below it. Its
+//! own code is the command line, and the module `replay` for recordings of real servers.
 //!
 //! ```text
 //!  zablab-lab     lab       what a front end holds: branches, playback, lessons
@@ -59,106 +143,17 @@
 //! - the fault model: [`world`] and [`storage::disk`];
 //! - the invariants and their names: [`check::verdict`];
 //! - running a script: [`scenario`], and the examples under `tests/scripts`.
-//!
-//! ```
-//! use std::sync::Arc;
-//! use zablab_core::scenario::{Options, Runner, parse};
-//!
-//! let script = "zablab 1
-//! ensemble servers=3
-//! until leader within=10s
-//! client a server=1
-//! a create /x \"1\"
-//! until reply a within=5s
-//! expect data /x \"1\" on=1
-//! expect lost none
-//! ";
-//! let program = parse(script).expect("the script is correct");
-//! let mut runner = Runner::new(Arc::new(program), Options::default());
-//! runner.finish_with(&mut ());
-//! assert!(runner.all_held());
-//! assert!(runner.timeline().monitor().verdicts().violations().next().is_none());
-//! ```
 
 #[cfg(feature = "replay")]
 pub mod replay;
 
-#[doc(hidden)]
-pub use zablab_script::live;
 #[doc(inline)]
-pub use zablab_script::{console, scenario};
+pub use zablab_lab as lab;
+#[doc(inline)]
+pub use zablab_script::{console, live, scenario};
 #[doc(inline)]
 pub use zablab_sim::{check, history, protocol, world};
 #[doc(inline)]
-pub use zablab_store::{base, model, said, say, sentence, storage, text, tree};
-
-// These two modules list their names, because a released name can never be removed. What only the
-// page or the command line needs stays in the inner crate.
-
-pub mod lab {
-    //! The interface between the simulation and a front end, which sends [`Action`]s to a [`Lab`]
-    //! and reads frames and views from it. The main methods of [`Lab`] are:
-    //!
-    //! ```text
-    //!   dispatch(Action)     changes the run, or the position in it
-    //!   advance(time)        advances playback
-    //!   work(steps)          runs the next slice of a long job, such as loading a script
-    //!
-    //!   frame, transport     the servers and messages, and the state of the timeline
-    //!   story_view, task     a lesson's chapters, text and question, and the goals of its task
-    //!   shot, motion_ms      the move on the stage, and the progress of its animation
-    //!   explain, menu_page   a server, message, etc.: its state, its history, and its menu
-    //!   tree, ledger, …      the data of a panel, computed only while it is open
-    //!   disk, file, outlook  a server's files field by field, and what it would recover from them
-    //!   risks, drill         the risks of a restore, and a trial of it on copies of the run
-    //!   console, complete    a client's prompt
-    //!   import_…, download_… real disks, read and written in chunks
-    //! ```
-    //! The lab needs no browser. Actions never fail: one that cannot be performed changes nothing
-    //! and leaves a [`Notice`].
-
-    #[doc(inline)]
-    pub use zablab_lab::{
-        Action, Anchor, AnchorOffer, Badge, Beside, Bookmark, Branch, Breach, Breakpoint, Card,
-        Chapter, ChapterCaption, Choice, ClientConsole, ClientId, Command, Comparison, Completed,
-        Condition, Consequence, ConsoleLine, ConsoleView, Cover, CoverGap, CrashKind, Direction,
-        DiskFile, Download, DrillView, Duration, Endpoint, EventCategory, EventFilter, EventLine,
-        EventPage, FIGURE_MOVES_MAX, FileEvent, Flaw, Flight, Given, Group, Handout, HandoutPart,
-        ImportId, ImportView, LESSON_LINK_MAX, LINK_MAX, Lab, Library, LineKind, MarkKind,
-        MemberEvent, MoveProgress, Notice, NoticeKind, Order, OwnRun, Parting, Profile, Question,
-        RecentMoves, Scale, Search, ServerId, Shared, Shown, Speed, Story, StoryView, Telling,
-        TimelineMark, Tool, ToolButton, Transport, USUAL_SCENARIO, Unit, Unpacking, Unread, Work,
-        WorkKind, action, anchor, breakpoints, check_lesson, compare, consequence, course, drill,
-        editor, exam, flights, glossary, homework, lesson, playback, practice, risk, sandbox,
-        scenarios, search, share_link, task, transport, unit,
-    };
-    #[doc(hidden)]
-    pub use zablab_lab::{
-        EventKind, Gather, Mark, Member, Offer, Piece, SlideStep, explore, map, run_file,
-        write_form,
-    };
-}
-
-pub mod view {
-    //! Read-only projections of a run, as plain data for a front end to show.
-    //!
-    //! A projection never changes the world, so the same world gives the same [`Frame`] (the data
-    //! shown for one instant) however it was reached. Every text exists in both languages, and the
-    //! front end picks one. The main modules are:
-    //!
-    //! - [`writes`]: where each write is, what became of it, and what its client was told.
-    //! - [`caption`] and [`moves`]: sentences about a step, or about a group of similar steps.
-    //! - [`stage`] and [`figure`]: the picture of a run as SVG, on the page or as a file.
-    //! - [`breach`]: which guarantee was violated, and which assumption did not hold.
-    //! - [`tree`], [`disk`], [`ledger`], [`vault`] and [`space_time`]: the data of the panels.
-
-    #[doc(inline)]
-    pub use zablab_view::{
-        Frame, FrameInput, Lang, LogIndex, PastDecisions, Target, Text, backup_transfers, breach,
-        caption, cover, difference, disk, figure, findings, followed, frame, guarantee, import,
-        inspect, lanes, ledger, log_index, machines, moves, next_step, past_decisions, phase, say,
-        space_time, stage, status, strip, target, text, tree, vault, writes, znode,
-    };
-    #[doc(hidden)]
-    pub use zablab_view::{directory, live, outcome, value, why};
-}
+pub use zablab_store::{base, model, say, storage, text, tree};
+#[doc(inline)]
+pub use zablab_view as view;

@@ -43,9 +43,6 @@ pub const RELEASES: [(&str, &str); 8] = [
     ),
 ];
 
-/// From this release on, an archive has only stored data: no Rust program and no list of names.
-const FIRST_WITHOUT_RUST: &str = "4d669788";
-
 /// The entries of `maps.json` that every test run opens, natively and in the page.
 pub const MAP_SAMPLE: [&str; 5] = [
     "lesson-3/watch",
@@ -92,11 +89,6 @@ impl Release {
         let at = RELEASES.iter().position(|it| it.0 == first);
         let later = RELEASES.into_iter().skip(at.expect("it is a release"));
         later.map(|(name, _)| Self::unpack(name))
-    }
-
-    /// Like [`Self::since`], but only the releases whose archives record the Rust interface.
-    pub fn with_rust_since(first: &str) -> impl Iterator<Item = Self> {
-        Self::since(first).take_while(|it| it.name != FIRST_WITHOUT_RUST)
     }
 
     /// The commit of the release.

@@ -28,7 +28,3 @@ pub use self::compare::Mismatch;
 pub use self::lone::Lone;
 pub use self::play::{TraceOutcome, play};
 pub use self::trace::{Trace, TraceError};
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::TraceOutcome as Outcome;

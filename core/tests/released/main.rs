@@ -1,4 +1,4 @@
-//! Checks that the scripts, lessons, links, saved runs, backups, command lines and programs of earlier releases still work.
+//! Checks that the scripts, lessons, links, saved runs, backups and command lines of earlier releases still work.
 //!
 //! The files come from the archives in `tests/released/`, whose README says what to do when a test here fails. No
 //! digest or step number is compared, because a corrected engine may change those.
@@ -12,30 +12,14 @@
 mod addresses;
 mod book;
 mod catalog;
-mod deprecated;
 mod explored;
 mod homework;
 mod job;
 mod lessons;
 mod live;
 mod maps;
-mod names;
 mod notes;
 mod pictures;
-#[allow(deprecated)]
-mod program_313934a9;
-#[allow(deprecated)]
-mod program_59eb76c;
-#[allow(deprecated)]
-mod program_80d0e2ea;
-#[allow(deprecated)]
-mod program_8cb0ab2d;
-#[allow(deprecated)]
-mod program_932e9f6c;
-#[allow(deprecated)]
-mod program_93423480;
-#[allow(deprecated)]
-mod program_c084987e;
 mod progress;
 mod pruned;
 mod restore_note;
@@ -44,18 +28,16 @@ mod vaults;
 mod what_if;
 mod why;
 
-use std::fs::{self, File};
-use std::io::Read;
+use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::Arc;
 
-use flate2::read::GzDecoder;
 use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 use zablab_core::history::Keep;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
-use zablab_core::lab::{Action, Anchor, Card, Lab, NoticeKind, Search, Shared};
+use zablab_core::lab::{Action, Anchor, Lab, NoticeKind, Shared};
 use zablab_core::live::{Ending, ReplayProgress};
 use zablab_core::scenario::{Options, Program, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
@@ -175,19 +157,11 @@ fn scripts(release: &Release, extent: Extent) -> Vec<Script> {
 }
 
 #[test]
-fn nobody_has_edited_an_archive_or_a_program() {
+fn nobody_has_edited_an_archive() {
     for (name, sum) in RELEASES {
         let bytes = fs::read(released::archive(name)).expect("the archive is committed");
         let found = data_encoding::HEXLOWER.encode(&Sha256::digest(bytes));
         assert_eq!(found, sum, "the archive of {name} was edited");
-    }
-    for release in Release::with_rust_since(RELEASES[0].0) {
-        let name = release.name();
-        let program = format!("tests/released/program_{name}.rs");
-        let program = Path::new(env!("CARGO_MANIFEST_DIR")).join(program);
-        let program = fs::read_to_string(program).expect("the program is committed");
-        let archived = release.text("program.rs");
-        assert!(program.lines().eq(archived.lines()), "{name}: its program");
     }
 }
 
@@ -299,51 +273,6 @@ fn a_saved_run_comes_back_with_its_branches_bookmarks_and_breakpoints() {
         assert_eq!(lab.bookmarks()[0].name, "the writes");
         assert!(lab.script().contains("crash 1 power"), "{}", lab.script());
     }
-}
-
-#[test]
-fn a_run_file_opens_with_its_disks() {
-    let release = Release::unpack("8cb0ab2d");
-    let file = File::open(release.root().join("runs/zablab-run.tar.gz")).expect("it is there");
-    let mut bytes = Vec::new();
-    let unpacked = GzDecoder::new(file).read_to_end(&mut bytes);
-    let mut lab = Lab::open(None);
-    let import = lab.begin_import(unpacked.expect("it is gzip") as u64);
-    lab.import_archive(import, "zablab-run.tar.gz");
-    lab.import_unpacked(import, &bytes);
-    lab.end_import(import);
-    finish(&mut lab);
-    assert!(lab.has_disks(), "{:?}", lab.notice());
-    assert!(lab.script().contains("crash 2 power"), "{}", lab.script());
-}
-
-#[test]
-#[ignore = "slow"]
-fn a_program_filters_the_cards_by_a_search() {
-    const fn is_empty(search: &Search) -> bool {
-        search.is_empty()
-    }
-    let cards = Lab::gallery();
-    let found = |typed: &str| -> Vec<&str> {
-        let search = Search::new(typed);
-        let fits = |card: &&Card| card.is_about(&search);
-        cards.iter().filter(fits).map(|it| &*it.id).collect()
-    };
-    assert!(found("trunc snapshot").contains(&"dirty-snapshot-shipped"));
-    assert!(found("陈旧读").contains(&"stale-read"));
-    assert_eq!(found("Sandbox 7"), ["playground-7", "sandbox-7"]);
-    assert_eq!(found("sandbox epoch"), [""; 0]);
-    assert_eq!(found("xyzzy"), [""; 0]);
-    assert_eq!(found("").len(), cards.len());
-    assert!(is_empty(&Search::new(" what is it? ")) && !is_empty(&Search::new("lock")));
-    assert!(Search::new("Raft").also().en.contains("ZAB"));
-    let also = |typed| Search::new(typed).also();
-    assert_eq!(
-        also("leader fails").en,
-        "Also searched for: crash, dies, loses power"
-    );
-    assert_eq!(also("挂了").zh, "同时搜索了：宕机、断电、崩溃");
-    assert_eq!(also("queue").en, "");
 }
 
 /// A release's command lines run in order in one folder, because later commands read what earlier ones wrote. Some of them

@@ -76,7 +76,7 @@ fn the_parts_of_a_course_lead_to_the_same_lessons() {
         "courses.json",
         |_| true,
         |_, id, then| {
-            let group = Group::all().find(|group| group.id() == id);
+            let group = Group::ALL.into_iter().find(|group| group.id() == id);
             let unit = group.and_then(|group| as_unit(&Lab::gallery(), group));
             let unit = unit.ok_or("there is no such course")?;
             let reading = without_waiting(Course::read(unit, &CourseFiles::default(), None));

@@ -11,6 +11,7 @@ use zablab_tests::released::{MAP_SAMPLE, Release};
 use zablab_tests::{Extent, sweep};
 
 use super::{assert_sound, branches, chapters, of, open_at, step, wait_for_state};
+use crate::full_view::disks::drop_on;
 use crate::learning::story::without_motion;
 
 const IDLE: &str = "document.querySelector('[data-kind=progress]') === null";
@@ -130,6 +131,28 @@ fn released_practice_links_accept_the_same_right_answer() {
                 .await;
             page.assert_console_clean().await;
         }
+    });
+}
+
+#[test]
+fn a_released_run_file_opens_with_its_disks() {
+    let release = Release::unpack("8cb0ab2d");
+    in_browser(async |site, browser| {
+        let page = open_at(&browser, &site, "ui=full", "").await;
+        drop_on(&page, &[&release.root().join("runs/zablab-run.tar.gz")]).await;
+        page.press("tab", "script").await;
+        let script = format!("{}.value", of("script", "text"));
+        for line in ["load disks/2 server=2", "crash 2 power"] {
+            page.wait_until(&format!("{script}.includes('{line}')"))
+                .await;
+        }
+        page.wait_until(IDLE).await;
+        assert!(
+            page.value(&format!("{} === null", of("notice", "toast")))
+                .await
+                == true
+        );
+        page.assert_console_clean().await;
     });
 }
 

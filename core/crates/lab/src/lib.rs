@@ -42,11 +42,9 @@ extern crate zablab_store;
 
 mod base;
 mod content;
-#[doc(hidden)]
 pub mod explore;
 mod features;
 mod lab;
-#[doc(hidden)]
 pub mod navigation;
 mod playing;
 mod run;
@@ -75,54 +73,44 @@ pub use base::anchor;
 pub use base::unit;
 pub use content::glossary;
 pub use content::lesson;
-#[doc(hidden)]
 pub use content::lesson::inferred::speaks_of_marks;
 pub use content::task;
 pub use features::action;
 pub use features::editor;
-#[doc(hidden)]
 pub use features::map;
-#[doc(hidden)]
 pub use features::run_file;
 pub use features::search;
-#[doc(hidden)]
 pub use features::write_form;
 pub use playing::consequence;
 pub use playing::playback;
 pub use playing::transport;
 pub use run::breakpoints;
 pub use share::share_link;
-#[doc(hidden)]
 pub use teaching::answers;
 pub use teaching::course;
 pub use teaching::exam;
 pub use teaching::homework;
 pub use teaching::practice;
-#[doc(hidden)]
 pub use teaching::progress;
 
 pub use base::anchor::{Anchor, AnchorOffer};
 pub use base::client_log::{ConsoleLine, LineKind};
-#[doc(hidden)]
 pub use base::percent::{encoded_address, encoded_path};
 pub use base::unit::Unit;
 pub use base::work::{Work, WorkKind};
 #[cfg(feature = "embedded")]
 pub use content::gallery::scenarios;
 pub use content::gallery::{Badge, Card, Group, Library, USUAL_SCENARIO, sandbox};
-#[doc(hidden)]
 pub use content::gallery::{lesson_after, sandbox_with_clients};
 pub use content::lesson::Flaw;
 #[cfg(feature = "embedded")]
 pub use content::lesson::check_lesson;
 pub use content::lesson::guide::{Choice, Question};
-#[doc(hidden)]
 pub use content::lesson::{
     article_text::{ArticleText, QuestionText},
     comments::without_comments,
     slugs::Slugs,
 };
-#[doc(hidden)]
 pub use content::questions::CommonQuestion;
 pub use content::tools::{Tool, ToolButton};
 pub use features::action::{Action, Direction, Speed};
@@ -132,21 +120,14 @@ pub use features::console::{ClientConsole, Completed, ConsoleView};
 pub use features::demonstration::{ActionChapter, Demonstration};
 pub use features::disks::export::{DiskFile, Download};
 pub use features::disks::import::{ImportId, ImportView, USUAL_RELEASE, Unread};
-pub use features::search::Search;
-#[doc(hidden)]
 pub use lab::{Button, Buttons, ScreenKind, Series, Surroundings};
 pub use lab::{FIGURE_MOVES_MAX, Handout, HandoutPart, Lab, RecentMoves};
 pub use playing::beside::{Beside, Parting};
 pub use playing::consequence::{Consequence, OwnRun};
-#[doc(hidden)]
 pub use playing::controls::phases::PhaseAction;
-#[doc(hidden)]
 pub use playing::outline::ListedEpisode;
-pub use playing::playback::flights::{self, Flight};
 pub use playing::reader::Given;
-#[doc(hidden)]
 pub use playing::reader::{Activity, Place};
-#[doc(hidden)]
 pub use playing::rules::{RulesView, RunRules};
 pub use playing::screen::{Breach, EventCategory, EventFilter, EventPage};
 pub use playing::staging::MoveProgress;
@@ -155,38 +136,21 @@ pub use playing::story::{Chapter, ChapterCaption, StoryView};
 pub use playing::transport::{
     Branch, EventLine, MarkKind, Notice, NoticeKind, Scale, TimelineMark, Transport,
 };
-#[doc(hidden)]
 pub use playing::why::{WhyAction, WhyAnswer, WhySentence, WhyView};
 pub use run::breakpoints::{Breakpoint, Condition};
 pub use run::compare::{self, Comparison};
 pub use run::cover::{Cover, CoverGap};
-#[doc(hidden)]
 pub use run::places::place_in;
 pub use run::{Bookmark, Shown};
 pub use share::lesson_link::LESSON_LINK_MAX;
 pub use share::share_link::{LINK_MAX, Shared};
-#[doc(hidden)]
 pub use share::slides::SlideStep;
 pub use zablab_sim::protocol::Profile;
 pub use zablab_sim::world::command::{Command, CrashKind, Endpoint};
-#[doc(hidden)]
 pub use zablab_store::base::Gather;
 pub use zablab_store::base::{ClientId, Duration, Order, ServerId};
 pub use zablab_store::storage::{FileEvent, MemberEvent, Unpacking};
-#[doc(hidden)]
 pub use {
     features::action::ReplayAction,
     lab::replay::{OwnAction, OwnActions},
-};
-
-/// The earlier name of [`StoryView`], kept for compatibility.
-pub type Telling = StoryView;
-/// The earlier name of [`ChapterCaption`], kept for compatibility.
-pub type Story = ChapterCaption;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    AnchorOffer as Offer, EventCategory as EventKind, FileEvent as Piece, MemberEvent as Member,
-    TimelineMark as Mark,
 };

@@ -4,9 +4,7 @@
 extern crate zablab_store;
 
 pub mod console;
-#[doc(hidden)]
 pub mod live;
 pub mod scenario;
 mod spelling;
-#[doc(hidden)]
 pub mod translator;

@@ -28,7 +28,6 @@ macro_rules! phrase {
 
 /// How zxids are written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Notation {
     /// `e1·6`
     #[default]
@@ -57,7 +56,6 @@ impl Notation {
 
 /// The notation and the names with which a phrase is shown. The default is that of the full view.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Wording<'a> {
     pub zxids: Notation,
     /// The people whom clients belong to, by the clients' names in the script.
@@ -106,7 +104,6 @@ impl Phrase {
         Self(Some(Arc::new(part)))
     }
 
-    #[doc(hidden)]
     #[inline(never)]
     pub fn new(template: &'static Sentence, args: &[&dyn ToPhrase]) -> Self {
         let args = args.iter().map(|it| it.phrase());
@@ -166,28 +163,6 @@ impl Phrase {
         };
         writer.phrase(self);
         writer.out
-    }
-
-    /// Whether two phrases have the same templates and differ only in servers, zxids and numbers, such as that in `/orders/2`.
-    #[deprecated(note = "playback no longer skims sentences that it has shown before")]
-    pub fn is_like(&self, other: &Self) -> bool {
-        let letters = |data: &str| data.replace(|it: char| it.is_ascii_digit(), "");
-        match self.0.as_deref().zip(other.0.as_deref()) {
-            Some((Part::Template(a, own), Part::Template(b, others))) => {
-                a == b && own.iter().zip(others).all(|(a, b)| a.is_like(b))
-            }
-            Some(
-                (Part::Data(a), Part::Data(b))
-                | (Part::Client(a), Part::Client(b))
-                | (Part::Backup(a), Part::Backup(b)),
-            ) => letters(a) == letters(b),
-            Some(
-                (Part::Server(_), Part::Server(_))
-                | (Part::Zxid(_), Part::Zxid(_))
-                | (Part::Proposal(_), Part::Proposal(_)),
-            ) => true,
-            _ => self == other,
-        }
     }
 }
 
@@ -428,13 +403,5 @@ mod tests {
                 "你的客户端请求“副本”。“副本”到达你的客户端。"
             )
         );
-    }
-
-    #[test]
-    #[expect(deprecated)]
-    fn phrases_are_alike_if_only_their_numbers_differ() {
-        assert!(stores(1, 2, "/p/1").is_like(&stores(2, 30, "/p/22")));
-        assert!(!stores(1, 2, "/p/1").is_like(&stores(1, 2, "/q/1")));
-        assert!(!phrase!("yes", "是").is_like(&phrase!("no", "否")));
     }
 }

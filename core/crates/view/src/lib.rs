@@ -26,7 +26,6 @@ pub mod stage;
 mod telling;
 mod words;
 
-#[doc(hidden)]
 pub use facts::incidents;
 pub use facts::members::machines;
 pub use facts::servers::log_index::LogIndex;
@@ -42,7 +41,6 @@ pub use panels::inspect::target::Target;
 pub use panels::{difference, guarantee, import, ledger, status, tree, vault};
 pub use panels::{disk, inspect, space_time};
 pub use telling::moves;
-#[doc(hidden)]
 pub use telling::{live, result};
 pub use words::caption::breach;
 pub use words::describe::findings;
@@ -50,14 +48,12 @@ pub use words::describe::findings;
 pub use words::directory::next_step;
 pub use words::text::znode;
 pub use words::{caption, text};
-#[doc(hidden)]
 pub use words::{directory, names, outcome, rules, value};
 pub use zablab_store::base::{Lang, Text};
 // Re-exported so that front ends can build bilingual texts without depending on `zablab_store`.
 pub use zablab_store::{say, text};
 
 /// The outline of a run, as facts and as the strip above the stage.
-#[doc(hidden)]
 pub mod episodes {
     pub use crate::facts::episodes::*;
     pub use crate::panels::phase_strip::*;
@@ -65,7 +61,6 @@ pub mod episodes {
 }
 
 /// The answers to "Why?", as facts and as sentences.
-#[doc(hidden)]
 pub mod why {
     pub use crate::facts::experiment::{
         Blame, Doubt, Experiment, Finding, OtherRun, ReplayEnding, Setting, TIMINGS, Tally,

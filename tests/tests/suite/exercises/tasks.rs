@@ -4,7 +4,7 @@ use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::task::{Judge, Outcome, TaskAction};
 use zablab_core::lab::{Action, Direction, Lab, Library};
-use zablab_core::view::inspect::{Menu, MenuRow, Operation, Press};
+use zablab_core::view::inspect::{MenuItem, Operation};
 use zablab_core::view::{Lang, Target};
 use zablab_tests::tasks::{ReaderInput, WAYS_TO_WIN, presses, typed_ways};
 use zablab_tests::{Extent, sweep};
@@ -35,17 +35,19 @@ fn choose(lab: &mut Lab, thing: &str, lines: &str, watch: bool) -> Result<(), St
         .iter()
         .find(|(id, _)| id == thing)
         .ok_or(format!("no {thing} among {all:?}"))?;
-    let mut rows = lab.menu_page(target).map(Menu::from).ok_or("no menu")?.rows;
+    let mut items = lab.menu_page(target).ok_or("no menu")?.items;
     for line in lines.split('/') {
-        let ids: Vec<_> = rows.iter().map(|it| &it.id).collect();
-        let row = rows
-            .iter()
-            .find(|it| it.id == line)
-            .ok_or(format!("no {line} among {ids:?}"))?;
-        match row.press.clone() {
-            Press::Opens(page) => rows = page.rows,
-            Press::Does(operation) => lab.dispatch(Action::Act { operation, watch }),
-            Press::Refused => return Err(format!("{line}: {}", row.effect.en)),
+        let ids: Vec<_> = items.iter().map(MenuItem::id).collect();
+        let item = items.iter().find(|it| it.id() == line).cloned();
+        match item.ok_or(format!("no {line} among {ids:?}"))? {
+            MenuItem::Page(page) => items = page.items,
+            MenuItem::Offer(offer) => {
+                if let Some(why) = offer.refusal {
+                    return Err(format!("{line}: {}", why.en));
+                }
+                let operation = offer.operation;
+                lab.dispatch(Action::Act { operation, watch });
+            }
         }
     }
     Ok(())
@@ -253,13 +255,10 @@ fn the_result_of_a_wrong_typed_attempt_is_about_its_last_line() {
     }
 }
 
-fn operations(rows: Vec<MenuRow>) -> Vec<Operation> {
-    let of = |row: MenuRow| match row.press {
-        Press::Opens(page) => operations(page.rows),
-        Press::Does(operation) => vec![operation],
-        Press::Refused => Vec::new(),
-    };
-    rows.into_iter().flat_map(of).collect()
+fn operations(items: &[MenuItem]) -> Vec<Operation> {
+    let offers = items.iter().flat_map(MenuItem::offers);
+    let allowed = offers.filter(|it| it.refusal.is_none());
+    allowed.map(|it| it.operation.clone()).collect()
 }
 
 sweep!(
@@ -289,8 +288,8 @@ fn after_random_presses_the_page_and_the_judge_agree(extent: Extent) {
                     lab.dispatch(Action::Hold);
                     let all = things(&lab);
                     let thing = all.get(pick(all.len().max(1)));
-                    let menu = thing.and_then(|(_, target)| lab.menu_page(target).map(Menu::from));
-                    let all = operations(menu.unwrap_or_default().rows);
+                    let menu = thing.and_then(|(_, target)| lab.menu_page(target));
+                    let all = operations(&menu.unwrap_or_default().items);
                     let Some(operation) = all.get(pick(all.len().max(1))).cloned() else {
                         continue;
                     };

@@ -64,8 +64,9 @@ fn a_course_lesson_has_a_note_exactly_if_a_release_ends_differently() {
         let source = std::fs::read_to_string(scripts::lesson(id)).expect("it is bundled");
         let setting = |key: &str| source.lines().find_map(|it| it.strip_prefix(key));
         let has_note = setting("release: ").is_some();
-        let is_course =
-            Group::all().any(|it| it.is_course() && setting("group: ") == Some(it.id()));
+        let is_course = Group::ALL
+            .into_iter()
+            .any(|it| it.is_course() && setting("group: ") == Some(it.id()));
         courses += usize::from(is_course);
         if is_course || has_note {
             let (ours, theirs) = (ending(id, None), ending(id, Some(Profile::V3_9_4)));

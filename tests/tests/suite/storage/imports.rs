@@ -9,8 +9,8 @@ use std::sync::Arc;
 
 use flate2::read::GzDecoder;
 use zablab_core::lab::{
-    Action, Command, CrashKind, Download, ImportView, Lab, NoticeKind, Profile, ServerId, Unread,
-    WorkKind,
+    Action, Command, CrashKind, Download, ImportId, ImportView, Lab, NoticeKind, Profile, ServerId,
+    Unread, WorkKind,
 };
 use zablab_core::storage::{Archiving, Content, FileEvent, RecoverOptions, Unpacking, recover};
 use zablab_core::view::frame::{CellState, Phase, Role, ServerRow};
@@ -67,18 +67,23 @@ fn unpacked(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     files
 }
 
-/// Imports an archive in chunks.
+/// Unpacks an archive into an import in chunks, as the page does.
+fn pass_archive(lab: &mut Lab, id: ImportId, name: &str, bytes: &[u8]) {
+    let mut unpacking = Unpacking::new();
+    let pushed = bytes.chunks(65_537).try_for_each(|chunk| {
+        lab.import_progress(id, chunk.len() as u64);
+        unpacking.push(chunk, &mut |piece| _ = lab.import_piece(id, piece))
+    });
+    match pushed.and_then(|()| unpacking.finish()) {
+        Ok(()) => lab.end_import(id),
+        Err(bad) => lab.import_refused(id, name, bad.text()),
+    }
+    finish(lab);
+}
+
 fn bring_archive(lab: &mut Lab, name: &str, bytes: &[u8]) {
     let id = lab.begin_import(bytes.len() as u64);
-    lab.import_archive(id, name);
-    for piece in bytes.chunks(65_537) {
-        if !lab.import_unpacked(id, piece) {
-            break;
-        }
-        lab.import_progress(id, piece.len() as u64);
-    }
-    lab.end_import(id);
-    finish(lab);
+    pass_archive(lab, id, name, bytes);
 }
 
 /// Imports files in chunks, as the page does when a directory is dropped onto it.
@@ -529,12 +534,8 @@ fn a_run_with_disks_comes_back_over_a_reload_when_its_disks_were_kept() {
     let mut disks = lab.download_disks();
     let mut back = Lab::open(None);
     let id = back.begin_return(9, saved.clone());
-    back.import_archive(id, "kept");
-    while let Some(bytes) = disks.next(100_000) {
-        assert!(back.import_unpacked(id, &bytes));
-    }
-    back.end_import(id);
-    finish(&mut back);
+    let archive = Vec::from_iter(std::iter::from_fn(|| disks.next(100_000)).flatten());
+    pass_archive(&mut back, id, "kept", &archive);
     assert_eq!(back.notice(), None);
     assert_eq!((back.frame(), back.script()), (lab.frame(), lab.script()));
     assert_eq!(back.transport().branches.len(), 2);

@@ -10,7 +10,7 @@ use crate::prose::formatted;
 use crate::tree::{Node, element};
 
 pub fn courses() -> impl Iterator<Item = Group> {
-    Group::all().filter(|group| group.is_course())
+    Group::ALL.into_iter().filter(|group| group.is_course())
 }
 
 /// A sandbox has nothing to read.

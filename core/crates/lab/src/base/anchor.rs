@@ -132,7 +132,3 @@ pub struct AnchorOffer {
     /// The number of steps before the position.
     pub step: u64,
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::AnchorOffer as Offer;

@@ -7,6 +7,8 @@ use zablab_store::base::Text;
 pub enum Group {
     /// Lessons for beginners.
     Start,
+    /// The course on znodes, sessions, watches and recipes, as a client program sees them.
+    Using,
     /// The course on the protocol, message by message.
     Zab,
     /// The course on files, backups and recovery.
@@ -35,15 +37,13 @@ pub enum Group {
     Recipes,
     /// Empty ensembles for free play.
     Sandbox,
-    /// The course on znodes, sessions, watches and recipes, as a client program sees them.
-    Using,
 }
 
 impl Group {
-    /// All groups but [`Self::Using`].
-    #[deprecated = "use `Group::all()`, which also has the newer groups"]
-    pub const ALL: [Self; 15] = [
+    /// All groups, in display order, which is also the order in which they compare.
+    pub const ALL: [Self; 16] = [
         Self::Start,
+        Self::Using,
         Self::Zab,
         Self::Persistence,
         Self::Operations,
@@ -59,18 +59,6 @@ impl Group {
         Self::Recipes,
         Self::Sandbox,
     ];
-
-    /// All groups, in display order.
-    pub fn all() -> impl Iterator<Item = Self> + Clone {
-        #[expect(deprecated, reason = "the released array cannot grow")]
-        let [start, rest @ ..] = Self::ALL;
-        [start, Self::Using].into_iter().chain(rest)
-    }
-
-    /// The place in [`Self::all`]. It differs from the order of the variants, whose released numbers must not change.
-    pub(crate) fn position(self) -> usize {
-        Self::all().take_while(|it| *it != self).count()
-    }
 
     /// Whether the group's lessons are meant to be taken in order.
     pub const fn is_course(self) -> bool {
@@ -124,6 +112,6 @@ impl Group {
     }
 
     pub(crate) fn named(word: &str) -> Option<Self> {
-        Self::all().find(|group| group.id() == word)
+        Self::ALL.into_iter().find(|group| group.id() == word)
     }
 }

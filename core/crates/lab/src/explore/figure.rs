@@ -30,7 +30,6 @@ const BODY: Font = regular(14.0);
 const HEADING: Font = bold(13.0);
 
 /// The words that depend on what a map judges: a write, a fact or a real program.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Labels {
     pub columns_heading: Text,
@@ -58,7 +57,6 @@ pub fn svg(map: &MapView, compared: Option<&str>, lang: Lang, style: Style) -> S
     labelled_svg(map, title(map, compared), &labels, lang, style)
 }
 
-#[doc(hidden)]
 pub fn labelled_svg(map: &MapView, title: Text, labels: &Labels, lang: Lang, style: Style) -> Svg {
     let figure = Figure::new(title, lang, style);
     let mut drawing = Drawing::new(map, labels, lang, FILE_WIDTH_MAX);

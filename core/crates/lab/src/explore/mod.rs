@@ -257,7 +257,6 @@ impl Explorer {
         self.only_outcome_as(&self.outcome_names(&Wording::default()))
     }
 
-    #[doc(hidden)]
     pub fn only_outcome_as(&self, names: &OutcomeNames) -> Option<Text> {
         let grid = self.grid()?;
         only_outcome::reason(grid, grid.cells() * self.rounds(), names)

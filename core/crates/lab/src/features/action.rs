@@ -148,11 +148,8 @@ pub enum Action {
     /// Shows the consoles in lessons too, unless a lesson says `consoles: no`.
     ShowConsolesEverywhere,
     /// Opens the protocol's rules at this one, or closes them. The run is left as it is.
-    #[doc(hidden)]
     OpenRule(Option<Rule>),
-    #[doc(hidden)]
     Why(WhyAction),
-    #[doc(hidden)]
     Replay(ReplayAction),
     /// Stops waiting for the reply in a client's console. The request itself is not cancelled.
     Interrupt(ClientId),
@@ -212,15 +209,11 @@ pub enum Action {
         from: u32,
     },
     /// Acts on the failure map.
-    #[doc(hidden)]
     Map(MapAction),
     /// Until the next `Play`, each action shows only its first step, so that faults can be combined.
-    #[doc(hidden)]
     StayPaused,
     /// Chooses the client that sends the next write of the form.
-    #[doc(hidden)]
     ChooseWriter(String),
-    #[doc(hidden)]
     Phase(PhaseAction),
 }
 

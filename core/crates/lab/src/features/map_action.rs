@@ -6,7 +6,6 @@ use crate::explore::FaultKind;
 
 /// Where an action has `watch`, the run plays. Without it, the run waits before its fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MapAction {
     /// Opens the map on this server and the current moment, or else on the reader's last fault.
     Open(Option<ServerId>),

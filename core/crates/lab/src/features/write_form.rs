@@ -27,7 +27,6 @@ const ERROR_REQUESTS: usize = 80;
 const CHOICES_MAX: usize = 3;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WriteFormView {
     /// The path that an empty field stands for.
     pub path: String,
@@ -148,7 +147,6 @@ impl<'a> WriteForm<'a> {
                     self.fill_in_menu(&mut page.items);
                     continue;
                 }
-                _ => continue,
             };
             match (&*offer.id, &mut offer.operation) {
                 ("write", Operation::Write(server)) => {

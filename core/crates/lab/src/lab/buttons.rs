@@ -133,7 +133,6 @@ pub struct Surroundings {
     pub is_task_solved: bool,
 }
 
-#[doc(hidden)]
 impl StoryView {
     pub const fn has_open_question(&self) -> bool {
         self.question.is_some() && self.answer.is_none()
@@ -150,7 +149,6 @@ impl StoryView {
 }
 
 impl Lab {
-    #[doc(hidden)]
     pub fn buttons(&self, story: &StoryView, around: Surroundings) -> Buttons {
         let screen = Screen {
             lab: self,

@@ -25,7 +25,6 @@ impl Lab {
     }
 }
 
-#[doc(hidden)]
 impl Lab {
     pub fn selected_console(&self) -> Option<ClientConsole> {
         self.consoles.selected(&self.player)

@@ -26,7 +26,6 @@ use crate::run::step_told;
 use crate::share::share_link::LinkDestination;
 
 impl Lab {
-    #[doc(hidden)]
     pub fn activity(&self) -> Activity {
         let player = &self.player;
         match &self.run_file {
@@ -39,7 +38,6 @@ impl Lab {
     }
 
     /// The action that leads to [`Activity::way_back`].
-    #[doc(hidden)]
     pub fn leaving(&self) -> Option<Action> {
         match self.activity() {
             Activity::Lesson | Activity::Sandbox => None,

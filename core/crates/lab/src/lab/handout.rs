@@ -39,7 +39,6 @@ pub struct HandoutPart {
 
 /// A lesson as it is printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Handout {
     /// Each chapter as it looks before its question is answered, with the author's formatted text.
     pub chapters: Vec<(HandoutPart, Prose)>,
@@ -50,19 +49,15 @@ pub struct Handout {
     /// The exercise that follows the last chapter.
     pub task: Option<Arc<Task>>,
     /// The failure maps that are printed in place of the stage, each with the index of its chapter and its title.
-    #[doc(hidden)]
     pub maps: Vec<(usize, Text, MapView)>,
     /// One for each of `chapters`.
-    #[doc(hidden)]
     pub details: Vec<ChapterDetails>,
     /// The id of a bundled lesson.
-    #[doc(hidden)]
     pub lesson_id: Option<String>,
 }
 
 /// What an article shows of a chapter beyond its [`HandoutPart`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ChapterDetails {
     pub id: String,
     /// The author's label for the main button at this chapter.
@@ -94,7 +89,6 @@ impl Handout {
     }
 
     /// Runs a lesson for its handout. Returns `None` if its script cannot be run.
-    #[doc(hidden)]
     pub fn of_lesson(lesson: &Arc<Lesson>, answered: Option<usize>) -> Option<Self> {
         let lab = Lab::open_lesson(Arc::clone(lesson)).ok()?;
         Some(Self::collect(Storyboard::of(&lab), answered))

@@ -112,7 +112,6 @@ impl Lab {
 
     /// Makes the stage and its sentences say `a` and `e1·6`, as the panels and the timeline do,
     /// where the open lesson would say `You` and `6`.
-    #[doc(hidden)]
     pub fn use_script_names(&mut self, uses: bool) {
         controls::use_script_names(&mut self.player, uses);
     }
@@ -124,7 +123,6 @@ impl Lab {
     }
 
     /// Shows one of the [`Lab::slide_steps`]. This replaces the reader's answers.
-    #[doc(hidden)]
     pub fn show_slide(&mut self, at: &str, reveals: bool) {
         if self.activity().way_back().is_some() {
             self.dispatch(Action::BackToLesson);
@@ -187,7 +185,6 @@ impl Lab {
     }
 
     /// Opens a block at the moment of [`Self::preview`], once that has no work left.
-    #[doc(hidden)]
     pub fn preview_block(&mut self, block: PreviewBlock) {
         match block {
             PreviewBlock::Map if self.map().is_some() => {}
@@ -221,22 +218,6 @@ impl Lab {
     /// Adds bytes to the current file. Returns false if the import has ended.
     pub fn import_bytes(&mut self, id: ImportId, offset: u64, bytes: &[u8]) -> bool {
         self.upload(id).bytes(offset, bytes)
-    }
-
-    /// Starts a new archive in the import. Returns false if the import has ended.
-    pub fn import_archive(&mut self, id: ImportId, name: &str) -> bool {
-        self.upload(id).begin_archive(name)
-    }
-
-    /// Adds decompressed bytes to the archive. Returns false if the import has ended.
-    pub fn import_unpacked(&mut self, id: ImportId, bytes: &[u8]) -> bool {
-        self.upload(id).archive_bytes(bytes)
-    }
-
-    /// Adds bytes to an archive that is not compressed, and counts them as progress. The `u64` is ignored, so the bytes must
-    /// arrive in order. Returns false if the import has ended.
-    pub fn import_unpacked_at(&mut self, id: ImportId, _: u64, bytes: &[u8]) -> bool {
-        self.import_progress(id, bytes.len() as u64) && self.import_unpacked(id, bytes)
     }
 
     /// Reports that this many more compressed bytes have been read. Returns false if the import has ended.

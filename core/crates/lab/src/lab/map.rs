@@ -7,7 +7,6 @@ use crate::features::map::ShownMap;
 use crate::playing::player::Player;
 use crate::playing::reader::Activity;
 
-#[doc(hidden)]
 impl Lab {
     /// The map that stands in place of the stage.
     pub fn map(&self) -> Option<&Arc<ShownMap>> {

@@ -14,7 +14,6 @@ use crate::playing::player::Pace;
 /// After this many fragments, a slide goes on by chapter.
 const FRAGMENTS_MAX: usize = 200;
 
-#[doc(hidden)]
 impl Lab {
     pub fn phase_strip(&self) -> Option<PhaseStrip> {
         self.map().is_none().then(|| outline::strip(&self.player))?

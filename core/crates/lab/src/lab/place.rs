@@ -9,7 +9,6 @@ use super::Lab;
 use crate::features::action::Action;
 use crate::playing::reader::{Activity, Given};
 
-#[doc(hidden)]
 impl Lab {
     /// How often [`Self::leaving`] leads back before the reader is in the lesson or the sandbox.
     pub fn detour_depth(&self) -> u8 {

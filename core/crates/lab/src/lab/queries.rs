@@ -11,7 +11,7 @@ use zablab_view::difference::TreeDifference;
 use zablab_view::disk::{DiskView, FileAsk, FileView, OutlookView};
 use zablab_view::figure::FigureMoment;
 use zablab_view::frame::{InvariantView, Zx};
-use zablab_view::inspect::{Inspection, Menu, MenuIcon, MenuItem, MenuPage, Offer, Offers};
+use zablab_view::inspect::{Inspection, MenuIcon, MenuItem, MenuPage, Offer, Offers};
 use zablab_view::ledger::LedgerView;
 use zablab_view::moves::MovePosition;
 
@@ -44,7 +44,6 @@ use crate::features::inspect::{InspectInput, panels, space_time};
 use crate::features::run_file::faults;
 use crate::playing::beside::Beside;
 use crate::playing::controls::task;
-use crate::playing::playback::flights::Flight;
 use crate::playing::player::Player;
 use crate::playing::reader::Given;
 use crate::playing::screen::{Breach, EventFilter, EventPage};
@@ -149,11 +148,6 @@ impl Lab {
     /// The state of the playback controls and the timeline.
     pub fn transport(&self) -> Transport {
         transport::transport(&self.player, &self.compared)
-    }
-
-    /// How far a message in flight has got at the step that is shown.
-    pub fn flight(&self, message: u64) -> Option<Flight> {
-        Flight::in_frame(self.player.screen.frame(), message)
     }
 
     /// The wall time until [`Lab::advance`] next changes what is shown, or `None` while playback is paused.
@@ -265,13 +259,11 @@ impl Lab {
 
     /// Like [`Lab::story_view`], but an answered question stays with the chapter that asked it, even if a later chapter
     /// explains it.
-    #[doc(hidden)]
     pub fn story_view_with_reply(&self) -> StoryView {
         story::with_reply(self.story_view(), &self.player)
     }
 
     /// Set while the reader is in a run that they have begun by acting in the middle of a lesson.
-    #[doc(hidden)]
     pub fn own_run(&self) -> Option<crate::OwnRun> {
         let mut own = story::own_run(&self.player)?;
         own.has_ended |= self.maps.is_watching(&self.player)
@@ -281,7 +273,6 @@ impl Lab {
     }
 
     /// What else there is to say about the result in [`StoryView::consequence`]. It may be empty.
-    #[doc(hidden)]
     pub fn result_details(&self) -> Text {
         let result = self.player.reader.consequence();
         result.map(|it| it.details.clone()).unwrap_or_default()
@@ -292,29 +283,13 @@ impl Lab {
         story::authored_caption(&self.player)
     }
 
-    /// The earlier name of [`Lab::invariants`], kept for compatibility.
-    pub fn lamps(&self) -> Vec<InvariantView> {
-        self.invariants()
-    }
-
     /// Says which clients the author's text means, while the stage has the script's names.
-    #[doc(hidden)]
     pub fn names_note(&self) -> Option<Text> {
         let people = self.player.run.lesson()?.guide.as_ref()?.client_names();
         let pair = |(id, name): &(String, Text)| text!("“{name}” is client {id}", "“{name}”是客户端 {id}"; name, id);
         let pairs = Text::joined(people.iter().map(pair), ", ", "，");
         (self.player.reader.uses_script_names && !people.is_empty())
             .then(|| text!("In the lesson’s text, {pairs}.", "课文中的{pairs}。"; pairs))
-    }
-
-    /// The earlier name of [`Lab::story_view`], kept for compatibility.
-    pub fn telling(&self) -> StoryView {
-        self.story_view()
-    }
-
-    /// The earlier name of [`Lab::caption`], kept for compatibility.
-    pub fn story(&self) -> Option<ChapterCaption> {
-        self.caption()
     }
 
     /// Whether an unanswered question is shown.
@@ -328,7 +303,6 @@ impl Lab {
     }
 
     /// Returns the chapter of each answered question, with the index of the chosen answer.
-    #[doc(hidden)]
     pub fn chosen_answers(&self) -> Vec<(&str, usize)> {
         let reader = &self.player.reader;
         let chosen = reader.questions().filter_map(|it| match reader.given(it)? {
@@ -412,14 +386,12 @@ impl Lab {
     }
 
     /// The vault's menu as an entry of a server's, for a stage that has no room for an empty vault.
-    #[doc(hidden)]
     pub fn vault_entry(&mut self) -> Option<MenuItem> {
         let page = self.menu_page(&Target::Vault)?;
         page.entry("vault", MenuIcon::Backup, Text::default())
     }
 
     /// A list of messages that share a place on the stage, each with its own menu.
-    #[doc(hidden)]
     pub fn menu_of_messages(&mut self, ids: &[u64]) -> MenuPage {
         const LISTED: usize = 24;
         let entry = |id: &u64| {
@@ -433,11 +405,6 @@ impl Lab {
             }
         };
         MenuPage::new(title, ids.iter().take(LISTED).filter_map(entry).collect())
-    }
-
-    #[deprecated(note = "use `menu_page`")]
-    pub fn menu(&mut self, target: &Target) -> Option<Menu> {
-        self.menu_page(target).map(Menu::from)
     }
 
     /// Whether a second run, with the demonstrated bug fixed, is shown beside this one; `None` if there is no such run.
@@ -589,7 +556,6 @@ impl Lab {
     }
 
     /// Whether a server would start with the wrong data from this disk of [`Self::imported`].
-    #[doc(hidden)]
     pub fn import_must_not_start(&self, disk: usize) -> bool {
         self.imports.must_not_start(disk)
     }
@@ -605,7 +571,6 @@ impl Lab {
     }
 
     /// The vault with the names that the lesson gives its backups, and their ids in the same order.
-    #[doc(hidden)]
     pub fn named_vault(&mut self, lang: Lang) -> (VaultView, Vec<String>) {
         let mut view = self.vault();
         let ids = Vec::from_iter(view.backups.iter().map(|it| it.name.clone()));
@@ -672,7 +637,6 @@ impl Lab {
 
     /// [`Lab::moments_from`] as the steps of a slide, which also reveal the answers. A plain
     /// script has one for each phase.
-    #[doc(hidden)]
     pub fn slide_steps(&self, is_beginning: bool) -> Vec<crate::SlideStep> {
         let run = &self.player.run;
         let moments = match run.script_opening().is_some() && run.branch().source.is_some() {

@@ -36,7 +36,6 @@ pub struct OwnActions {
     pub total: usize,
 }
 
-#[doc(hidden)]
 impl Lab {
     pub fn own_actions(&self) -> OwnActions {
         let (all, seen) = (self.commands_by_action(), self.player.seen().steps);

@@ -5,7 +5,6 @@ use zablab_view::rules::{Clause, Rule, switches_of};
 use super::Lab;
 use crate::playing::rules::RulesView;
 
-#[doc(hidden)]
 impl Lab {
     pub fn rules(&self) -> Option<RulesView> {
         self.open_rule.view(&self.player)

@@ -6,7 +6,6 @@ use crate::features::console::Consoles;
 use crate::features::run_file::{RunFile, RunFileInput, RunFileView};
 use std::mem;
 
-#[doc(hidden)]
 impl Lab {
     /// Opens a saved run file of this name, or without a name that of a running ensemble. It stays open until another run is loaded.
     pub fn open_run_file(&mut self, name: Option<String>) {

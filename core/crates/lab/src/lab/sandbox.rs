@@ -11,7 +11,6 @@ use crate::features::action::{Action, Speed};
 use crate::features::write_form::WriteForm;
 use crate::playing::player::Pace;
 
-#[doc(hidden)]
 impl Lab {
     pub fn is_sandbox(&self) -> bool {
         self.player.mode().is_sandbox()
@@ -23,7 +22,6 @@ impl Lab {
     }
 
     /// The layout that the reader has chosen instead of the lesson's.
-    #[doc(hidden)]
     pub const fn chosen_layout(&self) -> Option<StageLayout> {
         self.player.reader.chosen_layout
     }
@@ -31,11 +29,6 @@ impl Lab {
     /// Whether a client keeps writing, so that playback has no end.
     pub fn keeps_writing(&self) -> bool {
         self.player.pace() == Pace::Writing
-    }
-
-    #[deprecated(note = "use `keeps_writing`")]
-    pub fn is_live(&self) -> bool {
-        self.keeps_writing()
     }
 
     pub const fn speed(&self) -> Speed {

@@ -8,7 +8,6 @@ use crate::share::links;
 use crate::share::senders_view::SendersView;
 use crate::share::share_link::Shared;
 
-#[doc(hidden)]
 impl Lab {
     /// Like [`Lab::shared`], but an own run arrives as one, with its picture and its caption.
     pub(crate) fn shared_as_seen(&self) -> Shared {

@@ -25,7 +25,6 @@ pub struct ChapterStill {
 
 impl Lab {
     /// Goes to the present chapter's still picture. Between chapters, it does nothing.
-    #[doc(hidden)]
     pub fn show_still(&mut self) -> Option<ChapterStill> {
         let (player, lesson) = (&self.player, self.lesson()?);
         let (staging, beat) = (player.staging()?, player.place().chapters_reached().pop()?);
@@ -62,7 +61,6 @@ impl Lab {
 
     /// Whether the stage shows only the state after its move, to which the move's caption does
     /// not belong.
-    #[doc(hidden)]
     pub fn is_at_rest(&self) -> bool {
         self.player.staging().is_some_and(Staging::is_resting)
     }
@@ -71,7 +69,6 @@ impl Lab {
 impl Handout {
     /// A warning for each `picture` or `bytes` that has no effect, or the wrong one. Only playing
     /// the lesson shows that.
-    #[doc(hidden)]
     pub fn picture_problems(lesson: &Lesson) -> Vec<LessonProblem> {
         let text = lesson.article_text();
         let played = text

@@ -12,7 +12,6 @@ use crate::playing::player::{Pace, Player};
 use crate::playing::story::why;
 use crate::playing::why::{WhyAction, WhyView};
 
-#[doc(hidden)]
 impl Lab {
     /// It is empty during playback, so that nothing is computed for a moment that passes.
     pub fn why(&self) -> WhyView {

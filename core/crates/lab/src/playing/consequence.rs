@@ -33,9 +33,7 @@ impl From<Consequence> for RunResult {
 }
 
 /// A run that the reader has begun by acting in the middle of a lesson.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OwnRun {
     /// The chapter that the reader was at or on the way to, counted from 1.
     pub chapter: usize,

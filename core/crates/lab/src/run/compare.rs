@@ -15,11 +15,6 @@ use zablab_view::caption;
 use crate::base::unit::Unit;
 use crate::run::{BranchState, EventLine, Run, event};
 
-/// The earlier name of [`ComparisonRow`], kept for compatibility.
-pub type Row = ComparisonRow;
-/// The earlier name of [`FinalState`], kept for compatibility.
-pub type End = FinalState;
-
 /// The maximum number of events shown for each branch.
 const EVENTS: usize = 40;
 /// The maximum number of steps of each branch that are replayed to find those events.

@@ -8,7 +8,6 @@ use crate::playing::reader::Given;
 
 /// What a slide shows after one press of the clicker.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SlideStep {
     /// The moment, as [`Anchor::parse`] reads it.
     pub at: String,

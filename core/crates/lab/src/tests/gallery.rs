@@ -194,11 +194,8 @@ fn every_scenario_has_a_place_in_the_gallery() {
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
     let groups: Vec<Group> = cards.iter().map(|card| card.group).collect();
-    assert!(
-        groups.is_sorted_by_key(|it| it.position()),
-        "themes lie apart"
-    );
-    for group in Group::all() {
+    assert!(groups.is_sorted(), "themes lie apart");
+    for group in Group::ALL {
         assert!(groups.contains(&group), "{} is empty", group.id());
     }
     let places: BTreeMap<_, _> = cards.iter().map(|c| ((c.group, c.order()), &c.id)).gather();

@@ -5,7 +5,7 @@ use super::console::answered;
 use super::*;
 use crate::drill::Plan;
 use zablab_view::Target;
-use zablab_view::inspect::{Menu, Press};
+use zablab_view::inspect::MenuItem;
 
 /// S4 is started and synced without a `reconfig`, so it is not a member yet. S5 is never added.
 const JOINER: &str = "ensemble servers=3 spare=2 reconfig=yes super=secret sites=east:1,2/west:3
@@ -25,22 +25,18 @@ fn ids(frame: &Frame, is_it: fn(&zablab_view::frame::ServerRow) -> bool) -> Vec<
 
 /// Opens the submenu `page` below "More" in the menu of S1, and performs its entry `id`.
 fn choose(lab: &mut Lab, page: &str, id: &str) {
-    let menu = lab
-        .menu_page(&Target::Server(ServerId(1)))
-        .map(Menu::from)
-        .expect("a menu");
-    let Some(Press::Opens(more)) = menu.rows.last().map(|it| it.press.clone()) else {
+    let menu = lab.menu_page(&Target::Server(ServerId(1))).expect("a menu");
+    let Some(MenuItem::Page(more)) = menu.items.last() else {
         panic!("no further page");
     };
-    let row = more.rows.into_iter().find(|it| it.id == page);
-    let Some(Press::Opens(page)) = row.map(|it| it.press) else {
+    let Some(MenuItem::Page(page)) = more.items.iter().find(|it| it.id() == page) else {
         panic!("no page {page}");
     };
-    let row = page.rows.into_iter().find(|it| it.id == id);
-    let Some(Press::Does(operation)) = row.map(|it| it.press) else {
+    let Some(MenuItem::Offer(offer)) = page.items.iter().find(|it| it.id() == id) else {
         panic!("no entry {id}");
     };
-    let watch = false;
+    assert_eq!(offer.refusal, None);
+    let (operation, watch) = (offer.operation.clone(), false);
     lab.dispatch(Action::Act { operation, watch });
 }
 

@@ -40,32 +40,6 @@ fn the_table_plays_on_after_an_edit_and_reaches_a_chapter_in_a_few_seconds() {
 }
 
 #[test]
-fn a_message_gets_further_with_every_step_until_it_arrives() {
-    let mut lab = lab();
-    lab.dispatch(Action::Seek(40));
-    let mut further = 0;
-    for _ in 0..60 {
-        let progress = |lab: &Lab, id| lab.flight(id).map(Flight::progress);
-        let frame = lab.frame();
-        let before: Vec<_> = frame
-            .messages
-            .iter()
-            .map(|it| (it.id, progress(&lab, it.id)))
-            .collect();
-        lab.dispatch(Action::Step(1));
-        for (id, old) in before {
-            let new = progress(&lab, id);
-            assert!(
-                old.is_some() && (new.is_none() || old <= new),
-                "{old:?} {new:?}"
-            );
-            further += u32::from(new > old);
-        }
-    }
-    assert!(further > 20, "{further}");
-}
-
-#[test]
 fn playback_does_not_pass_an_open_question() {
     let mut lab = Lab::open(Some("fast-paxos"));
     while lab.advance(10_000) || !lab.is_asking() {

@@ -209,6 +209,3 @@ impl Limit {
         matches!(self, Self::Count | Self::CountHard)
     }
 }
-
-/// An alias of [`ParsedLine`], kept because an earlier release used this name.
-pub use ParsedLine as Entry;

@@ -193,10 +193,6 @@ pub fn for_input(text: &str) -> String {
     format!("For input string: \"{text}\"")
 }
 
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ConsoleProblem as Problem;
-
 #[cfg(test)]
 mod tests {
     use super::*;

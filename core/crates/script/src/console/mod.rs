@@ -50,15 +50,7 @@ pub use answer::answer;
 pub use command::{ConsoleCommand, ParsedLine};
 pub use complete::{Completion, complete};
 pub use error::{ConsoleError, LINE_MAX};
-#[doc(hidden)]
 pub use hint::typing_hint;
 pub use parse::parse;
 pub use shell::{Entered, Shell, ShellAction};
 pub use task::{ConsoleTask, Next};
-
-/// An alias of [`ParsedLine`], kept because an earlier release used this name.
-pub use ParsedLine as Entry;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{ConsoleTask as Task, ShellAction as Run};

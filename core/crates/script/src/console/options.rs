@@ -242,10 +242,6 @@ fn unquoted(value: &str) -> &str {
     inner.filter(|v| !v.contains('"')).unwrap_or(value)
 }
 
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{OptionGroup as Group, ParsedOptions as Taken};
-
 #[cfg(test)]
 mod tests {
     use super::*;

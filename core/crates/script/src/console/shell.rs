@@ -229,7 +229,3 @@ fn refused(error: &ConsoleError, alive: bool) -> Entered {
         run: None,
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ShellAction as Run;

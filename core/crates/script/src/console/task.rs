@@ -152,7 +152,3 @@ impl TaskState {
         }
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ConsoleTask as Task;

@@ -12,10 +12,8 @@ mod recorder;
 mod replay;
 mod set_up;
 
-#[doc(hidden)]
 pub use self::cell_notes::{CellVerdict, add_verdict};
 pub use self::driver::{Answer, Live, Output, RunStatus};
-#[doc(hidden)]
 pub use self::driver::{Baseline, ListedRequest, Miss, RequestFault, RequestFinder};
 pub use self::format::{Ending, Limits, RUN_BYTES_MAX, RUN_STEPS_MAX, has_last_line};
 pub use self::replay::{ReplayProgress, RunReplay};

@@ -166,13 +166,11 @@ impl RunReplay {
         self.connect.as_deref()
     }
 
-    #[doc(hidden)]
     pub const fn verdict(&self) -> Option<&CellVerdict> {
         self.verdict.as_ref()
     }
 
     /// The number of steps and the time just after the fault of a map's cell has struck.
-    #[doc(hidden)]
     pub const fn fault(&self) -> Option<(u64, Instant)> {
         self.fault
     }

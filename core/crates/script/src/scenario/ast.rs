@@ -72,7 +72,6 @@ pub enum Action {
     /// Says that the command before it is a reader's change of the past. Such changes are numbered
     /// in the order in which they were made, which the order of the lines does not show. It has no
     /// effect on the run.
-    #[doc(hidden)]
     WhatIf(u64),
     /// Loads a real data directory onto a server's disk before the run starts.
     Load {
@@ -290,7 +289,6 @@ pub enum Fact {
 
 /// What [`Fact::Znode`] asks of a znode. A part that is `None` is not checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ZnodeFact {
     /// A final `*` stands for any ending.
     pub path: String,
@@ -304,7 +302,6 @@ pub struct ZnodeFact {
 
 /// What [`Fact::Request`] asks of a request. A part that is `None` or `false` is not checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RequestFact {
     pub client: String,
     pub verb: &'static str,
@@ -437,7 +434,6 @@ impl Program {
     }
 
     /// The same program with another `ensemble` line.
-    #[doc(hidden)]
     pub fn with_config(&self, config: Arc<Config>) -> Self {
         let mut changed = Self::of([Action::Ensemble(config)]);
         let others = self
@@ -456,7 +452,3 @@ impl PartialEq for Program {
 }
 
 impl Eq for Program {}
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{BackupFileKind as FileKind, TxnTarget as Target};

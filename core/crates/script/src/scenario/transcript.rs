@@ -63,7 +63,6 @@ impl Transcript {
     }
 
     /// Writes the sentences in this language. The lines of the script stay as they are.
-    #[doc(hidden)]
     #[must_use]
     pub const fn in_lang(mut self, lang: Lang) -> Self {
         self.lang = lang;
@@ -175,7 +174,6 @@ pub fn tell<E>(
 }
 
 /// Like [`tell`], in either language.
-#[doc(hidden)]
 pub fn tell_in<E>(
     lang: Lang,
     mut runner: Runner,

@@ -89,7 +89,6 @@ impl Trial {
 
     /// The command that varies the timing. Call this before each command of the run. Seeding anew
     /// each time gives a power loss the same luck with and without a fix that adds an fsync.
-    #[doc(hidden)]
     pub fn reseed(&mut self) -> Option<Command> {
         self.commands += 1;
         let timing = self.timing.filter(|it| it.from < self.commands)?;

@@ -213,7 +213,6 @@ pub enum BreachDetail {
     },
     /// Violates property S15 only in the checker's own comparison: the server's epoch began without
     /// a committed write. No server compares these digests, so a real one would report nothing.
-    #[doc(hidden)]
     ServesWithoutLostWrite { server: ServerId, zxid: Zxid },
     /// Violates property S16 (ephemerals end with their session): an ephemeral node still exists although its session is closed.
     EphemeralOutlives {

@@ -156,8 +156,6 @@ impl Monitor {
             | Outcome::Notified { .. }
             | Outcome::Recipe { .. }
             | Outcome::Stored { .. } => {}
-            #[expect(deprecated)]
-            Outcome::Copied { .. } => {}
             Outcome::Vault(event) => self.vault_event((event, step.at), world, deferred),
             Outcome::Died { server, kind, .. } => {
                 self.ghost.model_mut(*server).serving = false;

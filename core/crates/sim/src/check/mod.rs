@@ -104,7 +104,4 @@ pub use disaster_cost::DisasterCost;
 pub use monitor::Monitor;
 pub use properties::answers::{REQUESTS_MAX, Unjudged};
 pub use properties::liveness;
-pub use verdict::{INVARIANTS, Invariant, LAMPS, Lamp, Property, Verdict, Verdicts, Violation};
-
-/// The former name of [`BreachDetail`].
-pub type What = BreachDetail;
+pub use verdict::{INVARIANTS, Invariant, Property, Verdict, Verdicts, Violation};

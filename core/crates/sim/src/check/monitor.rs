@@ -103,11 +103,6 @@ impl Monitor {
         self.liveness.judge(&self.ghost, &mut self.findings, world);
     }
 
-    /// An alias of [`Monitor::invariants`], kept because a release published this name.
-    pub fn lamps(&self) -> [Invariant; 6] {
-        self.invariants()
-    }
-
     pub fn invariants(&self) -> [Invariant; 6] {
         self.verdicts().invariants()
     }
@@ -222,7 +217,6 @@ impl Monitor {
     }
 
     /// True if a standalone server made this transaction after `epoch` had ended without writes.
-    #[doc(hidden)]
     pub fn comes_after(&self, zxid: Zxid, epoch: Epoch) -> bool {
         self.ghost.comes_after(zxid, epoch)
     }

@@ -154,11 +154,6 @@ pub struct Invariant {
     pub verdict: Verdict,
 }
 
-/// An alias of [`Invariant`], kept because a release published this name.
-pub type Lamp = Invariant;
-/// An alias of [`INVARIANTS`], kept because a release published this name.
-pub const LAMPS: [(&str, Property); 6] = INVARIANTS;
-
 /// The six invariants that the web page shows, each with the property that it stands for.
 pub const INVARIANTS: [(&str, Property); 6] = [
     ("I1", Property::S9),
@@ -193,11 +188,6 @@ impl Verdicts {
             None if self.applies(property) => Verdict::Holds,
             None => Verdict::NotApplicable,
         }
-    }
-
-    /// An alias of [`Verdicts::invariants`], kept because a release published this name.
-    pub fn lamps(&self) -> [Invariant; 6] {
-        self.invariants()
     }
 
     pub fn invariants(&self) -> [Invariant; 6] {

@@ -201,8 +201,6 @@ pub fn outcome(outcome: &Outcome) -> Classification {
         Outcome::Vault(VaultEvent::CopiedBack { .. } | VaultEvent::Restored { .. }) => {
             named(Disk, Milestone::Restored)
         }
-        #[expect(deprecated)]
-        Outcome::Copied { .. } => class(Disk, Background),
         Outcome::Vault(event) => class(
             Disk,
             match event.is_progress() {
@@ -363,7 +361,3 @@ pub fn is_background_message(payload: &Payload) -> bool {
         Payload::ToServer(_) | Payload::ToClient(_) => false,
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::Classification as Class;

@@ -142,8 +142,6 @@ impl StepIndex {
                 | Outcome::Recipe { .. }
                 | Outcome::Stored { .. }
                 | Outcome::Vault(_) => {}
-                #[expect(deprecated)]
-                Outcome::Copied { .. } => {}
             }
         }
         if let (Some(before), Some(after)) = (&step.before, &step.after)

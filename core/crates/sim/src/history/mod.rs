@@ -36,10 +36,8 @@ pub mod checkpoint;
 pub mod classify;
 pub mod index;
 pub mod message_trace;
-#[doc(hidden)]
 pub mod quiet;
 pub mod recording;
-#[doc(hidden)]
 pub mod replay;
 pub mod timeline;
 mod trial;

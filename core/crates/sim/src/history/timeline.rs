@@ -199,7 +199,6 @@ impl Timeline {
 
     /// Drops the past, and neither records nor checks from now on, so that the run can go on in bounded memory. The verdicts
     /// stay as they are. Earlier steps cannot be viewed afterwards.
-    #[doc(hidden)]
     pub fn forget_history(&mut self) {
         let empty = Self::new(Arc::clone(&self.recording.config), Keep::NoHistory);
         self.head = std::mem::replace(self, empty).head;
@@ -209,7 +208,6 @@ impl Timeline {
 
     /// Gives a run that has not begun the rule of run files of format 1: a partition whose first
     /// group has no server does not apply to later clients.
-    #[doc(hidden)]
     pub fn let_newcomers_escape(&mut self) {
         self.head.world.let_newcomers_escape();
         self.checkpoints = Checkpoints::default();

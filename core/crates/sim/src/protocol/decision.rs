@@ -287,7 +287,6 @@ pub enum LeaveReason {
 
 /// What happened to a local session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum LocalSessionChange {
     Opened,
     /// It creates an ephemeral znode, so the server asks the leader to make it a global session.

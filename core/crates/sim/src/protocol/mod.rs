@@ -12,11 +12,9 @@
 
 pub mod config;
 pub mod decision;
-#[doc(hidden)]
 pub mod framing;
 pub mod machine;
 pub mod membership;
-#[doc(hidden)]
 pub mod quorum;
 pub mod rules;
 pub mod switch;

@@ -257,10 +257,6 @@ impl Profile {
     }
 }
 
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::SwitchDescription as Card;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -157,7 +157,3 @@ impl Agenda {
         self.events.retain(|_, e| !gone(e));
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::EventKey as Slot;

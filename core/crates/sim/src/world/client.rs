@@ -382,7 +382,3 @@ impl Client {
         }
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ReceivedEvent as Notice;

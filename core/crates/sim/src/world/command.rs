@@ -167,25 +167,20 @@ pub enum Command {
     /// The ensemble expires a client's session now.
     Expire { client: String },
     /// Arms a fault for the next request of some kind, or for its reply.
-    #[doc(hidden)]
     Aim(Arc<AimedFault>),
     /// A real program does something on its socket.
-    #[doc(hidden)]
     Outside {
         client: String,
         action: OutsideAction,
     },
     /// From now on, messages and fsyncs take this long.
-    #[doc(hidden)]
     Delays { latency: Range, fsync: Range },
     /// Like [`Self::Lose`], but the packets that are already on the connection arrive.
-    #[doc(hidden)]
     LoseAfterEarlier(PacketMatch),
 }
 
 /// When a kernel writes back what nobody has synced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WriteBack {
     /// Everything so far is written now, as if the machine had been idle for long.
     Now,

@@ -17,7 +17,6 @@ pub enum End {
 impl End {
     /// The direction from this end to another as a single number, which is quick to compare for every message. It also numbers
     /// the link's random stream, so it must not change.
-    #[doc(hidden)]
     pub fn link_to(self, to: Self) -> u64 {
         let number = |end| match end {
             Self::Server(id) => u64::from(id.0),

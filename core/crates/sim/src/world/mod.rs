@@ -19,7 +19,6 @@
 //! - Links never reorder and never corrupt.
 
 pub mod agenda;
-#[doc(hidden)]
 pub mod aim;
 pub mod client;
 pub mod command;
@@ -30,7 +29,6 @@ pub mod host;
 mod links;
 mod members;
 pub mod message;
-#[doc(hidden)]
 pub mod outside;
 mod pausing;
 mod perform;
@@ -64,7 +62,3 @@ pub use step::{Actor, Cause, Outcome, Step};
 pub use store::{ExternalStore, StoreWrite};
 pub use vault::{Backup, BackupKind, RestoreOrder, Vault, VaultEvent, VaultOrder};
 pub use world::World;
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ExternalStore as Store;

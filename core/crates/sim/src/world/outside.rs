@@ -94,7 +94,6 @@ pub(crate) struct Reconnects {
     pub renewed_persistent: bool,
 }
 
-#[doc(hidden)]
 impl Client {
     pub const fn is_outside(&self) -> bool {
         self.outside.is_some()
@@ -126,7 +125,6 @@ impl Client {
 }
 
 impl World {
-    #[doc(hidden)]
     pub fn reach(&self, server: ServerId) -> Reach {
         let host = self.host(server);
         let is_far = self.network.beyond_newcomers().any(|far| far == server);
@@ -144,7 +142,6 @@ impl World {
     }
 
     /// The outside client whose session `request` asks for with the right password.
-    #[doc(hidden)]
     pub fn resumed_by(&self, request: &ConnectRequest) -> Option<&Client> {
         self.session_owner(request).filter(|it| it.is_outside())
     }
@@ -350,7 +347,6 @@ impl World {
     }
 
     /// Whether servers are serving, and none of them has this session.
-    #[doc(hidden)]
     pub fn has_forgotten(&self, session: SessionId) -> bool {
         let peers = self.hosts.iter().filter_map(|it| it.process.as_ref());
         let mut serving = peers

@@ -14,7 +14,6 @@ use zablab_store::base::{ClientId, Queue, ServerId};
 
 impl World {
     /// The messages that have reached a paused process, which has not read them yet.
-    #[doc(hidden)]
     pub fn unread(&self) -> impl Iterator<Item = &Arc<Message>> {
         let of_servers = self.hosts.iter().flat_map(|it| it.held.iter());
         let of_clients = self.clients.iter().flat_map(|it| it.held.iter());

@@ -160,21 +160,9 @@ pub enum Outcome {
     },
     /// A backup or restore made progress.
     Vault(VaultEvent),
-    /// The files of a backup replaced those of a server. It repeats the [`VaultEvent::CopiedBack`] before it for older programs,
-    /// so digests, checks and views ignore it.
-    #[deprecated(note = "match `Outcome::Vault(VaultEvent::CopiedBack { .. })`")]
-    Copied {
-        backup: Arc<str>,
-        server: ServerId,
-        /// The number of files.
-        files: u32,
-        /// The size of the files, without preallocated zeros.
-        bytes: u64,
-    },
     /// A client ended its session by itself, after 4/3 of its timeout without a sign of any server.
     GaveUpSession { client: ClientId },
     /// An armed `lose` or `late` has hit this message, which the next outcome sends or loses.
-    #[doc(hidden)]
     Struck {
         message: Arc<Message>,
         /// `None` for a loss.
@@ -277,7 +265,5 @@ fn mix_outcome(digest: Mix, outcome: &Outcome) -> Mix {
             .add(9 << 48 | u64::from(client.0) << 32 | u64::from(*accepted))
             .add(token.0 as u64),
         Outcome::Vault(event) => event.mix(digest),
-        #[expect(deprecated)]
-        Outcome::Copied { .. } => digest,
     }
 }

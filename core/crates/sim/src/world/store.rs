@@ -97,10 +97,6 @@ impl ExternalStore {
     }
 }
 
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ExternalStore as Store;
-
 #[cfg(test)]
 mod tests {
     use super::*;

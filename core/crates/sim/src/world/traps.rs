@@ -331,19 +331,16 @@ impl World {
     }
 
     /// The armed faults that have struck, as they were commanded, in the order of striking.
-    #[doc(hidden)]
     pub fn struck_faults(&self) -> impl DoubleEndedIterator<Item = &Command> + ExactSizeIterator {
         self.traps.account.struck.iter().map(Arc::as_ref)
     }
 
     /// The armed faults that have not struck, whether they still wait or not.
-    #[doc(hidden)]
     pub fn unstruck_faults(&self) -> impl Iterator<Item = &Command> {
         self.traps.account.unstruck.values().map(Arc::as_ref)
     }
 
     /// Whether faults were armed since the last [`Command::Disarm`], and all of them have struck.
-    #[doc(hidden)]
     pub fn all_faults_struck(&self) -> bool {
         let account = &self.traps.account;
         let first = account.first_since_disarm;
@@ -351,7 +348,6 @@ impl World {
     }
 
     /// The commands that would arm the faults that are still waiting.
-    #[doc(hidden)]
     pub fn armed_faults(&self) -> Vec<Command> {
         let crashes = self.traps.crashes.iter().map(|Armed { trap, .. }| {
             let CrashTrap {

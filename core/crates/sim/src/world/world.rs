@@ -204,7 +204,6 @@ impl World {
     }
 
     /// How long messages and fsyncs take now. A command may have changed the configured times.
-    #[doc(hidden)]
     pub const fn delays(&self) -> (Range, Range) {
         (self.latency, self.fsync)
     }

@@ -69,10 +69,6 @@ fn civil(days: i64) -> (i64, i64, i64) {
     (year, month, day)
 }
 
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::DateTime as Moment;
-
 #[cfg(test)]
 mod tests {
     use super::*;

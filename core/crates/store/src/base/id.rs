@@ -34,11 +34,6 @@ pub struct FsyncId(pub u64);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnId(pub u64);
 
-/// The number of a backup. The engine neither takes nor returns one.
-#[deprecated(note = "a backup is identified by its name: use `storage::backup::BackupId`")]
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct BackupId(pub u16);
-
 impl fmt::Display for ServerId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "S{}", self.0)
@@ -56,7 +51,3 @@ impl fmt::Display for StepId {
         write!(f, "#{}", self.0)
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::FsyncId as WriteId;

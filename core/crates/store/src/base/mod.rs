@@ -17,8 +17,6 @@ pub mod time;
 
 pub use calendar::DateTime;
 pub use hash::Mix;
-#[expect(deprecated)]
-pub use id::BackupId;
 pub use id::{ClientId, ConnId, FsyncId, ServerId, SessionId, StepId};
 pub use lang::{Lang, Text};
 pub use order::{Gather, Order};
@@ -27,7 +25,3 @@ pub use queue::Queue;
 pub use rng::Dice;
 pub use step_log::StepLog;
 pub use time::{Duration, Instant};
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{DateTime as Moment, FsyncId as WriteId};

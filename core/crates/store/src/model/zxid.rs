@@ -7,8 +7,6 @@ use std::fmt;
 
 use serde::Serialize;
 
-use crate::base::Text;
-
 /// The number of a leader's term. ZooKeeper stores it in 32 bits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch(pub i64);
@@ -123,46 +121,6 @@ impl fmt::Display for Zx {
     }
 }
 
-/// Returns the English sentence with zxids in script notation: `1.4`.
-#[deprecated(note = "it also changes data that looks like a zxid: use `Phrase::english`")]
-pub fn in_script(sentence: &Text) -> String {
-    respelled(&sentence.en, |zxid| zxid.to_string())
-}
-
-/// Returns the English sentence with zxids in hexadecimal, as real servers write them: `0x100000004`.
-#[deprecated(note = "it also changes data that looks like a zxid: use `Phrase::english`")]
-pub fn in_files(sentence: &Text) -> String {
-    respelled(&sentence.en, |zxid| format!("{zxid:#x}"))
-}
-
-/// Rewrites each zxid of the form `e1·7` with `spell`, for example to `1.7` or `0x100000007`. Matches inside a longer word,
-/// such as a path, are left alone.
-fn respelled(sentence: &str, spell: impl Fn(Zxid) -> String) -> String {
-    let mut out = String::with_capacity(sentence.len());
-    let mut rest = sentence;
-    while let Some(at) = rest.find('·') {
-        let (before, after) = (&rest[..at], &rest[at + '·'.len_utf8()..]);
-        let epoch = before.trim_end_matches(|c: char| c.is_ascii_digit());
-        let counter = after.trim_start_matches(|c: char| c.is_ascii_digit());
-        let start = epoch.strip_suffix('e');
-        let start =
-            start.filter(|it| !it.ends_with(|c: char| c.is_alphanumeric() || "/\"-_.".contains(c)));
-        let epoch = before[epoch.len()..].parse();
-        let number = after[..after.len() - counter.len()].parse();
-        if let (Some(start), Ok(epoch), Ok(number)) = (start, epoch, number) {
-            out.push_str(start);
-            out.push_str(&spell(Zxid::new(Epoch(epoch), number)));
-            rest = counter;
-        } else {
-            out.push_str(before);
-            out.push('·');
-            rest = after;
-        }
-    }
-    out.push_str(rest);
-    out
-}
-
 impl fmt::Display for Epoch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.0)
@@ -201,22 +159,6 @@ mod tests {
         assert_eq!(zx.to_string(), "e1·7");
         assert_eq!(zx.hex(), "0x100000007");
         assert_eq!(Zxid::UNTRUSTED.on_page().to_string(), "–");
-    }
-
-    #[test]
-    fn zxids_of_a_sentence_are_spelled_anew_and_those_of_a_path_are_not() {
-        let said = format!(
-            "S1 has {} to {}, not /e1·4 or \"e1·4\" · {}.",
-            Zxid::new(Epoch(1), 4).on_page(),
-            Zxid::new(Epoch(12), 30).on_page(),
-            Zxid::UNTRUSTED.on_page()
-        );
-        let spelled = respelled(&said, |zxid| zxid.to_string());
-        assert_eq!(spelled, "S1 has 1.4 to 12.30, not /e1·4 or \"e1·4\" · –.");
-        assert_eq!(
-            respelled("（e2·1）", |zxid| format!("{zxid:#x}")),
-            "（0x200000001）"
-        );
     }
 
     #[test]

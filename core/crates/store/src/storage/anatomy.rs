@@ -457,6 +457,3 @@ const fn kind_of(item: &Item) -> ItemKind {
         Item::LastProcessed(_) => ItemKind::LastZxid,
     }
 }
-
-/// An alias of [`PartStatus`], kept because an earlier release used this name.
-pub use PartStatus as Verdict;

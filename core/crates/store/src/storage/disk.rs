@@ -569,7 +569,3 @@ impl<'a> FileRef<'a> {
         &self.0.durable
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::FileRef as FileView;

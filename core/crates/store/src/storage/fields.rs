@@ -323,7 +323,3 @@ impl<'a, 'n> FieldReader<'a, 'n> {
         }
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{FieldReader as Named, RecordedFields as Notes};

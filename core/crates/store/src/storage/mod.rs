@@ -68,16 +68,3 @@ pub use snapshot::{LoadedSnapshot, Packing, SnapshotPolicy, SnapshotReader, Snap
 
 #[cfg(test)]
 mod tests;
-
-/// An alias of [`PartStatus`], kept because an earlier release used this name.
-pub use PartStatus as Verdict;
-
-/// An alias of [`ArchiveFault`], kept because an earlier release used this name.
-pub use ArchiveFault as Fault;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    FileEvent as Piece, FileRef as FileView, MemberEvent as Member, RecoveryProgress as Progress,
-    StartRefusal as Refusal,
-};

@@ -121,7 +121,3 @@ pub enum StartRefusal {
     /// The log holds a transaction, with this zxid, that makes the simulated release exit when it is applied.
     Poison(Zxid),
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::StartRefusal as Refusal;

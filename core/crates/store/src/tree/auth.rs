@@ -104,7 +104,6 @@ pub fn in_order(mut ids: Vec<AuthId>) -> Vec<AuthId> {
 }
 
 /// Java's `String.hashCode`.
-#[doc(hidden)]
 pub fn java_hash(text: &str) -> i32 {
     let units = text.encode_utf16();
     units.fold(0, |hash: i32, unit| {

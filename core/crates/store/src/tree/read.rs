@@ -186,7 +186,3 @@ fn count_below(tree: &DataTree, path: &str) -> i32 {
         .filter(|(other, _)| path::ancestors(other).any(|parent| parent == path::normal(path)));
     i32::try_from(below.count() + itself).unwrap_or(i32::MAX)
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ReadContext as Reader;

@@ -10,7 +10,6 @@ use crate::facts::members::{machines, quorum};
 
 /// The state of the whole ensemble, as an outside observer knows it. The servers themselves may not have noticed it yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Service {
     /// This leader reaches enough followers to commit.
     Led(ServerId),
@@ -53,7 +52,6 @@ impl Service {
     }
 
     /// Whether a server's links lead to enough running voters to elect a leader and to commit.
-    #[doc(hidden)]
     pub fn is_within_reach(world: &World, from: ServerId) -> bool {
         is_enough(world, &voters_reached(world, from))
     }

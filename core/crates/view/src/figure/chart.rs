@@ -83,7 +83,6 @@ pub(super) fn of(figure: &Figure, moments: &[FigureMoment]) -> Option<Svg> {
 
 /// A sequence chart with the stage's CSS classes, and the part of the stage that goes below it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ChartParts {
     /// The SVG elements of the chart.
     pub rows: String,

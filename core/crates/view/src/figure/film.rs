@@ -56,7 +56,6 @@ impl Film {
     }
 
     /// The multiples of `step_ms` at which the picture can differ from the one a step earlier.
-    #[doc(hidden)]
     pub fn changes_ms(&self, step_ms: u32) -> Vec<u32> {
         let mut times = Vec::new();
         for (start, placed) in &self.moves {

@@ -72,7 +72,6 @@ impl Figure {
     }
 
     /// Writes the title of a figure of this width and returns the y at which the picture begins.
-    #[doc(hidden)]
     pub fn head(&self, c: &mut Canvas, width: f32) -> f32 {
         let place = area(MARGIN, MARGIN / 2.0, width - 2.0 * MARGIN, 0.0);
         place.y + TITLE.write(c, self.caption(self.title.get(self.lang)), place)

@@ -26,7 +26,6 @@ use layout::FigureLayout;
 pub use style::Style;
 
 /// What a higher layer needs to draw a figure of its own in the same style.
-#[doc(hidden)]
 pub mod drawing {
     pub use super::chart::ChartParts;
     pub use super::layout::MARGIN;
@@ -106,7 +105,3 @@ impl Figure {
         Film::of(self, moves)
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::FigureMoment as Moment;

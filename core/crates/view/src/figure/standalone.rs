@@ -24,7 +24,6 @@ type Attributes<'a> = Vec<(&'a str, String)>;
 impl Figure {
     /// Wraps a picture into a complete SVG file. A screen reader reads `description` after the
     /// title.
-    #[doc(hidden)]
     pub fn file(&self, size: (f32, f32), description: &str, body: &str) -> Svg {
         let (width, height) = (size.0.ceil() as u32, size.1.ceil() as u32);
         // Browsers trim the space around Chinese punctuation and other viewers do not, so trimming

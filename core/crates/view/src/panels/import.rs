@@ -103,7 +103,6 @@ impl ImportVerdictView {
     }
 
     /// Like [`Self::of`], for a caller that has the judgement.
-    #[doc(hidden)]
     pub fn judged(image: &Image, recovery: &Recovery, judgement: &Judgement) -> Self {
         let found = &recovery.report;
         let zxid = crate::panels::disk::ends_of(recovery);
@@ -168,9 +167,3 @@ fn number(image: &Image, file: EpochFile) -> Option<String> {
     let bytes = image.content(file.name())?.read(0..24);
     Some(String::from_utf8_lossy(&bytes).trim().to_owned())
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    ImportVerdictView as VerdictView, ImportedDiskView as DiskView, ImportedFileView as FileView,
-};

@@ -20,8 +20,6 @@ use zablab_sim::world::{Client, Invocation, RequestOutcome, World};
 use zablab_store::base::{ClientId, Gather, Instant, Order, ServerId};
 use zablab_store::model::{ErrorCode, Record, Request, Zxid};
 
-#[expect(deprecated)]
-pub use crate::facts::writes::deprecated::{has_won, in_column, overruled};
 pub use crate::facts::writes::{Fate, Gone};
 
 /// The maximum number of rows in a view.

@@ -31,7 +31,6 @@ pub fn answer(world: &World, server: ServerId, word: &str) -> Vec<String> {
 }
 
 /// Whether a connection begins with a four-letter word. As the length of a frame, four letters would be far too large.
-#[doc(hidden)]
 pub fn is_word(start: &[u8]) -> bool {
     start
         .first_chunk::<4>()
@@ -39,7 +38,6 @@ pub fn is_word(start: &[u8]) -> bool {
 }
 
 /// The bytes that a running server sends to a real program before it closes the connection.
-#[doc(hidden)]
 pub fn on_the_wire(world: &World, server: ServerId, word: &[u8]) -> Vec<u8> {
     let word = String::from_utf8_lossy(&word[..word.len().min(4)]);
     // Programs choose their features by the release number, so the corrected profile names the release that it is based on.

@@ -155,7 +155,6 @@ impl Animation {
     }
 
     /// `None` if the whole tree is in the picture.
-    #[doc(hidden)]
     pub const fn scroll(&self) -> Option<TreeScroll> {
         self.scroll
     }
@@ -230,11 +229,6 @@ impl Animation {
             .chain(self.wires.iter().filter_map(Wire::label))
             .cloned()
             .collect()
-    }
-
-    #[deprecated(note = "the stage has no buttons below its servers; use `pressables`")]
-    pub fn button_areas(&self) -> Vec<(ServerId, Area)> {
-        Vec::new()
     }
 
     fn pan_ms(&self) -> f32 {

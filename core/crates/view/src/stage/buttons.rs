@@ -89,7 +89,6 @@ impl Animation {
 
     /// The button on the zigzag of a partition that repairs it. It stays out of the lanes, so that it need not move aside for
     /// messages.
-    #[doc(hidden)]
     pub fn repair_button(&self) -> Option<Area> {
         let (plan, x) = (&self.plan, *self.columns.gaps.first()?);
         let (height, labels) = (self.button_size() / plan.zoom, self.labels());
@@ -115,7 +114,6 @@ impl Animation {
     }
 
     /// The button that leads to the other layout. Above the servers it has room for a label, or else it is a square.
-    #[doc(hidden)]
     pub fn layout_button(&self) -> Area {
         if let Some(unfold) = self.unfold {
             return unfold;
@@ -215,7 +213,6 @@ impl Animation {
     }
 
     /// The width of a button in pixels, with 2 pixels of padding on each side.
-    #[doc(hidden)]
     pub fn button_size(&self) -> f32 {
         let plan = &self.plan;
         match plan.width * plan.zoom < 899.5 || plan.height * plan.zoom < 439.5 {

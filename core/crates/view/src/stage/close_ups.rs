@@ -112,7 +112,6 @@ pub fn close_ups(shot: &Shot, stage: &Animation, is_named: &dyn Fn(&str) -> bool
 
 impl Animation {
     /// Makes the picture higher by these boxes.
-    #[doc(hidden)]
     pub fn add_close_ups(&mut self, all: Vec<CloseUp>) {
         let (plan, mut marks) = (&mut self.plan, Vec::new());
         let (font, left, right) = (bold(plan.metrics.small), plan.left, plan.width - 1.0);

@@ -7,14 +7,12 @@ use super::svg::SvgGroup;
 
 impl Animation {
     /// Whether the picture has a cut link, a partition or the frame of a site.
-    #[doc(hidden)]
     pub fn divides_network(&self) -> bool {
         self.final_marks()
             .any(|it| matches!(it.shape, Shape::Arc(_) | Shape::Partition | Shape::Site(_)))
     }
 
     /// Whether the group is a record, a znode, a snapshot, or a card such as that of a file.
-    #[doc(hidden)]
     pub fn shows_data(&self, group: &SvgGroup) -> bool {
         use Shape::{Card, Copy, Entry, Node, Snapshot, ZnodeCard};
         matches!(
@@ -24,7 +22,6 @@ impl Animation {
     }
 
     /// The paths of znodes with which the group is labelled.
-    #[doc(hidden)]
     pub fn paths_on(&self, group: &SvgGroup) -> impl Iterator<Item = &str> {
         let labels = self.mark_of(group).into_iter().flat_map(|it| &it.labels);
         labels

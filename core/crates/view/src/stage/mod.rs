@@ -56,35 +56,22 @@ mod vault_table;
 mod wires;
 mod words;
 
-#[doc(hidden)]
 pub use crate::words::summary::PlaySummary;
 pub use animation::Animation;
 pub use buttons::SiteButton;
-#[doc(hidden)]
 pub use client_view::{CONSOLE_COLUMNS, TreeScroll};
-#[doc(hidden)]
 pub use close_ups::{CloseUp, close_ups};
 pub use draw::definitions;
 pub use facts::scene::Scene;
 pub use facts::sends::{DeliveryState, Send};
 pub use facts::state::{RecordLook, Server, ServerWrite, ShownRole, State};
 pub use layout::geometry::Area;
-#[doc(hidden)]
 pub use legend::{article_legend, legend};
 pub use sequence::Stage;
 pub use shot::Shot;
-#[doc(hidden)]
 pub use story::{Layouts, Presentation};
 pub use story::{NamedWrite, Overlay, StageLayout, Story, Which};
 pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;
-#[doc(hidden)]
 pub use tag::message_name;
 pub use targets::Pressable;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    DeliveryState as Course, RecordLook as Look, ServerWrite as Held, ShownRole as Role,
-    SvgGroup as Group,
-};

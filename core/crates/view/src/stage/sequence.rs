@@ -54,7 +54,6 @@ impl Stage {
     }
 
     /// Like [`Self::of`], for a run that is shown wholly or partly in the client's view.
-    #[doc(hidden)]
     pub fn in_layouts(
         timeline: &Timeline,
         notes: &Notes,
@@ -117,7 +116,6 @@ impl Stage {
 
     /// Builds a stage of one move, which leads from the picture `before` to the moment that `timeline` has sought. Of the steps in
     /// between only the last is drawn, and only if it is a [`LiveEvent`]. Returns `None` before the first step.
-    #[doc(hidden)]
     pub fn live(
         timeline: &Timeline,
         (notes, log, logs): (&Notes, &LiveLog, &mut LogIndex),
@@ -216,19 +214,16 @@ impl Stage {
     }
 
     /// The incidents that each move tells.
-    #[doc(hidden)]
     pub fn incidents(&self) -> &[Vec<Incident>] {
         &self.told.incidents
     }
 
     /// The place in the run's outline after this number of moves.
-    #[doc(hidden)]
     pub fn place(&self, moves: usize, episodes: &Episodes) -> MovePlace {
         let last = moves.checked_sub(1).map(|at| self.told.places[at]);
         last.unwrap_or_else(|| MovePlace::after(self.span.start, episodes))
     }
 
-    #[doc(hidden)]
     pub fn phase_strip(&self, moves: usize, episodes: &Episodes) -> Option<PhaseStrip> {
         PhaseStrip::at(
             self.place(moves, episodes),
@@ -243,7 +238,6 @@ impl Stage {
     }
 
     /// The rules of ZAB that move number `moves`, counted from 1, carries out.
-    #[doc(hidden)]
     pub fn lit(&self, moves: usize) -> Lit {
         let rules = moves.checked_sub(1).map(|at| &self.told.rules[at]);
         rules.map_or_else(Lit::default, |it| it.worded(&self.outline.wording()))
@@ -252,7 +246,6 @@ impl Stage {
     /// What move number `moves`, counted from 1, plays under, with the sentence for it. It is
     /// `None` for a fault or an incident, which keeps its own sentence. With `asks`, the move
     /// leads to an open question.
-    #[doc(hidden)]
     pub fn summary(
         &self,
         moves: usize,

@@ -61,7 +61,6 @@ impl Shot {
     }
 
     /// Like [`Self::animation`], but a tree that is too large scrolls. It begins with `first_row`, or else shows its last change.
-    #[doc(hidden)]
     pub fn scrolled(&self, size: (u32, u32), lang: Lang, first_row: Option<usize>) -> Animation {
         self.laid_out(size, lang, Overflow::Scrolls(first_row))
     }
@@ -78,7 +77,6 @@ impl Shot {
         (self.layout() == StageLayout::Clients).then(|| ClientPicture::of(self, lang))?
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn presented(self, presentation: Presentation) -> Self {
         Self {
@@ -88,14 +86,12 @@ impl Shot {
     }
 
     /// The same move with a mark on each of these servers and clients.
-    #[doc(hidden)]
     #[must_use]
     pub fn naming(self, named: Vec<End>) -> Self {
         Self { named, ..self }
     }
 
     /// The state after the move, without the messages and timeouts that only its line explains.
-    #[doc(hidden)]
     #[must_use]
     pub fn at_rest(&self) -> Self {
         let mut scene = Scene::clone(&self.after);
@@ -117,7 +113,6 @@ impl Shot {
 
     /// The state after the move, without the conclusions that the stage draws for a learner: the
     /// count of a quorum, which epoch is the newest, and whether a backup can still be used.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_hints(&self) -> Self {
         let (mut scene, mut outline) = (Scene::clone(&self.after), Outline::clone(&self.outline));
@@ -148,7 +143,6 @@ impl Shot {
 
     /// The same move in a picture that exceeds its box, by what its wires need and by this much
     /// for its trees.
-    #[doc(hidden)]
     #[must_use]
     pub fn grown(&self, extra_memory: u32) -> Self {
         Self {
@@ -158,7 +152,6 @@ impl Shot {
     }
 
     /// Whether the move shows this message with a cross, or behind a clock.
-    #[doc(hidden)]
     pub fn shows_fault_of(&self, message: u64) -> bool {
         let mut lost = self
             .after
@@ -174,13 +167,11 @@ impl Shot {
     }
 
     /// What the move is about.
-    #[doc(hidden)]
     pub const fn topic(&self) -> &MoveTopic {
         &self.topic
     }
 
     /// How the line writes zxids.
-    #[doc(hidden)]
     pub fn notation(&self) -> zablab_store::phrase::Notation {
         self.outline.wording().zxids
     }
@@ -193,14 +184,12 @@ impl Shot {
         }
     }
 
-    #[doc(hidden)]
     pub const fn can_switch_layout(&self) -> bool {
         self.presentation.can_switch
     }
 
     /// The least height of a box of this width in which no label is smaller than 11 pixels. It is the same for all moves that
     /// lead to one chapter.
-    #[doc(hidden)]
     pub fn min_height(&self, width: u32, lang: Lang) -> u32 {
         if let Some(picture) = self.client_picture(lang) {
             return picture.min_height(width.max(1) as f32) as u32 + 1;
@@ -214,7 +203,6 @@ impl Shot {
     }
 
     /// The least height at which the close-ups of what the chapter names have room too.
-    #[doc(hidden)]
     pub fn height_with_close_ups(&self, width: u32, lang: Lang) -> u32 {
         let least = self.min_height(width, lang);
         match self.layout() {
@@ -264,13 +252,11 @@ impl Shot {
     }
 
     /// Whether the chapter asks for the bytes of a record, and that record was found.
-    #[doc(hidden)]
     pub fn has_record_bytes(&self) -> bool {
         self.after.bytes.is_some()
     }
 
     /// Whether a box of this size shows the log rows that matter without shrinking the picture.
-    #[doc(hidden)]
     pub fn fits(&self, width: u32, height: u32, lang: Lang) -> bool {
         if self.layout() == StageLayout::Clients {
             return self.min_height(width, lang) <= height;
@@ -280,13 +266,11 @@ impl Shot {
         plan.zoom >= 1.0 && plan.rows >= needs.rows.min(self.outline.rows)
     }
 
-    #[doc(hidden)]
     pub const fn overlay_mut(&mut self) -> &mut Overlay {
         &mut self.overlay
     }
 
     /// Sets whether the reader can act on the picture. If so, even a low box keeps the things that can be pressed.
-    #[doc(hidden)]
     #[must_use]
     pub fn interactive(self, is_interactive: bool) -> Self {
         Self {
@@ -295,7 +279,6 @@ impl Shot {
         }
     }
 
-    #[doc(hidden)]
     pub const fn is_interactive(&self) -> bool {
         self.is_interactive
     }

@@ -12,7 +12,6 @@ use zablab_store::model::{Record, Zxid};
 
 /// The two ways in which the stage draws a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StageLayout {
     /// Every server with its memory and disk, and the messages between them.
     #[default]
@@ -38,7 +37,6 @@ impl StageLayout {
 
 /// Which steps of a run are grouped into the moves of which layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Layouts {
     /// Ascending step counts, each with the layout of the steps that lead there.
     pub chapters: Vec<(u64, StageLayout)>,
@@ -49,13 +47,10 @@ pub struct Layouts {
     /// Whether a request, its commit and its reply are separate moves in the client's view.
     pub is_detailed: bool,
     /// The number of steps before the part of the run that no lesson has planned, if there is one.
-    #[doc(hidden)]
     pub unplanned_from: Option<u64>,
     /// The number of steps before the reader's own commands, if there are any.
-    #[doc(hidden)]
     pub own_from: Option<u64>,
     /// The steps that lead to each chapter whose picture a teacher has chosen.
-    #[doc(hidden)]
     pub pictured: Vec<Range<u64>>,
 }
 
@@ -172,7 +167,6 @@ impl Story {
     pub const ROUNDS: &str = "rounds";
 
     /// The word in a chapter's `show` setting that draws the bytes of the record named beside it.
-    #[doc(hidden)]
     pub const BYTES: &str = "bytes";
 
     pub(crate) const fn is_sandbox(&self) -> bool {
@@ -279,6 +273,4 @@ pub struct Overlay {
     pub is_quiet: bool,
     /// A bracket to draw below the servers that an explanation refers to: those servers, and the bracket's label.
     pub bracket: Option<(Vec<ServerId>, Text)>,
-    #[deprecated(note = "the stage has no buttons below its servers")]
-    pub buttons: usize,
 }

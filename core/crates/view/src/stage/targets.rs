@@ -50,7 +50,6 @@ impl Animation {
 
     /// The messages among which a press on this one chooses: all that its marker counts. A finger
     /// cannot aim at one marker, so it chooses among all on the link.
-    #[doc(hidden)]
     pub fn messages_with(&self, message: u64, is_touch: bool) -> Vec<u64> {
         let wires = self.wires.iter().filter(|it| it.label().is_some());
         let Some(pressed) = wires.clone().find(|it| it.send.id == message) else {

@@ -8,14 +8,10 @@ pub mod directory;
 pub(crate) mod episode;
 pub(crate) mod guarantee;
 pub(crate) mod incident;
-#[doc(hidden)]
 pub mod names;
-#[doc(hidden)]
 pub mod outcome;
-#[doc(hidden)]
 pub mod rules;
 pub(crate) mod summary;
 pub mod text;
-#[doc(hidden)]
 pub mod value;
 pub(crate) mod why;

@@ -102,7 +102,7 @@ impl Card {
 
 pub(crate) fn in_order(cards: impl Iterator<Item = Card>) -> Vec<Card> {
     let mut cards: Vec<Card> = cards.collect();
-    cards.order_by_key(|card| (card.group.position(), card.order));
+    cards.order_by_key(|card| (card.group, card.order));
     cards
 }
 
@@ -118,7 +118,6 @@ pub fn sandbox(voters: u8, observers: u8, profile: &str) -> String {
 }
 
 /// Like [`sandbox`], with client a at S1 and client b at the last voter, which becomes the leader.
-#[doc(hidden)]
 pub fn sandbox_with_clients(voters: u8, observers: u8, profile: &str) -> String {
     format!(
         "zablab 1\n\

@@ -92,7 +92,3 @@ impl Scenario {
             .or(first.map(|it| format!("beat:{it}")))
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::LessonChapter as Beat;

@@ -121,7 +121,6 @@ frozen|||dong jie|fencing|store";
 
 /// A term of the glossary in one language.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// The term's name in addresses, which is the same in both languages.
     pub id: &'static str,
@@ -150,7 +149,6 @@ pub fn entries(lang: Lang) -> Vec<Entry> {
 
 impl Term {
     /// The term's entry on the glossary page, if it is one of [`TERMS`].
-    #[doc(hidden)]
     pub fn entry(&self, lang: Lang) -> Option<Entry> {
         let line = PLACES
             .lines()

@@ -7,7 +7,6 @@ mod entries;
 
 use zablab_view::{Lang, Text};
 
-#[doc(hidden)]
 pub use self::entries::{Entry, entries};
 
 /// A term with its explanation.

@@ -7,7 +7,6 @@ use super::guide::Question;
 
 impl Lesson {
     /// The indices of the answers, in the order in which every reader sees them.
-    #[doc(hidden)]
     pub fn answer_order(&self, question: &Question) -> Vec<usize> {
         let mut order: Vec<usize> = (0..question.answers.len()).collect();
         let Some(guide) = self.guide.as_ref().filter(|guide| guide.shuffles) else {

@@ -23,7 +23,6 @@ use crate::base::percent::decoded_path;
 /// The size limit of all images of a lesson together. In base64 they still fit into the 5 MiB that a browser stores for a page.
 pub const IMAGES_BYTES_MAX: usize = 3 << 20;
 /// The size limit of a lesson file that carries its images.
-#[doc(hidden)]
 pub const FILE_BYTES_MAX: usize = 2 * LESSON_BYTES_MAX + IMAGES_BYTES_MAX / 3 * 4;
 const IMAGES_MAX: usize = 100;
 const FORMATS: [&str; 6] = ["png", "jpeg", "gif", "webp", "avif", "svg+xml"];
@@ -135,7 +134,6 @@ fn label(address: &str) -> String {
 }
 
 /// The images of a lesson and of its translation, apart from their texts.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonImages {
     lesson: FileImages,
@@ -252,7 +250,6 @@ impl LessonImages {
     }
 }
 
-#[doc(hidden)]
 pub fn images_too_large() -> Text {
     text!(
         "The images of a lesson can have {most} MiB together. Make them smaller, or use fewer.",
@@ -282,7 +279,6 @@ fn format_of(bytes: &[u8]) -> Option<&'static str> {
 }
 
 /// The path of the file that an image's address names, or `None` if the address leads to a web site.
-#[doc(hidden)]
 pub fn image_path(address: &str) -> Option<String> {
     if address.starts_with("//") || address.contains("://") {
         return None;
@@ -292,7 +288,6 @@ pub fn image_path(address: &str) -> Option<String> {
 }
 
 /// Whether two paths end in the same name. Case is ignored, as it is on the systems where most lessons are written.
-#[doc(hidden)]
 pub fn is_same_file_name(a: &str, b: &str) -> bool {
     let name = |path: &str| path.rsplit('/').next().unwrap_or_default().to_lowercase();
     name(a) == name(b)
@@ -318,7 +313,6 @@ pub(super) fn not_carried(address: &str) -> Text {
 }
 
 /// Why images could not be loaded, each with its address.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct ImageFailures(Vec<(String, Text)>);
 
@@ -339,7 +333,6 @@ impl LessonFiles {
     ///
     /// `load` gets an image's address, and returns `None` if it has no such file. It is called for all images before the first
     /// is awaited, so they can be fetched concurrently.
-    #[doc(hidden)]
     pub async fn with_images<F>(self, load: impl Fn(String) -> F) -> (Self, ImageFailures)
     where
         F: Future<Output = Option<Result<Vec<u8>, Text>>>,

@@ -19,7 +19,6 @@ const SLICE: u64 = 500;
 
 /// The failure map that a chapter shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MapBlock {
     pub request: MapRequest,
     /// The options of the `ensemble` line with which the map is compared when it opens.
@@ -44,7 +43,6 @@ impl MapBlock {
 
 impl Lesson {
     /// The map of the chapter with this id.
-    #[doc(hidden)]
     pub fn map_at(&self, chapter: &str) -> Option<&MapBlock> {
         self.maps.iter().find_map(|(id, block)| {
             let block = block.as_ref()?;
@@ -53,13 +51,11 @@ impl Lesson {
     }
 
     /// Calls `word` with the lesson's names for its clients and backups.
-    #[doc(hidden)]
     pub fn with_wording<T>(&self, word: impl FnOnce(&Wording<'_>) -> T) -> T {
         self.with_notation(Notation::Page, word)
     }
 
     /// Like [`Self::with_wording`], for any notation of zxids.
-    #[doc(hidden)]
     pub fn with_notation<T>(&self, zxids: Notation, word: impl FnOnce(&Wording<'_>) -> T) -> T {
         let guide = self.guide.as_ref();
         let people = guide.map(|it| it.client_names()).unwrap_or_default();

@@ -53,22 +53,18 @@ pub use file::{is_markdown, original_name, text_of, too_large, translation_names
 #[cfg(feature = "embedded")]
 pub use folder::{check_lesson, convert_lesson};
 pub use formula::Formula;
-#[doc(hidden)]
 pub use formula::MathNode;
 use guide::Guide;
 pub(crate) use head::FrontMatter;
 pub(crate) use images::FileImages;
-#[doc(hidden)]
 pub use images::{
     FILE_BYTES_MAX, ImageFailures, LessonImages, image_path, images_too_large, is_same_file_name,
 };
 pub use images::{IMAGES_BYTES_MAX, Image};
 pub(crate) use introduction::Introduction;
-#[doc(hidden)]
 pub use map_block::MapBlock;
 pub(crate) use markdown::{escaped, with_plain_spelling};
 pub use problem::{Flaw, LessonProblem};
-#[doc(hidden)]
 pub use prose::FormulaLines;
 pub use prose::{Element, Node, Prose};
 use task::Task;
@@ -246,24 +242,20 @@ impl Lesson {
         &self.source.lang_tags[lang as usize]
     }
 
-    #[doc(hidden)]
     pub const fn formula_lines(&self) -> &FormulaLines {
         &self.source.formula_lines
     }
 
-    #[doc(hidden)]
     pub const fn article_text(&self) -> &article_text::ArticleText {
         &self.source.article
     }
 
     /// The first paragraph below the title, without formatting.
-    #[doc(hidden)]
     pub const fn summary(&self) -> &Text {
         &self.source.summary
     }
 
     /// The id of the chapter whose picture shows the lesson's main point.
-    #[doc(hidden)]
     pub fn key_chapter(&self) -> Option<&str> {
         self.key.as_deref()
     }
@@ -283,7 +275,3 @@ impl Lesson {
         self.source.script.line_in_file(line)
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{LessonChapter as Beat, LessonProblem as Problem};

@@ -173,14 +173,12 @@ impl Prose {
     }
 
     /// The paragraphs that the player folds away. They are not part of [`Self::get`].
-    #[doc(hidden)]
     pub fn why(&self, lang: Lang) -> &[Node] {
         self.why.as_ref().map_or(&[], |why| why.get(lang))
     }
 
     /// Splits the blocks into the text and the shell scripts that end it, which the player folds
     /// away in a last chapter. A text that is nothing but scripts keeps them.
-    #[doc(hidden)]
     pub fn split_off_scripts(&self, lang: Lang) -> (&[Node], &[Node]) {
         let is_script = |block: &Node| matches!(block, Node::Element(Element::Language(name), _) if matches!(&**name, "sh" | "bash" | "shell"));
         let blocks = self.get(lang);
@@ -378,7 +376,6 @@ fn split(
 
 impl Node {
     /// Splits a generated sentence at the names of servers.
-    #[doc(hidden)]
     pub fn with_servers(text: &str) -> Vec<Self> {
         let mut nodes = Vec::new();
         split(text, &[], &mut BTreeSet::new(), &mut nodes);

@@ -22,7 +22,7 @@ impl Assembly {
         if let Some(group) = settings.get("group") {
             self.lesson.group = Group::named(&group.value.to_ascii_lowercase());
             if self.lesson.group.is_none() {
-                let all = Text::list(Group::all().map(Group::id));
+                let all = Text::list(Group::ALL.into_iter().map(Group::id));
                 let what = text!("There is no such group. The groups are: {all}.", "没有这个分组。现有分组：{all}。"; all);
                 self.problems.warn(group.line, what);
             }

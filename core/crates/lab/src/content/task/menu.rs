@@ -166,7 +166,6 @@ impl MenuFilter<'_> {
                 self.retain(&mut page.items);
                 !page.items.is_empty()
             }
-            _ => false,
         });
     }
 

@@ -16,9 +16,6 @@ pub(crate) use menu::MenuFilter;
 pub(crate) use session::TaskSession;
 pub use session::{ActionView, GoalView, TaskView};
 
-/// The earlier name of [`AttemptOutcome`], kept for compatibility.
-pub type Outcome = AttemptOutcome;
-
 /// What a student does in an exercise, apart from giving commands and letting time pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskAction {

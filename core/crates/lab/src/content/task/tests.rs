@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use zablab_view::Target;
-use zablab_view::inspect::{Menu, Operation, Press};
+use zablab_view::inspect::{MenuItem, Operation};
 
 use super::{Attempt, AttemptOutcome, Judge, TaskAction};
 use crate::content::lesson::{Lesson, LessonFiles};
@@ -45,11 +45,10 @@ fn crash(lab: &mut Lab, server: u8) {
 fn menu(lab: &mut Lab, server: u8) -> String {
     let menu = lab
         .menu_page(&Target::Server(ServerId(server)))
-        .map(Menu::from)
         .unwrap_or_default();
-    let ids = menu.rows.iter().map(|it| match it.press {
-        Press::Refused => format!("[{}]", it.id),
-        _ => it.id.clone(),
+    let ids = menu.items.iter().map(|item| match item {
+        MenuItem::Offer(it) if it.refusal.is_some() => format!("[{}]", it.id),
+        _ => item.id().to_owned(),
     });
     ids.collect::<Vec<_>>().join(" ")
 }

@@ -34,9 +34,6 @@ use crate::base::notice::{CurrentNotice, NoticeKind};
 use crate::playing::player::Player;
 use crate::run::{BranchState, Run, Shown};
 
-/// The earlier name of [`TrialOutcome`], kept for compatibility.
-pub type Outcome = TrialOutcome;
-
 /// How long a trial restore waits for the servers to serve clients again, in simulated time.
 const PATIENCE: Duration = Duration::from_s(30);
 /// How long the servers must keep serving clients before a trial restore ends.
@@ -557,7 +554,3 @@ fn gone() -> Text {
         "当前时刻已变，请重新演练。"
     )
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::FinalServer as Standing;

@@ -26,9 +26,7 @@ pub struct ConsoleView {
 }
 
 /// One client's console with its place among the others.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClientConsole {
     pub id: ClientId,
     pub name: String,

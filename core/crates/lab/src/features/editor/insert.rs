@@ -109,7 +109,6 @@ impl Draft {
     }
 
     /// Returns the edit that shows each of these images in a paragraph of its own, below the text or block that `line` is in.
-    #[doc(hidden)]
     pub fn insert_images(&self, addresses: &[String], line: u32, in_translation: bool) -> Edit {
         let (lines, lang) = match in_translation {
             true => (&self.translated_lines, self.lang.other()),
@@ -353,7 +352,6 @@ impl Draft {
 }
 
 /// The name of a file as an address in Markdown.
-#[doc(hidden)]
 pub fn image_address(name: &str) -> String {
     encoded_path(name)
 }

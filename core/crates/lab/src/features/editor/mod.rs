@@ -30,11 +30,9 @@ use crate::content::lesson::{
 };
 pub use facts::{SuggestedFacts, TrueFact};
 pub(crate) use from_run::{CHAPTERS_MAX, as_lesson, files_to_copy, heading, shortened};
-#[doc(hidden)]
 pub use insert::image_address;
 use lines::LessonLines;
 pub use lines::{Edit, LineRole, end_of_line, line_at_offset, line_kinds};
-#[doc(hidden)]
 pub use moments::PreviewBlock;
 pub use moments::PreviewMoment;
 pub use omissions::{Omission, Omitted};
@@ -44,14 +42,10 @@ use zablab_script::scenario::Program;
 use zablab_store::base::Order;
 use zablab_view::Lang;
 
-/// The earlier name of [`LineRole`], kept for compatibility.
-pub use LineRole as LineKind;
-
 /// The lesson that a new English draft begins with.
 pub const EXAMPLE: &str = include_str!("../../../../../../static/examples/two-disks.md");
 
 /// The lesson that a new draft in this language begins with.
-#[doc(hidden)]
 pub const fn example(lang: Lang) -> &'static str {
     lang.pick(
         EXAMPLE,
@@ -118,7 +112,6 @@ impl Draft {
     }
 
     /// Like [`Self::read`], for a text that shows images which are kept apart from it.
-    #[doc(hidden)]
     pub fn read_with(&mut self, files: LessonFiles, images: LessonImages) {
         self.images = images;
         self.lines = LessonLines::of(&files.lesson);
@@ -308,7 +301,3 @@ impl Draft {
         all
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{PreviewMoment as Moment, SuggestedFacts as Facts};

@@ -29,7 +29,6 @@ pub enum PreviewMoment {
 
 /// A part of a lesson that a student reaches only by a press at its [`PreviewMoment`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PreviewBlock {
     Map,
     Task,
@@ -164,7 +163,6 @@ impl Draft {
     }
 
     /// Returns what the preview opens at [`Self::moment_at`] while the cursor is on `line`.
-    #[doc(hidden)]
     pub fn block_at(&self, mut line: u32, in_translation: bool) -> Option<PreviewBlock> {
         let playable = self.playable.as_ref()?;
         if in_translation {

@@ -28,7 +28,6 @@ use crate::run::{Shown, with_aliases};
 
 /// Everything that the page shows of a map.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ShownMap {
     /// Whether it stands in place of a chapter's stage. Otherwise it has the whole page.
     pub is_chapters: bool,
@@ -56,7 +55,6 @@ pub struct ShownMap {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MapActivity {
     Filling,
     Searching,

@@ -26,7 +26,6 @@ pub(crate) fn keep_offered(items: &mut Vec<MenuItem>) {
             keep_offered(&mut page.items);
             !page.items.is_empty()
         }
-        _ => false,
     });
 }
 

@@ -27,7 +27,6 @@ pub use self::view::{RunFileState, RunFileView};
 
 /// What a front end has to tell about the open run file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RunFileInput {
     /// The next piece of the file.
     Text(String),
@@ -41,7 +40,6 @@ pub enum RunFileInput {
     /// The ensemble has not performed a line, for this reason.
     Refused(Text),
     /// The reader returns to the fault of a map's cell.
-    #[doc(hidden)]
     Fault,
 }
 

@@ -10,7 +10,6 @@ use crate::playing::playback::PlayRange;
 use crate::playing::player::{Player, Recording};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RunFileState {
     #[default]
     Loading,
@@ -39,7 +38,6 @@ impl RunFileState {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RunFileView {
     pub state: RunFileState,
     /// The connect string, while the page knows that the ensemble runs.
@@ -59,10 +57,8 @@ pub struct RunFileView {
     pub length: u64,
     /// How far the picture is behind the ensemble or the end of the file. Empty below a second.
     pub behind: Text,
-    #[doc(hidden)]
     pub verdict: Option<CellVerdict>,
     /// The `offset` at which the fault of a map's cell strikes.
-    #[doc(hidden)]
     pub fault: Option<u64>,
 }
 

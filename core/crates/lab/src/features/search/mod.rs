@@ -12,7 +12,6 @@ mod entry;
 #[cfg(test)]
 mod long_tests;
 mod names;
-mod one_card;
 mod pasted;
 mod query;
 mod quote;
@@ -36,14 +35,10 @@ use crate::content::questions::CommonQuestion;
 use answers::{AnswerWords, Certainty};
 use entry::LessonWords;
 pub(crate) use names::Names;
-pub use one_card::Search;
-#[doc(hidden)]
 pub use pasted::{KnownLine, LogFindings, PastedLog, QUERY_MAX};
 use query::{Form, Query};
-#[doc(hidden)]
 pub use quote::Quote;
 pub use tools::PageTool;
-#[doc(hidden)]
 pub use tools::seeks_teaching;
 use zablab_store::base::Order;
 
@@ -94,7 +89,6 @@ pub struct Hit {
 
 impl Hit {
     /// Whether the query simply names the lesson by its title or topic, and so means its start.
-    #[doc(hidden)]
     pub const fn is_named(&self) -> bool {
         self.is_named
     }
@@ -107,7 +101,7 @@ impl Index {
             .map(|(id, texts)| (Card::read(id, texts), texts))
             .filter(|(card, _)| card.is_listed())
             .collect();
-        cards.order_by_key(|(card, _)| (card.group.position(), card.order()));
+        cards.order_by_key(|(card, _)| (card.group, card.order()));
         let entries = cards
             .iter()
             .map(|(card, texts)| LessonWords::new(card, texts));
@@ -228,32 +222,27 @@ impl Index {
 
 impl SearchResults {
     /// The one or two common questions or errors that are nearest to the query, best first.
-    #[doc(hidden)]
     pub fn answers(&self) -> &[CommonQuestion] {
         &self.answers
     }
 
     /// Whether the first of [`Self::answers`] matches well enough to stand above the lessons.
     /// Otherwise they follow the best lesson, as related questions.
-    #[doc(hidden)]
     pub const fn is_answered(&self) -> bool {
         self.is_answered
     }
 
     /// The query that was searched instead of the typed one, which had a typo.
-    #[doc(hidden)]
     pub fn corrected(&self) -> Option<&str> {
         self.corrected.as_deref()
     }
 
     /// Whether one of the first lessons answers the query, rather than having some of its words.
-    #[doc(hidden)]
     pub const fn fits_well(&self) -> bool {
         self.fits
     }
 
     /// Whether the query asks for the glossary page.
-    #[doc(hidden)]
     pub const fn seeks_glossary(&self) -> bool {
         self.seeks_glossary
     }
@@ -291,7 +280,3 @@ impl SearchResults {
         marks
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::SearchResults as Found;

@@ -11,7 +11,6 @@ const LEAD: usize = 40;
 
 /// A sentence of a lesson, and where it stands.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Quote {
     /// The sentence, table row or line of code, without Markdown.
     pub sentence: String,
@@ -19,13 +18,11 @@ pub struct Quote {
     pub chapter: String,
     pub chapter_title: String,
     /// Whether only the article shows the sentence.
-    #[doc(hidden)]
     pub is_in_passage: bool,
 }
 
 impl SearchResults {
     /// The best matching sentence of a hit, or `None` if no chapter has one.
-    #[doc(hidden)]
     pub fn quote(&self, hit: &Hit, lang: Lang) -> Option<Quote> {
         let mut quote = hit.quotes[lang as usize].clone()?;
         let text = &quote.sentence;

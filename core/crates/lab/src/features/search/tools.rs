@@ -29,7 +29,6 @@ pub(super) fn seeks_glossary(query: &str) -> bool {
 }
 
 /// Whether a query asks for exams, homework or a learning platform.
-#[doc(hidden)]
 pub fn seeks_teaching(query: &str) -> bool {
     TEACHING.are_all_of(query)
 }
@@ -37,7 +36,6 @@ pub fn seeks_teaching(query: &str) -> bool {
 /// A tool that opens from the search results. The sandboxes are found like lessons, and practice by
 /// [`crate::practice::is_sought`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PageTool {
     Console,
     FailureMap,

@@ -5,13 +5,9 @@
 //! importance.
 
 mod clock;
-mod deprecated;
-pub mod flights;
 mod speed;
 mod timer;
 
 pub(crate) use self::clock::{PlayRange, PlaybackClock};
-#[expect(deprecated)]
-pub use self::deprecated::{FLIGHT_US, Pass, Playback};
 pub use self::speed::Speed;
 pub(crate) use self::timer::{PictureTimer, reading_ms};

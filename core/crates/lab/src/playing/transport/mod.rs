@@ -153,7 +153,3 @@ fn branches(run: &Run) -> Vec<Branch> {
     };
     run.branches().iter().map(listed).collect()
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::TimelineMark as Mark;

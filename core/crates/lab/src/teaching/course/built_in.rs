@@ -15,7 +15,6 @@ pub fn lessons_of(cards: &[Card], group: Group) -> impl Iterator<Item = &Card> +
 pub const SHELVES: &[Group] = &[Group::Myths, Group::Museum];
 
 /// The lessons of one of the [`SHELVES`], without those that are listed below a course lesson.
-#[doc(hidden)]
 pub fn on_shelf(cards: &[Card], group: Group) -> impl Iterator<Item = &Card> + Clone {
     lessons_of(cards, group).filter(|it| it.deepens().is_none())
 }
@@ -108,7 +107,7 @@ mod tests {
     #[test]
     fn every_listed_lesson_has_exactly_one_place() {
         let cards = Lab::gallery();
-        let courses = Group::all().filter(|it| it.is_course());
+        let courses = Group::ALL.into_iter().filter(|it| it.is_course());
         let of_courses = courses.flat_map(|it| lessons_of(&cards, it));
         let below = of_courses.clone().flat_map(|it| further(&cards, &it.id));
         let apart = SHELVES.iter().chain(&[Group::Sandbox]);

@@ -30,7 +30,7 @@ impl BuiltInUnit {
     ];
 
     pub(crate) fn all() -> impl Iterator<Item = Self> {
-        let courses = Group::all().filter(|group| group.is_course());
+        let courses = Group::ALL.into_iter().filter(|group| group.is_course());
         courses.map(Self::Course).chain([Self::Route])
     }
 
@@ -121,7 +121,7 @@ mod tests {
     #[test]
     fn each_course_and_the_route_is_a_unit_of_its_lessons() {
         let cards = Lab::gallery();
-        for group in Group::all() {
+        for group in Group::ALL {
             assert_eq!(as_unit(&cards, group).is_some(), group.is_course());
         }
         for unit in BuiltInUnit::all() {
@@ -146,7 +146,7 @@ mod tests {
         let cards = Lab::gallery();
         let lessons = BuiltInUnit::Route.lessons(&cards);
         assert_eq!(lessons.len(), BuiltInUnit::ROUTE_LESSONS.len());
-        assert!(lessons.is_sorted_by_key(|it| (it.group.position(), it.order())));
+        assert!(lessons.is_sorted_by_key(|it| (it.group, it.order())));
         let minutes: u32 = lessons.iter().map(|it| it.minutes).sum();
         assert!((40..=50).contains(&minutes), "{minutes}");
         for drill in BuiltInUnit::Route.drills() {

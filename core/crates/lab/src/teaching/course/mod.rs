@@ -17,7 +17,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use built_in::{SHELVES, further, lessons_of, on_shelf, recommended};
-#[doc(hidden)]
 pub use built_in_unit::BuiltInUnit;
 pub use built_in_unit::as_unit;
 pub use listing::{is_unit, normalized};
@@ -102,7 +101,6 @@ impl Course {
     }
 
     /// The language tags, such as `es`, of the unit's own text as it is shown with English and with Chinese controls.
-    #[doc(hidden)]
     pub fn lang_tags(&self) -> [String; 2] {
         let LessonFiles {
             lesson,
@@ -131,10 +129,3 @@ impl Course {
         same.or_else(|| lessons().position(|it| it == lesson))
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    FileReport as Report, LinkTarget as Target, UnitEntry as Part, UnitRecord as Record,
-    UnitSource as Source,
-};

@@ -90,7 +90,6 @@ impl Exam {
     }
 
     /// The number of positions at which two variants ask the same case.
-    #[doc(hidden)]
     pub fn shared(&self) -> usize {
         let is_shared = |at: &usize| {
             let all: Vec<&ExamQuestion> = self.variants().filter_map(|it| it.get(*at)).collect();

@@ -9,7 +9,6 @@ mod grade;
 mod hand_in;
 mod html;
 mod identity;
-#[doc(hidden)]
 pub mod platform;
 mod practice;
 mod rewrite;
@@ -36,13 +35,6 @@ pub use search::Variants;
 pub use student::Student;
 use variant::Variant;
 pub use work::{Assignment, AssignmentProgress};
-
-/// The earlier name of [`QuestionResult`], kept for compatibility.
-pub type Mark = QuestionResult;
-/// The earlier name of [`GradeRow`], kept for compatibility.
-pub type Row = GradeRow;
-/// The earlier name of [`Assignment`], kept for compatibility.
-pub type Work = Assignment;
 
 /// A lesson as it is given to a class.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -164,7 +156,3 @@ fn read(files: LessonFiles) -> Result<Lesson, Text> {
         first.map(|it| it.what).unwrap_or_default()
     })
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{AssignmentProgress as Progress, AttemptReplay as Replay};

@@ -95,7 +95,6 @@ impl PracticeKind {
     }
 
     /// The kind that a course links to at its end. Two courses teach none of these subjects.
-    #[doc(hidden)]
     pub const fn after_course(course: Group) -> Option<Self> {
         match course {
             Group::Start => Some(Self::Survival),
@@ -106,7 +105,6 @@ impl PracticeKind {
     }
 
     /// The kind whose subject the bundled lesson with this id teaches.
-    #[doc(hidden)]
     pub fn taught_by(lesson_id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|it| it.lesson_id() == lesson_id)
     }

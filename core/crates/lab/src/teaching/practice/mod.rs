@@ -250,7 +250,3 @@ fn without(servers: &[ServerId], left_out: &[ServerId]) -> Vec<ServerId> {
     let rest = servers.iter().filter(|it| !left_out.contains(it));
     rest.copied().collect()
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{PracticeAnswer as Answer, PracticeKind as Kind};

@@ -79,7 +79,7 @@ fn a_finished_lesson_opens_up_to_its_unanswered_question_and_can_ask_one_questio
 #[ignore = "slow"]
 fn the_results_of_a_course_survive_the_migration() {
     let cards = Lab::gallery();
-    for group in Group::all().filter(|group| group.is_course()) {
+    for group in Group::ALL.into_iter().filter(|group| group.is_course()) {
         let (unit, source) = (
             as_unit(&cards, group).expect("it is a course"),
             CourseFiles::default(),

@@ -1,7 +1,7 @@
 //! Tests of the menus of servers, clients and other objects on the stage, and of what their entries do.
 
 use super::*;
-use zablab_view::inspect::{Menu, MenuIcon, MenuItem, Offer, Press};
+use zablab_view::inspect::{MenuIcon, MenuItem, MenuPage, Offer};
 use zablab_view::stage::Pressable;
 use zablab_view::{Lang, Target};
 
@@ -28,25 +28,22 @@ fn target(lab: &Lab, id: &str) -> Target {
     found.target.clone()
 }
 
-fn ids(menu: &Menu) -> Vec<&str> {
-    menu.rows.iter().map(|it| &*it.id).collect()
+fn ids(menu: &MenuPage) -> Vec<&str> {
+    menu.items.iter().map(MenuItem::id).collect()
 }
 
 /// Follows a path of entry ids through a target's menu and its submenus, and performs the last entry.
 pub(super) fn choose(lab: &mut Lab, target: &Target, lines: &[&str]) {
-    let mut menu = lab.menu_page(target).map(Menu::from).expect("a menu");
+    let mut menu = lab.menu_page(target).expect("a menu");
     for id in lines {
-        let row = menu.rows.iter().find(|it| it.id == *id);
-        let row = row.unwrap_or_else(|| panic!("no {id} in {:?}", ids(&menu)));
-        match row.press.clone() {
-            Press::Opens(page) => menu = page,
-            Press::Does(operation) => {
-                return lab.dispatch(Action::Act {
-                    operation,
-                    watch: true,
-                });
+        let item = menu.items.iter().find(|it| it.id() == *id).cloned();
+        match item.unwrap_or_else(|| panic!("no {id} in {:?}", ids(&menu))) {
+            MenuItem::Page(page) => menu = page,
+            MenuItem::Offer(offer) => {
+                assert_eq!(offer.refusal, None, "{id}");
+                let (operation, watch) = (offer.operation, true);
+                return lab.dispatch(Action::Act { operation, watch });
             }
-            Press::Refused => panic!("{id}: {}", row.effect.en),
         }
     }
     panic!("{lines:?} does nothing");
@@ -191,10 +188,7 @@ fn a_fault_plays_until_the_others_have_dealt_with_it() {
         press(&mut lab, "S3", lines);
         let frame = lab.frame();
         assert_eq!(frame.servers[0].leader, Some(ServerId(2)), "{lines:?}");
-        let cure = lab
-            .menu_page(&Target::Server(ServerId(3)))
-            .map(Menu::from)
-            .expect("a menu");
+        let cure = lab.menu_page(&Target::Server(ServerId(3))).expect("a menu");
         assert!(!ids(&cure).contains(&lines[0]), "{lines:?}");
         press(&mut lab, "S3", &[repair]);
         assert_eq!(serving(&lab), 3, "{lines:?}");
@@ -267,19 +261,19 @@ fn a_message_that_is_pressed_on_its_way_can_be_lost_and_that_can_be_undone() {
 fn a_menu_has_what_makes_sense_now_and_says_why_the_rest_does_not() {
     let mut lab = sandbox();
     let s1 = Target::Server(ServerId(1));
-    let menu = lab.menu_page(&s1).map(Menu::from).expect("a menu");
+    let menu = lab.menu_page(&s1).expect("a menu");
     assert_eq!(ids(&menu), ["crash-power", "links", "pause", "more"]);
     press(&mut lab, "S1", &["crash-power"]);
-    let menu = lab.menu_page(&s1).map(Menu::from).expect("a menu");
+    let menu = lab.menu_page(&s1).expect("a menu");
     assert_eq!(ids(&menu), ["restart", "wipe", "more"]);
-    let menu = lab
-        .menu_page(&Target::Vault)
-        .map(Menu::from)
-        .expect("a menu");
+    let menu = lab.menu_page(&Target::Vault).expect("a menu");
     assert_eq!(ids(&menu), ["full", "incremental", "lose-disks", "more"]);
-    assert_eq!(menu.rows[0].label.en, "Full backup of S2");
-    assert_eq!(menu.rows[1].press, Press::Refused);
-    assert!(menu.rows[1].effect.en.contains("Take a full one first"));
+    let [MenuItem::Offer(full), MenuItem::Offer(incremental), ..] = &menu.items[..] else {
+        panic!("{menu:?}");
+    };
+    assert_eq!(full.label.en, "Full backup of S2");
+    let refusal = incremental.refusal.as_ref().expect("it is refused");
+    assert!(refusal.en.contains("Take a full one first"));
 }
 
 #[test]
@@ -299,9 +293,9 @@ fn at_the_end_of_a_scenario_everything_that_can_be_pressed_has_a_menu() {
                 .name
         )));
         for it in pressables(&lab) {
-            let menu = lab.menu_page(&it.target).map(Menu::from);
+            let menu = lab.menu_page(&it.target);
             assert!(
-                menu.is_some_and(|menu| !menu.rows.is_empty()),
+                menu.is_some_and(|menu| !menu.items.is_empty()),
                 "{id}: {it:?}"
             );
         }

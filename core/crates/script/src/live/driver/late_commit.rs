@@ -96,7 +96,6 @@ impl LateCommit {
     }
 }
 
-#[doc(hidden)]
 impl Live {
     /// For how long an fsync can hold up a commit. After `syncLimit`, the leader would drop its
     /// followers, which is another fault.

@@ -59,7 +59,6 @@ pub enum Output {
     /// News that decides what a test has proved, which belongs on standard error.
     Warning(Text),
     /// Repeats a warning that belongs to the coming answer with this ticket.
-    #[doc(hidden)]
     LineWarning {
         ticket: Option<u64>,
         text: Text,

@@ -140,7 +140,6 @@ impl Strike {
     }
 }
 
-#[doc(hidden)]
 impl Live {
     /// Lists the requests from now on. The fault strikes the first one that its finder finds.
     pub fn list_requests(&mut self, fault: Option<(RequestFault, RequestFinder)>) {

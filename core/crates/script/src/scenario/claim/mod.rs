@@ -635,7 +635,3 @@ fn verdict_text(name: &str, verdict: &Verdict) -> Text {
         }
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ClaimContext as Scene;

@@ -111,7 +111,6 @@ pub fn parse(text: &str) -> Result<Program, ScriptError> {
 
 /// Parses the script of a saved run. A reader's actions have no limit, so it can be longer than
 /// one that anybody writes. These limits lie above what a browser stores.
-#[doc(hidden)]
 pub fn parse_saved(text: &str) -> Result<Program, ScriptError> {
     parse_within(text, 256 * SCRIPT_BYTES_MAX, 256 * COMMANDS_MAX)
 }

@@ -7,13 +7,11 @@ use crate::scenario::ast::{Action, Line, Program};
 
 impl Runner {
     /// Right after a step, the index of the line that caused it.
-    #[doc(hidden)]
     pub fn line_of_last_step(&self) -> usize {
         self.next.saturating_sub(usize::from(self.wait.is_none()))
     }
 
     /// If a line is waiting, the `at` line that would wait exactly until the present step.
-    #[doc(hidden)]
     pub fn wait_so_far(&self) -> Option<Action> {
         let instant = self.timeline.now();
         let after = Some(self.events_at(instant));
@@ -21,7 +19,6 @@ impl Runner {
     }
 
     /// Shortens the program so that it ends at the present step.
-    #[doc(hidden)]
     pub fn interrupt(&mut self) {
         let mut lines = self.program.lines[..self.next].to_vec();
         if let Some(action) = self.wait_so_far() {

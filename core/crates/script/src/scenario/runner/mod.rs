@@ -89,7 +89,6 @@ pub trait Witness {
     /// Called after the condition of an `expect` or `until` is evaluated.
     fn check(&mut self, _at: Instant, _check: &Check) {}
     /// Takes the place of `check` for a witness that needs [`Check::saw`] in both languages.
-    #[doc(hidden)]
     fn check_with_reason(&mut self, at: Instant, check: &Check, _reason: Option<&Text>) {
         self.check(at, check);
     }
@@ -235,7 +234,6 @@ impl Runner {
     }
 
     /// Like [`Self::play`], but returns in the middle of the line once the run has `steps` steps.
-    #[doc(hidden)]
     pub fn play_up_to(
         &mut self,
         action: Action,
@@ -317,7 +315,6 @@ impl Runner {
     }
 
     /// Whether `expect` would find this claim true now.
-    #[doc(hidden)]
     pub fn holds(&self, claim: &Claim) -> bool {
         self.scene().holds(claim)
     }
@@ -328,7 +325,6 @@ impl Runner {
     }
 
     /// The results so far. A failed one comes with [`Check::saw`] in both languages.
-    #[doc(hidden)]
     pub fn checks_with_reasons(&self) -> impl Iterator<Item = (&Check, Option<&Text>)> {
         let mut reasons = self.reasons.iter();
         let checks = self.checks.iter();
@@ -654,7 +650,6 @@ fn named_property(claim: &Claim) -> Option<Property> {
 }
 
 /// The configuration with another release. Bug fixes that were explicitly turned off stay off.
-#[doc(hidden)]
 pub fn under_profile(config: &Config, profile: Profile) -> Config {
     let own = config.profile.switches();
     let named = config.switches.off().filter(|s| own.on(*s));

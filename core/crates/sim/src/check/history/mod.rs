@@ -176,16 +176,3 @@ impl<'a> Answered<'a> {
         self.reply.zxid.max(self.txn.unwrap_or_default())
     }
 }
-
-/// An alias of [`OrderedWrite`], kept because a release published this name.
-pub use OrderedWrite as Entry;
-
-/// An alias of [`Contradiction`], kept because a release published this name.
-pub use Contradiction as Fault;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    ClientHistory as Story, ContradictionKind as Kind, OperationName as Named,
-    ProposalOrder as Order,
-};

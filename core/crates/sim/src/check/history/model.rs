@@ -329,6 +329,3 @@ pub fn timeless(body: &ReplyBody) -> ReplyBody {
     }
     body
 }
-
-/// An alias of [`OrderPosition`], kept because a release published this name.
-pub use OrderPosition as Place;

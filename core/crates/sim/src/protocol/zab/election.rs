@@ -174,7 +174,6 @@ impl Peer {
     }
 
     /// The vote with which this server would stand for election now.
-    #[doc(hidden)]
     pub fn initial_vote(&self) -> Vote {
         if !self.ensemble().is_voter(self.id) {
             return Vote::NOBODY;
@@ -524,7 +523,6 @@ impl Peer {
         confirmed && self.is_quorum(&same)
     }
 
-    #[doc(hidden)]
     /// Whether the new vote is better. ZooKeeper: `totalOrderPredicate`.
     ///
     /// Rule: Prefer.

@@ -187,7 +187,3 @@ impl Peer {
         self.start_job(cx, steps, then);
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{DiskJob as Job, DiskJobs as Jobs};

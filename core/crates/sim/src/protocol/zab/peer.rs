@@ -681,7 +681,3 @@ impl Peer {
         }
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::RoleState as Part;

@@ -258,7 +258,3 @@ fn write_all(cx: &mut Cx<'_>, ops: Vec<FileOp>) {
         cx.out.push(Effect::Write(op));
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::SnapshotInProgress as Walk;

@@ -234,7 +234,6 @@ impl DiskFault {
 }
 
 /// The row with this name. Call it only in a `const` block, which turns a missing row into a compile error.
-#[doc(hidden)]
 pub const fn row(name: &str) -> &'static Fault {
     // A `const fn` can use neither iterators nor `==` on strings.
     let mut at = 0;

@@ -439,18 +439,10 @@ impl World {
             server: to,
             bytes,
         }));
-        #[expect(deprecated, reason = "older programs look for this outcome")]
-        outcomes.push(Outcome::Copied {
-            backup: name.into(),
-            server: to,
-            files: files.len() as u32,
-            bytes,
-        });
         Ok(())
     }
 
     /// Reassembles the files of a backup and its ancestors, as they were in the server's `version-2` directory.
-    #[doc(hidden)]
     pub fn put_together(&self, name: &str) -> Result<BTreeMap<FileName, Content>, Refusal> {
         let refused = |why| Refusal::NotRestorable {
             name: name.to_owned(),
@@ -574,7 +566,3 @@ impl Backup {
         Ok(())
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{CopyState as Work, JointRestore as Restoring, RestorePoint as Point};

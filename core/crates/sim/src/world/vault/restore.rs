@@ -266,7 +266,6 @@ impl JointRestore {
     }
 
     /// The snapshot and the epoch files that every server gets, and the epoch in the latter.
-    #[doc(hidden)]
     pub const fn output(&self) -> (&BTreeMap<FileName, Content>, Epoch) {
         (&self.files, self.epoch)
     }

@@ -64,25 +64,10 @@ pub use manifest::{
 pub use restore::{KeepSessions, NotThere, RestorePoint, Restored, Restoring};
 pub use source::{Digester, Source, SourceFault, Store};
 pub use taking::{CannotResume, CopyResult, Stopped, Taking};
-pub use trial::rules as trial_options;
+pub use trial::trial_options;
 pub use verify::{NotRestorable, RestorableRange, TrialResult, Verifying, Warning};
-#[doc(hidden)]
 pub use {
     repeats::{SeenRecords, without_repeats},
     trial::reached as trial_outcome,
     writing::RestoreWriter,
-};
-
-/// An alias of [`TrialResult`], kept because an earlier release used this name.
-pub use TrialResult as Verdict;
-
-/// An alias of [`SourceFault`], kept because an earlier release used this name.
-pub use SourceFault as Fault;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    BackupExtent as Kind, BackupTail as Tail, BrokenReason as Broken, CopyResult as Step,
-    FoundInstead as Standing, KeepSessions as Keep, ManifestState as State,
-    RestorableRange as Range, RestorePoint as Point,
 };

@@ -264,7 +264,7 @@ impl<S: Source> Restoring<S> {
             let db = db.clone();
             return Ok(self.begin_writing(db));
         }
-        let work = Recovering::new(self.verifying.files(), &trial::rules(Some(zxid)));
+        let work = Recovering::new(self.verifying.files(), &trial::trial_options(Some(zxid)));
         Ok(RestorePhase::Replaying(zxid, Box::new(work)))
     }
 

@@ -16,7 +16,7 @@ use crate::storage::scan::{self, LastLog};
 use crate::tree::Database;
 
 /// The options with which a backup is verified and restored, optionally stopping after `until`.
-pub fn rules(until: Option<Zxid>) -> RecoverOptions {
+pub fn trial_options(until: Option<Zxid>) -> RecoverOptions {
     RecoverOptions {
         window: 1,
         // Accept records of any length. The backed-up server may have had a larger `jute.maxbuffer` (ZooKeeper's size

@@ -192,7 +192,7 @@ impl<S: Source> Verifying<S> {
                 Ok(false) => return false,
                 Ok(true) => {
                     self.files = assembling.take_files();
-                    let work = Recovering::new(&self.files, &trial::rules(None));
+                    let work = Recovering::new(&self.files, &trial::trial_options(None));
                     VerifyPhase::Recovering(Box::new(work))
                 }
                 Err(why) => VerifyPhase::Done(Box::new(TrialResult::no(why))),
@@ -201,14 +201,14 @@ impl<S: Source> Verifying<S> {
                 if !work.advance(bytes) {
                     return false;
                 }
-                let nothing = Recovering::new(&BTreeMap::new(), &trial::rules(None));
+                let nothing = Recovering::new(&BTreeMap::new(), &trial::trial_options(None));
                 let recovery = std::mem::replace(&mut **work, nothing).finish();
                 if self.real_server
                     && matches!(recovery.outcome, Err(StartRefusal::Disorder(_)))
                     && let Some(files) = without_repeats(&self.files)
                 {
                     self.files = files;
-                    **work = Recovering::new(&self.files, &trial::rules(None));
+                    **work = Recovering::new(&self.files, &trial::trial_options(None));
                     return false;
                 }
                 VerifyPhase::Done(Box::new(self.judge(recovery)))

@@ -13,7 +13,6 @@ const NODES_PER_KB: u64 = 4;
 
 /// The last phase of a restore. The command line uses it alone, because it has other rules for
 /// the points of a real server's backup.
-#[doc(hidden)]
 pub struct RestoreWriter {
     pub db: Database,
     /// The number of ephemeral znodes that were dropped with their sessions.

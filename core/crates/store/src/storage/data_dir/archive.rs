@@ -589,10 +589,3 @@ fn octal(field: &mut [u8], number: u64) {
         left >>= 3;
     }
 }
-
-/// An alias of [`ArchiveFault`], kept because an earlier release used this name.
-pub use ArchiveFault as Fault;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{FileEvent as Piece, MemberEvent as Member};

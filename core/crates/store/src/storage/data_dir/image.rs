@@ -13,7 +13,6 @@ use std::fmt::Write;
 
 use sha2::{Digest, Sha256};
 
-use super::myid::MyId;
 use crate::storage::content::Content;
 use crate::storage::disk::ReadFiles;
 use crate::storage::op::FileName;
@@ -46,13 +45,6 @@ impl fmt::Debug for Image {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Image({:?}, {} files)", self.name, self.files.len())
     }
-}
-
-/// Parses the server id in a `myid` file. Returns `None` unless it is between 1 and 255.
-#[deprecated(note = "a server may have any 64-bit number: use `MyId::read`")]
-pub fn myid(text: &str) -> Option<u8> {
-    let number = MyId::read(text.trim_start().as_bytes()).meant()?;
-    u8::try_from(number).ok().filter(|number| *number > 0)
 }
 
 impl ReadFiles for Image {

@@ -172,7 +172,3 @@ pub fn recover(disk: &impl ReadFiles, options: &RecoverOptions) -> Recovery {
     while !work.advance(u64::MAX) {}
     work.finish()
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::RecoveryProgress as Progress;

@@ -107,7 +107,6 @@ impl Recovering {
 
     /// Has the snapshot `name` read from `stream`, so that it need not be in memory. Its content must still have the length and
     /// the end marker of the file. A read error counts as the end of the file.
-    #[doc(hidden)]
     pub fn stream_snapshot(&mut self, name: FileName, stream: SnapshotStream) {
         self.streams.push((name, stream));
     }

@@ -407,6 +407,3 @@ fn stat(r: &mut FieldReader<'_, '_>) -> Result<NodeStat, Corrupt> {
         pzxid: Zxid(r.long(Name::Pzxid)?),
     })
 }
-
-/// An alias of [`ItemCursor`], kept because an earlier release used this name.
-pub use ItemCursor as Place;

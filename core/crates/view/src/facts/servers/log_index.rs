@@ -446,10 +446,6 @@ fn is_durable(disk: &Disk, name: &FileName) -> bool {
     (disk.name_is_durable(name) || had_it()) && disk.file(name).is_some_and(whole)
 }
 
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::RecordDamage as Damage;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -20,7 +20,6 @@
 //! the answers.
 
 mod commits;
-pub(crate) mod deprecated;
 mod fate;
 mod holder;
 mod id;
@@ -170,6 +169,3 @@ impl<'a> Writes<'a> {
         )
     }
 }
-
-/// An alias of [`HeldWrite`], kept because a released version of the API uses this name.
-pub use HeldWrite as Entry;

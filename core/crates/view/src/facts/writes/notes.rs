@@ -100,7 +100,6 @@ impl Notes {
     }
 
     /// Like [`Self::note`], for a caller that already knows the step's weight.
-    #[doc(hidden)]
     pub fn note_weighed(&mut self, step: &Step, weight: Weight, world: &World, monitor: &Monitor) {
         self.decisions
             .note(step, world, weight == Weight::Milestone);
@@ -318,7 +317,6 @@ impl Notes {
         kept
     }
 
-    #[doc(hidden)]
     pub const fn episodes(&self) -> &Episodes {
         &self.episodes
     }

@@ -371,6 +371,3 @@ fn answer(client: &Client, at: usize) -> ClientOutcome {
         known => ClientOutcome::Asked(known),
     }
 }
-
-/// An alias of [`ClientOutcome`], kept because a released version of the API uses this name.
-pub use ClientOutcome as Answer;

@@ -128,7 +128,3 @@ fn number(name: &str) -> i64 {
     let (prefix, _) = name.split_once('.').unwrap_or((name, ""));
     zxid_in_name(name, prefix).0
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{FieldGroup as Group, FileSelection as Choice, RecoveryTrigger as Cause};

@@ -251,7 +251,3 @@ const fn in_step(step: &Step, bytes: u64) -> Transfer {
         until: step.at,
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::TransferDirection as Course;

@@ -176,9 +176,6 @@ pub struct ByteScale {
     pub to: u64,
 }
 
-/// An alias of [`InvariantView`], kept because a released version of the API uses this name.
-pub use InvariantView as Lamp;
-
 /// One invariant and its state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InvariantView {
@@ -275,16 +272,3 @@ impl CaptionView {
         self.sentences.iter().take(first).chain(main)
     }
 }
-
-/// An alias of [`MessageFate`], kept because a released version of the API uses this name.
-pub use MessageFate as Fate;
-
-/// An alias of [`WriteVerdict`], kept because a released version of the API uses this name.
-pub use WriteVerdict as Verdict;
-
-/// An alias of [`ClientOutcome`], kept because a released version of the API uses this name.
-pub use ClientOutcome as Answer;
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{RecordDamage as Damage, TransferDirection as Course, VoterBox as Say};

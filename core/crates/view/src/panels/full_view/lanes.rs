@@ -174,10 +174,6 @@ fn at_most_u32(n: usize) -> u32 {
     u32::try_from(n).unwrap_or(u32::MAX)
 }
 
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{BracketMessage as Flight, LaneBracket as Bracket};
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -445,7 +445,3 @@ fn range(peer: Zxid, last: Zxid, count: u32) -> String {
 fn small(n: usize) -> u8 {
     u8::try_from(n).unwrap_or(u8::MAX)
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::VoterBox as Say;

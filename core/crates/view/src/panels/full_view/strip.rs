@@ -252,10 +252,6 @@ fn brackets(columns: &[Zx], leaders: &[(i64, ServerId)]) -> Vec<Bracket> {
     brackets
 }
 
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::CellSplit as Part;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -7,7 +7,6 @@ use zablab_store::model::Request;
 
 /// What the icon of a menu entry stands for. The front end chooses the drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MenuIcon {
     Power,
     Kill,

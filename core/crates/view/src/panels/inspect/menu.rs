@@ -19,7 +19,6 @@ const LISTED: usize = 12;
 
 /// A menu or a submenu.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MenuPage {
     /// The id of the entry that opens this submenu. `icon` and `effect` belong to that entry too.
     pub id: String,
@@ -30,14 +29,12 @@ pub struct MenuPage {
     /// The target's state, or a hint to read before choosing.
     pub about: Text,
     /// What the target holds, such as the paths and values in a snapshot.
-    #[doc(hidden)]
     pub contents: Vec<(Text, Text)>,
     pub items: Vec<MenuItem>,
 }
 
 /// One entry of a menu.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MenuItem {
     Offer(Offer),
     Page(MenuPage),
@@ -138,7 +135,6 @@ impl MenuPage {
         })
     }
 
-    #[doc(hidden)]
     pub fn new(title: Text, items: Vec<MenuItem>) -> Self {
         Self {
             title,
@@ -148,7 +144,6 @@ impl MenuPage {
     }
 
     /// The entry that opens this page, or `None` if the page is empty.
-    #[doc(hidden)]
     pub fn entry(mut self, id: &str, icon: MenuIcon, effect: Text) -> Option<MenuItem> {
         (self.id, self.icon, self.effect) = (id.to_owned(), icon, effect);
         (!self.items.is_empty()).then_some(MenuItem::Page(self))

@@ -18,7 +18,6 @@ mod link;
 mod meaning;
 mod members;
 mod menu;
-mod menu_rows;
 mod message;
 pub mod offers;
 pub mod operation;
@@ -35,7 +34,6 @@ mod znode;
 pub use crate::words::caption::source;
 pub use icon::MenuIcon;
 pub use menu::{MenuItem, MenuPage, RefusalCheck};
-pub use menu_rows::{Menu, MenuRow, Press};
 pub use operation::{Offer, Offers, Operation, PastChange};
 pub use source::Citation;
 pub use vault::{undone, vault_is_ours};
@@ -205,7 +203,6 @@ impl Inspection {
     }
 
     /// Replaces the general reason of a server or client that waits by what it waits for.
-    #[doc(hidden)]
     pub fn begin_with_wait(&mut self, target: &Target, waits: &[Answer], world: &World) {
         let own = match *target {
             Target::Server(id) => End::Server(id),
@@ -251,9 +248,3 @@ impl Inspection {
         self.near.push(Near { name, target });
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    Citation as Source, InspectContext as Look, PastChange as Change, RefusalCheck as Judge,
-};

@@ -124,7 +124,3 @@ pub(super) fn backup_name(names: BackupNames, id: &str) -> Text {
     let found = names.iter().find(|(it, _)| it == id);
     found.map_or_else(|| Text::same(id), |(_, name)| name.clone())
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::PastChange as Change;

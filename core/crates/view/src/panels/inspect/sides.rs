@@ -60,7 +60,6 @@ fn home(world: &World, client: &Client) -> Option<ServerId> {
 
 /// Adds the cuts and repairs that keep clients on the side of their server, if the first command creates a client, or cuts or
 /// repairs a single link.
-#[doc(hidden)]
 pub fn with_client_sides(before: &World, mut commands: Vec<Command>) -> Vec<Command> {
     let Some(
         first @ (Command::Client { .. }
@@ -105,7 +104,6 @@ pub fn with_client_sides(before: &World, mut commands: Vec<Command>) -> Vec<Comm
 
 impl Offer {
     /// If the offer splits the servers in two, the servers that it cuts off, in ascending order, and the number of the others.
-    #[doc(hidden)]
     pub fn split(&self) -> Option<(Vec<ServerId>, usize)> {
         let Operation::Do(Command::Partition(groups)) = &self.operation else {
             return None;

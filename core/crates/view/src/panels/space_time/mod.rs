@@ -24,7 +24,6 @@ use zablab_store::base::{ServerId, Text};
 
 mod captions;
 // Only the page needs it, so it is no part of the promised interface.
-#[doc(hidden)]
 pub mod labels;
 pub mod lanes;
 pub mod life;
@@ -319,7 +318,3 @@ impl Tile {
         self.index * TILE * 2
     }
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{DiagramRole as Standing, EventSymbol as Mark, IdleStretch as Fold};

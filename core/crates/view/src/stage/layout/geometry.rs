@@ -74,7 +74,6 @@ pub(crate) const fn mix(from: f32, to: f32, share: f32) -> f32 {
 }
 
 impl Area {
-    #[doc(hidden)]
     pub const fn around(center: Point, width: f32, height: f32) -> Self {
         area(
             center.x - width / 2.0,
@@ -100,7 +99,6 @@ impl Area {
             && other.y < self.bottom()
     }
 
-    #[doc(hidden)]
     pub const fn center(self) -> Point {
         point(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }

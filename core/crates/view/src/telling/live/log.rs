@@ -22,7 +22,6 @@ const GAP_MAX: Duration = Duration::from_s(1);
 
 /// A step that is not routine, and so gets a picture of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LiveEvent {
     Command(Arc<Command>),
     /// A server has started, has given up its role, or is about to catch up.
@@ -98,7 +97,6 @@ impl LiveLog {
     }
 
     /// Records which confirmed writes are gone. It follows [`Self::note`] for the same step.
-    #[doc(hidden)]
     pub fn note_losses(&mut self, step: &Step, world: &World, monitor: &Monitor, notes: &Notes) {
         if self.confirmed.is_empty() {
             return;

@@ -12,7 +12,6 @@ use zablab_store::base::{Instant, StepLog};
 
 /// Positions are in milliseconds from the left edge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WriteStrip {
     /// The time from the start of steady writing to the left edge.
     pub offset_ms: u64,
@@ -22,23 +21,18 @@ pub struct WriteStrip {
     pub gaps: Vec<StripGap>,
     pub marks: Vec<StripMark>,
     /// The writes that a restore has given up on purpose.
-    #[doc(hidden)]
     pub undone: StripLoss,
-    #[doc(hidden)]
     pub lost: StripLoss,
 }
 
 /// Confirmed writes that are gone. They are not among the strip's own ticks and total.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StripLoss {
     pub total: usize,
     pub ticks: Vec<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StripGap {
     pub span: Range<u64>,
     /// The length of the whole outage, even if it began beyond the left edge.
@@ -47,7 +41,6 @@ pub struct StripGap {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StripMark {
     pub at: u64,
     /// `fault`, `repair` or `leader`.

@@ -135,11 +135,6 @@ pub struct ClientNews {
     pub is_unanswered: bool,
 }
 
-#[deprecated(note = "use `client_news`")]
-pub fn news_for_clients(timeline: &Timeline, span: Range<u64>) -> Vec<Phrase> {
-    Vec::from_iter(client_news(timeline, span).into_iter().map(|it| it.phrase))
-}
-
 /// What the steps in `span` meant for the clients: the first reply or other news, and then the last two.
 pub fn client_news(timeline: &Timeline, span: Range<u64>) -> Vec<ClientNews> {
     use EventKind::{Connected, News, Notified, Progress, Reply, Unanswered};

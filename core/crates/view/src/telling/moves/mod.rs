@@ -47,20 +47,15 @@ mod unplanned;
 
 use std::ops::Range;
 
-#[doc(hidden)]
 pub use chapters::{ScriptChapter, script_chapters, set_up};
 pub(crate) use classifying::{dropped, expired};
-#[doc(hidden)]
-#[expect(deprecated)]
-pub use client_side::{ClientNews, client_news, news_for_clients};
+pub use client_side::{ClientNews, client_news};
 pub use folding::Focus;
 pub(crate) use grouping::acts;
 pub(crate) use lighting::MoveRules;
-#[doc(hidden)]
 pub use outline::MovePlace;
 pub use recovery::RecoveryPart;
 pub use restore::RestorePart;
-#[doc(hidden)]
 pub use topic::{MoveEvent, MoveTopic};
 pub(crate) use unplanned::Unplanned;
 
@@ -167,7 +162,6 @@ impl<'a> Emphasis<'a> {
 /// Moves with what belongs to each of them. The lists are parallel, because programs can construct
 /// a [`Move`], so it cannot gain a field.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct ToldMoves {
     pub moves: Vec<Move>,
     pub incidents: Vec<Vec<Incident>>,
@@ -260,7 +254,6 @@ impl ToldMoves {
 }
 
 /// The moves of a run that is not a lesson, under the headings of their episodes and phases.
-#[doc(hidden)]
 pub fn outlined_transcript(timeline: &Timeline, lang: Lang) -> String {
     let notes = Notes::of(timeline);
     let (told, episodes) = (ToldMoves::of_script(timeline, &notes), notes.episodes());
@@ -333,15 +326,6 @@ pub fn transcript(timeline: &Timeline) -> String {
     ToldMoves::of_lesson(timeline).transcript(&timeline.recording().beats, Lang::En)
 }
 
-#[deprecated(note = "it also changes data that looks like a zxid: use `transcript`")]
-#[expect(deprecated)]
-pub fn as_text(moves: &[Move], chapters: &[Beat]) -> String {
-    let lines = moves
-        .iter()
-        .map(|it| crate::words::text::in_script(&it.line));
-    listed(moves, std::iter::repeat(String::new()).zip(lines), chapters)
-}
-
 /// Each of the `lines` comes with the headings above it.
 fn listed(
     moves: &[Move],
@@ -364,7 +348,3 @@ fn listed(
     text.extend(chapters.map(|chapter| format!("           > beat {}\n", chapter.name)));
     text
 }
-
-// The earlier names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{MoveKind as Kind, MovePosition as Position};

@@ -18,7 +18,6 @@ use zablab_store::tree::Database;
 
 /// What a restore or a trial restore does in one move, before it touches any server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RestorePart {
     /// It reads the snapshot of the full backup into a tree of its own.
     LoadsSnapshot,

@@ -62,7 +62,6 @@ pub enum MoveEvent {
 
 /// What a move is about.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MoveTopic {
     /// The most specific event comes first. A rare move has none.
     pub events: Vec<MoveEvent>,

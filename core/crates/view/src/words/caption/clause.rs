@@ -10,7 +10,6 @@ use zablab_store::base::{ServerId, Text};
 use zablab_store::phrase::Phrase;
 
 /// The event that causes a step. `name` is the label of its message, or its line in the script.
-#[doc(hidden)]
 pub fn clause(step: &Step, world: &World, name: &Text) -> Phrase {
     let (who, caption) = from_step::actor_and_cause(step, world);
     let specific = caption.and_then(|caption| match &caption {

@@ -285,8 +285,6 @@ impl<'a> Teller<'a> {
             // captioned in the later step in which the server learns of the failure.
             Outcome::Vault(VaultEvent::CopiedBack { .. }) | Outcome::Refused(_) => {}
             Outcome::Struck { .. } => {}
-            #[expect(deprecated)]
-            Outcome::Copied { .. } => {}
             Outcome::Vault(event) => self.say(Caption::Vault(event.clone())),
             Outcome::Sent(message) => self.sent(message),
             Outcome::Lost(message) => {

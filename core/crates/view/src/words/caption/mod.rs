@@ -26,7 +26,6 @@ use std::sync::Arc;
 pub(crate) use super::names::{NAMED_MAX, SubjectNames};
 pub(crate) use change::phase;
 pub use change::{change, role};
-#[doc(hidden)]
 pub use clause::clause;
 pub(crate) use event::{halt_parts, halt_reason as halted, moment};
 pub(crate) use from_step::{answered, subject, transaction};
@@ -310,11 +309,6 @@ pub struct MessageRef {
 }
 
 /// The state of a client's recipe as a sentence.
-pub fn recipe_standing(client: &str, running: &Running) -> Text {
-    recipe_phrase(client, running).text()
-}
-
-/// Like [`recipe_standing`], for any notation of zxids.
 pub fn recipe_phrase(client: &str, running: &Running) -> Phrase {
     recipe::sentence(
         &Phrase::client(client),
@@ -483,10 +477,6 @@ impl TxnRange {
 pub(crate) const fn z(zxid: Zxid) -> Zx {
     zxid.on_page()
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::TxnRange as Run;
 
 #[cfg(test)]
 mod tests {

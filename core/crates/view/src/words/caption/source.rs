@@ -73,7 +73,3 @@ impl Citation {
         }
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::Citation as Source;

@@ -21,7 +21,6 @@ pub fn is_unusual(finding: &Finding) -> bool {
 
 /// The lines of a recovery report, each with its finding. One loss spoils every later digest, so
 /// the mismatches after a snapshot share the line of the first.
-#[doc(hidden)]
 pub fn lines(report: &[Finding]) -> Vec<(&Finding, Phrase)> {
     let mismatch = |finding: &Finding| match finding {
         Finding::DigestMismatch { zxid, .. } => Some(*zxid),

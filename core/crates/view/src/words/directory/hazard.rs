@@ -8,7 +8,6 @@ use zablab_store::storage::{FileName, snapshot};
 use super::{MissingLog, RestoreNote};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Hazard {
     /// The log skips writes after the loaded snapshot. Earlier gaps are normal after SNAP.
     Gap {

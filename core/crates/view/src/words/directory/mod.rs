@@ -21,7 +21,6 @@ pub use self::missing_log::{MissingLog, NeededZnodes, is_of_new_server};
 pub use self::restore_note::RestoreNote;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Judgement {
     /// What makes the data wrong. Only the cause is named: an old log may leave a gap, and a gap
     /// spoils every later digest.

@@ -8,22 +8,10 @@
 //!
 //! The reason for the refusal is described by `findings`.
 
-use std::collections::BTreeMap;
-
 use zablab_store::base::Text;
 use zablab_store::storage::epochs::{EpochFile, EpochRefusal};
 use zablab_store::storage::log_writer::HEADER_LEN;
 use zablab_store::storage::{Corrupt, Finding, Recovery, StartRefusal, Why};
-
-use super::Judgement;
-
-/// Advice for a server that does not start because of its files, cannot join because of its epochs, or starts with writes
-/// missing.
-pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Option<Text> {
-    let mut judgement = Judgement::of(&BTreeMap::new(), None, recovery, false);
-    judgement.epochs = epochs.cloned();
-    judgement.advice()
-}
 
 /// Advice for a recovery that failed, or `None` if it gave a tree.
 pub(super) fn after_refusal(recovery: &Recovery) -> Option<Text> {
@@ -62,7 +50,6 @@ fn after(why: &StartRefusal) -> Text {
 }
 
 /// Advice for logs without a snapshot.
-#[doc(hidden)]
 pub fn trust_logs() -> Text {
     text!(
         "if the logs go back to the first write and have no gap, start once with \
@@ -75,7 +62,6 @@ pub fn trust_logs() -> Text {
 ///
 /// Only a leader that was elected without this member is sure to have every confirmed write. A
 /// member that is merely down may have more than a backup, so all the others are started first.
-#[doc(hidden)]
 pub fn other_data() -> Text {
     text!(
         "if it is a member, stop it and start all the others. Once they have a leader, {aside}, \
@@ -87,7 +73,6 @@ pub fn other_data() -> Text {
 
 /// How to empty a member. `acceptedEpoch` is a promise and must stay, but with its `currentEpoch`
 /// an empty member could win an election.
-#[doc(hidden)]
 pub fn set_aside() -> Text {
     text!(
         "move everything but acceptedEpoch out of version-2, also in dataLogDir",
@@ -108,7 +93,6 @@ fn longer(corrupt: &Corrupt) -> Option<Text> {
 
 /// Advice for epoch files that do not match the data. None lowers `acceptedEpoch`, because the
 /// member could then follow a leader that it has promised to refuse.
-#[doc(hidden)]
 pub fn after_epochs(why: &EpochRefusal) -> Text {
     match why {
         EpochRefusal::CurrentBehindLog { log, .. } => text!(

@@ -208,17 +208,6 @@ impl<'a> WriteOutcome<'a> {
         }
     }
 
-    /// Why the write has its fate.
-    #[deprecated(note = "use `copies`, and `why::Explainer` for a write that waits or is gone")]
-    pub fn reason(&self, _at_fault: Option<&WriteState>) -> Option<Phrase> {
-        match self.state.fate.gone() {
-            Some(gone) => Some(
-                phrase!("It is gone because {why}.", "写入之所以丢失，是因为{why}。"; why = gone.text()),
-            ),
-            None => self.copies(),
-        }
-    }
-
     /// Who has the write on disk, unless it was refused, is on its way or is gone.
     pub fn copies(&self) -> Option<Phrase> {
         let (state, world) = (self.state, self.writes.world());

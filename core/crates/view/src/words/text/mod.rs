@@ -35,8 +35,6 @@ use zablab_sim::world::World;
 use zablab_sim::world::message::{End, Message};
 use zablab_sim::world::step::{Actor, Cause, Outcome, Step};
 use zablab_store::base::{Instant, Lang, Text};
-#[expect(deprecated)]
-pub use zablab_store::model::zxid::{in_files, in_script};
 pub use zablab_store::phrase::{Notation, Phrase, ToPhrase, Wording};
 use zablab_store::storage::{FileOp, SyncTarget};
 
@@ -60,7 +58,6 @@ pub fn violation(v: &Violation, world: &World) -> String {
 }
 
 /// Like [`violation`], in either language.
-#[doc(hidden)]
 pub fn violation_in(lang: Lang, v: &Violation, world: &World) -> String {
     let what = breach::what_phrase(&v.what, world).get(lang, &Wording::new(Notation::Script));
     let why = v.assumption.as_ref().map(breach::assumption);
@@ -78,7 +75,6 @@ pub fn step_lines(step: &Step, world: &World, filter: Filter) -> Vec<TextLine> {
 
 /// Like [`step_lines`], with the sentences in either language. The fields of a message and the
 /// names of states are not translated.
-#[doc(hidden)]
 pub fn step_lines_in(lang: Lang, step: &Step, world: &World, filter: Filter) -> Vec<TextLine> {
     let mut page = StepPrinter {
         lang,

@@ -36,7 +36,7 @@ pub(super) fn flaws(entries: &Entries, mut found: impl FnMut(&str, &str)) {
             found(key, &format!("expected a number, found {value:?}"));
         }
     }
-    let groups: Vec<_> = Group::all().map(Group::id).collect();
+    let groups: Vec<_> = Group::ALL.into_iter().map(Group::id).collect();
     let group = entries.get("group").unwrap_or_default();
     if !groups.contains(&group) {
         let what = format!("expected one of {}, found {group:?}", groups.join(", "));

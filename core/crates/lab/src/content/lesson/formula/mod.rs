@@ -111,7 +111,6 @@ pub struct Formula {
 }
 
 /// A piece of MathML. It has no links, styles or event handlers.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MathNode {
     Text(String),
@@ -167,7 +166,6 @@ impl Formula {
     }
 
     /// The `math` element.
-    #[doc(hidden)]
     pub const fn root(&self) -> &MathNode {
         &self.root
     }

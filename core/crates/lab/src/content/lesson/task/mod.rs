@@ -71,7 +71,6 @@ impl Task {
         self.goals.iter().map(|it| &it.label)
     }
 
-    #[doc(hidden)]
     pub fn hints(&self) -> &[Text] {
         &self.hints
     }

@@ -25,7 +25,6 @@ impl Task {
     }
 
     /// The author's solution as pairs of a client and a line of zkCli.sh, or `None` if a part of it cannot be typed.
-    #[doc(hidden)]
     pub fn typed_solution(&self) -> Option<Vec<(String, String)>> {
         let mut lines = Vec::new();
         for action in self.read_actions(&self.solution).ok()? {

@@ -84,7 +84,7 @@ fn no_rule_of_thumb_answers_the_bundled_questions() {
         .iter()
         .map(|card| library.lesson(&card.id).expect("it is bundled"));
     let lessons: Vec<_> = lessons.collect();
-    let courses = Group::all().filter(|group| group.is_course());
+    let courses = Group::ALL.into_iter().filter(|group| group.is_course());
     let heads = RULES.map(|(name, _)| format!("{name:>10}")).concat();
     println!("points over chance questions{heads}");
     let mut unfair = Vec::new();

@@ -1,6 +1,6 @@
 //! Imports real disks: reads their files, groups them by server, recovers them, and starts an ensemble from them.
 //!
-//! The front end calls `Lab::begin_import`, passes in files or archives chunk by chunk, and calls `Lab::end_import`. `Lab::work`
+//! The front end calls `Lab::begin_import`, passes in files chunk by chunk, and calls `Lab::end_import`. `Lab::work`
 //! then hashes and recovers the disks, and `Lab::imported` returns the report. `Action::Judge` repeats the recovery by the rules
 //! of another release, and `Action::UseDisks` runs a new script that loads the disks.
 //!
@@ -20,7 +20,7 @@ use std::sync::Arc;
 use zablab_script::scenario::Images;
 use zablab_sim::protocol::Profile;
 use zablab_store::base::Text;
-use zablab_store::storage::{FileEvent, Unpacking};
+use zablab_store::storage::FileEvent;
 use zablab_view::import::ImportedDiskView;
 
 use self::judging::{HashedDisk, Judging};
@@ -94,7 +94,6 @@ struct IncomingFiles {
     done: u64,
     goal: Purpose,
     sorting: Sorting,
-    unpacking: Option<(String, Unpacking)>,
 }
 
 /// A script or a saved run that loads the disks of a finished import. The caller has to run it.
@@ -133,7 +132,6 @@ impl Imports {
             done: 0,
             goal: saved.map_or(Purpose::Show, Purpose::Restore),
             sorting: Sorting::default(),
-            unpacking: None,
         });
         id
     }
@@ -252,18 +250,6 @@ impl ImportHandle<'_> {
         })
     }
 
-    pub(crate) fn begin_archive(&mut self, name: &str) -> bool {
-        self.read(|reading| {
-            reading.close_archive()?;
-            reading.unpacking = Some((name.to_owned(), Unpacking::new()));
-            Ok(())
-        })
-    }
-
-    pub(crate) fn archive_bytes(&mut self, bytes: &[u8]) -> bool {
-        self.read(|reading| reading.unpack(bytes))
-    }
-
     pub(crate) fn add_progress(&mut self, bytes: u64) -> bool {
         self.read(|reading| {
             reading.done += bytes;
@@ -281,12 +267,10 @@ impl ImportHandle<'_> {
 
     /// Reports that all files have been read, and starts hashing and recovering the disks.
     pub(crate) fn end(&mut self) {
-        if !self.read(IncomingFiles::close_archive) {
-            return;
-        }
-        let Some(reading) = self.imports.reading.take() else {
+        let Some(reading) = self.imports.reading.take_if(|it| it.id == self.id) else {
             return;
         };
+        self.status.mark_changed();
         match reading.sorting.finish(reading.goal) {
             Ok(found) => {
                 let profile = self.imports.shown.as_ref().map(|shown| shown.profile);
@@ -331,35 +315,5 @@ impl ImportHandle<'_> {
             _ => NoticeKind::Refused,
         };
         self.status.say(kind, refused.text());
-    }
-}
-
-impl IncomingFiles {
-    fn unpack(&mut self, bytes: &[u8]) -> Result<(), Refused> {
-        let Some((name, unpacking)) = &mut self.unpacking else {
-            return Ok(());
-        };
-        let sorting = &mut self.sorting;
-        let mut told = Ok(());
-        let pushed = unpacking.push(bytes, &mut |piece| {
-            if told.is_ok() {
-                told = match piece {
-                    FileEvent::File { path, len } => sorting.file(path, len),
-                    FileEvent::Bytes { offset, bytes } => sorting.bytes(offset, bytes),
-                };
-            }
-        });
-        pushed.map_err(|bad| Refused::Archive(name.clone(), bad.text()))?;
-        told
-    }
-
-    fn close_archive(&mut self) -> Result<(), Refused> {
-        match self.unpacking.take() {
-            Some((name, unpacking)) => {
-                let whole = unpacking.finish();
-                whole.map_err(|bad| Refused::Archive(name, bad.text()))
-            }
-            None => Ok(()),
-        }
     }
 }

@@ -262,7 +262,3 @@ impl Peer {
         }
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::ServerConnection as Connection;

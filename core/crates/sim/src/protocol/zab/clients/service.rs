@@ -421,7 +421,3 @@ impl Peer {
         }
     }
 }
-
-// The earlier name, kept for compatibility.
-#[doc(hidden)]
-pub use self::QueuedRequest as Waiting;
