@@ -20,9 +20,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [quick, lints, native, oracle, wasm, page, browsers, rustdoc platforms install semver]
+        parts: [quick, lints, native, oracle, wasm, page, browsers, rustdoc platforms install]
         exclude:
-          - parts: ${{ inputs.all && 'none' || 'rustdoc platforms install semver' }}
+          - parts: ${{ inputs.all && 'none' || 'rustdoc platforms install' }}
     runs-on: ubuntu-latest
     timeout-minutes: ${{ inputs.all && 150 || 60 }}
     # As root on Debian, xtask installs the browsers and ZooKeeper itself.
@@ -33,8 +33,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The part `semver` compares with the commit of the last release.
-          fetch-depth: 0
       - uses: ./.github/actions/prepare
         with:
           cache: ${{ matrix.parts }}

@@ -21,7 +21,6 @@
 //! single   the page as one HTML file
 //! publish  packages, binaries and the public site
 //! outside  tests `cargo install` and `npm install` outside of the repository
-//! semver   compares the public Rust interface with the last release
 //! serve    trunk serve
 //! live     `zablab live` with its page, and its figures
 //! test     the steps of a test run, their order and their times
@@ -49,7 +48,6 @@ mod page;
 mod pictures;
 mod places;
 mod publish;
-mod semver;
 mod serve;
 mod server_bench;
 mod shell;
@@ -71,7 +69,7 @@ cargo xtask <task>
   test                                       the quick tests; with CI=true, all parts of the next line
   test PART...                               parts: quick lints native oracle wasm page browsers
   test all [PART...]                         the same with the whole sweeps, and with
-                                             more parts: rustdoc platforms install semver
+                                             more parts: rustdoc platforms install
   test native|page FILTER                    the tests with FILTER in their name; page tests on a quickly built page
   build                                      leave the release page in dist/
   dist                                       the same, with the page as one HTML file, a zip and an npm package

@@ -84,7 +84,7 @@ mod tests {
         let jobs = jobs.expect("the parts are listed");
         let lists = USAGE.lines().filter_map(|it| it.split_once("parts: "));
         let parts: Vec<&str> = lists.flat_map(|it| it.1.split_whitespace()).collect();
-        assert!(parts.contains(&"native") && parts.contains(&"semver"));
+        assert!(parts.contains(&"native") && parts.contains(&"install"));
         for part in parts {
             assert!(
                 jobs.split([' ', ',', '[', ']']).any(|it| it == part),

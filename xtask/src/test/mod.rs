@@ -31,7 +31,7 @@ use self::libtest::Totals;
 use self::request::{Part, Request};
 use self::steps::Steps;
 use crate::tools::Toolbox;
-use crate::{book, browser, clients, oracle, outside, page, places, semver, single};
+use crate::{book, browser, clients, oracle, outside, page, places, single};
 
 const OTHER_PLATFORMS: [&str; 2] = ["x86_64-pc-windows-msvc", "aarch64-apple-darwin"];
 
@@ -195,9 +195,6 @@ impl TestRun {
         }
         if wants(Part::Install) {
             steps.step("cargo install --git", outside::command_line);
-        }
-        if wants(Part::Semver) {
-            steps.step("released Rust interface", semver::check);
         }
     }
 

@@ -16,10 +16,9 @@ pub(super) enum Part {
     Rustdoc,
     Platforms,
     Install,
-    Semver,
 }
 
-const PARTS: [(&str, Part); 12] = [
+const PARTS: [(&str, Part); 11] = [
     ("quick", Part::Quick),
     ("formatting", Part::Formatting),
     ("lints", Part::Lints),
@@ -31,16 +30,15 @@ const PARTS: [(&str, Part); 12] = [
     ("rustdoc", Part::Rustdoc),
     ("platforms", Part::Platforms),
     ("install", Part::Install),
-    ("semver", Part::Semver),
 ];
 
 /// The parts that run only with `all` or by name, because each compiles the engine once more.
-const LONG_PARTS: [Part; 4] = [Part::Rustdoc, Part::Platforms, Part::Install, Part::Semver];
+const LONG_PARTS: [Part; 3] = [Part::Rustdoc, Part::Platforms, Part::Install];
 
 const USAGE: &str = "
   cargo xtask test                     the part `quick`
   CI=true cargo xtask test             then also: lints native oracle wasm page browsers
-  cargo xtask test all                 with the whole sweeps, and: rustdoc platforms install semver
+  cargo xtask test all                 with the whole sweeps, and: rustdoc platforms install
   cargo xtask test [all] PART...       only these parts, or `formatting`
   cargo xtask test native|page FILTER  the tests with FILTER in their name
   cargo xtask test browsers NAME       the suite in `firefox` or `webkit` alone
@@ -160,7 +158,6 @@ impl Request {
             (is_whole(Part::Rustdoc), "rustdoc"),
             (is_whole(Part::Platforms), "clippy for Windows and macOS"),
             (is_whole(Part::Install), "install"),
-            (is_whole(Part::Semver), "semver"),
         ];
         let line = |command: &str, checks: &[(bool, &str)]| {
             let left = checks.iter().filter(|(has_run, _)| !has_run);

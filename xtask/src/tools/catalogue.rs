@@ -77,17 +77,6 @@ pub(crate) const MDBOOK: Tool = Tool {
     source: Source::Registry(&["--no-default-features", "--features=search"]),
 };
 
-pub(crate) const SEMVER_CHECKS: Tool = Tool {
-    programs: &["cargo-semver-checks"],
-    package: "cargo-semver-checks",
-    version: "0.51.0",
-    // Each version reads the rustdoc output of a few Rust versions only.
-    is_compatible: |version| version == SEMVER_CHECKS.version,
-    // We have no checksums for its archives.
-    archive: None,
-    source: Source::Registry(&[]),
-};
-
 #[cfg(test)]
 mod tests {
     use super::*;

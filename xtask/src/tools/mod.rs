@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use xshell::{Cmd, Shell, cmd};
 
-pub(crate) use self::catalogue::{MDBOOK, SEMVER_CHECKS};
+pub(crate) use self::catalogue::MDBOOK;
 use self::catalogue::{TRUNK, Tool};
 use self::install::Installer;
 use crate::places;
