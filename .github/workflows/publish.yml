@@ -26,7 +26,7 @@ jobs:
       image: rust:1-bookworm
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
@@ -38,7 +38,7 @@ jobs:
         env:
           # A release is also unpacked on other hosts, so it gets no address.
           ZABLAB_SITE: ${{ github.ref_type == 'branch' && vars.ZABLAB_SITE || '' }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: dist
           path: dist
@@ -53,7 +53,7 @@ jobs:
       matrix:
         include:
           - { runner: ubuntu-latest, arch: x86_64 }
-          - { runner: ubuntu-24.04-arm, arch: aarch64 }
+          - { runner: ubuntu-26.04-arm, arch: aarch64 }
           - { runner: macos-latest, arch: aarch64 }
           # GitHub retires its Intel Macs, so this binary is cross-compiled and tested in Rosetta.
           - { runner: macos-latest, arch: x86_64 }
@@ -64,19 +64,19 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask tag "$GITHUB_REF_NAME"
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: dist
           path: dist
       - if: runner.os == 'macOS' && matrix.arch == 'x86_64'
         run: arch -x86_64 /usr/bin/true || sudo softwareupdate --install-rosetta --agree-to-license
       - run: cargo xtask binary --arch ${{ matrix.arch }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: binary-${{ matrix.runner }}-${{ matrix.arch }}
           path: target/binaries
@@ -95,8 +95,8 @@ jobs:
       contents: write
       actions: write
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: dist
           path: dist
@@ -116,11 +116,11 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: dist
           path: dist
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: binary-*
           path: binaries

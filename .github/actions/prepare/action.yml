@@ -17,10 +17,10 @@ runs:
       shell: bash
     - run: rustup toolchain install --no-self-update
       shell: bash
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version-file: .node-version
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: |
           ~/.cache/zablab/build
