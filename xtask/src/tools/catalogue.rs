@@ -3,15 +3,15 @@
 use super::download::{Archive, Checksum};
 
 pub(crate) struct Tool {
-    /// The first one names the tool. All of them must be in one folder.
+    /// The first one names the tool and its crate. All of them must be in one folder.
     pub(super) programs: &'static [&'static str],
-    /// The name on both crates.io and conda-forge.
-    pub(super) package: &'static str,
-    /// The version that we install.
+    /// The version that we download or compile.
     pub(super) version: &'static str,
     /// Judges the version that an installed program reports.
     pub(super) is_compatible: fn(&str) -> bool,
-    pub(super) archive: Option<Archive>,
+    pub(super) archive: Archive,
+    /// The compatible packages on conda-forge, whose newest can be older than `version`.
+    pub(super) conda: Option<&'static str>,
     pub(super) source: Source,
 }
 
@@ -30,56 +30,78 @@ impl Tool {
 
 pub(super) const TRUNK: Tool = Tool {
     programs: &["trunk"],
-    package: "trunk",
-    // conda-forge has no newer version, and compiling one would keep a newcomer waiting.
-    version: "0.21.14",
+    version: "0.22.1",
     // This is the oldest version that reads all options in `web/index.html`.
     is_compatible: |version| {
         let numbers: Result<Vec<u32>, _> = version.split('.').map(str::parse).collect();
         numbers.is_ok_and(|numbers| numbers[..] >= [0, 21, 0][..])
     },
-    archive: Some(Archive {
+    archive: Archive {
         path: "trunk-rs/trunk/releases/download/v{version}/trunk-{target}",
         windows_extension: "zip",
         checksum: Checksum::Pinned([
-            "a67f4054b249fe9acc5fabc25de1aebf19783aca3ad6ff64bf34d7da44d0ea20",
-            "e8e2a2bb423ce6702ab9f4f02f8c9ae99d790f0301f7634e986b2dd8706019cc",
-            "f1ba0e3bbe24e0ae219c6d22c33e24e2825c1608dd27c2556e323495110f1a95",
-            "764e299dd50d89442a4e96a236349f57961984b701e74d3dbdb39cd1c9f5101e",
-            "cd6ac15b9daff0365e5695036791ef2ce3c63f61c014f5a8c532363266e4569c",
+            "a1fe5cd6b053f5a76f66b598d296022a7f06f56def6013cc16cd6897d53f5363",
+            "8c84a939aaf48bbdac2d78195c932adb319e610fb2cbf791bae07b2660cf3e46",
+            "55b5cf2d6a23201f555cc561cc07157989581cc720a260505f8e98aae67abcf7",
+            "18e381936c848700fefb9ee3f64f362419fab700200eefee323ebc0d00a8e9db",
+            "1cc65012a9df60b02db948f5a3f0601e594ce952efb1cfd23147c9021c9f7d75",
         ]),
-    }),
-    // Trunk needs no TLS, because we provide all tools that it would download.
-    source: Source::Registry(&["--no-default-features"]),
+    },
+    conda: Some("trunk>=0.21"),
+    // Trunk does not compile without TLS. Unlike `native-tls`, `rustls` needs no system library.
+    source: Source::Registry(&["--no-default-features", "--features=rustls"]),
 };
 
 pub(crate) const MDBOOK: Tool = Tool {
     programs: &["mdbook"],
-    package: "mdbook",
-    version: "0.5.2",
+    version: "0.5.4",
     // Our template uses the ids and the scripts of mdBook 0.5, which other series name differently.
     is_compatible: |version| {
         let patch = version.strip_prefix("v0.5.");
         patch.is_some_and(|patch| patch.parse().is_ok_and(|patch: u32| patch >= 2))
     },
-    archive: Some(Archive {
+    archive: Archive {
         path: "rust-lang/mdBook/releases/download/v{version}/mdbook-v{version}-{target}",
         windows_extension: "zip",
         checksum: Checksum::Pinned([
-            "8e9d802bbecea34380aabfc65bec4fdba23c07453ef2c7e06fa34c282082e2c4",
-            "fb229bfdc68dd6c93692e64c502a67a8d3d2fc35c37c61fc72768843e6476add",
-            "17cc64478ec279a73881420e850bd8f9d460552e56b50159ff465bc97eb90d6c",
-            "da2f55653e96e3f6e1c53e2e13e91cc0cfbce8ab971c2e0de792c0f1f8d24222",
-            "e78fa1159bfc381d03f9c6659c48c883706497dc63c9153007a8a4c8df8da166",
+            "5222beabd3e37dc5be0d18ff99b79058469354db5c220153a1b92db5ba12be89",
+            "753e5c5c363ee8a56972344dcf91466f005a51db84a7aeffe427ae3ef83d6d44",
+            "a47d7bf0d5d670cff9ee6cce95537cbeb62dc10704d9e7131ffbd13e2b59a5de",
+            "03e8a6d8b13a2971e0b3280affd03b388373c1485e26f73407c3a76b0b1838df",
+            "8a6b2421aa522de06d746871d2b8fff9c8d71773467e310a4516d2566e7f2de4",
         ]),
-    }),
+    },
+    conda: Some("mdbook>=0.5.2,<0.6"),
     // The other default features are a web server and a file watcher.
     source: Source::Registry(&["--no-default-features", "--features=search"]),
+};
+
+/// Its version must equal the one in `Cargo.lock`. If trunk finds any other version, it tries to
+/// download the right one.
+pub(super) const BINDGEN: Tool = Tool {
+    programs: &["wasm-bindgen"],
+    version: "0.2.132",
+    is_compatible: |version| version == BINDGEN.version,
+    archive: Archive {
+        path: "wasm-bindgen/wasm-bindgen/releases/download/\
+               {version}/wasm-bindgen-{version}-{target}",
+        windows_extension: "tar.gz",
+        checksum: Checksum::Published("sha256sum"),
+    },
+    conda: None,
+    source: Source::Wrapper(&["--bin=wasm-bindgen"]),
+};
+
+pub(super) const BINDGEN_WITH_TEST_RUNNER: Tool = Tool {
+    programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+    source: Source::Wrapper(&["--features=test-runner"]),
+    ..BINDGEN
 };
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::places;
 
     #[test]
     fn any_trunk_from_the_oldest_one_on_is_compatible() {
@@ -98,6 +120,25 @@ mod tests {
         }
         for version in ["v0.4.52", "v0.5.0-beta.1", "v0.6.0", ""] {
             assert!(!(MDBOOK.is_compatible)(version), "{version}");
+        }
+    }
+
+    fn locked_version(lock: &str, package: &str) -> Option<String> {
+        let text = std::fs::read_to_string(places::root().join(lock)).expect(lock);
+        let text = text.replace("\r\n", "\n");
+        let (_, rest) = text.split_once(&format!("name = \"{package}\"\nversion = \""))?;
+        rest.split('"').next().map(str::to_owned)
+    }
+
+    #[test]
+    fn the_page_and_the_tools_agree_on_the_version_of_wasm_bindgen() {
+        for (lock, package) in [
+            ("Cargo.lock", "wasm-bindgen"),
+            ("xtask/wasm-bindgen/Cargo.lock", "wasm-bindgen-cli"),
+            ("xtask/wasm-bindgen/Cargo.lock", "zablab-wasm-bindgen"),
+        ] {
+            let locked = locked_version(lock, package);
+            assert_eq!(locked.as_deref(), Some(BINDGEN.version), "{package}");
         }
     }
 }

@@ -67,7 +67,7 @@ impl Archive {
         } else {
             "tar.gz"
         };
-        let url = format!("{}/{path}.{extension}", host.trim_end_matches('/'));
+        let url = format!("{}/{path}.{extension}", host.trim_suffix('/'));
         let expected = match self.checksum {
             Checksum::Pinned(sums) => sums[target].to_owned(),
             Checksum::Published(extension) => {

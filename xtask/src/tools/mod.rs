@@ -1,6 +1,5 @@
 //! The build tools: Rust's wasm target, wasm-bindgen, trunk and mdBook.
 
-mod bindgen;
 mod catalogue;
 mod download;
 mod install;
@@ -15,7 +14,7 @@ use anyhow::{Context, Result, bail};
 use xshell::{Cmd, Shell, cmd};
 
 pub(crate) use self::catalogue::MDBOOK;
-use self::catalogue::{TRUNK, Tool};
+use self::catalogue::{BINDGEN, BINDGEN_WITH_TEST_RUNNER, TRUNK, Tool};
 use self::install::Installer;
 use crate::places;
 
@@ -70,12 +69,12 @@ pub(crate) fn provide(sh: &Shell, tool: &Tool) -> Result<PathBuf> {
 impl Toolbox {
     /// Provides only the tools that build the page.
     pub(crate) fn for_page(sh: &Shell) -> Result<Self> {
-        Self::with(sh, &bindgen::ALONE)
+        Self::with(sh, &BINDGEN)
     }
 
     /// Provides the build tools and `wasm-bindgen-test-runner`, which runs the wasm tests.
     pub(crate) fn for_tests(sh: &Shell) -> Result<Self> {
-        Self::with(sh, &bindgen::WITH_TEST_RUNNER)
+        Self::with(sh, &BINDGEN_WITH_TEST_RUNNER)
     }
 
     fn with(sh: &Shell, bindgen: &Tool) -> Result<Self> {
@@ -92,7 +91,7 @@ impl Toolbox {
     pub(crate) fn trunk<'a>(&self, sh: &'a Shell, args: &[&str]) -> Result<Cmd<'a>> {
         Step::of_build(4).say("the page: compiling, which takes minutes the first time");
         let locked = places::ci().then_some("--locked");
-        // Other programs accept any value of `NO_COLOR`, but trunk needs `true`.
+        // Other programs accept any value of `NO_COLOR`, but trunk 0.21 needs `true`.
         let no_color = env::var_os("NO_COLOR").map(|_| ("NO_COLOR", "true"));
         let trunk = sh.cmd(&self.trunk).args(args).args(locked);
         // A prebuilt trunk would ask crates.io for a newer version at every start.

@@ -66,14 +66,14 @@ impl Machine {
     fn origin(&self, host: Host, checksum: Checksum) -> Result<String> {
         let tool = Tool {
             programs: &["demo"],
-            package: "demo",
             version: "1.0",
             is_compatible: |version| version == "1.0",
-            archive: Some(Archive {
+            archive: Archive {
                 path: "v{version}/{target}",
                 windows_extension: "zip",
                 checksum,
-            }),
+            },
+            conda: Some("demo"),
             source: Source::Registry(&[]),
         };
         let installer = Installer {
@@ -128,27 +128,28 @@ fn serve(host: Host, archive: Vec<u8>) -> Result<String> {
 }
 
 #[test]
-fn each_way_is_preferred_to_the_slower_ones() -> Result<()> {
+fn the_own_program_is_preferred_to_the_archive_and_that_to_conda() -> Result<()> {
     let machine = Machine::new()?;
-    assert_eq!(machine.origin(Host::Serves, PUBLISHED)?, "archive");
-    for manager in ["conda", "mamba", "micromamba", "cargo-binstall"] {
-        machine.sh.remove_path("cache")?;
+    for manager in ["conda", "mamba", "micromamba"] {
         machine.add_manager(manager)?;
-        assert_eq!(machine.origin(Host::Serves, PUBLISHED)?, manager);
+        assert_eq!(machine.origin(Host::HasNothing, PUBLISHED)?, manager);
+        machine.sh.remove_path("cache")?;
     }
+    assert_eq!(machine.origin(Host::Serves, PUBLISHED)?, "archive");
     script(&machine.sh, "path/demo", "echo demo 1.0 own")?;
     assert_eq!(machine.origin(Host::Serves, PUBLISHED)?, "own");
     Ok(())
 }
 
 #[test]
-fn an_old_program_and_failing_managers_are_passed_over_and_the_result_is_kept() -> Result<()> {
-    let machine = Machine::new()?;
-    script(&machine.sh, "path/demo", "echo demo 0.9 own")?;
-    script(&machine.sh, "path/cargo-binstall", "exit 0")?;
-    script(&machine.sh, "path/conda", "exit 1")?;
-    assert_eq!(machine.origin(Host::Serves, PUBLISHED)?, "archive");
-    assert_eq!(machine.origin(Host::HasNothing, PUBLISHED)?, "archive");
+fn an_old_program_and_a_failing_conda_are_passed_over_and_the_result_is_kept() -> Result<()> {
+    for conda in ["exit 0", "exit 1"] {
+        let machine = Machine::new()?;
+        script(&machine.sh, "path/demo", "echo demo 0.9 own")?;
+        script(&machine.sh, "path/conda", conda)?;
+        assert_eq!(machine.origin(Host::HasNothing, PUBLISHED)?, "cargo");
+        assert_eq!(machine.origin(Host::Serves, PUBLISHED)?, "cargo");
+    }
     Ok(())
 }
 
