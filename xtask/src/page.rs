@@ -13,6 +13,9 @@ use xshell::{Cmd, Shell};
 use crate::tools::Toolbox;
 use crate::{book, files, manual, places, styles};
 
+/// The file that trunk leaves in its output folder, so that two builds take turns.
+pub(crate) const TRUNK_LOCK: &str = ".trunk-lock";
+
 /// `cargo xtask build`.
 pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
     if let Some(extra) = args.first() {
@@ -43,8 +46,13 @@ pub(crate) fn build_quickly(sh: &Shell, tools: &Toolbox) -> Result<PathBuf> {
 fn build_into(folder: &Path, trunk: Cmd) -> Result<()> {
     let original = places::root().join("target/trunk-page");
     trunk.arg("--dist").arg(&original).run()?;
+    arrange(&original, folder)
+}
+
+fn arrange(original: &Path, folder: &Path) -> Result<()> {
     files::clear(folder)?;
-    files::copy(&original, folder)?;
+    files::copy(original, folder)?;
+    files::remove(&folder.join(TRUNK_LOCK))?;
     move_start_script(folder)?;
     styles::gather(folder)
 }
@@ -124,6 +132,21 @@ pub(crate) fn report(dist: &Path) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_page_does_not_get_the_lock_file_of_trunk() -> Result<()> {
+        let html = r#"<link rel="stylesheet" href="./a.css"><script type="module"></script>"#;
+        let built = files::folder_with(&[("index.html", html), ("a.css", ""), (".trunk-lock", "")]);
+        let page = files::folder_with(&[]);
+        arrange(built.path(), page.path())?;
+        let names = files::names(page.path())?;
+        let kinds: Vec<_> = names
+            .iter()
+            .filter_map(|it| it.rsplit('.').next())
+            .collect();
+        assert_eq!(kinds, ["html", "js", "css"]);
+        Ok(())
+    }
 
     #[test]
     fn the_start_script_moves_out_of_the_page() {

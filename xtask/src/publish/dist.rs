@@ -84,10 +84,15 @@ pub(crate) fn npm_package(dist: &Path, file: &Path) -> Result<()> {
     archive::tar(&staging, "package", file)
 }
 
+/// A folder that is given to `pack` may come straight from trunk, or have been packed before.
+pub(super) fn is_part_of_page(name: &str) -> bool {
+    !name.ends_with(".zip") && !name.ends_with(".tgz") && name != page::TRUNK_LOCK
+}
+
 /// Copies the page with the licence, and without the archives that lie beside it.
 pub(super) fn copy_page(dist: &Path, to: &Path) -> Result<()> {
     for name in files::names(dist)? {
-        if !name.ends_with(".zip") && !name.ends_with(".tgz") {
+        if is_part_of_page(&name) {
             files::copy(&dist.join(&name), &to.join(name))?;
         }
     }
@@ -104,6 +109,7 @@ mod tests {
         let dist = folder_with(&[
             ("index.html", "页面"),
             ("scenarios/a.txt", "a"),
+            (".trunk-lock", ""),
             ("zablab-0.0.1.tgz", ""),
             ("zablab-0.0.1-site.zip", ""),
         ]);

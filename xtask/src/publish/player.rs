@@ -4,6 +4,7 @@ use std::path::Path;
 
 use anyhow::Result;
 
+use super::dist;
 use crate::{book, files, loading, places};
 
 /// Site generators would also publish the Markdown among the examples as pages of the course.
@@ -21,8 +22,7 @@ const TAGS: [&str; 5] = [
 pub(crate) fn copy(page: &Path, to: &Path) -> Result<()> {
     files::clear(to)?;
     for name in files::names(page)? {
-        let is_archive = name.ends_with(".zip") || name.ends_with(".tgz");
-        if !is_archive && !LEFT_OUT.contains(&name.as_str()) {
+        if dist::is_part_of_page(&name) && !LEFT_OUT.contains(&name.as_str()) {
             files::copy(&page.join(&name), &to.join(name))?;
         }
     }
