@@ -162,7 +162,7 @@ fn judge(sh: &Shell, run: &str, dir: &Path, zab: &str, jar: &Path) -> Result<Ver
         return Ok(Verdict::Accepted(format!("{all} observations{part}")));
     }
     let mut matched = said.lines().filter_map(|line| {
-        let number = line.strip_prefix("<<\"matched\", ")?.strip_suffix(">>")?;
+        let number = line.strip_circumfix("<<\"matched\", ", ">>")?;
         number.parse::<usize>().ok()
     });
     let matched = matched.next_back().unwrap_or(0);

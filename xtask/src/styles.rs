@@ -47,6 +47,9 @@ fn split_links(html: &str) -> Option<(String, Vec<String>)> {
 }
 
 /// Removes comments and insignificant whitespace from a style sheet. Strings are not changed.
+///
+/// Compression cannot drop the comments: even after brotli, this makes the styles a fifth smaller,
+/// and the first picture waits for them.
 pub(crate) fn squeezed(css: &str) -> String {
     let mut out = String::with_capacity(css.len());
     let (mut rest, mut space) = (css, false);

@@ -29,9 +29,7 @@ impl From<&str> for Page {
 impl Page {
     /// Its path in the manual, without an ending.
     pub(super) fn name(&self) -> String {
-        self.source
-            .trim_end_matches(".md")
-            .replace("README", "index")
+        self.source.trim_suffix(".md").replace("README", "index")
     }
 
     pub(super) fn markdown(&self, root: &Path) -> Result<String> {

@@ -32,8 +32,7 @@ impl Links<'_> {
             path = format!("{stem}.md");
         }
         let up = "../".repeat(from.source.matches('/').count());
-        if let Some(file) = path.strip_prefix("static/scenarios/")
-            && let Some(id) = file.strip_suffix(".md")
+        if let Some(id) = path.strip_circumfix("static/scenarios/", ".md")
             && let Some(query) = anchor.strip_prefix('?')
         {
             // A link to a lesson's file with a query opens the lesson in the page.

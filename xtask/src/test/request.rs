@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     fn parse(line: &str) -> Result<Request> {
-        let words = line.trim_start_matches("CI=true").split_whitespace();
+        let words = line.trim_prefix("CI=true").split_whitespace();
         Request::parse(
             &words.map(str::to_owned).collect::<Vec<_>>(),
             line.starts_with("CI=true"),
