@@ -1,8 +1,8 @@
 //! Adds the book, which has every lesson as an article, to a built page.
 
-use std::path::{Path, absolute};
+use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use xshell::Shell;
 
 use crate::shell::cargo;
@@ -12,18 +12,14 @@ use crate::{files, loading, page, places, styles};
 const PREVIEW: &str = "docs/images/story.png";
 
 /// `cargo xtask book FOLDER [ID… | --sample]`.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    let Some((folder, ids)) = args.split_first() else {
-        bail!("book takes the folder of a built page, and perhaps the ids of some lessons");
-    };
-    let folder = absolute(folder)?;
-    page::expect_in(&folder)?;
-    if ids == ["--sample"] {
-        add_sample(sh, &folder)?;
+pub(crate) fn run(sh: &Shell, folder: &Path, ids: &[String], sample: bool) -> Result<()> {
+    page::expect_in(folder)?;
+    if sample {
+        add_sample(sh, folder)?;
     } else {
-        add(sh, &folder, ids)?;
+        add(sh, folder, ids)?;
     }
-    page::print_way_to(&folder, "read/en/index.html")
+    page::print_way_to(folder, "read/en/index.html")
 }
 
 /// Writes only the lessons of the tests' samples, which is enough for the development page.

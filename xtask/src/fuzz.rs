@@ -5,13 +5,11 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use xshell::{Shell, cmd};
 
 use crate::{places, shell};
 
-/// Seconds for each parser.
-const SECONDS: u64 = 60;
 /// Longest input, in bytes.
 const LENGTH_MAX: &str = "-max_len=16384";
 /// The coverage instrumentation that libFuzzer needs.
@@ -19,9 +17,8 @@ const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-saniti
     -Cllvm-args=-sanitizer-coverage-inline-8bit-counters -Cllvm-args=-sanitizer-coverage-pc-table \
     -Cllvm-args=-sanitizer-coverage-trace-compares -Ccodegen-units=1";
 
-/// Fuzzes the parsers that `args` names, or all of them if it names none.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    let (wanted, seconds) = read(args)?;
+/// Fuzzes the wanted parsers, or all of them if none is named.
+pub(crate) fn run(sh: &Shell, wanted: Vec<String>, seconds: u64) -> Result<()> {
     let plain = build_plain(sh)?;
     let listed = cmd!(sh, "{plain}").read()?;
     let listed: Vec<String> = listed.lines().map(str::to_owned).collect();
@@ -46,22 +43,6 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
         }
     }
     Ok(())
-}
-
-fn read(args: &[String]) -> Result<(Vec<String>, u64)> {
-    let mut wanted = Vec::new();
-    let mut seconds = SECONDS;
-    let mut rest = args.iter();
-    while let Some(arg) = rest.next() {
-        match arg.as_str() {
-            "--seconds" => {
-                let number = rest.next().and_then(|n| n.parse().ok());
-                seconds = number.context("--seconds needs a number")?;
-            }
-            name => wanted.push(name.to_owned()),
-        }
-    }
-    Ok((wanted, seconds))
 }
 
 fn build_plain(sh: &Shell) -> Result<PathBuf> {

@@ -17,8 +17,6 @@ use xshell::{Shell, cmd};
 
 use crate::{places, shell};
 
-const USAGE: &str = "cargo xtask judge ZOOKEEPER (FILE.zab | seed=N | seed=A..B | TRACE.tla)...\n\
-    ZOOKEEPER is a source tree of ZooKeeper, or a bare git repository of it";
 /// The specification in ZooKeeper's source tree.
 const ZAB: &str = "zookeeper-specifications/protocol-spec/Zab.tla";
 /// The name and version of the PyPI package that contains TLC, the TLA+ model checker.
@@ -41,13 +39,7 @@ enum Verdict {
     Beyond(String),
 }
 
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    let [zookeeper, runs @ ..] = args else {
-        bail!(USAGE);
-    };
-    if runs.is_empty() {
-        bail!(USAGE);
-    }
+pub(crate) fn run(sh: &Shell, zookeeper: &str, runs: &[String]) -> Result<()> {
     let zab = specification(zookeeper)?;
     let jar = tlc(sh)?;
     let room = places::root().join("target/judge");

@@ -7,17 +7,9 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 
 use crate::{files, places};
-
-/// `cargo xtask lessons FOLDER`.
-pub(crate) fn run(args: &[String]) -> Result<()> {
-    match args {
-        [folder] => write(Path::new(folder)),
-        _ => bail!("lessons takes one argument: the folder of a built page"),
-    }
-}
 
 /// Writes the lessons into the folder of a built page.
 pub(crate) fn write(page: &Path) -> Result<()> {

@@ -7,6 +7,7 @@ use std::process::Command;
 use anyhow::{Result, ensure};
 use xshell::Shell;
 
+use crate::tasks::has_option;
 use crate::tools::Toolbox;
 use crate::{page, places, shell};
 
@@ -36,8 +37,7 @@ pub(crate) fn build_page(sh: &Shell) -> Result<()> {
 }
 
 fn needs_page(args: &[String]) -> bool {
-    let mut options = args.iter().filter_map(|it| it.split('=').next());
-    !options.any(|it| matches!(it, "--page" | "--help" | "-h"))
+    !has_option(args, &["--page", "--help", "-h"])
 }
 
 #[cfg(test)]

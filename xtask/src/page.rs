@@ -17,10 +17,7 @@ use crate::{book, files, manual, places, styles};
 pub(crate) const TRUNK_LOCK: &str = ".trunk-lock";
 
 /// `cargo xtask build`.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    if let Some(extra) = args.first() {
-        bail!("build takes no argument, found `{extra}`");
-    }
+pub(crate) fn run(sh: &Shell) -> Result<()> {
     build(sh, &Toolbox::for_page(sh)?)?;
     report(&places::dist())
 }

@@ -1,24 +1,13 @@
 //! `cargo xtask pictures`: makes the pictures of the READMEs and the manual from the product itself.
 
-use std::path::{PathBuf, absolute};
+use std::path::PathBuf;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Result, ensure};
 use xshell::Shell;
 
 use crate::shell::cargo;
 use crate::tools::Toolbox;
 use crate::{browser, page, places};
-
-const USAGE: &str = "\
-cargo xtask pictures [NAME...] [options]
-
-  NAME               only the pictures with NAME in their path
-  --page FOLDER      a built page
-  --zablab PROGRAM   a built command line
-  --shot PROGRAM     a built `page-shot`, the program behind `cargo xtask shot`
-
-What is needed and not given is built.
-";
 
 /// Each picture's path in `docs/`, and the arguments that make it: those of `zablab` for an SVG, and those of
 /// `cargo xtask shot` for a PNG. They are split at spaces.
@@ -59,25 +48,14 @@ const PICTURES: &[(&str, &str)] = &[
 /// A row can override these, because the last value of an option counts.
 const SHOT_DEFAULTS: &str = "--size 1100x660 --theme light --lang en --reduced-motion";
 
-#[derive(Default)]
-struct Options {
-    names: Vec<String>,
-    page: Option<PathBuf>,
+pub(crate) fn run(
+    sh: &Shell,
+    names: &[String],
+    mut page: Option<PathBuf>,
     zablab: Option<PathBuf>,
     shot: Option<PathBuf>,
-}
-
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    if args.iter().any(|it| it == "--help") {
-        print!("{USAGE}");
-        return Ok(());
-    }
-    let Options {
-        names,
-        mut page,
-        zablab,
-        shot,
-    } = parse(args)?;
+) -> Result<()> {
+    page.as_deref().map(page::expect_in).transpose()?;
     let is_wanted = |path: &str| names.is_empty() || names.iter().any(|it| path.contains(it));
     let wanted: Vec<_> = PICTURES
         .iter()
@@ -110,27 +88,6 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
             .run()?;
     }
     Ok(())
-}
-
-fn parse(args: &[String]) -> Result<Options> {
-    let (mut options, mut args) = (Options::default(), args.iter());
-    while let Some(arg) = args.next() {
-        let place = match arg.as_str() {
-            "--page" => &mut options.page,
-            "--zablab" => &mut options.zablab,
-            "--shot" => &mut options.shot,
-            other if other.starts_with('-') => bail!("there is no option `{other}`\n\n{USAGE}"),
-            name => {
-                options.names.push(name.to_owned());
-                continue;
-            }
-        };
-        *place = Some(absolute(
-            args.next().with_context(|| format!("{arg} needs a path"))?,
-        )?);
-    }
-    options.page.as_deref().map(page::expect_in).transpose()?;
-    Ok(options)
 }
 
 #[cfg(test)]

@@ -15,38 +15,33 @@ use crate::{places, shell};
 const USUAL_PORT: u16 = 8080;
 
 /// Installs missing tools, then hands over to `trunk serve`.
-///
-/// The page opens in a browser, unless `--no-open` is given or the machine has no display. All other arguments go to trunk.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    let named = port(args)
+pub(crate) fn run(
+    sh: &Shell,
+    port: Option<&str>,
+    open: bool,
+    release: bool,
+    trunk_args: &[String],
+) -> Result<()> {
+    let named = port
         .map(str::to_owned)
         .or(env::var("TRUNK_SERVE_PORT").ok());
     let chosen = choose_port(named.as_deref(), USUAL_PORT)?;
     let tools = Toolbox::for_page(sh)?;
     let mut trunk = Command::from(tools.trunk(sh, &["serve"])?);
-    let wants_open = !args.iter().any(|arg| arg == "--no-open" || arg == "--open");
-    trunk.args(args.iter().filter(|arg| *arg != "--no-open"));
+    trunk.arg(format!("--port={chosen}"));
+    trunk.args(release.then_some("--release")).args(trunk_args);
     if named.is_none() && chosen != USUAL_PORT {
-        trunk.arg(format!("--port={chosen}"));
         println!(
             "-- port {USUAL_PORT} is in use, perhaps by ZooKeeper's AdminServer, so this takes \
              {chosen}; a browser keeps drafts and progress for each port apart"
         );
     }
-    if wants_open && has_a_screen() {
+    if open && has_a_screen() {
         trunk.arg("--open");
     } else {
         println!("-- open http://127.0.0.1:{chosen}/ when the build below is done");
     }
     shell::hand_over(&mut trunk)
-}
-
-fn port(args: &[String]) -> Option<&str> {
-    let at = args.iter().position(|arg| arg == "--port" || arg == "-p");
-    match at {
-        Some(at) => args.get(at + 1).map(String::as_str),
-        None => args.iter().find_map(|arg| arg.strip_prefix("--port=")),
-    }
 }
 
 /// Trunk would find a port taken only after its build, which may have lasted minutes.
@@ -98,13 +93,5 @@ mod tests {
         let config = crate::files::read(&places::root().join("Trunk.toml"))?;
         assert!(config.contains(&format!("port = {USUAL_PORT}")));
         Ok(())
-    }
-
-    #[test]
-    fn the_port_is_read_in_both_spellings() {
-        let args = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
-        assert_eq!(port(&args("--release --port 9000")), Some("9000"));
-        assert_eq!(port(&args("--port=9001")), Some("9001"));
-        assert_eq!(port(&args("--release")), None);
     }
 }

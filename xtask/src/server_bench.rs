@@ -1,19 +1,14 @@
 //! `cargo xtask bench-live` and `bench-dirs`: measure the command line beside real ZooKeeper servers.
 
-use std::path::absolute;
+use std::path::PathBuf;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, ensure};
 use xshell::{Shell, cmd};
 
 use crate::{oracle, places, publish};
 
-/// Runs the Python `script` of a `task` on the program in `args`. Without one it builds the binary of a release.
-pub(crate) fn run(sh: &Shell, task: &str, script: &str, args: &[String]) -> Result<()> {
-    let given = match args {
-        [] => None,
-        [program] if absolute(program)?.is_file() => Some(absolute(program)?),
-        _ => bail!("{task} takes no argument, or the path of a built `zablab`"),
-    };
+/// Runs the Python `script` of a `task` on the given program, or else on the binary of a release.
+pub(crate) fn run(sh: &Shell, task: &str, script: &str, given: Option<PathBuf>) -> Result<()> {
     ensure!(
         cfg!(target_os = "linux"),
         "{task} reads /proc, so it needs Linux"

@@ -7,6 +7,7 @@ use std::env;
 use anyhow::Result;
 use xshell::Shell;
 
+use crate::tasks::has_option;
 use crate::tools::Toolbox;
 use crate::{browser, page, places, shell};
 
@@ -23,8 +24,8 @@ pub(crate) fn measure(sh: &Shell, bin: &str, args: &[String]) -> Result<()> {
 }
 
 fn start(sh: &Shell, bin: &str, profile: &str, args: &[String]) -> Result<()> {
-    let build = args.iter().any(|arg| arg == "--build");
-    let elsewhere = args.iter().any(|arg| arg == "--url" || arg == "--help");
+    let build = has_option(args, &["--build"]);
+    let elsewhere = has_option(args, &["--url", "--help", "-h"]);
     if build || !elsewhere && !places::dist().join("index.html").is_file() {
         page::build(sh, &Toolbox::for_page(sh)?)?;
     }

@@ -6,13 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use clap::Parser;
 use zablab_tests::browser::{Browser, Page, Site, View, block_on};
-
-const USAGE: &str = "\
-cargo xtask screenshots [--only NAME] [--out FOLDER] [--build]
-
-  --only NAME   moments whose name holds NAME
-";
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (800, 500), (390, 844)];
 
@@ -127,29 +122,26 @@ const MOMENTS: [Moment; 20] = [
     vault("vault-copy-orders", "s=two-copy-orders", "at=beat:accepted"),
 ];
 
-/// The command-line options.
-struct Wish {
+/// Takes pictures of the moments that matter, in both languages, both themes and three sizes.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask screenshots")]
+#[command(after_help = "With --build, the release page is built first.")]
+struct Options {
+    /// Only the moments with NAME in their name
+    #[arg(
+        long,
+        value_name = "NAME",
+        default_value = "",
+        hide_default_value = true
+    )]
     only: String,
+    /// Where the pictures go
+    #[arg(long, value_name = "FOLDER", default_value = "target/screenshots")]
     out: PathBuf,
 }
 
 fn main() -> ExitCode {
-    let mut wish = Wish {
-        only: String::new(),
-        out: PathBuf::from("target/screenshots"),
-    };
-    let mut args = std::env::args().skip(1);
-    while let Some(name) = args.next() {
-        match (name.as_str(), args.next()) {
-            ("--only", Some(only)) => wish.only = only,
-            ("--out", Some(out)) => wish.out = out.into(),
-            _ => {
-                eprint!("{USAGE}");
-                return ExitCode::from(2);
-            }
-        }
-    }
-    match block_on(take(&wish)) {
+    match block_on(take(&Options::parse())) {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
             eprintln!("error: {why}");
@@ -158,15 +150,15 @@ fn main() -> ExitCode {
     }
 }
 
-async fn take(wish: &Wish) -> Result<(), String> {
+async fn take(options: &Options) -> Result<(), String> {
     let Some(site) = Site::from_env() else {
         return Ok(());
     };
-    let cannot = |error: std::io::Error| format!("{}: {error}", wish.out.display());
-    fs::create_dir_all(&wish.out).map_err(cannot)?;
+    let cannot = |error: std::io::Error| format!("{}: {error}", options.out.display());
+    fs::create_dir_all(&options.out).map_err(cannot)?;
     let browser = Browser::start().await;
     let mut index = String::from(HEAD);
-    for moment in MOMENTS.iter().filter(|m| m.name.contains(&wish.only)) {
+    for moment in MOMENTS.iter().filter(|m| m.name.contains(&options.only)) {
         // Writing into a string cannot fail.
         let _ = write!(index, "<h2>{}</h2>\n<div>", moment.name);
         for (width, height) in SIZES {
@@ -174,7 +166,7 @@ async fn take(wish: &Wish) -> Result<(), String> {
                 for theme in ["light", "dark"] {
                     let view = View::sized(width, height).lang(lang).theme(theme);
                     let name = format!("{}-{width}x{height}-{lang}-{theme}.png", moment.name);
-                    shoot(&browser, &site, moment, &view, &wish.out.join(&name)).await;
+                    shoot(&browser, &site, moment, &view, &options.out.join(&name)).await;
                     println!("{name}");
                     let _ = write!(
                         index,
@@ -185,8 +177,8 @@ async fn take(wish: &Wish) -> Result<(), String> {
         }
         index.push_str("</div>\n");
     }
-    fs::write(wish.out.join("index.html"), index).map_err(cannot)?;
-    println!("{}", wish.out.join("index.html").display());
+    fs::write(options.out.join("index.html"), index).map_err(cannot)?;
+    println!("{}", options.out.join("index.html").display());
     Ok(())
 }
 

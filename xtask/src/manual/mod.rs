@@ -10,9 +10,9 @@ mod links;
 mod redirects;
 
 use std::env;
-use std::path::{Path, absolute};
+use std::path::{Path, PathBuf};
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, ensure};
 use pulldown_cmark::html::push_html;
 use pulldown_cmark::{Options, Parser};
 use xshell::{Shell, cmd};
@@ -30,9 +30,9 @@ const SCRIPTS: [&str; 5] = [
 ];
 
 /// `cargo xtask manual [FOLDER]`.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    let folder = match args {
-        [] => {
+pub(crate) fn run(sh: &Shell, folder: Option<PathBuf>) -> Result<()> {
+    let folder = match folder {
+        None => {
             // The manual links to the page and its examples. An empty file stands in for the page, which takes long to build.
             let folder = places::root().join("target/manual-preview");
             files::clear(&folder)?;
@@ -43,8 +43,7 @@ pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
             )?;
             folder
         }
-        [folder] => absolute(folder)?,
-        _ => bail!("manual takes no argument, or the folder of a built page"),
+        Some(folder) => folder,
     };
     page::expect_in(&folder)?;
     add(sh, &folder)?;

@@ -22,14 +22,10 @@ To begin, open page/manual/index.html in a browser, and choose one of the four g
 /// `cargo xtask binary [PROGRAM | --arch ARCH]`. If PROGRAM names an existing binary, it is tested
 /// and packed without being built. Another architecture needs a system that can run it, as a Mac
 /// with Rosetta runs `x86_64`.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
+pub(crate) fn run(sh: &Shell, program: Option<PathBuf>, arch: Option<&str>) -> Result<()> {
     page::expect_in(&places::dist())?;
-    let (program, arch) = match args {
-        [] => (build(sh)?, ARCH),
-        [option, arch] if option == "--arch" => (build_for(sh, arch)?, arch.as_str()),
-        [program] if Path::new(program).is_file() => (PathBuf::from(program), ARCH),
-        _ => bail!("binary takes no argument, `--arch ARCH`, or the path of a built `zablab`"),
-    };
+    let arch = arch.unwrap_or(ARCH);
+    let program = program.map_or_else(|| build_for(sh, arch), Ok)?;
     let target = places::root().join("target");
     let (staging, name) = (
         target.join("binary"),

@@ -8,9 +8,9 @@
 //!   dist/zablab-VERSION-player.zip  only the page and its lessons, for a course's site (see `player`)
 //! ```
 
-use std::path::{Path, PathBuf, absolute};
+use std::path::{Path, PathBuf};
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 use xshell::Shell;
 
 use super::{VERSION, archive, player};
@@ -19,22 +19,15 @@ use crate::tools::Toolbox;
 use crate::{browser, files, manual, page, places, single};
 
 /// `cargo xtask dist`.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    if let Some(extra) = args.first() {
-        bail!("dist takes no argument, found `{extra}`");
-    }
+pub(crate) fn run(sh: &Shell) -> Result<()> {
     need_chromium(sh)?;
     page::build(sh, &Toolbox::for_page(sh)?)?;
     add_packages(&places::dist())
 }
 
 /// `cargo xtask pack [FOLDER]`: like `dist`, but for a page that is already built. Its manual is rendered again.
-pub(crate) fn pack(sh: &Shell, args: &[String]) -> Result<()> {
-    let folder = match args {
-        [] => places::dist(),
-        [folder] => absolute(folder)?,
-        _ => bail!("pack takes one argument: the folder of a built page"),
-    };
+pub(crate) fn pack(sh: &Shell, folder: Option<PathBuf>) -> Result<()> {
+    let folder = folder.unwrap_or_else(places::dist);
     page::expect_in(&folder)?;
     need_chromium(sh)?;
     manual::add(sh, &folder)?;

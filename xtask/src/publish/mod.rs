@@ -19,10 +19,7 @@ use anyhow::{Result, bail};
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// `cargo xtask tag TAG`.
-pub(crate) fn tag(args: &[String]) -> Result<()> {
-    let [tag] = args else {
-        bail!("tag takes one argument, such as v{VERSION}");
-    };
+pub(crate) fn tag(tag: &str) -> Result<()> {
     check_tag(tag)?;
     println!("{tag} is the version in Cargo.toml");
     Ok(())
@@ -41,7 +38,7 @@ fn check_tag(tag: &str) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{USAGE, files, places};
+    use crate::{files, places};
 
     #[test]
     fn only_the_version_in_cargo_toml_can_be_tagged() {
@@ -73,22 +70,9 @@ mod tests {
             .collect();
         assert!(tasks.len() > 4, "{tasks:?}");
         for task in tasks {
-            assert!(USAGE.contains(&format!("\n  {task} ")), "{task}");
-        }
-    }
-
-    #[test]
-    fn the_workflow_runs_every_part_of_the_tests() {
-        let workflow = workflow("test.yml");
-        let jobs = workflow.lines().find(|it| it.contains("parts: ["));
-        let jobs = jobs.expect("the parts are listed");
-        let lists = USAGE.lines().filter_map(|it| it.split_once("parts: "));
-        let parts: Vec<&str> = lists.flat_map(|it| it.1.split_whitespace()).collect();
-        assert!(parts.contains(&"native") && parts.contains(&"install"));
-        for part in parts {
             assert!(
-                jobs.split([' ', ',', '[', ']']).any(|it| it == part),
-                "{part}"
+                crate::tasks::command().find_subcommand(task).is_some(),
+                "{task}"
             );
         }
     }

@@ -11,7 +11,7 @@
 
 use std::path::Path;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 
 use super::stored_site::StoredSite;
 use super::{VERSION, check_tag, dist};
@@ -24,15 +24,8 @@ const BUILDS: &str = "builds.txt";
 const DOMAIN: &str = "CNAME";
 
 /// `cargo xtask site [--tag TAG] [--push]`.
-pub(crate) fn run(args: &[String]) -> Result<()> {
-    let mut args: Vec<&str> = args.iter().map(String::as_str).collect();
-    let wants_push = args.contains(&"--push");
-    args.retain(|it| *it != "--push");
-    let release = match args[..] {
-        [] => None,
-        ["--tag", tag] => check_tag(tag).map(|()| Some(VERSION))?,
-        _ => bail!("use: cargo xtask site [--tag TAG] [--push]"),
-    };
+pub(crate) fn run(tag: Option<&str>, wants_push: bool) -> Result<()> {
+    let release = tag.map(check_tag).transpose()?.map(|()| VERSION);
     let (root, dist) = (places::root(), places::dist());
     page::expect_in(&dist)?;
     let site = root.join("target/site");

@@ -28,6 +28,7 @@ use anyhow::Result;
 use xshell::Shell;
 
 use self::libtest::Totals;
+pub(crate) use self::request::HELP;
 use self::request::{Part, Request};
 use self::steps::Steps;
 use crate::tools::Toolbox;
@@ -36,9 +37,9 @@ use crate::{book, browser, clients, oracle, outside, page, places, single};
 const OTHER_PLATFORMS: [&str; 2] = ["x86_64-pc-windows-msvc", "aarch64-apple-darwin"];
 
 /// Runs what the arguments ask for.
-pub(crate) fn run(args: &[String]) -> Result<()> {
+pub(crate) fn run(words: &[String], release: bool) -> Result<()> {
     let run = TestRun {
-        request: Request::parse(args, places::ci())?,
+        request: Request::new(words, release, places::ci())?,
         steps: Steps::new(places::ci()),
         totals: Totals::default(),
     };

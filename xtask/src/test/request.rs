@@ -35,15 +35,14 @@ const PARTS: [(&str, Part); 11] = [
 /// The parts that run only with `all` or by name, because each compiles the engine once more.
 const LONG_PARTS: [Part; 3] = [Part::Rustdoc, Part::Platforms, Part::Install];
 
-const USAGE: &str = "
+pub(crate) const HELP: &str = "\
+Examples:
   cargo xtask test                     the part `quick`
   CI=true cargo xtask test             then also: lints native oracle wasm page browsers
   cargo xtask test all                 with the whole sweeps, and: rustdoc platforms install
   cargo xtask test [all] PART...       only these parts, or `formatting`
   cargo xtask test native|page FILTER  the tests with FILTER in their name
-  cargo xtask test browsers NAME       the suite in `firefox` or `webkit` alone
-
---release takes the release page in place of the one that `serve` builds.";
+  cargo xtask test browsers NAME       the suite in `firefox` or `webkit` alone";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Request {
@@ -57,13 +56,10 @@ pub(super) struct Request {
 }
 
 impl Request {
-    pub(super) fn parse(args: &[String], in_ci: bool) -> Result<Self> {
+    pub(super) fn new(words: &[String], release: bool, in_ci: bool) -> Result<Self> {
         let part = |word: &str| PARTS.iter().find(|(name, _)| *name == word).map(|it| it.1);
-        let is_filter = |word: &str| part(word).is_none() && !word.starts_with('-');
-        let (flags, words): (Vec<&str>, Vec<&str>) = args
-            .iter()
-            .map(String::as_str)
-            .partition(|word| *word == "--release");
+        let is_filter = |word: &str| part(word).is_none();
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
         let all = words.first() == Some(&"all");
         let words = &words[usize::from(all)..];
         let as_shipped = all || in_ci;
@@ -73,14 +69,14 @@ impl Request {
                     .filter(|part| all || !LONG_PARTS.contains(part));
                 (parts.collect(), None)
             }
-            [] if flags.is_empty() => (vec![Part::Quick], None),
+            [] if !release => (vec![Part::Quick], None),
             [] => (vec![Part::Quick, Part::Page], None),
             ["native", filter] if is_filter(filter) => (vec![Part::Native], Some(filter)),
             ["page", filter] if is_filter(filter) => (vec![Part::Page], Some(filter)),
             ["browsers", name @ ("firefox" | "webkit")] => (vec![Part::Browsers], Some(name)),
             _ => {
                 let known = |word| {
-                    part(word).with_context(|| format!("`{word}` is not expected here\n{USAGE}"))
+                    part(word).with_context(|| format!("`{word}` is not expected here\n\n{HELP}"))
                 };
                 (
                     words.iter().copied().map(known).collect::<Result<_>>()?,
@@ -93,7 +89,7 @@ impl Request {
             all,
             filter: filter.map(str::to_owned),
             // A filter is for trying a change, which should not wait for a release build.
-            release: !flags.is_empty() || as_shipped && filter.is_none(),
+            release: release || as_shipped && filter.is_none(),
         })
     }
 
@@ -173,13 +169,29 @@ impl Request {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::{files, places};
 
     fn parse(line: &str) -> Result<Request> {
         let words = line.trim_prefix("CI=true").split_whitespace();
-        Request::parse(
-            &words.map(str::to_owned).collect::<Vec<_>>(),
-            line.starts_with("CI=true"),
-        )
+        let words = words.filter(|it| *it != "--release").map(str::to_owned);
+        let (release, in_ci) = (line.contains("--release"), line.starts_with("CI=true"));
+        Request::new(&words.collect::<Vec<_>>(), release, in_ci)
+    }
+
+    #[test]
+    fn the_help_and_the_workflow_name_every_part() -> Result<()> {
+        let workflow = files::read(&places::root().join(".github/workflows/test.yml"))?;
+        let jobs = workflow.lines().find(|it| it.contains("parts: ["));
+        let jobs: Vec<&str> = jobs
+            .unwrap_or_default()
+            .split([' ', ',', '[', ']'])
+            .collect();
+        for (name, part) in PARTS {
+            assert!(HELP.contains(name), "{name}");
+            // `quick` checks the formatting too.
+            assert!(jobs.contains(&name) || part == Part::Formatting, "{name}");
+        }
+        Ok(())
     }
 
     #[test]

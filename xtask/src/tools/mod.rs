@@ -52,10 +52,7 @@ pub(crate) struct Toolbox {
 }
 
 /// `cargo xtask setup`.
-pub(crate) fn run(sh: &Shell, args: &[String]) -> Result<()> {
-    if let Some(extra) = args.first() {
-        bail!("setup takes no argument, found `{extra}`");
-    }
+pub(crate) fn run(sh: &Shell) -> Result<()> {
     Toolbox::for_tests(sh)?;
     Installer::new(sh).provide(&MDBOOK, Step::of_build(4))?;
     Ok(())

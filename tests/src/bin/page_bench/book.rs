@@ -38,7 +38,7 @@ pub(crate) async fn figures(bench: &Bench, dist: &Path) -> Vec<Figure> {
             .await
     };
     let mut peers_usable = Vec::new();
-    for Peer { folder, page } in &bench.wish.peers {
+    for Peer { folder, page } in &bench.peers {
         let [text, usable, _, kb] = visit(page, &window, VISITS).await;
         peers_usable.push(usable.round());
         figures.extend([

@@ -33,6 +33,7 @@ mod weight;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use clap::Parser;
 use serde_json::{Value, json};
 use zablab_tests::browser::{Browser, Page, Site, View, block_on};
 
@@ -40,35 +41,36 @@ use figure::Figure;
 use peers::Peer;
 use visit::Visited;
 
-const USAGE: &str = "\
-cargo xtask bench-page [--seconds N] [--slow N] [--url URL] [--json] [--build]
-cargo xtask bench-page --peer FOLDER PAGE CSS [--peer …]
-cargo xtask bench-page --book [--peer …]
-cargo xtask bench-page --parts FILE
-
-  --seconds N  how long a playing and a paused page are watched (5)
-  --slow N     a processor N times slower
-  --json       figures as JSON
-  --book       only an article, a frame and the peers, at 1.6 Mbit/s
-  --peer FOLDER PAGE CSS
-               an embedded lesson beside the file PAGE in FOLDER, which is usable once the selector CSS matches
-  --parts FILE bytes by module of a wasm file with names; see docs/contributing/development.md
-";
-
 /// A long run of five servers without faults. The performance budgets assume a run of this length.
 const LONG: &str = "zablab 1\nensemble servers=5 seed=3\nrun 2600s\n";
 /// A typical lesson, as a teacher embeds it in course material.
 const EMBEDDED: &str = "?s=leader-dies&ui=embed";
 
-/// The command-line options.
-struct Wish {
+/// Measures the page, and prints its figures beside their budgets.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask bench-page")]
+#[command(after_help = "With --build, the release page is built first.")]
+struct Options {
+    /// How long a playing and a paused page are watched
+    #[arg(long, value_name = "N", default_value_t = 5)]
     seconds: u64,
+    /// A processor N times slower
+    #[arg(long, value_name = "N", default_value_t = 1)]
     slow: u32,
+    /// A page that is served elsewhere
+    #[arg(long)]
     url: Option<String>,
+    /// Print the figures as JSON
+    #[arg(long)]
     json: bool,
+    /// Only an article, a frame and the peers, at 1.6 Mbit/s
+    #[arg(long, conflicts_with = "url")]
     book: bool,
-    peers: Vec<Peer>,
-    /// With `--parts`, the wasm file to analyse instead of measuring.
+    /// Compare an embedded lesson with the file PAGE in FOLDER, which is usable once CSS matches
+    #[arg(long, num_args = 3, value_names = ["FOLDER", "PAGE", "CSS"])]
+    peer: Vec<String>,
+    /// Only list the bytes by module of a wasm with names; see docs/contributing/development.md
+    #[arg(long, value_name = "FILE")]
     parts: Option<PathBuf>,
 }
 
@@ -76,7 +78,8 @@ struct Wish {
 struct Bench {
     browser: Browser,
     base: String,
-    wish: Wish,
+    options: Options,
+    peers: Vec<Peer>,
 }
 
 impl Bench {
@@ -100,7 +103,7 @@ impl Bench {
 
     /// Applies the CPU throttling of `--slow`.
     async fn slow_down(&self, page: &Page) {
-        let rate = json!({ "rate": self.wish.slow });
+        let rate = json!({ "rate": self.options.slow });
         page.devtools("Emulation.setCPUThrottlingRate", &rate).await;
     }
 
@@ -113,81 +116,43 @@ impl Bench {
 }
 
 fn main() -> ExitCode {
-    match parse(std::env::args().skip(1)) {
-        Ok(Some(Wish {
-            parts: Some(file), ..
-        })) => match parts::print(&file) {
-            Ok(()) => ExitCode::SUCCESS,
-            Err(why) => {
-                eprintln!("error: {why}");
-                ExitCode::FAILURE
-            }
-        },
-        Ok(Some(wish)) => {
-            block_on(measure(wish));
-            ExitCode::SUCCESS
-        }
-        Ok(None) => {
-            print!("{USAGE}");
-            ExitCode::SUCCESS
-        }
+    match run(Options::parse()) {
+        Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
-            eprintln!("error: {why}\n\n{USAGE}");
-            ExitCode::from(2)
+            eprintln!("error: {why}");
+            ExitCode::FAILURE
         }
     }
 }
 
-fn parse(mut args: impl Iterator<Item = String>) -> Result<Option<Wish>, String> {
-    let mut wish = Wish {
-        seconds: 5,
-        slow: 1,
-        url: None,
-        json: false,
-        book: false,
-        peers: Vec::new(),
-        parts: None,
-    };
-    while let Some(name) = args.next() {
-        let mut value = || args.next().ok_or_else(|| format!("{name} needs a value"));
-        match name.as_str() {
-            "--help" | "-h" => return Ok(None),
-            "--json" => wish.json = true,
-            "--book" => wish.book = true,
-            "--seconds" => wish.seconds = number(&value()?)?,
-            "--slow" => wish.slow = number(&value()?)?,
-            "--url" => wish.url = Some(value()?),
-            "--peer" => wish.peers.push(Peer::serve(value()?, &value()?, value()?)?),
-            "--parts" => wish.parts = Some(value()?.into()),
-            other => return Err(format!("there is no option `{other}`")),
-        }
+fn run(options: Options) -> Result<(), String> {
+    if let Some(file) = &options.parts {
+        return parts::print(file);
     }
-    if wish.book && wish.url.is_some() {
-        return Err("--book serves the built page itself; leave out --url".to_owned());
-    }
-    Ok(Some(wish))
+    let peers = options.peer.as_chunks().0.iter().cloned();
+    let peers = peers.map(|[folder, page, usable]| Peer::serve(folder, &page, usable));
+    let peers = peers.collect::<Result<_, _>>()?;
+    block_on(measure(options, peers));
+    Ok(())
 }
 
-fn number<T: std::str::FromStr>(text: &str) -> Result<T, String> {
-    text.parse().map_err(|_| format!("`{text}` is no number"))
-}
-
-async fn measure(wish: Wish) {
+async fn measure(options: Options, peers: Vec<Peer>) {
     let dist = std::env::var_os("ZABLAB_DIST");
-    let base = match &wish.url {
+    let base = match &options.url {
         Some(url) => url.clone(),
         None => match &dist {
             Some(dist) => Site::packed(dist.as_ref()).page(),
             None => return eprintln!("error: ZABLAB_DIST names no built page"),
         },
     };
-    let json = wish.json;
+    let json = options.json;
     let bench = Bench {
         browser: Browser::start().await,
         base,
-        wish,
+        options,
+        peers,
     };
-    if !bench.wish.book && !bench.wish.peers.is_empty() {
+    if !bench.options.book && !bench.peers.is_empty() {
         return peers::compare(&bench).await;
     }
     let mut figures = Vec::new();
@@ -200,7 +165,7 @@ async fn measure(wish: Wish) {
     if !json {
         println!("{}", Figure::heading());
     }
-    if let Some(dist) = dist.filter(|_| bench.wish.book) {
+    if let Some(dist) = dist.filter(|_| bench.options.book) {
         tell(book::figures(&bench, dist.as_ref()).await);
     } else {
         tell(weight::figures());

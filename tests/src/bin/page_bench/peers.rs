@@ -40,7 +40,7 @@ impl Peer {
 pub(crate) async fn compare(bench: &Bench) {
     let frame = |[ms, _]: [f64; 2]| Figure::new("main thread for each frame", ms, "ms");
     let mut columns = vec![("ZabLab", bench.visited(EMBEDDED).figures(bench).await)];
-    for Peer { folder, page } in &bench.wish.peers {
+    for Peer { folder, page } in &bench.peers {
         let mut figures = page.figures(bench).await;
         let browser = Browser::start().await;
         let window = browser.blank(&View::default()).await;
@@ -52,7 +52,7 @@ pub(crate) async fn compare(bench: &Bench) {
     let ours = playing::played(bench, &bench.open_long().await).await;
     columns[0].1.push(frame(ours));
 
-    if bench.wish.json {
+    if bench.options.json {
         let pages = columns.iter().map(|(name, figures)| {
             json!({ "page": name, "figures": figures.iter().map(Figure::json).collect::<Value>() })
         });

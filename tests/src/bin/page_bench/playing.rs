@@ -58,7 +58,7 @@ pub(crate) async fn frames(bench: &Bench) -> Vec<Figure> {
         .await;
     play_election(&page).await;
     page.value(COUNT_FRAMES).await;
-    tokio::time::sleep(Duration::from_secs(bench.wish.seconds)).await;
+    tokio::time::sleep(Duration::from_secs(bench.options.seconds)).await;
     let seen = page.value("window.zablabFrames").await;
     let [between, longest] = ["between", "longest"].map(|it| seen[it].as_f64().unwrap_or(f64::MAX));
     let [stage_five, stage_nine] = [
@@ -125,7 +125,7 @@ async fn stage(bench: &Bench, servers: u32, story: &str) -> f64 {
             .await;
         let before = Counters::read(&page).await;
         let frames = page
-            .value(&format!("{KEEP_MOVING}({})", bench.wish.seconds))
+            .value(&format!("{KEEP_MOVING}({})", bench.options.seconds))
             .await;
         let spent = Counters::read(&page).await.of("TaskDuration") - before.of("TaskDuration");
         runs.push([1_000.0 * spent / frames.as_f64().unwrap_or(0.0)]);
@@ -161,7 +161,11 @@ pub(crate) async fn played(bench: &Bench, page: &Page) -> [f64; 2] {
 /// Measures the main-thread milliseconds per display frame: in total, and in scripts only. Frames are not counted, but
 /// assumed to come `DISPLAY_HZ` times a second.
 pub(crate) async fn for_each_frame(bench: &Bench, page: &Page) -> [f64; 2] {
-    let spent = in_a_second(page, bench.wish.seconds, ["TaskDuration", "ScriptDuration"]);
+    let spent = in_a_second(
+        page,
+        bench.options.seconds,
+        ["TaskDuration", "ScriptDuration"],
+    );
     spent.await.map(|ms| ms / DISPLAY_HZ)
 }
 
