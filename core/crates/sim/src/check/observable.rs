@@ -54,6 +54,7 @@ impl Observable for World {
 
     fn epochs(&self, server: ServerId) -> [Option<Epoch>; 2] {
         let disk = &self.host(server).disk;
+        // The checker does not use the servers' parser, so that a mistake there cannot hide itself.
         [EpochFile::Accepted, EpochFile::Current].map(|file| {
             let bytes = disk.content(file.name())?.to_vec();
             let text = String::from_utf8(bytes).ok()?;

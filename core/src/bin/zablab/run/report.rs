@@ -5,7 +5,7 @@ use zablab_core::check::Verdict;
 use zablab_core::live::{Ending, RunReplay};
 use zablab_core::scenario::Runner;
 use zablab_core::storage::ReadFiles;
-use zablab_core::storage::epochs::EpochFile;
+use zablab_core::storage::epochs::{EpochFile, epoch_in};
 use zablab_core::view::moves::Move;
 use zablab_core::view::{Text, breach};
 use zablab_core::world::Host;
@@ -175,8 +175,7 @@ fn server(host: &Host) -> ServerReport {
 /// The number in currentEpoch, as a process would read it.
 fn current_epoch(host: &Host) -> Option<i64> {
     let content = host.disk.content(EpochFile::Current.name())?;
-    let bytes = content.read(0..content.len());
-    std::str::from_utf8(&bytes).ok()?.trim().parse().ok()
+    Some(epoch_in(content).ok()?.0)
 }
 
 /// The report for one file: how many of its bytes are durable and how many are not fsynced yet. Preallocated zeros do not count.

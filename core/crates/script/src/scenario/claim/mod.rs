@@ -25,7 +25,7 @@ use zablab_sim::world::{DownReason, Host, World};
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::Zxid;
 use zablab_store::storage::ReadFiles;
-use zablab_store::storage::epochs::EpochFile;
+use zablab_store::storage::epochs::{EpochFile, epoch_in};
 use zablab_view::LogIndex;
 use zablab_view::breach;
 
@@ -537,8 +537,7 @@ impl ClaimContext<'_> {
     /// The number in an epoch file, as a process would read it.
     fn epoch(&self, server: ServerId, which: EpochFile) -> Option<i64> {
         let content = self.host(server).disk.content(which.name())?;
-        let bytes = content.read(0..content.len());
-        std::str::from_utf8(&bytes).ok()?.trim().parse().ok()
+        Some(epoch_in(content).ok()?.0)
     }
 
     fn equal(&self, servers: &[ServerId]) -> bool {

@@ -36,7 +36,7 @@ use crate::world::command::CrashKind;
 use zablab_store::base::{Duration, Gather, ServerId};
 use zablab_store::model::{Epoch, ErrorCode, Zxid};
 use zablab_store::storage::backup::{self, KeepSessions, NotThere, RestorePoint};
-use zablab_store::storage::epochs::EpochFile;
+use zablab_store::storage::epochs::{EpochFile, epoch_in};
 use zablab_store::storage::{Content, FileName, ReadFiles};
 
 /// The time needed to copy a backup's files to a server's disk: a fixed part per server, and a part per KiB.
@@ -283,10 +283,7 @@ impl JointRestore {
 /// The highest epoch in the epoch files, or in the zxids in the names of logs and snapshots.
 fn highest<'a>(names: Vec<FileName>, content: impl Fn(&str) -> Option<&'a Content>) -> i64 {
     let promised = [EpochFile::Accepted, EpochFile::Current].into_iter();
-    let promised = promised.filter_map(|file| {
-        let bytes = content(file.name())?.to_vec();
-        String::from_utf8(bytes).ok()?.trim().parse().ok()
-    });
+    let promised = promised.filter_map(|file| Some(epoch_in(content(file.name())?).ok()?.0));
     let named = names.into_iter().filter_map(|name| {
         let (kind, hex) = name.split_once('.')?;
         let is_history = matches!(kind, "log" | "snapshot");
