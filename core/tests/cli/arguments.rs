@@ -78,10 +78,6 @@ fn unusual_spellings_mean_the_same_as_the_usual_ones() {
         ("diff s1 --json s2", "diff s1 s2 --json"),
         ("inspect s1 --session -5", "inspect s1 --session 5"),
         ("backup list missing --vault vault", "backup list vault"),
-        (
-            "backup verify missing --id full-1 --vault vault",
-            "backup verify --vault vault",
-        ),
         ("lesson --json check a.md", "lesson check a.md --json"),
     ] {
         assert_eq!(
@@ -92,9 +88,9 @@ fn unusual_spellings_mean_the_same_as_the_usual_ones() {
     }
     folder.succeeds("lesson new b.md --json");
     folder.succeeds("swarm --seeds 1..2 --save=");
-    folder.succeeds("backup incremental --from missing --from s1 --vault vault --id second");
+    folder.succeeds("backup incremental --from missing --from s1 --to vault --as second");
     assert!(folder.0.join("vault/second").is_dir());
-    folder.succeeds("figure a.zab --gray --lang zh_TW --out x.png --out -x.SVG");
+    folder.succeeds("figure a.zab --grey --lang zh_TW --out x.png --out -x.SVG");
     assert!(folder.0.join("-x.SVG").is_file());
 }
 
@@ -131,8 +127,8 @@ fn a_bad_command_line_ends_with_2_and_names_the_mistake_and_the_next_step() {
         ("diff s1 s2 s1", "which two", "Usage: zablab diff"),
         ("diff s1 s2 --multi-address", "'--multi-address'", "--help"),
         (
-            "backup verify --vault vault --id full-1 other",
-            "two backups",
+            "backup verify --vault vault full-1 other",
+            "'other'",
             "Usage: zablab backup verify",
         ),
         (

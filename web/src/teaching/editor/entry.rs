@@ -40,13 +40,9 @@ pub(crate) fn WriteButtons() -> Html {
     };
     let button = |word: Word, id: &'static str, start: Start| {
         let onclick = entry.ask.reform(move |_| EditorRequest::Open(start));
-        let alias = (start == Start::Example).then_some("to-editor");
         html! {
             <button type="button" class="btn" {onclick} data-kind="gallery" data-id={id}>
-                // Scripts open the editor by these released attributes too.
-                <span data-kind={alias.map(|_| "gallery")} data-id={alias}>
-                    { word.get(context.lang) }
-                </span>
+                { word.get(context.lang) }
             </button>
         }
     };

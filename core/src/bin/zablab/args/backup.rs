@@ -57,10 +57,9 @@ pub enum BackupVerb {
 
 impl BackupVerb {
     pub(super) fn check(&self, matches: &ArgMatches) -> Result<(), &'static str> {
-        // A value can be given as a positional argument or as an option, such as `ID` or `--id ID`. A later option overrides an
-        // earlier value in either form, but a positional value after the option is an error.
-        let follows = |bare: &str, option: &str| {
-            let positions = matches.index_of(bare).zip(matches.index_of(option));
+        // `--vault` overrides an earlier vault in either form, but a bare one after it is an error.
+        let has_two_vaults = || {
+            let positions = (matches.index_of("bare_vault")).zip(matches.index_of("vault"));
             positions.is_some_and(|(bare, option)| bare > option)
         };
         match self {
@@ -69,13 +68,10 @@ impl BackupVerb {
             {
                 Err("of which --from DIR, or which --config zoo.cfg?")
             }
-            Self::Verify(_) | Self::Restore(_) if follows("bare_id", "id") => {
-                Err("two backups are named; give ID or --id ID")
-            }
             Self::Restore(options) if options.until.is_some() && options.before.is_some() => {
                 Err("--until or --before? Not both")
             }
-            Self::List(_) | Self::Prune(_) if follows("bare_vault", "vault") => {
+            Self::List(_) | Self::Prune(_) if has_two_vaults() => {
                 Err("two vaults are named; give VAULT or --vault VAULT")
             }
             _ => Ok(()),
@@ -162,10 +158,10 @@ pub struct TakeOptions {
     #[arg(long = "config", value_name = "zoo.cfg")]
     configs: Vec<PathBuf>,
     /// The folder for backups; a full backup creates it if needed
-    #[arg(long, alias = "vault", value_name = "VAULT")]
+    #[arg(long, value_name = "VAULT")]
     pub to: PathBuf,
     /// The name of the backup; an interrupted one is continued
-    #[arg(long = "as", alias = "id")]
+    #[arg(long = "as")]
     pub id: Option<String>,
     /// Copy at most N bytes a second: 640, 64K, 10M
     #[arg(long, value_name = "N", value_parser = values::rate)]
@@ -192,10 +188,7 @@ impl TakeOptions {
 #[derive(Debug, Args)]
 pub struct VerifyOptions {
     /// The backup to test (default: all, or with --until the one that a restore would take)
-    #[arg(value_name = "ID")]
-    bare_id: Option<String>,
-    #[arg(long, hide = true)]
-    id: Option<String>,
+    pub id: Option<String>,
     /// The folder with the backups
     #[arg(long)]
     pub vault: PathBuf,
@@ -210,19 +203,10 @@ pub struct VerifyOptions {
     pub json: bool,
 }
 
-impl VerifyOptions {
-    pub fn id(&self) -> Option<&String> {
-        self.id.as_ref().or(self.bare_id.as_ref())
-    }
-}
-
 #[derive(Debug, Args)]
 pub struct RestoreOptions {
     /// The backup to restore (default: the newest that has the point)
-    #[arg(value_name = "ID")]
-    bare_id: Option<String>,
-    #[arg(long, hide = true)]
-    id: Option<String>,
+    pub id: Option<String>,
     /// The folder with the backups
     #[arg(long)]
     pub vault: PathBuf,
@@ -256,10 +240,6 @@ pub struct RestoreOptions {
 }
 
 impl RestoreOptions {
-    pub fn id(&self) -> Option<&String> {
-        self.id.as_ref().or(self.bare_id.as_ref())
-    }
-
     pub fn point(&self) -> RestorePoint {
         match (self.until, self.before) {
             (Some(zxid), _) => RestorePoint::Zxid(zxid),

@@ -42,7 +42,7 @@ pub struct FigureOptions {
     #[arg(long, default_value = "en", value_parser = values::lang)]
     pub lang: Lang,
     /// Use greys instead of colours
-    #[arg(long = "grey", alias = "gray")]
+    #[arg(long = "grey")]
     pub is_grey: bool,
     /// Leave out the title and the text
     #[arg(long = "no-caption", action = ArgAction::SetFalse)]

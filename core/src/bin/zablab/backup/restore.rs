@@ -50,7 +50,7 @@ fn restore_into(
     if options.epoch.is_none() {
         epoch::check_unused(epoch.chosen, &target.old_data())?;
     }
-    let mut choice = choose(vault, &chains, options.id(), point, options.progress)?;
+    let mut choice = choose(vault, &chains, options.id.as_ref(), point, options.progress)?;
     choice.data = choice
         .data
         .and_then(|data| match misfit(epoch, data.db.last_zxid) {

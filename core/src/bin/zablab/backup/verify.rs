@@ -58,7 +58,7 @@ pub fn verify(options: &VerifyOptions) -> Result<bool, CliError> {
     };
     if let Some(zxid) = options.until {
         tell(judged_at(&vault, zxid, options)?)?;
-    } else if let Some(id) = options.id() {
+    } else if let Some(id) = &options.id {
         let backup = vault.known(id)?;
         if let Some(why) = vault.too_long(backup) {
             return Err(refused(&why));
@@ -117,7 +117,7 @@ fn judged_at(
     options: &VerifyOptions,
 ) -> Result<VerifiedBackup, CliError> {
     let (chains, point) = (chain::all(vault), RestorePoint::Zxid(zxid));
-    let choice = choose(vault, &chains, options.id(), point, options.progress)?;
+    let choice = choose(vault, &chains, options.id.as_ref(), point, options.progress)?;
     let mut warnings = restore_report::warnings(vault, &chains, &choice, point);
     // The tree is freed before the next one is built.
     let reached = choice
