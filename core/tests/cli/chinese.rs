@@ -95,7 +95,10 @@ fn a_new_lesson_is_chinese_and_passes_its_check() {
     assert!(in_chinese(dir, "run 新课.md", 0).contains("= I1 成立，"));
 
     let (code, said) = zablab(dir, "lesson new 新课 --lang zh-CN");
-    assert!(code == Some(2) && said.contains("以 .md 结尾"), "{said}");
+    assert!(
+        code == Some(2) && said.contains("新课.md: 已经存在"),
+        "{said}"
+    );
     assert!(!dir.join("新课").exists());
 }
 

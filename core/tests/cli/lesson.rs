@@ -63,6 +63,67 @@ fn a_new_lesson_is_checked_run_and_drawn_and_a_mistake_names_its_line() {
 }
 
 #[test]
+fn a_name_stands_for_its_markdown_file_unless_it_means_something_else() {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let dir = dir.path();
+    assert_eq!(zablab(dir, "lesson new week7").0, Some(0));
+    assert_eq!(zablab(dir, "lesson new week7").0, Some(2));
+    assert_eq!(zablab(dir, "run week7").0, Some(0));
+    // This could be the folder of the lesson's images.
+    fs::create_dir(dir.join("week7")).expect("the name is free");
+    let right = (Some(0), "week7.md: right\n".to_owned());
+    assert_eq!(zablab(dir, "lesson check week7"), right);
+    assert_eq!(zablab(dir, "figure week7 --out x.svg").0, Some(0));
+    assert!(zablab(dir, "run week7").1.contains("no .zab file here"));
+
+    let (code, said) = zablab(dir, "lesson new leader-dies");
+    assert!(
+        code == Some(2) && said.contains("write leader-dies.md"),
+        "{said}"
+    );
+    fs::write(dir.join("leader-dies.md"), "# An article\n").expect("it is written");
+    assert_eq!(zablab(dir, "run leader-dies").0, Some(0));
+}
+
+#[test]
+fn a_lesson_folder_is_checked_in_memory_and_its_mistakes_have_their_places() {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let dir = dir.path();
+    let write = |name: &str, text: &str| fs::write(dir.join(name), text).expect("it is written");
+    let (script, texts) = (
+        "until leader\nbeat one\n",
+        "title.en = 'A'\ntitle.zh = '甲'\n",
+    );
+    fs::create_dir(dir.join("old")).expect("the folder is writable");
+    for (more_script, more_texts, code, wanted) in [
+        ("", "", 0, "old: right\n"),
+        ("expect role 1 down\n", "", 1, "  scenario.zab:3: "),
+        ("", "nonsense", 1, "  scenario.toml:3: "),
+        ("", "start = 'two'", 0, "  scenario.toml, start: warning: "),
+        ("", "titel = 'A'", 1, "  scenario.toml, titel: "),
+    ] {
+        write(
+            "old/scenario.zab",
+            &format!("\u{feff}{script}{more_script}"),
+        );
+        write("old/scenario.toml", &format!("\u{feff}{texts}{more_texts}"));
+        let (status, said) = zablab(dir, "lesson check old");
+        assert!(status == Some(code) && said.contains(wanted), "{said}");
+    }
+    assert!(!dir.join("old.md").exists());
+    let (status, said) = zablab(dir, "lesson convert old");
+    assert!(
+        status == Some(0) && said.contains("scenario.toml, titel: "),
+        "{said}"
+    );
+    assert_eq!(
+        zablab(dir, "lesson check old").0,
+        Some(1),
+        "the folder wins"
+    );
+}
+
+#[test]
 fn each_new_lesson_has_its_own_id() {
     let dir = tempfile::tempdir().expect("there is a folder for temporary files");
     let [first, second] = ["a.md", "b.md"].map(|name| {

@@ -116,7 +116,7 @@ fn a_named_file_is_replaced_unless_it_is_an_input_a_hand_in_or_read_only() {
 }
 
 #[test]
-fn half_a_lesson_folder_is_not_completed() {
+fn a_new_lesson_does_not_take_the_name_of_a_lesson_folder() {
     Folder::with(&[("a/scenario.toml", "mine")]).refuses("lesson new a", "there already");
 }
 

@@ -103,8 +103,6 @@ pub use content::gallery::scenarios;
 pub use content::gallery::{Badge, Card, Group, Library, USUAL_SCENARIO, sandbox};
 pub use content::gallery::{lesson_after, sandbox_with_clients};
 pub use content::lesson::Flaw;
-#[cfg(feature = "embedded")]
-pub use content::lesson::check_lesson;
 pub use content::lesson::guide::{Choice, Question};
 pub use content::lesson::{
     article_text::{ArticleText, QuestionText},

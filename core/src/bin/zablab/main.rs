@@ -51,7 +51,8 @@ use self::output::CliError;
 fn main() -> ExitCode {
     let words: Vec<_> = std::env::args_os().collect();
     let done = match args::parse(words.clone()) {
-        Ok(verb) => {
+        Ok(mut verb) => {
+            lesson::name::complete(&mut verb);
             output::set_lang(verb.lang());
             carry_out(verb)
         }

@@ -51,8 +51,8 @@ pub enum LessonVerb {
     },
     /// Begin a lesson with a small one that works
     New {
-        /// The file to write; any other name gives the earlier form, a lesson folder
-        #[arg(value_name = "FILE.md")]
+        /// The file to write; .md is added if it is missing
+        #[arg(value_name = "NAME")]
         path: PathBuf,
         #[command(flatten)]
         language: LangOption,

@@ -4,46 +4,30 @@
 mod article_files;
 pub mod bundled;
 pub mod file;
+pub mod folder;
 mod homework;
 mod image;
+pub mod name;
 mod origin;
 mod render;
 mod unit;
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use zablab_core::base::{Lang, Text};
 use zablab_core::lab::course::FileReport;
 use zablab_core::lab::editor::example;
-use zablab_core::lab::lesson::{Lesson, LessonFiles, convert_lesson};
+use zablab_core::lab::lesson::{Lesson, LessonFiles, LessonProblem};
 use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
-use zablab_core::lab::{Flaw, Handout, check_lesson};
-use zablab_core::scenario::decode;
+use zablab_core::lab::{Flaw, Handout};
 use zablab_core::{say, text};
 
-use self::file::{LessonPaths, is_markdown};
+use self::file::{LessonPaths, is_markdown, labelled};
 use self::homework::VariantReport;
 use crate::args::{LessonOptions, LessonVerb};
-use crate::output::file::{Target, write_together};
-use crate::output::{self, CliError, io_reason, lang};
-
-pub const SCRIPT: &str = "scenario.zab";
-pub const TEXTS: &str = "scenario.toml";
-/// The template of a new lesson folder: a small working lesson with a comment on each part.
-const NEW: [(&str, &str); 2] = [
-    (
-        SCRIPT,
-        include_str!("../../../../../static/lesson-template/scenario.zab"),
-    ),
-    (
-        TEXTS,
-        include_str!("../../../../../static/lesson-template/scenario.toml"),
-    ),
-];
+use crate::output::file::Target;
+use crate::output::{self, CliError, lang};
 
 #[derive(Serialize)]
 struct LessonCheckJson {
@@ -87,22 +71,39 @@ impl LessonCheckJson {
         Self::of(own.id.to_owned(), &flaws).with_variants(Some(lesson))
     }
 
-    /// The result of checking a Markdown lesson. `holds` is false if the lesson cannot be shown or claims something that does not
-    /// happen in its run. Then all of its `problems` fail the check. Otherwise they are only warnings.
-    fn of_markdown(
-        paths: &LessonPaths,
-        FileReport {
-            problems, holds, ..
-        }: FileReport,
-    ) -> Self {
-        let mut checked = Self::of(paths.lesson().display().to_string(), &[]);
-        let list = if holds {
-            &mut checked.warnings
-        } else {
-            &mut checked.flaws
+    fn of_markdown(paths: &LessonPaths, report: &FileReport) -> Self {
+        Self::of(paths.lesson().display().to_string(), &[])
+            .with_report(report, |it| paths.describe(it))
+            .with_variants(paths.read().ok())
+    }
+
+    /// Checks the Markdown of a lesson folder, and names each problem by its place in the folder.
+    fn of_folder(path: &Path) -> Result<Self, CliError> {
+        let name = path.display().to_string();
+        let folder = match folder::converted(path)? {
+            Ok(folder) => folder,
+            Err(flaw) => return Ok(Self::of(name, &[flaw])),
         };
-        list.extend(problems.iter().map(|it| paths.describe(it)));
-        checked.with_variants(paths.read().ok())
+        let report = unit::check_lesson(folder.files.clone());
+        Ok(Self::of(name, &folder.flaws).with_report(&report, |it| {
+            let what = labelled(&it.what, it.is_error);
+            format!("{}: {what}", folder.place_of(it))
+        }))
+    }
+
+    /// If the lesson cannot be shown, or claims something that does not happen in its run, all of
+    /// its problems fail the check. Otherwise they are only warnings.
+    fn with_report(
+        mut self,
+        report: &FileReport,
+        describe: impl Fn(&LessonProblem) -> String,
+    ) -> Self {
+        let list = match report.holds {
+            true => &mut self.warnings,
+            false => &mut self.flaws,
+        };
+        list.extend(report.problems.iter().map(describe));
+        self
     }
 }
 
@@ -111,9 +112,8 @@ pub fn run(options: &LessonOptions) -> Result<bool, CliError> {
     let (csv, json) = (options.csv.as_deref(), options.json);
     match &options.verb {
         LessonVerb::List { lang } => bundled::list(*lang, json).map(|()| true),
-        LessonVerb::New { path, .. } if is_markdown(path) => begin_markdown(path).map(|()| true),
         LessonVerb::New { path, .. } => begin(path).map(|()| true),
-        LessonVerb::Convert { dir, file } => convert(dir, file.as_deref()).map(|()| true),
+        LessonVerb::Convert { dir, file } => folder::convert(dir, file.as_deref()).map(|()| true),
         LessonVerb::Check { lessons, .. } => check(lessons, json),
         LessonVerb::Render(options) => render::run(options, json).map(|()| true),
         LessonVerb::Grade(files) => homework::grade(files, csv, json).map(|()| true),
@@ -132,7 +132,7 @@ fn check(lessons: &[PathBuf], json: bool) -> Result<bool, CliError> {
             Some(paths) => {
                 for (paths, report) in unit::check(paths)? {
                     let is_new = seen.insert(paths.lesson().to_owned());
-                    checked.extend(is_new.then(|| LessonCheckJson::of_markdown(&paths, report)));
+                    checked.extend(is_new.then(|| LessonCheckJson::of_markdown(&paths, &report)));
                 }
             }
             None => checked.push(one(lesson)?),
@@ -172,7 +172,8 @@ fn unused(path: &Path) -> Result<Target, CliError> {
     Target::unused(path, lang().pick("choose another name", "请换一个名字"))
 }
 
-fn begin_markdown(path: &Path) -> Result<(), CliError> {
+fn begin(name: &Path) -> Result<(), CliError> {
+    let path = &name::new_file(name)?;
     let random = getrandom::u32().map_err(|error| {
         let why = text!(
             "the system gave no random number for the lesson's id ({error}); try again",
@@ -203,97 +204,5 @@ fn one(lesson: &Path) -> Result<LessonCheckJson, CliError> {
     {
         return Ok(LessonCheckJson::of_bundled(own));
     }
-    let [script, texts] = read_folder(folder_of(lesson))?;
-    Ok(LessonCheckJson::of(
-        lesson.display().to_string(),
-        &check_lesson(&script, &texts),
-    ))
-}
-
-fn folder_of(lesson: &Path) -> &Path {
-    match lesson.is_file() {
-        true => lesson.parent().unwrap_or(lesson),
-        false => lesson,
-    }
-}
-
-/// The script and the texts of a lesson folder.
-fn read_folder(dir: &Path) -> Result<[String; 2], CliError> {
-    let read = |name: &str| {
-        let path = dir.join(name);
-        let bytes = fs::read(&path);
-        let failed = |what: Text| CliError::at(&path, &what);
-        let bytes = bytes.map_err(|error| match error.kind() {
-            ErrorKind::NotFound => failed(Text::new(
-                format!(
-                    "there is no such file; `zablab lesson new {}` begins a lesson",
-                    dir.display()
-                ),
-                "没有这个文件；请指定以 .md 结尾的课程文件",
-            )),
-            _ => failed(io_reason(&error)),
-        })?;
-        let text = decode(&bytes).map(|text| text.replace("\r\n", "\n").replace('\r', "\n"));
-        text.ok_or_else(|| {
-            failed(text!(
-                "this is no UTF-8 text; save it as UTF-8",
-                "这不是 UTF-8 文本，请另存为 UTF-8 编码"
-            ))
-        })
-    };
-    Ok([read(SCRIPT)?, read(TEXTS)?])
-}
-
-/// Converts a lesson folder to Markdown. The folder is left unchanged, and no file is overwritten.
-fn convert(dir: &Path, file: Option<&Path>) -> Result<(), CliError> {
-    let dir = folder_of(dir);
-    let [script, texts] = read_folder(dir)?;
-    let files = convert_lesson(&script, &texts)
-        .map_err(|flaw| CliError::Input(format!("{}", dir.join(flaw.to_string()).display())))?;
-    let lesson = match file {
-        Some(file) if is_markdown(file) => file.to_owned(),
-        Some(file) => {
-            return Err(CliError::Input(format!(
-                "{}: let the name end in .md",
-                file.display()
-            )));
-        }
-        None => beside(dir)?,
-    };
-    let ending = lesson.extension().unwrap_or_default().display();
-    let translation = lesson.with_extension(format!("zh.{ending}"));
-    write_together(&[
-        (unused(&lesson)?, files.lesson),
-        (unused(&translation)?, files.translation.unwrap_or_default()),
-    ])?;
-    let (lesson, translation) = (lesson.display(), translation.display());
-    output::print(&format!(
-        "Wrote {lesson} and {translation}. Check them with\n  zablab lesson check {lesson}\n"
-    ))
-}
-
-/// The default output path: `week7.md` for the folder `week7`, even if that folder was given as `.`.
-fn beside(dir: &Path) -> Result<PathBuf, CliError> {
-    let whole = match dir.file_name() {
-        Some(_) => Ok(dir.components().collect()),
-        None => dir.join(".").canonicalize(),
-    };
-    let whole = whole.map_err(|error| CliError::Input(format!("{}: {error}", dir.display())))?;
-    Ok(whole.with_added_extension("md"))
-}
-
-fn begin(dir: &Path) -> Result<(), CliError> {
-    // The older form has only an English template, so the ending has most likely been forgotten.
-    if lang() == Lang::Zh {
-        let name = dir.display();
-        return Err(CliError::Input(format!(
-            "{name}: 课程的文件名应以 .md 结尾"
-        )));
-    }
-    let [script, texts] = NEW.map(|(name, text)| unused(&dir.join(name)).map(|file| (file, text)));
-    write_together(&[script?, texts?])?;
-    let dir = dir.display();
-    output::print(&format!(
-        "{dir} is a small lesson that works. Change its two files, and look with\n  zablab lesson check {dir}\n"
-    ))
+    LessonCheckJson::of_folder(lesson)
 }

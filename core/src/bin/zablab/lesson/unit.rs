@@ -57,19 +57,8 @@ pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, FileReport)>, CliEr
     let files = paths.files()?;
     if !is_unit(&files.lesson) {
         let (files, failures) = paths.with_images(files, Capitals::AsOnTheWeb);
-        let (mut problems, holds) = match Lesson::read(files) {
-            Ok(lesson) => {
-                let checked = lesson.check();
-                (checked.problems, checked.holds)
-            }
-            Err(problems) => (problems, false),
-        };
-        failures.explain(&mut problems);
-        let report = FileReport {
-            problems,
-            holds,
-            ..FileReport::default()
-        };
+        let mut report = check_lesson(files);
+        failures.explain(&mut report.problems);
         return Ok(vec![(paths, report)]);
     }
     let folder = paths.lesson().parent().unwrap_or(Path::new("")).to_owned();
@@ -77,4 +66,19 @@ pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, FileReport)>, CliEr
     let lessons = reading.lessons.into_iter();
     let lessons = lessons.map(|it| (LessonPaths::in_folder(&folder, &it.paths), it));
     Ok([(paths, reading.unit)].into_iter().chain(lessons).collect())
+}
+
+pub fn check_lesson(files: LessonFiles) -> FileReport {
+    let (problems, holds) = match Lesson::read(files) {
+        Ok(lesson) => {
+            let checked = lesson.check();
+            (checked.problems, checked.holds)
+        }
+        Err(problems) => (problems, false),
+    };
+    FileReport {
+        problems,
+        holds,
+        ..FileReport::default()
+    }
 }

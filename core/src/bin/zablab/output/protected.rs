@@ -9,7 +9,7 @@ use zablab_core::lab::lesson::LESSON_BYTES_MAX;
 
 use super::lang;
 use crate::lesson::file::{is_markdown, start_of};
-use crate::lesson::{SCRIPT, TEXTS};
+use crate::lesson::folder;
 
 /// Why the regular file `file` must stay, if it must.
 pub(super) fn reason(file: &Path, inputs: &[PathBuf]) -> Option<&'static str> {
@@ -38,7 +38,6 @@ fn may_be_lesson(file: &Path) -> bool {
         start_of(file, LESSON_BYTES_MAX)
             .is_ok_and(|start| String::from_utf8_lossy(&start).contains("```zab"))
     };
-    file.ends_with(SCRIPT)
-        || file.ends_with(TEXTS)
+    folder::FILES.iter().any(|name| file.ends_with(name))
         || file.extension().is_some_and(|ending| ending == "txt") && has_commands()
 }

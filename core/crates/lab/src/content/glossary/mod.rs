@@ -290,14 +290,6 @@ pub fn words(lang: Lang) -> Vec<&'static str> {
     forms.collect()
 }
 
-/// Returns the words in braces in a text.
-pub fn marked(text: &str) -> impl Iterator<Item = &str> {
-    let parts = text.split('{').skip(1);
-    parts
-        .filter_map(|part| part.split_once('}'))
-        .map(|(word, _)| word)
-}
-
 /// Removes the brackets from marked glossary terms (`{term}`) and server names (`[S1]`), as used in the older folder format of
 /// lessons.
 pub fn plain(text: &Text) -> Text {

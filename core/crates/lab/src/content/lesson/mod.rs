@@ -51,7 +51,7 @@ use crate::content::group::Group;
 pub use check::{Checked, OTHER_SEEDS};
 pub use file::{is_markdown, original_name, text_of, too_large, translation_names};
 #[cfg(feature = "embedded")]
-pub use folder::{check_lesson, convert_lesson};
+pub use folder::ConvertedFolder;
 pub use formula::Formula;
 pub use formula::MathNode;
 use guide::Guide;

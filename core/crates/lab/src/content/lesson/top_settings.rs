@@ -155,7 +155,7 @@ impl Assembly {
     }
 }
 
-pub(super) fn commands(program: &Program) -> impl Iterator<Item = &Command> {
+fn commands(program: &Program) -> impl Iterator<Item = &Command> {
     program.actions().filter_map(|action| match action {
         Action::Perform(command) => Some(&**command),
         _ => None,

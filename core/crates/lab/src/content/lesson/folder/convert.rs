@@ -4,70 +4,109 @@
 use std::collections::BTreeSet;
 
 use super::entries::Entries;
+use super::{SCRIPT, place_of_key};
 use crate::content::glossary;
+use crate::content::lesson::escaped;
 use crate::content::lesson::script::beat_of;
-use crate::content::lesson::{Flaw, LessonFiles, escaped};
 use crate::content::tools::Tool;
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
-/// The Markdown of a lesson folder: English with the script, and Chinese as its translation. Where a text has only one
-/// language, both files get that one.
-///
-/// # Errors
-/// If the script or the TOML file cannot be read.
-pub fn convert_lesson(script: &str, texts: &str) -> Result<LessonFiles, Flaw> {
-    let (_, entries) = super::read(script, texts)?;
-    let parts = ScriptParts::of(script.trim_start_matches('\u{feff}'));
-    let [lesson, translation] = [Lang::En, Lang::Zh].map(|lang| {
-        let mut writer = MarkdownWriter {
-            entries: &entries,
-            lang,
-            blocks: Vec::new(),
-        };
-        writer.lesson(&parts);
-        writer.blocks.join("\n\n") + "\n"
-    });
-    Ok(LessonFiles {
-        lesson,
-        translation: Some(translation),
-    })
+/// A Markdown file, with the place in the folder from which each of its lines was made.
+#[derive(Default)]
+pub(super) struct Markdown {
+    pub(super) text: String,
+    pub(super) places: Vec<String>,
+}
+
+pub(super) fn markdown(parts: &ScriptParts, entries: &Entries, lang: Lang) -> Markdown {
+    let mut writer = MarkdownWriter {
+        entries,
+        lang,
+        out: Markdown::default(),
+    };
+    writer.lesson(parts);
+    writer.out
+}
+
+/// A text, and the place in the folder that it comes from.
+#[derive(Clone)]
+struct Placed {
+    place: String,
+    text: String,
+}
+
+impl Placed {
+    fn at_key(key: &str, text: impl Into<String>) -> Self {
+        Self {
+            place: place_of_key(key),
+            text: text.into(),
+        }
+    }
+
+    fn map(&self, change: impl FnOnce(&str) -> String) -> Self {
+        Self {
+            place: self.place.clone(),
+            text: change(&self.text),
+        }
+    }
+
+    /// Empties the text if the condition holds, which leaves a setting out.
+    fn unless(&self, condition: impl FnOnce(&str) -> bool) -> Self {
+        self.map(|text| if condition(text) { "" } else { text }.to_owned())
+    }
 }
 
 /// A script, split at its `beat` lines, which mark where the chapters pause.
 #[derive(Default)]
-struct ScriptParts<'a> {
-    set_up: Vec<&'a str>,
-    /// The name of each `beat` (named moment of the script), with the script lines that lead to it.
-    chapters: Vec<(&'a str, Vec<&'a str>)>,
+pub(super) struct ScriptParts<'a> {
+    set_up: Vec<Placed>,
+    chapters: Vec<ScriptChapter<'a>>,
+}
+
+struct ScriptChapter<'a> {
+    id: &'a str,
+    beat: Placed,
+    /// The lines that lead to the `beat`.
+    lines: Vec<Placed>,
 }
 
 impl<'a> ScriptParts<'a> {
-    fn of(script: &'a str) -> Self {
+    pub(super) fn of(script: &'a str) -> Self {
         let (mut parts, mut lines) = (Self::default(), Vec::new());
-        let mut last_beat = "";
-        for line in script.lines() {
-            let Some(id) = beat_of(line) else {
+        for (number, text) in (1..).zip(script.lines()) {
+            let line = Placed {
+                place: format!("{SCRIPT}:{number}"),
+                text: text.to_owned(),
+            };
+            let Some(id) = beat_of(text) else {
                 lines.push(line);
                 continue;
             };
             if parts.chapters.is_empty() {
                 parts.set_up = std::mem::take(&mut lines);
             }
-            parts.chapters.push((id, std::mem::take(&mut lines)));
-            last_beat = line;
+            parts.chapters.push(ScriptChapter {
+                id,
+                beat: line,
+                lines: std::mem::take(&mut lines),
+            });
         }
         match parts.chapters.last_mut() {
             None => parts.set_up = lines,
             // Lines after the last `beat` (pause marker) join the last chapter. That `beat` is written explicitly, so that the
             // chapter still pauses before those lines.
-            Some((_, last)) if !lines.is_empty() => {
-                last.push(last_beat);
-                last.extend(lines);
+            Some(last) if !lines.is_empty() => {
+                last.lines.push(last.beat.clone());
+                last.lines.extend(lines);
             }
             Some(_) => {}
         }
         parts
+    }
+
+    pub(super) fn beats(&self) -> Vec<&'a str> {
+        self.chapters.iter().map(|chapter| chapter.id).collect()
     }
 }
 
@@ -75,13 +114,13 @@ impl<'a> ScriptParts<'a> {
 struct MarkdownWriter<'a> {
     entries: &'a Entries,
     lang: Lang,
-    blocks: Vec<String>,
+    out: Markdown,
 }
 
 impl MarkdownWriter<'_> {
     /// Returns the text of a key on one line, without the brackets around glossary terms (`{term}`) and server names (`[S1]`).
     /// Markdown lessons do not need them.
-    fn text(&self, key: &str) -> String {
+    fn text(&self, key: &str) -> Placed {
         let order = self.lang.pick("en zh", "zh en").split(' ');
         let mut versions = order.filter_map(|lang| self.entries.get(&format!("{key}.{lang}")));
         let words: Vec<&str> = versions
@@ -89,18 +128,22 @@ impl MarkdownWriter<'_> {
             .unwrap_or_default()
             .split_whitespace()
             .collect();
-        glossary::plain(&Text::same(words.join(" "))).en
+        Placed::at_key(key, glossary::plain(&Text::same(words.join(" "))).en)
     }
 
     /// Returns the value of a key that needs no translation. It is empty for the Chinese file, because such values belong
     /// only in the English file, with the script.
-    fn value(&self, key: &str) -> String {
+    fn value(&self, key: &str) -> Placed {
         let value = self.entries.get(key).filter(|_| self.lang == Lang::En);
-        value.unwrap_or_default().to_owned()
+        Placed::at_key(key, value.unwrap_or_default())
     }
 
-    fn flag(&self, key: &str) -> String {
-        if self.value(key) == "true" { "yes" } else { "" }.to_owned()
+    fn flag(&self, key: &str) -> Placed {
+        (self.value(key)).map(|it| if it == "true" { "yes" } else { "" }.to_owned())
+    }
+
+    fn list(&self, key: &str) -> Placed {
+        self.value(key).map(|it| it.replace(' ', ", "))
     }
 
     /// Returns the names of the subtables of `table`. For example, the key `people.b.en` yields `b` for the table `people`.
@@ -118,58 +161,83 @@ impl MarkdownWriter<'_> {
         numbers.iter().map(|it| format!("{table}.{it}")).collect()
     }
 
-    fn paragraph(&mut self, text: &str) {
-        self.blocks
-            .extend((!text.is_empty()).then(|| escaped(text)));
-    }
-
-    /// Writes a settings block, leaving out keys without a value. An empty block is omitted, except for a `task` block, which is
-    /// what marks its section as a task.
-    fn settings<K: AsRef<str>>(&mut self, kind: &str, all: impl IntoIterator<Item = (K, String)>) {
-        let set = all.into_iter().filter(|(_, value)| !value.is_empty());
-        let lines: String = set
-            .map(|(key, value)| format!("{}: {value}\n", key.as_ref()))
-            .collect();
-        if !lines.is_empty() || kind == "task" && self.lang == Lang::En {
-            self.blocks.push(format!("```{kind}\n{lines}```"));
+    /// Writes these lines, with a blank one between them and the block before.
+    fn block(&mut self, lines: impl IntoIterator<Item = Placed>) {
+        let place = self.out.places.last().cloned();
+        let blank = place.map(|place| Placed {
+            place,
+            text: String::new(),
+        });
+        for Placed { place, text } in blank.into_iter().chain(lines) {
+            // A value may have several lines.
+            for line in text.split('\n') {
+                self.out.text.extend([line, "\n"]);
+                self.out.places.push(place.clone());
+            }
         }
     }
 
-    fn script(&mut self, lines: &[&str]) {
-        if self.lang == Lang::En && !lines.is_empty() {
-            self.blocks
-                .push(format!("```zab\n{}\n```", lines.join("\n")));
+    fn code_block(&mut self, kind: Placed, lines: Vec<Placed>) {
+        let open = kind.map(|kind| format!("```{kind}"));
+        let close = kind.map(|_| "```".to_owned());
+        self.block([open].into_iter().chain(lines).chain([close]));
+    }
+
+    fn paragraph(&mut self, key: &str) {
+        let paragraph = self.text(key);
+        if !paragraph.text.is_empty() {
+            self.block([paragraph.map(escaped)]);
+        }
+    }
+
+    /// Writes a settings block for a table, leaving out keys without a value. An empty block is omitted, except for a `task`
+    /// block, which is what marks its section as a task.
+    fn settings<K: AsRef<str>>(
+        &mut self,
+        kind: &str,
+        table: &str,
+        all: impl IntoIterator<Item = (K, Placed)>,
+    ) {
+        let set = all.into_iter().filter(|(_, value)| !value.text.is_empty());
+        let lines: Vec<Placed> = set
+            .map(|(key, value)| value.map(|value| format!("{}: {value}", key.as_ref())))
+            .collect();
+        if !lines.is_empty() || kind == "task" && self.lang == Lang::En {
+            self.code_block(Placed::at_key(table, kind), lines);
+        }
+    }
+
+    fn script(&mut self, lines: &[Placed]) {
+        if let Some(first) = lines.first().filter(|_| self.lang == Lang::En) {
+            self.code_block(first.map(|_| "zab".to_owned()), lines.to_vec());
         }
     }
 
     fn lesson(&mut self, parts: &ScriptParts) {
-        self.blocks
-            .push(format!("# {}", escaped(&self.text("title"))));
-        self.paragraph(&self.text("about"));
-        self.top_settings(parts.chapters.first().map(|(id, _)| *id));
+        self.block([self.text("title").map(|it| format!("# {}", escaped(it)))]);
+        self.paragraph("about");
+        self.top_settings(parts.chapters.first().map(|chapter| chapter.id));
         self.writes();
         self.script(&parts.set_up);
         let mut previous = "";
-        for (id, lines) in &parts.chapters {
-            self.chapter(id, previous, lines);
-            previous = id;
+        for chapter in &parts.chapters {
+            self.chapter(chapter, previous);
+            previous = chapter.id;
         }
         self.task();
     }
 
     fn top_settings(&mut self, first_chapter: Option<&str>) {
-        let start = self.value("start");
-        let start = start.trim_start_matches("beat:");
-        let start = Some(start).filter(|it| Some(*it) != first_chapter);
-        let you = (self.names_in("people").is_empty()).then(|| self.value("write.client"));
-        let mut all: Vec<(String, String)> = [
+        let start = (self.value("start")).map(|it| it.trim_start_matches("beat:").to_owned());
+        let has_people = !self.names_in("people").is_empty();
+        let mut all: Vec<(String, Placed)> = [
             ("group", self.value("group")),
             ("order", self.value("order")),
             ("minutes", self.value("minutes")),
             ("words", self.value("words")),
-            ("start", start.unwrap_or_default().to_owned()),
+            ("start", start.unless(|it| Some(it) == first_chapter)),
             ("bare", self.flag("bare")),
-            ("you", you.unwrap_or_default()),
+            ("you", self.value("write.client").unless(|_| has_people)),
             ("read", self.text("read")),
             ("beside", self.value("beside.rules")),
             ("here", self.text("beside.here")),
@@ -182,14 +250,14 @@ impl MarkdownWriter<'_> {
             for id in self.names_in(table) {
                 all.push(match self.text(&format!("{table}.{id}")) {
                     // In the folder format, a client with an empty name stands for the reader.
-                    name if name.is_empty() && table == "people" && self.lang == Lang::En => {
-                        ("you".to_owned(), id.to_owned())
+                    name if name.text.is_empty() && table == "people" && self.lang == Lang::En => {
+                        ("you".to_owned(), name.map(|_| id.to_owned()))
                     }
                     name => (format!("{key} {id}"), name),
                 });
             }
         }
-        self.settings("lesson", all);
+        self.settings("lesson", "title", all);
     }
 
     fn writes(&mut self) {
@@ -198,7 +266,7 @@ impl MarkdownWriter<'_> {
         }
         for key in std::iter::once("write".to_owned()).chain(self.numbered("write")) {
             let of = |part: &str| format!("{key}.{part}");
-            let client = Some(self.value(&of("client"))).filter(|it| !it.is_empty());
+            let client = Some(self.value(&of("client"))).filter(|it| !it.text.is_empty());
             let settings = [
                 (
                     "client",
@@ -212,25 +280,23 @@ impl MarkdownWriter<'_> {
                 ("after", self.value(&of("after"))),
                 ("together", self.flag(&of("with"))),
             ];
-            self.settings("write", settings);
+            self.settings("write", &key, settings);
         }
     }
 
-    fn chapter(&mut self, id: &str, previous: &str, lines: &[&str]) {
-        let name = Some(self.text(&format!("beats.{id}"))).filter(|it| !it.is_empty());
+    fn chapter(&mut self, ScriptChapter { id, beat, lines }: &ScriptChapter, previous: &str) {
+        let table = format!("beats.{id}");
+        let name = Some(self.text(&table).text).filter(|it| !it.is_empty());
         let name = escaped(name.as_deref().unwrap_or(id));
-        self.blocks.push(match self.lang {
+        self.block([beat.map(|_| match self.lang {
             Lang::En => format!("## {name} {{#{id}}}"),
             Lang::Zh => format!("## {name}"),
-        });
-        let show = self.value(&format!("spotlight.{id}.show"));
+        })]);
+        let show = self.list(&format!("spotlight.{id}.show"));
         let button = self.text(&format!("next.{previous}"));
-        self.settings(
-            "lesson",
-            [("button", button), ("show", show.replace(' ', ", "))],
-        );
+        self.settings("lesson", &table, [("button", button), ("show", show)]);
         self.script(lines);
-        self.paragraph(&self.text(&format!("captions.{id}")));
+        self.paragraph(&format!("captions.{id}"));
         for key in self.numbered("question") {
             if self.entries.get(&format!("{key}.at")) == Some(id) {
                 self.question(&key, id);
@@ -240,62 +306,59 @@ impl MarkdownWriter<'_> {
 
     fn question(&mut self, key: &str, chapter: &str) {
         let of = |part: &str| format!("{key}.{part}");
-        self.blocks
-            .push(format!("### {}", escaped(&self.text(key))));
-        let checked_at = Some(self.value(&of("truth-at"))).filter(|it| it != chapter);
+        self.block([self.text(key).map(|it| format!("### {}", escaped(it)))]);
+        let checked_at = self.value(&of("truth-at")).unless(|it| it == chapter);
         let settings = [
             ("hint", self.text(&of("hint"))),
             ("summary", self.text(&of("head"))),
-            ("checked-at", checked_at.unwrap_or_default()),
+            ("checked-at", checked_at),
             ("explained-at", self.value(&of("then"))),
             ("hide-data", self.flag(&of("quiet"))),
-            ("bracket", self.value(&of("joins")).replace(' ', ", ")),
+            ("bracket", self.list(&of("joins"))),
             ("bracket-text", self.text(&of("joined"))),
         ];
-        self.settings("lesson", settings);
+        self.settings("lesson", key, settings);
         let mut lines = Vec::new();
         for answer in ('a'..='d').map(|letter| of(&letter.to_string())) {
             let (text, why) = (self.text(&answer), self.text(&format!("{answer}.why")));
-            if text.is_empty() {
+            if text.text.is_empty() {
                 continue;
             }
             let (tick, claims) = match self.entries.get(&format!("{answer}.right")) {
                 Some("true") => ('x', self.value(&of("truth"))),
                 _ => (' ', self.value(&format!("{answer}.refuted"))),
             };
-            let claims: String = claims.lines().map(code_span).collect();
-            lines.push(format!("- [{tick}] {}{claims}", escaped(&text)));
-            lines.extend((!why.is_empty()).then(|| format!("  > {}", escaped(&why))));
+            let spans: String = claims.text.lines().map(code_span).collect();
+            let line = format!("- [{tick}] {}{spans}", escaped(&text.text));
+            // What the check finds on the line of an answer is about its claims, if it has any.
+            lines.push(if spans.is_empty() { text } else { claims }.map(|_| line));
+            if !why.text.is_empty() {
+                lines.push(why.map(|it| format!("  > {}", escaped(it))));
+            }
         }
-        self.blocks.push(lines.join("\n"));
+        self.block(lines);
     }
 
     fn task(&mut self) {
-        let challenge = self.text("end.challenge");
-        if challenge.is_empty() {
+        if self.text("end.challenge").text.is_empty() {
             return;
         }
         let heading = self
             .lang
             .pick("## Task: try it yourself", "## 任务：动手试试");
-        self.blocks.push(heading.to_owned());
-        self.paragraph(&challenge);
-        let tools = self.value("end.tools");
-        let verbs: Vec<&str> = tools
-            .lines()
-            .filter_map(Tool::named)
-            .map(Tool::verb)
-            .collect();
-        let mut settings = vec![
-            ("from", self.value("end.from")),
-            ("allow", verbs.join(", ")),
-        ];
+        self.block([Placed::at_key("end", heading)]);
+        self.paragraph("end.challenge");
+        let verbs = self.value("end.tools").map(|tools| {
+            let tools = tools.lines().filter_map(Tool::named);
+            tools.map(Tool::verb).collect::<Vec<_>>().join(", ")
+        });
+        let mut settings = vec![("from", self.value("end.from")), ("allow", verbs)];
         settings.extend(
             self.numbered("free")
                 .iter()
                 .map(|key| ("hint", self.text(key))),
         );
-        self.settings("task", settings);
+        self.settings("task", "end", settings);
     }
 }
 

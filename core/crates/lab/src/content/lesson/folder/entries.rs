@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
-use zablab_store::base::Text;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Entries(BTreeMap<String, String>);
@@ -15,7 +14,6 @@ pub(super) struct Entries(BTreeMap<String, String>);
 impl Entries {
     /// Parses a TOML file. An error consists of the line number and the parser's message.
     pub(super) fn read(text: &str) -> Result<Self, (usize, String)> {
-        let text = text.trim_start_matches('\u{feff}');
         let table = DeTable::parse(text).map_err(|error| {
             let before = text.bytes().take(error.span().map_or(0, |it| it.start));
             let line = before.filter(|it| *it == b'\n').count() + 1;
@@ -39,12 +37,6 @@ impl Entries {
 
     pub(super) fn get(&self, key: &str) -> Option<&str> {
         self.0.get(key).map(String::as_str)
-    }
-
-    /// A text in both languages: `key.en` and `key.zh`.
-    pub(super) fn text(&self, key: &str) -> Option<Text> {
-        let get = |lang: &str| self.get(&format!("{key}.{lang}"));
-        Some(Text::new(get("en")?, get("zh")?))
     }
 
     pub(super) fn keys(&self) -> impl Iterator<Item = &str> {
@@ -73,7 +65,8 @@ mod tests {
         let read = Entries::read(file).expect("it is TOML");
         let values = ["t.a", "t.b", "t.c"].map(|key| read.get(key));
         assert_eq!(values, [Some("a, b\nc"), Some("true"), Some("12")]);
-        assert_eq!(read.text("t.d"), Some(text!("E", "Z")));
+        let texts = ["t.d.en", "t.d.zh"].map(|key| read.get(key));
+        assert_eq!(texts, [Some("E"), Some("Z")]);
     }
 
     #[test]

@@ -1,10 +1,13 @@
-//! The valid keys of a lesson's TOML file, so that a misspelt key is reported instead of ignored.
+//! Finds the mistakes in a lesson's TOML file that its Markdown cannot show, because the converter
+//! leaves the key out or makes up for it.
 //!
 //! In the key patterns, `@` stands for `en` or `zh`, `#` for a number from 1, `?` for a letter from a to d, and `*` for a name in
 //! the script, such as that of a client or of a beat (a named moment).
 
 use super::entries::Entries;
-use crate::content::group::Group;
+use super::place_of_key;
+use crate::content::lesson::Flaw;
+use crate::content::tools::Tool;
 
 /// Every key, as a pattern.
 const KEYS: &str = "
@@ -22,26 +25,54 @@ const KEYS: &str = "
     free.#.@ free.#.head.@ free.#.fate free.#.when
 ";
 
-/// Reports unknown keys and invalid values.
-pub(super) fn flaws(entries: &Entries, mut found: impl FnMut(&str, &str)) {
-    for key in entries.keys().filter(|key| !is_known(key)) {
-        found(key, "a lesson has no such key");
-    }
-    for key in gaps(entries.keys()) {
-        found(&key, "never read: the number before it is missing");
-    }
-    for key in ["order", "minutes"] {
-        let value = entries.get(key).unwrap_or_default();
-        if value.parse::<u32>().is_err() {
-            found(key, &format!("expected a number, found {value:?}"));
+/// `beats` are the named moments of the script.
+pub(super) fn flaws(entries: &Entries, beats: &[&str]) -> Vec<Flaw> {
+    let flaw = |key: &str| {
+        let what = mistake(key, entries, beats)?;
+        let place = place_of_key(key);
+        Some(Flaw { place, what })
+    };
+    entries.keys().filter_map(flaw).collect()
+}
+
+fn mistake(key: &str, entries: &Entries, beats: &[&str]) -> Option<String> {
+    let value = entries.get(key)?;
+    let missing = |other: &str| {
+        let is_missing = entries.get(other).is_none();
+        is_missing.then(|| format!("{other} is missing; add it"))
+    };
+    let no_beat = |beat: &str| {
+        let all = beats.join(", ");
+        Some(format!("the script has no `beat {beat}`; it has {all}"))
+    };
+    let parts: Vec<&str> = key.split('.').collect();
+    let own = match parts[..] {
+        _ if !is_known(key) => Some("a lesson has no such key; check its spelling".to_owned()),
+        ["order" | "minutes"] if value.parse::<u32>().is_err() => {
+            Some(format!("expected a number, found {value:?}"))
         }
-    }
-    let groups: Vec<_> = Group::ALL.into_iter().map(Group::id).collect();
-    let group = entries.get("group").unwrap_or_default();
-    if !groups.contains(&group) {
-        let what = format!("expected one of {}, found {group:?}", groups.join(", "));
-        found("group", &what);
-    }
+        ["beats" | "captions" | "next" | "spotlight", beat, _] if !beats.contains(&beat) => {
+            no_beat(beat)
+        }
+        ["question", _, "at"] if !beats.contains(&value) => no_beat(value),
+        ["question", number, "en"] => ["at", "a.en", "b.en"]
+            .iter()
+            .find_map(|part| missing(&format!("question.{number}.{part}"))),
+        ["question", number, letter, "why", "en"] => {
+            missing(&format!("question.{number}.{letter}.en"))
+        }
+        ["write", "client"] | ["write", _, "path"] => missing("write.path"),
+        ["end", "tools"] => {
+            let unknown = value.lines().find(|word| Tool::named(word).is_none());
+            unknown.map(|word| format!("expected {}, found {word:?}", Tool::words()))
+        }
+        _ => None,
+    };
+    own.or_else(|| match key.rsplit_once('.')? {
+        (text, "en") => missing(&format!("{text}.zh")),
+        (text, "zh") => missing(&format!("{text}.en")),
+        _ => None,
+    })
 }
 
 /// Whether a key matches one of the patterns in [`KEYS`].
@@ -65,26 +96,6 @@ fn is_part(part: &str, word: &str) -> bool {
     }
 }
 
-/// Finds numbered tables whose predecessor is missing, such as `free.4` without `free.3`. They would never be read.
-fn gaps<'a>(keys: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut numbered: Vec<(&str, u32)> = keys
-        .filter_map(|key| {
-            let (table, rest) = key.split_once('.')?;
-            let number = rest.split('.').next()?.parse().ok()?;
-            Some((table, number))
-        })
-        .collect();
-    numbered.sort_unstable();
-    numbered.dedup();
-    let first = |table: &str| if table == "write" { 2 } else { 1 };
-    let has = |table: &str, number: u32| numbered.binary_search(&(table, number)).is_ok();
-    let gap = |(table, number): &&(&str, u32)| *number > first(table) && !has(table, number - 1);
-    let found = numbered.iter().filter(gap);
-    found
-        .map(|(table, number)| format!("{table}.{number}"))
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -97,11 +108,5 @@ mod tests {
         for key in "titel.en title.de question.1.e.en free.0.en title".split(' ') {
             assert!(!is_known(key), "{key}");
         }
-    }
-
-    #[test]
-    fn a_number_that_is_left_out_is_a_gap() {
-        let keys = ["free.1.en", "free.3.en", "write.2.path", "question.1.at"];
-        assert_eq!(gaps(keys.into_iter()), ["free.3"]);
     }
 }
