@@ -69,6 +69,26 @@ fn what_editors_do_to_a_file_does_not_matter() {
 }
 
 #[test]
+fn a_file_in_utf_16_is_read_up_to_an_odd_byte_and_to_the_same_limit() {
+    let wide = |text: &str| -> Vec<u8> {
+        let marked = format!("\u{feff}{text}");
+        marked.encode_utf16().flat_map(u16::to_le_bytes).collect()
+    };
+    let odd = |text: &str| [wide(text), vec![b'#']].concat();
+    assert_says(
+        odd("run 1s\nrun"),
+        "run x",
+        2,
+        "x:2:4: this character cannot be decoded",
+    );
+    let cut = sample_file().replace("zablab end", "# zablab end");
+    assert_says(odd(&cut), "run x", 2, "breaks off");
+    let script = |comments: usize| wide(&("# remark\n".repeat(comments) + "expect role 1 down"));
+    assert_says(script(7_000), "run x", 1, "x:7001:");
+    assert_says(script(8_000), "run x", 2, "bytes in a script");
+}
+
+#[test]
 fn a_changed_file_is_never_taken_for_the_recorded_run() {
     let file = sample_file();
     let crash = 1 + file.lines().take_while(|it| *it != "crash 2 power").count();

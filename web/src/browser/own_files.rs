@@ -10,6 +10,7 @@ use js_sys::{Array, Uint8Array, WebAssembly};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CssStyleSheet, Element, Response, Url};
+use zablab_script::scenario::decode;
 
 /// Why the page could not be copied.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,13 +97,9 @@ fn addresses(css: &str, attribute: &str) -> Result<Vec<String>, JsValue> {
 /// the browser required the same type when it first loaded the file.
 async fn text(address: &str, kind: &str) -> Result<String, CopyError> {
     let (media_type, bytes) = fetched(address).await.ok_or_else(|| missing(address))?;
-    let text = String::from_utf8(bytes.to_vec()).unwrap_or_default();
+    let text = decode(&bytes.to_vec()).map_or_default(String::from);
     // Neither CSS nor JavaScript begins with a tag.
-    let first = text
-        .trim_start_matches('\u{feff}')
-        .trim_start()
-        .chars()
-        .next();
+    let first = text.trim_start().chars().next();
     let good = media_type.contains(kind) && first.is_some_and(|first| first != '<');
     good.then_some(text).ok_or_else(|| missing(address))
 }

@@ -6,7 +6,7 @@ use web_sys::File;
 use zablab_lab::navigation::{DropKind, DroppedFile, FileFormat};
 use zablab_lab::progress::{Progress, ProgressFileError};
 use zablab_script::live::RUN_BYTES_MAX;
-use zablab_script::scenario::decode_any;
+use zablab_script::scenario::decode_lossy;
 use zablab_view::Text;
 
 use super::hand_ins::first_hand_in;
@@ -67,7 +67,7 @@ impl Dropped {
     pub(crate) async fn run_file(&self) -> (String, String) {
         let (_, file) = &self.files[0];
         let bytes = start_of(file, 2 * RUN_BYTES_MAX + HEAD).await;
-        (file.name(), decode_any(&bytes))
+        (file.name(), decode_lossy(&bytes).into_owned())
     }
 
     /// All records as one, or the path of the first that cannot be used.

@@ -8,6 +8,7 @@ use std::path::Path;
 use serde::Serialize;
 use zablab_core::live::refuse_run_file;
 use zablab_core::replay::{Mismatch, Trace, play};
+use zablab_core::scenario::decode;
 
 use crate::args::ReplayOptions;
 use crate::output::{self, CliError};
@@ -73,5 +74,6 @@ fn read(path: &Path) -> Result<String, CliError> {
             "limit reached: at most {TRACE_MAX} bytes in a trace"
         )));
     }
-    String::from_utf8(bytes).map_err(|e| bad(&format!("1:1: {e}")))
+    let text = decode(&bytes).map_err(|e| output::bad_script(path, &e))?;
+    Ok(text.into_owned())
 }

@@ -121,7 +121,7 @@ fn every_line_gets_one_answer_and_a_wrong_one_stops_nothing() {
     let mut live = start();
     for (line, wanted) in [
         (&b"crsh 1 power"[..], "crash"),
-        (b"note \xff", "byte 6"),
+        (b"note \xff", "character 6"),
         (&vec![b'x'; 1 << 20], "64 KiB"),
         (b"until crash 1 within=10ms", "failed"),
     ] {

@@ -470,7 +470,7 @@ fn limits_are_errors_with_a_clear_text() {
 fn bytes_that_are_no_text_are_refused_with_their_place() {
     let e = parse_bytes(b"run 1s\nrun \xff").expect_err("it is refused");
     assert_eq!((e.at.line, e.at.column), (2, 5));
-    assert!(matches!(e.problem, Problem::Expected { .. }));
+    assert_eq!(e.problem, Problem::NotText);
 }
 
 #[test]

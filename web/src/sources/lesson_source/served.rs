@@ -5,6 +5,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url};
 use zablab_lab::lesson::{FILE_BYTES_MAX, too_large};
+use zablab_script::scenario::decode_lossy;
 use zablab_view::Text;
 
 use crate::sources::lesson_source::bundled::fetch_fresh;
@@ -96,7 +97,7 @@ fn on_own_site(address: &str) -> Option<String> {
 /// Detects the HTML page that many servers send for a missing file. The media type does not help, because some servers
 /// send `text/html` for every unknown kind of file.
 fn is_web_page(bytes: &[u8]) -> bool {
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(256)]).to_lowercase();
-    let head = head.trim_start_matches('\u{feff}').trim_start();
+    let head = decode_lossy(&bytes[..bytes.len().min(256)]).to_lowercase();
+    let head = head.trim_start();
     head.starts_with("<!doctype") || head.starts_with("<html")
 }

@@ -93,7 +93,7 @@ pub(crate) fn unpacked(
             _ => break false,
         }
     };
-    let text = decode(&out).filter(|_| is_whole);
+    let text = decode(&out).ok().filter(|_| is_whole);
     text.map(String::from).ok_or_else(damaged)
 }
 

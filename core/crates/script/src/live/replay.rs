@@ -225,6 +225,7 @@ impl RunReplay {
         self.line += 1;
         self.bytes += line.len() as u64 + 1;
         self.check_size(0)?;
+        // A file that was appended to another has its byte order mark in the middle.
         let line = line.trim_start_matches('\u{feff}');
         match (is_remark(line), self.block.bytes()) {
             (true, 0) => self.read_remark(line.trim()),

@@ -57,6 +57,8 @@ pub enum Problem {
         what: Text,
         max: u64,
     },
+    /// The bytes at this place cannot be decoded.
+    NotText,
     /// The script loads a data directory that was not supplied.
     NoImage(String),
     /// A data directory differs from the one with which the run was recorded.
@@ -144,6 +146,10 @@ impl ToPhrase for Problem {
             Self::Limit { what, max } => {
                 phrase!("limit reached: at most {max} {what}", "达到上限：最多 {max} {what}"; max, what)
             }
+            Self::NotText => phrase!(
+                "this character cannot be decoded; save the file as UTF-8",
+                "这个字符无法解码；请把文件另存为 UTF-8 编码"
+            ),
             Self::NoImage(name) => phrase!(
                 "there is no data directory {name}: drop it onto the page, or put it beside the script",
                 "没有名为 {name} 的数据目录：请把它拖到页面上，或放在脚本旁边";

@@ -12,6 +12,7 @@
 pub mod ast;
 pub mod book;
 pub mod claim;
+mod decoding;
 pub mod error;
 pub mod generate;
 pub mod parser;
@@ -26,10 +27,10 @@ pub mod transcript;
 pub(crate) mod typed;
 
 pub use ast::{Action, Program};
+pub use decoding::{bytes_to_read, decode, decode_lossy};
 pub use error::{Position, Problem, ScriptError};
 pub use parser::{parse, parse_bytes, parse_zxid};
 pub use record::recorded;
 pub use runner::{Check, Images, Options, Progress, Runner, Witness};
 pub use show::Show;
 pub use transcript::Transcript;
-pub use typed::{decode, decode_any};

@@ -1,7 +1,7 @@
-//! Normalises a script before parsing: common encodings, and full-width or typographic characters.
+//! Normalises a script before parsing: line ends, and full-width or typographic characters.
 //!
 //! ```text
-//!   UTF-16 (PowerShell), byte order mark, CR line ends      ──► text with \n
+//!   CR or CRLF line ends                                    ──► text with \n
 //!   ｅｎｓｅｍｂｌｅ　servers＝３  create /p “one”               ──► ensemble servers=3  create /p "one"
 //! ```
 //! Each character maps to exactly one character, so error columns match what the author sees. Strings, comments and
@@ -9,22 +9,9 @@
 
 use std::borrow::Cow;
 
-/// Decodes UTF-8, or UTF-16 with a byte order mark. Returns `None` for invalid bytes.
-pub fn decode(bytes: &[u8]) -> Option<Cow<'_, str>> {
-    let units = |of: fn([u8; 2]) -> u16, bytes: &[u8]| {
-        let (pairs, rest) = bytes.as_chunks::<2>();
-        let text = String::from_utf16(&pairs.iter().map(|pair| of(*pair)).collect::<Vec<_>>());
-        text.ok().filter(|_| rest.is_empty()).map(Cow::Owned)
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => units(u16::from_le_bytes, rest),
-        [0xfe, 0xff, rest @ ..] => units(u16::from_be_bytes, rest),
-        bytes => std::str::from_utf8(bytes).ok().map(Cow::Borrowed),
-    }
-}
-
 /// Replaces typographic characters in a script by those that the parser knows.
 pub fn as_meant(text: &str) -> Cow<'_, str> {
+    // Pasted text has not been through `decode`, and may still have its byte order mark.
     let text = text.trim_start_matches('\u{feff}');
     if text.is_ascii() && !text.contains('\r') {
         return Cow::Borrowed(text);
@@ -47,14 +34,6 @@ pub fn as_meant(text: &str) -> Cow<'_, str> {
         before = if escaped { ' ' } else { meant };
     }
     Cow::Owned(out)
-}
-
-/// Like `decode`, but never fails: input that is not valid is read as UTF-8, with U+FFFD in place of the invalid bytes.
-pub fn decode_any(bytes: &[u8]) -> String {
-    decode(bytes).map_or_else(
-        || String::from_utf8_lossy(bytes).into_owned(),
-        Cow::into_owned,
-    )
 }
 
 /// The context of a character in a line.
@@ -155,22 +134,5 @@ mod tests {
         for (typed, meant) in cases {
             assert_eq!(as_meant(typed), meant, "{typed}");
         }
-    }
-
-    #[test]
-    fn a_file_of_any_usual_encoding_is_text() {
-        let text = "run 1s # 一\n";
-        let wide = |of: fn(u16) -> [u8; 2], mark: [u8; 2]| {
-            let units = text.encode_utf16().flat_map(of);
-            mark.into_iter().chain(units).collect::<Vec<u8>>()
-        };
-        let little = wide(u16::to_le_bytes, [0xff, 0xfe]);
-        assert_eq!(decode(&little).as_deref(), Some(text));
-        assert_eq!(
-            decode(&wide(u16::to_be_bytes, [0xfe, 0xff])).as_deref(),
-            Some(text)
-        );
-        assert_eq!(decode(&little[..little.len() - 1]), None);
-        assert_eq!(decode(b"run 1s \xff"), None);
     }
 }

@@ -10,6 +10,7 @@ use zablab_core::lab::course::without_waiting;
 use zablab_core::lab::lesson::{
     self, FILE_BYTES_MAX, ImageFailures, Lesson, LessonFiles, LessonProblem,
 };
+use zablab_core::scenario::bytes_to_read;
 
 use super::image::{Capitals, image_beside};
 use crate::output::{CliError, io_reason, lang};
@@ -131,8 +132,7 @@ pub fn labelled(what: &Text, is_error: bool) -> String {
 
 /// Reads and decodes a Markdown file, up to the size limit of a lesson.
 pub fn text_of(path: &Path) -> Result<String, Text> {
-    // Allow for UTF-16, which takes up to twice as many bytes, plus two for its byte order mark.
-    let most = 2 * FILE_BYTES_MAX + 2;
+    let most = bytes_to_read(FILE_BYTES_MAX);
     let bytes = start_of(path, most).map_err(|error| io_reason(&error))?;
     if bytes.len() > most {
         return Err(lesson::too_large());

@@ -4,6 +4,7 @@ use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 use zablab_core::live::{Answer, RunStatus};
 use zablab_core::scenario::parser::SCRIPT_BYTES_MAX;
+use zablab_core::scenario::{decode, decode_lossy};
 
 /// This leaves room for CRLF after the longest line that the parser takes.
 pub const LINE_BYTES_MAX: usize = SCRIPT_BYTES_MAX + 2;
@@ -56,15 +57,15 @@ pub async fn perform(bytes: &[u8], source: Source, ensemble: &mpsc::Sender<Line>
     if bytes.len() > LINE_BYTES_MAX {
         return too_long();
     }
-    let text = String::from_utf8_lossy(bytes);
-    let text = text.trim_start_matches('\u{feff}').trim_end();
-    if let Err(e) = str::from_utf8(bytes) {
-        let place = e.valid_up_to() + 1;
-        return failure(
-            text,
-            format!("byte {place} of the line is not UTF-8; send the line in that encoding"),
-        );
-    }
+    let text = match decode(bytes) {
+        Ok(text) => text,
+        Err(error) => {
+            let place = error.at.column;
+            let why = format!("character {place} of the line cannot be decoded; send it as UTF-8");
+            return failure(decode_lossy(bytes).trim_end(), why);
+        }
+    };
+    let text = text.trim_end();
     let (answer, answered) = oneshot::channel();
     let line = Line::Script {
         source,

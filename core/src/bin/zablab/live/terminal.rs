@@ -7,6 +7,7 @@ use std::time::Duration;
 use tokio::runtime::Handle;
 use tokio::sync::{mpsc, oneshot};
 use zablab_core::live::Answer;
+use zablab_core::scenario::decode_lossy;
 
 use super::line::{self, LINE_BYTES_MAX, Line, Reply, Source};
 use crate::output;
@@ -116,8 +117,8 @@ impl Terminal {
     }
 
     async fn reply_to(&self, bytes: &[u8], ensemble: &mpsc::Sender<Line>) -> Reply {
-        let typed = String::from_utf8_lossy(bytes);
-        let typed = typed.trim_start_matches('\u{feff}').trim();
+        let typed = decode_lossy(bytes);
+        let typed = typed.trim();
         let done = || {
             Reply::from(Answer {
                 ok: true,

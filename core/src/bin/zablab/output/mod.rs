@@ -20,8 +20,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use serde::Serialize;
 use zablab_core::base::Text;
 use zablab_core::live::{RUN_BYTES_MAX, is_run_file};
-use zablab_core::scenario::parser::{SCRIPT_BYTES_MAX, parse_bytes};
-use zablab_core::scenario::{Program, ScriptError, Show, decode_any};
+use zablab_core::scenario::parser::{SCRIPT_FILE_BYTES, parse_bytes};
+use zablab_core::scenario::{Program, ScriptError, Show, decode_lossy};
 use zablab_core::view::text::{Filter, Notation, ToPhrase, Wording};
 
 pub use self::language::{io_reason, lang, set_lang};
@@ -136,12 +136,11 @@ pub fn script_bytes(path: &Path) -> Result<Vec<u8>, CliError> {
     let unreadable = |e| CliError::at(path, &io_reason(&e));
     let file = File::open(path).map_err(unreadable)?;
     let mut bytes = Vec::new();
-    // One byte more than allowed is enough to know that it is too long.
-    let mut limited = file.take(SCRIPT_BYTES_MAX as u64 + 1);
+    let mut limited = file.take(SCRIPT_FILE_BYTES as u64);
     limited.read_to_end(&mut bytes).map_err(unreadable)?;
     if is_run_file(&bytes) {
-        // UTF-16 and CRLF make a file larger than its text. The odd limit keeps the total even, so UTF-16 still decodes.
-        limited.set_limit(3 * RUN_BYTES_MAX + 1);
+        // CRLF can double the size of a text, and UTF-16 can double that.
+        limited.set_limit(4 * RUN_BYTES_MAX);
         limited.read_to_end(&mut bytes).map_err(unreadable)?;
     }
     Ok(bytes)
@@ -159,7 +158,7 @@ pub fn read_script(path: &Path) -> Result<LoadedScript, CliError> {
 }
 
 pub fn parse_script(path: &Path, bytes: &[u8]) -> Result<LoadedScript, CliError> {
-    loaded(path, parse_bytes(bytes), &decode_any(bytes))
+    loaded(path, parse_bytes(bytes), &decode_lossy(bytes))
 }
 
 fn loaded(

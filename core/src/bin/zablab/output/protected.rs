@@ -6,6 +6,7 @@ use same_file::is_same_file;
 use zablab_book::export::mark::is_generated;
 use zablab_core::lab::homework::{HAND_IN_BYTES_MAX, HandIn};
 use zablab_core::lab::lesson::LESSON_BYTES_MAX;
+use zablab_core::scenario::decode_lossy;
 
 use super::lang;
 use crate::lesson::file::{is_markdown, start_of};
@@ -35,8 +36,7 @@ fn may_be_lesson(file: &Path) -> bool {
     }
     // A lesson may end in `.txt`, which site generators leave alone.
     let has_commands = || {
-        start_of(file, LESSON_BYTES_MAX)
-            .is_ok_and(|start| String::from_utf8_lossy(&start).contains("```zab"))
+        start_of(file, LESSON_BYTES_MAX).is_ok_and(|start| decode_lossy(&start).contains("```zab"))
     };
     folder::FILES.iter().any(|name| file.ends_with(name))
         || file.extension().is_some_and(|ending| ending == "txt") && has_commands()

@@ -11,7 +11,7 @@ use serde::Serialize;
 use zablab_core::live::is_run_file;
 use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::transcript::tell_in;
-use zablab_core::scenario::{Progress, Runner, decode_any};
+use zablab_core::scenario::{Progress, Runner, decode_lossy};
 use zablab_core::view::moves;
 use zablab_core::{say, text};
 
@@ -120,7 +120,7 @@ fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, RunReport), CliE
         // The file is read only once, because it may be a pipe.
         let bytes = output::script_bytes(path)?;
         if is_run_file(&bytes) {
-            return saved_run::run(path, decode_any(&bytes), options);
+            return saved_run::run(path, decode_lossy(&bytes).into_owned(), options);
         }
         output::parse_script(path, &bytes)?
     };

@@ -8,7 +8,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 use zablab_lab::{Action, Lab, Notice, NoticeKind};
-use zablab_script::scenario::decode_any;
+use zablab_script::scenario::decode_lossy;
+use zablab_script::scenario::parser::SCRIPT_FILE_BYTES;
 
 use self::words::Word as PanelWord;
 use super::piece::pressing;
@@ -18,9 +19,6 @@ use crate::base::words::Word;
 use crate::browser::download;
 use crate::sources::link;
 use crate::widgets::context::{PageContext, use_page_context};
-
-/// How many bytes of a file are read: one more than a script may have, so that an oversized file is reported.
-const READ_MAX: f64 = 65_537.0;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -247,12 +245,15 @@ fn error_box(context: &PageContext, error: &Notice, text: &str) -> Html {
 /// Reads the picked file, and clears the input so that the same file can be picked again.
 fn read(input: &HtmlInputElement, done: impl Fn(String) + 'static) {
     let file = input.files().and_then(|files| files.get(0));
-    let start = file.and_then(|file| file.slice_with_f64_and_f64(0.0, READ_MAX).ok());
+    let start = file.and_then(|file| {
+        file.slice_with_f64_and_f64(0.0, SCRIPT_FILE_BYTES as f64)
+            .ok()
+    });
     input.set_value("");
     if let Some(start) = start {
         spawn_local(async move {
             if let Ok(bytes) = JsFuture::from(start.array_buffer()).await {
-                done(decode_any(&Uint8Array::new(&bytes).to_vec()));
+                done(decode_lossy(&Uint8Array::new(&bytes).to_vec()).into_owned());
             }
         });
     }

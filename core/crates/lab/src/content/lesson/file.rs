@@ -30,10 +30,11 @@ pub fn text_of(bytes: &[u8]) -> Result<String, Text> {
             "这个文件是 zip 压缩包或 Office 文档，请改为打开课程的 Markdown 文件。"
         ));
     }
-    decode(bytes).map(String::from).ok_or_else(|| {
+    decode(bytes).map(String::from).map_err(|error| {
         text!(
-            "This file is not UTF-8 text. Save it as UTF-8 and open it again.",
-            "这个文件不是 UTF-8 文本，请另存为 UTF-8 编码后再打开。"
+            "Character {column} of line {line} cannot be decoded. Save the file as UTF-8 and open it again.",
+            "第 {line} 行的第 {column} 个字符无法解码，请把文件另存为 UTF-8 编码后再打开。";
+            line = error.at.line, column = error.at.column
         )
     })
 }

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use data_encoding::BASE64;
 use litemap::LiteMap;
-use zablab_script::scenario::decode_any;
+use zablab_script::scenario::decode_lossy;
 use zablab_store::base::Text;
 
 use super::{LESSON_BYTES_MAX, LessonFiles, LessonProblem, markdown};
@@ -260,11 +260,9 @@ pub fn images_too_large() -> Text {
 /// Recognises an image by its content, because people rename files.
 fn format_of(bytes: &[u8]) -> Option<&'static str> {
     let is_svg = || {
-        let text = decode_any(bytes);
+        let text = decode_lossy(bytes);
         let before = text.split_once("<svg").map(|it| it.0.to_ascii_lowercase());
-        text.trim_start_matches('\u{feff}')
-            .trim_start()
-            .starts_with('<')
+        text.trim_start().starts_with('<')
             && before.is_some_and(|it| !it.contains("<html") && !it.contains("<!doctype html"))
     };
     Some(match bytes {

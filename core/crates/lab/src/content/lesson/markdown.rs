@@ -408,8 +408,9 @@ pub(crate) fn escaped(text: &str) -> String {
 /// first if a modifier is still held down, and Chinese input methods type the second.
 const ODD_SPACES: [char; 2] = ['\u{a0}', '\u{3000}'];
 
-/// Removes a byte order mark and normalizes line ends to `\n`, so that every parser counts the same
-/// lines. [`ODD_SPACES`] in the marks of a heading or an answer become spaces.
+/// Removes the byte order mark of pasted or stored text, and normalizes line ends to `\n`, so that
+/// every parser counts the same lines. [`ODD_SPACES`] in the marks of a heading or an answer become
+/// spaces.
 pub(crate) fn with_plain_spelling(text: &str) -> String {
     let text = text.trim_start_matches('\u{feff}');
     let text = text.replace("\r\n", "\n").replace('\r', "\n");

@@ -21,7 +21,7 @@
 
 use std::fmt;
 
-use zablab_script::scenario::decode_any;
+use zablab_script::scenario::decode_lossy;
 use zablab_store::base::Text;
 
 use super::html;
@@ -162,11 +162,15 @@ pub(super) fn sign(given: Option<Given>) -> char {
 
 /// Tags after a plain header are left alone, because they may be data that the student has typed.
 fn text_of(bytes: &[u8]) -> String {
-    let text = decode_any(bytes);
+    let text = decode_lossy(bytes);
     let is_html = lines(&text)
         .take_while(|line| format_in(line).is_none())
         .any(|line| html::has_markup(&line));
-    if is_html { html::text_of(&text) } else { text }
+    if is_html {
+        html::text_of(&text)
+    } else {
+        text.into_owned()
+    }
 }
 
 /// Returns the non-empty lines, without the quote markers of mail programs.

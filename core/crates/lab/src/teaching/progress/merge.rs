@@ -1,6 +1,6 @@
 //! Adds a record that was saved as a file to the one that the browser has.
 
-use zablab_script::scenario::decode_any;
+use zablab_script::scenario::decode_lossy;
 
 use super::{AnswerResult, LastPlace, LessonPart, Progress};
 
@@ -16,7 +16,7 @@ impl Progress {
     pub const FILE_BYTES_MAX: usize = 128 << 10;
 
     pub fn is_file(start: &[u8]) -> bool {
-        Self::has_head(decode_any(start).trim_start_matches('\u{feff}'))
+        Self::has_head(&decode_lossy(start))
     }
 
     /// # Errors
@@ -25,8 +25,7 @@ impl Progress {
         if bytes.len() > Self::FILE_BYTES_MAX {
             return Err(ProgressFileError::TooLarge);
         }
-        Self::read(decode_any(bytes).trim_start_matches('\u{feff}'))
-            .ok_or(ProgressFileError::LaterFormat)
+        Self::read(&decode_lossy(bytes)).ok_or(ProgressFileError::LaterFormat)
     }
 
     /// How many lessons are finished, tasks solved and questions answered.

@@ -1,6 +1,7 @@
 //! Parses a script whose lines arrive one by one while it runs, as those of a live run do.
 
 use super::super::ast::{Action, Line};
+use super::super::decoding::decode_lossy;
 use super::super::error::{Problem, ScriptError};
 use super::super::token::{self, TokenKind};
 use super::super::typed;
@@ -128,9 +129,7 @@ fn depth_change(line: &str) -> isize {
 
 /// Whether a file that begins with these bytes is a run file of any format, and so no script.
 pub fn is_run_file(start: &[u8]) -> bool {
-    // Dropping the other bytes skips a byte order mark, and reads UTF-16 even if `start` ends within a character.
-    let ascii = start.iter().take(1024).filter(|it| (1..128).contains(*it));
-    let text: String = ascii.map(|it| char::from(*it)).collect();
+    let text = decode_lossy(&start[..start.len().min(1024)]);
     let mut lines = text.split(['\n', '\r']).map(str::trim);
     let first = lines.find(|it| !it.is_empty() && !it.starts_with('#'));
     first.is_some_and(|it| it.split_whitespace().take(2).eq(["zablab", "live"]))

@@ -29,6 +29,7 @@ use std::sync::Arc;
 use self::args::{Args, Piece};
 use self::lines::{ScriptLines, TokenLine};
 use super::ast::{Action, Line, Program};
+use super::decoding::{bytes_to_read, decode, decode_lossy};
 use super::error::{Phrase, Position, Problem, ScriptError};
 use super::token::TokenKind;
 use super::typed;
@@ -43,6 +44,8 @@ pub use self::value::{parse_zxid, print_date};
 
 /// Largest script, in bytes.
 pub const SCRIPT_BYTES_MAX: usize = 64 * 1024;
+/// How much of a script's file is read.
+pub const SCRIPT_FILE_BYTES: usize = bytes_to_read(SCRIPT_BYTES_MAX);
 /// Largest number of commands in a script, with every `repeat` written out.
 pub const COMMANDS_MAX: usize = 2_000;
 /// Largest number of steps of a run.
@@ -142,21 +145,11 @@ fn parse_within(text: &str, bytes_max: usize, commands_max: usize) -> Result<Pro
 
 /// Decodes and parses the bytes of a script. Invalid encoding is an error with a position.
 pub fn parse_bytes(bytes: &[u8]) -> Result<Program, ScriptError> {
-    let Some(text) = typed::decode(bytes) else {
-        incremental::refuse_run_file(bytes)?;
-        let before = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
-        let last = before.rsplit('\n').next().unwrap_or_default();
-        let at = Position {
-            line: 1 + before.matches('\n').count() as u32,
-            column: 1 + last.chars().count() as u32,
-        };
-        let what = sentence!("UTF-8 text", "UTF-8 文本");
-        return Err(ScriptError::new(
-            at,
-            Problem::expected(what, Some("other bytes")),
-        ));
-    };
-    parse(&text)
+    // These may end within a character, and `parse` has a better reason to refuse them.
+    if bytes.len() >= SCRIPT_FILE_BYTES || incremental::is_run_file(bytes) {
+        return parse(&decode_lossy(bytes));
+    }
+    parse(&decode(bytes)?)
 }
 
 /// What the lines so far have declared.

@@ -16,7 +16,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{self, Path, PathBuf};
 
-use zablab_core::scenario::decode_any;
+use zablab_core::scenario::decode_lossy;
 
 pub use self::members::ConfiguredMembers;
 use self::members::{ConfiguredServer, is_of_members};
@@ -396,7 +396,7 @@ fn load(path: &Path, faults: &mut Vec<ConfigFault>) -> Result<Properties, CliErr
             "the file is in UTF-16, in which a server finds no setting",
             "save it as UTF-8 without a byte order mark",
         ));
-        bytes = decode_any(&bytes).trim_start_matches('\u{feff}').into();
+        bytes = decode_lossy(&bytes).into_owned().into();
     }
     Ok(Properties::read(&name, &bytes, faults))
 }

@@ -9,7 +9,8 @@
 use super::servers::{self, ImportedFiles};
 use super::{Purpose, Unread};
 use zablab_script::scenario::ast::Action;
-use zablab_script::scenario::{decode_any, parse};
+use zablab_script::scenario::parser::SCRIPT_FILE_BYTES;
+use zablab_script::scenario::{decode_lossy, parse};
 use zablab_store::base::{Mix, Order, Text};
 use zablab_store::storage::recovery::INITIALIZE;
 use zablab_store::storage::{Content, MyId};
@@ -25,9 +26,6 @@ const FILES_MAX: usize = 1_000;
 const NAME_MAX: usize = 80;
 /// The maximum number of servers in an ensemble.
 const DISKS_MAX: usize = 9;
-/// At most this many bytes of a script are read. It is one more than the size limit of a script, so that the parser can tell
-/// that a script is too large.
-const SCRIPT_MAX: u64 = 65_537;
 /// The maximum number of file names that a note lists.
 const LISTED: usize = 3;
 /// The name of the disk for files that are in no directory.
@@ -290,9 +288,9 @@ impl Sorting {
                 path, names = first_few(&others)
             ));
         }
-        let bytes = content.read(0..SCRIPT_MAX);
+        let bytes = content.read(0..SCRIPT_FILE_BYTES as u64);
         let dir = path.rsplit_once('/').map_or("", |(dir, _)| dir);
-        Some((dir.to_owned(), decode_any(&bytes)))
+        Some((dir.to_owned(), decode_lossy(&bytes).into_owned()))
     }
 
     fn names_left_out(&self) -> String {
