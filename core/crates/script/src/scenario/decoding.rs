@@ -2,7 +2,7 @@
 //! PowerShell writes it. The mark is no part of the text.
 //!
 //! `encoding_rs` does this in one call, but its tables of older encodings would add about 100 KB to
-//! the compressed page. `myid` and `zoo.cfg` do not belong here, because they are read as Java does.
+//! the compressed page. `myid` and `zoo.cfg` are read as Java reads them, and so not here.
 
 use std::borrow::Cow;
 

@@ -69,7 +69,7 @@ pub fn convert(path: &Path, file: Option<&Path>) -> Result<(), CliError> {
     ))
 }
 
-/// The default output path: `week7.md` for the folder `week7`, even if that folder was given as `.`.
+/// The default output path: `week7.md` for the folder `week7`, even if it was given as `.`.
 fn beside(dir: &Path) -> Result<PathBuf, CliError> {
     let whole = match dir.file_name() {
         Some(_) => Ok(dir.components().collect()),

@@ -190,8 +190,8 @@ impl MarkdownWriter<'_> {
         }
     }
 
-    /// Writes a settings block for a table, leaving out keys without a value. An empty block is omitted, except for a `task`
-    /// block, which is what marks its section as a task.
+    /// Writes a settings block for a table, leaving out keys without a value. An empty block is
+    /// omitted, except for a `task` block, which is what marks its section as a task.
     fn settings<K: AsRef<str>>(
         &mut self,
         kind: &str,

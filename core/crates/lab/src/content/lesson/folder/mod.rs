@@ -54,7 +54,7 @@ impl ConvertedFolder {
         })
     }
 
-    /// The line of the script or the key of the TOML file that has caused a problem of the Markdown.
+    /// The line of the script or the key of the TOML file behind a problem of the Markdown.
     pub fn place_of(&self, problem: &LessonProblem) -> &str {
         let places = &self.places[usize::from(problem.in_translation)];
         let place = places.get((problem.line as usize).saturating_sub(1));
