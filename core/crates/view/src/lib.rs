@@ -44,11 +44,9 @@ pub use telling::moves;
 pub use telling::{live, result};
 pub use words::caption::breach;
 pub use words::describe::findings;
-#[doc(inline)]
-pub use words::directory::next_step;
 pub use words::text::znode;
 pub use words::{caption, text};
-pub use words::{directory, names, outcome, rules, value};
+pub use words::{names, outcome, rules, value};
 pub use zablab_store::base::{Lang, Text};
 // Re-exported so that front ends can build bilingual texts without depending on `zablab_store`.
 pub use zablab_store::{say, text};

@@ -13,7 +13,7 @@
 //!   epochs   acceptedEpoch, currentEpoch
 //!   recovery snapshot + log ──► database, with a report
 //!   fields   field names for the parsed bytes                            anatomy   a file's parts and fields
-//!   data_dir the directories of a real server, brought into a run        (image, myid, pairing, archive)
+//!   data_dir the directories of a real server   (image, myid, pairing, archive, judge)
 //!   backup   taken, verified, restored
 //!   purge    deleting old files         damage   deliberate corruption
 //! ```
@@ -54,7 +54,7 @@ pub use data_dir::archive::{
 };
 pub use data_dir::image::{Digesting, Image};
 pub use data_dir::myid::MyId;
-pub use data_dir::{archive, image, myid, pairing};
+pub use data_dir::{archive, image, judge, myid, pairing};
 pub use directory::NameChange;
 pub use disk::{Disk, DiskError, FileLoss, FileRef, PowerLoss, ReadFiles, SyncTicket, Unsynced};
 pub use fields::{Field, Name, Value};

@@ -9,10 +9,10 @@
 //! reported separately.
 
 use crate::words::describe::findings;
-use crate::words::directory::Judgement;
 use zablab_store::base::Text;
 use zablab_store::phrase::Phrase;
 use zablab_store::storage::epochs::EpochFile;
+use zablab_store::storage::judge::Judgement;
 use zablab_store::storage::{Content, FileName, Finding, Image, ReadFiles, Recovery};
 use zablab_store::tree::Database;
 

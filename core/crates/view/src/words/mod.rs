@@ -4,7 +4,6 @@ mod anomaly;
 pub mod caption;
 pub(crate) mod change;
 pub(crate) mod describe;
-pub mod directory;
 pub(crate) mod episode;
 pub(crate) mod guarantee;
 pub(crate) mod incident;

@@ -3,9 +3,9 @@
 use zablab_core::base::Text;
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{BrokenReason, Manifest, ManifestState, Source};
+use zablab_core::storage::judge::Hazard;
 use zablab_core::storage::scan::zxid_in_name;
 use zablab_core::storage::{FileName, snapshot};
-use zablab_core::view::directory::Hazard;
 
 use super::source_dir::SourceDir;
 

@@ -9,11 +9,11 @@ use zablab_core::model::{TxnHeader, Zxid};
 use zablab_core::storage::backup::{
     FilePart, LastRecord, Manifest, NotRestorable, SeenRecords, Source, trial_options,
 };
+use zablab_core::storage::judge::{Hazard, NeededZnodes, RestoreNote};
 use zablab_core::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
 use zablab_core::storage::scan::zxid_in_name;
 use zablab_core::storage::{Corrupt, FileName, decode_txn, snapshot};
 use zablab_core::tree::is_poison;
-use zablab_core::view::directory::{Hazard, NeededZnodes, RestoreNote};
 
 use super::failures::{ends_at, words};
 use super::source_dir::SourceDir;

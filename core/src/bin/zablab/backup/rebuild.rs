@@ -10,9 +10,9 @@ use zablab_core::storage::backup::{
     Assembling, CopyOrder, Links, NotRestorable, NotThere, RestorePoint, TrialResult, Verifying,
     Warning, Way, trial_options, trial_outcome, without_repeats,
 };
+use zablab_core::storage::judge::MissingLog;
 use zablab_core::storage::{Content, FileName, LastLog, RecoverOptions, StartRefusal, scan};
 use zablab_core::tree::Database;
-use zablab_core::view::directory::MissingLog;
 
 use super::PIECE;
 use super::bar::CopyProgress;

@@ -8,8 +8,8 @@ use zablab_core::model::{Epoch, Zxid};
 use zablab_core::protocol::Profile;
 use zablab_core::storage::LastLog;
 use zablab_core::storage::backup::{LastRecord, Source};
+use zablab_core::storage::judge::RestoreNote;
 use zablab_core::storage::scan::{self, zxid_in_name};
-use zablab_core::view::directory::RestoreNote;
 
 use super::chain::{Chain, Write};
 use super::copy_check;

@@ -7,11 +7,11 @@ use std::path::Path;
 
 use zablab_core::model::Zxid;
 use zablab_core::storage::codec::DIGEST_VERSION;
+use zablab_core::storage::judge::{self, MissingLog, NeededZnodes};
 use zablab_core::storage::snapshot::items::{Item, Items};
 use zablab_core::storage::{Corrupt, Packing, Why};
 use zablab_core::tree::NodeOwner;
 use zablab_core::tree::path::CONFIG;
-use zablab_core::view::directory::{self, MissingLog, NeededZnodes};
 
 use crate::exactness::last_write;
 
@@ -62,7 +62,7 @@ pub fn falsely_owned(path: &Path, begun: Zxid) -> Option<String> {
 
 /// Whether the snapshot precedes every write. `begun` is the zxid in the name of the file.
 pub fn is_of_new_server(path: &Path, begun: Zxid) -> bool {
-    items_of(path).is_some_and(|items| directory::is_of_new_server(begun, items))
+    items_of(path).is_some_and(|items| judge::is_of_new_server(begun, items))
 }
 
 /// Looks in a snapshot that has passed [`check`] for the znodes that its log `needs`.

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use zablab_core::model::{Epoch, Zxid};
 use zablab_core::protocol::Profile;
 use zablab_core::storage::LastLog;
+use zablab_core::storage::judge::RestoreNote;
 use zablab_core::storage::scan::{self, zxid_in_name};
-use zablab_core::view::directory::RestoreNote;
 
 use super::failures::{ends_at, refused, words};
 use super::places::{create_file, is_there, to_be};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use zablab_core::storage::judge::next_step;
 use zablab_core::tree::DataTree;
-use zablab_core::view::next_step;
 
 use super::numbers;
 use crate::output::tree_json::{self, NodeJson};

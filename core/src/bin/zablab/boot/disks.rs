@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use zablab_core::storage::Image;
-use zablab_core::view::directory::RestoreNote;
+use zablab_core::storage::judge::RestoreNote;
 
 use super::numbers::ServerNumbers;
 use crate::output::CliError;

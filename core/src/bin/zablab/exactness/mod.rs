@@ -8,9 +8,9 @@ mod later;
 use std::fmt;
 
 use zablab_core::model::Zxid;
+use zablab_core::storage::judge::{LoggedDigests, MissingLog, log_from};
 use zablab_core::storage::{Finding, ReadFiles, Recovery};
 use zablab_core::tree::{Database, TreeRules, Znode, path};
-use zablab_core::view::directory::{LoggedDigests, MissingLog, log_from};
 
 use self::later::LaterWrites;
 

@@ -13,10 +13,10 @@ use zablab_core::base::Text;
 use zablab_core::model::Zxid;
 use zablab_core::protocol::{Config, Profile, Switch};
 use zablab_core::storage::epochs;
+use zablab_core::storage::judge::{Judgement, next_step};
 use zablab_core::storage::{Finding, RecoverOptions, Recovery};
 use zablab_core::tree::Database;
-use zablab_core::view::directory::Judgement;
-use zablab_core::view::{findings, next_step, text};
+use zablab_core::view::{findings, text};
 
 use self::volume::EmptyDirs;
 use crate::args::RecoverArgs;

@@ -19,12 +19,12 @@ use std::io::{Read, Seek, SeekFrom};
 use std::path::{self, Path, PathBuf};
 
 use zablab_core::model::Zxid;
+use zablab_core::storage::judge::RestoreNote;
 use zablab_core::storage::purge::whole_snapshots;
 use zablab_core::storage::recovery::INITIALIZE;
 use zablab_core::storage::scan::log_files;
 use zablab_core::storage::snapshot::zxid_of;
 use zablab_core::storage::{Content, FileName, MyId, Packing, ReadFiles};
-use zablab_core::view::directory::RestoreNote;
 
 use crate::output::CliError;
 use crate::output::progress::ReadProgress;

@@ -8,8 +8,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use zablab_core::model::Zxid;
+use zablab_core::storage::judge::RestoreNote;
 use zablab_core::storage::scan::zxid_in_name;
-use zablab_core::view::directory::RestoreNote;
 
 use super::data_dir::{self, STAGING};
 

@@ -6,13 +6,13 @@ use std::fs;
 use zablab_core::model::{Txn, TxnBody, Zxid};
 use zablab_core::protocol::Profile;
 use zablab_core::scenario::generate::{self, Class};
+use zablab_core::storage::judge::MissingLog;
 use zablab_core::storage::snapshot::{self, SnapshotPolicy, SnapshotWriter};
 use zablab_core::storage::{
     Content, FileName, FileOp, Finding, LastLog, ReadFiles, RecoverOptions, encode_txn, log_writer,
     recover, scan,
 };
 use zablab_core::tree::{Database, TreeRules};
-use zablab_core::view::directory::MissingLog;
 use zablab_tests::{Extent, seeds, sweep};
 
 use super::{all_accept, imported, no_start};

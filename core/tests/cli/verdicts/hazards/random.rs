@@ -7,8 +7,8 @@ use std::path::Path;
 use zablab_core::protocol::{Decision, Profile};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::parse;
+use zablab_core::storage::judge::Judgement;
 use zablab_core::storage::{ReadFiles, recover};
-use zablab_core::view::directory::Judgement;
 use zablab_tests::{Extent, outages, scripts, seeds, sweep};
 
 use super::{MUST_NOT, NOTE, files, imported};

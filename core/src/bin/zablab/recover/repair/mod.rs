@@ -15,8 +15,8 @@ mod trial;
 use std::collections::VecDeque;
 
 use zablab_core::model::Zxid;
+use zablab_core::storage::judge::next_step;
 use zablab_core::storage::{RecoverOptions, Recovery};
-use zablab_core::view::next_step;
 
 pub use self::cause::cause;
 use self::loss::Loss;

@@ -2,9 +2,9 @@
 //! that never existed. Whatever stands in the way suggests the next steps.
 
 use zablab_core::model::Zxid;
+use zablab_core::storage::judge::Judgement;
 use zablab_core::storage::{Corrupt, FileName, Finding, LogFile, Recovery, StartRefusal, Why};
 use zablab_core::tree::is_poison;
-use zablab_core::view::directory::Judgement;
 
 use super::cause::{loaded_snapshot, may_be_packed, record_of};
 use super::loss::Loss;

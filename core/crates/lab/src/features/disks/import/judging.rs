@@ -11,8 +11,8 @@ use super::servers::ImportedFiles;
 use super::sorting::SortedFiles;
 use super::{ImportView, Purpose};
 use zablab_sim::protocol::{Config, Profile, Switch};
+use zablab_store::storage::judge::{Judgement, RestoreNote};
 use zablab_store::storage::{Content, Digesting, Image, RecoverOptions, Recovering};
-use zablab_view::directory::{Judgement, RestoreNote};
 use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 
 /// An imported disk that has been hashed.

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use super::sorting::{is_of_disk, name_of};
 use zablab_store::base::Text;
+use zablab_store::storage::judge::RestoreNote;
 use zablab_store::storage::pairing::{self, Folder, Pairing};
 use zablab_store::storage::{Content, FileName, MyId};
-use zablab_view::directory::RestoreNote;
 
 /// The files of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -12,9 +12,9 @@ use zablab_script::scenario::ast::Action;
 use zablab_script::scenario::parser::SCRIPT_FILE_BYTES;
 use zablab_script::scenario::{decode_lossy, parse};
 use zablab_store::base::{Mix, Order, Text};
+use zablab_store::storage::judge::RestoreNote;
 use zablab_store::storage::recovery::INITIALIZE;
 use zablab_store::storage::{Content, MyId};
-use zablab_view::directory::RestoreNote;
 
 /// The limit on the total size of all files in bytes, not counting the zeros at the end of each file.
 pub(super) const CONTENT_MAX: u64 = 64 << 20;

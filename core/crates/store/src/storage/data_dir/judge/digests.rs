@@ -9,10 +9,11 @@
 use std::collections::BTreeMap;
 
 use litemap::LiteMap;
-use zablab_store::base::Gather;
-use zablab_store::model::{Txn, TxnBody, Zxid};
-use zablab_store::storage::{Finding, LastLog, LogScan, ReadFiles, scan};
-use zablab_store::tree::{DataTree, Database, path};
+
+use crate::base::Gather;
+use crate::model::{Txn, TxnBody, Zxid};
+use crate::storage::{Finding, LastLog, LogScan, ReadFiles, scan};
+use crate::tree::{DataTree, Database, path};
 
 use super::Hazard;
 

@@ -3,10 +3,10 @@
 
 use std::fmt;
 
-use zablab_store::model::{Epoch, TxnHeader, Zxid};
-use zablab_store::storage::scan::zxid_in_name;
-use zablab_store::storage::{FileName, ReadFiles, snapshot};
-use zablab_store::tree::{Database, path};
+use crate::model::{Epoch, TxnHeader, Zxid};
+use crate::storage::scan::zxid_in_name;
+use crate::storage::{FileName, ReadFiles, snapshot};
+use crate::tree::{Database, path};
 
 use super::{Hazard, log_from};
 

@@ -1,9 +1,9 @@
 //! The ways in which readable files give the wrong data, each with its advice.
 
-use zablab_store::base::Text;
-use zablab_store::model::Zxid;
-use zablab_store::storage::scan::zxid_in_name;
-use zablab_store::storage::{FileName, snapshot};
+use crate::base::Text;
+use crate::model::Zxid;
+use crate::storage::scan::zxid_in_name;
+use crate::storage::{FileName, snapshot};
 
 use super::{MissingLog, RestoreNote};
 

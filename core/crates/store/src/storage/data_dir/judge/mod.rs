@@ -10,10 +10,10 @@ mod missing_log;
 pub mod next_step;
 mod restore_note;
 
-use zablab_store::base::Text;
-use zablab_store::model::Zxid;
-use zablab_store::storage::epochs::{self, EpochRefusal};
-use zablab_store::storage::{FileName, Finding, ReadFiles, Recovery};
+use crate::base::Text;
+use crate::model::Zxid;
+use crate::storage::epochs::{self, EpochRefusal};
+use crate::storage::{FileName, Finding, ReadFiles, Recovery};
 
 pub use self::digests::{LoggedDigests, log_from};
 pub use self::hazard::Hazard;

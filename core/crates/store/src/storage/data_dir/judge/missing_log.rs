@@ -7,11 +7,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use zablab_store::base::{Mix, Text};
-use zablab_store::model::{Txn, TxnBody, Zxid};
-use zablab_store::storage::snapshot::items::{Item, Items};
-use zablab_store::storage::{FileName, Packing, ReadFiles, snapshot};
-use zablab_store::tree::{Database, path};
+use crate::base::{Mix, Text};
+use crate::model::{Txn, TxnBody, Zxid};
+use crate::storage::snapshot::items::{Item, Items};
+use crate::storage::{FileName, Packing, ReadFiles, snapshot};
+use crate::tree::{Database, path};
 
 use super::log_from;
 

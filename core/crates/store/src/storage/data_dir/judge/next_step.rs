@@ -8,10 +8,10 @@
 //!
 //! The reason for the refusal is described by `findings`.
 
-use zablab_store::base::Text;
-use zablab_store::storage::epochs::{EpochFile, EpochRefusal};
-use zablab_store::storage::log_writer::HEADER_LEN;
-use zablab_store::storage::{Corrupt, Finding, Recovery, StartRefusal, Why};
+use crate::base::Text;
+use crate::storage::epochs::{EpochFile, EpochRefusal};
+use crate::storage::log_writer::HEADER_LEN;
+use crate::storage::{Corrupt, Finding, Recovery, StartRefusal, Why};
 
 /// Advice for a recovery that failed, or `None` if it gave a tree.
 pub(super) fn after_refusal(recovery: &Recovery) -> Option<Text> {
