@@ -6,7 +6,7 @@
 //! Nothing is tried here, because each trial is a whole recovery. `zablab recover` tries repairs,
 //! and uses these sentences only where it finds none.
 //!
-//! The reason for the refusal is described by `findings`.
+//! The reason for the refusal is described by the view's `findings`.
 
 use crate::base::Text;
 use crate::storage::epochs::{EpochFile, EpochRefusal};
