@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::facts::servers::epochs::epochs_on_disk;
 use crate::facts::servers::log_index::{LogIndex, Logged, RecordDamage, WholeLog};
 use crate::facts::servers::past_decisions::Recall;
 use zablab_sim::protocol::Config;
@@ -12,7 +13,6 @@ use zablab_sim::protocol::zab::state::Status;
 use zablab_sim::world::Host;
 use zablab_store::base::Gather;
 use zablab_store::model::{Epoch, Record, TxnBody, Zxid};
-use zablab_store::storage::epochs;
 
 /// The facts about a server that are expensive to compute. It borrows nothing, so that [`super::Writes`] can cache it in a
 /// `OnceCell` and still be covariant in its lifetime.
@@ -124,11 +124,8 @@ impl<'a> Holder<'a> {
 
     /// The server's `currentEpoch`, from its process or else from its disk.
     pub(super) fn current_epoch(&self) -> Epoch {
-        let on_disk = || epochs::read(&self.host.disk, Zxid::ZERO, true).ok();
-        let current = self.status.map(|status| status.current);
-        current
-            .or_else(|| on_disk().map(|it| it.current))
-            .unwrap_or_default()
+        let on_disk = || epochs_on_disk(self.host).1;
+        self.status.map_or_else(on_disk, |status| status.current)
     }
 }
 

@@ -4,6 +4,7 @@ use super::phase;
 use crate::Text;
 use crate::facts::members::quorum;
 use crate::facts::servers::cover;
+use crate::facts::servers::epochs::epochs_of;
 use crate::facts::servers::log_index::{LogIndex, Tail};
 use crate::facts::servers::server_row::{Cell, DiskRow, Power, ServerRow, SnapshotView, VoteView};
 use crate::facts::service;
@@ -16,8 +17,7 @@ use zablab_sim::protocol::zab::state::{Phase, Role, Status};
 use zablab_sim::world::Host;
 use zablab_sim::world::host::DownReason;
 use zablab_store::base::ServerId;
-use zablab_store::model::{Epoch, Zxid};
-use zablab_store::storage::epochs;
+use zablab_store::model::Zxid;
 
 /// A server with the data from which its row is built.
 pub(crate) struct RowSource<'a> {
@@ -76,25 +76,12 @@ impl<'a> RowSource<'a> {
         self.host.process.as_ref().map(Peer::status)
     }
 
-    /// The server's `acceptedEpoch` and `currentEpoch`, from its process or else from its disk.
-    fn epochs(&self) -> (Epoch, Epoch) {
-        // A process that was just started has not read its epoch files yet.
-        let is_unread = |it: &Status| it.role == Role::Looking && it.accepted == Epoch::default();
-        match self.status().filter(|it| !is_unread(it)) {
-            Some(status) => (status.accepted, status.current),
-            None => epochs::read(&self.host.disk, Zxid::ZERO, true).map_or_else(
-                |_| Default::default(),
-                |found| (found.accepted, found.current),
-            ),
-        }
-    }
-
     /// The row, without its cells.
     pub(crate) fn row(&self) -> ServerRow {
         let (host, world, recall) = (self.host, self.writes.world(), self.writes.recall());
         let peer = host.process.as_ref();
         let status = peer.map(Peer::status);
-        let (accepted, current) = self.epochs();
+        let (accepted, current) = epochs_of(host);
         let alone = !world.config().protocol.has_leader();
         let in_step = status
             .filter(|s| !alone && s.role == Role::Leading && s.phase == Phase::Broadcast)

@@ -13,6 +13,7 @@ use super::vault::VaultFacts;
 use crate::facts::incidents::is_stale_reply;
 use crate::facts::members::quorum;
 use crate::facts::servers::cover;
+use crate::facts::servers::epochs::{epochs_of, epochs_on_disk};
 use crate::facts::servers::files::{DiskFiles, FileCache};
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::servers::server_row::InLog;
@@ -27,8 +28,8 @@ use zablab_sim::protocol::zab::state::{self, Phase};
 use zablab_sim::world::host::DownReason;
 use zablab_sim::world::{self, End, ExternalStore, Host, World};
 use zablab_store::base::{ClientId, Duration, ServerId};
-use zablab_store::model::{Epoch, Record, Zxid};
-use zablab_store::storage::{ReadFiles, epochs};
+use zablab_store::model::{Record, Zxid};
+use zablab_store::storage::ReadFiles;
 
 /// How many of the newest log records to read. If none of the records read is fsynced, the next larger number is tried, to find
 /// the last durable record.
@@ -79,7 +80,11 @@ impl StateBuilder<'_> {
         for record in &mut records {
             record.is_queued &= role == ShownRole::Joining;
         }
-        let (accepted, current) = epochs_of(host, role);
+        let (accepted, current) = match role {
+            // It waits for its disk, so the picture shows the files until it votes.
+            ShownRole::Starting => epochs_on_disk(host),
+            _ => epochs_of(host),
+        };
         let is_learner = matches!(
             role,
             ShownRole::Follower | ShownRole::Observer | ShownRole::Joining
@@ -275,17 +280,6 @@ fn role(host: &Host, world: &World) -> ShownRole {
         (state::Role::Following, true) => ShownRole::Follower,
         (state::Role::Observing, true) => ShownRole::Observer,
         (state::Role::Following | state::Role::Observing, false) => ShownRole::Joining,
-    }
-}
-
-/// The accepted and current epoch. They are read from the disk if the process is down or has not
-/// loaded them yet.
-fn epochs_of(host: &Host, role: ShownRole) -> (Epoch, Epoch) {
-    let status = host.process.as_ref().map(Peer::status);
-    match status.filter(|_| role != ShownRole::Starting) {
-        Some(status) => (status.accepted, status.current),
-        None => epochs::read(&host.disk, Zxid::ZERO, true)
-            .map_or_else(|_| Default::default(), |it| (it.accepted, it.current)),
     }
 }
 
