@@ -35,7 +35,7 @@ pub fn at_rest(lab: &Lab, lang: Lang) -> Vec<Line> {
         };
         add(label, result.head.get(lang));
         add("", result.text.get(lang));
-        add("details", lab.result_details().get(lang));
+        add("details", result.details.get(lang));
     }
     if let Some(result) = lab.own_run().and_then(|run| run.in_lesson) {
         add("lesson", result.head.get(lang));

@@ -111,7 +111,6 @@ impl RunOwner<'_> {
             is_slide,
             is_locked: is_scored && self.lab.is_asking(),
             own_run: self.lab.own_run(),
-            result_details: self.lab.result_details(),
             why: match self.homework {
                 Some(_) => WhyView::default(),
                 None if is_scored && self.lab.has_unanswered_question() => WhyView::default(),

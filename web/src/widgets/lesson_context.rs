@@ -29,8 +29,6 @@ pub(crate) struct LessonContext {
     /// on the stage.
     pub(crate) is_locked: bool,
     pub(crate) own_run: Option<OwnRun>,
-    /// The folded part of the result of the reader's action.
-    pub(crate) result_details: Text,
     pub(crate) why: WhyView,
     pub(crate) offers_map: bool,
     /// It is `None` in a view that does not show the rules.

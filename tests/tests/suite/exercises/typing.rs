@@ -77,6 +77,11 @@ fn is_solved(lab: &Lab) -> bool {
     graded.is_solved
 }
 
+/// The index of the action that has put a goal out of reach.
+fn blamed_action(lab: &Lab) -> Option<usize> {
+    Some(lab.task().expect("a task").dead_end?.action)
+}
+
 fn crash(server: u8) -> Action {
     let operation = Operation::Do(Command::Crash {
         server: ServerId(server),
@@ -108,7 +113,7 @@ fn every_lesson_of_the_course_is_completed_and_its_task_is_won_by_typing() {
             assert!(!is_solved(&lab), "{id}");
             for (client, line) in &lines {
                 enter(&mut lab, client, line, watch);
-                assert_eq!(lab.dead_end(), None, "{id}: {line}");
+                assert_eq!(blamed_action(&lab), None, "{id}: {line}");
             }
             play(&mut lab);
             assert!(
@@ -187,9 +192,9 @@ fn a_task_names_the_line_that_has_put_a_goal_out_of_reach() {
             enter(&mut lab, &line[..1], line[2..].trim_end_matches('!'), false);
         }
         let blamed = lines.split(';').position(|line| line.ends_with('!'));
-        assert_eq!(lab.dead_end().map(|(action, _)| action), blamed, "{lines}");
+        assert_eq!(blamed_action(&lab), blamed, "{lines}");
         lab.dispatch(Action::Task(TaskAction::GoBack(blamed.unwrap_or(0))));
-        assert_eq!(lab.dead_end(), None, "{lines}");
+        assert_eq!(blamed_action(&lab), None, "{lines}");
     }
 }
 

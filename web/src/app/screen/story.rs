@@ -156,7 +156,6 @@ pub(in crate::app) fn story_view(
                 <TaskScreen
                     {task}
                     is_typed={has_consoles}
-                    dead_end={lab.dead_end()}
                     controls={controls.clone()}
                     {pictures}
                     {whole}

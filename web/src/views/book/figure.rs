@@ -188,7 +188,7 @@ fn caption(context: &PageContext, lab: &Lab, controls: &Controls) -> Html {
                     <b>{ result.head.get(lang) }</b>
                     { " " }
                     { result.text.get(lang) }
-                    { story::result_details(lang, &lab.result_details()) }
+                    { story::result_details(lang, &result.details) }
                 </div>
             }
         }

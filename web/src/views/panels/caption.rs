@@ -49,7 +49,7 @@ pub(crate) fn caption(
                     { it.head.get(lang) }
                     { " " }
                     <span>{ it.text.get(lang) }</span>
-                    { result_details(lang, &lab.result_details()) }
+                    { result_details(lang, &it.details) }
                 </div>
             }
         </section>

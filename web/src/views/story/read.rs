@@ -141,8 +141,8 @@ pub(super) fn chapter(lang: Lang, lesson: &LessonContext, story: &StoryView) -> 
     if lesson.why.open.is_some() {
         return html! { <WhyFold /> };
     }
-    let fold = || match lesson.why.answers.is_empty() {
-        true => result_details(lang, &lesson.result_details),
+    let fold = |details| match lesson.why.answers.is_empty() {
+        true => result_details(lang, details),
         false => html! { <WhyFold /> },
     };
     let text = |text: &Text| formatted_or_plain(nodes(lang, story), text.get(lang));
@@ -155,14 +155,14 @@ pub(super) fn chapter(lang: Lang, lesson: &LessonContext, story: &StoryView) -> 
                     <div>
                         <h2>{ it.head.get(lang) }</h2>
                         { text(&it.text) }
-                        { fold() }
+                        { fold(&it.details) }
                     </div>
                 </div>
             }
         }
         (Some(it), _) => {
             let in_lesson = lesson.own_run.as_ref().and_then(|it| it.in_lesson.as_ref());
-            what_if::result(lang, it, fold(), in_lesson)
+            what_if::result(lang, it, fold(&it.details), in_lesson)
         }
         (None, Some(turn)) => html! {
             <>

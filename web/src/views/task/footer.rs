@@ -14,7 +14,7 @@ pub(super) fn footer(context: &PageContext, props: &Props) -> Html {
     let (lang, task) = (context.lang, &props.task);
     let action = |(at, action): (usize, &ActionView)| {
         let label = action.label.get(lang);
-        let is_to_blame = props.dead_end.is_some_and(|(action, _)| action == at);
+        let is_to_blame = props.task.dead_end.is_some_and(|it| it.action == at);
         html! {
             <li>
                 <button

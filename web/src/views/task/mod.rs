@@ -31,8 +31,6 @@ pub(crate) struct Props {
     pub(crate) task: TaskView,
     pub(crate) controls: Controls,
     pub(crate) is_typed: bool,
-    /// The indexes of the action that has put a goal out of reach, and of that goal.
-    pub(crate) dead_end: Option<(usize, usize)>,
     pub(crate) pictures: Html,
     /// In an embedded page, the URL that opens the full page.
     pub(crate) whole: Option<String>,
@@ -183,8 +181,8 @@ fn news(context: &PageContext, props: &Props) -> Option<Html> {
             </>
         });
     }
-    if let Some((action, goal)) = props.dead_end {
-        let (line, goal) = (&task.actions[action].label, &task.goals[goal].label);
+    if let Some(end) = task.dead_end {
+        let (line, goal) = (&task.actions[end.action].label, &task.goals[end.goal].label);
         let why = words::dead_end(lang, line.get(lang), goal.get(lang));
         return Some(html! { <p role="alert" data-kind="task" data-id="dead-end">{ why }</p> });
     }
@@ -197,11 +195,10 @@ fn news(context: &PageContext, props: &Props) -> Option<Html> {
         _ if task.is_quiet => Word::Quiet.get(lang),
         _ => "",
     };
-    let details = result_details(lang, &context.lesson.result_details);
     Some(html! {
         <>
             if let Some(it) = &props.controls.story.consequence {
-                { what_if::result(lang, it, details, None) }
+                { what_if::result(lang, it, result_details(lang, &it.details), None) }
             } else {
                 <p>{ caption(lang, props) }</p>
             }

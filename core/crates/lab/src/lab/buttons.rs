@@ -440,11 +440,11 @@ impl Screen<'_> {
     }
 
     fn task(&self, task: &TaskView) -> Buttons {
-        let main = match self.lab.dead_end() {
+        let main = match task.dead_end {
             _ if task.is_solved && task.shows_solution => Button::TryYourself,
             _ if task.is_solved && self.has_next_lesson() => Button::NextLesson,
             _ if task.is_solved => Button::BackToLesson,
-            Some((action, _)) => Button::GoBack(action),
+            Some(it) => Button::GoBack(it.action),
             None => Button::NextStep,
         };
         let beside = if task.is_solved {

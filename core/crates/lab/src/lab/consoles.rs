@@ -39,14 +39,6 @@ impl Lab {
         complete_at(&self.player, client, before)
     }
 
-    /// If a typed line has put a goal of the task out of reach, the indexes of that action and of
-    /// that goal in [`Self::task`].
-    pub fn dead_end(&self) -> Option<(usize, usize)> {
-        let (run, branch) = (&self.player.run, self.player.run.branch());
-        let session = self.player.reader.session(run)?;
-        session.dead_end(&branch.timeline, &branch.index.clients, run.at())
-    }
-
     pub fn shows_consoles(&self) -> bool {
         self.player.shows_consoles()
     }

@@ -272,12 +272,6 @@ impl Lab {
         Some(own)
     }
 
-    /// What else there is to say about the result in [`StoryView::consequence`]. It may be empty.
-    pub fn result_details(&self) -> Text {
-        let result = self.player.reader.consequence();
-        result.map(|it| it.details.clone()).unwrap_or_default()
-    }
-
     /// The author's caption for the current chapter, or `None` between two chapters.
     pub fn caption(&self) -> Option<ChapterCaption> {
         story::authored_caption(&self.player)
@@ -555,25 +549,15 @@ impl Lab {
         self.imports.view()
     }
 
-    /// Whether a server would start with the wrong data from this disk of [`Self::imported`].
-    pub fn import_must_not_start(&self, disk: usize) -> bool {
-        self.imports.must_not_start(disk)
-    }
-
     /// Whether an import is still reading files or recovering disks.
     pub fn is_importing(&self) -> bool {
         self.imports.is_busy()
     }
 
     /// The backups, the recoveries, and what has been lost so far.
-    pub fn vault(&mut self) -> VaultView {
-        panels::vault(&self.player.run, self.player.screen.logs_mut())
-    }
-
-    /// The vault with the names that the lesson gives its backups, and their ids in the same order.
-    pub fn named_vault(&mut self, lang: Lang) -> (VaultView, Vec<String>) {
-        let mut view = self.vault();
-        let ids = Vec::from_iter(view.backups.iter().map(|it| it.name.clone()));
+    /// Backups have the names that the lesson gives them in `lang`.
+    pub fn vault(&mut self, lang: Lang) -> VaultView {
+        let mut view = panels::vault(&self.player.run, self.player.screen.logs_mut());
         let names = backup_names(&self.player);
         let rename = |id: &mut String| {
             if let Some((_, name)) = names.iter().find(|(it, _)| it == id) {
@@ -594,7 +578,7 @@ impl Lab {
         if let Some(restoring) = &mut view.restoring {
             rename(&mut restoring.backup);
         }
-        (view, ids)
+        view
     }
 
     /// The risks of carrying out a restore plan now, such as acknowledged writes that would be lost.

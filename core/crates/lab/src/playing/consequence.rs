@@ -9,6 +9,8 @@ pub struct Consequence {
     pub head: Text,
     /// The reason, in a sentence or two.
     pub text: Text,
+    /// What did not fit into `text`, which may be nothing. The page folds it away.
+    pub details: Text,
     /// True only if the result is a successful backup or restore. It is false for every other result, even for a write that
     /// was committed.
     pub is_success: bool,
@@ -18,17 +20,12 @@ pub struct Consequence {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct RunResult {
     pub(crate) own: Consequence,
-    /// What did not fit into `own`. The page folds it away.
-    pub(crate) details: Text,
     pub(crate) lesson: Option<Consequence>,
 }
 
 impl From<Consequence> for RunResult {
     fn from(own: Consequence) -> Self {
-        Self {
-            own,
-            ..Self::default()
-        }
+        Self { own, lesson: None }
     }
 }
 

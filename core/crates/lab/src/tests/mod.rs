@@ -72,11 +72,9 @@ fn consequence(lab: &Lab) -> String {
 
 /// The whole result, including its fold.
 fn unfolded(lab: &Lab) -> String {
-    let all = format!(
-        "{} {}",
-        lab.story_view().plain().en,
-        lab.result_details().en
-    );
+    let story = lab.story_view();
+    let details = story.consequence.as_ref().map_or("", |it| &it.details.en);
+    let all = format!("{} {details}", story.plain().en);
     all.trim_end().to_owned()
 }
 

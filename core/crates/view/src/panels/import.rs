@@ -44,6 +44,8 @@ pub struct ImportedFileView {
 pub struct ImportVerdictView {
     /// Whether a server starts from these files.
     pub starts: bool,
+    /// Whether it would start with the wrong data.
+    pub must_not_start: bool,
     /// A sentence that says from which state the server starts, or why it does not or must not start.
     pub text: Text,
     /// The zxid of the last recovered transaction, formatted like `0x93`.
@@ -92,22 +94,13 @@ impl ImportedDiskView {
 }
 
 impl ImportVerdictView {
-    /// Summarises a recovery. `resume` relaxes the check of the epoch files: the log's epoch may then exceed `currentEpoch`, as
-    /// after a crash during synchronisation, as long as it does not exceed `acceptedEpoch`.
-    pub fn of(image: &Image, recovery: &Recovery, resume: bool) -> Self {
-        Self::judged(
-            image,
-            recovery,
-            &Judgement::of(image, None, recovery, resume),
-        )
-    }
-
-    /// Like [`Self::of`], for a caller that has the judgement.
-    pub fn judged(image: &Image, recovery: &Recovery, judgement: &Judgement) -> Self {
+    /// Summarises the recovery of `image` and its judgement.
+    pub fn of(image: &Image, recovery: &Recovery, judgement: &Judgement) -> Self {
         let found = &recovery.report;
         let zxid = crate::panels::disk::ends_of(recovery);
         Self {
             starts: zxid.is_some(),
+            must_not_start: judgement.must_not_start().is_some(),
             text: match &recovery.outcome {
                 Ok(_) if let Some(hazard) = judgement.must_not_start() => {
                     text!("must not start: {why}", "不应启动：{why}"; why = hazard.text())

@@ -48,7 +48,9 @@ pub struct VaultView {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VaultBackup {
-    /// The backup's name, which also identifies it in `Target::Backup`.
+    /// What scripts and `Target::Backup` call the backup.
+    pub id: String,
+    /// What the reader sees. It is the id, unless the lesson gives the backup a name.
     pub name: String,
     pub server: ServerId,
     pub kind: BackupKind,
@@ -263,6 +265,7 @@ fn view(vault: &Vault, name: &Arc<str>, backup: &Backup) -> VaultBackup {
     let own = manifest.log().map(|log| Zx::from(log.first));
     let verdict = backup.judged.as_ref();
     VaultBackup {
+        id: name.to_string(),
         name: name.to_string(),
         server: backup.source,
         kind: backup.kind,

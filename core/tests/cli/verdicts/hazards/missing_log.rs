@@ -114,7 +114,7 @@ fn a_failed_multi_needs_no_znode() {
     let past = Past::default().then(zxid(2, 1), TxnBody::Multi(parts));
     past.write(&home.join("zk"), 0);
     all_accept(&home, "zk");
-    assert!(imported(&home.join("zk"), Profile::V3_9_4).0.starts);
+    assert!(imported(&home.join("zk"), Profile::V3_9_4).starts);
 }
 
 /// A log as releases before 3.6 write it: without digests, and without the ephemerals of a session.

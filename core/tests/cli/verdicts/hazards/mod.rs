@@ -44,13 +44,13 @@ fn dropped(dir: &Path) -> Lab {
     lab
 }
 
-/// The page's verdict on a data directory, and whether that is `must not start`.
-fn imported(dir: &Path, release: Profile) -> (ImportVerdictView, bool) {
+/// The page's verdict on a data directory.
+fn imported(dir: &Path, release: Profile) -> ImportVerdictView {
     let mut lab = dropped(dir);
     lab.dispatch(Action::Judge(release));
     while lab.work(500) {}
     let verdict = lab.imported().and_then(|it| it.disks[0].verdict.clone());
-    (verdict.expect("it is judged"), lab.import_must_not_start(0))
+    verdict.expect("it is judged")
 }
 
 #[track_caller]
@@ -59,9 +59,9 @@ fn no_start(home: &Path, dir: &str, why: &str, advice: &str) {
     run(home, &format!("recover {dir}")).is(0, &["starts at", &why]);
     run(home, &format!("recover {dir} --check")).is(1, &[&why, advice]);
     run(home, &format!("boot {dir} {dir} {dir}")).is(1, &[&why, advice]);
-    let (page, must_not_start) = imported(&home.join(dir), Profile::V3_8_0);
+    let page = imported(&home.join(dir), Profile::V3_8_0);
     assert!(
-        page.starts && must_not_start && page.text.en == why,
+        page.starts && page.must_not_start && page.text.en == why,
         "{page:?}"
     );
     assert!(page.next.is_some_and(|it| it.en.contains(advice)));
@@ -72,7 +72,7 @@ fn all_accept(home: &Path, dir: &str) {
     run(home, &format!("recover {dir} --check")).is(0, &[]);
     run(home, &format!("boot {dir} {dir} {dir}")).is(0, &[]);
     run(home, &format!("backup full --from {dir} --to good")).is(0, &[]);
-    assert!(!imported(&home.join(dir), Profile::V3_8_0).1);
+    assert!(!imported(&home.join(dir), Profile::V3_8_0).must_not_start);
 }
 
 #[test]
@@ -278,7 +278,7 @@ fn the_mismatches_after_a_loss_share_one_line() {
         run(&home, "recover zk --json").json()["digestMismatches"],
         28
     );
-    let (page, _) = imported(&home.join("zk"), Profile::V3_8_0);
+    let page = imported(&home.join("zk"), Profile::V3_8_0);
     let lines = page
         .report
         .iter()

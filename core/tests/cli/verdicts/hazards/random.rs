@@ -133,7 +133,8 @@ fn must_not_start(home: &Path, dir: &str, release: Profile) -> bool {
         booted.json()["servers"]["1"]["mustNotStart"],
         "{home:?}"
     );
-    let (page, is_refused) = imported(&home.join(dir), release);
+    let page = imported(&home.join(dir), release);
+    let is_refused = page.must_not_start;
     assert_eq!(is_refused, why.is_array(), "{home:?}");
     if let Some(why) = why[0].as_str() {
         assert_eq!(page.text.en, format!("{MUST_NOT}: {why}"));

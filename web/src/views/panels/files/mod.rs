@@ -60,7 +60,7 @@ pub(crate) fn FilesPanel(props: &Props) -> Html {
             { line("shint", Word::How.get(context.lang)) }
             { piece("div", "frow", picks) }
             if let Some(view) = &props.view {
-                { brought(&context, &props.lab, view, &plan) }
+                { brought(&context, view, &plan) }
             }
             { taken(&context, props, &durable) }
         </section>
@@ -121,12 +121,7 @@ fn button(
 type DiskAssignment = UseStateHandle<(Vec<Option<usize>>, Vec<String>)>;
 
 /// The imported disks, and the controls that start an ensemble from them.
-fn brought(
-    context: &PageContext,
-    lab: &LabHandle,
-    view: &Arc<ImportView>,
-    plan: &DiskAssignment,
-) -> Html {
+fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment) -> Html {
     let names: Vec<String> = view.disks.iter().map(|disk| disk.name.clone()).collect();
     let chosen = match plan.1 == names {
         true => plan.0.clone(),
@@ -184,10 +179,7 @@ fn brought(
         ["import", "close"],
     );
     let head = html! { <>{ piece("span", "svcmp", judged) }{ away }</> };
-    let cards = view.disks.iter().enumerate().map(|(at, disk)| {
-        let must_not_start = lab.ask(|lab| lab.import_must_not_start(at));
-        card(context, disk, must_not_start, view.disks.len() == 1)
-    });
+    let cards = (view.disks.iter()).map(|disk| card(context, disk, view.disks.len() == 1));
     let start = context.ask(Action::UseDisks(chosen.clone()));
     html! {
         <>
@@ -205,12 +197,12 @@ fn brought(
 
 /// The card of one imported disk: whether a server could start from it, the recovery report, and the disk's files. `alone`
 /// is true if no other disk was imported.
-fn card(context: &PageContext, disk: &ImportedDiskView, must_not_start: bool, alone: bool) -> Html {
+fn card(context: &PageContext, disk: &ImportedDiskView, alone: bool) -> Html {
     let lang = context.lang;
     let bytes = disk.files.iter().map(|file| file.len).sum();
     let verdict = disk.verdict.as_ref();
     let class = verdict.map_or("", |it| {
-        if it.starts && !must_not_start {
+        if it.starts && !it.must_not_start {
             "ok"
         } else {
             "bad"

@@ -16,12 +16,11 @@ use crate::widgets::popover::Popover;
 pub(super) fn item(
     context: &PageContext,
     lab: &LabHandle,
-    id: &str,
     backup: &VaultBackup,
     on_restore: Callback<MouseEvent>,
 ) -> Html {
     let lang = context.lang;
-    let name = backup.name.clone();
+    let (id, name) = (backup.id.as_str(), backup.name.clone());
     let whole = backup.state == VaultState::Whole;
     let deeds = words::deeds_of(lang, &name);
     html! {

@@ -41,13 +41,13 @@ pub(crate) struct Props {
 pub(crate) fn VaultPanel(props: &Props) -> Html {
     let context = use_page_context();
     let vault = use_memo((props.lab.clone(), context.lang), |(lab, lang)| {
-        lab.ask_mut(|lab| lab.named_vault(*lang))
+        lab.ask_mut(|lab| lab.vault(*lang))
     });
-    let (view, ids) = &*vault;
-    let backups = || ids.iter().zip(&view.backups);
+    let view = &*vault;
+    let backups = || view.backups.iter();
     let restoring = use_state(|| None::<String>);
     let left = use_state(|| None::<String>);
-    let chosen = backups().find(|(id, _)| restoring.as_deref() == Some(id.as_str()));
+    let chosen = backups().find(|it| restoring.as_ref() == Some(&it.id));
     let on_restore = |name: &str| {
         let (restoring, left, name) = (restoring.clone(), left.clone(), name.to_owned());
         Callback::from(move |_: MouseEvent| {
@@ -66,8 +66,8 @@ pub(crate) fn VaultPanel(props: &Props) -> Html {
         }
     });
     let whole: Vec<(String, String)> = backups()
-        .filter(|(_, it)| it.state == VaultState::Whole)
-        .map(|(id, it)| (id.clone(), format!("{} {}", it.name, it.to)))
+        .filter(|it| it.state == VaultState::Whole)
+        .map(|it| (it.id.clone(), format!("{} {}", it.name, it.to)))
         .collect();
     let newest_first = backups().rev();
     html! {
@@ -77,11 +77,11 @@ pub(crate) fn VaultPanel(props: &Props) -> Html {
             data-kind="panel"
             data-id="vault"
         >
-            if let Some((id, backup)) = chosen {
+            if let Some(backup) = chosen {
                 <Wizard
-                    key={id.clone()}
+                    key={backup.id.clone()}
                     lab={props.lab.clone()}
-                    backup={id.clone()}
+                    backup={backup.id.clone()}
                     name={backup.name.clone()}
                     to={backup.to}
                     verdict={backup.verdict.clone()}
@@ -101,7 +101,7 @@ pub(crate) fn VaultPanel(props: &Props) -> Html {
                     <ul
                         class="vits"
                     >
-                        { for newest_first.map(|(id, backup)| item(&context, &props.lab, id, backup, on_restore(id))) }
+                        { for newest_first.map(|it| item(&context, &props.lab, it, on_restore(&it.id))) }
                     </ul>
                     { line("svgone", vault_is_ours().get(context.lang).to_owned()) }
                 </div>

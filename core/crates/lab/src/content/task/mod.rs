@@ -14,7 +14,7 @@ pub use crate::content::lesson::task::judge::{ATTEMPT_STEPS_MAX, AttemptOutcome,
 pub use crate::content::lesson::task::rules::is_fault;
 pub(crate) use menu::MenuFilter;
 pub(crate) use session::TaskSession;
-pub use session::{ActionView, GoalView, TaskView};
+pub use session::{ActionView, DeadEndView, GoalView, TaskView};
 
 /// What a student does in an exercise, apart from giving commands and letting time pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

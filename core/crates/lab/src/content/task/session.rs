@@ -48,6 +48,17 @@ pub struct TaskView {
     pub shows_solution: bool,
     /// Why this attempt cannot count: it is too long, or it was edited outside of the task.
     pub problem: Option<Text>,
+    /// Set if a typed line has put a goal out of reach.
+    pub dead_end: Option<DeadEndView>,
+}
+
+/// An action after which a goal cannot be reached.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DeadEndView {
+    /// The index in [`TaskView::actions`].
+    pub action: usize,
+    /// The index in [`TaskView::goals`].
+    pub goal: usize,
 }
 
 /// One goal of a task.
@@ -193,16 +204,11 @@ impl TaskSession {
             has_solution: task.has_solution(),
             shows_solution: self.shows_solution,
             problem: self.problem.clone(),
+            dead_end: self.dead_end(timeline, log, at),
         }
     }
 
-    /// The indexes of the action that has put a goal out of reach, and of that goal.
-    pub(crate) fn dead_end(
-        &self,
-        timeline: &Timeline,
-        log: &ClientLog,
-        at: u64,
-    ) -> Option<(usize, usize)> {
+    fn dead_end(&self, timeline: &Timeline, log: &ClientLog, at: u64) -> Option<DeadEndView> {
         let end = self
             .goals
             .dead_end
@@ -211,7 +217,10 @@ impl TaskSession {
         let action = actions
             .iter()
             .rposition(|(begins, _)| *begins <= end.cause)?;
-        Some((action, end.goal))
+        Some(DeadEndView {
+            action,
+            goal: end.goal,
+        })
     }
 
     /// What the end of the attempt lacks. A typed task has none, because each of its lines is

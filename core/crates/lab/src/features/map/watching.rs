@@ -59,7 +59,7 @@ impl WatchedRun {
         let result = Consequence {
             head: run.verdict.clone(),
             text: run.detail.clone(),
-            is_success: false,
+            ..Consequence::default()
         };
         Self {
             before,

@@ -157,7 +157,7 @@ pub(crate) fn writing_status(player: &Player) -> Option<Consequence> {
     Some(Consequence {
         head,
         text,
-        is_success: false,
+        ..Consequence::default()
     })
 }
 

@@ -59,13 +59,16 @@ impl Summary {
                 Some(Consequence {
                     head: head.worded(wording),
                     text: joined(text),
+                    details: Text::default(),
                     is_success,
                 })
             };
             let (shown, rest) = main.split_at(main.len().min(SHOWN_MAX));
             RunResult {
-                own: consequence(shown, *is_success).unwrap_or_default(),
-                details: joined(&[rest, details].concat()),
+                own: Consequence {
+                    details: joined(&[rest, details].concat()),
+                    ..consequence(shown, *is_success).unwrap_or_default()
+                },
                 lesson: consequence(lesson, false),
             }
         })

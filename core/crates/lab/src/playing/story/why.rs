@@ -69,7 +69,7 @@ pub(crate) fn view(player: &Player) -> WhyView {
         details: player
             .reader
             .consequence()
-            .map(|it| it.details.clone())
+            .map(|it| it.own.details.clone())
             .unwrap_or_default(),
         asked_at: player.position(),
     }

@@ -1,6 +1,7 @@
 //! Tests of how file transfers between the servers' disks and the vault are shown, while paused and during playback.
 
 use super::*;
+use zablab_view::Lang;
 use zablab_view::frame::{CargoView, TransferDirection};
 
 pub(super) const COPIES: &str = "zablab 1
@@ -47,7 +48,7 @@ fn every_byte_of_a_backup_is_seen_on_its_way_and_no_other() {
     }
     let bytes: u64 = all.iter().map(|cargo| cargo.bytes).sum();
     // The transfer sizes leave out the epoch files, which hold one digit each and are copied along with the last transfer.
-    let vault = at_end(&script).vault();
+    let vault = at_end(&script).vault(Lang::En);
     let files = vault.backups[0].files.iter();
     let files = files.filter(|(name, _)| !name.ends_with("Epoch"));
     assert_eq!(bytes, files.map(|(_, bytes)| bytes).sum::<u64>());
@@ -75,7 +76,7 @@ fn what_is_copied_in_one_step_is_seen_in_that_step() {
     );
     let all = carried(&script);
     let seen: Vec<_> = all.iter().map(|c| (c.course, c.server, c.bytes)).collect();
-    let bytes = at_end(&script).vault().backups[0].bytes;
+    let bytes = at_end(&script).vault(Lang::En).backups[0].bytes;
     let (there, back) = (TransferDirection::ToVault, TransferDirection::FromVault);
     assert_eq!(
         seen,

@@ -5,8 +5,8 @@ use super::cargo::COPIES;
 use super::*;
 use zablab_sim::world::vault::BackupKind;
 use zablab_store::model::{Epoch, Zxid};
-use zablab_view::Target;
 use zablab_view::vault::{Means, VaultBackup, VaultState, VaultView};
+use zablab_view::{Lang, Target};
 
 const CHAIN: &str = "zablab 1
 ensemble servers=3 seed=7 pre-alloc=4K
@@ -34,19 +34,20 @@ fn named<'a>(view: &'a VaultView, name: &str) -> &'a VaultBackup {
 fn the_panel_calls_a_backup_and_its_parent_as_the_lesson_does() {
     let mut lab = Lab::open(Some("full-and-incremental"));
     lab.dispatch(Action::Seek(u64::MAX));
-    let (view, ids) = lab.named_vault(zablab_view::Lang::En);
-    let at = ids.iter().position(|id| id == "tuesday").expect("tuesday");
-    assert_eq!(view.backups[at].name, "Tuesday");
-    assert_eq!(view.backups[at].parent.as_deref(), Some("Monday"));
+    let view = lab.vault(Lang::En);
+    let tuesday = named(&view, "Tuesday");
+    assert_eq!(tuesday.id, "tuesday");
+    assert_eq!(tuesday.parent.as_deref(), Some("Monday"));
 
-    let (view, ids) = at_end(CHAIN).named_vault(zablab_view::Lang::Zh);
+    let view = at_end(CHAIN).vault(Lang::Zh);
+    let ids = Vec::from_iter(view.backups.iter().map(|it| &it.id));
     assert_eq!(ids, ["b1", "b2"]);
     assert_eq!(view.backups[1].name, "b2");
 }
 
 #[test]
 fn a_chain_is_shown_with_what_it_holds_and_what_it_lacks() {
-    let view = at_end(CHAIN).vault();
+    let view = at_end(CHAIN).vault(Lang::En);
     let (full, child) = (named(&view, "b1"), named(&view, "b2"));
     assert_eq!(
         (full.kind, child.kind),
@@ -77,7 +78,7 @@ fn a_chain_is_shown_with_what_it_holds_and_what_it_lacks() {
 #[test]
 fn a_backup_under_way_has_a_progress_and_one_that_stopped_a_reason() {
     let script = format!("{COPIES}backup full from=2 as=b1 rate=1K\nrun 1200ms\n");
-    let view = at_end(&script).vault();
+    let view = at_end(&script).vault(Lang::En);
     let VaultState::Taking {
         done,
         all,
@@ -92,7 +93,7 @@ fn a_backup_under_way_has_a_progress_and_one_that_stopped_a_reason() {
         "{done} of {all}"
     );
     assert_eq!(eta_us, (all - done) * 1_000_000 / 1024);
-    let cut = at_end(&format!("{script}vault cut\nrun 2s\n")).vault();
+    let cut = at_end(&format!("{script}vault cut\nrun 2s\n")).vault(Lang::En);
     assert!(cut.cut);
     let VaultState::Stopped { why, .. } = &named(&cut, "b1").state else {
         panic!("it has stopped: {:?}", cut.backups);
@@ -103,14 +104,14 @@ fn a_backup_under_way_has_a_progress_and_one_that_stopped_a_reason() {
 #[test]
 fn a_joint_restore_shows_its_price_before_and_after() {
     let script = format!("{CHAIN}restore b2 to=1,2,3\n");
-    let under_way = at_end(&script).vault();
+    let under_way = at_end(&script).vault(Lang::En);
     let restoring = under_way.restoring.expect("it is under way");
     assert_eq!((restoring.backup.as_str(), restoring.lost.len()), ("b2", 1));
     let done = format!(
         "{script}until leader within=30s\nuntil quiet within=30s\na set /x \"4\"\nuntil reply a OK within=10s\n"
     );
     let mut lab = at_end(&done);
-    let view = lab.vault();
+    let view = lab.vault(Lang::En);
     assert_eq!(view.restoring, None);
     let toll = view.toll.expect("a restore costs");
     assert_eq!((toll.lost.clone(), toll.undeclared), (restoring.lost, 0));
@@ -120,7 +121,7 @@ fn a_joint_restore_shows_its_price_before_and_after() {
     );
     assert!(toll.words.en.contains("RPO") && toll.words.zh.contains("RTO"));
     lab.dispatch(Action::Seek(3));
-    assert_eq!(lab.vault().backups, []);
+    assert_eq!(lab.vault(Lang::En).backups, []);
 }
 
 /// At every step, not only at the end, the backup panel counts as many lost writes as the table of the clients' writes (the
@@ -133,7 +134,7 @@ fn an_undeclared_loss_has_its_price_from_the_moment_it_happens() {
     let mut prices = Vec::new();
     for step in (0..=len).step_by(7).chain([len]) {
         lab.dispatch(Action::Seek(step));
-        let (ledger, toll) = (lab.ledger(), lab.vault().toll);
+        let (ledger, toll) = (lab.ledger(), lab.vault(Lang::En).toll);
         let (lost, undeclared) =
             toll.map_or((0, 0), |toll| (toll.lost.len() as u64, toll.undeclared));
         assert_eq!(
@@ -156,7 +157,7 @@ backup policy from=1 full=1h incremental=5m keep=3
 backup cold from=1 as=c
 run 1s
 ";
-    let view = at_end(script).vault();
+    let view = at_end(script).vault(Lang::En);
     let rule = view.policy.as_ref().expect("it is in force");
     assert_eq!(rule.next_us, Some(299_000_000));
     assert!(rule.words.zh.contains("全量"), "{}", rule.words.zh);
@@ -169,7 +170,7 @@ fn what_the_leader_sends_stands_beside_what_an_operator_puts_there() {
         "{CHAIN}crash 1 power\nwipe 1\nrestart 1\nuntil synced 1 within=30s\nuntil quiet within=30s\n\
          restore b2 to=1,2,3\nuntil leader within=30s\nuntil quiet within=30s\n"
     );
-    let view = at_end(&script).vault();
+    let view = at_end(&script).vault(Lang::En);
     let of = |automatic: bool| {
         let all = view.recoveries.iter();
         let mut found =
@@ -195,7 +196,7 @@ fn a_fork_at_any_step_of_a_recovery_still_lists_it() {
     let script =
         format!("{CHAIN}crash 1 power\nwipe 1\nbeat down\nrestart 1\nuntil synced 1 within=30s\n");
     let mut lab = at_end(&script);
-    let whole = lab.vault().recoveries.clone();
+    let whole = lab.vault(Lang::En).recoveries.clone();
     assert_eq!(whole.len(), 1);
     let down = lab.player().run.branch().beat("down");
     for step in down.expect("the script has this beat") + 1..lab.transport().total {
@@ -204,7 +205,11 @@ fn a_fork_at_any_step_of_a_recovery_still_lists_it() {
         lab.dispatch(Action::Perform(Command::Heal(None)));
         lab.dispatch(Action::Step(300));
         finish(&mut lab);
-        assert_eq!(lab.vault().recoveries, whole, "fork after step {step}");
+        assert_eq!(
+            lab.vault(Lang::En).recoveries,
+            whole,
+            "fork after step {step}"
+        );
     }
 }
 
@@ -221,7 +226,7 @@ fn what_an_operator_put_there_is_not_praised_for_what_the_leader_did() {
         "{script}a set /x \"3\"\nuntil reply a OK within=2s\ncrash 1 power\ncopy b1 to=1\nrestart 1\n\
          until synced 1 within=30s\nuntil quiet within=30s\n"
     );
-    let view = at_end(&script).vault();
+    let view = at_end(&script).vault(Lang::En);
     let back = view.recoveries.last().expect("S1 came back");
     assert_eq!(
         (back.server, &back.means),
@@ -248,14 +253,17 @@ wipe 1
 wipe 2
 wipe 3
 ";
-    let lost = at_end(script).vault().toll.expect("everything is gone");
+    let lost = at_end(script)
+        .vault(Lang::En)
+        .toll
+        .expect("everything is gone");
     assert_eq!((lost.lost.len(), lost.rto_us), (1, None));
     let script = format!(
         "{script}copy b1 to=1\ncopy b1 to=2\ncopy b1 to=3\nrestart 1\nrestart 2\nrestart 3\n\
          until leader within=20s\nuntil quiet within=20s\na set /stock \"39\"\nuntil reply a OK within=30s\n"
     );
     let mut lab = at_end(&script);
-    let back = lab.vault().toll.expect("it was a disaster");
+    let back = lab.vault(Lang::En).toll.expect("it was a disaster");
     assert_eq!(back.lost.len(), 0);
     assert!(back.rto_us.is_some_and(|rto| rto > 0), "{back:?}");
     assert!(back.words.en.starts_with("RPO 0"), "{}", back.words.en);

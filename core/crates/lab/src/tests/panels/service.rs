@@ -498,7 +498,10 @@ fn a_write_that_a_backup_brought_back_is_there_again_and_what_it_replaced_is_los
         assert_eq!(fates(&mut lab), [lost, Fate::Kept], "{id}: a new server");
         lab.dispatch(Action::SeekBeat("in-memory".into()));
         assert_eq!(fates(&mut lab), [fate, lost], "{id}: restored");
-        let cost = lab.vault().toll.expect("a confirmed write is gone");
+        let cost = lab
+            .vault(zablab_view::Lang::En)
+            .toll
+            .expect("a confirmed write is gone");
         let zxids: Vec<_> = cost.lost.iter().map(ToString::to_string).collect();
         assert_eq!(zxids, ["e0·2"], "{id}: only /own");
         assert!(

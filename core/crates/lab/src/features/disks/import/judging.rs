@@ -20,7 +20,6 @@ use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 pub(super) struct HashedDisk {
     pub(super) image: Arc<Image>,
     restore: Option<RestoreNote>,
-    pub(super) must_not_start: bool,
 }
 
 /// Imported disks that are being hashed and run through recovery, to find out whether a server could start from each.
@@ -144,15 +143,13 @@ impl Judging {
                 self.disks.push(HashedDisk {
                     image: Arc::new(image),
                     restore: raw.restore,
-                    must_not_start: false,
                 });
             }
             Some(JudgingPhase::Recover(at, work)) => {
                 let resume = self.view.profile.switches().on(Switch::ResumeSync);
-                let (disk, recovery) = (&mut self.disks[at], work.finish());
+                let (disk, recovery) = (&self.disks[at], work.finish());
                 let judgement = Judgement::of(&*disk.image, disk.restore, &recovery, resume);
-                disk.must_not_start = judgement.must_not_start().is_some();
-                let verdict = ImportVerdictView::judged(&disk.image, &recovery, &judgement);
+                let verdict = ImportVerdictView::of(&disk.image, &recovery, &judgement);
                 self.view.disks[at].verdict = Some(verdict);
             }
             None => {}

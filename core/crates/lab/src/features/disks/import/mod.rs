@@ -156,10 +156,6 @@ impl Imports {
         self.shown.clone()
     }
 
-    pub(crate) fn must_not_start(&self, disk: usize) -> bool {
-        self.disks.get(disk).is_some_and(|it| it.must_not_start)
-    }
-
     pub(crate) const fn is_busy(&self) -> bool {
         self.reading.is_some() || self.judging.is_some()
     }
