@@ -1,6 +1,6 @@
 //! Inspects a transaction, on one server or on all.
 
-use super::rule::quote;
+use super::rule::Explanation::{self, Plain, Quoted};
 use super::source::{Citation, Paper};
 use super::{InspectContext, Inspection, words};
 use crate::facts::members::quorum;
@@ -58,15 +58,16 @@ pub(super) fn everywhere(zx: Zx, look: &InspectContext<'_>) -> Option<Inspection
         it.row(Text::same(place.server.to_string()), words::cell(cell));
     }
     holders(&mut it, look, write);
-    it.because(
+    it.explain(
         match write.lists.change() {
-            Some(_) => text!(
+            Some(_) => Plain(text!(
                 "A change of the member list was pending when it was proposed. So it needs ACKs from a majority of the old list and from a majority of the new one.",
                 "提出它时有一份成员列表待定，所以新旧两份列表都要有过半的 ACK，它才能提交。"
-            ),
+            )),
             None => rule(look.world),
         },
         Citation::of_phase("Leader.tryToCommit", Paper::Broadcast),
+        look.world.config(),
     );
     for row in &look.frame.servers {
         let server = row.id;
@@ -101,21 +102,21 @@ fn heading(write: &WriteState) -> Text {
 }
 
 /// Explains when a write counts as committed in this run.
-fn rule(world: &World) -> Text {
+fn rule(world: &World) -> Explanation {
     match world.config().protocol {
-        Protocol::Zab if quorum::half_decides(world) => text!(
+        Protocol::Zab if quorum::half_decides(world) => Plain(text!(
             "In this run half of the voters are enough to commit it, and to elect a leader. Two halves may share no server, so a later leader may not have it.",
             "这次运行中，半数的投票服务器就能提交，也能选出 Leader。两个“半数”可能没有共同的服务器，所以以后的 Leader 可能缺少该事务。"
-        ),
-        Protocol::Zab => quote(&[Sentence::CommitQuorum], world.config()),
-        Protocol::WaitForAll => text!(
+        )),
+        Protocol::Zab => Quoted(&[Sentence::CommitQuorum]),
+        Protocol::WaitForAll => Plain(text!(
             "In this run it is committed when the leader has ACKs from all voters.",
             "这次运行中，Leader 收到所有投票服务器的 ACK，它才提交。"
-        ),
-        Protocol::ByTimestamp | Protocol::Gossip => text!(
+        )),
+        Protocol::ByTimestamp | Protocol::Gossip => Plain(text!(
             "This run has no leader. Each server carries it out by itself, under a number of its own.",
             "这次运行没有 Leader。每台服务器各自执行它，并各自编号。"
-        ),
+        )),
     }
 }
 

@@ -26,8 +26,8 @@ pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
         it.zxid(Text::same("zxid"), zxid);
     }
     way(&mut it, look, trace);
-    let (text, source) = meaning::of_message(&message.payload, look.world.config());
-    it.because(text, source);
+    let (meaning, source) = meaning::of_message(&message.payload);
+    it.explain(meaning, source, look.world.config());
     near(&mut it, look.world, trace, zxid);
     Some(it)
 }

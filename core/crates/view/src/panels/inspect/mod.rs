@@ -39,13 +39,15 @@ pub use source::Citation;
 pub use vault::{undone, vault_is_ours};
 pub use znode::next_write;
 
+use self::rule::Explanation;
 use crate::facts::why::{Answer, Question};
 use crate::facts::writes::WriteState;
 use crate::panels::full_view::frame::Frame;
 use crate::panels::inspect::target::Target;
 use crate::words::caption::Caption;
+use crate::words::rules::Sentence;
 use zablab_sim::history::MessageTrace;
-use zablab_sim::protocol::Decision;
+use zablab_sim::protocol::{Config, Decision};
 use zablab_sim::world::End;
 use zablab_sim::world::{Step, World};
 use zablab_store::base::{ServerId, Text};
@@ -87,10 +89,23 @@ pub struct Row {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
     pub text: Text,
+    /// The sentences of a rule that `text` quotes.
+    pub quoted: &'static [Sentence],
     /// Where the rule is documented.
     pub source: Citation,
     /// The step in which a server made this decision, if the reason is a decision.
     pub step: Option<u64>,
+}
+
+impl Reason {
+    const fn general(text: Text, source: Citation) -> Self {
+        Self {
+            text,
+            quoted: &[],
+            source,
+            step: None,
+        }
+    }
 }
 
 /// A step that concerned the target.
@@ -164,14 +179,19 @@ impl Inspection {
         for (at, (step, server, decision)) in look.decisions.iter().rev().enumerate() {
             let mut text = Caption::decided(look.world, *server, decision).text();
             // A rule for each earlier decision would bury the present state.
-            if (at == 0 || look.step.is_some())
-                && let Some(rule) = rule::of_decision(decision, *server, look.world)
-                && !self.why.iter().any(|it| it.text.en.ends_with(&*rule.en))
-            {
-                text = Text::joined([text, rule], " ", "");
+            let quoted = rule::of_decision(decision, *server, look.world)
+                .filter(|_| at == 0 || look.step.is_some())
+                .filter(|rule| self.why.iter().all(|it| it.quoted != *rule));
+            if let Some(rule) = quoted {
+                text = Text::joined([text, rule::quote(rule, look.world.config())], " ", "");
             }
-            let (source, step) = (source::of_decision(decision), Some(*step));
-            self.why.insert(at, Reason { text, source, step });
+            let reason = Reason {
+                text,
+                quoted: quoted.unwrap_or_default(),
+                source: source::of_decision(decision),
+                step: Some(*step),
+            };
+            self.why.insert(at, reason);
         }
     }
 
@@ -223,6 +243,7 @@ impl Inspection {
                 .map(|it| it.text());
             let reason = Reason {
                 text: Text::joined(texts, " ", ""),
+                quoted: &[],
                 ..self.why.remove(general)
             };
             self.why.insert(0, reason);
@@ -230,11 +251,17 @@ impl Inspection {
     }
 
     fn because(&mut self, text: Text, source: Citation) {
-        self.why.push(Reason {
-            text,
-            source,
-            step: None,
-        });
+        self.why.push(Reason::general(text, source));
+    }
+
+    fn explain(&mut self, explanation: Explanation, source: Citation, config: &Config) {
+        match explanation {
+            Explanation::Plain(text) => self.because(text, source),
+            Explanation::Quoted(quoted) => self.why.push(Reason {
+                quoted,
+                ..Reason::general(rule::quote(quoted, config), source)
+            }),
+        }
     }
 
     /// Adds the link between two servers to the related targets.

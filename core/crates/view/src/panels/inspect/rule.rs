@@ -5,12 +5,23 @@ use zablab_sim::protocol::{Config, Decision, Switches};
 use zablab_sim::world::World;
 use zablab_store::base::{Lang, ServerId, Text};
 
-pub(super) fn of_decision(decision: &Decision, server: ServerId, world: &World) -> Option<Text> {
+/// A general reason, in words of its own or in those of a rule.
+pub(super) enum Explanation {
+    Plain(Text),
+    Quoted(&'static [Sentence]),
+}
+
+/// The sentence that `server` has carried out, if there is just one and its rule applies.
+pub(super) fn of_decision(
+    decision: &Decision,
+    server: ServerId,
+    world: &World,
+) -> Option<&'static [Sentence]> {
     let all @ [sentence] = Sentence::of_decision(decision) else {
         return None;
     };
     let peer = world.host(server).process.as_ref()?;
-    applies_to(sentence.rule(), peer).then(|| quote(all, world.config()))
+    applies_to(sentence.rule(), peer).then_some(all)
 }
 
 /// The name of a rule, these sentences of it, and its reason.

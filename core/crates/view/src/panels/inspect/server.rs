@@ -1,6 +1,6 @@
 //! Inspects a server: its role, epochs and zxids, timers and disk.
 
-use super::rule::quote;
+use super::rule::Explanation::{Plain, Quoted};
 use super::source::{Citation, Paper};
 use super::{InspectContext, Inspection, members, words};
 use crate::facts::members::machines;
@@ -182,64 +182,64 @@ fn disk(it: &mut Inspection, row: &ServerRow, host: &Host) {
 
 /// Adds the general explanation of the server's current role and phase.
 fn reason(it: &mut Inspection, row: &ServerRow, config: &Config) {
-    let (text, source) = match (row.role, row.phase) {
+    let (meaning, source) = match (row.role, row.phase) {
         (None, _) => (
-            text!(
+            Plain(text!(
                 "It is down. Its memory is gone, and only its disk is left.",
                 "它没有运行。内存已丢失，只剩磁盘上的内容。"
-            ),
+            )),
             Citation::code("QuorumPeerMain.runFromConfig"),
         ),
         (Some(_), _) if row.read_only => (
-            text!(
+            Plain(text!(
                 "It has no leader and goes on voting. Meanwhile it serves reads from its own tree, which may be out of date, and refuses writes.",
                 "它没有 Leader，仍在参加选举。在此期间它用自己的数据树回答读请求，数据可能过时；写请求一律拒绝。"
-            ),
+            )),
             Citation::code("ReadOnlyZooKeeperServer"),
         ),
         (Some(Role::Following), Some(Phase::Broadcast)) if !row.counts => (
-            text!(
+            Plain(text!(
                 "It is no voter in the member list of its leader. It logs proposals and serves clients, but its ACKs do not count.",
                 "在 Leader 的成员列表里，它不是投票服务器。它照常记录提案、服务客户端，但它的 ACK 不算数。"
-            ),
+            )),
             Citation::code("SyncedLearnerTracker.addAck"),
         ),
         (Some(Role::Looking), _) => (
-            quote(&[Sentence::PreferHigher, Sentence::PreferOrder], config),
+            Quoted(&[Sentence::PreferHigher, Sentence::PreferOrder]),
             Citation::of_phase("FastLeaderElection.lookForLeader", Paper::Oracle),
         ),
         (Some(Role::Leading), Some(Phase::Broadcast)) => (
-            text!(
+            Plain(text!(
                 "Enough voters have its whole log, so it can number new writes.",
                 "足够多的服务器已有它的全部日志，所以它可以给新的写入编号。"
-            ),
+            )),
             Citation::of_phase("Leader.lead", Paper::Broadcast),
         ),
         (Some(Role::Leading), _) => (
-            text!(
+            Plain(text!(
                 "It is elected. It must not propose writes before a majority has accepted the new epoch and has its log.",
                 "它已当选。但要等过半的服务器接受新 epoch，并有了它的日志，它才能发出提案。"
-            ),
+            )),
             Citation::of_phase("Leader.lead", Paper::Discovery),
         ),
         (Some(Role::Following), Some(Phase::Broadcast)) => (
-            quote(&[Sentence::LogAppend], config),
+            Quoted(&[Sentence::LogAppend]),
             Citation::of_phase("Follower.followLeader", Paper::Broadcast),
         ),
         (Some(Role::Observing), Some(Phase::Broadcast)) => (
-            text!(
+            Plain(text!(
                 "It has the log of the leader and gets every committed write, but it never votes or sends ACKs.",
                 "它已有 Leader 的日志，也会收到每条已提交的事务，但不投票，也不回 ACK。"
-            ),
+            )),
             Citation::code("Observer.observeLeader"),
         ),
         (Some(_), _) => (
-            text!(
+            Plain(text!(
                 "It has found a leader. It first copies what it lacks, and then serves clients.",
                 "它找到了 Leader，先补齐缺少的数据，再服务客户端。"
-            ),
+            )),
             Citation::of_phase("Learner.syncWithLeader", Paper::Synchronization),
         ),
     };
-    it.because(text, source);
+    it.explain(meaning, source, config);
 }

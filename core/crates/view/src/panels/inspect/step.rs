@@ -1,13 +1,13 @@
 //! The inspection of a step: its cause, what changed, and its outcomes.
 
-use super::rule::quote;
+use super::rule::Explanation::{self, Plain, Quoted};
 use super::source::Citation;
 use super::{InspectContext, Inspection, meaning, message, words};
 use crate::panels::inspect::target::Target;
 use crate::words::caption;
 use crate::words::rules::Sentence;
 use crate::words::text::packet;
-use zablab_sim::protocol::{Config, Timer};
+use zablab_sim::protocol::Timer;
 use zablab_sim::world::{Cause, Outcome};
 use zablab_store::base::Text;
 
@@ -38,16 +38,16 @@ pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
         it.row(text!("also", "此外"), caption.text());
     }
     if let Cause::Delivered(m) | Cause::Dropped(m) = &step.cause {
-        let (text, source) = meaning::of_message(&m.payload, look.world.config());
-        it.because(text, source);
+        let (meaning, source) = meaning::of_message(&m.payload);
+        it.explain(meaning, source, look.world.config());
         let word = packet::payload(&m.payload);
         it.near(
             text!("what arrived: {word}", "到达的消息：{word}"; word),
             Target::Message(m.id),
         );
     } else {
-        let (text, code) = why(&step.cause, look.world.config());
-        it.because(text, Citation::code(code));
+        let (meaning, code) = why(&step.cause);
+        it.explain(meaning, Citation::code(code), look.world.config());
     }
     let led = [
         (seen.sender, text!("sent in", "发出于")),
@@ -75,155 +75,146 @@ pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
 }
 
 /// Explains this kind of cause, and names the method that handles it.
-fn why(cause: &Cause, config: &Config) -> (Text, &'static str) {
+fn why(cause: &Cause) -> (Explanation, &'static str) {
     match cause {
         Cause::Command(_) => (
-            text!(
+            Plain(text!(
                 "The user did this. It is a line of the script.",
                 "这是用户的操作，也是脚本中的一行。"
-            ),
+            )),
             "ZabLab",
         ),
-        Cause::Timer(timer) => timer_why(*timer, config),
+        Cause::Timer(timer) => timer_why(*timer),
         Cause::Synced { .. } => (
-            text!(
+            Plain(text!(
                 "The disk reports that everything written before this fsync is stored.",
                 "磁盘报告：这次 fsync 之前写入的内容已落盘。"
-            ),
+            )),
             "SyncRequestProcessor.flush",
         ),
-        Cause::Boot => (
-            quote(&[Sentence::RecoverReplay], config),
-            "FileTxnSnapLog.restore",
-        ),
+        Cause::Boot => (Quoted(&[Sentence::RecoverReplay]), "FileTxnSnapLog.restore"),
         Cause::LinkUp(_) => (
-            text!(
+            Plain(text!(
                 "Both processes run and the link works, so they can exchange votes.",
                 "两端进程都在运行，链路正常，可以交换选票。"
-            ),
+            )),
             "QuorumCnxManager.connectOne",
         ),
         Cause::Opened(_) => (
-            text!(
+            Plain(text!(
                 "A server connected to the leader that it elected.",
                 "服务器连接了它选出的 Leader。"
-            ),
+            )),
             "Learner.connectToLeader",
         ),
         Cause::Closed(_) => (
-            text!(
+            Plain(text!(
                 "The other side closed the connection or died, or a message was lost.",
                 "对方关闭了连接或进程退出，或者有消息丢失。"
-            ),
+            )),
             "QuorumPeer.run",
         ),
         Cause::Passes(_) => (
-            text!(
+            Plain(text!(
                 "A full copy takes time. Each part that arrives shows both servers that the other one still works, so they do not give up.",
                 "全量数据需要时间传输。每收到一部分，双方都知道对方还在，所以不会放弃。"
-            ),
+            )),
             "Learner.syncWithLeader",
         ),
         Cause::DiskFailed => (
-            text!(
+            Plain(text!(
                 "The disk refused a write. The server must not continue as if it were stored.",
                 "磁盘拒绝了写入，服务器不能当作已落盘而继续。"
-            ),
+            )),
             "SyncRequestProcessor.run",
         ),
         Cause::ProgramWake => (
-            text!(
+            Plain(text!(
                 "The program of the client has waited long enough.",
                 "客户端程序等待的时间到了。"
-            ),
+            )),
             "ZooKeeper recipes",
         ),
         Cause::Operator => (
-            text!(
+            Plain(text!(
                 "The work of an operator takes time and continues by itself.",
                 "运维操作需要时间，会自行推进。"
-            ),
+            )),
             "zablab backup",
         ),
         _ => (
-            text!(
+            Plain(text!(
                 "The client manages its connection: it connects, sends a heartbeat, or gives up.",
                 "客户端管理自己的连接：建立连接、发送心跳，或放弃。"
-            ),
+            )),
             "ClientCnxn.SendThread",
         ),
     }
 }
 
-fn timer_why(timer: Timer, config: &Config) -> (Text, &'static str) {
+fn timer_why(timer: Timer) -> (Explanation, &'static str) {
     match timer {
         Timer::Notify => (
-            quote(&[Sentence::StandAgain], config),
+            Quoted(&[Sentence::StandAgain]),
             "FastLeaderElection.lookForLeader",
         ),
         Timer::ReadOnly => (
-            text!(
+            Plain(text!(
                 "The election has lasted for two seconds or one tick, whichever is longer.",
                 "选举已持续两秒或一个 tick（取较长者）。"
-            ),
+            )),
             "QuorumPeer.run",
         ),
         Timer::Finalize => (
-            quote(&[Sentence::ElectWait, Sentence::ElectDecide], config),
+            Quoted(&[Sentence::ElectWait, Sentence::ElectDecide]),
             "FastLeaderElection.lookForLeader",
         ),
         Timer::Reconnect => (
-            text!(
+            Plain(text!(
                 "The leader did not answer. The server tries again, five times in all.",
                 "Leader 没有回应，服务器再试一次，总共最多五次。"
-            ),
+            )),
             "Learner.connectToLeader",
         ),
-        Timer::ReadTimeout => (
-            quote(&[Sentence::SuspectLeave], config),
-            "Learner.readPacket",
-        ),
+        Timer::ReadTimeout => (Quoted(&[Sentence::SuspectLeave]), "Learner.readPacket"),
         Timer::HalfTick => (
-            quote(&[Sentence::PingSend, Sentence::PingDrop], config),
+            Quoted(&[Sentence::PingSend, Sentence::PingDrop]),
             "Leader.lead",
         ),
-        Timer::InitLimit => (
-            quote(&[Sentence::ResignQuorum], config),
-            "Leader.waitForEpochAck",
-        ),
+        Timer::InitLimit => (Quoted(&[Sentence::ResignQuorum]), "Leader.waitForEpochAck"),
         Timer::SnapshotWalk => (
-            text!(
+            Plain(text!(
                 "A snapshot is written piece by piece while writes continue.",
                 "快照分段写出，写入不停。"
-            ),
+            )),
             "ZooKeeperServer.takeSnapshot",
         ),
         Timer::Reaper => (
-            text!(
+            Plain(text!(
                 "From time to time, the leader looks for empty containers and for TTL znodes whose time is over.",
                 "Leader 定期检查空的容器和到期的 TTL znode。"
-            ),
+            )),
             "ContainerManager.checkContainers",
         ),
         Timer::SessionBucket => (
-            text!(
+            Plain(text!(
                 "Sessions expire in groups, at the end of a tick.",
                 "会话在 tick 结束时成批过期。"
-            ),
+            )),
             "SessionTrackerImpl.run",
         ),
         Timer::ObserverDelay => (
-            text!(
+            Plain(text!(
                 "An observer waits up to 200 ms before it looks for a leader, so that not all observers come at once.",
                 "Observer 最多等待 200 ms 再寻找 Leader，以免所有 Observer 同时涌来。"
-            ),
+            )),
             "Observer.waitForObserverElectionDelay",
         ),
         Timer::Turn => (
-            text!(
+            Plain(text!(
                 "ZooKeeper has no such timer. Here no leader orders the writes, and each server works by its own clock.",
                 "ZooKeeper 没有这种定时器。这里没有 Leader 给写入排序，每台服务器按自己的时钟行事。"
-            ),
+            )),
             "ZabLab",
         ),
     }
