@@ -127,7 +127,7 @@ pub use playing::outline::ListedEpisode;
 pub use playing::reader::Given;
 pub use playing::reader::{Activity, Place};
 pub use playing::rules::{RulesView, RunRules};
-pub use playing::screen::{Breach, EventCategory, EventFilter, EventPage};
+pub use playing::screen::{Breach, EventCategory, EventFilter, EventPage, LostQuorum};
 pub use playing::staging::MoveProgress;
 pub use playing::still::Still;
 pub use playing::story::{Chapter, ChapterCaption, StoryView};

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
+use zablab_lab::LostQuorum;
 use zablab_view::frame::{Frame, InLog, Phase, Power, RecordDamage, Role, ServerRow, SnapshotView};
 use zablab_view::{Lang, Target};
 
@@ -17,6 +18,7 @@ pub(super) struct Props {
     /// The index of the server's row in `frame.servers`.
     pub(super) at: usize,
     pub(super) metrics: TableMetrics,
+    pub(super) lost_quorum: LostQuorum,
 }
 
 /// Compares only what the plate draws, so that other changes in the frame cause no render.
@@ -37,7 +39,7 @@ impl PartialEq for Props {
         };
         let rows = self.row().zip(other.row());
         self.metrics == other.metrics
-            && self.has_two_leaders() == other.has_two_leaders()
+            && self.lost_quorum == other.lost_quorum
             && rows.is_some_and(|(a, b)| same(a, b))
     }
 }
@@ -45,13 +47,6 @@ impl PartialEq for Props {
 impl Props {
     fn row(&self) -> Option<&ServerRow> {
         self.frame.servers.get(self.at)
-    }
-
-    fn has_two_leaders(&self) -> bool {
-        let leads = |row: &&ServerRow| {
-            (row.role, row.phase) == (Some(Role::Leading), Some(Phase::Broadcast))
-        };
-        self.frame.servers.iter().filter(leads).count() > 1
     }
 }
 
@@ -63,14 +58,12 @@ pub(super) fn Plate(props: &Props) -> Html {
     };
     let metrics = &props.metrics;
     let id = row.id;
-    // While the reader is being asked a question, do not reveal that a leader has lost its quorum, which could give away the
-    // answer. The exception is when two leaders are on screen.
     let row = &ServerRow {
-        claims: row.claims && (!context.asks || props.has_two_leaders()),
+        claims: row.claims && props.lost_quorum != LostQuorum::Hidden,
         ..row.clone()
     };
     let mut lines = lines(row, context.lang);
-    if row.claims && context.asks {
+    if row.claims && props.lost_quorum == LostQuorum::Marked {
         lines.truncate(1);
     }
     if let (1, Some(short)) = (metrics.lines, short(row)) {

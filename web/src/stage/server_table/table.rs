@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
+use zablab_lab::LostQuorum;
 use zablab_lab::ServerId;
 use zablab_view::Target;
 use zablab_view::frame::{ClientView, EndView, Frame, MessageView};
@@ -49,6 +50,7 @@ pub(crate) fn ServerTable(props: &Props) -> Html {
     // five servers, a client whose request has an unknown outcome takes priority.
     let waits = narrow && rows <= 5 && frame.clients.iter().any(|client| client.unknown > 0);
     let spot = HighlightedTargets::of(&context, frame, &props.spotlight);
+    let lost_quorum = LostQuorum::shown_in(frame, context.asks);
     let whole = &props.frame;
     html! {
         <section
@@ -80,7 +82,7 @@ pub(crate) fn ServerTable(props: &Props) -> Html {
                     html! {<>
                         <div class={classes!("crow", format!("r{at}"))}>{ clients(&context, frame, row.id, metrics) }</div>
                         <div class={classes!("prow", format!("r{at}"), dead.then_some("dead"), spot.server(row.id))}>
-                            <Plate frame={Arc::clone(whole)} {at} {metrics} />
+                            <Plate frame={Arc::clone(whole)} {at} {metrics} {lost_quorum} />
                         </div>
                         <div class={classes!("disk", format!("r{at}"))}><DiskCell frame={Arc::clone(whole)} {at} /></div>
                     </>}

@@ -215,6 +215,18 @@ fn a_write_through_the_page_is_answered() {
 }
 
 #[test]
+fn a_question_hides_a_lost_quorum_unless_two_servers_lead() {
+    let shown = |after: &str| {
+        let frame = at_end(&format!("{SCRIPT}{after}")).frame();
+        assert!(frame.servers[2].claims, "{after}");
+        [true, false].map(|is_asking| LostQuorum::shown_in(&frame, is_asking))
+    };
+    let (alone, beside_another) = (shown("partition 3 1,2,a\n"), shown("pause 3\nrun 30s\n"));
+    assert_eq!(alone, [LostQuorum::Hidden, LostQuorum::Explained]);
+    assert_eq!(beside_another, [LostQuorum::Marked, LostQuorum::Explained]);
+}
+
+#[test]
 fn the_isolated_leader_claims_to_lead_until_it_gives_up() {
     let mut lab = at_end(SCRIPT);
     lab.dispatch(Action::Isolate(ServerId(3)));

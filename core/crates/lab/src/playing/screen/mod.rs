@@ -5,6 +5,7 @@ mod breaches;
 mod columns;
 mod event_filter;
 mod invariants;
+mod lost_quorum;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -24,6 +25,7 @@ use crate::run::{EventLine, Run, event, events};
 
 pub use self::breaches::Breach;
 pub use self::event_filter::{EventCategory, EventFilter, EventPage};
+pub use self::lost_quorum::LostQuorum;
 
 /// The length of the list of events.
 const EVENTS: usize = 40;
