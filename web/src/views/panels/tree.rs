@@ -14,7 +14,7 @@ use zablab_view::tree::{TreeRow, TreeView};
 use zablab_view::znode::{DataView, NodeKind};
 
 use super::chosen::{Chosen, use_chosen};
-use super::piece::{bring_into_view, piece, span};
+use super::markup::{bring_into_view, element, span};
 use super::service_words as words;
 use super::service_words::Word;
 use super::tree_difference::differences;
@@ -192,7 +192,7 @@ fn labelled(
             <Picker {label} class="cmp" {kind} {options} {value} {on_pick} />
         </>
     };
-    piece("span", "svcmp", inside)
+    element("span", "svcmp", inside)
 }
 
 /// The tree of one server, and the details of one node.
@@ -285,7 +285,7 @@ fn item(
                 }
             </span>
             { mark(&row.kind) }
-            { piece("span", "zname", node_name(&row.name)) }
+            { element("span", "zname", node_name(&row.name)) }
             { row.touched.map(|touch| span("ztouch", words::touch(touch).get(context.lang))).unwrap_or_default() }
             { preview(row.data.as_ref()) }
             { span(if row.kind == NodeKind::Persistent { "sr" } else { "zkind" }, words::kind(context.lang, &row.kind)) }

@@ -5,7 +5,7 @@ use zablab_view::difference::{DifferenceRow, Differs, ValuePair};
 use zablab_view::frame::ServerRow;
 use zablab_view::znode::DataView;
 
-use super::piece::{line, piece};
+use super::markup::{element, line};
 use super::service_words as words;
 use super::service_words::Word;
 use crate::base::lab_handle::LabHandle;
@@ -35,7 +35,7 @@ pub(super) fn differences(
                 data-kind="difference"
                 data-id={if view.is_equal() { "equal" } else { "differs" }}
             >
-                { piece("b", "", words::equality(context.lang, &view).into()) }
+                { element("b", "", words::equality(context.lang, &view).into()) }
                 { words::progress(context.lang, &view) }
             </p>
             if !view.is_equal() {
@@ -80,8 +80,8 @@ fn group(context: &PageContext, row: &DifferenceRow) -> Html {
     match &row.what {
         Differs::Only { side, data } => {
             let data = data.as_ref().map(DataView::quoted);
-            let here = piece("td", "only", data.unwrap_or_else(null).into());
-            let there = piece("td", "away", Word::NotHere.get(context.lang).into());
+            let here = element("td", "only", data.unwrap_or_else(null).into());
+            let there = element("td", "away", Word::NotHere.get(context.lang).into());
             let cells = if *side == 0 {
                 [here, there]
             } else {
@@ -114,7 +114,7 @@ fn group(context: &PageContext, row: &DifferenceRow) -> Html {
 fn values(pair: &ValuePair) -> Html {
     let class = if pair.name == "data" { "mono" } else { "" };
     let cell =
-        |value: &Option<String>| piece("td", class, value.clone().unwrap_or_else(null).into());
+        |value: &Option<String>| element("td", class, value.clone().unwrap_or_else(null).into());
     html! {
         <tr>
             <th scope="row" class="field">{ pair.name }</th>

@@ -7,7 +7,7 @@ use zablab_lab::{Action, Lab};
 use zablab_view::frame::{CellState, Slot};
 use zablab_view::ledger::{Fate, Gone, LedgerRow, LedgerView};
 
-use super::piece::{line, piece, sign, span};
+use super::markup::{element, line, sign, span};
 use super::service_words as words;
 use super::service_words::Word;
 use crate::base::lab_handle::LabHandle;
@@ -53,7 +53,7 @@ fn summary(context: &PageContext, view: &LedgerView) -> Html {
         <p class="svsum sums" data-kind="ledger" data-id="summary">
             { span("", confirmed) }
             if !context.asks {
-                { piece(if view.lost > view.given_up { "b" } else { "span" }, "losses", lost.into()) }
+                { element(if view.lost > view.given_up { "b" } else { "span" }, "losses", lost.into()) }
             }
             { unknown.map(|unknown| span("", unknown)).unwrap_or_default() }
         </p>
@@ -84,11 +84,11 @@ fn write(context: &PageContext, row: &LedgerRow) -> Html {
     };
     let (request, fate) = (
         span("lreq", row.request.clone()),
-        piece("span", "lfate", fate),
+        element("span", "lfate", fate),
     );
-    let head = piece("span", "lline", html! { <>{ request }{ fate }</> });
+    let head = element("span", "lline", html! { <>{ request }{ fate }</> });
     let told = span("ltold", words::who_was_told(context.lang, row));
-    let told = piece("span", "lline", html! { <>{ told }{ slots(row) }</> });
+    let told = element("span", "lline", html! { <>{ told }{ slots(row) }</> });
     html! {
         <li key={id.clone()} class={classes!("lrow", look)}>
             <button
@@ -99,7 +99,7 @@ fn write(context: &PageContext, row: &LedgerRow) -> Html {
                 data-state={class}
             >
                 { span("lz", zxid) }
-                { piece("span", "lbody", html! {<>{ head }{ told }{ span("lplace", place) }</>}) }
+                { element("span", "lbody", html! {<>{ head }{ told }{ span("lplace", place) }</>}) }
             </button>
         </li>
     }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 use zablab_lab::ServerId;
 use zablab_view::znode::{StatLine, ZnodeView};
 
-use super::piece::{line, piece};
+use super::markup::{element, line};
 use super::service_words as words;
 use super::service_words::Word;
 use crate::base::lab_handle::LabHandle;
@@ -52,10 +52,10 @@ fn body(context: &PageContext, view: &ZnodeView) -> Html {
         <>
             { line("zpath", view.path.clone()) }
             { line("znote", note) }
-            { piece("dl", "zstat", html! {<>{ for stats }{ stat(&acl, true) }</>}) }
+            { element("dl", "zstat", html! {<>{ for stats }{ stat(&acl, true) }</>}) }
             { line("zdhead", words::data_head(context.lang, view.data.as_ref())) }
             if let Some(data) = data {
-                { piece("pre", if data.hex { "zfull hex" } else { "zfull" }, data.text.clone().into()) }
+                { element("pre", if data.hex { "zfull hex" } else { "zfull" }, data.text.clone().into()) }
                 if data.rest > 0 {
                     { line("svmore", words::rest(context.lang, data.rest)) }
                 }
@@ -67,12 +67,12 @@ fn body(context: &PageContext, view: &ZnodeView) -> Html {
 /// One stat field. Short numbers share a line, while zxids, dates and lists get their own.
 fn stat(line: &StatLine, list: bool) -> Html {
     let wide = list || line.value.len() > 12 || line.value.starts_with("0x");
-    let also = line.also.clone().map(|also| piece("b", "", also.into()));
+    let also = line.also.clone().map(|also| element("b", "", also.into()));
     let value = html! { <>{ &line.value }{ also.unwrap_or_default() }</> };
     html! {
         <div class={if wide { "wide" } else { "" }} data-kind="stat" data-id={line.name}>
-            { piece("dt", "", line.name.into()) }
-            { piece("dd", "", value) }
+            { element("dt", "", line.name.into()) }
+            { element("dd", "", value) }
         </div>
     }
 }

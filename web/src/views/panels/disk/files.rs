@@ -9,7 +9,7 @@ use super::room::RowCapacity;
 use super::words::{self, Word};
 use crate::base::words::Word as PageWord;
 use crate::views::panels::chosen::Chosen;
-use crate::views::panels::piece::span;
+use crate::views::panels::markup::span;
 use crate::widgets::context::PageContext;
 use crate::widgets::percent::percent;
 use crate::widgets::picker::Picker;

@@ -9,7 +9,7 @@ use zablab_view::disk::{FieldGroup, FieldView, FileView, HexView, PartView, Safe
 use super::parts::safety_class;
 use super::record::{Pointer, pairs};
 use super::words::Word;
-use crate::views::panels::piece::span;
+use crate::views::panels::markup::span;
 use crate::widgets::context::PageContext;
 
 /// Renders the bytes in `range`, which counts from the start of the selected part of the file, such as a log record.

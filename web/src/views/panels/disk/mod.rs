@@ -31,7 +31,7 @@ use self::record::{RecordCard, caption};
 use self::room::RowCapacity;
 use self::words::Word;
 use super::chosen::use_chosen;
-use super::piece::{line, piece, span};
+use super::markup::{element, line, span};
 use super::tree::server_buttons;
 use crate::base::lab_handle::LabHandle;
 use crate::base::words::{Word as PageWord, label_width};
@@ -240,12 +240,12 @@ fn outlook(context: &PageContext, outlook: &Outlook) -> Html {
             { " " }
             { outlook.story.get(lang) }
             { " → " }
-            { piece("b", "dend2", words::outcome(lang, outlook).into()) }
+            { element("b", "dend2", words::outcome(lang, outlook).into()) }
             if let Some(epochs) = epochs {
                 { span("dep", epochs) }
             }
             if let Some(lost) = lost {
-                { piece("em", "bad", lost.into()) }
+                { element("em", "bad", lost.into()) }
             }
         </p>
     }

@@ -8,7 +8,7 @@ use super::choice::DiskChoice;
 use super::room::RowCapacity;
 use super::words::{self, Word};
 use crate::views::panels::chosen::Chosen;
-use crate::views::panels::piece::span;
+use crate::views::panels::markup::span;
 use crate::widgets::context::PageContext;
 use crate::widgets::icon::Icon;
 

@@ -13,7 +13,7 @@ use super::hex::hex;
 use super::parts::pager;
 use super::room::RowCapacity;
 use super::words::{self, Word};
-use crate::views::panels::piece::{piece, span};
+use crate::views::panels::markup::{element, span};
 use crate::widgets::context::{PageContext, set_to, use_page_context};
 
 #[derive(PartialEq, Properties)]
@@ -170,7 +170,7 @@ pub(super) fn caption(lang: Lang, file: &FileView) -> Html {
                 { span(if row.safety == Safety::Pending { "dbadge yp" } else { "dbadge yx" }, words::safety(lang, row.safety)) }
             }
             if bad {
-                { piece("em", "bad", part.verdict.get(lang).to_owned().into()) }
+                { element("em", "bad", part.verdict.get(lang).to_owned().into()) }
             }
         </p>
     }
@@ -238,7 +238,7 @@ fn field_row(lang: Lang, at: usize, field: &FieldView, open: bool, pointer: &Poi
                 { pairs(bytes) }
                 if let Some(more) = more {
                     { " " }
-                    { piece("i", "", more.into()) }
+                    { element("i", "", more.into()) }
                 }
             </td>
             <td class="val" role="gridcell">{ field.meaning.get(lang) }</td>

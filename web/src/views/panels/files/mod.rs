@@ -14,7 +14,7 @@ use zablab_lab::{Action, ImportView, Lab, Profile, ServerId};
 use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 
 use self::words::Word;
-use super::piece::{line, piece, pressing};
+use super::markup::{element, line, pressing};
 use crate::base::lab_handle::LabHandle;
 use crate::browser::download;
 use crate::sources::upload::Picked;
@@ -34,7 +34,7 @@ pub(crate) fn FilesPanel(props: &Props) -> Html {
     let context = use_page_context();
     let fields = [use_node_ref(), use_node_ref()];
     let durable = use_state(|| false);
-    let plan = use_state(|| (Vec::new(), Vec::new()));
+    let assignment = use_state(Assignment::default);
     let disks = props.view.iter().flat_map(|view| &view.disks);
     use_effect_with(Vec::from_iter(disks.map(|it| it.name.clone())), |_| {
         // In a small window, the first verdict lies below the panel's edge.
@@ -56,13 +56,13 @@ pub(crate) fn FilesPanel(props: &Props) -> Html {
             data-kind="panel"
             data-id="files"
         >
-            { piece("h2", "", Word::Bring.get(context.lang).into()) }
+            { element("h2", "", Word::RealDisks.get(context.lang).into()) }
             { line("shint", Word::How.get(context.lang)) }
-            { piece("div", "frow", picks) }
+            { element("div", "frow", picks) }
             if let Some(view) = &props.view {
-                { brought(&context, view, &plan) }
+                { import_section(&context, view, &assignment) }
             }
-            { taken(&context, props, &durable) }
+            { export_section(&context, props, &durable) }
         </section>
     }
 }
@@ -116,15 +116,24 @@ fn button(
     }
 }
 
-/// The user's assignment of imported disks to servers. The first list holds the index of the disk chosen for each server.
-/// The second holds the names of all disks at the time of that choice, so that the choice is discarded after a new import.
-type DiskAssignment = UseStateHandle<(Vec<Option<usize>>, Vec<String>)>;
+/// The user's assignment of imported disks to servers.
+#[derive(Default)]
+struct Assignment {
+    /// For each server, the index of its disk.
+    disks: Vec<Option<usize>>,
+    /// The names of all disks at the time of the choice, so that a new import discards it.
+    among: Vec<String>,
+}
 
 /// The imported disks, and the controls that start an ensemble from them.
-fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment) -> Html {
+fn import_section(
+    context: &PageContext,
+    view: &Arc<ImportView>,
+    assignment: &UseStateHandle<Assignment>,
+) -> Html {
     let names: Vec<String> = view.disks.iter().map(|disk| disk.name.clone()).collect();
-    let chosen = match plan.1 == names {
-        true => plan.0.clone(),
+    let chosen = match assignment.among == names {
+        true => assignment.disks.clone(),
         false => view.plan.clone(),
     };
     let releases = Profile::ALL.map(|p| (p.name().to_owned(), p.name().to_owned()));
@@ -133,10 +142,10 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment)
         profile.map(Action::Judge)
     });
     let choose = |server: usize| {
-        callback!([plan, chosen, names], move |choice: String| {
-            let mut chosen = chosen.clone();
-            chosen[server] = choice.parse().ok();
-            plan.set((chosen, names.clone()));
+        callback!([assignment, chosen, names], move |choice: String| {
+            let (mut disks, among) = (chosen.clone(), names.clone());
+            disks[server] = choice.parse().ok();
+            assignment.set(Assignment { disks, among });
         })
     };
     let choices = words::choices(context.lang, view);
@@ -155,7 +164,7 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment)
             />
         };
         let name = ServerId(at as u8 + 1).to_string();
-        piece("span", "fuse", html! { <>{ name }{ picker }</> })
+        element("span", "fuse", html! { <>{ name }{ picker }</> })
     };
     let judged = Word::JudgedAs.get(context.lang);
     let judged = html! {
@@ -171,19 +180,19 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &DiskAssignment)
             />
         </>
     };
-    let away = context.ask(Action::CloseImport);
-    let away = button(
-        Word::Away.get(context.lang),
-        away,
+    let close = context.ask(Action::CloseImport);
+    let close = button(
+        Word::CloseImport.get(context.lang),
+        close,
         false,
         ["import", "close"],
     );
-    let head = html! { <>{ piece("span", "svcmp", judged) }{ away }</> };
+    let head = html! { <>{ element("span", "svcmp", judged) }{ close }</> };
     let cards = (view.disks.iter()).map(|disk| card(context, disk, view.disks.len() == 1));
     let start = context.ask(Action::UseDisks(chosen.clone()));
     html! {
         <>
-            { piece("div", "frow", head) }
+            { element("div", "frow", head) }
             { for cards }
             { for view.notes.iter().map(|note| line("znote", note.get(context.lang).to_owned())) }
             <div class="fplan" role="group" aria-label={Word::Use.get(context.lang)}>
@@ -211,12 +220,12 @@ fn card(context: &PageContext, disk: &ImportedDiskView, alone: bool) -> Html {
     let rows = disk.files.iter().map(|file| {
         let cells = html! {
             <>
-                { piece("td", "mono", file.name.clone().into()) }
-                { piece("td", "n", words::size(file.len).into()) }
-                { piece("td", "n", file.data_end.to_string().into()) }
+                { element("td", "mono", file.name.clone().into()) }
+                { element("td", "n", words::size(file.len).into()) }
+                { element("td", "n", file.data_end.to_string().into()) }
             </>
         };
-        piece("tr", "", cells)
+        element("tr", "", cells)
     });
     let heads = [Word::File, Word::Length, Word::DataEnds];
     let heads = heads.map(|word| html! { <th scope="col">{ word.get(lang) }</th> });
@@ -236,7 +245,7 @@ fn card(context: &PageContext, disk: &ImportedDiskView, alone: bool) -> Html {
             data-id={disk.name.clone()}
             data-state={class}
         >
-            { piece("h3", "mono", disk.name.clone().into()) }
+            { element("h3", "mono", disk.name.clone().into()) }
             if let Some(verdict) = verdict {
                 { findings(context, disk, verdict, alone) }
             }
@@ -257,7 +266,7 @@ fn findings(
     let open = alone || verdict.report.iter().any(|line| line.unusual);
     let report = verdict.report.iter().map(|line| {
         let class = if line.unusual { "odd" } else { "" };
-        piece("li", class, line.text.get(lang).into())
+        element("li", class, line.text.get(lang).into())
     });
     html! {
         <>
@@ -269,7 +278,7 @@ fn findings(
             if let Some(next) = &verdict.next {
                 { line("znote", words::next(lang, next.get(lang))) }
             }
-            { folded(open, Word::Report.get(lang).to_owned(), piece("ol", "freport", report.collect())) }
+            { folded(open, Word::Report.get(lang).to_owned(), element("ol", "freport", report.collect())) }
         </>
     }
 }
@@ -284,7 +293,7 @@ fn folded(open: bool, summary: String, inside: Html) -> Html {
 }
 
 /// The section that exports the disk of the selected server.
-fn taken(context: &PageContext, props: &Props, durable: &UseStateHandle<bool>) -> Html {
+fn export_section(context: &PageContext, props: &Props, durable: &UseStateHandle<bool>) -> Html {
     let (lang, server, lab) = (context.lang, context.selected, &props.lab);
     let disk = callback!([lab, durable], move |_| {
         if let Some(download) = lab.ask(|lab| lab.download_disk(server, *durable)) {
@@ -309,7 +318,7 @@ fn taken(context: &PageContext, props: &Props, durable: &UseStateHandle<bool>) -
     };
     let inside = html! {
         <>
-            { piece("h2", "", words::disk_of(lang, server, props.step).into()) }
+            { element("h2", "", words::disk_of(lang, server, props.step).into()) }
             { line("znote", format!("{count}. {}", Word::OutHow.get(lang))) }
             <label class="fcheck">
                 <input
@@ -321,11 +330,11 @@ fn taken(context: &PageContext, props: &Props, durable: &UseStateHandle<bool>) -
                 />
                 { Word::DurableOnly.get(lang) }
             </label>
-            { piece("div", "frow", buttons) }
+            { element("div", "frow", buttons) }
             if lab.ask(Lab::has_disks) {
                 { line("znote", Word::RunHow.get(lang)) }
             }
         </>
     };
-    piece("div", "fout", inside)
+    element("div", "fout", inside)
 }

@@ -5,13 +5,13 @@ use zablab_view::Lang;
 use zablab_view::import::{ImportVerdictView, ImportedDiskView};
 
 crate::base::words::words! {
-    Bring: "Disks of real servers", "真实服务器的磁盘";
+    RealDisks: "Disks of real servers", "真实服务器的磁盘";
     How: "Drop data directories, archives of them (tar, tar.gz, zip), single files or a run file anywhere on the page. Your browser reads them, and nothing is uploaded. At most 64 MiB of content and 1 GiB in all.",
         "把数据目录、它的压缩包（tar、tar.gz、zip）、单个文件或运行文件拖到页面任意位置。文件只在浏览器内读取，不会上传。内容最多 64 MiB，总长最多 1 GiB。";
     PickFiles: "Choose files…", "选择文件…";
     PickDirectory: "Choose a directory…", "选择目录…";
     JudgedAs: "Checked as", "检查依据";
-    Away: "Remove", "移除";
+    CloseImport: "Remove", "移除";
     Report: "What recovery finds", "恢复过程";
     File: "File", "文件";
     Length: "length", "长度";

@@ -12,7 +12,7 @@ use zablab_script::scenario::decode_lossy;
 use zablab_script::scenario::parser::SCRIPT_FILE_BYTES;
 
 use self::words::Word as PanelWord;
-use super::piece::pressing;
+use super::markup::pressing;
 use crate::base::lab_handle::LabHandle;
 use crate::base::words as page_words;
 use crate::base::words::Word;

@@ -8,7 +8,7 @@ use super::vault_words::Word;
 use super::{sign, vault_words as words};
 use crate::base::lab_handle::LabHandle;
 use crate::views::inspect::FaultMenu;
-use crate::views::panels::piece::{line, piece, span};
+use crate::views::panels::markup::{element, line, span};
 use crate::widgets::context::PageContext;
 use crate::widgets::popover::Popover;
 
@@ -32,7 +32,7 @@ pub(super) fn item(
             data-state={state(&backup.state)}
         >
             <div class="vhead">
-                { piece("b", "vb", name.clone().into()) }
+                { element("b", "vb", name.clone().into()) }
                 { span("vkind", words::kind(lang, backup)) }
                 <button
                     type="button"
@@ -86,11 +86,11 @@ fn progress(context: &PageContext, backup: &VaultBackup) -> Html {
     };
     match &backup.state {
         VaultState::Whole => Html::default(),
-        VaultState::Broken(why) => piece("p", "vbad", why.get(lang).into()),
+        VaultState::Broken(why) => element("p", "vbad", why.get(lang).into()),
         VaultState::Stopped { done, all, why } => html! {
             <>
                 <p class="vprog">{ bar(*done, *all) }{ words::copied(lang, *done, *all) }</p>
-                { piece("p", "vbad", why.get(lang).into()) }
+                { element("p", "vbad", why.get(lang).into()) }
             </>
         },
         VaultState::Taking {

@@ -23,7 +23,7 @@ use self::ruler::ruler;
 use self::vault_words as words;
 use self::vault_words::Word;
 use self::wizard::Wizard;
-use super::piece::{line, piece, span};
+use super::markup::{element, line, span};
 use crate::base::lab_handle::LabHandle;
 use crate::browser::focus::focus_on;
 use crate::views::inspect::FaultMenu;
@@ -117,7 +117,7 @@ fn head(context: &PageContext, props: &Props, view: &VaultView) -> Html {
         <div class="svbar">
             { span("vsum", words::total(context.lang, view)) }
             if view.cut {
-                { piece("b", "vbad", Word::LinkCut.get(context.lang).into()) }
+                { element("b", "vbad", Word::LinkCut.get(context.lang).into()) }
             }
             <Popover
                 id="back-up"
@@ -157,5 +157,5 @@ fn facts(context: &PageContext, view: &VaultView) -> Html {
 
 /// A ring with a tick if `good`, and otherwise a warning triangle.
 fn sign(good: bool) -> Html {
-    super::piece::sign("tsign", if good { "kept" } else { "risk" })
+    super::markup::sign("tsign", if good { "kept" } else { "risk" })
 }

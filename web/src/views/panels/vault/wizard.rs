@@ -19,7 +19,7 @@ use super::{sign, vault_words as words};
 use crate::base::lab_handle::LabHandle;
 use crate::browser::focus::focus_on;
 use crate::views::panels::chosen::{Chosen, use_chosen};
-use crate::views::panels::piece::{bring_into_view, line, piece, span};
+use crate::views::panels::markup::{bring_into_view, element, line, span};
 use crate::views::panels::tree_difference::table;
 use crate::widgets::context::{PageContext, use_page_context};
 use crate::widgets::picker::Picker;
@@ -134,7 +134,7 @@ pub(super) fn Wizard(props: &Props) -> Html {
     html! {
         <div class="wiz" data-kind="wizard" data-id={props.backup.clone()}>
             <div class="svbar">
-                { piece("h2", "", title) }
+                { element("h2", "", title) }
                 <button
                     type="button"
                     class="btn quiet"
@@ -355,12 +355,12 @@ fn stop_all(context: &PageContext, choice: &Chosen<RestoreChoice>) -> Html {
 
 fn results(context: &PageContext, drill: &DrillView) -> Html {
     if let Some(why) = &drill.refused {
-        return piece("p", "warn", why.get(context.lang).into());
+        return element("p", "warn", why.get(context.lang).into());
     }
     let trials = drill.done.iter().enumerate();
     html! {
         <>
-            { piece("h3", "sr", Word::Trials.get(context.lang).into()) }
+            { element("h3", "sr", Word::Trials.get(context.lang).into()) }
             <ol class="trials">
                 { for trials.map(|(at, outcome)| trial(context, at, outcome, drill.declared)) }
             </ol>
@@ -409,7 +409,7 @@ fn trial(context: &PageContext, at: usize, outcome: &Outcome, declared: Option<u
                     { keep.get(lang) }
                 </button>
             </div>
-            { piece("b", "tlost", words::lost(lang, outcome, declared).into()) }
+            { element("b", "tlost", words::lost(lang, outcome, declared).into()) }
             if outcome.lost > 0 {
                 <ul class="twrites">{ for named.map(|write| html! { <li>{ write }</li> }) }</ul>
             }

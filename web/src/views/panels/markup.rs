@@ -6,20 +6,20 @@ use yew::prelude::*;
 
 /// An element with a class and content.
 #[inline(never)]
-pub(super) fn piece(tag: &'static str, class: &'static str, inside: Html) -> Html {
+pub(super) fn element(tag: &'static str, class: &'static str, inside: Html) -> Html {
     html! { <@{tag} class={class}>{ inside }</@> }
 }
 
 /// A `<span>` with a class and a text.
 #[inline(never)]
 pub(super) fn span(class: &'static str, text: impl Into<AttrValue>) -> Html {
-    piece("span", class, Html::VText(text.into().into()))
+    element("span", class, Html::VText(text.into().into()))
 }
 
 /// A `<p>` with a class and a text.
 #[inline(never)]
 pub(super) fn line(class: &'static str, text: impl Into<AttrValue>) -> Html {
-    piece("p", class, Html::VText(text.into().into()))
+    element("p", class, Html::VText(text.into().into()))
 }
 
 /// A status icon for `state`: a ring with a tick (`kept`), a triangle (`risk`), a dotted ring (`open`), a cross on a filled
