@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_core::base::{Duration, ServerId};
 use zablab_core::history::Keep;
 use zablab_core::live::{
-    Answer, Baseline, Ending, Limits, ListedRequest, Live, Output, ReplayProgress, RequestFault,
-    RunReplay,
+    Answer, Baseline, Limits, ListedRequest, Live, Output, ReplayProgress, RequestFault,
+    RunFileEnding, RunReplay,
 };
 use zablab_core::scenario::{Images, parse};
 
@@ -106,7 +106,7 @@ impl Rig {
         let (replay, end) = replayed(&self.file, u64::MAX);
         assert_eq!(
             (end, replay.difference()),
-            (ReplayProgress::Ended(Ending::Complete), None),
+            (ReplayProgress::Ended(RunFileEnding::Complete), None),
             "{}",
             self.file
         );

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 
 use serde_json::Value;
-use zablab_core::live::{Ending, ReplayProgress};
+use zablab_core::live::{ReplayProgress, RunFileEnding};
 use zablab_core::scenario::parse;
 use zablab_tests::live::Live;
 use zablab_tests::released::Release;
@@ -23,7 +23,7 @@ fn run_files_leave_the_znodes_that_their_clients_wrote() {
         |_| true,
         |release, path, claims| {
             let (replay, end) = rig::replayed(&release.text(path), u64::MAX);
-            if end != ReplayProgress::Ended(Ending::Complete) || replay.is_edited() {
+            if end != ReplayProgress::Ended(RunFileEnding::Complete) || replay.is_edited() {
                 return Err(format!("{end:?}, edited: {}", replay.is_edited()));
             }
             let mut runner = replay.runner().ok_or("it has not run")?.clone();

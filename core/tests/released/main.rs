@@ -38,7 +38,7 @@ use sha2::{Digest, Sha256};
 use zablab_core::history::Keep;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Action, Anchor, Lab, NoticeKind, Shared};
-use zablab_core::live::{Ending, ReplayProgress};
+use zablab_core::live::{ReplayProgress, RunFileEnding};
 use zablab_core::scenario::{Options, Program, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
 use zablab_tests::{Extent, rig, sweep};
@@ -435,7 +435,7 @@ fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link()
 fn a_run_file_of_format_1_leaves_the_znodes_that_its_client_wrote() {
     let file = fs::read_to_string(released::folder().join("live/kazoo-1.zabrun"));
     let (replay, end) = rig::replayed(&file.expect("it is committed"), u64::MAX);
-    assert_eq!(end, ReplayProgress::Ended(Ending::Complete));
+    assert_eq!(end, ReplayProgress::Ended(RunFileEnding::Complete));
     assert!(!replay.is_edited());
     let mut runner = replay.runner().expect("it has run").clone();
     let claims = r#"expect data /orders "one"

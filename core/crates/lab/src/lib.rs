@@ -125,7 +125,7 @@ pub use playing::consequence::{Consequence, OwnRun};
 pub use playing::controls::phases::PhaseAction;
 pub use playing::outline::ListedEpisode;
 pub use playing::reader::Given;
-pub use playing::reader::{Activity, Place};
+pub use playing::reader::{Activity, ReaderPosition};
 pub use playing::rules::{RulesView, RunRules};
 pub use playing::screen::{Breach, EventCategory, EventFilter, EventPage, LostQuorum};
 pub use playing::staging::MoveProgress;

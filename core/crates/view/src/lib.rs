@@ -61,7 +61,7 @@ pub mod episodes {
 /// The answers to "Why?", as facts and as sentences.
 pub mod why {
     pub use crate::facts::experiment::{
-        Blame, Doubt, Experiment, Finding, OtherRun, ReplayEnding, Setting, TIMINGS, Tally,
+        Blame, ConfigChange, Doubt, Experiment, Finding, OtherRun, ReplayEnding, TIMINGS, Tally,
     };
     pub use crate::facts::explainer::Explainer;
     pub use crate::facts::why::*;

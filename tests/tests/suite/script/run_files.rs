@@ -3,7 +3,7 @@
 use zablab_core::base::rng::Subject;
 use zablab_core::base::{Dice, Duration, ServerId};
 use zablab_core::history::Keep;
-use zablab_core::live::{Ending, Limits, ReplayProgress, RunReplay, has_last_line};
+use zablab_core::live::{Limits, ReplayProgress, RunFileEnding, RunReplay, has_last_line};
 use zablab_core::storage::ReadFiles;
 use zablab_core::world::outside::PLACES_MAX;
 use zablab_tests::rig::{Rig, replayed, sample_file};
@@ -118,7 +118,11 @@ fn random_live_runs_replay_to_their_digest_in_any_pieces(extent: Extent) {
                     );
                 }
                 end => {
-                    break assert_eq!(end, ReplayProgress::Ended(Ending::Complete), "seed {seed}");
+                    break assert_eq!(
+                        end,
+                        ReplayProgress::Ended(RunFileEnding::Complete),
+                        "seed {seed}"
+                    );
                 }
             }
         }
@@ -176,7 +180,7 @@ fn assert_ends_at_limit(rig: &mut Rig, limits: Limits) {
     let (replay, end) = replayed(&rig.file, limits.steps + 1);
     assert_eq!(
         (end, replay.difference()),
-        (ReplayProgress::Ended(Ending::Limit), None)
+        (ReplayProgress::Ended(RunFileEnding::Limit), None)
     );
     assert!(rig.file.len() as u64 <= limits.bytes && has_last_line(&rig.file));
     assert_eq!(
@@ -264,7 +268,7 @@ fn a_file_that_is_cut_anywhere_gives_its_beginning() {
         let (replay, end) = replayed(&file[..length], u64::MAX);
         assert_eq!(
             (end, replay.difference()),
-            (ReplayProgress::Ended(Ending::Cut), None),
+            (ReplayProgress::Ended(RunFileEnding::Cut), None),
             "{length}"
         );
     }

@@ -9,20 +9,20 @@ use crate::views::story::{CopyButton, Explained, LessonImage, Link};
 
 /// An article explains its terms itself, and has given its links their addresses.
 #[derive(Clone, Copy, PartialEq)]
-enum Place {
+enum ShownIn {
     Player,
     Article,
 }
 
 pub(crate) fn in_player(nodes: &[Node]) -> Html {
-    all(nodes, Place::Player)
+    all(nodes, ShownIn::Player)
 }
 
 pub(crate) fn in_article(article: &Element) -> Html {
-    converted(article, Place::Article)
+    converted(article, ShownIn::Article)
 }
 
-fn all(nodes: &[Node], place: Place) -> Html {
+fn all(nodes: &[Node], place: ShownIn) -> Html {
     let one = |node: &Node| match node {
         Node::Text(text) => text.into(),
         Node::Element(element) => converted(element, place),
@@ -32,16 +32,16 @@ fn all(nodes: &[Node], place: Place) -> Html {
     nodes.iter().map(one).collect()
 }
 
-fn converted(element: &Element, place: Place) -> Html {
+fn converted(element: &Element, place: ShownIn) -> Html {
     let inside = all(&element.children, place);
     let inside = match (&element.widget, place) {
-        (Some(Widget::Term { word, line }), Place::Player) => {
+        (Some(Widget::Term { word, line }), ShownIn::Player) => {
             return html! { <Explained word={word.clone()} line={*line} /> };
         }
-        (Some(Widget::Link(href)), Place::Player) => {
+        (Some(Widget::Link(href)), ShownIn::Player) => {
             return html! { <Link href={href.clone()}>{ inside }</Link> };
         }
-        (Some(Widget::Image(image)), Place::Player) => {
+        (Some(Widget::Image(image)), ShownIn::Player) => {
             return html! { <LessonImage image={image.clone()} /> };
         }
         (Some(Widget::Code(code)), _) => html! {

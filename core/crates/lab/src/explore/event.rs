@@ -37,7 +37,7 @@ pub(super) struct Event {
     pub(super) at: Instant,
     pub(super) name: Text,
     pub(super) hue: &'static str,
-    pub(super) place: Place,
+    pub(super) place: EventSite,
     /// What happens, to follow "just after" or "until".
     pub(super) clause: Phrase,
     /// Whether the map's fact holds in the end if the script stops here and no fault is added. It
@@ -46,7 +46,7 @@ pub(super) struct Event {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum EventSite {
     /// A message arrives at a server.
     At(ServerId),
     /// A server does something by itself.
@@ -75,9 +75,9 @@ impl Event {
     pub(super) fn of(step: &Step, world: &World) -> Self {
         let place = place_of(step, world);
         let suffix = match &place {
-            Place::At(id) | Place::On(id) => format!("-s{}", id.0),
-            Place::Client(name) | Place::Sent(name) => format!("-{name}"),
-            Place::Nowhere => String::new(),
+            EventSite::At(id) | EventSite::On(id) => format!("-s{}", id.0),
+            EventSite::Client(name) | EventSite::Sent(name) => format!("-{name}"),
+            EventSite::Nowhere => String::new(),
         };
         let Label { word, name, hue } = label_of(step);
         let clause = match &step.cause {
@@ -97,19 +97,21 @@ impl Event {
     }
 }
 
-fn place_of(step: &Step, world: &World) -> Place {
+fn place_of(step: &Step, world: &World) -> EventSite {
     match (&step.cause, step.actor) {
         (Cause::Command(command), _) => match (&**command, command.client()) {
-            (Command::Invoke { client, .. }, _) => Place::Sent(client.clone()),
-            (_, Some(client)) => Place::Client(client.to_owned()),
-            (_, None) => command.server().map_or(Place::Nowhere, Place::On),
+            (Command::Invoke { client, .. }, _) => EventSite::Sent(client.clone()),
+            (_, Some(client)) => EventSite::Client(client.to_owned()),
+            (_, None) => command.server().map_or(EventSite::Nowhere, EventSite::On),
         },
         (Cause::Delivered(_) | Cause::Dropped(_) | Cause::Passes(_), Actor::Server(id)) => {
-            Place::At(id)
+            EventSite::At(id)
         }
-        (_, Actor::Server(id)) => Place::On(id),
-        (_, Actor::Client(id)) => Place::Client(world.clients()[usize::from(id.0)].name.clone()),
-        (_, Actor::World) => Place::Nowhere,
+        (_, Actor::Server(id)) => EventSite::On(id),
+        (_, Actor::Client(id)) => {
+            EventSite::Client(world.clients()[usize::from(id.0)].name.clone())
+        }
+        (_, Actor::World) => EventSite::Nowhere,
     }
 }
 

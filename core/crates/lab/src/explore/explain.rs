@@ -20,10 +20,10 @@ use super::plan::Plan;
 use super::request::FaultKind;
 use super::rows::Row;
 use super::stretch::Judged;
-use super::trial::{FaultyRun, Trial};
+use super::trial::{FaultyRun, MapTrial};
 use super::view::{MapRun, Outcome};
 
-pub(super) fn explain(plan: &Plan, trial: &Trial, wording: &Wording<'_>) -> MapRun {
+pub(super) fn explain(plan: &Plan, trial: &MapTrial, wording: &Wording<'_>) -> MapRun {
     let mut run = FaultyRun::new(plan, trial.event, trial.repeat);
     let fault_at = run.fork.steps();
     let fault_line = print::program(run.fork.runner.program()).lines().count();

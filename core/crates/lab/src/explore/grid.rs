@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::plan::Plan;
 use super::request::FaultKind;
 use super::rows::Row;
-use super::trial::{Ending, Fault, Trial};
+use super::trial::{Fault, MapTrial, TrialEnding};
 
 #[derive(Clone, Debug)]
 pub(super) struct Grid {
@@ -13,7 +13,7 @@ pub(super) struct Grid {
     pub(super) fault: FaultKind,
     pub(super) rows: Vec<Row>,
     /// Event by event, and within an event row by row. Each repeat of the whole map follows in the same order.
-    pub(super) endings: Vec<Ending>,
+    pub(super) endings: Vec<TrialEnding>,
 }
 
 impl Grid {
@@ -38,9 +38,9 @@ impl Grid {
         event * self.rows.len() + row
     }
 
-    pub(super) fn trial(&self, index: usize) -> Trial {
+    pub(super) fn trial(&self, index: usize) -> MapTrial {
         let row = self.rows[index % self.rows.len()].clone();
-        Trial {
+        MapTrial {
             event: index % self.cells() / self.rows.len(),
             fault: Fault {
                 kind: self.fault,
@@ -56,7 +56,7 @@ impl Grid {
         &self,
         row: usize,
         event: usize,
-    ) -> impl Iterator<Item = &Ending> + Clone {
+    ) -> impl Iterator<Item = &TrialEnding> + Clone {
         self.endings
             .iter()
             .skip(self.index(row, event))

@@ -1,8 +1,8 @@
 //! The failure map: what becomes of a write, or of a fact, if a fault strikes after each event of a stretch of a run.
 //!
 //! ```text
-//!   script ─► Stretch ─► Plan ─► Trial ─► Ending ─► MapView
-//!             subject    events  one run  outcome   columns
+//!   script ─► Stretch ─► Plan ─► MapTrial ─► TrialEnding ─► MapView
+//!             subject    events  one run     outcome        columns
 //! ```
 //!
 //! Each run is a clone of the script's runner that goes on with other lines, so its program is a whole script that gives the same
@@ -35,9 +35,9 @@ pub use self::fact_words::OutcomeNames;
 use self::grid::Grid;
 pub use self::request::{FaultKind, MapError, MapRequest, Subject};
 use self::search::{Search, SearchRequest};
-use self::setting::Setting;
+use self::setting::MapPreparation;
 use self::table::Table;
-pub use self::trial::{Ending, Job};
+pub use self::trial::{MapJob, TrialEnding};
 pub use self::view::{
     Alternative, MapCell, MapColumn, MapEvent, MapRow, MapRun, MapView, Outcome, RowServer,
     SearchResult,
@@ -60,7 +60,7 @@ pub struct Explorer {
     request: MapRequest,
     lesson_end: u32,
     /// Each setting with its rules. The first is the script's own.
-    settings: Vec<(String, Setting)>,
+    settings: Vec<(String, MapPreparation)>,
     shown: usize,
     repeats: bool,
     /// The search that was asked for. It begins once the script has been played.
@@ -88,7 +88,7 @@ impl Explorer {
         Self {
             settings: vec![(
                 String::new(),
-                Setting::new(program, &images, &request, lesson_end),
+                MapPreparation::new(program, &images, &request, lesson_end),
             )],
             program: program.clone(),
             images,
@@ -107,7 +107,7 @@ impl Explorer {
 
     pub fn error(&self) -> Option<&MapError> {
         match &self.settings[self.shown].1 {
-            Setting::Failed(error) => Some(error),
+            MapPreparation::Failed(error) => Some(error),
             _ => None,
         }
     }
@@ -115,11 +115,15 @@ impl Explorer {
     /// Simulates about this many steps, and at least one run.
     pub fn advance(&mut self, steps: u64) {
         let runs = usize::try_from(steps).unwrap_or(usize::MAX) / STEPS_PER_RUN;
-        self.advance_with(runs.max(1), &|jobs| jobs.iter().map(Job::run).collect());
+        self.advance_with(runs.max(1), &|jobs| jobs.iter().map(MapJob::run).collect());
     }
 
     /// Hands up to `runs` runs to `run_all`, which returns their endings in the same order. A search comes before the map.
-    pub fn advance_with(&mut self, runs: usize, run_all: &dyn Fn(&[Job<'_>]) -> Vec<Ending>) {
+    pub fn advance_with(
+        &mut self,
+        runs: usize,
+        run_all: &dyn Fn(&[MapJob<'_>]) -> Vec<TrialEnding>,
+    ) {
         if let Some(search) = self.search.as_mut().filter(|it| it.runs < it.planned()) {
             return run_all(&search.jobs(runs))
                 .iter()
@@ -129,13 +133,13 @@ impl Explorer {
             return;
         };
         match &mut self.settings[index].1 {
-            Setting::Ready(grid) => {
-                let job = |index| Job {
+            MapPreparation::Ready(grid) => {
+                let job = |index| MapJob {
                     plan: &grid.plan,
                     trial: grid.trial(index),
                     lists_events: false,
                 };
-                let jobs: Vec<Job<'_>> = (grid.endings.len()..grid.cells() * rounds)
+                let jobs: Vec<MapJob<'_>> = (grid.endings.len()..grid.cells() * rounds)
                     .take(runs)
                     .map(job)
                     .collect();
@@ -189,8 +193,8 @@ impl Explorer {
         }
         self.shown = known.unwrap_or_else(|| {
             let program = setting::under_rules(&self.program, rules);
-            let setting = program.map_or_else(Setting::Failed, |it| {
-                Setting::new(&it, &self.images, &self.request, self.lesson_end)
+            let setting = program.map_or_else(MapPreparation::Failed, |it| {
+                MapPreparation::new(&it, &self.images, &self.request, self.lesson_end)
             });
             self.settings.push((rules.to_owned(), setting));
             self.settings.len() - 1
@@ -312,7 +316,7 @@ impl Explorer {
             .is_some_and(|search| search.broke_a_guarantee)
             || grids.any(|it| {
                 !it.plan.broken_anyway.is_empty()
-                    || it.endings.iter().any(Ending::breaks_a_guarantee)
+                    || it.endings.iter().any(TrialEnding::breaks_a_guarantee)
             })
     }
 

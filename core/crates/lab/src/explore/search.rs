@@ -16,7 +16,7 @@ use super::grid::Grid;
 use super::plan::Plan;
 use super::request::FaultKind;
 use super::table::departures;
-use super::trial::{Ending, Fault, Job, Trial};
+use super::trial::{Fault, MapJob, MapTrial, TrialEnding};
 use super::view::{Outcome, SearchResult};
 
 /// A prime above any number of runs, so that its multiples visit each remainder once.
@@ -32,7 +32,7 @@ pub(super) struct Search {
     pub(super) runs: usize,
     /// The moments for a second fault: the number of a run with one fault, and a step count in it.
     moments: Vec<(usize, u64)>,
-    best: Option<(Rank, Trial)>,
+    best: Option<(Rank, MapTrial)>,
     pub(super) broke_a_guarantee: bool,
     first_broken: Option<Property>,
     /// The number of runs whose fact would have failed without their fault too.
@@ -113,7 +113,7 @@ impl Search {
         })
     }
 
-    fn trial(&self, run: usize) -> Trial {
+    fn trial(&self, run: usize) -> MapTrial {
         let pick = |nth: usize, moments: usize, faults: &[Fault]| {
             let (count, all) = (faults.len() as u128, faults.len() as u128 * moments as u128);
             let index = nth as u128 * STRIDE % all;
@@ -131,7 +131,7 @@ impl Search {
                     None => pick(run, events, of_map),
                     Some(nth) => pick(nth, events, others),
                 };
-                Trial {
+                MapTrial {
                     event,
                     fault,
                     repeat: 0,
@@ -141,7 +141,7 @@ impl Search {
             Some(nth) => {
                 let (moment, fault) = pick(nth, self.moments.len(), &self.faults);
                 let (first, steps) = self.moments[moment];
-                Trial {
+                MapTrial {
                     second: Some((steps, fault)),
                     ..self.trial(first)
                 }
@@ -150,7 +150,7 @@ impl Search {
     }
 
     /// The next runs. Those with two faults begin only when all with one have ended.
-    pub(super) fn jobs(&self, most: usize) -> Vec<Job<'_>> {
+    pub(super) fn jobs(&self, most: usize) -> Vec<MapJob<'_>> {
         let is_single = self.runs < self.singles();
         let end = self.planned().min(if is_single {
             self.singles()
@@ -158,7 +158,7 @@ impl Search {
             usize::MAX
         });
         let lists_events = is_single && self.singles() < self.budget;
-        let job = |run| Job {
+        let job = |run| MapJob {
             plan: &self.plan,
             trial: self.trial(run),
             lists_events,
@@ -166,7 +166,7 @@ impl Search {
         (self.runs..end).take(most).map(job).collect()
     }
 
-    pub(super) fn record(&mut self, ending: &Ending) {
+    pub(super) fn record(&mut self, ending: &TrialEnding) {
         let run = self.runs;
         self.consider(self.trial(run), ending);
         self.failed_anyway += usize::from(ending.outcome == Outcome::FailsAnyway);
@@ -175,7 +175,7 @@ impl Search {
         self.runs += 1;
     }
 
-    fn consider(&mut self, trial: Trial, ending: &Ending) {
+    fn consider(&mut self, trial: MapTrial, ending: &TrialEnding) {
         self.broke_a_guarantee |= ending.breaks_a_guarantee();
         self.first_broken = self.first_broken.or(ending.broken.first().copied());
         let second = trial

@@ -13,15 +13,16 @@ use super::stretch::Survey;
 use super::view::Alternative;
 use crate::base::other_rules::with_rules;
 
+/// How far the map of one setting is on its way from the script to a grid.
 #[derive(Clone, Debug)]
-pub(super) enum Setting {
+pub(super) enum MapPreparation {
     Surveying(Box<Survey>),
     Planning(Box<Planner>),
     Ready(Grid),
     Failed(MapError),
 }
 
-impl Setting {
+impl MapPreparation {
     pub(super) fn new(
         program: &Program,
         images: &Images,

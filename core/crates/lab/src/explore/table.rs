@@ -11,7 +11,7 @@ use zablab_view::names::{exactly, lasting};
 
 use super::REPEATS;
 use super::effect::written_paths;
-use super::event::{Event, Place};
+use super::event::{Event, EventSite};
 use super::explain::{is_reader, writer};
 use super::fact_words::{OutcomeNames, statements};
 use super::grid::Grid;
@@ -42,7 +42,7 @@ impl Slot<'_> {
     /// Whether the two fit in one column, as far as their results are known.
     fn is_like(&self, other: &Self) -> bool {
         let kind = |it: &Self| (it.is_absent, discriminant(&it.event.place));
-        let is_of_servers = matches!(self.event.place, Place::At(_) | Place::On(_));
+        let is_of_servers = matches!(self.event.place, EventSite::At(_) | EventSite::On(_));
         let mut cells = self.cells.iter().zip(&other.cells);
         self.event.name == other.event.name
             && kind(self) == kind(other)
@@ -147,16 +147,18 @@ impl<'a> Table<'a> {
     fn column(&self, slots: &[Slot<'_>]) -> MapColumn {
         let (plan, last) = (&self.grid.plan, &slots[slots.len() - 1]);
         let servers = slots.iter().filter_map(|it| match it.event.place {
-            Place::At(id) | Place::On(id) => Some(id),
+            EventSite::At(id) | EventSite::On(id) => Some(id),
             _ => None,
         });
         let ids = id_list(&distinct(servers.collect()));
         let place = match &last.event.place {
-            Place::At(_) => text!("at {ids}", "到达 {ids}"; ids),
-            Place::On(_) => text!("on {ids}", "{ids}"; ids),
-            Place::Sent(_) => text!("is sent", "发出"),
-            Place::Client(name) if is_reader(name, self.wording) => text!("at you", "你的客户端"),
-            Place::Client(name) => {
+            EventSite::At(_) => text!("at {ids}", "到达 {ids}"; ids),
+            EventSite::On(_) => text!("on {ids}", "{ids}"; ids),
+            EventSite::Sent(_) => text!("is sent", "发出"),
+            EventSite::Client(name) if is_reader(name, self.wording) => {
+                text!("at you", "你的客户端")
+            }
+            EventSite::Client(name) => {
                 let person = self.wording.people.iter().find(|it| it.0 == *name);
                 let who = person.map_or_else(
                     || text!("client {name}", "客户端 {name}"; name),
@@ -164,7 +166,7 @@ impl<'a> Table<'a> {
                 );
                 text!("at {who}", "{who}"; who)
             }
-            Place::Nowhere => Text::default(),
+            EventSite::Nowhere => Text::default(),
         };
         let event = |it: &Slot<'_>| MapEvent {
             key: it.event.key.clone(),

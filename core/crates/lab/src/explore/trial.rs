@@ -32,7 +32,7 @@ pub(super) struct Fault {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Trial {
+pub(super) struct MapTrial {
     /// The index of the event that the fault follows.
     pub(super) event: usize,
     pub(super) fault: Fault,
@@ -43,15 +43,15 @@ pub(super) struct Trial {
 }
 
 /// A run that any thread can carry out.
-pub struct Job<'a> {
+pub struct MapJob<'a> {
     pub(super) plan: &'a Plan,
-    pub(super) trial: Trial,
+    pub(super) trial: MapTrial,
     /// Whether the ending lists the moments for a second fault.
     pub(super) lists_events: bool,
 }
 
 #[derive(Clone, Debug)]
-pub struct Ending {
+pub struct TrialEnding {
     pub(super) outcome: Outcome,
     /// The guarantees that hold without the fault, but not with it.
     pub(super) broken: Vec<Property>,
@@ -60,14 +60,14 @@ pub struct Ending {
     pub(super) events: Vec<u64>,
 }
 
-impl Ending {
+impl TrialEnding {
     pub(super) fn breaks_a_guarantee(&self) -> bool {
         self.outcome == Outcome::Lost || !self.broken.is_empty()
     }
 }
 
-impl Job<'_> {
-    pub fn run(&self) -> Ending {
+impl MapJob<'_> {
+    pub fn run(&self) -> TrialEnding {
         let mut run = FaultyRun::new(self.plan, self.trial.event, self.trial.repeat);
         run.inject(&self.trial.fault);
         run.fork.seen.events = self.lists_events.then(Vec::new);
@@ -241,7 +241,7 @@ impl<'a> FaultyRun<'a> {
         })
     }
 
-    pub(super) fn finish(&mut self) -> Ending {
+    pub(super) fn finish(&mut self) -> TrialEnding {
         self.play_to_end();
         let (fork, plan, event) = (&mut self.fork, self.plan, self.event);
         let holds_without_fault = |claim| {
@@ -256,7 +256,7 @@ impl<'a> FaultyRun<'a> {
             Judged::Fact(claim) if holds_without_fault(claim) => Outcome::Fails,
             Judged::Fact(_) => Outcome::FailsAnyway,
         };
-        Ending {
+        TrialEnding {
             outcome,
             broken,
             steps: fork.steps(),

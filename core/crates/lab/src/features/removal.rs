@@ -110,7 +110,7 @@ impl Removal {
             Some(_) => self.action.chunks(1).map(name_of).collect(),
             None => vec![title_of(&self.action)],
         };
-        let change = variation::Change {
+        let change = variation::RunEdit {
             removed: &self.action,
             titles: &titles,
             skipped: &self.impossible,

@@ -33,7 +33,7 @@ impl Default for Limits {
 
 /// How a run file ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub enum RunFileEnding {
     Complete,
     /// The recording reached its limit, and the run went on without it.
     Limit,
@@ -41,7 +41,7 @@ pub enum Ending {
     Cut,
 }
 
-impl Ending {
+impl RunFileEnding {
     /// Its name in JSON.
     pub const fn word(self) -> &'static str {
         match self {

@@ -19,7 +19,7 @@ const RESERVED_BYTES: u64 = 512;
 const CHECK_EVERY: u64 = 1_000;
 
 /// An instant, and the number of events that have happened at it.
-type Place = (Instant, u64);
+type RunPosition = (Instant, u64);
 
 #[derive(Clone, Debug)]
 pub(super) struct Recorder {
@@ -28,10 +28,10 @@ pub(super) struct Recorder {
     bytes: u64,
     sum: Mix,
     /// Where the run is. This and `reached` lag one step behind while that step may still exceed the limit.
-    place: Place,
+    place: RunPosition,
     reached: Fingerprint,
     /// Where a reader of the file is.
-    written_place: Place,
+    written_place: RunPosition,
     checked_steps: u64,
     awaits_fault: bool,
     has_ended: bool,
@@ -45,9 +45,9 @@ impl Recorder {
             untaken: String::new(),
             bytes: 0,
             sum: Mix::new(),
-            place: Place::default(),
+            place: RunPosition::default(),
             reached: Fingerprint::of(world, Mix::new()),
-            written_place: Place::default(),
+            written_place: RunPosition::default(),
             checked_steps: 0,
             awaits_fault: false,
             has_ended: false,

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::cell_notes::{CellVerdict, FAULT_LINE};
 use super::format::{
-    Directive, Ending, FORMAT, Fingerprint, RUN_BYTES_MAX, RUN_STEPS_MAX, add_to_sum,
+    Directive, FORMAT, Fingerprint, RUN_BYTES_MAX, RUN_STEPS_MAX, RunFileEnding, add_to_sum,
 };
 use super::line_buffer::LineBuffer;
 use crate::scenario::ast::Line;
@@ -27,7 +27,7 @@ pub enum ReplayProgress {
     More,
     /// Every whole line so far is replayed.
     NeedsInput,
-    Ended(Ending),
+    Ended(RunFileEnding),
     Failed(ScriptError),
 }
 
@@ -217,7 +217,7 @@ impl RunReplay {
             match self.has_all_input {
                 // An editor may drop the last line end. Any other line without one may be only half there.
                 true if Directive::parse(self.input.rest()).is_some() => self.input.push("\n"),
-                true => self.close(Ending::Cut)?,
+                true => self.close(RunFileEnding::Cut)?,
                 false => return Ok(false),
             }
             return Ok(true);
@@ -282,8 +282,12 @@ impl RunReplay {
                 self.connect = Some(addresses.to_owned())
             }
             (true, Some(Directive::Check(recorded))) => self.compare(recorded),
-            (true, Some(Directive::End(recorded))) => self.read_end(recorded, Ending::Complete)?,
-            (true, Some(Directive::Limit(recorded))) => self.read_end(recorded, Ending::Limit)?,
+            (true, Some(Directive::End(recorded))) => {
+                self.read_end(recorded, RunFileEnding::Complete)?
+            }
+            (true, Some(Directive::Limit(recorded))) => {
+                self.read_end(recorded, RunFileEnding::Limit)?
+            }
             (true, _) => {
                 return Err(self.error(text!(
                     "this line is damaged; use the file as zablab live wrote it",
@@ -370,7 +374,11 @@ impl RunReplay {
         });
     }
 
-    fn read_end(&mut self, recorded: Fingerprint, ending: Ending) -> Result<(), ScriptError> {
+    fn read_end(
+        &mut self,
+        recorded: Fingerprint,
+        ending: RunFileEnding,
+    ) -> Result<(), ScriptError> {
         if !self.input.rest().lines().all(is_remark) {
             return Err(self.error(text!(
                 "the run ends with this line; remove what follows it",
@@ -381,7 +389,7 @@ impl RunReplay {
         self.close(ending)
     }
 
-    fn close(&mut self, ending: Ending) -> Result<(), ScriptError> {
+    fn close(&mut self, ending: RunFileEnding) -> Result<(), ScriptError> {
         let Some(runner) = &mut self.runner else {
             return Err(self.no_ensemble());
         };

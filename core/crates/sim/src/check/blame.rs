@@ -54,7 +54,7 @@ enum Factor {
 
 /// A running replay, with its limits and its result so far.
 #[derive(Clone, Debug)]
-pub struct Trial {
+pub struct BlameTrial {
     without: Vec<Factor>,
     property: Property,
     steps_max: u64,
@@ -68,11 +68,11 @@ pub struct Trial {
     commands: u64,
 }
 
-/// A callback that replays the run with the configuration and the commands that the [`Trial`] allows. It skips commands that have
-/// become impossible.
-pub type Replay<'a> = &'a dyn Fn(&mut Trial);
+/// A callback that replays the run with the configuration and the commands that the [`BlameTrial`]
+/// allows. It skips commands that have become impossible.
+pub type Replay<'a> = &'a dyn Fn(&mut BlameTrial);
 
-impl Trial {
+impl BlameTrial {
     /// The configuration of the replay.
     pub fn config(&self, of_run: &Config) -> Arc<Config> {
         let mut config = of_run.clone();
@@ -288,7 +288,7 @@ impl CauseSearch<'_> {
     }
 
     /// Among the candidate causes whose removal prevents the violation, picks the likeliest.
-    fn latest_cure(&self, candidates: &[Factor], unchanged: &Trial) -> Option<Vec<Factor>> {
+    fn latest_cure(&self, candidates: &[Factor], unchanged: &BlameTrial) -> Option<Vec<Factor>> {
         let name = self.violation.property.name();
         let cures = candidates.iter().filter_map(|&factor| {
             let trial = self.play(&[factor], None);
@@ -372,8 +372,8 @@ impl CauseSearch<'_> {
         self.replays.get() * self.violation.at.0 < STEPS_MAX
     }
 
-    fn play(&self, without: &[Factor], timing: Option<Timing>) -> Trial {
-        let mut trial = Trial {
+    fn play(&self, without: &[Factor], timing: Option<Timing>) -> BlameTrial {
+        let mut trial = BlameTrial {
             without: without.to_vec(),
             property: self.violation.property,
             steps_max: 2 * self.violation.at.0 + STEPS_BEYOND,

@@ -2,7 +2,7 @@
 
 use super::recording::Recording;
 use crate::check::Monitor;
-use crate::check::blame::Trial;
+use crate::check::blame::BlameTrial;
 use crate::world::{Step, World};
 use zablab_store::base::{Duration, Instant};
 
@@ -12,7 +12,7 @@ const GOES_ON: Duration = Duration::from_s(10);
 
 /// Replays a run that ended at `end`, performing each command at its recorded time. Among events at the same time, a command
 /// is placed by its recorded step number, which reproduces the original order as long as the two runs match.
-pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
+pub(super) fn play(recording: &Recording, end: Instant, trial: &mut BlameTrial) {
     let config = trial.config(&recording.config);
     let mut replay = TrialRun {
         monitor: Monitor::new(&config),
@@ -30,7 +30,7 @@ pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
 struct TrialRun<'a> {
     world: World,
     monitor: Monitor,
-    trial: &'a mut Trial,
+    trial: &'a mut BlameTrial,
 }
 
 impl TrialRun<'_> {

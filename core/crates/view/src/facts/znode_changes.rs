@@ -3,21 +3,21 @@
 use zablab_store::model::TxnBody;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum ZnodeChange {
     Create,
     Set,
     Delete,
 }
 
-pub(crate) fn changes(body: &TxnBody) -> Vec<(&str, Change)> {
+pub(crate) fn changes(body: &TxnBody) -> Vec<(&str, ZnodeChange)> {
     let change = match body {
         TxnBody::Multi(parts) => return parts.iter().flat_map(changes).collect(),
         TxnBody::Create { .. } | TxnBody::CreateTtl { .. } | TxnBody::CreateContainer { .. } => {
-            Change::Create
+            ZnodeChange::Create
         }
-        TxnBody::SetData { .. } | TxnBody::Reconfig { .. } => Change::Set,
+        TxnBody::SetData { .. } | TxnBody::Reconfig { .. } => ZnodeChange::Set,
         TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. } | TxnBody::CloseSession { .. } => {
-            Change::Delete
+            ZnodeChange::Delete
         }
         _ => return Vec::new(),
     };

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 use crate::facts::servers::log_index::LogIndex;
-use crate::facts::writes::{Place, Told, WriteState, Writes};
+use crate::facts::writes::{Told, WriteOnServer, WriteState, Writes};
 use crate::panels::full_view::frame::{CellState, Slot, Zx};
 use crate::words::caption;
 use zablab_sim::world::{Client, Invocation, RequestOutcome, World};
@@ -149,15 +149,17 @@ fn listed(world: &World) -> Vec<LedgerWrite<'_>> {
 fn row(world: &World, listed: &LedgerWrite<'_>, write: &WriteState) -> LedgerRow {
     // A restarted server has replayed its whole log into its tree, including uncommitted writes. So a write in the tree only
     // counts as applied if it was committed, or if the server is serving clients from that tree.
-    let has_applied = |it: &&Place| {
+    let has_applied = |it: &&WriteOnServer| {
         it.in_data && it.state != CellState::Stray && write.fate.was_committed()
             || it.is_served(world)
     };
     let applied = write.places.iter().filter(has_applied);
     let applied: Vec<ServerId> = applied.map(|place| place.server).collect();
-    let slot = |place: &Place| match place.is_held() && write.fate.gone() != Some(Gone::Displaced) {
+    let slot = |place: &WriteOnServer| match place.is_held()
+        && write.fate.gone() != Some(Gone::Displaced)
+    {
         true => Slot::of(place, world),
-        false => Slot::of(&Place::missing(place.server), world),
+        false => Slot::of(&WriteOnServer::missing(place.server), world),
     };
     let shown = write
         .places

@@ -3,7 +3,7 @@
 use zablab_store::base::Text;
 use zablab_store::phrase::{ToPhrase, Wording};
 
-use crate::facts::episodes::{Ending, EpisodeKind, EpisodePhase, EpisodeState, Episodes};
+use crate::facts::episodes::{EpisodeEnding, EpisodeKind, EpisodePhase, EpisodeState, Episodes};
 use crate::telling::moves::MovePlace;
 use crate::words::caption::z;
 use crate::words::episode::writes;
@@ -127,12 +127,15 @@ fn decided(phase: EpisodePhase, state: &EpisodeState) -> Option<PhaseResult> {
 /// An ending that the phases do not tell.
 fn ending(state: &EpisodeState) -> Option<PhaseResult> {
     let (kind, text) = match state.ending? {
-        Ending::NoAnswer => (ResultKind::Failure, text!("no answer", "没有响应")),
-        Ending::StillLeads(leader) => (
+        EpisodeEnding::NoAnswer => (ResultKind::Failure, text!("no answer", "没有响应")),
+        EpisodeEnding::StillLeads(leader) => (
             ResultKind::Leader,
             text!("{leader} still leads", "{leader} 仍是 Leader"; leader),
         ),
-        Ending::Done | Ending::Refused | Ending::StartsOver | Ending::Interrupted => return None,
+        EpisodeEnding::Done
+        | EpisodeEnding::Refused
+        | EpisodeEnding::StartsOver
+        | EpisodeEnding::Interrupted => return None,
     };
     Some(PhaseResult { kind, text })
 }
@@ -149,8 +152,8 @@ fn writes_in(
         return Some(result);
     }
     let (kind, mark) = match first.ending {
-        Some(Ending::Refused) => (ResultKind::Failure, " ✕"),
-        Some(Ending::Done) if phase == EpisodePhase::Reply => (ResultKind::Committed, " ✓"),
+        Some(EpisodeEnding::Refused) => (ResultKind::Failure, " ✕"),
+        Some(EpisodeEnding::Done) if phase == EpisodePhase::Reply => (ResultKind::Committed, " ✓"),
         _ if phase >= EpisodePhase::Commit => (ResultKind::Committed, ""),
         _ => (ResultKind::Proposed, ""),
     };

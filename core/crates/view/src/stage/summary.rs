@@ -4,7 +4,7 @@
 use super::facts::scene::Scene;
 use super::facts::sends::DeliveryState;
 use super::facts::state::ShownRole;
-use crate::facts::episodes::{Ending, EpisodeKind, EpisodePhase, Episodes};
+use crate::facts::episodes::{EpisodeEnding, EpisodeKind, EpisodePhase, Episodes};
 use crate::facts::incidents::Incident;
 use crate::telling::moves::{MoveEvent, MoveKind, MovePlace, MoveTopic};
 use crate::words::summary::PlaySummary;
@@ -40,7 +40,7 @@ impl MoveToSum<'_> {
         let is_given_up = self.place.own.is_some_and(|(id, _)| {
             let episode = &episodes.all()[id];
             episode.kind == EpisodeKind::Restore
-                && episode.at(self.scene.steps).ending == Some(Ending::Interrupted)
+                && episode.at(self.scene.steps).ending == Some(EpisodeEnding::Interrupted)
         });
         if is_given_up || self.is_unusual(own.map(|(kind, _)| kind)) {
             return None;

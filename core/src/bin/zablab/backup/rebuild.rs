@@ -88,7 +88,7 @@ pub fn at(
     progress: bool,
 ) -> Result<Rebuilt, Refusal> {
     match point {
-        RestorePoint::End => Trial::of(vault, chain, progress)?.end(vault, chain),
+        RestorePoint::End => ChainRecovery::of(vault, chain, progress)?.end(vault, chain),
         RestorePoint::Zxid(zxid) => until(&assemble(vault, chain, progress)?, chain, zxid),
         RestorePoint::BeforeTime(ms) => {
             let files = assemble(vault, chain, progress)?;
@@ -98,13 +98,13 @@ pub fn at(
 }
 
 /// A recovery of a whole chain.
-pub struct Trial {
+pub struct ChainRecovery {
     pub verdict: TrialResult,
     pub files: Files,
     db: Option<Database>,
 }
 
-impl Trial {
+impl ChainRecovery {
     pub fn of(vault: &VaultDir, chain: &Chain, progress: bool) -> Result<Self, Refusal> {
         let mut work = Verifying::new(links(vault, chain)?).of_real_server();
         let mut bar = CopyProgress::new(progress, 0);

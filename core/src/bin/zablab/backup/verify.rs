@@ -8,7 +8,7 @@ use super::chain::{self, Chain};
 use super::choose::choose;
 use super::failures::refused;
 use super::judgement::{self, Doubt};
-use super::rebuild::{self, Trial};
+use super::rebuild::{self, ChainRecovery};
 use super::restore_report;
 use super::vault::{UnreadableBackup, VaultDir};
 use super::verdict::Fault;
@@ -139,7 +139,7 @@ fn judged_at(
 
 fn judged(vault: &VaultDir, backup: &Manifest, options: &VerifyOptions) -> VerifiedBackup {
     let (id, chain) = (backup.id.clone(), Chain::to(vault, backup));
-    let trial = match Trial::of(vault, &chain, options.progress) {
+    let trial = match ChainRecovery::of(vault, &chain, options.progress) {
         Ok(trial) => trial,
         Err(why) => return VerifiedBackup::refused(id, why.to_string()),
     };

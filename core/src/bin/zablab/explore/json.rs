@@ -8,14 +8,14 @@ use zablab_core::lab::explore::{
 
 /// Where one run is in a map.
 #[derive(Clone, Copy)]
-pub struct Place<'a> {
+pub struct CellInMap<'a> {
     pub row: &'a MapRow,
     pub column: &'a MapColumn,
     pub event: &'a str,
     pub cell: &'a MapCell,
 }
 
-impl<'a> Place<'a> {
+impl<'a> CellInMap<'a> {
     pub fn all(map: &'a MapView) -> Vec<Self> {
         let mut all = Vec::new();
         for row in &map.rows {
@@ -81,7 +81,7 @@ pub struct CellJson<'a> {
 }
 
 impl<'a> CellJson<'a> {
-    pub fn of(place: Place<'a>, run: MapRun, lang: Lang) -> Self {
+    pub fn of(place: CellInMap<'a>, run: MapRun, lang: Lang) -> Self {
         let failing = place.row.servers.iter().filter(|it| it.fails);
         Self {
             row: &place.row.key,

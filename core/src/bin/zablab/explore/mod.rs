@@ -20,7 +20,7 @@ use zablab_core::scenario::runner::under_profile;
 use zablab_core::view::figure::Style;
 use zablab_core::view::text::Notation;
 
-use self::json::{CellJson, MapJson, Place, SearchJson};
+use self::json::{CellInMap, CellJson, MapJson, SearchJson};
 use crate::args::ExploreOptions;
 use crate::boot;
 use crate::figure::STYLE;
@@ -155,12 +155,12 @@ fn print_map(
         let svg = figure::labelled_svg(&map, title, &labels, lang, Style::of(STYLE));
         out.write(svg.text)?;
     }
-    let replay = |place: Place<'_>| {
+    let replay = |place: CellInMap<'_>| {
         let run = explorer.run(&place.row.key, place.event, wording);
         run.expect("the keys are those of the map")
     };
     if options.json {
-        let places = chosen.map_or_else(|| Place::all(&map), |it| vec![it]);
+        let places = chosen.map_or_else(|| CellInMap::all(&map), |it| vec![it]);
         let bar = progress_bar("scripts", places.len());
         let cells = places.into_par_iter().inspect(move |_| bar.inc(1));
         let cells = cells.map(|it| CellJson::of(it, replay(it), lang)).collect();
@@ -180,8 +180,11 @@ fn print_map(
     })
 }
 
-fn find_cell<'a>(map: &'a MapView, (row, event): &(String, String)) -> Result<Place<'a>, CliError> {
-    let mut places = Place::all(map);
+fn find_cell<'a>(
+    map: &'a MapView,
+    (row, event): &(String, String),
+) -> Result<CellInMap<'a>, CliError> {
+    let mut places = CellInMap::all(map);
     places.retain(|it| it.row.key.eq_ignore_ascii_case(row));
     if let Some(place) = places
         .iter()

@@ -166,7 +166,7 @@ fn borders(map: &MapView, lang: Lang) -> String {
 
 /// Shows how to ask for a run, with the most interesting one as the example.
 fn hint(map: &MapView, lang: Lang) -> Option<String> {
-    let places = super::Place::all(map).into_iter();
+    let places = super::CellInMap::all(map).into_iter();
     let place = places.min_by_key(|it| {
         (
             !matches!(it.cell.outcome, Outcome::Lost | Outcome::Fails),

@@ -33,7 +33,7 @@ const NO_HISTORY: &str =
 const WAITING_TEXTS_MAX: usize = 1024;
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
 
-enum Job {
+enum TerminalRequest {
     Print(String),
     Warn(String),
     Flush(oneshot::Sender<()>),
@@ -42,7 +42,7 @@ enum Job {
 #[derive(Clone)]
 pub struct Terminal {
     json: bool,
-    jobs: mpsc::Sender<Job>,
+    jobs: mpsc::Sender<TerminalRequest>,
 }
 
 impl Terminal {
@@ -51,11 +51,11 @@ impl Terminal {
         thread::spawn(move || {
             while let Some(job) = waiting.blocking_recv() {
                 match job {
-                    Job::Print(text) if !json => _ = output::print(&printable(&text)),
-                    Job::Print(text) | Job::Warn(text) => {
+                    TerminalRequest::Print(text) if !json => _ = output::print(&printable(&text)),
+                    TerminalRequest::Print(text) | TerminalRequest::Warn(text) => {
                         _ = io::stderr().write_all(printable(&text).as_bytes());
                     }
-                    Job::Flush(done) => _ = done.send(()),
+                    TerminalRequest::Flush(done) => _ = done.send(()),
                 }
             }
         });
@@ -70,12 +70,12 @@ impl Terminal {
 
     /// Prints a text for people. It is dropped if nobody has read the earlier ones.
     pub fn notify(&self, text: String) {
-        let _ = self.jobs.try_send(Job::Print(text));
+        let _ = self.jobs.try_send(TerminalRequest::Print(text));
     }
 
     /// Like `notify`, but on standard error also without `--json`.
     pub fn warn(&self, text: String) {
-        let _ = self.jobs.try_send(Job::Warn(text));
+        let _ = self.jobs.try_send(TerminalRequest::Warn(text));
     }
 
     pub fn is_silent(&self) -> bool {
@@ -85,7 +85,7 @@ impl Terminal {
     pub async fn flush(&self) {
         let (done, flushed) = oneshot::channel();
         let _ = tokio::time::timeout(FLUSH_TIMEOUT, async {
-            let _ = self.jobs.send(Job::Flush(done)).await;
+            let _ = self.jobs.send(TerminalRequest::Flush(done)).await;
             flushed.await
         })
         .await;
@@ -101,7 +101,7 @@ impl Terminal {
                 if terminal.json {
                     let _ = output::print_json(&reply);
                 } else if !bytes.trim_ascii().is_empty() {
-                    let _ = terminal.jobs.blocking_send(Job::Print(
+                    let _ = terminal.jobs.blocking_send(TerminalRequest::Print(
                         match (reply.status, reply.answer.error) {
                             (Some(status), _) => status.to_string(),
                             (None, None) if reply.warning.is_some() => {
@@ -140,7 +140,10 @@ impl Terminal {
             keys if keys.starts_with('\u{1b}') => line::failure(typed, NO_HISTORY.to_owned()),
             script => {
                 if !self.json && script.starts_with("until ") {
-                    let _ = self.jobs.send(Job::Print(WAITING.to_owned())).await;
+                    let _ = self
+                        .jobs
+                        .send(TerminalRequest::Print(WAITING.to_owned()))
+                        .await;
                 }
                 line::perform(bytes, Source::StandardInput, ensemble).await
             }

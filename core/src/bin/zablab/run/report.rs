@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 use zablab_core::check::Verdict;
-use zablab_core::live::{Ending, RunReplay};
+use zablab_core::live::{RunFileEnding, RunReplay};
 use zablab_core::scenario::Runner;
 use zablab_core::storage::ReadFiles;
 use zablab_core::storage::epochs::{EpochFile, epoch_in};
@@ -53,7 +53,7 @@ struct VerdictReport {
 }
 
 impl RecordingReport {
-    pub fn of(replay: &RunReplay, ending: Ending) -> Self {
+    pub fn of(replay: &RunReplay, ending: RunFileEnding) -> Self {
         Self {
             end: ending.word(),
             verified: replay.difference().is_none(),

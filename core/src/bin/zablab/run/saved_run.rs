@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use zablab_core::base::Instant;
-use zablab_core::live::{Ending, ReplayProgress, RunReplay};
+use zablab_core::live::{ReplayProgress, RunFileEnding, RunReplay};
 use zablab_core::say;
 use zablab_core::scenario::{Problem, ScriptError, Show, Transcript};
 use zablab_core::view::text::Filter;
@@ -28,14 +28,14 @@ pub fn run(path: &Path, text: String, options: &RunOptions) -> Result<(bool, Run
     let runner = replay.runner().expect("a run that has ended has begun");
     let mut report = super::report_of(runner, options, false)?;
     match ending {
-        Ending::Cut => {
+        RunFileEnding::Cut => {
             return Err(CliError::Input(format!(
                 "{name}:{}:1: {notice}",
                 replay.line() + 1
             )));
         }
-        Ending::Limit => eprintln!("{name}: {notice}"),
-        Ending::Complete => {}
+        RunFileEnding::Limit => eprintln!("{name}: {notice}"),
+        RunFileEnding::Complete => {}
     }
     let verified = replay.difference().is_none();
     let may_differ = replay.is_under_other_release() && !replay.is_edited();
@@ -87,7 +87,7 @@ fn play(
     mut replay: RunReplay,
     path: &Path,
     options: &RunOptions,
-) -> Result<(RunReplay, Ending), CliError> {
+) -> Result<(RunReplay, RunFileEnding), CliError> {
     let show = options.show().unwrap_or(Show::new(Filter::notable()));
     let mut transcript = Transcript::new(show).in_lang(lang());
     loop {

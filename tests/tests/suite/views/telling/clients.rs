@@ -9,7 +9,9 @@ use zablab_core::model::TxnBody;
 use zablab_core::protocol::{Decision, Effect};
 use zablab_core::world::{Actor, Cause, ClientState, Command, End, Outcome, Step, World};
 use zablab_tests::{Extent, outages, sweep};
-use zablab_view::why::{Ending, Explainer, Ground, Question, Refusal, SessionEnd, WatchGap};
+use zablab_view::why::{
+    Explainer, Ground, Question, Refusal, SessionEnd, SessionEndCause, WatchGap,
+};
 use zablab_view::writes::{Notes, Writes};
 
 use super::{Played, Verdict, assert_none, decisions, effects, ensure, seeds};
@@ -30,7 +32,7 @@ pub(super) fn has_ended(run: &Played<'_>, step: &Step, end: &SessionEnd) -> Verd
     });
     let is_local_at = |id| (world.host(id).process.iter()).any(|it| it.service().is_local(session));
     match end.how {
-        Ending::Silence {
+        SessionEndCause::Silence {
             server,
             is_restarted,
             ..
@@ -52,20 +54,20 @@ pub(super) fn has_ended(run: &Played<'_>, step: &Step, end: &SessionEnd) -> Verd
             let is_new = end.granted <= led && ran <= end.granted + world.config().tick;
             ensure!(is_new || !is_restarted, led);
         }
-        Ending::Ordered => {
+        SessionEndCause::Ordered => {
             ensure!(expires && matches!(step.cause, Cause::Command(_)));
         }
-        Ending::GaveUp(_) => {
+        SessionEndCause::GaveUp(_) => {
             let event = Outcome::GaveUpSession { client: end.client };
             ensure!(step.outcomes.contains(&event) && !is_closed);
         }
-        Ending::LocalDropped(server) => {
+        SessionEndCause::LocalDropped(server) => {
             ensure!(world.config().local_sessions && !is_local_at(server));
         }
-        Ending::LocalMoved(server) => {
+        SessionEndCause::LocalMoved(server) => {
             ensure!(world.config().local_sessions && client.server != Some(server));
         }
-        Ending::Forgotten => {
+        SessionEndCause::Forgotten => {
             ensure!(!is_closed && !run.has_one_history(step) || world.config().local_sessions);
         }
     }

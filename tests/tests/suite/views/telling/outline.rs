@@ -11,7 +11,7 @@ use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Runner, parse};
 use zablab_core::world::{Cause, Outcome, Payload, Step};
 use zablab_tests::{Extent, scripts, sweep};
-use zablab_view::episodes::{Ending, EpisodeKind, EpisodePhase, Episodes, OtherEvent};
+use zablab_view::episodes::{EpisodeEnding, EpisodeKind, EpisodePhase, Episodes, OtherEvent};
 use zablab_view::moves::{self, MoveKind, ToldMoves};
 
 use super::{Verdict, assert_none, decisions, ensure, seeds};
@@ -296,7 +296,7 @@ fn a_failover_ends_in_detection_if_the_leader_returns_in_time() {
     let failover = all.find(|it| it.kind == EpisodeKind::Failover);
     let state = failover.expect("a failover").at(u64::MAX);
     assert_eq!(state.phase, Some(EpisodePhase::Detection));
-    assert!(matches!(state.ending, Some(Ending::StillLeads(id)) if id.0 == 3));
+    assert!(matches!(state.ending, Some(EpisodeEnding::StillLeads(id)) if id.0 == 3));
 }
 
 #[test]
@@ -310,7 +310,7 @@ fn a_failover_ends_when_a_new_member_list_gives_the_leader_its_quorum_back() {
     let mut all = episodes.all().iter();
     let failover = all.find(|it| it.kind == EpisodeKind::Failover);
     let state = failover.expect("a failover").at(u64::MAX);
-    assert!(matches!(state.ending, Some(Ending::StillLeads(id)) if id.0 == 4));
+    assert!(matches!(state.ending, Some(EpisodeEnding::StillLeads(id)) if id.0 == 4));
 }
 
 #[test]

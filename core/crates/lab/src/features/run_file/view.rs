@@ -1,6 +1,6 @@
 //! The texts and the state of the controls while a run file is open.
 
-use zablab_script::live::{CellVerdict, Ending, ReplayProgress};
+use zablab_script::live::{CellVerdict, ReplayProgress, RunFileEnding};
 use zablab_script::scenario::ScriptError;
 use zablab_store::base::Text;
 
@@ -132,7 +132,7 @@ impl RunFile {
                 "这里没有正在运行的集群。请启动 zablab live，再打开它输出的地址。"
             )),
             (ReplayProgress::Failed(error), _) => Some(located(error)),
-            (ReplayProgress::Ended(Ending::Cut), None) => Some(text!(
+            (ReplayProgress::Ended(RunFileEnding::Cut), None) => Some(text!(
                 "zablab live no longer answers, so its last moments may be missing.",
                 "zablab live 已无响应，最后一段运行可能没有传到页面。"
             )),
@@ -148,11 +148,11 @@ impl RunFile {
                 "The ensemble runs on. Go back to now to cause a fault.",
                 "集群仍在运行。回到现在才能制造故障。"
             ),
-            (RunFileState::Ended, ReplayProgress::Ended(Ending::Limit)) => text!(
+            (RunFileState::Ended, ReplayProgress::Ended(RunFileEnding::Limit)) => text!(
                 "The ensemble keeps serving, but this page cannot follow it any further.",
                 "集群会继续提供服务，但页面无法再跟随。"
             ),
-            (RunFileState::Ended, ReplayProgress::Ended(Ending::Complete)) => text!(
+            (RunFileState::Ended, ReplayProgress::Ended(RunFileEnding::Complete)) => text!(
                 "zablab live has ended. You can step through its run until you leave this page.",
                 "zablab live 已结束。离开页面之前，仍可逐步回看这次运行。"
             ),

@@ -1,7 +1,7 @@
 //! The way back from the reader's own run, or from a task, to the lesson.
 
 use crate::playing::player::Player;
-use crate::playing::reader::Place;
+use crate::playing::reader::ReaderPosition;
 
 pub(crate) fn to_lesson(player: &mut Player) {
     let place = player
@@ -23,7 +23,7 @@ pub(super) fn before_chapter(player: &mut Player) {
     }
 }
 
-pub(super) fn show(player: &mut Player, place: Place) {
+pub(super) fn show(player: &mut Player, place: ReaderPosition) {
     player.pause_at(place.position.steps);
     if player.run.at() == place.position.steps {
         player.stage_at(place.position);

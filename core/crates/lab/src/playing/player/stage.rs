@@ -7,7 +7,7 @@ use zablab_view::stage::Overlay;
 
 use super::{Pace, Player};
 use crate::playing::playback::PictureTimer;
-use crate::playing::reader::{Activity, Given, Mode, Place, ReaderPlace};
+use crate::playing::reader::{Activity, Given, Mode, ReaderPlace, ReaderPosition};
 use crate::playing::staging::{Seen, StageInput, Staging};
 
 impl Player {
@@ -47,8 +47,8 @@ impl Player {
             .map_or(MovePosition::after(self.run.at()), Staging::position)
     }
 
-    pub(crate) fn here(&self) -> Place {
-        Place {
+    pub(crate) fn here(&self) -> ReaderPosition {
+        ReaderPosition {
             position: self.position(),
             chapters_turned: self.reader.progress().chapters_turned,
         }

@@ -16,18 +16,18 @@ pub enum Activity {
     Lesson,
     Sandbox,
     /// Acting freely, in the middle of a lesson or at its invitation.
-    OwnRun(Place),
-    Task(Place),
+    OwnRun(ReaderPosition),
+    Task(ReaderPosition),
     /// Looking at a failure map that has the whole page. A chapter's map is part of its lesson.
-    Map(Place),
+    Map(ReaderPosition),
     /// Watching one run of a map, and perhaps acting in it.
-    MapRun(Place),
+    MapRun(ReaderPosition),
     /// Watching a run file, saved or still growing.
-    Recording(Place),
+    Recording(ReaderPosition),
 }
 
 impl Activity {
-    pub const fn way_back(self) -> Option<Place> {
+    pub const fn way_back(self) -> Option<ReaderPosition> {
         match self {
             Self::Lesson | Self::Sandbox => None,
             Self::OwnRun(place)
@@ -41,7 +41,7 @@ impl Activity {
 
 /// A moment as the reader sees it, which is finer than a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct ReaderPosition {
     pub(crate) position: MovePosition,
     pub(crate) chapters_turned: usize,
 }
@@ -52,7 +52,7 @@ pub(super) struct LeftAt {
     /// The step at which their run forked, which may lie before or after `place`. A task and free
     /// play have none, because they begin where the lesson says.
     departure: Option<u64>,
-    place: Place,
+    place: ReaderPosition,
     is_story: bool,
 }
 
@@ -71,7 +71,7 @@ impl ReaderState {
         }
     }
 
-    pub(crate) const fn note_departure(&mut self, departure: Option<u64>, place: Place) {
+    pub(crate) const fn note_departure(&mut self, departure: Option<u64>, place: ReaderPosition) {
         self.left_at = Some(LeftAt {
             departure,
             place,
@@ -86,12 +86,12 @@ impl ReaderState {
 
     /// After a reload or in a link, only the step of the departure is known. Without one, the way
     /// leads to the first open question, or else to the end of the lesson.
-    pub(crate) fn way_back(&self, run: &Run, departure: Option<u64>) -> Place {
+    pub(crate) fn way_back(&self, run: &Run, departure: Option<u64>) -> ReaderPosition {
         if let Some(left) = self.left_at.filter(|left| left.departure == departure) {
             return left.place;
         }
         if let Some(steps) = departure {
-            return Place {
+            return ReaderPosition {
                 position: MovePosition::after(steps),
                 chapters_turned: 0,
             };
@@ -102,7 +102,7 @@ impl ReaderState {
         let mut here = beats.filter(|beat| beat.at_step == end);
         let last = here.clone().count().saturating_sub(1);
         let asking = here.position(|beat| self.open_question(&beat.name).is_some());
-        Place {
+        ReaderPosition {
             position: MovePosition::after(end),
             chapters_turned: asking.unwrap_or(last),
         }

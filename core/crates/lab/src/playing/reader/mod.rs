@@ -26,7 +26,7 @@ use crate::playing::consequence::RunResult;
 use crate::run::{BranchState, Run};
 
 use self::activity::LeftAt;
-pub use self::activity::{Activity, Place};
+pub use self::activity::{Activity, ReaderPosition};
 pub(crate) use self::focus::writes_in_spotlight;
 pub(crate) use self::mode::Mode;
 pub(crate) use self::place::ReaderPlace;

@@ -23,7 +23,7 @@ const NAMED: usize = 6;
 
 /// How a request has ended. Zxids and times are left out, because any change shifts them.
 #[derive(PartialEq)]
-enum Ending {
+enum RequestEnding {
     Ok,
     OkButLost,
     Value(String),
@@ -34,7 +34,7 @@ enum Ending {
 }
 
 /// How the shown run differs from the old one in its commands.
-pub(crate) struct Change<'a> {
+pub(crate) struct RunEdit<'a> {
     pub(crate) removed: &'a [Recorded],
     pub(crate) titles: &'a [Text],
     /// The later actions that have become impossible.
@@ -46,7 +46,7 @@ pub(crate) struct Change<'a> {
 }
 
 /// Compares the end of the shown run with that of `old`.
-pub(crate) fn result(player: &Player, mut old: BranchState, change: &Change<'_>) -> RunResult {
+pub(crate) fn result(player: &Player, mut old: BranchState, change: &RunEdit<'_>) -> RunResult {
     let new = player.run.branch();
     // A request that only had less time must not count as a difference.
     while old.step_until(new.timeline.now()) {}
@@ -125,7 +125,7 @@ fn got_ok(asked: &Invocation) -> bool {
 fn endings(
     branch: &BranchState,
     left_out: Option<WriteId>,
-) -> BTreeMap<(&str, usize, String), (WriteId, Ending)> {
+) -> BTreeMap<(&str, usize, String), (WriteId, RequestEnding)> {
     let (world, mut logs, mut all) = (
         branch.timeline.world(),
         LogIndex::default(),
@@ -149,13 +149,13 @@ fn endings(
             while all.contains_key(&key) {
                 key.1 += 1;
             }
-            all.insert(key, (id, Ending::of(asked, id, &writes, &mut logs)));
+            all.insert(key, (id, RequestEnding::of(asked, id, &writes, &mut logs)));
         }
     }
     all
 }
 
-impl Ending {
+impl RequestEnding {
     fn of(asked: &Invocation, id: WriteId, writes: &Writes<'_>, logs: &mut LogIndex) -> Self {
         let fate = asked
             .request

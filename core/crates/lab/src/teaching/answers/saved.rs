@@ -19,7 +19,7 @@ pub(super) trait Record: Clone + PartialEq {
     fn replacing(&self, stored: &str) -> String;
 }
 
-type Change<R> = Box<dyn Fn(&mut R)>;
+type RecordUpdate<R> = Box<dyn Fn(&mut R)>;
 
 pub(super) struct Saved<R> {
     record: Rc<R>,
@@ -29,7 +29,7 @@ pub(super) struct Saved<R> {
     /// The stored text that `record` is based on.
     stored: String,
     /// The changes that the storage has refused. They are tried again with the next one.
-    unsaved: Vec<Change<R>>,
+    unsaved: Vec<RecordUpdate<R>>,
 }
 
 impl<R: Record> Saved<R> {
@@ -87,7 +87,7 @@ impl<R: Record> Saved<R> {
         self.apply(Box::new(change));
     }
 
-    fn apply(&mut self, change: Change<R>) {
+    fn apply(&mut self, change: RecordUpdate<R>) {
         let may_write = self.refresh();
         let mut changed = R::clone(&self.record);
         change(&mut changed);

@@ -24,7 +24,7 @@ pub use self::strike::{Miss, RequestFault};
 pub use self::typed_lines::Answer;
 use self::typed_lines::TypedLines;
 use self::warnings::Warnings;
-use super::format::{Ending, Limits};
+use super::format::{Limits, RunFileEnding};
 use super::recorder::Recorder;
 use super::set_up;
 use crate::scenario::{Action, Images, Options, Problem, Program, Runner, ScriptError};
@@ -240,7 +240,7 @@ impl Live {
         self.runner.forget_transactions();
         self.outputs.push(Output::Notice(text!(
             "{limit} The servers go on, but guarantees are no longer checked.",
-            "{limit}服务器继续运行，但不再检查各项保证。"; limit = Ending::Limit.notice().unwrap_or_default()
+            "{limit}服务器继续运行，但不再检查各项保证。"; limit = RunFileEnding::Limit.notice().unwrap_or_default()
         )));
     }
 }

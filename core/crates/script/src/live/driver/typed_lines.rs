@@ -37,12 +37,12 @@ pub(super) struct TypedLines {
     /// The lines of standard input that wait for an earlier one.
     queue: VecDeque<String>,
     block: OpenBlock,
-    waiting: Vec<Job>,
+    waiting: Vec<BegunLine>,
 }
 
 /// A line that has begun. It has several actions if it is a `repeat`.
 #[derive(Clone, Debug)]
-struct Job {
+struct BegunLine {
     ticket: Option<u64>,
     line: String,
     actions: VecDeque<Action>,
@@ -50,7 +50,7 @@ struct Job {
     since: (Instant, u64),
 }
 
-impl Job {
+impl BegunLine {
     fn deadline(&self) -> Option<Instant> {
         match self.actions.front()? {
             Action::Run(span) | Action::Until { within: span, .. } => Some(self.since.0 + *span),
@@ -71,7 +71,7 @@ impl TypedLines {
     }
 
     pub(super) fn deadlines(&self) -> impl Iterator<Item = Instant> {
-        self.waiting.iter().filter_map(Job::deadline)
+        self.waiting.iter().filter_map(BegunLine::deadline)
     }
 
     /// Lets later lines name the machines, sites and backups that an action has made. The clients are taken from the world.
@@ -121,7 +121,7 @@ impl Live {
 
     fn begin(&mut self, ticket: Option<u64>, line: &str, text: &str) {
         match self.parse(text) {
-            Ok(lines) => self.work_on(Job {
+            Ok(lines) => self.work_on(BegunLine {
                 ticket,
                 line: line.to_owned(),
                 actions: lines.into_iter().map(|it| it.action).collect(),
@@ -167,7 +167,7 @@ impl Live {
         })
     }
 
-    fn work_on(&mut self, mut job: Job) {
+    fn work_on(&mut self, mut job: BegunLine) {
         while let Some(action) = job.actions.front() {
             match self.attempt(action, &job) {
                 Ok(true) => {}
@@ -181,7 +181,7 @@ impl Live {
     }
 
     /// Returns whether the action is done.
-    fn attempt(&mut self, action: &Action, job: &Job) -> Result<bool, Problem> {
+    fn attempt(&mut self, action: &Action, job: &BegunLine) -> Result<bool, Problem> {
         let (now, next) = (self.now(), self.world().next_at());
         // As in a script, a wait includes the events at its last instant.
         let is_over = job

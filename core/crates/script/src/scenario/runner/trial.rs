@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::{Options, Runner};
 use crate::scenario::ast::Action;
-use zablab_sim::check::blame::Trial;
+use zablab_sim::check::blame::BlameTrial;
 
 impl Runner {
     pub(super) fn find_causes_if_asked(&mut self) {
@@ -27,7 +27,7 @@ impl Runner {
         });
     }
 
-    fn play_trial(mut self, trial: &mut Trial) {
+    fn play_trial(mut self, trial: &mut BlameTrial) {
         while self.end.is_none() && trial.observe(self.world(), self.timeline.monitor()) {
             let action = self
                 .line()

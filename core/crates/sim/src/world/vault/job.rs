@@ -35,7 +35,7 @@ const PIECES: u64 = 256;
 
 /// A backup under way.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Job {
+pub struct BackupJob {
     pub(super) taking: Taking,
     /// The copy rate in bytes per second.
     pub(super) rate: u64,
@@ -79,14 +79,14 @@ pub struct Shipping {
 pub enum CopyState {
     Idle,
     /// The backup is being copied.
-    Running(Box<Job>),
+    Running(Box<BackupJob>),
     /// The backup stopped before the end.
     Stopped(StopReason),
 }
 
 impl CopyState {
     /// The copy job, if the backup is being copied.
-    pub fn job(&self) -> Option<&Job> {
+    pub fn job(&self) -> Option<&BackupJob> {
         match self {
             Self::Running(job) => Some(job),
             Self::Idle | Self::Stopped(_) => None,
@@ -94,7 +94,7 @@ impl CopyState {
     }
 }
 
-impl Job {
+impl BackupJob {
     /// The bytes copied so far, and the total size as far as it is known.
     pub fn progress(&self) -> (u64, u64) {
         self.taking.progress()
@@ -282,7 +282,7 @@ impl World {
     ) {
         let run = self.vault.next_run();
         backup.rate = rate;
-        backup.work = CopyState::Running(Box::new(Job {
+        backup.work = CopyState::Running(Box::new(BackupJob {
             taking,
             rate,
             run,
@@ -406,7 +406,7 @@ impl World {
 
     /// Finishes a backup whose files are all copied. An empty incremental backup that a policy or log shipping started is
     /// discarded instead.
-    fn taken(&mut self, name: &Arc<str>, backup: Backup, job: Job) -> Step {
+    fn taken(&mut self, name: &Arc<str>, backup: Backup, job: BackupJob) -> Step {
         let empty =
             backup.manifest.kind == BackupExtent::Incremental && backup.manifest.log().is_none();
         let mut outcomes = Vec::new();
@@ -501,7 +501,7 @@ fn carrying(bytes: u64, rate: u64) -> Duration {
 
 /// Copies the next piece, skipping empty ones.
 fn next_bytes(
-    job: &mut Job,
+    job: &mut BackupJob,
     disk: &Disk,
     store: &mut VaultStore<'_>,
     size: u64,

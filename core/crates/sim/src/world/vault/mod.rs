@@ -55,7 +55,7 @@ use zablab_store::tree::Database;
 
 pub use event::{Declared, Held, StopReason, VaultEvent};
 pub use history::{History, HistoryForks};
-pub use job::{CopyState, Job, Shipping, Transfer};
+pub use job::{BackupJob, CopyState, Shipping, Transfer};
 pub use order::{PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder, VaultFault, VaultOrder};
 pub use restore::JointRestore;
 pub use rule::Rule;

@@ -3,14 +3,14 @@
 use zablab_sim::world::{Client, ClientState, End, RecipeState, RequestOutcome};
 use zablab_store::base::ServerId;
 
-use super::{Aftermath, Change, Parties, parties};
+use super::{Aftermath, EnsembleChange, Parties, parties};
 use crate::facts::why::servers::serves;
 use crate::facts::why::{ExpiryReason, SessionEnd, ends_session, is_behind};
 use crate::facts::writes::WriteId;
 
 impl Aftermath<'_> {
     /// One change for each reason for which sessions have expired.
-    pub(crate) fn expired(&self) -> Vec<Change> {
+    pub(crate) fn expired(&self) -> Vec<EnsembleChange> {
         let mut groups: Vec<(Parties, ExpiryReason)> = Vec::new();
         for (index, new) in self.now.clients().iter().enumerate() {
             let old = self.before.clients().get(index);
@@ -30,32 +30,32 @@ impl Aftermath<'_> {
         Vec::from_iter(
             groups
                 .into_iter()
-                .map(|(who, why)| Change::Expired(who, why)),
+                .map(|(who, why)| EnsembleChange::Expired(who, why)),
         )
     }
 
-    pub(super) fn new_holder(&self) -> Option<Change> {
+    pub(super) fn new_holder(&self) -> Option<EnsembleChange> {
         use RecipeState::{Holding, Leading};
         let holds = |client: &Client| matches!(client.recipe_state(), Some(Holding | Leading));
         let (_, client) = self.pairs().find(|(old, new)| holds(new) && !holds(old))?;
-        Some(Change::Holds(client.id))
+        Some(EnsembleChange::Holds(client.id))
     }
 
-    pub(super) fn moved(&self) -> Option<Change> {
+    pub(super) fn moved(&self) -> Option<EnsembleChange> {
         let new_home = |old: &Client, new: &Client| {
             home(new).filter(|_| home(old) != home(new) && old.session == new.session)
         };
         let server = self.pairs().find_map(|(old, new)| new_home(old, new))?;
         let who = self.clients(|old, new| new_home(old, new) == Some(server))?;
-        Some(Change::Moved(who, server))
+        Some(EnsembleChange::Moved(who, server))
     }
 
-    pub(super) fn disconnected(&self) -> Option<Change> {
+    pub(super) fn disconnected(&self) -> Option<EnsembleChange> {
         self.clients(|old, new| home(old).is_some() && new.state == ClientState::Connecting)
-            .map(Change::Disconnected)
+            .map(EnsembleChange::Disconnected)
     }
 
-    pub(crate) fn refused(&self) -> Option<Change> {
+    pub(crate) fn refused(&self) -> Option<EnsembleChange> {
         let refuses = |id: ServerId, client: &Client| {
             client.state == ClientState::Connecting
                 && !client.paused
@@ -63,21 +63,21 @@ impl Aftermath<'_> {
                 && is_behind(self.now, id, client)
         };
         let hosts = self.now.hosts();
-        Some(Change::Refused {
+        Some(EnsembleChange::Refused {
             servers: self.servers(|id| self.pairs().any(|(_, client)| refuses(id, client)))?,
             clients: self.clients(|_, client| hosts.iter().any(|host| refuses(host.id, client)))?,
         })
     }
 
     /// The clients whose request has no answer. The caller describes the write `told` itself.
-    pub(crate) fn unanswered(&self, told: Option<WriteId>) -> Option<Change> {
+    pub(crate) fn unanswered(&self, told: Option<WriteId>) -> Option<EnsembleChange> {
         let who = self.clients(|old, new| {
             let is_told = matches!(told, Some(WriteId::Request { client, .. }) if client == new.id);
             let outcome = new.last().map(|asked| &asked.outcome);
             let is_unknown = matches!(outcome, Some(RequestOutcome::Unknown { .. }));
             is_unknown && !is_told && new.recipe().is_none() && old.last() != new.last()
         });
-        who.map(Change::Unanswered)
+        who.map(EnsembleChange::Unanswered)
     }
 
     /// Each client before the command and now.

@@ -27,7 +27,7 @@ const STEPS_MAX: u64 = 4_000;
 pub(crate) type Parties = Vec<End>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Change {
+pub(crate) enum EnsembleChange {
     /// `by` is known only for a single voter, because several may each have their own reason.
     Voted {
         who: Parties,
@@ -118,7 +118,7 @@ impl<'a> Aftermath<'a> {
     }
 
     /// What may also happen without the command, the most important first.
-    pub(crate) fn changes(&self) -> Vec<Change> {
+    pub(crate) fn changes(&self) -> Vec<EnsembleChange> {
         let all = [
             self.voted(),
             self.new_leader(),

@@ -9,7 +9,7 @@ use zablab_sim::world::command::CommandClass;
 use zablab_sim::world::{Actor, Command, DownReason, End, Outcome, Step, World};
 use zablab_store::base::ServerId;
 
-use super::{Absence, Aftermath, CatchUp, Change, Parties, parties};
+use super::{Absence, Aftermath, CatchUp, EnsembleChange, Parties, parties};
 use crate::facts::members::{machines, quorum};
 use crate::facts::service::{self, Service};
 use crate::facts::votes::VoteComparison;
@@ -18,7 +18,7 @@ use crate::facts::why::servers::serves;
 
 impl Aftermath<'_> {
     /// Who has been won over in an election that was going on, or still is.
-    pub(super) fn voted(&self) -> Option<Change> {
+    pub(super) fn voted(&self) -> Option<EnsembleChange> {
         let elected = self.elected();
         let new_choice = |id: ServerId| {
             let old = vote(self.before, id).map(|vote| vote.leader);
@@ -35,7 +35,7 @@ impl Aftermath<'_> {
             .map(|(new, old)| VoteComparison::of(new, old, self.now.config()))
             .filter(|it| it.holds() && who.len() == 1)
             .map(|it| it.by);
-        Some(Change::Voted { who, candidate, by })
+        Some(EnsembleChange::Voted { who, candidate, by })
     }
 
     /// The present leader, if it was established after the command.
@@ -44,11 +44,11 @@ impl Aftermath<'_> {
         leader(self.now).filter(|leader| self.decisions_of(*leader).any(establishes))
     }
 
-    pub(crate) fn new_leader(&self) -> Option<Change> {
+    pub(crate) fn new_leader(&self) -> Option<EnsembleChange> {
         let elected = self.elected()?;
         Some(match leader(self.before) == Some(elected) {
-            true => Change::ElectedAgain(elected),
-            false => Change::NewLeader(elected),
+            true => EnsembleChange::ElectedAgain(elected),
+            false => EnsembleChange::NewLeader(elected),
         })
     }
 
@@ -66,19 +66,19 @@ impl Aftermath<'_> {
         plans.last().filter(|_| serves(self.now.host(id)))
     }
 
-    pub(crate) fn in_sync(&self) -> Option<Change> {
+    pub(crate) fn in_sync(&self) -> Option<EnsembleChange> {
         let who = self.servers(|id| self.catch_up(id).is_some())?;
-        Some(Change::InSync(who, leader(self.now)?))
+        Some(EnsembleChange::InSync(who, leader(self.now)?))
     }
 
     /// After an election all servers catch up, so only the command's own is named.
-    pub(crate) fn joined(&self) -> Option<Change> {
+    pub(crate) fn joined(&self) -> Option<EnsembleChange> {
         let is_new_leader = self.elected().is_some();
         let is_news = |id| !is_new_leader || self.command.server() == Some(id);
         let way_of = |id| self.catch_up(id).filter(|_| is_news(id));
         let how = self.now.hosts().iter().find_map(|host| way_of(host.id))?;
         let newcomers = self.servers(|id| way_of(id) == Some(how) && !serves(self.before.host(id)));
-        Some(Change::Joined {
+        Some(EnsembleChange::Joined {
             who: self.servers(|id| way_of(id) == Some(how))?,
             leader: leader(self.now)?,
             how,
@@ -86,24 +86,24 @@ impl Aftermath<'_> {
         })
     }
 
-    pub(super) fn looking(&self) -> Option<Change> {
+    pub(super) fn looking(&self) -> Option<EnsembleChange> {
         let looks = |world, id| status(world, id).is_some_and(|it| it.role == Role::Looking);
         let is_led = Service::of(self.now).takes_writes();
         let is_news = |id| serves(self.before.host(id)) || is_led && !looks(self.before, id);
         let who = self.servers(|id| is_news(id) && looks(self.now, id))?;
-        Some(Change::Looking(who))
+        Some(EnsembleChange::Looking(who))
     }
 
-    pub(crate) fn starting(&self) -> Option<Change> {
+    pub(crate) fn starting(&self) -> Option<EnsembleChange> {
         let (Command::Start(id) | Command::Restart(id)) = *self.command else {
             return None;
         };
         let host = self.now.host(id);
-        (host.is_up() && !serves(host)).then_some(Change::Starting(id))
+        (host.is_up() && !serves(host)).then_some(EnsembleChange::Starting(id))
     }
 
     /// The servers that have exited by themselves, unless the reader has dealt with them since.
-    pub(crate) fn halted(&self) -> Vec<Change> {
+    pub(crate) fn halted(&self) -> Vec<EnsembleChange> {
         let halts = |it: &Outcome| matches!(it, Outcome::Effect(Effect::Halt(_)));
         let halted = self.now.hosts().iter().filter_map(|host| {
             let Some(DownReason::Halted(why)) = &host.down else {
@@ -116,24 +116,24 @@ impl Aftermath<'_> {
             let mut later = commands.take_while(|it| it.at_step > last);
             later
                 .all(|it| it.command.server() != Some(host.id))
-                .then(|| Change::Halted(host.id, why.clone()))
+                .then(|| EnsembleChange::Halted(host.id, why.clone()))
         });
         halted.collect()
     }
 
-    pub(crate) fn writes_stop(&self) -> Option<Change> {
+    pub(crate) fn writes_stop(&self) -> Option<EnsembleChange> {
         let [did, does] = [self.before, self.now].map(|it| Service::of(it).takes_writes());
-        (did && !does).then_some(Change::WritesStop)
+        (did && !does).then_some(EnsembleChange::WritesStop)
     }
 
-    pub(crate) fn lost_followers(&self) -> Option<Change> {
+    pub(crate) fn lost_followers(&self) -> Option<EnsembleChange> {
         let [old, new] = [self.before, self.now].map(with_leader);
         let who = self.servers(|id| !new.is_empty() && old.contains(&id) && !new.contains(&id))?;
-        Some(Change::WritesGoOn(Some(who)))
+        Some(EnsembleChange::WritesGoOn(Some(who)))
     }
 
     /// This reads only the present world, so that it also holds for several actions at once.
-    pub(crate) fn remaining_quorum(&self) -> Option<Change> {
+    pub(crate) fn remaining_quorum(&self) -> Option<EnsembleChange> {
         use Absence::{CutOff, Down, Frozen, NoPower};
         let (leader, list) = (End::Server(leader(self.now)?), self.now.ensemble());
         let absence = |id| match self.now.host(id) {
@@ -150,14 +150,14 @@ impl Aftermath<'_> {
         );
         let present = with_leader(self.now);
         let voters = self.servers(|id| present.contains(&id) && list.is_voter(id))?;
-        (!absent.is_empty()).then(|| Change::Quorum {
+        (!absent.is_empty()).then(|| EnsembleChange::Quorum {
             absent,
             is_majority: voters.len() >= list.majority_size(),
             voters,
         })
     }
 
-    pub(super) fn none_to_spare(&self) -> Option<Change> {
+    pub(super) fn none_to_spare(&self) -> Option<EnsembleChange> {
         let can_spare_one = |world| {
             let (leader, all) = (leader(world)?, with_leader(world));
             let without = |one| Vec::from_iter(all.iter().copied().filter(|id| *id != one));
@@ -166,7 +166,7 @@ impl Aftermath<'_> {
         };
         let is_fault = self.command.class() == CommandClass::Fault;
         (is_fault && can_spare_one(self.before)? && !can_spare_one(self.now)?)
-            .then_some(Change::NoneToSpare)
+            .then_some(EnsembleChange::NoneToSpare)
     }
 
     pub(super) fn servers(&self, is_meant: impl Fn(ServerId) -> bool) -> Option<Parties> {

@@ -67,7 +67,7 @@ pub enum EpisodePhase {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub enum EpisodeEnding {
     Done,
     /// The reply is an error.
     Refused,
@@ -174,7 +174,7 @@ impl EpisodePhase {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Change {
+pub(super) enum EpisodeChange {
     Enters(EpisodePhase),
     Numbered(Zxid),
     Joins(ServerId),
@@ -186,7 +186,7 @@ pub(super) enum Change {
     Leader(ServerId),
     Epoch(Epoch),
     Syncs(SyncMode),
-    Ends(Ending),
+    Ends(EpisodeEnding),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -208,7 +208,7 @@ pub struct Episode {
     pub(crate) nth_write: u32,
     /// The first of the writes that overlap with this one.
     pub(super) pipeline: usize,
-    pub(super) changes: Vec<(u64, Change)>,
+    pub(super) changes: Vec<(u64, EpisodeChange)>,
 }
 
 /// What is known of an episode at one moment.
@@ -225,7 +225,7 @@ pub struct EpisodeState {
     pub leader: Option<ServerId>,
     pub epoch: Option<Epoch>,
     pub syncs: Vec<SyncMode>,
-    pub ending: Option<Ending>,
+    pub ending: Option<EpisodeEnding>,
 }
 
 impl Episode {
@@ -250,20 +250,20 @@ impl Episode {
         let mut state = EpisodeState::default();
         for (_, change) in self.changes.up_to(steps) {
             match *change {
-                Change::Enters(phase) => state.phase = Some(phase),
-                Change::Numbered(zxid) => state.zxid = Some(zxid),
-                Change::Joins(server) => {
+                EpisodeChange::Enters(phase) => state.phase = Some(phase),
+                EpisodeChange::Numbered(zxid) => state.zxid = Some(zxid),
+                EpisodeChange::Joins(server) => {
                     state.servers.retain(|it| *it != server);
                     state.servers.push(server);
                     state.remaining.push(server);
                 }
-                Change::Leaves(server) => state.remaining.retain(|it| *it != server),
-                Change::GivesUp(server) => state.given_up.push(server),
-                Change::Disturbed => state.given_up.clear(),
-                Change::Leader(server) => state.leader = Some(server),
-                Change::Epoch(epoch) => state.epoch = Some(epoch),
-                Change::Syncs(mode) => state.syncs.push(mode),
-                Change::Ends(ending) => state.ending = Some(ending),
+                EpisodeChange::Leaves(server) => state.remaining.retain(|it| *it != server),
+                EpisodeChange::GivesUp(server) => state.given_up.push(server),
+                EpisodeChange::Disturbed => state.given_up.clear(),
+                EpisodeChange::Leader(server) => state.leader = Some(server),
+                EpisodeChange::Epoch(epoch) => state.epoch = Some(epoch),
+                EpisodeChange::Syncs(mode) => state.syncs.push(mode),
+                EpisodeChange::Ends(ending) => state.ending = Some(ending),
             }
         }
         state.servers.order();
@@ -277,7 +277,7 @@ impl Episode {
     /// The phases that it has entered, each after the number of steps from which it holds.
     pub fn phases(&self) -> impl Iterator<Item = (u64, EpisodePhase)> {
         self.changes.iter().filter_map(|(steps, it)| match it {
-            Change::Enters(phase) => Some((*steps, *phase)),
+            EpisodeChange::Enters(phase) => Some((*steps, *phase)),
             _ => None,
         })
     }
@@ -285,11 +285,11 @@ impl Episode {
     /// The number of steps after which it has ended.
     pub fn ends(&self) -> Option<u64> {
         let mut changes = self.changes.iter();
-        let (steps, _) = changes.find(|(_, it)| matches!(it, Change::Ends(_)))?;
+        let (steps, _) = changes.find(|(_, it)| matches!(it, EpisodeChange::Ends(_)))?;
         Some(*steps)
     }
 
-    pub(super) fn record(&mut self, step: &Step, change: Change) {
+    pub(super) fn record(&mut self, step: &Step, change: EpisodeChange) {
         self.changes.push((step.id.0 + 1, change));
     }
 

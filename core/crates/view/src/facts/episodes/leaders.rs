@@ -10,7 +10,9 @@ use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::world::{Actor, Cause, End, Payload, Step, VaultEvent, World};
 use zablab_store::base::ServerId;
 
-use super::{ATTEMPTS_IN_DETAIL, Change, Ending, EpisodeKind, EpisodePhase, Episodes};
+use super::{
+    ATTEMPTS_IN_DETAIL, EpisodeChange, EpisodeEnding, EpisodeKind, EpisodePhase, Episodes,
+};
 use crate::facts::service::{leads, reached, runs, stays_leader};
 use crate::facts::{decisions, interrupts, vault_events};
 
@@ -38,7 +40,7 @@ impl Episodes {
         {
             self.led.push((step.id.0 + 1, true));
             if let Some(id) = failover {
-                self.end(id, step, Ending::StillLeads(leader));
+                self.end(id, step, EpisodeEnding::StillLeads(leader));
             }
         }
         self.drop_dead_servers(step, world);
@@ -55,7 +57,7 @@ impl Episodes {
         while let Some(id) = self
             .find_open(|it| matches!(it.kind, FirstElection | Failover | Rejoin | Write | Session))
         {
-            self.end(id, step, Ending::Interrupted);
+            self.end(id, step, EpisodeEnding::Interrupted);
         }
     }
 
@@ -76,7 +78,7 @@ impl Episodes {
     /// Returns the attempt that the step belongs to, which may be a new one.
     fn follow_failover(&mut self, mut id: usize, step: &Step, world: &World) -> Option<usize> {
         if declares_restore(step) {
-            self.end(id, step, Ending::Interrupted);
+            self.end(id, step, EpisodeEnding::Interrupted);
             return None;
         }
         let state = self.all[id].now();
@@ -95,7 +97,7 @@ impl Episodes {
         }
         match packet(step) {
             Some((_, Packet::FollowerInfo { .. })) if is_elected(server) && !has_epoch_talks => {
-                self.change(id, step, Change::Leader(server));
+                self.change(id, step, EpisodeChange::Leader(server));
                 self.enter(id, step, EpisodePhase::Discovery);
             }
             Some((from, packet)) if Some(from) == state.leader => self.note_sync(id, step, packet),
@@ -114,7 +116,7 @@ impl Episodes {
                     if is_rival && has_epoch_talks {
                         id = self.start_over(id, step, EpisodePhase::Election);
                     }
-                    self.change(id, step, Change::Leader(server));
+                    self.change(id, step, EpisodeChange::Leader(server));
                 }
                 Decision::ProposedEpoch { epoch }
                     if Some(epoch) > state.epoch && is_elected(server) =>
@@ -124,12 +126,12 @@ impl Episodes {
                     {
                         id = self.start_over(id, step, EpisodePhase::Discovery);
                     }
-                    self.change(id, step, Change::Leader(server));
-                    self.change(id, step, Change::Epoch(epoch));
+                    self.change(id, step, EpisodeChange::Leader(server));
+                    self.change(id, step, EpisodeChange::Epoch(epoch));
                 }
                 Decision::Established { epoch, .. } if is_elected(server) => {
-                    self.change(id, step, Change::Leader(server));
-                    self.change(id, step, Change::Epoch(epoch));
+                    self.change(id, step, EpisodeChange::Leader(server));
+                    self.change(id, step, EpisodeChange::Epoch(epoch));
                     self.establish(id, step, world, server);
                 }
                 _ => {}
@@ -141,7 +143,7 @@ impl Episodes {
     /// A follower can loop while its leader waits for a quorum, all within one attempt.
     fn note_retries(&mut self, id: usize, step: &Step, given_up: &[ServerId]) {
         if interrupts(step) && !given_up.is_empty() {
-            return self.change(id, step, Change::Disturbed);
+            return self.change(id, step, EpisodeChange::Disturbed);
         }
         let Actor::Server(server) = step.actor else {
             return;
@@ -159,7 +161,7 @@ impl Episodes {
         if loops(server) || peer.is_some_and(loops) {
             self.retries.push((step.id.0 + 1, id));
         } else if was_following && is_looking(step.after) {
-            self.change(id, step, Change::GivesUp(server));
+            self.change(id, step, EpisodeChange::GivesUp(server));
         }
     }
 
@@ -169,17 +171,17 @@ impl Episodes {
         self.led.push((step.id.0 + 1, true));
         for host in reached(world, leader) {
             if status(world, host.id).is_some_and(|it| it.phase != Phase::Broadcast) {
-                self.change(id, step, Change::Joins(host.id));
+                self.change(id, step, EpisodeChange::Joins(host.id));
             }
         }
         if self.all[id].now().remaining.is_empty() {
-            self.end(id, step, Ending::Done);
+            self.end(id, step, EpisodeEnding::Done);
         }
     }
 
     fn start_over(&mut self, id: usize, step: &Step, phase: EpisodePhase) -> usize {
         let (kind, attempt) = (self.all[id].kind, self.all[id].attempt);
-        self.end(id, step, Ending::StartsOver);
+        self.end(id, step, EpisodeEnding::StartsOver);
         let next = self.begin(kind, step);
         (self.all[next].attempt, self.all[next].overlaps) = (attempt + 1, true);
         self.enter(next, step, phase.max(kind.phases()[0]));
@@ -195,7 +197,7 @@ impl Episodes {
         };
         self.enter(id, step, EpisodePhase::Synchronization);
         if !self.all[id].now().syncs.contains(&mode) {
-            self.change(id, step, Change::Syncs(mode));
+            self.change(id, step, EpisodeChange::Syncs(mode));
         }
     }
 
@@ -216,7 +218,9 @@ impl Episodes {
             return Some(self.give_up(id, server, step, world));
         }
         match packet(step) {
-            Some((_, Packet::LeaderInfo { epoch })) => self.change(id, step, Change::Epoch(*epoch)),
+            Some((_, Packet::LeaderInfo { epoch })) => {
+                self.change(id, step, EpisodeChange::Epoch(*epoch))
+            }
             // Where quorums do not overlap, the servers can elect a second leader among themselves.
             Some((_, Packet::FollowerInfo { .. }))
                 if step.after.is_some_and(|it| it.role == Role::Leading) =>
@@ -229,7 +233,7 @@ impl Episodes {
         self.note_choice(id, step);
         if step.after.is_some_and(|it| it.phase == Phase::Broadcast) {
             self.enter(id, step, EpisodePhase::Broadcast);
-            self.leave(id, server, step, Ending::Done);
+            self.leave(id, server, step, EpisodeEnding::Done);
         }
         Some(id)
     }
@@ -252,7 +256,7 @@ impl Episodes {
         let chosen = step.after.and_then(|it| it.leader);
         let is_new = chosen != step.before.and_then(|it| it.leader);
         if let Some(leader) = chosen.filter(|_| is_new && !self.all[id].kind.elects()) {
-            self.change(id, step, Change::Leader(leader));
+            self.change(id, step, EpisodeChange::Leader(leader));
         }
     }
 
@@ -276,7 +280,7 @@ impl Episodes {
         if let Some(phase) = phase {
             self.enter(id, step, phase);
         }
-        self.change(id, step, Change::Joins(server));
+        self.change(id, step, EpisodeChange::Joins(server));
         self.note_choice(id, step);
         id
     }
@@ -289,18 +293,18 @@ impl Episodes {
             .iter()
             .all(|it| is_looking(status(world, *it)));
         if !all_look || state.phase == Some(EpisodePhase::Broadcast) {
-            self.leave(id, server, step, Ending::Done);
+            self.leave(id, server, step, EpisodeEnding::Done);
             return self.begin_rejoin(server, step, world);
         }
         let next = self.start_over(id, step, EpisodePhase::Election);
         for server in state.remaining {
-            self.change(next, step, Change::Joins(server));
+            self.change(next, step, EpisodeChange::Joins(server));
         }
         next
     }
 
-    fn leave(&mut self, id: usize, server: ServerId, step: &Step, ending: Ending) {
-        self.change(id, step, Change::Leaves(server));
+    fn leave(&mut self, id: usize, server: ServerId, step: &Step, ending: EpisodeEnding) {
+        self.change(id, step, EpisodeChange::Leaves(server));
         if self.all[id].now().remaining.is_empty() {
             self.end(id, step, ending);
         }
@@ -309,7 +313,7 @@ impl Episodes {
     fn drop_dead_servers(&mut self, step: &Step, world: &World) {
         for host in world.hosts().iter().filter(|it| it.process.is_none()) {
             if let Some(id) = self.joined_by(host.id) {
-                self.leave(id, host.id, step, Ending::Interrupted);
+                self.leave(id, host.id, step, EpisodeEnding::Interrupted);
             }
         }
     }

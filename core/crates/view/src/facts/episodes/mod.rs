@@ -18,8 +18,10 @@ use zablab_sim::world::{Cause, Step, World};
 use zablab_store::base::{ClientId, StepId, StepLog};
 use zablab_store::model::Zxid;
 
-use self::episode::Change;
-pub use self::episode::{Ending, Episode, EpisodeKind, EpisodePhase, EpisodeState, OtherEvent};
+use self::episode::EpisodeChange;
+pub use self::episode::{
+    Episode, EpisodeEnding, EpisodeKind, EpisodePhase, EpisodeState, OtherEvent,
+};
 pub(crate) use self::requests::entry_of;
 
 /// This many consecutive writes are shown phase by phase. The later ones repeat them.
@@ -261,7 +263,7 @@ impl Episodes {
         self.all.len() - 1
     }
 
-    fn change(&mut self, id: usize, step: &Step, change: Change) {
+    fn change(&mut self, id: usize, step: &Step, change: EpisodeChange) {
         self.all[id].record(step, change);
     }
 
@@ -269,12 +271,12 @@ impl Episodes {
         let episode = &self.all[id];
         if episode.kind.phases().contains(&phase) && episode.now().phase < Some(phase) {
             self.entries.push((step.id.0 + 1, (id, phase)));
-            self.change(id, step, Change::Enters(phase));
+            self.change(id, step, EpisodeChange::Enters(phase));
         }
     }
 
-    fn end(&mut self, id: usize, step: &Step, ending: Ending) {
-        self.change(id, step, Change::Ends(ending));
+    fn end(&mut self, id: usize, step: &Step, ending: EpisodeEnding) {
+        self.change(id, step, EpisodeChange::Ends(ending));
         match self.all[id].request {
             Some(request) => _ = self.requests.remove(&request),
             None => self.open.retain(|open| *open != id),

@@ -8,7 +8,7 @@ use zablab_sim::world::{Actor, BackupKind, Cause, Command, Outcome, Step, VaultE
 use zablab_store::base::ServerId;
 use zablab_store::storage::ReadFiles;
 
-use super::{Change, Ending, EpisodeKind, EpisodePhase, Episodes, OtherEvent};
+use super::{EpisodeChange, EpisodeEnding, EpisodeKind, EpisodePhase, Episodes, OtherEvent};
 use crate::facts::{decisions, vault_events};
 
 impl Episodes {
@@ -54,7 +54,7 @@ impl Episodes {
             _ => return None,
         };
         let id = together.unwrap_or_else(|| self.note_instant(EpisodeKind::Restart, step));
-        self.change(id, step, Change::Joins(server));
+        self.change(id, step, EpisodeChange::Joins(server));
         if let Some(replayed) = recovered {
             self.enter(id, step, EpisodePhase::LoadSnapshot);
             if replayed > 0 {
@@ -77,11 +77,13 @@ impl Episodes {
                 (EpisodeKind::Backup, phase, None)
             }
             VaultEvent::PassedOver { .. } => (EpisodeKind::Backup, None, None),
-            VaultEvent::Taken { .. } | VaultEvent::NothingNew { .. } => {
-                (EpisodeKind::Backup, Some(Complete), Some(Ending::Done))
-            }
+            VaultEvent::Taken { .. } | VaultEvent::NothingNew { .. } => (
+                EpisodeKind::Backup,
+                Some(Complete),
+                Some(EpisodeEnding::Done),
+            ),
             VaultEvent::Stopped { .. } | VaultEvent::Broken { .. } => {
-                (EpisodeKind::Backup, None, Some(Ending::Interrupted))
+                (EpisodeKind::Backup, None, Some(EpisodeEnding::Interrupted))
             }
             VaultEvent::Verified { .. } => {
                 return Some(self.note_instant(EpisodeKind::Other(OtherEvent::Trial), step));
@@ -91,8 +93,14 @@ impl Episodes {
             VaultEvent::Declared(_) | VaultEvent::Staged { .. } => {
                 (EpisodeKind::Restore, Some(CopyFiles), None)
             }
-            VaultEvent::Restored { .. } => (EpisodeKind::Restore, Some(Switch), Some(Ending::Done)),
-            VaultEvent::GivenUp { .. } => (EpisodeKind::Restore, None, Some(Ending::Interrupted)),
+            VaultEvent::Restored { .. } => (
+                EpisodeKind::Restore,
+                Some(Switch),
+                Some(EpisodeEnding::Done),
+            ),
+            VaultEvent::GivenUp { .. } => {
+                (EpisodeKind::Restore, None, Some(EpisodeEnding::Interrupted))
+            }
         };
         let name = Some(Arc::clone(event.backup()));
         let open = self.find_open(|it| it.kind == kind && it.backup == name);
@@ -136,7 +144,7 @@ impl Episodes {
             _ => self.note_instant(kind, step),
         };
         if let Some(server) = server {
-            self.change(id, step, Change::Joins(server));
+            self.change(id, step, EpisodeChange::Joins(server));
         }
         id
     }
@@ -144,7 +152,7 @@ impl Episodes {
     /// Adds an episode that takes no time.
     fn note_instant(&mut self, kind: EpisodeKind, step: &Step) -> usize {
         let id = self.begin(kind, step);
-        self.end(id, step, Ending::Done);
+        self.end(id, step, EpisodeEnding::Done);
         id
     }
 }

@@ -9,7 +9,7 @@ use zablab_sim::world::{
 use zablab_store::base::{ClientId, SessionId};
 use zablab_store::model::{ErrorCode, Record, Request, Zxid};
 
-use super::{Change, Ending, EpisodeKind, EpisodePhase, Episodes};
+use super::{EpisodeChange, EpisodeEnding, EpisodeKind, EpisodePhase, Episodes};
 use crate::facts::{decisions, interrupts};
 
 impl Episodes {
@@ -40,7 +40,7 @@ impl Episodes {
         let open = self.find_open(|it| it.kind == EpisodeKind::SteadyWriting);
         match (open, world.clients().iter().any(keeps_writing)) {
             (None, true) => return Some(self.begin(EpisodeKind::SteadyWriting, step)),
-            (Some(id), false) => self.end(id, step, Ending::Done),
+            (Some(id), false) => self.end(id, step, EpisodeEnding::Done),
             _ => {}
         }
         open
@@ -118,7 +118,7 @@ impl Episodes {
             }
         };
         if self.all[id].now().zxid.is_none() {
-            self.change(id, step, Change::Numbered(record.zxid()));
+            self.change(id, step, EpisodeChange::Numbered(record.zxid()));
         }
         self.number(record.zxid(), Some(id), step);
         Some(id)
@@ -147,7 +147,7 @@ impl Episodes {
                 continue;
             };
             let ending = ending_of(world, client, *entry);
-            if ending != Ending::NoAnswer {
+            if ending != EpisodeEnding::NoAnswer {
                 self.enter(id, step, EpisodePhase::Reply);
             }
             self.end(id, step, ending);
@@ -213,7 +213,7 @@ impl Episodes {
         if self.all[id].ends().is_none() {
             self.enter(id, step, phase);
             if phase == EpisodePhase::Commit && self.all[id].request.is_none() {
-                self.end(id, step, Ending::Done);
+                self.end(id, step, EpisodeEnding::Done);
             }
         }
         Some(id)
@@ -230,11 +230,11 @@ fn request_of(world: &World, session: SessionId, cxid: i32) -> Option<(&Client, 
     newest.find_map(|client| Some((client, entry_of(client, (session, cxid))? as u32)))
 }
 
-fn ending_of(world: &World, client: ClientId, entry: u32) -> Ending {
+fn ending_of(world: &World, client: ClientId, entry: u32) -> EpisodeEnding {
     match &world.clients()[usize::from(client.0)].history[entry as usize].outcome {
-        RequestOutcome::Told { reply, .. } if reply.error == ErrorCode::Ok => Ending::Done,
-        RequestOutcome::Told { .. } => Ending::Refused,
-        _ => Ending::NoAnswer,
+        RequestOutcome::Told { reply, .. } if reply.error == ErrorCode::Ok => EpisodeEnding::Done,
+        RequestOutcome::Told { .. } => EpisodeEnding::Refused,
+        _ => EpisodeEnding::NoAnswer,
     }
 }
 

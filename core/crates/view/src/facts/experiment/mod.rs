@@ -27,7 +27,7 @@ use super::explainer::Explainer;
 use super::why::Answer;
 
 pub use probe::ReplayEnding;
-pub use suspects::Setting;
+pub use suspects::ConfigChange;
 
 pub const TIMINGS: u8 = 5;
 /// All replays for one answer take at most this many steps, which is about a second on the page.
@@ -38,7 +38,7 @@ const STEPS_MAX: u64 = 100_000;
 pub struct Finding {
     pub blame: Blame,
     /// A setting with which the fact does not arise, although all commands are given.
-    pub setting: Option<(Setting, Tally)>,
+    pub setting: Option<(ConfigChange, Tally)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use zablab_store::base::{ClientId, Duration, Instant};
 use super::probe::EVENT_TAIL;
 use super::request::{TrackedRequest, end_of};
 use crate::facts::why::actions::so_far;
-use crate::facts::why::{Answer, BackupTrouble, ClientFact, Ending, Need, Question};
+use crate::facts::why::{Answer, BackupTrouble, ClientFact, Need, Question, SessionEndCause};
 
 /// A late notification is missing in any timing this long after its commit, and a prompt one is not.
 const OVERDUE: Duration = Duration::from_ms(100);
@@ -30,7 +30,7 @@ pub(super) fn end_of_event(
         // Its client finds out only when it has reached another server.
         (_, Need::Client(fact))
             if matches!(&**fact, ClientFact::SessionEnded(it)
-                if matches!(it.how, Ending::LocalDropped(_))) =>
+                if matches!(it.how, SessionEndCause::LocalDropped(_))) =>
         {
             None
         }

@@ -8,7 +8,7 @@ use zablab_sim::protocol::Switch;
 use zablab_sim::world::World;
 
 use super::probe::{Probe, ReplayEnding};
-use super::suspects::{self, Setting};
+use super::suspects::{self, ConfigChange};
 use super::trial::TrialResult;
 use super::{Blame, Doubt, Finding, STEPS_MAX, TIMINGS, Tally};
 use crate::facts::why::actions::so_far;
@@ -26,7 +26,7 @@ type Suspects = u16;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Variant {
     pub(super) omitted: Suspects,
-    pub(super) setting: Option<Setting>,
+    pub(super) setting: Option<ConfigChange>,
     /// 0 is the run's own.
     pub(super) timing: u8,
 }
@@ -39,7 +39,7 @@ pub(super) struct Search {
     /// Oldest first.
     suspects: Vec<Recorded>,
     has_older: bool,
-    settings: Vec<Setting>,
+    settings: Vec<ConfigChange>,
     /// The corrections that are off. Those that the checker has confirmed come first.
     corrections: Vec<Switch>,
     confirmed: usize,
@@ -181,11 +181,11 @@ impl Search {
         Ok(group)
     }
 
-    fn setting(&self) -> Known<Option<(Setting, Tally)>> {
+    fn setting(&self) -> Known<Option<(ConfigChange, Tally)>> {
         for &setting in &self.settings {
-            if setting == Setting::Release {
+            if setting == ConfigChange::Release {
                 for switch in &self.corrections[..self.confirmed] {
-                    let setting = Setting::Correction(*switch);
+                    let setting = ConfigChange::Correction(*switch);
                     if let Some(tally) = self.tally(0, Some(setting))? {
                         return Ok(Some((setting, tally)));
                     }
@@ -197,9 +197,9 @@ impl Search {
             for switch in self
                 .corrections
                 .iter()
-                .filter(|_| setting == Setting::Release)
+                .filter(|_| setting == ConfigChange::Release)
             {
-                if let Some(found) = self.cure(Setting::Correction(*switch))? {
+                if let Some(found) = self.cure(ConfigChange::Correction(*switch))? {
                     return Ok(Some(found));
                 }
             }
@@ -209,14 +209,14 @@ impl Search {
     }
 
     /// A setting shifts the whole run, so a fact that needs a narrow race would vanish with any.
-    fn cure(&self, setting: Setting) -> Known<Option<(Setting, Tally)>> {
+    fn cure(&self, setting: ConfigChange) -> Known<Option<(ConfigChange, Tally)>> {
         let tally = self.tally(0, Some(setting))?;
         let tally = tally.filter(|it| it.reproduced >= MAJORITY);
         Ok(tally.map(|it| (setting, it)))
     }
 
     /// `None` unless a change prevents the fact in the run's own timing and in most of all.
-    fn tally(&self, omitted: Suspects, setting: Option<Setting>) -> Known<Option<Tally>> {
+    fn tally(&self, omitted: Suspects, setting: Option<ConfigChange>) -> Known<Option<Tally>> {
         let Some(mut ending) = self.result(omitted, setting, 0)?.ending else {
             return Ok(None);
         };
@@ -251,7 +251,7 @@ impl Search {
     fn result(
         &self,
         omitted: Suspects,
-        setting: Option<Setting>,
+        setting: Option<ConfigChange>,
         timing: u8,
     ) -> Known<&TrialResult> {
         let variant = Variant {

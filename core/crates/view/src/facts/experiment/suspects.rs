@@ -12,7 +12,7 @@ use crate::facts::why::actions::so_far;
 
 /// A change of the configuration that may prevent a fact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Setting {
+pub enum ConfigChange {
     ForceSync,
     /// A limit, in milliseconds, that grants a client the session timeout that it has asked for.
     SessionLimit(i32),
@@ -21,7 +21,7 @@ pub enum Setting {
     Release,
 }
 
-impl Setting {
+impl ConfigChange {
     pub(super) fn apply(self, config: &mut Config) {
         match self {
             Self::ForceSync => config.force_sync = true,
@@ -67,7 +67,7 @@ pub(super) fn settings(
     timeline: &Timeline,
     world: &World,
     client: Option<ClientId>,
-) -> Vec<Setting> {
+) -> Vec<ConfigChange> {
     let config = world.config();
     let name = client.map(|id| &world.clients()[usize::from(id.0)].name);
     let asked = so_far(timeline, world)
@@ -80,11 +80,11 @@ pub(super) fn settings(
         });
     let is_corrected = config.profile == Profile::Zablab && config.switches == Switches::all_on();
     let all = [
-        (!config.force_sync).then_some(Setting::ForceSync),
+        (!config.force_sync).then_some(ConfigChange::ForceSync),
         asked
             .filter(|ms| *ms > config.session_timeouts().1)
-            .map(Setting::SessionLimit),
-        (!is_corrected).then_some(Setting::Release),
+            .map(ConfigChange::SessionLimit),
+        (!is_corrected).then_some(ConfigChange::Release),
     ];
     all.into_iter().flatten().collect()
 }

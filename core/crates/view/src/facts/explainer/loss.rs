@@ -13,7 +13,7 @@ use super::{Explainer, Incidents};
 use crate::facts::incidents::Incident;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::why::{Answer, Hindrance, Need, Obstacle, Question, Wait, actions, servers};
-use crate::facts::writes::{Gone, Place, WriteState};
+use crate::facts::writes::{Gone, WriteOnServer, WriteState};
 
 /// How many steps a PROPOSAL is followed for.
 const FOLLOWED_STEPS: u64 = 2_000;
@@ -142,7 +142,7 @@ impl Explainer<'_> {
         }
     }
 
-    fn place(self, id: ServerId, record: &Record, world: &World) -> Place {
+    fn place(self, id: ServerId, record: &Record, world: &World) -> WriteOnServer {
         let (then, write) = (self.writes.in_world(world), self.writes.id_of(record));
         then.place(id, write, record.zxid(), &mut LogIndex::default())
     }

@@ -10,7 +10,7 @@ use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
 use crate::facts::why::{Author, LastWrite, is_retried};
 use crate::facts::writes::{WriteId, Writes};
-use crate::facts::znode_changes::{Change, changes};
+use crate::facts::znode_changes::{ZnodeChange, changes};
 
 #[derive(Clone, Debug)]
 pub struct BadAnswer {
@@ -200,7 +200,7 @@ fn missed_write(
 fn would_differ(
     (request, error, body): (&Request, ErrorCode, &ReplyBody),
     written: &str,
-    change: Change,
+    change: ZnodeChange,
 ) -> Option<bool> {
     let path = request.path()?;
     let below = written
@@ -209,14 +209,14 @@ fn would_differ(
     let reads_data = matches!(request, Request::GetData { .. } | Request::Exists { .. });
     match (error, body) {
         (ErrorCode::Ok, _) if reads_data => (written == path).then_some(true),
-        _ if change == Change::Set => None,
-        (ErrorCode::NoNode, _) => (written == path).then_some(change == Change::Create),
+        _ if change == ZnodeChange::Set => None,
+        (ErrorCode::NoNode, _) => (written == path).then_some(change == ZnodeChange::Create),
         (_, ReplyBody::Children { .. } | ReplyBody::Number(_)) if written == path => {
-            Some(change == Change::Delete)
+            Some(change == ZnodeChange::Delete)
         }
         (_, ReplyBody::Children { names, .. }) => {
             let child = below.filter(|it| !it.contains('/'))?;
-            Some(names.iter().any(|it| **it == *child) == (change == Change::Delete))
+            Some(names.iter().any(|it| **it == *child) == (change == ZnodeChange::Delete))
         }
         (_, ReplyBody::Number(_)) => below.map(|_| true),
         _ => None,

@@ -4,7 +4,9 @@ use zablab_sim::history::Timeline;
 use zablab_sim::world::Step;
 
 use super::Incident;
-use crate::facts::why::{Ending, Refusal, SessionEnd, WatchGap, ends_session, renews_watches};
+use crate::facts::why::{
+    Refusal, SessionEnd, SessionEndCause, WatchGap, ends_session, renews_watches,
+};
 use crate::facts::writes::Writes;
 
 #[derive(Default)]
@@ -23,8 +25,9 @@ impl ClientEvents {
         let (world, mut found) = (writes.world(), Vec::new());
         for client in world.clients().iter().filter(|it| ends_session(step, it)) {
             // A local session that goes with its server's role has no event at that server.
-            let end = SessionEnd::of(timeline, client.id, step.id.0)
-                .filter(|it| it.step == step.id.0 || matches!(it.how, Ending::LocalDropped(_)));
+            let end = SessionEnd::of(timeline, client.id, step.id.0).filter(|it| {
+                it.step == step.id.0 || matches!(it.how, SessionEndCause::LocalDropped(_))
+            });
             found.extend(end.map(Incident::SessionEnded));
         }
         self.refusals.retain(|it| it.lasts(world));

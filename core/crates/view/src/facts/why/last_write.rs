@@ -5,12 +5,12 @@ use zablab_store::base::ClientId;
 use zablab_store::model::{ErrorCode, Record, ReplyBody, Request, TxnBody, Zxid};
 
 use crate::facts::writes::{WriteId, Writes};
-use crate::facts::znode_changes::{Change, changes, creates_ephemeral, parent};
+use crate::facts::znode_changes::{ZnodeChange, changes, creates_ephemeral, parent};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LastWrite {
     pub path: String,
-    pub change: Change,
+    pub change: ZnodeChange,
     pub zxid: Zxid,
     pub author: Author,
     pub is_ephemeral: bool,
@@ -71,11 +71,11 @@ impl LastWrite {
                     continue;
                 }
                 match (error, change) {
-                    (NotEmpty, Change::Delete) => deleted.push(written),
-                    (NodeExists | NotEmpty | NoChildrenForEphemerals, Change::Set) => {}
-                    (NodeExists | NotEmpty | NoChildrenForEphemerals, Change::Create)
-                    | (BadVersion, Change::Create | Change::Set)
-                    | (NoNode, Change::Delete) => {
+                    (NotEmpty, ZnodeChange::Delete) => deleted.push(written),
+                    (NodeExists | NotEmpty | NoChildrenForEphemerals, ZnodeChange::Set) => {}
+                    (NodeExists | NotEmpty | NoChildrenForEphemerals, ZnodeChange::Create)
+                    | (BadVersion, ZnodeChange::Create | ZnodeChange::Set)
+                    | (NoNode, ZnodeChange::Delete) => {
                         return Some(Self {
                             path: written.to_owned(),
                             change,

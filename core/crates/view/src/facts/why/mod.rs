@@ -27,7 +27,7 @@ use zablab_store::model::{ErrorCode, Record, Request, Zxid};
 use super::votes::VoteComparison;
 use super::writes::{Gone, WriteId, Writes};
 
-pub use super::znode_changes::Change;
+pub use super::znode_changes::ZnodeChange;
 pub use anomalies::*;
 pub use client_fact::{ClientFact, LostClaim};
 pub use expiry::ExpiryReason;
@@ -36,7 +36,7 @@ pub use hindrance::{Hindrance, Obstacle, Transit};
 pub use last_write::{Author, LastWrite};
 pub(crate) use last_write::{disputed_path, is_retried};
 pub use refusal::{Ground, Refusal};
-pub use session_end::{Claim, ClaimKind, Ending, SessionEnd, ends_session};
+pub use session_end::{Claim, ClaimKind, SessionEnd, SessionEndCause, ends_session};
 pub use watches::{GapKind, WatchGap, renews_watches};
 
 /// A request in the history of a client.

@@ -17,13 +17,13 @@ use zablab_store::model::{Record, Request, TxnBody};
 
 use super::expiry::ExpiryReason;
 use crate::facts::decisions;
-use crate::facts::znode_changes::{Change, changes, creates_ephemeral};
+use crate::facts::znode_changes::{ZnodeChange, changes, creates_ephemeral};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SessionEnd {
     pub client: ClientId,
     pub step: u64,
-    pub how: Ending,
+    pub how: SessionEndCause,
     pub asked: Duration,
     pub granted: Duration,
     pub ephemerals: Vec<String>,
@@ -33,7 +33,7 @@ pub struct SessionEnd {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub enum SessionEndCause {
     Silence {
         server: ServerId,
         /// Whether the timeout was counted from the moment at which this server began to lead.
@@ -114,10 +114,14 @@ fn is_turned_down(step: &Step, own: ClientId) -> bool {
 impl SessionEnd {
     pub(crate) fn reason(&self) -> ExpiryReason {
         match &self.how {
-            Ending::Silence { reason, .. } | Ending::GaveUp(reason) => reason.clone(),
-            Ending::Ordered => ExpiryReason::Ordered,
-            Ending::LocalDropped(id) | Ending::LocalMoved(id) => ExpiryReason::Local(*id),
-            Ending::Forgotten => ExpiryReason::Unknown,
+            SessionEndCause::Silence { reason, .. } | SessionEndCause::GaveUp(reason) => {
+                reason.clone()
+            }
+            SessionEndCause::Ordered => ExpiryReason::Ordered,
+            SessionEndCause::LocalDropped(id) | SessionEndCause::LocalMoved(id) => {
+                ExpiryReason::Local(*id)
+            }
+            SessionEndCause::Forgotten => ExpiryReason::Unknown,
         }
     }
 
@@ -125,8 +129,8 @@ impl SessionEnd {
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         let is_same_way = match (&self.how, &other.how) {
             (
-                Ending::Silence { is_restarted, .. },
-                Ending::Silence {
+                SessionEndCause::Silence { is_restarted, .. },
+                SessionEndCause::Silence {
                     is_restarted: also, ..
                 },
             ) => is_restarted == also,
@@ -180,17 +184,19 @@ impl SessionEnd {
         let client = world.clients().get(index)?;
         let how = match step.actor {
             Actor::Server(server) if expires(&step, session) => match step.cause {
-                Cause::Command(_) => Ending::Ordered,
-                _ => Ending::Silence {
+                Cause::Command(_) => SessionEndCause::Ordered,
+                _ => SessionEndCause::Silence {
                     server,
                     is_restarted: is_inherited(world, server, session),
                     reason: ExpiryReason::of_timeout(client, world),
                 },
             },
-            _ if gives_up(&step, id) => Ending::GaveUp(ExpiryReason::of_timeout(client, world)),
-            _ if is_turned_down(&step, id) && is_local => Ending::LocalMoved(home),
-            _ if is_turned_down(&step, id) => Ending::Forgotten,
-            _ if is_dropped(&latest) && client.is_active() => Ending::LocalDropped(home),
+            _ if gives_up(&step, id) => {
+                SessionEndCause::GaveUp(ExpiryReason::of_timeout(client, world))
+            }
+            _ if is_turned_down(&step, id) && is_local => SessionEndCause::LocalMoved(home),
+            _ if is_turned_down(&step, id) => SessionEndCause::Forgotten,
+            _ if is_dropped(&latest) && client.is_active() => SessionEndCause::LocalDropped(home),
             _ => return None,
         };
         let granted = Duration::from_ms(client.timeout_ms.unsigned_abs().into());
@@ -239,7 +245,7 @@ fn ephemerals(timeline: &Timeline, session: SessionId, step: u64) -> Vec<String>
     for (record, ..) in timeline.monitor().ledger().filter(|it| it.1.0 < step) {
         let (is_own, body) = (record.txn.header.session == session, &record.txn.body);
         for (path, change) in changes(body) {
-            if change == Change::Delete {
+            if change == ZnodeChange::Delete {
                 all.retain(|it| it != path);
             } else if is_own && creates_ephemeral(body, path) {
                 all.push(path.to_owned());

@@ -11,7 +11,7 @@ use zablab_store::model::watch::WatchMode;
 use zablab_store::model::{ErrorCode, EventKind, Request, WatchEvent, Zxid};
 
 use crate::facts::writes::Writes;
-use crate::facts::znode_changes::{Change, changes, parent};
+use crate::facts::znode_changes::{ZnodeChange, changes, parent};
 
 /// A notification within this time of the commit is prompt, even between distant sites.
 const PROMPT_WITHIN: Duration = Duration::from_ms(200);
@@ -81,7 +81,7 @@ struct Watch<'a> {
 #[derive(Clone, Copy)]
 struct Commit {
     zxid: Zxid,
-    change: Change,
+    change: ZnodeChange,
     step: u64,
     at: Instant,
 }
@@ -147,12 +147,12 @@ impl<'a> Watch<'a> {
         for record in writes.committed_after(self.seen, steps) {
             for (path, change) in changes(&record.txn.body).into_iter().rev() {
                 let kind = match change {
-                    Change::Create => EventKind::Created,
-                    Change::Set => EventKind::DataChanged,
-                    Change::Delete => EventKind::Deleted,
+                    ZnodeChange::Create => EventKind::Created,
+                    ZnodeChange::Set => EventKind::DataChanged,
+                    ZnodeChange::Delete => EventKind::Deleted,
                 };
                 let is_covered = self.covers(path, kind)
-                    || change != Change::Set
+                    || change != ZnodeChange::Set
                         && self.covers(parent(path), EventKind::ChildrenChanged);
                 if is_covered
                     && writes.takes_effect(record)
@@ -181,8 +181,8 @@ impl<'a> Watch<'a> {
             let mut all = changes(&record.txn.body).into_iter();
             let kind = all.find_map(|(path, change)| match (self.scope, change) {
                 _ if parent(path) != self.path => None,
-                (Scope::Children, Change::Set) => Some(GapKind::ChildsData),
-                (Scope::Data, Change::Create | Change::Delete) => Some(GapKind::NewChild),
+                (Scope::Children, ZnodeChange::Set) => Some(GapKind::ChildsData),
+                (Scope::Data, ZnodeChange::Create | ZnodeChange::Delete) => Some(GapKind::NewChild),
                 _ => None,
             });
             Some(record.zxid()).zip(kind)
@@ -238,7 +238,7 @@ impl<'a> Watch<'a> {
         Some(match self.scope {
             _ if client.paused => GapKind::Away,
             _ if is_coming || !has_applied => GapKind::NotArrived(server),
-            Scope::Absence if newest.change == Change::Delete => GapKind::Undone,
+            Scope::Absence if newest.change == ZnodeChange::Delete => GapKind::Undone,
             Scope::Persistent | Scope::Recursive => GapKind::Skipped,
             _ => GapKind::NotArrived(server),
         })

@@ -13,7 +13,7 @@ use super::Writes;
 use super::holder::has_in_data;
 use super::id::WriteId;
 use super::notes::{Leader, key};
-use super::place::Place;
+use super::place::WriteOnServer;
 use crate::facts::members::machines;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::servers::stamp::Stamp;
@@ -41,7 +41,7 @@ pub struct WriteState {
     /// What the write's client knows about the outcome.
     pub told: Told,
     /// The write's state on each machine, in id order, including spare machines that are not members.
-    pub places: Vec<Place>,
+    pub places: Vec<WriteOnServer>,
     /// The member lists that must each have a quorum for this write. There are two only while the write is uncommitted
     /// during a reconfiguration.
     pub lists: Membership,
@@ -149,7 +149,7 @@ impl WriteState {
     }
 
     /// The write's state on one server.
-    pub fn on(&self, server: ServerId) -> Place {
+    pub fn on(&self, server: ServerId) -> WriteOnServer {
         self.places[usize::from(server.0) - 1]
     }
 }
@@ -179,14 +179,14 @@ impl<'a> Writes<'a> {
             (None, WriteId::Request { .. } | WriteId::Other(_)) => None,
         };
         let place = |host: &Host| match &txn {
-            None => Place::missing(host.id),
+            None => WriteOnServer::missing(host.id),
             Some(txn) if self.has_leader() => self.place_of(&self.holder(host.id, logs), txn),
             Some(_) => self.place_without_leader(&self.holder(host.id, logs), id),
         };
-        let places: Vec<Place> = self.world.hosts().iter().map(place).collect();
+        let places: Vec<WriteOnServer> = self.world.hosts().iter().map(place).collect();
         // A write that concurrent writes have overwritten on all servers does not count as durable, even if it is still in
         // their logs, because replaying those logs would not bring it back.
-        let stands = places.iter().any(Place::stands);
+        let stands = places.iter().any(WriteOnServer::stands);
         let durable = places.iter().filter(|it| it.durable && stands);
         let durable = durable.map(|it| it.server);
         let records = self.notes.records(id, self.steps());
@@ -424,8 +424,8 @@ impl<'a> Writes<'a> {
         })
     }
 
-    fn gone(&self, txn: &NumberedWrite<'a>, places: &[Place]) -> Option<Gone> {
-        let is_anywhere = places.iter().any(Place::stands);
+    fn gone(&self, txn: &NumberedWrite<'a>, places: &[WriteOnServer]) -> Option<Gone> {
+        let is_anywhere = places.iter().any(WriteOnServer::stands);
         if !self.has_leader() {
             // In the protocol that orders writes by timestamp, a server that has not received this write yet will still
             // apply it on top of the writes that it has. So the write is not gone yet.

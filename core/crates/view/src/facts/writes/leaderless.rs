@@ -16,19 +16,19 @@ use super::Writes;
 use super::fate::NumberedWrite;
 use super::holder::Holder;
 use super::id::WriteId;
-use super::place::Place;
+use super::place::WriteOnServer;
 use crate::facts::servers::server_row::CellState;
 use zablab_store::base::ServerId;
 use zablab_store::model::Record;
 
 impl<'a> Writes<'a> {
-    pub(super) fn place_without_leader(&self, holder: &Holder<'a>, id: WriteId) -> Place {
+    pub(super) fn place_without_leader(&self, holder: &Holder<'a>, id: WriteId) -> WriteOnServer {
         let server = holder.host.id;
         let record = self.record_on(server, id);
         let place = record.map(|record| self.place_of(holder, &self.txn(record)));
         place
-            .filter(Place::is_held)
-            .unwrap_or(Place::missing(server))
+            .filter(WriteOnServer::is_held)
+            .unwrap_or(WriteOnServer::missing(server))
     }
 
     /// Adjusts the state of a write on one server for protocols without a leader. These have no ensemble-wide commit, so on a
@@ -37,7 +37,7 @@ impl<'a> Writes<'a> {
         &self,
         holder: &Holder<'a>,
         txn: &NumberedWrite<'a>,
-        place: &mut Place,
+        place: &mut WriteOnServer,
     ) {
         if holder.status.is_none() {
             place.state = place.state.min(CellState::Durable);

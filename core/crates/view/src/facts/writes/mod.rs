@@ -5,7 +5,8 @@
 //!
 //! - [`Writes::log_of`]: the newest writes that one server has.
 //! - [`Writes::place`]: the state of one write on one server.
-//! - [`Writes::state`]: what became of a write ([`Fate`]), what its client knows ([`Told`]), and its [`Place`] on each server.
+//! - [`Writes::state`]: what became of a write ([`Fate`]), what its client knows ([`Told`]), and
+//!   a [`WriteOnServer`] for each server.
 //!
 //! This is the only module of the views that decides whether a write is held, committed or lost. The others format what
 //! it returns.
@@ -46,7 +47,7 @@ pub use commits::Commits;
 pub use fate::{Fate, Gone, Told, WriteState};
 pub use id::WriteId;
 pub use notes::Notes;
-pub use place::{HeldWrite, Place, ServerLog};
+pub use place::{HeldWrite, ServerLog, WriteOnServer};
 
 /// All writes of a run at one moment.
 pub struct Writes<'a> {

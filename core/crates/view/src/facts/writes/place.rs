@@ -24,7 +24,7 @@ const EPOCHS_MAX: i64 = 256;
 
 /// What one server has of one write. Another write with the same zxid does not count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Place {
+pub struct WriteOnServer {
     /// The server that this state is about.
     pub server: ServerId,
     /// The zxid of the write. In a protocol without a leader, this is the zxid that this server assigned, if any.
@@ -65,10 +65,10 @@ pub struct HeldWrite {
     /// The write's transaction, or `None` if no server has read it, as with a damaged record on an imported disk.
     pub record: Option<Arc<Record>>,
     /// The write's state on this server.
-    pub place: Place,
+    pub place: WriteOnServer,
 }
 
-impl Place {
+impl WriteOnServer {
     /// The state of a write on a server that does not have it.
     pub const fn missing(server: ServerId) -> Self {
         Self {
@@ -208,7 +208,13 @@ impl<'a> Writes<'a> {
     }
 
     /// The state of a write on a server. `zxid` is only used if the write's transaction is unknown.
-    pub fn place(&self, server: ServerId, id: WriteId, zxid: Zxid, logs: &mut LogIndex) -> Place {
+    pub fn place(
+        &self,
+        server: ServerId,
+        id: WriteId,
+        zxid: Zxid,
+        logs: &mut LogIndex,
+    ) -> WriteOnServer {
         let holder = &self.holder(server, logs);
         match self.record(id) {
             Some(_) if !self.has_leader() => self.place_without_leader(holder, id),
@@ -272,7 +278,7 @@ impl<'a> Writes<'a> {
         }
     }
 
-    pub(super) fn place_of(&self, holder: &Holder<'a>, txn: &NumberedWrite<'a>) -> Place {
+    pub(super) fn place_of(&self, holder: &Holder<'a>, txn: &NumberedWrite<'a>) -> WriteOnServer {
         let evidence = self.evidence(holder, txn);
         let is_left_behind = txn
             .overruled
@@ -355,7 +361,7 @@ struct Evidence {
 }
 
 impl Evidence {
-    fn place(&self, holder: &Holder<'_>, txn: &NumberedWrite<'_>) -> Place {
+    fn place(&self, holder: &Holder<'_>, txn: &NumberedWrite<'_>) -> WriteOnServer {
         let has_passed = holder.status.is_some_and(|it| it.applied >= txn.zxid);
         // If the newest leader's history lacks the write, a higher applied zxid does not prove that this server applied it. It
         // then only counts as committed here if the server's tree shows it.
@@ -368,21 +374,21 @@ impl Evidence {
             },
             (state, _) => state,
         };
-        Place {
+        WriteOnServer {
             state,
             durable: self.is_durable(),
             record: self.record(),
             contradicted: has_passed && committed && self.is_own && self.shown == Some(false),
-            ..Place::missing(holder.host.id)
+            ..WriteOnServer::missing(holder.host.id)
         }
     }
 
     /// The state of a write on a server that has joined a leader whose history lacks the write.
-    fn left_behind(&self, holder: &Holder<'_>, txn: &NumberedWrite<'_>) -> Place {
-        let missing = Place::missing(holder.host.id);
+    fn left_behind(&self, holder: &Holder<'_>, txn: &NumberedWrite<'_>) -> WriteOnServer {
+        let missing = WriteOnServer::missing(holder.host.id);
         // The log record only counts if it is newer than the snapshot, because recovery never replays older records.
         if self.record() == InLog::Whole && holder.log.snapshot() < Some(txn.zxid) {
-            return Place {
+            return WriteOnServer {
                 state: match txn.is_committed && self.shown == Some(true) {
                     true => CellState::Applied,
                     false => self.stored(),
@@ -399,7 +405,7 @@ impl Evidence {
             _ if had => CellState::Truncated,
             _ => CellState::Missing,
         };
-        Place { state, ..missing }
+        WriteOnServer { state, ..missing }
     }
 
     fn is_durable(&self) -> bool {

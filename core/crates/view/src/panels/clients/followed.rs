@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::servers::server_row::{Cell, CellState, ServerRow};
-use crate::facts::writes::{Fate, Place, Told, WriteId, WriteState, Writes};
+use crate::facts::writes::{Fate, Told, WriteId, WriteOnServer, WriteState, Writes};
 use crate::panels::clients::{OutcomeView, data, outcome, place};
 use crate::words::caption;
 use crate::words::value;
@@ -70,7 +70,7 @@ pub struct FollowedView {
     /// The servers on which a later write has deleted the znode.
     pub undone: Vec<ServerId>,
     /// The state of the write on each machine, in id order, including spare machines that have not been added yet.
-    pub places: Vec<Place>,
+    pub places: Vec<WriteOnServer>,
     /// The voters on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
     /// The voters of the member list in which the write needs a quorum.
@@ -274,7 +274,7 @@ impl Followed {
             _ => ("closeSession".to_owned(), ClientOutcome::ByLeader),
         };
         let undone = self.undone.map(|id| writes.state(id, logs).places);
-        let has_deleted = |it: &Place| match world.host(it.server).is_up() {
+        let has_deleted = |it: &WriteOnServer| match world.host(it.server).is_up() {
             true => it.state == CellState::Applied,
             false => it.durable,
         };
@@ -349,7 +349,7 @@ impl FollowedView {
         self.on(server).is_some_and(|place| place.displaced)
     }
 
-    fn on(&self, server: ServerId) -> Option<&Place> {
+    fn on(&self, server: ServerId) -> Option<&WriteOnServer> {
         self.places.iter().find(|place| place.server == server)
     }
 }

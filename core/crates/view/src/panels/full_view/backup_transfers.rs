@@ -120,7 +120,7 @@ fn pieces(world: &World) -> impl Iterator<Item = CargoView> {
 fn ships(world: &World) -> impl Iterator<Item = CargoView> {
     let vault = world.vault();
     let idle = vault.ships.iter().enumerate().filter(|(_, (name, _))| {
-        let theirs = |job: &zablab_sim::world::vault::Job| job.rule() == Some(name);
+        let theirs = |job: &zablab_sim::world::vault::BackupJob| job.rule() == Some(name);
         !vault.iter().any(|(_, b)| b.work.job().is_some_and(theirs))
     });
     idle.map(|(at, (name, ship))| {

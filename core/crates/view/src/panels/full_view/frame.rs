@@ -9,7 +9,7 @@
 
 use serde::Serialize;
 
-use crate::facts::writes::Place;
+use crate::facts::writes::WriteOnServer;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 
@@ -232,7 +232,7 @@ pub fn counted_first<T>(voters: &[T], counts: impl Fn(&T) -> bool) -> Vec<&T> {
 }
 
 impl Slot {
-    pub(crate) fn of(place: &Place, world: &World) -> Self {
+    pub(crate) fn of(place: &WriteOnServer, world: &World) -> Self {
         Self {
             server: place.server,
             state: place.state,

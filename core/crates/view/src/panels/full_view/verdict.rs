@@ -2,7 +2,7 @@
 
 use super::frame::{CellState, Deciders, Slot, WriteVerdict};
 use crate::facts::members::quorum::{self, count_in, disks_needed_in};
-use crate::facts::writes::{Fate, Gone, Place, Told, WriteState};
+use crate::facts::writes::{Fate, Gone, Told, WriteOnServer, WriteState};
 use zablab_sim::protocol::Protocol;
 use zablab_sim::protocol::zab::peer::RoleState;
 use zablab_sim::world::World;
@@ -46,7 +46,8 @@ pub(crate) fn verdict(world: &World, zxid: Zxid, write: &WriteState) -> WriteVer
 /// lost or on no voter's disk. `None` for any other write.
 fn stray(world: &World, write: &WriteState) -> Option<Text> {
     let committed = write.fate.was_committed();
-    let shows = |it: &&Place| it.state == CellState::Stray || !committed && it.is_served(world);
+    let shows =
+        |it: &&WriteOnServer| it.state == CellState::Stray || !committed && it.is_served(world);
     let who = Text::list(write.places.iter().filter(shows).map(|it| it.server));
     match (who.is_empty(), committed) {
         (true, _) => None,

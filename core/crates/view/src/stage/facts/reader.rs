@@ -17,7 +17,7 @@ use crate::facts::servers::epochs::{epochs_of, epochs_on_disk};
 use crate::facts::servers::files::{DiskFiles, FileCache};
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::servers::server_row::InLog;
-use crate::facts::writes::{Fate, Gone, Place, WriteId, Writes};
+use crate::facts::writes::{Fate, Gone, WriteId, WriteOnServer, Writes};
 use crate::panels::clients;
 use crate::words::text::znode::owner_of;
 use zablab_sim::protocol::HaltReason;
@@ -193,7 +193,7 @@ fn held(
     id: WriteId,
     zxid: Zxid,
     record: Option<Arc<Record>>,
-    place: &Place,
+    place: &WriteOnServer,
 ) -> Option<ServerWrite> {
     let look = RecordLook::of(place)?;
     Some(ServerWrite {

@@ -13,7 +13,7 @@ use crate::facts::servers::files::DiskFiles;
 use crate::facts::servers::log_index::RecordDamage;
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::facts::servers::server_row::{CellState, InLog};
-use crate::facts::writes::{Place, WriteId};
+use crate::facts::writes::{WriteId, WriteOnServer};
 use crate::panels::clients::ClientView;
 use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Vote;
@@ -218,7 +218,7 @@ pub enum RecordLook {
 }
 
 impl RecordLook {
-    pub(crate) fn of(place: &Place) -> Option<Self> {
+    pub(crate) fn of(place: &WriteOnServer) -> Option<Self> {
         Some(match (place.record, place.state) {
             (InLog::Damaged(RecordDamage::Torn), _) => Self::Torn,
             (InLog::Damaged(RecordDamage::Corrupt), _) => Self::Corrupt,

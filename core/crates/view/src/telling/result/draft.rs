@@ -7,7 +7,7 @@ use zablab_sim::world::{Command, End, World};
 use zablab_store::phrase::Phrase;
 
 use crate::facts::changes::data::LossCause;
-use crate::facts::changes::{Change, Effect};
+use crate::facts::changes::{Effect, EnsembleChange};
 use crate::facts::service::Service;
 use crate::facts::why::{Answer, ClientFact, Need};
 use crate::telling::moves::ClientNews;
@@ -31,7 +31,7 @@ pub struct Report {
 /// A fact that may be proposed for several places in a result keeps its type until the end.
 #[derive(Clone, Debug)]
 pub(super) enum Line {
-    Change(Change),
+    Change(EnsembleChange),
     Effect(Effect),
     News(ClientNews),
     LossCause(LossCause),
@@ -50,7 +50,7 @@ impl Line {
     pub(super) fn cause(answer: &Answer, world: &World) -> Vec<Self> {
         match &answer.wait.need {
             Need::Client(fact) if let ClientFact::SessionEnded(end) = &**fact => {
-                vec![Change::Expired(vec![End::Client(end.client)], end.reason()).into()]
+                vec![EnsembleChange::Expired(vec![End::Client(end.client)], end.reason()).into()]
             }
             _ => answer.cause(world).into_iter().map(Self::Said).collect(),
         }
@@ -95,8 +95,8 @@ impl Line {
     }
 }
 
-impl From<Change> for Line {
-    fn from(change: Change) -> Self {
+impl From<EnsembleChange> for Line {
+    fn from(change: EnsembleChange) -> Self {
         Self::Change(change)
     }
 }

@@ -3,7 +3,7 @@
 use zablab_sim::world::Command;
 
 use super::{Draft, Line, Teller};
-use crate::facts::changes::{Aftermath, Change};
+use crate::facts::changes::{Aftermath, EnsembleChange};
 use crate::facts::service::Service;
 use crate::facts::why::Question;
 use crate::words::change::effects;
@@ -14,7 +14,7 @@ impl Teller<'_> {
         if let Some(action) = &self.action {
             self.tell_outcome(draft, action);
         } else if !service.takes_writes() {
-            draft.tell([Change::WritesStop]);
+            draft.tell([EnsembleChange::WritesStop]);
         }
         draft.tell(self.audience.news.last().cloned());
         if service != Service::of(self.span.then.world()) {
@@ -24,7 +24,7 @@ impl Teller<'_> {
         let others = self
             .changes
             .iter()
-            .filter(|it| !matches!(it, Change::Joined { .. }));
+            .filter(|it| !matches!(it, EnsembleChange::Joined { .. }));
         draft.tell(others.cloned());
         if draft.main.len() + troubles.len() < 2 || self.action.is_none() {
             draft.tell([Line::Service]);
@@ -40,7 +40,7 @@ impl Teller<'_> {
         let (deed, direct, strike) = (action.deed(), action.direct_effect(), action.strike());
         let quorum = action.remaining_quorum().map(Line::from);
         let cause = strike.clone().map(Line::from).or(quorum);
-        let is_news = |change: &Change| self.changes.contains(change);
+        let is_news = |change: &EnsembleChange| self.changes.contains(change);
         let verdict = action.vault_verdict().and_then(effects::vault_verdict);
         if let Some(lines) = effects::schedule(command).or(verdict) {
             draft.tell(lines);
@@ -61,7 +61,7 @@ impl Teller<'_> {
             draft.tell(action.in_sync()).tell(strike).tell([joined]);
         } else if let Some(goes_on) = action.lost_followers() {
             draft.tell([goes_on]).tell(cause);
-        } else if let Some(starting @ Change::Starting(server)) = action.starting() {
+        } else if let Some(starting @ EnsembleChange::Starting(server)) = action.starting() {
             let own = self
                 .span
                 .answers
@@ -71,7 +71,7 @@ impl Teller<'_> {
             let why = why.or_else(|| self.why(|it| *it == Question::NoLeader));
             draft.tell([starting]).tell(why.unwrap_or_default());
         } else if strike.is_some() && takes_writes {
-            draft.tell([Change::WritesGoOn(None)]).tell(strike);
+            draft.tell([EnsembleChange::WritesGoOn(None)]).tell(strike);
         } else if matches!(command, Command::Snapshot(_) | Command::Purge { .. }) {
             draft.tell(direct.or(deed));
         } else if !takes_writes {

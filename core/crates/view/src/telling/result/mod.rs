@@ -16,7 +16,7 @@ use zablab_store::phrase::Phrase;
 use self::draft::{Draft, Line};
 pub use self::draft::{Report, SHOWN_MAX};
 use crate::facts::changes::data::{self, Loss, Outage};
-use crate::facts::changes::{Aftermath, Change};
+use crate::facts::changes::{Aftermath, EnsembleChange};
 use crate::facts::explainer::Explainer;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::service::Service;
@@ -89,7 +89,7 @@ impl Span<'_> {
             changes.retain(|it| !anyway.contains(it));
         }
         // The clients' view tells of a new holder itself.
-        changes.retain(|it| audience.news.is_empty() || !matches!(it, Change::Holds(_)));
+        changes.retain(|it| audience.news.is_empty() || !matches!(it, EnsembleChange::Holds(_)));
         Teller {
             span: self,
             audience,
@@ -105,7 +105,7 @@ struct Teller<'a> {
     audience: &'a Audience,
     action: Option<Aftermath<'a>>,
     /// The changes that would not have come without the action.
-    changes: Vec<Change>,
+    changes: Vec<EnsembleChange>,
 }
 
 impl Teller<'_> {
@@ -175,7 +175,7 @@ impl Teller<'_> {
     }
 
     /// Explains what the stage draws in red. A single halt is the headline instead.
-    fn troubles(&self, halted: &[Change]) -> Vec<Line> {
+    fn troubles(&self, halted: &[EnsembleChange]) -> Vec<Line> {
         let mut all = self.of_action(Aftermath::expired);
         all.extend(self.of_action(Aftermath::refused));
         all.extend(halted.iter().filter(|_| halted.len() > 1).cloned());
@@ -187,11 +187,12 @@ impl Teller<'_> {
     }
 
     /// Of several halts, that of the command's own server leads.
-    fn of_halt(&self, halted: &[Change]) -> Vec<Phrase> {
+    fn of_halt(&self, halted: &[EnsembleChange]) -> Vec<Phrase> {
         let own = self.span.command.and_then(Command::server);
-        let is_own = |it: &&Change| matches!(it, Change::Halted(id, _) if Some(*id) == own);
+        let is_own =
+            |it: &&EnsembleChange| matches!(it, EnsembleChange::Halted(id, _) if Some(*id) == own);
         match halted.iter().max_by_key(is_own) {
-            Some(Change::Halted(server, reason)) => change::halt(*server, reason).into(),
+            Some(EnsembleChange::Halted(server, reason)) => change::halt(*server, reason).into(),
             _ => Vec::new(),
         }
     }

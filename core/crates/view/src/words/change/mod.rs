@@ -11,9 +11,9 @@ use zablab_store::base::ServerId;
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 use super::caption::{self, Caption, SubjectNames};
-use crate::facts::changes::{Absence, CatchUp, Change};
+use crate::facts::changes::{Absence, CatchUp, EnsembleChange};
 
-impl Change {
+impl EnsembleChange {
     pub(crate) fn phrase(&self, world: &World) -> Phrase {
         let names = |who: &[End]| SubjectNames::of(who, world);
         let is = |who: &[End]| names(who).with("is", "are");

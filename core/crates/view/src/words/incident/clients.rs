@@ -5,7 +5,9 @@ use zablab_store::base::ClientId;
 use zablab_store::phrase::{Phrase, ToPhrase};
 
 use super::{listed, names};
-use crate::facts::why::{Claim, ClaimKind, Ending, GapKind, Ground, Refusal, SessionEnd, WatchGap};
+use crate::facts::why::{
+    Claim, ClaimKind, GapKind, Ground, Refusal, SessionEnd, SessionEndCause, WatchGap,
+};
 use crate::words::caption::{NAMED_MAX, z};
 use crate::words::outcome::lasting;
 
@@ -54,7 +56,7 @@ pub(super) fn session_ends(all: &[&SessionEnd], world: &World) -> Phrase {
         );
     }
     let reason = match end.how {
-        Ending::Silence {
+        SessionEndCause::Silence {
             server,
             is_restarted: false,
             ..
@@ -62,27 +64,27 @@ pub(super) fn session_ends(all: &[&SessionEnd], world: &World) -> Phrase {
             "{server} has heard nothing from {who} for the timeout of {timeout}.",
             "{server} 一直没有{who}的消息，已达超时时间 {timeout}。"; server, who, timeout
         ),
-        Ending::Silence { server, .. } => phrase!(
+        SessionEndCause::Silence { server, .. } => phrase!(
             "As a new leader, {server} restarted the timeout of {timeout}, and has heard nothing \
              from {who} since.",
             "{server} 成为 Leader 时把 {timeout}的超时重新计时，此后一直没有{who}的消息。";
             server, who, timeout
         ),
-        Ending::Ordered => phrase!(
+        SessionEndCause::Ordered => phrase!(
             "The timeout of {who} had not run out.", "{who}的会话此时并未超时。"; who
         ),
-        Ending::GaveUp(_) => phrase!(
+        SessionEndCause::GaveUp(_) => phrase!(
             "No server has ended the session of {who} yet.", "服务器还没有结束{who}的会话。"; who
         ),
-        Ending::LocalDropped(server) => phrase!(
+        SessionEndCause::LocalDropped(server) => phrase!(
             "The session of {who} was local, and ended when {server} stopped serving.",
             "{who}用的是本地会话，{server} 停止服务时它就结束了。"; who, server
         ),
-        Ending::LocalMoved(server) => phrase!(
+        SessionEndCause::LocalMoved(server) => phrase!(
             "The session of {who} was local, so only {server} knew it.",
             "{who}用的是本地会话，只有 {server} 知道它。"; who, server
         ),
-        Ending::Forgotten => phrase!(
+        SessionEndCause::Forgotten => phrase!(
             "The session of {who} did not time out, but is missing from the servers’ data.",
             "{who}的会话并未超时，但服务器的数据里已经没有它。"; who
         ),

@@ -8,8 +8,8 @@ use zablab_store::phrase::Phrase;
 
 use super::names;
 use crate::facts::why::{
-    Author, Change, ClaimKind, ClientFact, Ending, ExpiryReason, GapKind, Ground, LastWrite,
-    LostClaim, Refusal, SessionEnd, WatchGap,
+    Author, ClaimKind, ClientFact, ExpiryReason, GapKind, Ground, LastWrite, LostClaim, Refusal,
+    SessionEnd, SessionEndCause, WatchGap, ZnodeChange,
 };
 use crate::words::caption::{SubjectNames, z};
 use crate::words::outcome::lasting;
@@ -65,7 +65,7 @@ fn timeout(end: &SessionEnd, who: &Phrase) -> Phrase {
         ),
     };
     match end.how {
-        Ending::Silence {
+        SessionEndCause::Silence {
             server,
             is_restarted: true,
             ..
@@ -88,7 +88,7 @@ fn session_end(end: &SessionEnd, world: &World) -> Sentences {
         )
     };
     match &end.how {
-        Ending::Silence { server, reason, .. } => {
+        SessionEndCause::Silence { server, reason, .. } => {
             let why = match reason {
                 ExpiryReason::TooLate(_) => Phrase::default(),
                 _ => phrase!(
@@ -104,7 +104,7 @@ fn session_end(end: &SessionEnd, world: &World) -> Sentences {
                 ),
             )
         }
-        Ending::GaveUp(_) => both(
+        SessionEndCause::GaveUp(_) => both(
             timeout(end, &who),
             phrase!(
                 "It reached no server for 4/3 of that and gave up by itself, before any server \
@@ -113,24 +113,24 @@ fn session_end(end: &SessionEnd, world: &World) -> Sentences {
                 kept = with(|it| phrase!(" or deleted {it}", "，也没有删除 {it}"; it))
             ),
         ),
-        Ending::Ordered => both(
+        SessionEndCause::Ordered => both(
             timeout(end, &who),
             phrase!(
                 "An operator expired the session before that ran out{gone}.",
                 "会话还没有超时，就被运维人员强制结束{gone}。"; gone
             ),
         ),
-        Ending::LocalDropped(server) => both(
+        SessionEndCause::LocalDropped(server) => both(
             local(*server),
             phrase!(
                 "{server} forgot it when it stopped serving.", "{server} 停止服务时就丢掉了它。"; server
             ),
         ),
-        Ending::LocalMoved(server) => both(
+        SessionEndCause::LocalMoved(server) => both(
             local(*server),
             phrase!("{who} reconnected to another server.", "{who}改连了另一台服务器。"; who),
         ),
-        Ending::Forgotten => both(
+        SessionEndCause::Forgotten => both(
             phrase!(
                 "A session is part of the servers’ data, like a znode.",
                 "会话和 znode 一样，是服务器数据的一部分。"
@@ -154,7 +154,7 @@ fn lost_claim(lost: &LostClaim, world: &World) -> Sentences {
         |path| phrase!("the ephemeral {path}", "临时节点 {path}"; path),
     );
     let fate = match lost.end.as_ref().map(|it| &it.how) {
-        Some(Ending::GaveUp(_)) => phrase!(
+        Some(SessionEndCause::GaveUp(_)) => phrase!(
             "and {who} gave up the session that owned it", "而{who}放弃了它所属的会话"; who
         ),
         Some(_) => phrase!("which went with the session", "而该节点已随会话消失"),
@@ -256,9 +256,9 @@ fn last_write(write: &LastWrite, world: &World) -> Phrase {
         Author::Servers => phrase!("An earlier write", "之前的一次写入"),
     };
     let did = match write.change {
-        Change::Create => phrase!("created", "创建"),
-        Change::Set => phrase!("changed", "修改"),
-        Change::Delete => phrase!("deleted", "删除"),
+        ZnodeChange::Create => phrase!("created", "创建"),
+        ZnodeChange::Set => phrase!("changed", "修改"),
+        ZnodeChange::Delete => phrase!("deleted", "删除"),
     };
     let owned = match write.is_ephemeral {
         true => phrase!(", and its session owned it", "，这是它的会话拥有的临时节点"),

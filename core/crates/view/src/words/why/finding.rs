@@ -4,7 +4,7 @@ use zablab_sim::history::Recorded;
 use zablab_store::phrase::Phrase;
 
 use super::{Sentence, actions};
-use crate::facts::experiment::{Blame, Doubt, Finding, ReplayEnding, Setting, TIMINGS, Tally};
+use crate::facts::experiment::{Blame, ConfigChange, Doubt, Finding, ReplayEnding, TIMINGS, Tally};
 use crate::facts::why::Question;
 
 impl Finding {
@@ -67,7 +67,7 @@ fn who_did(commands: &[&Recorded], scripted: &[u64]) -> Phrase {
 fn of_commands(
     did: &Phrase,
     groups: &[Vec<Recorded>],
-    setting: Option<Setting>,
+    setting: Option<ConfigChange>,
     ending: &Phrase,
 ) -> Phrase {
     let without = match groups {
@@ -114,16 +114,16 @@ fn of_nothing(blame: &Blame) -> Phrase {
     phrase!("The cause was not determined: {why}.", "起因未能确定：{why}。"; why)
 }
 
-fn name(setting: Setting) -> Phrase {
+fn name(setting: ConfigChange) -> Phrase {
     match setting {
-        Setting::ForceSync => phrase!("forceSync=yes", "forceSync=yes"),
-        Setting::SessionLimit(_) => {
+        ConfigChange::ForceSync => phrase!("forceSync=yes", "forceSync=yes"),
+        ConfigChange::SessionLimit(_) => {
             phrase!("a higher maxSessionTimeout", "更大的 maxSessionTimeout")
         }
-        Setting::Correction(switch) => {
+        ConfigChange::Correction(switch) => {
             phrase!("the correction {it}", "含修正 {it} 的版本"; it = switch.card().name)
         }
-        Setting::Release => phrase!("ZabLab’s own rules", "ZabLab 自己的规则"),
+        ConfigChange::Release => phrase!("ZabLab’s own rules", "ZabLab 自己的规则"),
     }
 }
 

@@ -16,7 +16,7 @@ use zablab_core::tree::{DataTree, Database, is_local, path};
 
 use super::srvr::Answer;
 use crate::backup::chain::{Chain, Presence};
-use crate::backup::rebuild::{self, Trial};
+use crate::backup::rebuild::{self, ChainRecovery};
 use crate::backup::server::Server;
 use crate::backup::vault::VaultDir;
 use crate::backup::verdict::{Hex, ServerVerdict};
@@ -160,7 +160,7 @@ pub fn by_restore(
     count_at: Option<Zxid>,
     progress: bool,
 ) -> (Checked, Option<NodeCount>) {
-    let restored = Trial::of(vault, chain, progress).and_then(|trial| {
+    let restored = ChainRecovery::of(vault, chain, progress).and_then(|trial| {
         let files = trial.files.clone();
         let end = trial.end(vault, chain)?;
         Ok((

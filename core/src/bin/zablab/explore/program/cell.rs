@@ -9,7 +9,7 @@ use zablab_core::text;
 
 use super::child::Exit;
 use super::kept::Kept;
-use super::plan::{Place, described};
+use super::plan::{PlannedFault, described};
 use super::printed::Printed;
 use super::run::Run;
 
@@ -54,7 +54,7 @@ impl Verdict {
 }
 
 pub struct Cell {
-    pub place: Place,
+    pub place: PlannedFault,
     pub verdict: Verdict,
     pub exit: Exit,
     pub sentence: Text,
@@ -66,7 +66,7 @@ pub struct Cell {
 }
 
 impl Cell {
-    pub fn of(place: &Place, run: &Run, baseline: &Baseline, usual: &Printed) -> Self {
+    pub fn of(place: &PlannedFault, run: &Run, baseline: &Baseline, usual: &Printed) -> Self {
         let verdict = match run.ended.exit {
             _ if run.struck.is_err() => Verdict::Missed,
             _ if run.ended.is_success() => Verdict::Holds,
@@ -121,7 +121,7 @@ pub enum Blank {
 }
 
 impl Blank {
-    pub fn of(place: &Place, run: &Run, baseline: &Arc<Baseline>) -> Option<Self> {
+    pub fn of(place: &PlannedFault, run: &Run, baseline: &Arc<Baseline>) -> Option<Self> {
         let wanted = &baseline.first[place.index];
         let earliest = baseline.first[..place.index].iter().position(|request| {
             (&request.client, request.operation, &request.path)
@@ -143,7 +143,7 @@ impl Blank {
 
 /// Another order does no harm, but a request that the first run lacks has no cell. Those after
 /// the fault do not count, because a program should react to it.
-fn difference(place: &Place, run: &Run, baseline: &Baseline) -> Option<Text> {
+fn difference(place: &PlannedFault, run: &Run, baseline: &Baseline) -> Option<Text> {
     if run.struck == Err(Miss::NoRequest) {
         let expected = &baseline.first[place.index];
         return Some(text!(

@@ -21,7 +21,7 @@ use zablab_core::text;
 use self::cell::{Blank, Cell, Verdict};
 use self::child::Exit;
 use self::kept::Keeper;
-use self::plan::{COMMIT_DELAY_MIN, Place, RUNS_MAX, Row};
+use self::plan::{COMMIT_DELAY_MIN, PlannedFault, RUNS_MAX, Row};
 use self::printed::Printed;
 use self::report::Report;
 use self::run::Run;
@@ -159,7 +159,7 @@ impl Mapper<'_> {
 
     fn run_with_fault(
         &self,
-        place: &Place,
+        place: &PlannedFault,
         baseline: &Arc<Baseline>,
         timeout: Duration,
     ) -> Result<Run, CliError> {
@@ -191,7 +191,7 @@ impl Mapper<'_> {
 
     fn cells(
         &self,
-        places: &[Place],
+        places: &[PlannedFault],
         baseline: &Arc<Baseline>,
         usual: &Printed,
         timeout: Duration,
@@ -206,8 +206,8 @@ impl Mapper<'_> {
         tell(&plan, options.lang);
         let bar = progress_bar("runs", places.len());
         bar.tick();
-        let play = |place: &Place| self.run_with_fault(place, baseline, timeout);
-        let judge = |place: &Place, mut run: Run| -> Result<Result<Cell, Blank>, CliError> {
+        let play = |place: &PlannedFault| self.run_with_fault(place, baseline, timeout);
+        let judge = |place: &PlannedFault, mut run: Run| -> Result<Result<Cell, Blank>, CliError> {
             bar.inc(1);
             if options.cell.is_none()
                 && let Some(blank) = Blank::of(place, &run, baseline)

@@ -109,14 +109,14 @@ impl Row {
 
 /// A fault and the request that it strikes.
 #[derive(Clone)]
-pub struct Place {
+pub struct PlannedFault {
     pub row: Row,
     /// The request's index in the list of the first run.
     pub index: usize,
     pub nth: u32,
 }
 
-impl Place {
+impl PlannedFault {
     /// The value of `--cell`.
     pub fn key(&self) -> String {
         format!("{}:{}", self.row.key(), self.nth)
@@ -140,7 +140,7 @@ pub fn whole_map(
     requests: &[ListedRequest],
     can_delay_commits: bool,
     options: &ExploreOptions,
-) -> Result<Vec<Place>, CliError> {
+) -> Result<Vec<PlannedFault>, CliError> {
     let mut rows = Row::FIXED.to_vec();
     for owner in requests.iter().flat_map(|request| &request.owners) {
         let row = Row::OwnerExpired(owner.clone());
@@ -153,9 +153,9 @@ pub fn whole_map(
         Row::Expired => options.expires(),
         _ => true,
     });
-    let places: Vec<Place> = rows
+    let places: Vec<PlannedFault> = rows
         .iter()
-        .flat_map(|row| Place::all_of(row, requests))
+        .flat_map(|row| PlannedFault::all_of(row, requests))
         .collect();
     let limit = options.budget.unwrap_or(RUNS_MAX);
     if places.len() > limit {
@@ -169,8 +169,12 @@ pub fn whole_map(
     Ok(places)
 }
 
-pub fn one_cell(row: &Row, nth: &str, requests: &[ListedRequest]) -> Result<Place, CliError> {
-    let found = Place::all_of(row, requests).find(|place| nth.parse() == Ok(place.nth));
+pub fn one_cell(
+    row: &Row,
+    nth: &str,
+    requests: &[ListedRequest],
+) -> Result<PlannedFault, CliError> {
+    let found = PlannedFault::all_of(row, requests).find(|place| nth.parse() == Ok(place.nth));
     found.ok_or_else(|| {
         let list = listed(requests.iter().filter(|request| row.can_strike(request)));
         let advice = match list.is_empty() {

@@ -21,7 +21,7 @@ use zablab_core::storage::{RecoverOptions, Recovery};
 pub use self::cause::cause;
 use self::loss::Loss;
 use self::plan::{Plan, Repaired};
-use self::trial::Trial;
+use self::trial::StartResult;
 use crate::server_files::data_dir::DataDir;
 
 /// Each trial is a whole recovery, so a large directory gets fewer: after `TRIALS_MIN` of them,
@@ -66,14 +66,18 @@ pub fn advice(dir: &DataDir, rules: &RecoverOptions, refused: &Recovery) -> Advi
         };
         tried.push(files.plan.clone());
         match trial::run(&mut files, &mut bytes) {
-            Trial::Starts(zxid, loss) => repairs.push(Repair {
+            StartResult::Starts(zxid, loss) => repairs.push(Repair {
                 plan: files.plan,
                 zxid,
                 loss,
             }),
-            Trial::Needs(steps) => waiting.extend(steps.into_iter().map(|it| (files.clone(), it))),
-            Trial::UnknownBeginning if files.plan.size() == 1 => fallback = next_step::trust_logs(),
-            Trial::UnknownBeginning => {}
+            StartResult::Needs(steps) => {
+                waiting.extend(steps.into_iter().map(|it| (files.clone(), it)))
+            }
+            StartResult::UnknownBeginning if files.plan.size() == 1 => {
+                fallback = next_step::trust_logs()
+            }
+            StartResult::UnknownBeginning => {}
         }
     }
     repairs.sort_by_key(|it| {

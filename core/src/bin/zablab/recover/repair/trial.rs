@@ -13,7 +13,7 @@ use crate::exactness::{self, Exactness};
 use crate::recover;
 use crate::server_files::layout;
 
-pub enum Trial {
+pub enum StartResult {
     Starts(Zxid, Loss),
     /// One of these steps may help.
     Needs(Vec<Step>),
@@ -22,16 +22,16 @@ pub enum Trial {
 }
 
 /// Tries a start, and adds the size of the files that it needed to `bytes`.
-pub fn run(files: &mut Repaired, bytes: &mut u64) -> Trial {
+pub fn run(files: &mut Repaired, bytes: &mut u64) -> StartResult {
     let recovery = layout::recovery(&mut files.dir, &files.rules);
     *bytes += files.bytes();
     let Ok(recovery) = recovery else {
-        return Trial::Needs(Vec::new());
+        return StartResult::Needs(Vec::new());
     };
     let (snapshot, report) = loaded_snapshot(&recovery);
     *bytes += snapshot.map_or(0, |it| files.dir.files[it].len());
     let Ok(db) = &recovery.outcome else {
-        return Trial::Needs(next_steps(files, &recovery));
+        return StartResult::Needs(next_steps(files, &recovery));
     };
     // A server keeps the owners that it has read in a damaged snapshot, and may delete znodes for
     // their sake.
@@ -39,7 +39,7 @@ pub fn run(files: &mut Repaired, bytes: &mut u64) -> Trial {
         && files.rules.corrupt_snapshot_leaves_traces
     {
         let away = corrupt.file.clone().map(Step::MoveSnapshot);
-        return Trial::Needs(longer(corrupt).into_iter().chain(away).collect());
+        return StartResult::Needs(longer(corrupt).into_iter().chain(away).collect());
     }
     let logged = recovery.window.back().and_then(|it| it.txn.digest);
     let is_confirmed = logged == Some(db.tree.digest());
@@ -47,17 +47,17 @@ pub fn run(files: &mut Repaired, bytes: &mut u64) -> Trial {
     // A digest does not cover sessions, so it cannot excuse a gap that the check would refuse.
     let hazard = Judgement::of(&files.dir, None, &recovery, false).hazard;
     if let Some((file, at)) = hole.filter(|_| !is_confirmed || hazard.is_some()) {
-        return Trial::Needs(vec![Step::EndAt(file, at)]);
+        return StartResult::Needs(vec![Step::EndAt(file, at)]);
     }
     let older = snapshot.cloned().map(Step::MoveSnapshot);
     let is_unrepaired = |it: &Finding| matches!(it, Finding::SnapshotDigestNeverMet { .. });
     if !is_confirmed && report.iter().any(is_unrepaired) {
-        return Trial::Needs(older.into_iter().collect());
+        return StartResult::Needs(older.into_iter().collect());
     }
     match exactness::judge(&files.dir, &recovery, &files.snapshots) {
         Exactness::Proven => {}
         Exactness::Consistent if !loss.is_serious() => loss.may_be_fuzzy = !loss.is_nothing(),
-        _ => return Trial::Needs(older.into_iter().chain([Step::Upgrade]).collect()),
+        _ => return StartResult::Needs(older.into_iter().chain([Step::Upgrade]).collect()),
     }
     if snapshot.is_none() && !is_confirmed {
         let first = report.iter().find_map(|finding| match finding {
@@ -67,13 +67,13 @@ pub fn run(files: &mut Repaired, bytes: &mut u64) -> Trial {
         match first {
             // Even the first snapshot may have held data, as it does after a restore.
             Some(first) if first.epoch().0 <= 1 && files.snapshots.is_empty() => {}
-            Some(_) => return Trial::UnknownBeginning,
-            None => return Trial::Needs(Vec::new()),
+            Some(_) => return StartResult::UnknownBeginning,
+            None => return StartResult::Needs(Vec::new()),
         }
     }
     let served = recover::served(&recovery, files.rules.extended_types);
     loss.deleted = served.and_then(|served| recover::lost(db, &served));
-    Trial::Starts(db.last_zxid, loss)
+    StartResult::Starts(db.last_zxid, loss)
 }
 
 /// The steps that may get a server past its refusal, the smallest first.
