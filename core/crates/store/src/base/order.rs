@@ -32,7 +32,7 @@ impl<T> Order for [T] {
     type Item = T;
 
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
-        let mut from = places(self.len(), &|a, b| compare(&self[a], &self[b]));
+        let mut from = sorted_indexes(self.len(), &|a, b| compare(&self[a], &self[b]));
         for start in 0..from.len() {
             // Apply the permutation in place, one cycle at a time.
             let mut at = start;
@@ -50,7 +50,7 @@ impl<T> Order for [T] {
 
 /// Returns the indexes `0..len` in sorted order.
 #[inline(never)]
-fn places(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+pub(crate) fn sorted_indexes(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut places: Vec<usize> = (0..len).collect();
     places.sort_by(|a, b| compare(*a, *b));
     places

@@ -6,12 +6,9 @@
 //!
 //! In ZooKeeper: `DataTree.serializeNode`.
 
-use std::ops::Bound;
 use std::sync::Arc;
 
-use rpds::RedBlackTreeSetSync;
-
-use crate::tree::{DataTree, Znode};
+use crate::tree::{ChildName, DataTree, Znode};
 
 /// The position of a walk over the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,24 +24,16 @@ struct Family {
     /// Its path; empty for the root.
     path: String,
     /// The names of its children at the time it was visited.
-    children: RedBlackTreeSetSync<Arc<str>>,
-    /// The child visited last.
-    last: Option<Arc<str>>,
+    children: Arc<[ChildName]>,
+    /// How many of them have had their turn.
+    done: usize,
 }
 
 impl Family {
     fn next(&mut self) -> Option<String> {
-        let after = self
-            .last
-            .as_deref()
-            .map_or(Bound::Unbounded, Bound::Excluded);
-        let name = self
-            .children
-            .range::<str, _>((after, Bound::Unbounded))
-            .next()?;
-        let path = [&self.path, "/", name].concat();
-        self.last = Some(name.clone());
-        Some(path)
+        let name = self.children.get(self.done)?;
+        self.done += 1;
+        Some([&self.path, "/", name.as_str()].concat())
     }
 }
 
@@ -78,8 +67,8 @@ impl TreeWalk {
             if !node.children.is_empty() {
                 self.open.push(Family {
                     path,
-                    children: node.children.clone(),
-                    last: None,
+                    children: node.children.names().cloned().collect(),
+                    done: 0,
                 });
             }
         }

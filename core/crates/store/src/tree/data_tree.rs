@@ -14,9 +14,11 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
+use imbl::OrdMap;
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
 
 use super::acl::{AclId, AclTable};
+use super::children::{ChildName, Children};
 use super::path;
 use super::quota;
 use super::rules::TreeRules;
@@ -30,7 +32,7 @@ type PathSet = RedBlackTreeSetSync<Arc<str>>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DataTree {
-    nodes: RedBlackTreeMapSync<Arc<str>, Znode>,
+    nodes: OrdMap<Arc<str>, Znode>,
     acls: AclTable,
     ephemerals: RedBlackTreeMapSync<SessionId, PathSet>,
     /// The containers and TTL nodes, which the leader checks periodically for deletion.
@@ -57,8 +59,8 @@ impl DataTree {
         let mut config = plain();
         config.acl = tree.acls.take(&[Acl::world(perms::READ)]);
         config.stat.aversion = -1;
-        tree.put(path::CONFIG, config);
-        tree.attach(path::CONFIG);
+        tree.put(path::CONFIG.into(), config);
+        tree.attach(path::CONFIG.into());
         tree
     }
 
@@ -72,7 +74,7 @@ impl DataTree {
 
     fn bare() -> Self {
         Self {
-            nodes: RedBlackTreeMapSync::new_sync(),
+            nodes: OrdMap::new(),
             acls: AclTable::new(),
             ephemerals: RedBlackTreeMapSync::new_sync(),
             reapable: RedBlackTreeSetSync::new_sync(),
@@ -88,7 +90,7 @@ impl DataTree {
 
     /// The number of znodes.
     pub fn len(&self) -> usize {
-        self.nodes.size()
+        self.nodes.len()
     }
 
     /// True before the first node is loaded.
@@ -102,7 +104,7 @@ impl DataTree {
     }
 
     /// Names of the children of `path` in order; none for a missing node.
-    pub fn iter_children(&self, path: &str) -> impl Iterator<Item = &Arc<str>> {
+    pub fn iter_children(&self, path: &str) -> impl Iterator<Item = &str> {
         self.node(path)
             .into_iter()
             .flat_map(|node| node.children.iter())
@@ -160,8 +162,9 @@ impl DataTree {
     pub fn insert_raw(&mut self, path: &str, node: Znode) {
         self.acls.add_use(node.acl);
         let (path, owner) = (path::normal(path), node.stat.owner());
-        self.put(path, node);
-        self.attach(path);
+        let key: Arc<str> = path.into();
+        self.put(key.clone(), node);
+        self.attach(key);
         if path == path::ROOT {
             self.delist(path, owner);
         }
@@ -210,7 +213,7 @@ impl DataTree {
         let first: Arc<str> = format!("{path}/").into();
         let behind: Arc<str> = format!("{path}0").into();
         let range = (Bound::Excluded(first), Bound::Excluded(behind));
-        self.nodes.range::<Arc<str>, _>(range)
+        self.nodes.range::<_, Arc<str>>(range)
     }
 
     /// The first path at which clients could see a difference between two trees, or `None` if there is none. ACLs are compared by
@@ -272,36 +275,35 @@ impl DataTree {
         }
     }
 
-    /// Inserts a node, replacing any existing node at `path`, and returns the tree's shared copy of the path. It does not
-    /// add the node to its parent's children.
-    pub(super) fn put(&mut self, path: &str, node: Znode) -> Arc<str> {
-        let key: Arc<str> = match self.remove_node(path) {
-            Some((key, _)) => key,
-            None => path.into(),
-        };
-        self.put_new(key.clone(), node);
-        key
+    /// Inserts a node, replacing any existing node at `path`. It does not add the node to its
+    /// parent's children.
+    pub(super) fn put(&mut self, path: Arc<str>, mut node: Znode) {
+        self.remove_node(&path);
+        self.account_for(&path, &mut node);
+        self.nodes.insert(path, node);
     }
 
-    /// Like [`Self::put`], for a path that the tree is known to lack.
-    pub(super) fn put_new(&mut self, key: Arc<str>, mut node: Znode) {
-        node.refresh_digest(&key);
+    /// Adds a new node to the digest and the indexes, but not yet to the map.
+    pub(super) fn account_for(&mut self, path: &Arc<str>, node: &mut Znode) {
+        node.refresh_digest(path);
         self.count(0, node.digest);
-        self.quotas += usize::from(quota::is_below(&key));
-        self.enlist(&key, node.stat.owner());
-        self.nodes.insert_mut(key, node);
+        self.quotas += usize::from(quota::is_below(path));
+        self.enlist(path, node.stat.owner());
     }
 
-    /// The digest does not cover the names of children, so they can be changed freely.
-    pub(super) fn children_mut(&mut self, path: &str) -> Option<&mut PathSet> {
-        self.nodes.get_mut(path).map(|node| &mut node.children)
+    /// Completes a tree whose map has only the root. `nodes` have been accounted for.
+    pub(super) fn fill_below_root(
+        &mut self,
+        children: Children,
+        nodes: impl Iterator<Item = (Arc<str>, Znode)>,
+    ) {
+        self.change(path::ROOT, |root| root.children = children);
+        self.nodes.extend(nodes);
     }
 
     /// Removes only the node itself. Its parent still lists it as a child, and its own children stay in the tree.
     pub(super) fn remove_node(&mut self, path: &str) -> Option<(Arc<str>, Znode)> {
-        let (key, node) = self.nodes.get_key_value(path)?;
-        let (key, node) = (key.clone(), node.clone());
-        self.nodes.remove_mut(path);
+        let (key, node) = self.nodes.remove_with_key(path)?;
         self.count(node.digest, 0);
         self.quotas -= usize::from(quota::is_below(&key));
         self.acls.drop_use(node.acl);
@@ -310,12 +312,12 @@ impl DataTree {
     }
 
     /// Adds a node to its parent's children.
-    fn attach(&mut self, path: &str) {
-        if let Some((parent, name)) = path::split(path)
+    fn attach(&mut self, path: Arc<str>) {
+        if let Some((parent, name)) = path::split(&path)
             && !name.is_empty()
-            && let Some(children) = self.children_mut(parent)
+            && let Some(parent) = self.nodes.get_mut(parent)
         {
-            children.insert_mut(name.into());
+            parent.children.insert(ChildName::of(path));
         }
     }
 

@@ -35,6 +35,7 @@ pub mod watches;
 pub mod znode;
 
 mod apply;
+mod children;
 mod digest;
 mod loading;
 mod pending;
@@ -45,6 +46,8 @@ mod tests;
 pub use acl::{AclId, AclTable};
 pub use apply::{Applied, Change, NodeChange, is_poison};
 pub use auth::AuthId;
+pub(crate) use children::ChildName;
+pub use children::Children;
 pub use data_tree::DataTree;
 pub use database::Database;
 pub(crate) use loading::TreeLoader;

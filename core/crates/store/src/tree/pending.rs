@@ -59,7 +59,7 @@ impl Pending {
             stat: node.stat,
             data: node.data.clone(),
             acl: tree.acl_of(node).cloned(),
-            children: node.children.size() as i32,
+            children: node.children.len() as i32,
         })
     }
 

@@ -100,7 +100,7 @@ impl Database {
                     watches.watch_children(path, conn, rules);
                 }
                 Ok(ReplyBody::Children {
-                    names: node.children.iter().map(|name| name.to_string()).collect(),
+                    names: node.children.iter().map(str::to_owned).collect(),
                     stat: node.client_stat(),
                 })
             }

@@ -2,11 +2,8 @@
 //!
 //! In ZooKeeper: `DataNode`, `StatPersisted`, `EphemeralType`.
 
-use std::sync::Arc;
-
-use rpds::RedBlackTreeSetSync;
-
 use super::acl::AclId;
+use super::children::Children;
 use super::digest;
 use crate::base::SessionId;
 use crate::model::txn::Data;
@@ -108,15 +105,14 @@ impl NodeOwner {
 }
 
 /// A node of the tree.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Znode {
     /// The node's data. Null (`None`) is different from empty data.
     pub data: Option<Data>,
     /// The id of its ACL in the tree's table.
     pub acl: AclId,
     pub stat: NodeStat,
-    /// Names of children, sorted.
-    pub children: RedBlackTreeSetSync<Arc<str>>,
+    pub children: Children,
     /// Its contribution to the tree's digest. The tree keeps it up to date.
     pub(super) digest: u32,
 }
@@ -128,7 +124,7 @@ impl Znode {
             data,
             acl,
             stat,
-            children: RedBlackTreeSetSync::new_sync(),
+            children: Children::default(),
             digest: 0,
         }
     }
@@ -140,7 +136,7 @@ impl Znode {
 
     /// The statistics as a client sees them.
     pub fn client_stat(&self) -> Stat {
-        let (length, children) = (self.data_length(), self.children.size());
+        let (length, children) = (self.data_length(), self.children.len());
         client_stat(&self.stat, length, children)
     }
 

@@ -150,7 +150,7 @@ fn is_same(trees: [&DataTree; 2], nodes: [Option<&Znode>; 2]) -> bool {
         return false;
     };
     ours.stat == theirs.stat
-        && ours.children.size() == theirs.children.size()
+        && ours.children.len() == theirs.children.len()
         && ours.data == theirs.data
         && trees[0].acl_of(ours) == trees[1].acl_of(theirs)
 }

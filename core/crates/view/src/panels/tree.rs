@@ -96,12 +96,12 @@ impl TreeView {
             let Some(node) = tree.node(&path) else {
                 continue;
             };
-            let many = node.children.size() > MANY || path == path::ZOOKEEPER;
+            let many = node.children.len() > MANY || path == path::ZOOKEEPER;
             let folded = many && path != path::ROOT;
-            let open = node.children.size() > 0 && folded == toggled.contains(&path);
+            let open = !node.children.is_empty() && folded == toggled.contains(&path);
             if open {
                 let children = node.children.iter().rev();
-                left.extend(children.map(|name| (path::join(&path, name), &**name, level + 1)));
+                left.extend(children.map(|name| (path::join(&path, name), name, level + 1)));
             }
             if rows.len() == ROWS {
                 more += 1;
@@ -110,7 +110,7 @@ impl TreeView {
             rows.push(TreeRow {
                 name: name.to_owned(),
                 level,
-                children: node.children.size() as u64,
+                children: node.children.len() as u64,
                 open,
                 kind: znode::kind(world, node),
                 data: znode::preview(node),

@@ -233,7 +233,7 @@ fn never_deleted(path: &str, stat: &NodeStat, tree: &DataTree) -> bool {
         // count it among the root's children.
         let children = node
             .children
-            .size()
+            .len()
             .saturating_sub((path == path::ROOT).into());
         let has_all = usize::try_from(node.stat.cversion) == Ok(children);
         node.stat.pzxid <= stat.czxid || (has_all && node.stat.czxid <= stat.czxid)

@@ -323,10 +323,9 @@ pub(super) fn is_stale(run: &Played<'_>, step: &Step, asked: &Invocation) -> Opt
         (ReplyBody::Data { stat, .. } | ReplyBody::Stat(stat), Some(it)) => {
             stat.mzxid != it.stat.mzxid
         }
-        (ReplyBody::Children { names, .. }, Some(it)) => !names
-            .iter()
-            .map(|it| &**it)
-            .eq(it.children.iter().map(|it| &**it)),
+        (ReplyBody::Children { names, .. }, Some(it)) => {
+            !names.iter().map(|it| &**it).eq(it.children.iter())
+        }
         _ => return None,
     })
 }

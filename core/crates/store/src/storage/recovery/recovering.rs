@@ -226,7 +226,7 @@ impl Recovering {
                     return self.refuse(StartRefusal::Corrupt(corrupt));
                 }
                 if survives {
-                    let mut read = reader.database().clone();
+                    let mut read = reader.finish().database;
                     self.add_leftovers(&mut read);
                     self.leftover = Some(read);
                 }
@@ -242,7 +242,7 @@ impl Recovering {
     }
 
     fn start_replay(&mut self, reader: SnapshotReader) -> RecoveryPhase {
-        let (file, zxid) = (reader.name().clone(), reader.database().last_zxid);
+        let (file, zxid) = (reader.name().clone(), snapshot::zxid_of(reader.name()));
         self.given_up += reader.progress().0;
         let longest = reader.longest();
         let mut loaded = reader.finish();

@@ -90,19 +90,9 @@ impl SnapshotReader {
         self.longest
     }
 
-    /// The sessions and nodes read so far. Recovery needs them because ZooKeeper keeps some of them when the file proves corrupt.
-    pub const fn database(&self) -> &Database {
-        &self.loaded.database
-    }
-
     /// Reads about `bytes` more bytes. Returns true when the snapshot is fully loaded.
     pub fn advance(&mut self, bytes: u64) -> Result<bool, Corrupt> {
-        let read = self.read_until(self.items.position().saturating_add(bytes));
-        self.loader.flush(&mut self.loaded.database.tree);
-        read.map(|()| self.done)
-    }
-
-    fn read_until(&mut self, until: u64) -> Result<(), Corrupt> {
+        let until = self.items.position().saturating_add(bytes);
         while !self.done && self.items.position() <= until {
             let at = self.items.position();
             let read = self.items.next_item();
@@ -115,10 +105,13 @@ impl SnapshotReader {
             });
             taken.map_err(|corrupt| corrupt.within(&self.name, 0))?;
         }
-        Ok(())
+        Ok(self.done)
     }
 
-    pub fn finish(self) -> LoadedSnapshot {
+    /// What has been read so far, even if the file has proved corrupt: ZooKeeper then keeps some
+    /// of its sessions and nodes.
+    pub fn finish(mut self) -> LoadedSnapshot {
+        self.loader.flush(&mut self.loaded.database.tree);
         self.loaded
     }
 
@@ -245,7 +238,7 @@ fn place(
     extended: bool,
 ) -> Result<(), Why> {
     let has_place = match split(&path) {
-        Some((parent, _)) => loader.open(&mut db.tree, parent),
+        Some((parent, _)) => loader.has_parent(&mut db.tree, parent),
         None => path.is_empty(),
     };
     if !has_place {

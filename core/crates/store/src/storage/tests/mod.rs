@@ -5,6 +5,7 @@ mod archive;
 mod backup;
 mod disk;
 mod epochs;
+mod loading;
 mod log;
 mod purge;
 mod recovery;

@@ -8,7 +8,7 @@ use crate::model::ReplyBody;
 use crate::model::txn::Data;
 use crate::model::{Acl, ErrorCode, TxnBody, TxnHeader, Zxid};
 use crate::tree::znode::{NodeOwner, NodeStat, Znode};
-use crate::tree::{DataTree, TreeRules};
+use crate::tree::{ChildName, DataTree, TreeRules};
 use crate::tree::{path, quota};
 
 /// The context for applying a transaction to the tree.
@@ -122,10 +122,10 @@ impl ApplyContext<'_> {
             }
             return Err(ErrorCode::NodeExists);
         }
-        let zxid = self.header.zxid;
+        let (zxid, key) = (self.header.zxid, Arc::<str>::from(birth.path));
         self.tree.change(parent, |parent| {
             raise(&mut parent.stat, birth.parent_cversion, zxid);
-            parent.children.insert_mut(name.into());
+            parent.children.insert(ChildName::of(key.clone()));
         });
         let stat = NodeStat::created(zxid, self.header.time_ms, birth.owner);
         let acl = self.tree.take_acl(birth.acl);
@@ -135,7 +135,7 @@ impl ApplyContext<'_> {
             stat: node.client_stat(),
         };
         let bytes = node.data.as_ref().map_or(0, |data| data.len());
-        let key = self.tree.put(birth.path, node);
+        self.tree.put(key.clone(), node);
         quota::created(self.tree, &key, bytes);
         self.note(&key, Change::Created);
         self.note(&parent_key, Change::Children);
@@ -172,7 +172,7 @@ impl ApplyContext<'_> {
         if taken.is_some() || self.rules.raise_parent_pzxid {
             let zxid = self.header.zxid;
             self.tree.change(parent, |parent| {
-                parent.children.remove_mut(name);
+                parent.children.remove(name);
                 parent.stat.pzxid = parent.stat.pzxid.max(zxid);
             });
         }

@@ -192,9 +192,9 @@ fn assert_books_after(db: &Database, replayed: bool) {
     assert_eq!(tree.digest(), sum, "the digest is the sum over all nodes");
     for (path, node) in tree.iter() {
         let (parent, name) = super::path::split(path).expect("paths have a slash");
-        let known = tree.iter_children(parent).any(|child| **child == *name);
+        let known = tree.iter_children(parent).any(|child| child == name);
         assert!(known || &**path == "/", "{path} is known to its parent");
-        for name in &node.children {
+        for name in node.children.iter() {
             let child = super::path::join(path, name);
             assert!(tree.node(&child).is_some(), "{child} exists");
         }

@@ -54,7 +54,7 @@ fn operations_of_a_multi_see_each_other() {
         panic!("a multi answers with a multi");
     };
     assert!(results.iter().all(|(code, _)| *code == ErrorCode::Ok));
-    let names: Vec<&str> = leader.db.tree.iter_children("/m").map(|n| &**n).collect();
+    let names: Vec<&str> = leader.db.tree.iter_children("/m").collect();
     assert_eq!(names, ["s-0000000001"]);
     assert_books(&leader.db);
 }

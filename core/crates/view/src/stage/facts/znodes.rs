@@ -128,9 +128,7 @@ pub(crate) fn count_undrawn<'a>(
 
 /// The paths of the root's children, without `/zookeeper`.
 pub(crate) fn top_level(tree: &DataTree) -> impl Iterator<Item = Arc<str>> {
-    let names = tree
-        .iter_children("/")
-        .filter(|name| &***name != "zookeeper");
+    let names = tree.iter_children("/").filter(|name| *name != "zookeeper");
     names.map(|name| Arc::from(format!("/{name}")))
 }
 
@@ -192,7 +190,7 @@ pub(crate) fn written_by(record: &Record) -> impl Iterator<Item = Arc<str>> {
 
 fn siblings(tree: &DataTree, path: &str) -> usize {
     let parent = split(path).0;
-    let children = tree.node(parent).map_or(0, |it| it.children.size());
+    let children = tree.node(parent).map_or(0, |it| it.children.len());
     // Every tree contains /zookeeper. No lesson is about that znode, so it is not counted.
     children.saturating_sub(usize::from(parent == "/"))
 }
