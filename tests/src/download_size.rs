@@ -37,6 +37,7 @@ pub fn measure(dist: &Path) -> Option<DownloadSize> {
     // host with brotli it does not load the wasm's gzip.
     let is_copy = |path: &Path| {
         path.ends_with("zablab.html")
+            || path.ends_with("THIRD-PARTY.txt")
             || path
                 .extension()
                 .is_some_and(|end| end == "gz" || end == "tgz" || end == "zip")

@@ -42,6 +42,7 @@ mod lessons;
 mod live;
 mod loading;
 mod manual;
+mod notices;
 mod oracle;
 mod outside;
 mod packages;

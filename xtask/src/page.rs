@@ -11,7 +11,7 @@ use anyhow::{Context, Result, bail};
 use xshell::{Cmd, Shell};
 
 use crate::tools::Toolbox;
-use crate::{book, files, manual, places, styles};
+use crate::{book, files, manual, notices, places, styles};
 
 /// The file that trunk leaves in its output folder, so that two builds take turns.
 pub(crate) const TRUNK_LOCK: &str = ".trunk-lock";
@@ -26,6 +26,7 @@ pub(crate) fn run(sh: &Shell) -> Result<()> {
 pub(crate) fn build(sh: &Shell, tools: &Toolbox) -> Result<()> {
     let dist = places::dist();
     build_into(&dist, tools.trunk(sh, &["build", "--release"])?)?;
+    notices::add(sh, &dist)?;
     manual::add(sh, &dist)?;
     book::add(sh, &dist, &[])
 }

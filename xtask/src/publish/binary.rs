@@ -12,7 +12,7 @@ use serde_json::Value;
 use xshell::{Shell, cmd};
 
 use super::{VERSION, archive, dist};
-use crate::{files, page, places, shell};
+use crate::{files, notices, page, places, shell};
 
 const README: &str = "\
 To begin, open page/manual/index.html in a browser, and choose one of the four guides.
@@ -81,6 +81,7 @@ fn stage(program: &Path, page: &Path, folder: &Path) -> Result<()> {
     ] {
         files::copy(&places::root().join(from), &folder.join(to))?;
     }
+    files::copy(&page.join(notices::FILE), &folder.join(notices::FILE))?;
     files::write(&folder.join("README.txt"), README)?;
     dist::copy_page(page, &folder.join("page"))
 }
@@ -140,6 +141,7 @@ mod tests {
     fn both_kinds_of_archive_hold_the_program_its_manual_a_lesson_and_the_page() {
         let home = folder_with(&[
             ("built", "program"),
+            ("dist/THIRD-PARTY.txt", ""),
             ("dist/index.html", ""),
             ("dist/site.zip", ""),
         ]);
@@ -150,7 +152,9 @@ mod tests {
         let expected = [
             "LICENSE",
             "README.txt",
+            "THIRD-PARTY.txt",
             "page/LICENSE",
+            "page/THIRD-PARTY.txt",
             "page/index.html",
             "two-disks.md",
             &program,
@@ -159,7 +163,7 @@ mod tests {
 
         let zip = archive::unzipped(&pack(home, "z", home, true).expect("it can be packed"));
         assert!(zip.iter().map(|(name, _)| name).eq(&expected));
-        assert_eq!(zip[5].1, "program");
+        assert_eq!(zip[7].1, "program");
 
         let tar = pack(home, "z", home, false).expect("it can be packed");
         let sh = Shell::new().expect("a shell");

@@ -16,7 +16,7 @@ use xshell::Shell;
 use super::{VERSION, archive, player};
 use crate::packages::root_on_debian;
 use crate::tools::Toolbox;
-use crate::{browser, files, manual, page, places, single};
+use crate::{browser, files, manual, notices, page, places, single};
 
 /// `cargo xtask dist`.
 pub(crate) fn run(sh: &Shell) -> Result<()> {
@@ -30,6 +30,7 @@ pub(crate) fn pack(sh: &Shell, folder: Option<PathBuf>) -> Result<()> {
     let folder = folder.unwrap_or_else(places::dist);
     page::expect_in(&folder)?;
     need_chromium(sh)?;
+    notices::add(sh, &folder)?;
     manual::add(sh, &folder)?;
     add_packages(&folder)
 }

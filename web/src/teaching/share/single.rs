@@ -34,6 +34,11 @@ const RECOVERY: &str = include_str!("../../../../static/recovery.js");
 /// Tells the reader of an old browser what to use instead.
 const TOO_OLD: &str = include_str!("../../../../static/too_old.js");
 
+/// The MPL requires this of a file that travels without the release's list of licences.
+const NOTICE: &str = "<!-- This page contains libraries under the Mozilla Public License 2.0. \
+    Their source code and licence are at crates.io/crates/imbl and \
+    crates.io/crates/imbl-sized-chunks -->";
+
 /// Unpacks the wasm and starts the page. If that fails, it restores the fallback message.
 const BOOT: &str = "{
   const loads = document.querySelector('.loads');
@@ -120,7 +125,7 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, CopyError> {
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta name=\"zablab\" content=\"{}\">\n<title>{}</title>\n\
          <link rel=\"icon\" href=\"data:image/svg+xml,{icon}\">\n\
-         <style id=\"zablab-style\">{style}</style>\n\
+         {NOTICE}\n<style id=\"zablab-style\">{style}</style>\n\
          <script type=\"text/plain\" id=\"zablab-wasm\">{wasm}</script>\n\
          <script type=\"text/plain\" id=\"{SAVED_LESSONS}\">{lessons}</script>\n\
          <script type=\"module\" id=\"zablab-code\">{code}{START}{RECOVERY}{BOOT}</script>\n</head>\n\
