@@ -160,12 +160,14 @@ pub fn by_restore(
     count_at: Option<Zxid>,
     progress: bool,
 ) -> (Checked, Option<NodeCount>) {
+    let newest = snapshots.0.first();
+    let must_compare = !newest.is_some_and(|(_, name, _)| is_base(vault, chain, server, name));
     let restored = ChainRecovery::of(vault, chain, progress).and_then(|trial| {
         let files = trial.files.clone();
         let end = trial.end(vault, chain)?;
         Ok((
             files,
-            hash(&end.db),
+            must_compare.then(|| hash(&end.db)),
             NodeCount::of(&end.db.tree),
             end.warning,
         ))
@@ -182,8 +184,15 @@ pub fn by_restore(
     });
     files.retain(|name, _| name.starts_with("log."));
     let inexact = warning.map(|why| Checked::Inexact(format!("{why} {RESYNC}")));
-    let differs = disagreement(vault, chain, server, snapshots, files, restored);
+    let differs = restored.and_then(|it| disagreement(vault, chain, server, snapshots, files, it));
     (differs.or(inexact).unwrap_or(Checked::Good), count)
+}
+
+/// Whether this snapshot of the server is the one that the chain begins with.
+fn is_base(vault: &VaultDir, chain: &Chain, server: &Server, name: &FileName) -> bool {
+    let full = chain.root();
+    full.snapshot.as_ref().is_some_and(|it| it.file == *name)
+        && copy_check::is_still_there(name, &vault.dir_of(&full.id), &server.files())
 }
 
 /// Replays the chain's logs onto the newest snapshot that the server could start from.
@@ -195,14 +204,14 @@ fn disagreement(
     logs: BTreeMap<FileName, Content>,
     restored: u64,
 ) -> Option<Checked> {
-    let (files, base) = (server.files(), &chain.root().snapshot.as_ref()?.file);
+    chain.root().snapshot.as_ref()?;
+    let files = server.files();
     let candidates = snapshots
         .0
         .iter()
         .filter(|(zxid, ..)| *zxid >= chain.base());
     for (_, name, len) in candidates {
-        if name == base && copy_check::is_still_there(name, &vault.dir_of(&chain.root().id), &files)
-        {
+        if is_base(vault, chain, server, name) {
             return None;
         }
         let content = data_dir::content(&files.path(name), &mut 0).ok();
@@ -229,9 +238,15 @@ fn disagreement(
 fn hash(db: &Database) -> u64 {
     let mut hasher = DefaultHasher::new();
     for (path, node) in db.tree.iter() {
-        path.hash(&mut hasher);
-        if !is_local(path) {
-            (&node.data, node.stat, db.tree.acl_of(node)).hash(&mut hasher);
+        let acl = db.tree.acl_of(node);
+        match node.digest() {
+            0 if is_local(path) => path.hash(&mut hasher),
+            0 => (path, &node.data, node.stat, acl).hash(&mut hasher),
+            // This checksum of the path, the data and the stat saves reading them again.
+            digest => {
+                let len = node.data.as_ref().map(|it| it.len());
+                (digest, len, acl).hash(&mut hasher);
+            }
         }
     }
     db.sessions.iter().for_each(|it| it.hash(&mut hasher));
