@@ -4,7 +4,8 @@ use std::{fs, thread};
 
 use serde_json::json;
 use zablab_core::model::Zxid;
-use zablab_core::storage::{encode_txn, log_writer};
+use zablab_core::storage::{encode_txn, log_writer, snapshot};
+use zablab_core::tree::{AclId, Database, NodeStat, Znode};
 
 use super::job_room::{DAY_MS, HOUR_MS, JobRoom, taken};
 use super::manual::shell;
@@ -402,6 +403,24 @@ fn an_increment_that_disagrees_with_the_server_gives_way_to_a_full_backup() {
     restore(&room.dir, "").is(0, &[]);
     let found = shell(&room.dir, "zablab recover out --json").json();
     assert_eq!(found["tree"]["/x"]["acl"][0]["perms"], 1);
+}
+
+#[test]
+fn a_snapshot_so_large_that_it_is_streamed_is_compared_too() {
+    let room = set_up("");
+    room.run().is(0, &[]);
+    write_with_two_acls(&room);
+    let mut other = Database::new();
+    other.last_zxid = Zxid(0x1_0000_0006);
+    for path in ["/a", "/b", "/c"] {
+        let data = Some(vec![1; 500_000].into());
+        let node = Znode::new(data, AclId::OPEN, NodeStat::default());
+        other.tree.insert_raw(path, node);
+    }
+    let file = room.dir.join("data/version-2/snapshot.100000006");
+    fs::write(file, snapshot::whole(&other)).expect("written");
+    room.run()
+        .is(1, &["snapshot.100000006 leads to other data"]);
 }
 
 #[test]

@@ -328,7 +328,7 @@ fn read_into(found: &mut DataDir, dir: &Path, reading: LoadMode) -> Result<(), C
 
 /// Returns a placeholder for a large uncompressed file, or `None` if the file is to be read whole. For a log it is
 /// empty. For a snapshot it has only the end marker, so that it cannot be parsed as a snapshot by mistake.
-fn end_of(path: &Path, name: &str) -> Result<Option<Content>, CliError> {
+pub fn end_of(path: &Path, name: &str) -> Result<Option<Content>, CliError> {
     let len = fs::metadata(path).map_or(0, |about| about.len());
     if !path.is_file() || len <= SMALL || Packing::of_name(name) != Packing::Plain {
         return Ok(None);

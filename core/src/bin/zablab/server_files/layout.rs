@@ -368,7 +368,7 @@ pub fn recover(files: &impl ReadFiles, rules: &RecoverOptions) -> Recovery {
     finish_with_progress(Recovering::new(files, rules))
 }
 
-fn finish_with_progress(mut work: Recovering) -> Recovery {
+pub fn finish_with_progress(mut work: Recovering) -> Recovery {
     const STEP_BYTES: u64 = 1 << 20;
     let mut bar = ReadProgress::new("recovering");
     while !work.advance(STEP_BYTES) {

@@ -4,14 +4,15 @@
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::io::{self, BufRead, BufReader};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
 
 use zablab_core::model::Zxid;
 use zablab_core::storage::backup::{Manifest, Source, Sum, trial_options, trial_outcome};
-use zablab_core::storage::{Content, FileName, Finding, snapshot};
+use zablab_core::storage::recovery::Recovering;
+use zablab_core::storage::{Content, FileName, Finding, Recovery, snapshot};
 use zablab_core::tree::{DataTree, Database, is_local, path};
 
 use super::srvr::Answer;
@@ -214,13 +215,9 @@ fn disagreement(
         if is_base(vault, chain, server, name) {
             return None;
         }
-        let content = data_dir::content(&files.path(name), &mut 0).ok();
-        let Some(content) = content.filter(|it| it.len() == *len) else {
+        let Some(recovery) = replay_onto(&files.path(name), name, *len, logs.clone()) else {
             continue;
         };
-        let mut own = logs.clone();
-        own.insert(name.clone(), content);
-        let recovery = layout::recover(&own, &trial_options(None));
         let is_loaded = |it: &Finding| matches!(it, Finding::SnapshotLoaded { .. });
         if recovery.report.iter().any(is_loaded) {
             let is_equal = trial_outcome(&recovery, false).is_ok_and(|db| hash(db) == restored);
@@ -231,6 +228,21 @@ fn disagreement(
     let has_no_snapshot = snapshots.0.is_empty();
     (chain.links.len() > 1 && !has_no_snapshot)
         .then(|| Checked::Wrong("The server has no snapshot left to compare it with.".to_owned()))
+}
+
+/// Recovers from a snapshot of the server, unless that no longer has the length `len`.
+fn replay_onto(
+    path: &Path,
+    name: &FileName,
+    len: u64,
+    mut files: BTreeMap<FileName, Content>,
+) -> Option<Recovery> {
+    let end = data_dir::end_of(path, name).ok()?;
+    let content = end.or_else(|| data_dir::content(path, &mut 0).ok());
+    files.insert(name.clone(), content.filter(|it| it.len() == len)?);
+    let mut work = Recovering::new(&files, &trial_options(None));
+    work.stream_snapshot(name.clone(), Box::new(File::open(path).ok()?.take(len)));
+    Some(layout::finish_with_progress(work))
 }
 
 /// Covers all that clients can see, which ZooKeeper's own digest does not. A server writes the
