@@ -308,7 +308,7 @@ fn passes(program: Program) -> Result<(), String> {
         return Err(error.to_string());
     }
     if let Some(check) = runner.checks().iter().find(|check| !check.ok) {
-        let saw = check.saw.as_deref().unwrap_or_default();
+        let saw = check.saw.as_ref().map_or("", |it| &it.en);
         return Err(format!("line {}: {}: {saw}", check.at.line, check.text));
     }
     match runner.unforeseen().first() {

@@ -143,7 +143,7 @@ fn run(program: &Arc<Program>, show: &Show) -> Result<(String, Runner), String> 
 fn complaints(runner: &Runner) -> String {
     let mut found = String::new();
     for check in runner.checks().iter().filter(|c| !c.ok) {
-        let saw = check.saw.as_deref().unwrap_or("it is not so");
+        let saw = check.saw.as_ref().map_or("it is not so", |it| &it.en);
         writeln!(found, "line {}: {}: {saw}", check.at.line, check.text)
             .expect("a string takes all");
     }

@@ -125,7 +125,7 @@ fn a_fact_that_fails_says_what_is_so() {
     let saw: Vec<&str> = runner
         .checks()
         .iter()
-        .filter_map(|it| it.saw.as_deref())
+        .filter_map(|it| Some(&*it.saw.as_ref()?.en))
         .collect();
     assert_eq!(
         saw,
@@ -168,7 +168,10 @@ fn a_failed_fact_about_a_znode_or_request_says_what_is_there() {
          expect znode /p version=1 on=1\nexpect znode /q* on=1\nexpect watching a /q\n\
          expect request a create /p OK after=get\nexpect request a ls /p OK\n",
     );
-    let saw = runner.checks().iter().filter_map(|it| it.saw.as_deref());
+    let saw = runner
+        .checks()
+        .iter()
+        .filter_map(|it| Some(&*it.saw.as_ref()?.en));
     assert_eq!(
         saw.collect::<Vec<_>>(),
         [

@@ -85,8 +85,8 @@ impl ScriptRun {
     }
 
     fn failed_claim(&self) -> Option<Notice> {
-        let mut checks = self.runner.checks_with_reasons();
-        let (check, saw) = checks.find_map(|(check, saw)| Some((check, saw?)))?;
+        let mut checks = self.runner.checks().iter();
+        let (check, saw) = checks.find_map(|it| Some((it, it.saw.as_ref()?)))?;
         let text = text!(
             "this is not true: {claim} ({saw})", "这一条不成立：{claim}（{saw}）";
             claim = check.text, saw = saw.without_stop()

@@ -53,7 +53,9 @@ pub(super) fn play(runner: &mut Runner, witness: &mut impl Witness) -> Result<()
     if let Progress::Failed(error) = runner.finish_with(witness) {
         return Err(error);
     }
-    if let Some((check, Some(saw))) = runner.checks_with_reasons().find(|(it, _)| !it.ok) {
+    if let Some(check) = runner.checks().iter().find(|it| !it.ok)
+        && let Some(saw) = &check.saw
+    {
         return Err(ScriptError::new(check.at, failed(&check.text, saw)));
     }
     runner.lift_step_limit();

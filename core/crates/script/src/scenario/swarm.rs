@@ -110,7 +110,7 @@ pub fn complaints(runner: &Runner, class: Class) -> Vec<String> {
     match class {
         Class::A => {
             let failed = runner.checks().iter().filter(|c| !c.ok).map(|c| {
-                let saw = c.saw.as_deref().unwrap_or_default();
+                let saw = c.saw.as_ref().map_or("", |it| &it.en);
                 format!("{}: {}: {saw}", c.at.line, c.text)
             });
             failed.chain(violations.map(|v| told(v, world))).collect()

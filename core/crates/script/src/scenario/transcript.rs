@@ -18,7 +18,7 @@ use zablab_sim::check::{Property, Verdicts};
 use zablab_sim::history::Timeline;
 use zablab_sim::world::Command;
 use zablab_sim::world::step::Step;
-use zablab_store::base::{Instant, Lang, Text};
+use zablab_store::base::{Instant, Lang};
 use zablab_view::breach;
 use zablab_view::text::{Filter, Kind, TextLine, step_lines_in, violation_in};
 
@@ -242,12 +242,8 @@ impl Witness for Transcript {
     }
 
     fn check(&mut self, at: Instant, check: &Check) {
-        self.check_with_reason(at, check, check.saw.as_deref().map(Text::same).as_ref());
-    }
-
-    fn check_with_reason(&mut self, at: Instant, check: &Check, reason: Option<&Text>) {
         let claim = &check.text;
-        let text = match reason {
+        let text = match &check.saw {
             None => format!("✓ {claim}"),
             Some(saw) => say!(self.lang, "✗ {claim}: {saw}", "✗ {claim}：{saw}"; claim, saw),
         };

@@ -170,8 +170,8 @@ fn report_of(
 /// Prints the failed expectations and the unexpectedly broken invariants to standard error.
 fn blame(path: &Path, runner: &Runner) {
     let path = path.display();
-    for (check, saw) in runner.checks_with_reasons() {
-        if let Some(saw) = saw {
+    for check in runner.checks() {
+        if let Some(saw) = &check.saw {
             let what = say!(lang(), "{claim} failed: {saw}", "{claim} 不成立：{saw}"; claim = check.text, saw);
             eprintln!("{path}:{}:{}: {what}", check.at.line, check.at.column);
         }

@@ -145,13 +145,11 @@ impl RunReport {
 }
 
 fn expectations(runner: &Runner) -> Vec<Expectation> {
-    let checks = runner
-        .checks_with_reasons()
-        .map(|(check, saw)| Expectation {
-            line: check.at.line,
-            ok: check.ok,
-            saw: saw.map(|it| it.get(lang()).to_owned()),
-        });
+    let checks = runner.checks().iter().map(|check| Expectation {
+        line: check.at.line,
+        ok: check.ok,
+        saw: check.saw.as_ref().map(|it| it.get(lang()).to_owned()),
+    });
     checks.collect()
 }
 

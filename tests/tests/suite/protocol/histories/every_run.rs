@@ -48,7 +48,7 @@ fn after_a_joint_restore_the_run_says_that_it_is_not_judged() {
     let saw = runner
         .checks()
         .last()
-        .and_then(|check| check.saw.as_deref());
+        .and_then(|check| Some(&*check.saw.as_ref()?.en));
     let wanted = "WriteLinear is not judged: a restore has given up writes on purpose";
     assert_eq!(saw, Some(wanted));
 }

@@ -178,9 +178,10 @@ fn failures(
     }
     *steps_left = steps_left.saturating_sub(runner.timeline().len());
     let mut wrong_answers_hold = LiteMap::new_vec();
-    for (check, saw) in runner.checks_with_reasons() {
+    for check in runner.checks() {
         let line = script.line_in_file(check.at.line);
-        let (claim, saw) = (&check.text, saw.map(Text::without_stop).unwrap_or_default());
+        let saw = check.saw.as_ref().map(Text::without_stop);
+        let (claim, saw) = (&check.text, saw.unwrap_or_default());
         let what = match answers.get(&check.at.line) {
             Some(answer) if !answer.is_right => {
                 *wrong_answers_hold.entry(line).or_insert(true) &= check.ok;

@@ -217,7 +217,9 @@ impl<'a> VariantSearch<'a> {
                 ),
                 other => other.text(),
             })?;
-            if let Some((check, Some(saw))) = runner.checks_with_reasons().last() {
+            if let Some(check) = runner.checks().last()
+                && let Some(saw) = &check.saw
+            {
                 let (claim, saw) = (&check.text, saw.without_stop());
                 return Err(text!("“{claim}” fails: {saw}.", "“{claim}”不成立：{saw}。"; claim, saw));
             }

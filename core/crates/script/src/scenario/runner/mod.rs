@@ -66,7 +66,7 @@ pub struct Check {
     pub text: String,
     pub ok: bool,
     /// The actual state, if the condition failed.
-    pub saw: Option<String>,
+    pub saw: Option<Text>,
 }
 
 /// Whether a run has finished.
@@ -88,10 +88,6 @@ pub trait Witness {
     fn step(&mut self, _step: &Step, _timeline: &Timeline) {}
     /// Called after the condition of an `expect` or `until` is evaluated.
     fn check(&mut self, _at: Instant, _check: &Check) {}
-    /// Takes the place of `check` for a witness that needs [`Check::saw`] in both languages.
-    fn check_with_reason(&mut self, at: Instant, check: &Check, _reason: Option<&Text>) {
-        self.check(at, check);
-    }
 }
 
 /// Ignores all events.
@@ -108,9 +104,6 @@ pub struct Runner {
     wait: Option<Wait>,
     here: (Instant, u64),
     checks: Vec<Check>,
-    /// Why each failed check failed, in their order. Programs build a [`Check`], so it cannot get
-    /// a field for the Chinese text.
-    reasons: Vec<Text>,
     calm_since: Option<Instant>,
     /// The length of the run when the end-of-run checks were last made.
     ended_at: Option<u64>,
@@ -173,7 +166,6 @@ impl Runner {
             wait: None,
             here: (Instant::ZERO, 0),
             checks: Vec::new(),
-            reasons: Vec::new(),
             calm_since: None,
             ended_at: None,
             end: None,
@@ -322,13 +314,6 @@ impl Runner {
     /// The results so far.
     pub fn checks(&self) -> &[Check] {
         &self.checks
-    }
-
-    /// The results so far. A failed one comes with [`Check::saw`] in both languages.
-    pub fn checks_with_reasons(&self) -> impl Iterator<Item = (&Check, Option<&Text>)> {
-        let mut reasons = self.reasons.iter();
-        let checks = self.checks.iter();
-        checks.map(move |check| (check, if check.ok { None } else { reasons.next() }))
     }
 
     /// True if every `expect` and `until` so far succeeded.
@@ -614,16 +599,14 @@ impl Runner {
         within: Option<Duration>,
         witness: &mut dyn Witness,
     ) {
-        let reason = (!ok).then(|| self.scene().reason(claim));
-        let saw = reason.as_ref().map(|it| it.en.clone());
+        let saw = (!ok).then(|| self.scene().reason(claim));
         let text = match within {
             Some(within) => format!("until {} within={within}", print::claim(claim)),
             None => format!("expect {}", print::claim(claim)),
         };
         let check = Check { at, text, ok, saw };
-        witness.check_with_reason(self.timeline.now(), &check, reason.as_ref());
+        witness.check(self.timeline.now(), &check);
         self.checks.push(check);
-        self.reasons.extend(reason);
     }
 }
 
