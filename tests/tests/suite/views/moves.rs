@@ -12,6 +12,7 @@ use zablab_core::base::StepId;
 use zablab_core::history::{Beat, Timeline, classify};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Runner, parse};
+use zablab_core::view::Lang;
 use zablab_core::view::moves::{self, Move, MoveKind};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
 use zablab_tests::scripts;
@@ -40,7 +41,7 @@ fn lessons_have_their_golden_moves() {
         let script = scripts::lesson(id);
         let runner = scripts::run(scripts::read(&script), |_, _| {});
         let timeline = runner.timeline();
-        let text = moves::transcript(timeline);
+        let text = moves::transcript(timeline, Lang::En);
         let golden = root.join(format!("moves/{id}.txt"));
         if std::env::var_os("ZABLAB_ACCEPT").is_some() {
             fs::write(&golden, &text).expect("the folder is there");

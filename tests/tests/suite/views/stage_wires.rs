@@ -148,7 +148,7 @@ fn the_markers_add_up_to_the_messages_in_flight_and_cover_no_label(extent: Exten
                     assert!(covered.is_none(), "{one:?} {covered:?}\n{script}");
                 }
                 check_queues(&drawn(stage, moves, SIZES[0]), &steps);
-                for incident in &stage.incidents()[moves - 1] {
+                for incident in &shown.incidents {
                     if let Incident::Struck(fault, message) = incident
                         && fault.is_loss()
                         && is_visible(message)

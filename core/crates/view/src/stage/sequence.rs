@@ -16,14 +16,11 @@ use super::story::{Layouts, Overlay, Presentation, StageLayout, Story};
 use super::summary::MoveToSum;
 use crate::Text;
 use crate::facts::episodes::Episodes;
-use crate::facts::incidents::Incident;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Notes, Writes};
 use crate::panels::phase_strip::PhaseStrip;
 use crate::telling::live::{LiveEvent, LiveLog};
-use crate::telling::moves::{
-    self, Move, MoveKind, MovePlace, MovePosition, MoveRules, MoveTopic, ToldMoves,
-};
+use crate::telling::moves::{self, Move, MoveKind, MovePlace, MovePosition, MoveRules, MoveTopic};
 use crate::words::caption;
 use crate::words::rules::Lit;
 use crate::words::summary::PlaySummary;
@@ -35,7 +32,7 @@ use zablab_store::phrase::Phrase;
 #[derive(Clone, Debug)]
 pub struct Stage {
     span: Range<u64>,
-    told: ToldMoves,
+    moves: Vec<Move>,
     scenes: Vec<Arc<Scene>>,
     outline: Arc<Outline>,
 }
@@ -61,7 +58,7 @@ impl Stage {
         stops: &[u64],
         (story, layouts): (Story, &Layouts),
     ) -> Self {
-        let mut told = ToldMoves::default();
+        let mut moves = Vec::new();
         let unplanned = layouts.unplanned_from.map(|from| moves::Unplanned {
             from,
             own_from: layouts.own_from.unwrap_or(u64::MAX),
@@ -69,28 +66,28 @@ impl Stage {
             notes,
         });
         for (part, layout) in layouts.parts(&span) {
-            told.append(match layout {
+            moves.extend(match layout {
                 StageLayout::Servers => {
                     let emphasis = moves::Emphasis {
                         focus: &story.focus,
                         episodes: notes.episodes(),
                         pictured: &layouts.pictured,
                     };
-                    moves::with_phrases(timeline, part, stops, emphasis, unplanned)
+                    moves::of_span(timeline, part, stops, emphasis, unplanned)
                 }
                 StageLayout::Clients => {
                     moves::client_side::moves(timeline, part, stops, layouts.is_detailed, unplanned)
                 }
             });
         }
-        told.place(span.start, notes.episodes());
+        moves::place(&mut moves, span.start, notes.episodes());
         let mut replay = StageReplay::new(timeline, notes, &story);
-        replay.traffic.note_incidents(&told.incidents);
-        let found = replay.run(&span, stops, &told.moves, layouts.unplanned_from);
+        replay.traffic.note_incidents(&moves);
+        let found = replay.run(&span, stops, &moves, layouts.unplanned_from);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
         let mut scenes = compose::scenes(
             (found, replay.traffic),
-            (span.start, &told.moves),
+            (span.start, &moves),
             &story,
             &writes,
         );
@@ -103,12 +100,12 @@ impl Stage {
             }
         }
         let outline = Outline::of(&scenes, story, timeline, &span);
-        for (it, phrase) in told.moves.iter_mut().zip(&told.phrases) {
-            it.line = phrase.worded(&outline.wording());
+        for it in &mut moves {
+            it.line = it.phrase.worded(&outline.wording());
         }
         Self {
             span,
-            told,
+            moves,
             scenes,
             outline: Arc::new(outline),
         }
@@ -145,6 +142,11 @@ impl Stage {
             line: caption::main(&said)
                 .map(caption::Caption::short)
                 .unwrap_or_default(),
+            phrase: Phrase::default(),
+            rules: MoveRules::default(),
+            topic: MoveTopic::default(),
+            place: MovePlace::after(steps, notes.episodes()),
+            incidents: Vec::new(),
         }];
         let mut replay = StageReplay::new(timeline, notes, &story);
         if let Some(before) = before {
@@ -178,14 +180,7 @@ impl Stage {
         }
         Some(Self {
             span,
-            told: ToldMoves {
-                moves,
-                phrases: vec![Phrase::default()],
-                rules: vec![MoveRules::default()],
-                topics: vec![MoveTopic::default()],
-                incidents: vec![Vec::new()],
-                places: vec![MovePlace::after(steps, notes.episodes())],
-            },
+            moves,
             scenes,
             outline: Arc::new(outline),
         })
@@ -210,17 +205,17 @@ impl Stage {
     }
 
     pub fn moves(&self) -> &[Move] {
-        &self.told.moves
+        &self.moves
     }
 
-    /// The incidents that each move tells.
-    pub fn incidents(&self) -> &[Vec<Incident>] {
-        &self.told.incidents
+    /// Move number `moves`, counted from 1. There is none for 0, which stands for the start.
+    fn last_of(&self, moves: usize) -> Option<&Move> {
+        Some(&self.moves[moves.checked_sub(1)?])
     }
 
     /// The place in the run's outline after this number of moves.
     pub fn place(&self, moves: usize, episodes: &Episodes) -> MovePlace {
-        let last = moves.checked_sub(1).map(|at| self.told.places[at]);
+        let last = self.last_of(moves).map(|it| it.place);
         last.unwrap_or_else(|| MovePlace::after(self.span.start, episodes))
     }
 
@@ -232,14 +227,9 @@ impl Stage {
         )
     }
 
-    /// The sentence of each move before it is formatted, by which moves can be compared.
-    pub fn phrases(&self) -> &[Phrase] {
-        &self.told.phrases
-    }
-
     /// The rules of ZAB that move number `moves`, counted from 1, carries out.
     pub fn lit(&self, moves: usize) -> Lit {
-        let rules = moves.checked_sub(1).map(|at| &self.told.rules[at]);
+        let rules = self.last_of(moves).map(|it| &it.rules);
         rules.map_or_else(Lit::default, |it| it.worded(&self.outline.wording()))
     }
 
@@ -252,13 +242,9 @@ impl Stage {
         episodes: &Episodes,
         asks: bool,
     ) -> Option<(PlaySummary, Text)> {
-        let (at, told) = (moves.checked_sub(1)?, &self.told);
         let to_sum = MoveToSum {
-            kind: told.moves[at].kind,
-            place: told.places[at],
-            topic: &told.topics[at],
-            incidents: &told.incidents[at],
-            before: &self.scenes[at],
+            shown: self.last_of(moves)?,
+            before: &self.scenes[moves - 1],
             scene: &self.scenes[moves],
         };
         let summary = to_sum.summary(episodes)?;
@@ -272,20 +258,17 @@ impl Stage {
 
     /// The position in the run after this number of moves.
     pub fn position(&self, moves: usize) -> MovePosition {
-        let last = moves.checked_sub(1).map(|at| self.told.moves[at].position);
+        let last = self.last_of(moves).map(|it| it.position);
         last.unwrap_or(MovePosition::after(self.span.start))
     }
 
     /// The animation of move number `moves`, counted from 1. A move is a group of similar steps. For 0, the result is the initial
     /// state without motion.
     pub fn shot(&self, moves: usize, overlay: Overlay) -> Shot {
-        let line = moves
-            .checked_sub(1)
-            .map(|at| self.told.moves[at].line.clone());
-        let topic = moves.checked_sub(1).map(|at| self.told.topics[at].clone());
+        let shown = self.last_of(moves);
         Shot {
-            line: line.unwrap_or_default(),
-            topic: topic.unwrap_or_default(),
+            line: shown.map(|it| it.line.clone()).unwrap_or_default(),
+            topic: shown.map(|it| it.topic.clone()).unwrap_or_default(),
             before: Arc::clone(&self.scenes[moves.saturating_sub(1)]),
             after: Arc::clone(&self.scenes[moves]),
             outline: Arc::clone(&self.outline),

@@ -6,7 +6,7 @@ use super::facts::sends::DeliveryState;
 use super::facts::state::ShownRole;
 use crate::facts::episodes::{EpisodeEnding, EpisodeKind, EpisodePhase, Episodes};
 use crate::facts::incidents::Incident;
-use crate::telling::moves::{MoveEvent, MoveKind, MovePlace, MoveTopic};
+use crate::telling::moves::{Move, MoveEvent, MoveKind};
 use crate::words::summary::PlaySummary;
 
 /// The events that belong to no phase's sentence, because they are faults or interrupt the routine.
@@ -24,10 +24,7 @@ const UNUSUAL: [MoveEvent; 10] = [
 ];
 
 pub(super) struct MoveToSum<'a> {
-    pub(super) kind: MoveKind,
-    pub(super) place: MovePlace,
-    pub(super) topic: &'a MoveTopic,
-    pub(super) incidents: &'a [Incident],
+    pub(super) shown: &'a Move,
     pub(super) before: &'a Scene,
     pub(super) scene: &'a Scene,
 }
@@ -36,8 +33,8 @@ impl MoveToSum<'_> {
     /// Returns `None` if the move needs its own sentence.
     pub(super) fn summary(&self, episodes: &Episodes) -> Option<PlaySummary> {
         let kind_of = |id: usize| episodes.all()[id].kind;
-        let own = self.place.own.map(|(id, phase)| (kind_of(id), phase));
-        let is_given_up = self.place.own.is_some_and(|(id, _)| {
+        let own = self.shown.place.own.map(|(id, phase)| (kind_of(id), phase));
+        let is_given_up = self.shown.place.own.is_some_and(|(id, _)| {
             let episode = &episodes.all()[id];
             episode.kind == EpisodeKind::Restore
                 && episode.at(self.scene.steps).ending == Some(EpisodeEnding::Interrupted)
@@ -45,24 +42,30 @@ impl MoveToSum<'_> {
         if is_given_up || self.is_unusual(own.map(|(kind, _)| kind)) {
             return None;
         }
-        let followed = self.place.followed.map(|(id, phase)| (kind_of(id), phase));
+        let followed = self
+            .shown
+            .place
+            .followed
+            .map(|(id, phase)| (kind_of(id), phase));
         let (kind, phase) = match (own, followed) {
-            (Some((EpisodeKind::Session, _)), _) if self.kind == MoveKind::Folded => {
+            (Some((EpisodeKind::Session, _)), _) if self.shown.kind == MoveKind::Folded => {
                 return Some(PlaySummary::Connections);
             }
-            _ if self.kind == MoveKind::Folded => return self.by_events(),
+            _ if self.shown.kind == MoveKind::Folded => return self.by_events(),
             // Of pipelined writes, the sentence follows the oldest, as stepping by phase does.
             (Some((EpisodeKind::Write, _)), Some(oldest @ (EpisodeKind::Write, Some(_)))) => oldest,
             (Some(own), _) => own,
             // A timeout that runs down has no episode of its own yet.
-            (None, _) => followed.filter(|_| episodes.failover_at(self.place.known).is_some())?,
+            (None, _) => {
+                followed.filter(|_| episodes.failover_at(self.shown.place.known).is_some())?
+            }
         };
         let sends_request = self
             .scene
             .sends
             .iter()
             .any(|it| matches!(it.word, "request" | "sync"));
-        let phase = match (phase, self.topic.events.first()?) {
+        let phase = match (phase, self.shown.topic.events.first()?) {
             (None, _) => return self.by_events().filter(|_| kind.is_request()),
             // A backup may also end because there was nothing to copy.
             (Some(EpisodePhase::Complete), _) => return None,
@@ -70,7 +73,7 @@ impl MoveToSum<'_> {
             (_, MoveEvent::Backup) => return None,
             // The phase has gone on without the server that this PROPOSAL reaches.
             (Some(EpisodePhase::Commit | EpisodePhase::Reply), MoveEvent::Proposal)
-                if self.place.own == self.place.followed =>
+                if self.shown.place.own == self.shown.place.followed =>
             {
                 return None;
             }
@@ -86,17 +89,18 @@ impl MoveToSum<'_> {
 
     fn is_unusual(&self, own: Option<EpisodeKind>) -> bool {
         use EpisodeKind::{Backup, Read, Restart, Restore, Write};
-        let is_fault = match self.kind {
+        let is_fault = match self.shown.kind {
             MoveKind::Fault => !matches!(own, Some(Backup | Restart | Restore)),
             kind => kind == MoveKind::BeforeFault,
         };
         // Every election has a winner, and the strip names it.
         let has_incident = self
+            .shown
             .incidents
             .iter()
             .any(|it| !matches!(it, Incident::Won(_)));
         let loses_request = matches!(own, Some(Write | Read))
-            && self.topic.events.first() == Some(&MoveEvent::Session);
+            && self.shown.topic.events.first() == Some(&MoveEvent::Session);
         // The phases' sentences describe ZAB, and not the protocols without a leader.
         let is_leaderless = self
             .scene
@@ -111,7 +115,7 @@ impl MoveToSum<'_> {
             || has_incident
             || loses_request
             || is_leaderless
-            || UNUSUAL.iter().any(|it| self.topic.has(*it))
+            || UNUSUAL.iter().any(|it| self.shown.topic.has(*it))
             || sends.any(|it| it.is_bad_news || it.course == DeliveryState::Lost)
     }
 
@@ -119,7 +123,7 @@ impl MoveToSum<'_> {
         use {
             EpisodeKind::Failover, EpisodeKind::Write, EpisodePhase as Phase, MoveEvent as Event,
         };
-        let (kind, phase) = match self.topic.events[..] {
+        let (kind, phase) = match self.shown.topic.events[..] {
             [Event::Session] => return Some(PlaySummary::Connections),
             [Event::CatchUp, Event::Election] => return Some(PlaySummary::ElectionAndCatchUp),
             [Event::Proposal, Event::Commit] => return Some(PlaySummary::Writes),

@@ -158,9 +158,8 @@ fn report_of(
     } else if options.moves && options.json {
         report.add_moves(&moves::of(timeline));
     } else if options.moves {
-        let beats = &timeline.recording().beats;
         output::print(&match is_lesson {
-            true => moves::ToldMoves::of_lesson(timeline).transcript(beats, lang()),
+            true => moves::transcript(timeline, lang()),
             false => moves::outlined_transcript(timeline, lang()),
         })?;
     }

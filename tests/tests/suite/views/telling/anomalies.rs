@@ -10,7 +10,6 @@ use zablab_core::protocol::{Decision, Effect};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step, VaultEvent, World};
 use zablab_tests::{Extent, sweep};
 use zablab_view::incidents::{Incident, Victory};
-use zablab_view::moves::ToldMoves;
 use zablab_view::why::{
     BackupFailure, BackupFault, DefeatReason, Explainer, FailedRestore, Question, RestoreFault,
     Rivalry, RivalryEnd,
@@ -18,7 +17,10 @@ use zablab_view::why::{
 use zablab_view::writes::{Notes, Writes};
 
 use super::why::played;
-use super::{Played, Verdict, assert_none, claims, decisions, effects, ensure, improvised, seeds};
+use super::{
+    Played, Verdict, assert_none, claims, decisions, effects, ensure, improvised, incidents,
+    moves_of, seeds,
+};
 
 pub(super) fn has_lost(victory: &Victory, world: &World) -> Verdict {
     let winner = world.host(victory.leader).process.as_ref();
@@ -195,10 +197,10 @@ fn every_failed_backup_raises_a_question_and_is_told_truly() {
     for seed in seeds(60) {
         let mut lines = backup_script(seed);
         let timeline = &played(&mut lines);
-        let (run, told) = (Played::of(timeline), ToldMoves::of_run(timeline));
+        let (run, told) = (Played::of(timeline), moves_of(timeline));
         let mut verdicts = vec![check_questions(timeline, &mut seen)];
-        for (shown, incidents) in told.moves.iter().zip(&told.incidents) {
-            for incident in incidents {
+        for shown in &told {
+            for incident in &shown.incidents {
                 if let Incident::BackupStalled(_) | Incident::RestoreFailed(_) = incident {
                     seen.insert(claims::kind(incident));
                     verdicts.push(claims::check(&run, shown, incident).map(drop));
@@ -233,8 +235,8 @@ fn a_run_without_faults_is_never_stuck() {
             lines.push(format!("start {id}"));
         }
         lines.extend(["a create /late", "run 8s"].map(str::to_owned));
-        let told = ToldMoves::of_run(&played(&mut lines));
-        let mut all = told.incidents.iter().flatten();
+        let told = moves_of(&played(&mut lines));
+        let mut all = incidents(&told);
         assert!(
             all.clone().any(|it| matches!(it, Incident::Won(_))),
             "{lines:?}"

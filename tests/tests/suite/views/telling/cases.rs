@@ -12,10 +12,10 @@ use zablab_core::protocol::{Decision, Switch, Timer};
 use zablab_core::scenario::{Options, Runner, parse};
 use zablab_core::world::{Actor, Cause, Outcome, Step};
 use zablab_view::incidents::{AnswerFlaw, BadAnswer, Incident};
-use zablab_view::moves::ToldMoves;
+use zablab_view::moves::Move;
 
 use super::claims::kind;
-use super::{Played, check, decisions, reading};
+use super::{Played, check, decisions, incidents, moves_of, reading};
 
 /// The script that this transcript quotes.
 pub(super) fn script(name: &str) -> String {
@@ -34,13 +34,13 @@ fn play(script: &str) -> Runner {
     runner
 }
 
-fn told(script: &str) -> ToldMoves {
-    ToldMoves::of_run(play(script).timeline())
+fn told(script: &str) -> Vec<Move> {
+    moves_of(play(script).timeline())
 }
 
 /// The kinds of incident after the first election, without immediate repetitions.
-fn kinds(told: &ToldMoves) -> String {
-    let mut all = Vec::from_iter(told.incidents.iter().flatten().skip(1).map(kind));
+fn kinds(told: &[Move]) -> String {
+    let mut all = Vec::from_iter(incidents(told).skip(1).map(kind));
     all.dedup();
     all.join(", ")
 }
@@ -84,9 +84,9 @@ fn each_case_is_told_truly_with_its_incidents_in_order() {
             Ok(()),
             "{name}"
         );
-        let told = ToldMoves::of_run(runner.timeline());
+        let told = moves_of(runner.timeline());
         assert_eq!(kinds(&told), wanted, "{name}");
-        assert!(told.moves.len() < 70, "{name}: {}", told.moves.len());
+        assert!(told.len() < 70, "{name}: {}", told.len());
     }
 }
 
@@ -129,7 +129,7 @@ fn the_reader_of_sentences_rejects_five_that_were_once_told() {
 #[test]
 fn a_newer_log_is_given_as_the_reason_for_beating_a_higher_id() {
     let told = told(&script("vote-reason"));
-    let Some(Incident::Won(victory)) = told.incidents.iter().flatten().last() else {
+    let Some(Incident::Won(victory)) = incidents(&told).last() else {
         panic!("nobody wins");
     };
     let compared = victory.closest.expect("S2 has voted");
@@ -154,7 +154,7 @@ fn each_kind_of_read_names_the_write_that_would_have_changed_it() {
     for read in ["ls /", "count /", "get /order"] {
         let more = format!("a set /order \"sent\"\nrun 50ms\nb {read}");
         let told = told(&script("stale-read").replace("b get /order", &more));
-        let missed = told.incidents.iter().flatten().find_map(|it| match it {
+        let missed = incidents(&told).find_map(|it| match it {
             Incident::BadAnswer(BadAnswer {
                 flaw: AnswerFlaw::Stale { missing, .. },
                 ..
@@ -235,8 +235,8 @@ fn a_lost_write_keeps_its_verdicts_but_is_not_told_as_a_wrong_digest_or_recovery
         Some(BreachDetail::ServesWithoutLostWrite { .. })
     ));
     assert_eq!(verdicts.of(Property::S14).as_bool(), Some(false));
-    let told = ToldMoves::of_run(runner.timeline());
-    let named = Vec::from_iter(told.incidents.iter().flatten().filter_map(|it| match it {
+    let told = moves_of(runner.timeline());
+    let named = Vec::from_iter(incidents(&told).filter_map(|it| match it {
         Incident::Breach { violation, .. } => Some(violation.property),
         _ => None,
     }));

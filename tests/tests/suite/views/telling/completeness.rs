@@ -8,10 +8,10 @@ use zablab_core::protocol::{ClientPacket, Decision, Effect, ServerPacket};
 use zablab_core::world::aim::AimedEffect;
 use zablab_core::world::{Actor, Command, End, Message, Outcome, Payload, RequestOutcome, Step};
 use zablab_view::incidents::{Discard, Incident};
-use zablab_view::moves::ToldMoves;
+use zablab_view::moves::Move;
 
 use super::claims::{is_stale, kind, shows};
-use super::{Played, Verdict, decisions, effects, ensure};
+use super::{Played, Verdict, decisions, effects, ensure, incidents};
 
 pub(super) fn wins(step: &Step) -> bool {
     decisions(step).any(|it| {
@@ -20,19 +20,19 @@ pub(super) fn wins(step: &Step) -> bool {
     })
 }
 
-pub(super) fn check(run: &Played<'_>, told: &ToldMoves) -> Verdict {
-    let moves = told.moves.iter().enumerate();
+pub(super) fn check(run: &Played<'_>, told: &[Move]) -> Verdict {
+    let moves = told.iter().enumerate();
     let move_of =
         BTreeMap::from_iter(moves.flat_map(|(at, it)| it.steps.iter().map(move |it| (*it, at))));
-    let struck = BTreeSet::from_iter(told.incidents.iter().flatten().filter_map(|it| match it {
+    let struck = BTreeSet::from_iter(incidents(told).filter_map(|it| match it {
         Incident::Struck(_, message) => Some(message.id),
         _ => None,
     }));
     for step in &run.steps {
         let index = move_of.get(&step.id).copied();
-        let own = index.map_or(&[][..], |it| &told.incidents[it]);
-        let line = index.map_or("", |it| &told.moves[it].line.en);
-        let so_far = &told.incidents[..index.map_or(0, |it| it + 1)];
+        let own = index.map_or(&[][..], |it| &told[it].incidents);
+        let line = index.map_or("", |it| &told[it].line.en);
+        let so_far = &told[..index.map_or(0, |it| it + 1)];
         faults(run, step, own, &struck)
             .and_then(|()| answers(run, step, own))
             .and_then(|()| writes(run, step, so_far))
@@ -47,7 +47,7 @@ pub(super) fn check(run: &Played<'_>, told: &ToldMoves) -> Verdict {
                 .violation()
                 .is_some_and(|it| it.at <= violation.at);
         ensure!(
-            follows_loss || told.moves.iter().any(|it| it.line.en.contains(&name.en)),
+            follows_loss || told.iter().any(|it| it.line.en.contains(&name.en)),
             violation
         );
     }
@@ -137,12 +137,12 @@ fn answers(run: &Played<'_>, step: &Step, own: &[Incident]) -> Verdict {
     Ok(())
 }
 
-fn writes(run: &Played<'_>, step: &Step, so_far: &[Vec<Incident>]) -> Verdict {
+fn writes(run: &Played<'_>, step: &Step, so_far: &[Move]) -> Verdict {
     let Actor::Server(id) = step.actor else {
         return Ok(());
     };
     let told_of = |hash: u64| {
-        so_far.iter().flatten().filter_map(move |it| match it {
+        incidents(so_far).filter_map(move |it| match it {
             Incident::Discarded(it) if it.record.hash == hash => Some(it.how),
             _ => None,
         })

@@ -24,7 +24,9 @@ use zablab_core::scenario::generate::{self, Class};
 use zablab_core::storage::{LastLog, scan};
 use zablab_core::world::{Cause, Outcome, Step, World};
 use zablab_tests::{Extent, outages, sweep};
-use zablab_view::moves::ToldMoves;
+use zablab_view::incidents::Incident;
+use zablab_view::moves::{self, Move};
+use zablab_view::writes::Notes;
 
 /// `Err` says what is wrong.
 type Verdict = Result<(), String>;
@@ -117,15 +119,23 @@ fn log_of(world: &World, id: ServerId) -> Vec<Arc<Record>> {
     all.map_while(|it| Some(it.ok()?.record)).collect()
 }
 
+fn moves_of(timeline: &Timeline) -> Vec<Move> {
+    moves::of_script(timeline, &Notes::of(timeline))
+}
+
+fn incidents(moves: &[Move]) -> impl Iterator<Item = &Incident> + Clone {
+    moves.iter().flat_map(|it| &it.incidents)
+}
+
 /// Checks a whole run, and adds the kinds of incident and sentence that it has checked to `seen`.
 fn check(timeline: &Timeline, seen: &mut BTreeSet<&'static str>) -> Verdict {
-    let (run, told) = (Played::of(timeline), ToldMoves::of_run(timeline));
-    for (shown, incidents) in told.moves.iter().zip(&told.incidents) {
+    let (run, told) = (Played::of(timeline), moves_of(timeline));
+    for shown in &told {
         let place = |why| format!("{:?} {}\n{why}", shown.at, shown.line.en);
-        for incident in incidents {
+        for incident in &shown.incidents {
             seen.insert(claims::check(&run, shown, incident).map_err(place)?);
         }
-        reading::check(&run, shown, incidents, seen).map_err(place)?;
+        reading::check(&run, shown, seen).map_err(place)?;
     }
     completeness::check(&run, &told)
 }

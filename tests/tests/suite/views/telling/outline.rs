@@ -12,9 +12,9 @@ use zablab_core::scenario::{Runner, parse};
 use zablab_core::world::{Cause, Outcome, Payload, Step};
 use zablab_tests::{Extent, scripts, sweep};
 use zablab_view::episodes::{EpisodeEnding, EpisodeKind, EpisodePhase, Episodes, OtherEvent};
-use zablab_view::moves::{self, MoveKind, ToldMoves};
+use zablab_view::moves::{self, Move, MoveKind};
 
-use super::{Verdict, assert_none, decisions, ensure, seeds};
+use super::{Verdict, assert_none, decisions, ensure, moves_of, seeds};
 
 fn play(script: &str) -> Runner {
     let program = parse(script).unwrap_or_else(|error| panic!("{error}\n{script}"));
@@ -64,14 +64,15 @@ fn packet(step: &Step) -> Option<&Packet> {
 }
 
 fn check(timeline: &Timeline, seen: &mut BTreeSet<EpisodePhase>) -> Verdict {
-    let (episodes, told) = (Episodes::of(timeline), ToldMoves::of_run(timeline));
+    let (episodes, told) = (Episodes::of(timeline), moves_of(timeline));
     for part in 1..5 {
         let steps = timeline.len() * part / 5;
         let is_prefix = Episodes::of(&timeline.fork_at(steps)) == episodes.before(steps);
         ensure!(is_prefix, steps);
     }
     let mut reached = BTreeMap::new();
-    for (shown, place) in told.moves.iter().zip(&told.places) {
+    for shown in &told {
+        let place = shown.place;
         if let Some((id, phase)) = place.shown {
             let before = reached.insert(id, phase).flatten();
             ensure!(before <= phase, shown.line.en, shown.at);
@@ -103,10 +104,10 @@ fn crashes_name_their_servers(timeline: &Timeline, episodes: &Episodes) -> Verdi
     Ok(())
 }
 
-fn phases_have_moves(timeline: &Timeline, episodes: &Episodes, told: &ToldMoves) -> Verdict {
+fn phases_have_moves(timeline: &Timeline, episodes: &Episodes, told: &[Move]) -> Verdict {
     let set_up = moves::set_up(timeline, episodes);
-    let own = BTreeSet::from_iter(told.places.iter().filter_map(|it| it.own));
-    let all = told.moves.iter().filter(|it| it.kind != MoveKind::Folded);
+    let own = BTreeSet::from_iter(told.iter().filter_map(|it| it.place.own));
+    let all = told.iter().filter(|it| it.kind != MoveKind::Folded);
     let described = BTreeSet::from_iter(all.flat_map(|it| it.told.iter().copied()));
     let mut writes_in_a_row = 0;
     for (id, episode) in episodes.all().iter().enumerate() {
@@ -142,7 +143,7 @@ fn phases_have_moves(timeline: &Timeline, episodes: &Episodes, told: &ToldMoves)
 
 /// Whenever a leader is established with followers, moves of their own have shown its discovery and
 /// its synchronization, under those names. This reads the packets, and not the outline.
-fn failovers_are_told(timeline: &Timeline, episodes: &Episodes, told: &ToldMoves) -> Verdict {
+fn failovers_are_told(timeline: &Timeline, episodes: &Episodes, told: &[Move]) -> Verdict {
     let steps = timeline.steps(0..timeline.len());
     let set_up = moves::set_up(timeline, episodes);
     for end in steps.iter().filter(|it| it.id.0 >= set_up) {
@@ -163,9 +164,9 @@ fn failovers_are_told(timeline: &Timeline, episodes: &Episodes, told: &ToldMoves
             continue;
         };
         let mut phases = Vec::new();
-        for (shown, place) in told.moves.iter().zip(&told.places) {
+        for shown in told {
             if shown.told.iter().any(|it| (offer.id..=end.id).contains(it)) {
-                phases.extend(place.own.and_then(|(_, phase)| phase));
+                phases.extend(shown.place.own.and_then(|(_, phase)| phase));
             }
         }
         use EpisodePhase::{Broadcast, Discovery, Synchronization};
@@ -368,7 +369,7 @@ fn the_follower_of_a_second_leader_has_its_discovery() {
 
 #[test]
 fn a_longer_loop_or_series_of_writes_has_no_more_moves() {
-    let count = |script: String| ToldMoves::of_run(play(&script).timeline()).moves.len();
+    let count = |script: String| moves_of(play(&script).timeline()).len();
     let loops = [
         "disk 1 full\ncrash 3 process\nrestart 3",
         "disk 1 full\ncrash 3 process",

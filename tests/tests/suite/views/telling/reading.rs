@@ -8,7 +8,6 @@ use zablab_core::protocol::zab::state::Role;
 use zablab_core::protocol::{Decision, Effect};
 use zablab_core::storage::ReadFiles;
 use zablab_core::world::{Actor, Cause, Command, End, Outcome, RequestOutcome, Step, World};
-use zablab_view::incidents::Incident;
 use zablab_view::moves::{Move, MoveKind};
 
 use super::claims::kind;
@@ -160,13 +159,8 @@ pub(super) fn claims(
     Ok(())
 }
 
-pub(super) fn check(
-    run: &Played<'_>,
-    shown: &Move,
-    incidents: &[Incident],
-    seen: &mut BTreeSet<&'static str>,
-) -> Verdict {
-    let (en, zh) = (&shown.line.en, &shown.line.zh);
+pub(super) fn check(run: &Played<'_>, shown: &Move, seen: &mut BTreeSet<&'static str>) -> Verdict {
+    let (en, zh, incidents) = (&shown.line.en, &shown.line.zh, &shown.incidents[..]);
     // Chinese writes "1" where English has "one", "a" or "once".
     let values = |line| {
         BTreeSet::from_iter(

@@ -19,7 +19,6 @@ use crate::content::lesson::Lesson;
 use crate::playing::beside::SideBySide;
 use crate::playing::reader::ReaderState;
 use crate::run::Run;
-use zablab_store::phrase::Phrase;
 
 /// How many moves ahead to look for one that occurs in both of the compared runs.
 const LOOK_AHEAD: usize = 8;
@@ -385,8 +384,6 @@ impl Turns {
             self.stage.moves(),
             self.other.as_ref().map_or(&[][..], Stage::moves),
         );
-        let said = self.stage.phrases();
-        let other_said = self.other.as_ref().map_or(&[][..], Stage::phrases);
         let mut turns = vec![PlaybackTurn {
             moves: (0, 0),
             position: self.stage.position(0),
@@ -416,8 +413,8 @@ impl Turns {
                     None => (true, false),
                     Some(_) if is_last => (is_other_last, true),
                     Some(other_us) => who_moves(
-                        &said[here..last_here],
-                        &other_said[there..last_there],
+                        &own[here..last_here],
+                        &others[there..last_there],
                         own_us <= other_us,
                     ),
                 };
@@ -425,11 +422,11 @@ impl Turns {
                     here + usize::from(moves_here),
                     there + usize::from(moves_there),
                 );
-                let (run, line, phrase) = match moves_here {
-                    true => (0, &own[here - 1].line, &said[here - 1]),
-                    false => (1, &others[there - 1].line, &other_said[there - 1]),
+                let (run, Move { line, phrase, .. }) = match moves_here {
+                    true => (0, &own[here - 1]),
+                    false => (1, &others[there - 1]),
                 };
-                let is_shared = moves_here && moves_there && *phrase == other_said[there - 1];
+                let is_shared = moves_here && moves_there && *phrase == others[there - 1].phrase;
                 let name = beside.filter(|_| !is_shared).map(|(_, names)| &names[run]);
                 let last = turns[turns.len() - 1].position;
                 let position = Some(self.stage.position(here)).filter(|it| *it > last);
@@ -450,9 +447,11 @@ impl Turns {
 
 /// Decides which of the two compared runs play their next move now, and returns a flag for `own` and one for `others`. If run A's
 /// next move also occurs a little later in run B, A waits for B to get there, so that both show that move together.
-fn who_moves(own: &[Phrase], others: &[Phrase], is_own_earlier: bool) -> (bool, bool) {
-    let distance =
-        |it: &Phrase, ahead: &[Phrase]| ahead.iter().take(LOOK_AHEAD).position(|other| other == it);
+fn who_moves(own: &[Move], others: &[Move], is_own_earlier: bool) -> (bool, bool) {
+    let distance = |it: &Move, ahead: &[Move]| {
+        let mut near = ahead.iter().take(LOOK_AHEAD);
+        near.position(|other| other.phrase == it.phrase)
+    };
     match (distance(&own[0], others), distance(&others[0], own)) {
         (Some(0), _) => (true, true),
         (Some(there), here) if here.is_none_or(|here| there <= here) => (false, true),

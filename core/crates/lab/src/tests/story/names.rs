@@ -108,7 +108,7 @@ fn the_full_view_and_the_command_line_keep_a_value() {
         let lines = step_lines(&step, walk.world(), Filter::notable());
         trace.extend(lines.into_iter().map(|it| it.text));
     }
-    let moves: Vec<_> = moves::transcript(timeline)
+    let moves: Vec<_> = moves::transcript(timeline, Lang::En)
         .lines()
         .map(str::to_owned)
         .collect();

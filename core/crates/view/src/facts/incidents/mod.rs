@@ -138,6 +138,12 @@ impl Incident {
                 _ => true,
             }
     }
+
+    /// Whether a later incident can count as a repetition of this one. A discarded write or an
+    /// aimed fault, for example, is told in full every time.
+    pub(crate) fn is_repeatable(&self) -> bool {
+        self.repeats(self)
+    }
 }
 
 /// What is known of a step beyond the step itself.

@@ -10,7 +10,7 @@ use crate::Text;
 use crate::facts::decisions;
 use crate::facts::incidents::{Incident, MessageFault};
 use crate::stage::words;
-use crate::telling::moves::MoveKind;
+use crate::telling::moves::{Move, MoveKind};
 use crate::words::names::wire_name;
 use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::zab::Packet;
@@ -149,9 +149,9 @@ pub(crate) struct MoveInput<'a> {
 }
 
 impl Traffic {
-    pub(crate) fn note_incidents(&mut self, by_move: &[Vec<Incident>]) {
-        for (index, incidents) in (1..).zip(by_move) {
-            for incident in incidents {
+    pub(crate) fn note_incidents(&mut self, moves: &[Move]) {
+        for (index, shown) in (1..).zip(moves) {
+            for incident in &shown.incidents {
                 if let Incident::Struck(fault, message) = incident
                     && (fault.is_loss() || *fault == MessageFault::Cut)
                 {

@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use super::classifying::{decided, expired, interruption};
-use super::{Move, MoveKind, MovePosition, MoveRules, MoveTopic, ToldMoves, Unplanned, line};
+use super::{Move, MoveKind, MovePlace, MovePosition, MoveRules, MoveTopic, Unplanned, line};
 use crate::facts::committed::Committed;
 use crate::facts::incidents::{Discard, FactTracker, Incident};
 use crate::facts::interrupts;
@@ -69,7 +69,7 @@ pub(crate) fn moves(
     stops: &[u64],
     is_detailed: bool,
     unplanned: Option<Unplanned<'_>>,
-) -> ToldMoves {
+) -> Vec<Move> {
     let (events, steps) = events(timeline, &span, unplanned);
     let (mut events, mut steps) = (events.into_iter().peekable(), steps.into_iter().peekable());
     let time_after = |steps: u64| {
@@ -77,7 +77,7 @@ pub(crate) fn moves(
             .index(steps.saturating_sub(1))
             .map_or(Instant::ZERO, |it| it.at)
     };
-    let (mut moves, mut start) = (ToldMoves::default(), span.start);
+    let (mut moves, mut start) = (Vec::new(), span.start);
     for stop in stops
         .iter()
         .copied()
@@ -107,7 +107,7 @@ pub(crate) fn moves(
                 .enumerate()
                 .filter(|(at, it)| *at < last || !it.is_failed_request());
             let phrase = incident::told(lead, untold.map(|(_, it)| it).collect(), timeline.world());
-            let done = Move {
+            moves.push(Move {
                 at: it.at,
                 position: MovePosition::after(end),
                 steps: std::iter::from_fn(|| steps.next_if(|it| it.0 < end)).collect(),
@@ -118,9 +118,13 @@ pub(crate) fn moves(
                     MoveKind::Plain
                 },
                 line: phrase.text(),
-            };
-            // The client's view shows no step of the protocol, so its moves light nothing.
-            moves.push(done, phrase, MoveRules::default(), it.topic, it.incidents);
+                phrase,
+                // The client's view shows no step of the protocol, so its moves light nothing.
+                rules: MoveRules::default(),
+                topic: it.topic,
+                place: MovePlace::default(),
+                incidents: it.incidents,
+            });
         }
         start = stop;
     }

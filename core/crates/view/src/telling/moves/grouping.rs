@@ -19,7 +19,7 @@ use super::repetition::FirstOfKind;
 use super::restore::BackupReplay;
 use super::subject::{FoldableActivity, MoveSubject};
 use super::unplanned::{Unplanned, changes_tally};
-use super::{Emphasis, Move, MoveKind, MoveTopic, ToldMoves, line, together};
+use super::{Emphasis, Move, MoveKind, MovePlace, MoveTopic, line, together};
 use crate::facts::episodes::{EpisodePhase, Episodes};
 use crate::facts::incidents::{Incident, StepFacts};
 use crate::facts::servers::cover;
@@ -489,7 +489,7 @@ impl<'a> Grouping<'a> {
 
     /// Returns the moves up to the last stop. Consecutive moves that differ only in their write are
     /// merged.
-    pub(super) fn finish(mut self, lighting: &Lighting, world: &World) -> ToldMoves {
+    pub(super) fn finish(mut self, lighting: &Lighting, world: &World) -> Vec<Move> {
         let (mut drafts, mut way) = (Vec::<OpenMove>::new(), Vec::<OpenMove>::new());
         let own_from = self.unplanned.map_or(0, |it| it.own_from);
         let is_own = |draft: &OpenMove| draft.told.first().is_some_and(|it| it.0 >= own_from);
@@ -583,7 +583,7 @@ impl<'a> Grouping<'a> {
             }
         }
         let positions = positions(&drafts);
-        let mut told = ToldMoves::default();
+        let mut moves = Vec::new();
         for (mut draft, position) in drafts.into_iter().zip(positions) {
             draft.steps.order();
             draft.told.order();
@@ -594,19 +594,21 @@ impl<'a> Grouping<'a> {
             {
                 draft.at = draft.facts.until;
             }
-            let done = Move {
+            moves.push(Move {
                 at: draft.at,
                 position,
+                kind: draft.kind,
                 line: phrase.text(),
+                phrase,
+                rules: lighting.of(&draft),
+                topic: MoveTopic::of(&draft.subject, &draft.facts, draft.kind, world),
+                place: MovePlace::default(),
+                incidents,
                 steps: draft.steps,
                 told: draft.told,
-                kind: draft.kind,
-            };
-            let rules = lighting.of(&draft.subject, &done, draft.facts.is_unplanned);
-            let topic = MoveTopic::of(&draft.subject, &draft.facts, draft.kind, world);
-            told.push(done, phrase, rules, topic, incidents);
+            });
         }
-        told
+        moves
     }
 
     fn open(&mut self, subject: MoveSubject, kind: MoveKind, at: Instant) -> usize {

@@ -2,20 +2,20 @@
 
 use zablab_store::base::{Lang, Order};
 
-use super::{MoveKind, MovePlace, ToldMoves};
+use super::{Move, MoveKind};
 use crate::facts::episodes::{EpisodeKind, Episodes};
 use crate::words::episode::writes;
 
 /// For each move, the lines that stand above it. The first `set_up` steps have one heading.
 pub(super) fn of<'a>(
-    told: &'a ToldMoves,
+    moves: &'a [Move],
     episodes: &'a Episodes,
     set_up: u64,
     lang: Lang,
 ) -> impl Iterator<Item = String> + 'a {
     let mut last: Option<(Option<usize>, Option<_>)> = None;
-    let moves = told.moves.iter().zip(&told.places);
-    moves.map(move |(current, place): (_, &MovePlace)| {
+    moves.iter().map(move |current| {
+        let place = current.place;
         let shown = place.shown.filter(|_| place.known > set_up);
         let Some((id, phase)) = shown else {
             let is_first = last.replace((None, None)).is_none();

@@ -59,7 +59,7 @@ impl IncidentLog {
                 (Incident::Won(_) | Incident::TwoLeaders(_), _) | (_, true) => Importance::Told,
                 (_, false) => Importance::Decisive,
             });
-            if !is_repeated && incident.repeats(incident) {
+            if !is_repeated && incident.is_repeatable() {
                 self.known.push(incident.clone());
             }
             kept.push(incident.clone());

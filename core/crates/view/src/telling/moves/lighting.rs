@@ -2,9 +2,10 @@
 
 use litemap::LiteMap;
 
+use super::MoveKind;
 use super::classifying::decided;
+use super::open_move::OpenMove;
 use super::subject::MoveSubject;
-use super::{Move, MoveKind};
 use crate::words::caption::Caption;
 use crate::words::rules::{Fired, Lit, Rule, Sentence};
 use zablab_sim::protocol::HaltReason;
@@ -52,8 +53,9 @@ impl Lighting {
         }
     }
 
-    pub(super) fn of(&self, subject: &MoveSubject, shown: &Move, is_unplanned: bool) -> MoveRules {
-        let mut fired = self.chosen(subject, shown, is_unplanned).cloned();
+    pub(super) fn of(&self, shown: &OpenMove) -> MoveRules {
+        let (subject, is_unplanned) = (&shown.subject, shown.facts.is_unplanned);
+        let mut fired = self.chosen(shown).cloned();
         if let Some(fired) = &mut fired {
             fired.is_waiting |= shown.kind == MoveKind::Silence;
         }
@@ -79,7 +81,8 @@ impl Lighting {
         MoveRules { fired, others }
     }
 
-    fn chosen(&self, subject: &MoveSubject, shown: &Move, is_unplanned: bool) -> Option<&Fired> {
+    fn chosen(&self, shown: &OpenMove) -> Option<&Fired> {
+        let (subject, is_unplanned) = (&shown.subject, shown.facts.is_unplanned);
         let steps = match subject {
             _ if shown.kind == MoveKind::BeforeFault => return None,
             MoveSubject::Quiet(_) => &shown.steps,

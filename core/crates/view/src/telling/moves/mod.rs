@@ -54,6 +54,7 @@ pub use folding::Focus;
 pub(crate) use grouping::acts;
 pub(crate) use lighting::MoveRules;
 pub use outline::MovePlace;
+pub(crate) use outline::place;
 pub use recovery::RecoveryPart;
 pub use restore::RestorePart;
 pub use topic::{MoveEvent, MoveTopic};
@@ -62,7 +63,7 @@ pub(crate) use unplanned::Unplanned;
 use crate::facts::episodes::Episodes;
 use crate::facts::incidents::{FactTracker, Incident};
 use crate::facts::writes::Notes;
-use crate::words::rules::{Lit, RuleTracker};
+use crate::words::rules::RuleTracker;
 use crate::words::text::TextLine;
 use grouping::Grouping;
 use lighting::Lighting;
@@ -74,7 +75,7 @@ use zablab_store::phrase::{Notation, Phrase, Wording};
 const LEAD_IN: u64 = 512;
 
 /// A group of similar steps that is shown at once and described by one sentence, such as all arrivals of one broadcast.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Move {
     /// The time of the first event that the move's sentence describes.
     pub at: Instant,
@@ -90,6 +91,17 @@ pub struct Move {
     /// Outside a lesson, a sentence follows for each kind of incident in the move, and for the
     /// snapshot of a new leader.
     pub line: Text,
+    /// The `line` before its zxids are formatted. Moves of two runs are compared by it.
+    pub phrase: Phrase,
+    /// The rules of ZAB that the move carries out.
+    pub(crate) rules: MoveRules,
+    /// What the move is about, for code that chooses between moves.
+    pub topic: MoveTopic,
+    /// The move's episode and phase. It depends on the moves around it, so it is filled in last,
+    /// and [`of`] leaves it empty.
+    pub place: MovePlace,
+    /// The incidents that the move tells.
+    pub incidents: Vec<Incident>,
 }
 
 /// Whether a move shows its simulation steps in full, only one stage of them, or as a summary.
@@ -159,111 +171,29 @@ impl<'a> Emphasis<'a> {
     }
 }
 
-/// Moves with what belongs to each of them. The lists are parallel, because programs can construct
-/// a [`Move`], so it cannot gain a field.
-#[derive(Clone, Debug, Default)]
-pub struct ToldMoves {
-    pub moves: Vec<Move>,
-    pub incidents: Vec<Vec<Incident>>,
-    pub places: Vec<MovePlace>,
-    pub(crate) phrases: Vec<Phrase>,
-    pub(crate) rules: Vec<MoveRules>,
-    pub(crate) topics: Vec<MoveTopic>,
-}
-
-impl ToldMoves {
-    fn push(
-        &mut self,
-        done: Move,
-        phrase: Phrase,
-        rules: MoveRules,
-        topic: MoveTopic,
-        incidents: Vec<Incident>,
-    ) {
-        self.incidents.push(incidents);
-        self.moves.push(done);
-        self.phrases.push(phrase);
-        self.rules.push(rules);
-        self.topics.push(topic);
-    }
-
-    pub(crate) fn append(&mut self, later: Self) {
-        self.moves.extend(later.moves);
-        self.phrases.extend(later.phrases);
-        self.rules.extend(later.rules);
-        self.topics.extend(later.topics);
-        self.incidents.extend(later.incidents);
-    }
-
-    /// Fills in the places. They depend on the earlier moves, so this comes after all are appended.
-    pub(crate) fn place(&mut self, start: u64, episodes: &Episodes) {
-        self.places = outline::places(&self.moves, start, episodes);
-    }
-
-    /// A whole run in full detail, without the incidents that a lesson's text would tell.
-    pub fn of_lesson(timeline: &Timeline) -> Self {
-        let (span, stops) = (0..timeline.len(), beats(timeline));
-        with_phrases(
-            timeline,
-            span,
-            &stops,
-            Emphasis::of(&Focus::EVERYTHING, &Episodes::default()),
-            None,
-        )
-    }
-
-    /// A whole run that is not a lesson, as the stage tells it.
-    pub fn of_run(timeline: &Timeline) -> Self {
-        Self::of_script(timeline, &Notes::of(timeline))
-    }
-
-    fn of_script(timeline: &Timeline, notes: &Notes) -> Self {
-        let unplanned = Unplanned {
-            from: 0,
-            own_from: u64::MAX,
-            is_task: false,
-            notes,
-        };
-        let (span, emphasis) = (
-            0..timeline.len(),
-            Emphasis::of(&Focus::BY_PHASE, notes.episodes()),
-        );
-        let chapters = script_chapters(timeline, notes.episodes());
-        let mut stops = beats(timeline);
-        stops.extend(chapters.iter().map(|it| it.step));
-        let mut told = with_phrases(timeline, span, &stops, emphasis, Some(unplanned));
-        told.place(0, notes.episodes());
-        told
-    }
-
-    /// The rules of ZAB that the move with this index carries out.
-    pub fn lit(&self, index: usize) -> Lit {
-        self.rules[index].worded(&Wording::default())
-    }
-
-    /// One move per line, with zxids in script notation and the chapters in between.
-    pub fn transcript(&self, chapters: &[Beat], lang: Lang) -> String {
-        self.listed(chapters, lang, std::iter::repeat(String::new()))
-    }
-
-    fn listed(&self, chapters: &[Beat], lang: Lang, heads: impl Iterator<Item = String>) -> String {
-        let wording = Wording::new(Notation::Script);
-        let lines = self.phrases.iter().map(|it| it.get(lang, &wording));
-        listed(&self.moves, heads.zip(lines), chapters)
-    }
-}
-
-/// The moves of a run that is not a lesson, under the headings of their episodes and phases.
-pub fn outlined_transcript(timeline: &Timeline, lang: Lang) -> String {
-    let notes = Notes::of(timeline);
-    let (told, episodes) = (ToldMoves::of_script(timeline, &notes), notes.episodes());
-    let heads = headings::of(&told, episodes, set_up(timeline, episodes), lang);
-    told.listed(&timeline.recording().beats, lang, heads)
-}
-
-/// Replays a whole run and returns its moves in full detail. No move spans a chapter boundary.
+/// Replays a whole run and returns its moves in full detail, without the incidents that a lesson's
+/// text would tell. No move spans a chapter boundary.
 pub fn of(timeline: &Timeline) -> Vec<Move> {
-    ToldMoves::of_lesson(timeline).moves
+    let (span, episodes) = (0..timeline.len(), Episodes::default());
+    let emphasis = Emphasis::of(&Focus::EVERYTHING, &episodes);
+    of_span(timeline, span, &beats(timeline), emphasis, None)
+}
+
+/// The moves of a whole run that is not a lesson, as the stage tells it.
+pub fn of_script(timeline: &Timeline, notes: &Notes) -> Vec<Move> {
+    let unplanned = Unplanned {
+        from: 0,
+        own_from: u64::MAX,
+        is_task: false,
+        notes,
+    };
+    let (span, episodes) = (0..timeline.len(), notes.episodes());
+    let emphasis = Emphasis::of(&Focus::BY_PHASE, episodes);
+    let mut stops = beats(timeline);
+    stops.extend(script_chapters(timeline, episodes).iter().map(|it| it.step));
+    let mut moves = of_span(timeline, span, &stops, emphasis, Some(unplanned));
+    place(&mut moves, 0, episodes);
+    moves
 }
 
 fn beats(timeline: &Timeline) -> Vec<u64> {
@@ -272,22 +202,13 @@ fn beats(timeline: &Timeline) -> Vec<u64> {
 }
 
 /// The moves of the steps in `span`. `stops` are ascending step counts at which a move must end.
-pub fn within(timeline: &Timeline, span: Range<u64>, stops: &[u64], focus: &Focus) -> Vec<Move> {
-    let episodes = match focus.is_strict {
-        true => Episodes::default(),
-        false => Episodes::of(timeline),
-    };
-    with_phrases(timeline, span, stops, Emphasis::of(focus, &episodes), None).moves
-}
-
-/// Like [`within`], with the sentence, the rules and the topic of each move.
-pub(crate) fn with_phrases(
+pub(crate) fn of_span(
     timeline: &Timeline,
     span: Range<u64>,
     stops: &[u64],
     emphasis: Emphasis<'_>,
     unplanned: Option<Unplanned<'_>>,
-) -> ToldMoves {
+) -> Vec<Move> {
     let world = timeline.world();
     let start = (span.start, set_up(timeline, emphasis.episodes));
     let mut grouping = Grouping::new(start, emphasis, unplanned);
@@ -321,27 +242,43 @@ pub(crate) fn with_phrases(
     grouping.finish(&lighting, world)
 }
 
-/// Formats the moves one per line, with zxids in script notation and the chapters in between.
-pub fn transcript(timeline: &Timeline) -> String {
-    ToldMoves::of_lesson(timeline).transcript(&timeline.recording().beats, Lang::En)
+/// Formats the moves of a lesson's run one per line, with the chapters in between.
+pub fn transcript(timeline: &Timeline, lang: Lang) -> String {
+    let no_headings = std::iter::repeat(String::new());
+    listed(
+        &of(timeline),
+        no_headings,
+        &timeline.recording().beats,
+        lang,
+    )
 }
 
-/// Each of the `lines` comes with the headings above it.
+/// The moves of a run that is not a lesson, under the headings of their episodes and phases.
+pub fn outlined_transcript(timeline: &Timeline, lang: Lang) -> String {
+    let notes = Notes::of(timeline);
+    let (moves, episodes) = (of_script(timeline, &notes), notes.episodes());
+    let headings = headings::of(&moves, episodes, set_up(timeline, episodes), lang);
+    listed(&moves, headings, &timeline.recording().beats, lang)
+}
+
+/// One line for each move, with zxids in script notation, below the `headings` of that move.
 fn listed(
     moves: &[Move],
-    lines: impl Iterator<Item = (String, String)>,
+    headings: impl Iterator<Item = String>,
     chapters: &[Beat],
+    lang: Lang,
 ) -> String {
+    let wording = Wording::new(Notation::Script);
     let mut chapters = chapters.iter().peekable();
     let mut text = String::new();
-    for (it, (headings, line)) in moves.iter().zip(lines) {
+    for (it, headings) in moves.iter().zip(headings) {
         let is_before = |chapter: &&Beat| MovePosition::after(chapter.at_step) < it.position;
         while let Some(chapter) = chapters.next_if(is_before) {
             text.push_str(&format!("           > beat {}\n", chapter.name));
         }
         let line = TextLine {
             at: it.at,
-            text: line,
+            text: it.phrase.get(lang, &wording),
         };
         text.push_str(&format!("{headings}{line}\n"));
     }

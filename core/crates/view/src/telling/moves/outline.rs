@@ -37,12 +37,13 @@ impl MovePlace {
     }
 }
 
-/// The places of `moves`, which follow the first `start` steps.
-pub(super) fn places(moves: &[Move], start: u64, episodes: &Episodes) -> Vec<MovePlace> {
+/// Fills in the places of `moves`, which follow the first `start` steps.
+pub(crate) fn place(moves: &mut [Move], start: u64, episodes: &Episodes) {
     let mut reached: LiteMap<usize, Option<EpisodePhase>> = LiteMap::new();
-    let (mut places, mut last) = (Vec::new(), MovePlace::after(start, episodes));
+    let mut last = MovePlace::after(start, episodes);
     let (mut followed_before, mut seen, mut follows_fault) = (None, start, true);
-    for (index, current) in moves.iter().enumerate() {
+    for index in 0..moves.len() {
+        let current = &moves[index];
         let (first, newest) = (current.told.first(), current.told.last());
         let leads_up = matches!(current.kind, MoveKind::Silence | MoveKind::BeforeFault);
         let own = own_phase(current, episodes).filter(|_| !leads_up);
@@ -70,9 +71,8 @@ pub(super) fn places(moves: &[Move], start: u64, episodes: &Episodes) -> Vec<Mov
             begins_phase: followed != followed_before || is_fault || follows_fault,
         };
         (followed_before, follows_fault) = (followed, is_fault);
-        places.push(last);
+        moves[index].place = last;
     }
-    places
 }
 
 /// The episode of a move's first step that has one, or for a summary of its last. Clients connect
