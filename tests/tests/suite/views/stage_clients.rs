@@ -12,7 +12,7 @@ use zablab_core::tree::{Database, TreeRules};
 use zablab_core::view::figure::{Figure, Style};
 use zablab_core::view::inspect::Operation;
 use zablab_core::view::stage::StageLayout::{Clients, Servers};
-use zablab_core::view::stage::{Layouts, Overlay, Presentation, Shot, Stage, Story};
+use zablab_core::view::stage::{Overlay, Presentation, Shot, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{End, World};
 use zablab_tests::{Extent, sweep};
@@ -23,14 +23,14 @@ use super::stage_pictures::{Seen, at, moves_of, seen_in};
 const LARGE: (u32, u32) = (1220, 600);
 
 pub(super) fn shots(timeline: &Timeline) -> Vec<Shot> {
-    let mut layouts = Layouts::default();
-    layouts.rest = Clients;
-    let stage = Stage::in_layouts(
+    let mut story = Story::default();
+    story.layouts.rest = Clients;
+    let stage = Stage::of(
         timeline,
         &Notes::of(timeline),
         0..timeline.len(),
         &[],
-        (Story::default(), &layouts),
+        story,
     );
     let presentation = Presentation {
         layout: Clients,

@@ -8,7 +8,7 @@ use zablab_core::history::Timeline;
 use zablab_core::world::{End, Message, Outcome};
 use zablab_tests::{Extent, outages, seeds, sweep};
 use zablab_view::Target;
-use zablab_view::stage::{Animation, Area, Layouts, Overlay, Stage, Story, SvgGroup};
+use zablab_view::stage::{Animation, Area, Overlay, Stage, Story, SvgGroup};
 use zablab_view::writes::Notes;
 
 use super::stage_wires::{SIZES, attribute};
@@ -45,21 +45,15 @@ fn random_script(seed: u64) -> String {
 
 /// Every third run is staged as a lesson's own chapters are, with many stops.
 fn stage_of(timeline: &Timeline, seed: u64) -> Stage {
-    let (mut layouts, span) = (Layouts::default(), 0..timeline.len());
+    let span = 0..timeline.len();
     let is_lesson = seed % 3 == 2;
-    layouts.unplanned_from = (!is_lesson).then_some(0);
     let stops = Vec::from_iter(span.clone().step_by(7).filter(|_| is_lesson));
     let story = Story {
-        shows_vault: seed % 3 == 1,
+        unplanned_from: (!is_lesson).then_some(0),
+        is_sandbox: seed % 3 == 1,
         ..Story::default()
     };
-    Stage::in_layouts(
-        timeline,
-        &Notes::of(timeline),
-        span,
-        &stops,
-        (story, &layouts),
-    )
+    Stage::of(timeline, &Notes::of(timeline), span, &stops, story)
 }
 
 fn numbers(text: &str) -> Vec<f32> {

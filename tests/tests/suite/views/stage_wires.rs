@@ -8,23 +8,23 @@ use zablab_core::history::{Timeline, classify};
 use zablab_core::world::{Cause, End, Message, Outcome, Step};
 use zablab_tests::{Extent, outages, seeds, sweep};
 use zablab_view::incidents::Incident;
-use zablab_view::stage::{Animation, Layouts, Overlay, Stage, Story, SvgGroup};
+use zablab_view::stage::{Animation, Overlay, Stage, Story, SvgGroup};
 use zablab_view::writes::Notes;
 
 pub(super) const SIZES: [(u32, u32); 3] = [(976, 414), (696, 318), (378, 332)];
 
 fn staged(script: &str, check: impl FnOnce(&Timeline, &Stage)) {
     let runner = outages::play(&mut script.lines().map(str::to_owned).collect());
-    let (timeline, mut layouts) = (runner.timeline(), Layouts::default());
-    layouts.unplanned_from = Some(0);
+    let timeline = runner.timeline();
     let story = Story {
-        shows_vault: script.contains("# sandbox"),
+        unplanned_from: Some(0),
+        is_sandbox: script.contains("# sandbox"),
         ..Story::default()
     };
-    let (notes, settings) = (Notes::of(timeline), (story, &layouts));
+    let notes = Notes::of(timeline);
     check(
         timeline,
-        &Stage::in_layouts(timeline, &notes, 0..timeline.len(), &[], settings),
+        &Stage::of(timeline, &notes, 0..timeline.len(), &[], story),
     );
 }
 

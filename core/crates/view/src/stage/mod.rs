@@ -69,8 +69,9 @@ pub use layout::geometry::Area;
 pub use legend::{article_legend, legend};
 pub use sequence::Stage;
 pub use shot::Shot;
-pub use story::{Layouts, Presentation};
-pub use story::{NamedWrite, Overlay, StageLayout, Story, Which};
+pub use story::{
+    Layouts, NamedWrite, Overlay, Presentation, StageLayout, Story, StoryChapter, Which,
+};
 pub use svg::{Label, Picture, SvgGroup};
 pub use table::Table;
 pub use tag::message_name;

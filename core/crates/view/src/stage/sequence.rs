@@ -12,7 +12,7 @@ use super::facts::scene::Scene;
 use super::facts::{compose, lingering};
 use super::layout::outline::Outline;
 use super::shot::Shot;
-use super::story::{Layouts, Overlay, Presentation, StageLayout, Story};
+use super::story::{Overlay, Presentation, StageLayout, Story};
 use super::summary::MoveToSum;
 use crate::Text;
 use crate::facts::episodes::Episodes;
@@ -47,43 +47,32 @@ impl Stage {
         stops: &[u64],
         story: Story,
     ) -> Self {
-        Self::in_layouts(timeline, notes, span, stops, (story, &Layouts::default()))
-    }
-
-    /// Like [`Self::of`], for a run that is shown wholly or partly in the client's view.
-    pub fn in_layouts(
-        timeline: &Timeline,
-        notes: &Notes,
-        span: Range<u64>,
-        stops: &[u64],
-        (story, layouts): (Story, &Layouts),
-    ) -> Self {
         let mut moves = Vec::new();
-        let unplanned = layouts.unplanned_from.map(|from| moves::Unplanned {
+        let unplanned = story.unplanned_from.map(|from| moves::Unplanned {
             from,
-            own_from: layouts.own_from.unwrap_or(u64::MAX),
-            is_task: layouts.is_detailed,
+            own_from: story.own_from.unwrap_or(u64::MAX),
+            is_task: story.is_task,
             notes,
         });
-        for (part, layout) in layouts.parts(&span) {
+        for (part, layout) in story.layouts.parts(&span) {
             moves.extend(match layout {
                 StageLayout::Servers => {
                     let emphasis = moves::Emphasis {
                         focus: &story.focus,
                         episodes: notes.episodes(),
-                        pictured: &layouts.pictured,
+                        pictured: &story.pictured,
                     };
                     moves::of_span(timeline, part, stops, emphasis, unplanned)
                 }
                 StageLayout::Clients => {
-                    moves::client_side::moves(timeline, part, stops, layouts.is_detailed, unplanned)
+                    moves::client_side::moves(timeline, part, stops, story.is_task, unplanned)
                 }
             });
         }
         moves::place(&mut moves, span.start, notes.episodes());
         let mut replay = StageReplay::new(timeline, notes, &story);
         replay.traffic.note_incidents(&moves);
-        let found = replay.run(&span, stops, &moves, layouts.unplanned_from);
+        let found = replay.run(&span, stops, &moves, story.unplanned_from);
         let writes = Writes::at(timeline.world(), timeline.monitor(), notes);
         let mut scenes = compose::scenes(
             (found, replay.traffic),
@@ -92,9 +81,9 @@ impl Stage {
             &writes,
         );
         lingering::add(&mut scenes, &story, timeline.world().config());
-        if layouts.has_clients() {
+        if story.layouts.has_clients() {
             let positions: Vec<u64> = scenes.iter().map(|it| it.steps).collect();
-            let sides = ClientScene::all(timeline, &positions, layouts.lock.as_deref());
+            let sides = ClientScene::all(timeline, &positions, story.lock.as_deref());
             for (scene, side) in scenes.iter_mut().zip(sides) {
                 Arc::make_mut(scene).client_side = Some(side);
             }
@@ -116,7 +105,7 @@ impl Stage {
     pub fn live(
         timeline: &Timeline,
         (notes, log, logs): (&Notes, &LiveLog, &mut LogIndex),
-        (story, layouts): (Story, &Layouts),
+        story: Story,
         before: Option<&Shot>,
         is_animated: bool,
     ) -> Option<Self> {
@@ -167,9 +156,9 @@ impl Stage {
             let chain = &mut Arc::make_mut(scene).chain;
             (chain.is_subject, chain.source) = (false, None);
         }
-        if layouts.has_clients() {
+        if story.layouts.has_clients() {
             let earlier = before.and_then(|it| it.after.client_side.as_ref());
-            let side = ClientScene::live(timeline, world, earlier, layouts.lock.as_deref());
+            let side = ClientScene::live(timeline, world, earlier, story.lock.as_deref());
             Arc::make_mut(&mut scenes[0]).client_side = earlier.cloned();
             Arc::make_mut(&mut scenes[1]).client_side = Some(side);
         }

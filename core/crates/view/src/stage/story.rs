@@ -1,4 +1,5 @@
-//! A lesson's settings for the stage. Without a lesson, the defaults show everything with the names from the script.
+//! The settings of the stage, most of which come from a lesson. Without a lesson, the defaults show
+//! everything with the names from the script.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -42,16 +43,6 @@ pub struct Layouts {
     pub chapters: Vec<(u64, StageLayout)>,
     /// The layout after the last of them.
     pub rest: StageLayout,
-    /// The znode whose children are the queue of a lock.
-    pub lock: Option<Arc<str>>,
-    /// Whether a request, its commit and its reply are separate moves in the client's view.
-    pub is_detailed: bool,
-    /// The number of steps before the part of the run that no lesson has planned, if there is one.
-    pub unplanned_from: Option<u64>,
-    /// The number of steps before the reader's own commands, if there are any.
-    pub own_from: Option<u64>,
-    /// The steps that lead to each chapter whose picture a teacher has chosen.
-    pub pictured: Vec<Range<u64>>,
 }
 
 impl Layouts {
@@ -93,18 +84,39 @@ pub struct Presentation {
     pub consoles: Vec<ClientId>,
 }
 
-/// A lesson's settings for the stage that apply to the whole run.
+/// What the text of one chapter refers to in the picture.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StoryChapter {
+    /// The number of steps before the chapter.
+    pub steps: u64,
+    /// The znodes that its text mentions.
+    pub mentioned: Vec<Arc<str>>,
+    /// The servers, clients, backups, messages and files (`S1/log.100000001`) that it points at.
+    pub pointed: Vec<String>,
+}
+
+/// The settings of the stage that apply to the whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
     /// Which parts of the protocol are shown message by message, instead of being summarized.
     pub focus: Focus,
     /// The writes that the lesson is about.
     pub writes: Vec<NamedWrite>,
-    /// For each chapter, its position in steps and the znodes that its text mentions.
-    pub mentions: Vec<(u64, Vec<Arc<str>>)>,
-    /// For each chapter, its position in steps and the servers, clients, backups, messages and
-    /// files (`S1/log.100000001`) that it points at.
-    pub pointed: Vec<(u64, Vec<String>)>,
+    /// A lesson's chapters, in the order of the run.
+    pub chapters: Vec<StoryChapter>,
+    /// The steps that lead to each chapter whose picture a teacher has chosen.
+    pub pictured: Vec<Range<u64>>,
+    /// Which steps are shown with the servers, and which in the client's view.
+    pub layouts: Layouts,
+    /// The znode whose children the client's view draws as the queue of a lock.
+    pub lock: Option<Arc<str>>,
+    /// The number of steps before the part of the run that no lesson has planned, if there is one.
+    pub unplanned_from: Option<u64>,
+    /// The number of steps before the reader's own commands, if there are any.
+    pub own_from: Option<u64>,
+    /// Whether the reader works on a task. The client's view then shows a request, its commit and
+    /// its reply as separate moves.
+    pub is_task: bool,
     /// The server whose files are listed at the right edge of the picture. The list is omitted if the backup vault or the
     /// external store is drawn there.
     pub lists_files_of: Option<ServerId>,
@@ -128,9 +140,11 @@ pub struct Story {
     pub shows_snapshots: bool,
     /// Whether the lesson mentions data trees. If so, a server without znodes gets a label that says its tree is empty.
     pub shows_trees: bool,
-    /// Whether the backup vault is drawn even before the first backup exists, so that the user can click it.
-    /// The picture is then laid out as a sandbox, in which znodes have fixed places.
-    pub shows_vault: bool,
+    /// Whether servers and votes are labelled with their election rounds.
+    pub shows_rounds: bool,
+    /// Whether the run is a sandbox. Its znodes have fixed places, and the backup vault is drawn
+    /// before the first backup exists, so that the user can click it.
+    pub is_sandbox: bool,
     /// Whether some explanation draws a bracket below the servers that it refers to, which needs space there.
     pub has_brackets: bool,
     /// The run is a plain script, which a later code block may continue. What comes later must then
@@ -143,8 +157,13 @@ impl Default for Story {
         Self {
             focus: Focus::BY_PHASE,
             writes: Vec::new(),
-            mentions: Vec::new(),
-            pointed: Vec::new(),
+            chapters: Vec::new(),
+            pictured: Vec::new(),
+            layouts: Layouts::default(),
+            lock: None,
+            unplanned_from: None,
+            own_from: None,
+            is_task: false,
             lists_files_of: None,
             people: Vec::new(),
             values: Vec::new(),
@@ -155,7 +174,8 @@ impl Default for Story {
             shows_epochs: false,
             shows_snapshots: false,
             shows_trees: false,
-            shows_vault: false,
+            shows_rounds: false,
+            is_sandbox: false,
             has_brackets: false,
             may_go_on: false,
         }
@@ -163,34 +183,29 @@ impl Default for Story {
 }
 
 impl Story {
-    /// The word in a chapter's `show` setting that labels servers and votes with their election rounds, in the whole lesson.
-    pub const ROUNDS: &str = "rounds";
-
     /// The word in a chapter's `show` setting that draws the bytes of the record named beside it.
     pub const BYTES: &str = "bytes";
 
-    pub(crate) const fn is_sandbox(&self) -> bool {
-        self.shows_vault
+    /// The first chapter that is positioned at or after `steps`.
+    fn next_chapter(&self, steps: u64) -> Option<&StoryChapter> {
+        self.chapters.iter().find(|it| steps <= it.steps)
     }
 
-    pub(crate) fn shows_rounds(&self) -> bool {
-        let mut words = self.pointed.iter().flat_map(|(_, words)| words);
-        words.any(|it| it == Self::ROUNDS)
+    /// The chapters that are positioned exactly at `steps`. They share one picture.
+    pub(crate) fn chapters_at(&self, steps: u64) -> impl Iterator<Item = &StoryChapter> {
+        self.chapters.iter().filter(move |it| it.steps == steps)
     }
 
-    /// The znodes mentioned by the next chapter, which is the first one positioned at or after `steps`.
+    /// The znodes that the next chapter mentions.
     pub(crate) fn mentioned_at(&self, steps: u64) -> &[Arc<str>] {
-        let chapter = self.mentions.iter().find(|(at, _)| steps <= *at);
-        chapter.map_or(&[], |(_, paths)| paths)
+        self.next_chapter(steps).map_or(&[], |it| &it.mentioned)
     }
 
-    /// The names of the servers, clients and other things that the next chapter points at. The next chapter is the first one
-    /// positioned at or after `steps`.
+    /// The names of the things that the next chapter, and those that share its picture, point at.
     pub(crate) fn pointed_at(&self, steps: u64) -> impl Iterator<Item = &String> {
-        let chapter = self.mentions.iter().find(|(at, _)| steps <= *at);
-        let all = self.pointed.iter();
-        let own = all.filter(move |(at, _)| chapter.is_some_and(|(it, _)| it == at));
-        own.flat_map(|(_, words)| words)
+        let next = self.next_chapter(steps).into_iter();
+        let sharing = next.flat_map(|it| self.chapters_at(it.steps));
+        sharing.flat_map(|it| &it.pointed)
     }
 
     pub(crate) fn points_at(&self, steps: u64, name: &str) -> bool {

@@ -46,7 +46,7 @@ impl MessageLabel {
     ) -> Self {
         let mut label = Self::of(send, form != LabelForm::Whole, (plan, outline));
         let has_subject = match send.round {
-            Some(_) => !outline.story.shows_rounds(),
+            Some(_) => !outline.story.shows_rounds,
             None => send.has_zxid() || send.word == "request" && !outline.story.is_bare,
         };
         let detail = outline.label(send.detail(), plan.lang);
@@ -67,7 +67,7 @@ impl MessageLabel {
         };
         let (name, about) = (send.name.get(plan.lang), outline.label(detail, plan.lang));
         let text = match () {
-            () if let Some(round) = send.round.filter(|_| outline.story.shows_rounds()) => {
+            () if let Some(round) = send.round.filter(|_| outline.story.shows_rounds) => {
                 let round = words::round(round, plan.lang);
                 let vote = if about.is_empty() { name } else { &about };
                 match is_short {

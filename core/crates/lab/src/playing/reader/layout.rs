@@ -1,7 +1,5 @@
 //! Decides which steps are shown in which layout. The reader's choice comes first, then the chapter's, then the lesson's.
 
-use std::ops::Range;
-
 use zablab_sim::history::{Beat, Timeline};
 use zablab_view::stage::{Layouts, StageLayout};
 
@@ -22,29 +20,28 @@ impl ReaderState {
 
     /// `timeline` is that of the shown branch, or of the run beside it.
     pub(crate) fn layouts(&self, run: &Run, timeline: &Timeline) -> Layouts {
-        let mut layouts = Layouts::default();
-        let chapters = timeline.recording().beats.iter();
-        layouts.chapters = chapters
-            .map(|it| (it.at_step, self.layout_of(run, Some(it))))
-            .collect();
+        let beats = timeline.recording().beats.iter();
+        let chapters = beats.map(|it| (it.at_step, self.layout_of(run, Some(it))));
         // A run of the reader's own keeps the layout of the chapter in which it began.
         let mut authored = run.branches()[0].whole().timeline.recording().beats.iter();
         let left = run
             .branch()
             .departure()
             .and_then(|at| authored.find(|it| it.at_step >= at));
-        layouts.rest = self.layout_of(run, left);
-        layouts.lock = run.lesson().and_then(|it| it.lock.clone());
-        layouts.is_detailed = self.task_start(run).is_some();
-        layouts.unplanned_from = self.unplanned_from(run);
-        layouts.own_from = match run.origin() {
+        Layouts {
+            chapters: chapters.collect(),
+            rest: self.layout_of(run, left),
+        }
+    }
+
+    /// The number of steps before the reader's own commands, if there are any.
+    pub(crate) fn own_from(&self, run: &Run) -> Option<u64> {
+        match run.origin() {
             Origin::Script | Origin::RunFile if run.branch().source.is_some() => None,
             Origin::Script if run.shown() == 0 => run.chapter_steps().last().or(Some(0)),
             Origin::Script | Origin::RunFile => Some(run.own_start()),
-            Origin::Lesson | Origin::Sandbox => layouts.unplanned_from,
-        };
-        layouts.pictured = pictured(run, timeline);
-        layouts
+            Origin::Lesson | Origin::Sandbox => self.unplanned_from(run),
+        }
     }
 
     pub(crate) fn unplanned_from(&self, run: &Run) -> Option<u64> {
@@ -60,17 +57,4 @@ impl ReaderState {
             }
         }
     }
-}
-
-/// A `picture` in a teacher's file must go on finding its move, whatever later releases fold. The
-/// pictures of bundled lessons are tested instead.
-fn pictured(run: &Run, timeline: &Timeline) -> Vec<Range<u64>> {
-    let Some(lesson) = run.lesson().filter(|it| !it.is_bundled()) else {
-        return Vec::new();
-    };
-    let beats = &timeline.recording().beats;
-    let starts = [0].into_iter().chain(beats.iter().map(|it| it.at_step));
-    let has_picture = |beat: &Beat| lesson.article_text().picture_of(&beat.name).is_some();
-    let ways = starts.zip(beats).filter(|(_, beat)| has_picture(beat));
-    ways.map(|(start, beat)| start..beat.at_step).collect()
 }

@@ -134,16 +134,8 @@ impl Staging {
     ) -> Option<Self> {
         let branch = input.run.branch();
         let story = input.stage_story(&branch.timeline);
-
         let indexes = (&branch.index.notes, &branch.index.live, logs);
-        let layouts = input.reader.layouts(input.run, &branch.timeline);
-        let stage = Stage::live(
-            &branch.timeline,
-            indexes,
-            (story, &layouts),
-            before,
-            is_animated,
-        )?;
+        let stage = Stage::live(&branch.timeline, indexes, story, before, is_animated)?;
         Some(Self {
             shot: Some(Arc::new(
                 stage.shot(1, Overlay::default()).presented(presentation),

@@ -1,5 +1,6 @@
 //! Translates what a lesson says about its picture into the settings of the stage.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use zablab_sim::history::{Beat, Timeline};
@@ -8,7 +9,7 @@ use zablab_sim::world::command::DamageKind;
 use zablab_sim::world::{Command, Outcome, Step};
 use zablab_store::base::{Lang, ServerId, Text};
 use zablab_store::model::{TxnBody, Zxid};
-use zablab_view::stage::{NamedWrite, Story, Which};
+use zablab_view::stage::{NamedWrite, Story, StoryChapter, Which};
 
 use super::StageInput;
 use crate::base::anchor::written_zxid;
@@ -17,20 +18,30 @@ use crate::content::lesson::drawn::Detail;
 use crate::content::lesson::guide::Guide;
 use crate::content::lesson::{Node, RULE_PREFIX};
 use crate::playing::reader::writes_in_spotlight;
-use crate::run::Origin;
+use crate::run::{Origin, Run};
+
+/// The word in a chapter's `show` setting that labels servers and votes with their election rounds,
+/// in the whole lesson.
+const ROUNDS: &str = "rounds";
 
 impl StageInput<'_> {
     /// Returns what the stage should name, highlight and show. `timeline` belongs to the main run or to the run that is shown
     /// beside it for comparison.
     pub(super) fn stage_story(&self, timeline: &Timeline) -> Story {
         let mut story = Story {
-            shows_vault: self.run.origin() == Origin::Sandbox,
+            pictured: pictured(self.run, timeline),
+            layouts: self.reader.layouts(self.run, timeline),
+            unplanned_from: self.reader.unplanned_from(self.run),
+            own_from: self.reader.own_from(self.run),
+            is_task: self.reader.task_start(self.run).is_some(),
+            is_sandbox: self.run.origin() == Origin::Sandbox,
             may_go_on: self.run.origin() == Origin::Script,
             ..Story::default()
         };
         let Some(source) = self.run.lesson() else {
             return story;
         };
+        story.lock = source.lock.clone();
         let lesson = self.reader.guide().filter(|it| it.has_write());
         story.writes = match lesson {
             Some(lesson) => named(lesson, timeline),
@@ -49,7 +60,7 @@ impl StageInput<'_> {
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
         }
         let mut asked_before = None;
-        let mentioned = |chapter: &Beat| {
+        let story_chapter = |chapter: &Beat| {
             let authored = self.reader.chapter(&chapter.name).into_iter();
             let mut questions = self.reader.questions();
             let asked = questions.find(|it| it.at == chapter.name);
@@ -65,37 +76,40 @@ impl StageInput<'_> {
                 let nodes = authored.prose.get(Lang::En);
                 add_paths_of_values(nodes, (timeline, chapter.at_step), &mut paths);
             }
-            (chapter.at_step, paths)
+            let mut pointed = Vec::new();
+            // Highlights belong to the author's run.
+            if self.run.shown() == 0 {
+                pointed.extend(self.things_shown_at(chapter));
+                pointed.extend(self.records_named_at(chapter));
+            }
+            StoryChapter {
+                steps: chapter.at_step,
+                mentioned: paths,
+                pointed,
+            }
         };
-        story.mentions = timeline.recording().beats.iter().map(mentioned).collect();
+        story.chapters = Vec::from_iter(timeline.recording().beats.iter().map(story_chapter));
         // Chapters with no step between them share a picture, which must serve all their texts.
-        for at in (1..story.mentions.len()).rev() {
-            let (step, paths) = story.mentions[at].clone();
-            if story.mentions[at - 1].0 == step {
-                story.mentions[at - 1].1.extend(paths);
+        for at in (1..story.chapters.len()).rev() {
+            if let [.., earlier, later] = &mut story.chapters[..=at]
+                && earlier.steps == later.steps
+            {
+                earlier.mentioned.extend_from_slice(&later.mentioned);
             }
         }
+        let pointed = || story.chapters.iter().flat_map(|it| &it.pointed);
+        story.shows_rounds = match self.run.shown() {
+            0 => pointed().any(|it| it == ROUNDS),
+            // The reader's own runs need the rounds too, although they lack the later chapters.
+            _ => {
+                let shown = source.chapters.values().map(|it| &it.spotlight);
+                shown
+                    .flat_map(|it| it.split_whitespace())
+                    .any(|it| it == ROUNDS)
+            }
+        };
         let drawn = &source.drawn;
-        if self.run.shown() == 0 {
-            let chapters = timeline.recording().beats.iter();
-            let pointed = chapters.map(|it| {
-                let mut words = self.things_shown_at(it);
-                words.extend(self.records_named_at(it));
-                (it.at_step, words)
-            });
-            story.pointed = pointed.filter(|(_, words)| !words.is_empty()).collect();
-        } else {
-            // Highlights belong to the author's run, but the reader's own runs need the rounds too.
-            let mut words = source
-                .chapters
-                .values()
-                .flat_map(|it| it.spotlight.split_whitespace());
-            let rounds = words.find(|it| *it == Story::ROUNDS);
-            story
-                .pointed
-                .extend(rounds.map(|it| (0, vec![it.to_owned()])));
-        }
-        if drawn.has(Detail::Files) || !story.pointed.is_empty() {
+        if drawn.has(Detail::Files) || story.shows_rounds || pointed().next().is_some() {
             story.lists_files_of = self.server_with_files(drawn.has(Detail::Files));
         }
         (story.shows_epochs, story.shows_snapshots) =
@@ -171,7 +185,7 @@ impl StageInput<'_> {
         }
         // In an exercise, all writes and elections are animated in detail, so that the student can inject a fault at any point in
         // them.
-        if self.reader.task_start(self.run).is_some() {
+        if story.is_task {
             (focus.writes, focus.elections) = (None, true);
         }
         story
@@ -262,6 +276,19 @@ impl StageInput<'_> {
             .find(|(it, _)| it == path)
             .map(|(_, name)| name.clone())
     }
+}
+
+/// A `picture` in a teacher's file must go on finding its move, whatever later releases fold. The
+/// pictures of bundled lessons are tested instead.
+fn pictured(run: &Run, timeline: &Timeline) -> Vec<Range<u64>> {
+    let Some(lesson) = run.lesson().filter(|it| !it.is_bundled()) else {
+        return Vec::new();
+    };
+    let beats = &timeline.recording().beats;
+    let starts = [0].into_iter().chain(beats.iter().map(|it| it.at_step));
+    let has_picture = |beat: &Beat| lesson.article_text().picture_of(&beat.name).is_some();
+    let ways = starts.zip(beats).filter(|(_, beat)| has_picture(beat));
+    ways.map(|(start, beat)| start..beat.at_step).collect()
 }
 
 fn paths_in(text: &str) -> Vec<Arc<str>> {

@@ -48,6 +48,9 @@ struct TurnsKey {
     uses_script_names: bool,
     /// `None` if only the servers are shown.
     layouts: Option<Layouts>,
+    /// Whether the run is a task, and where its unplanned part and the reader's own commands begin.
+    /// The moves of the client's view depend on these, so this is `None` whenever `layouts` is.
+    own_part: Option<(bool, Option<u64>, Option<u64>)>,
     /// The number of steps of the main run before any unanswered question, which limits how far the side-by-side run is
     /// simulated. `None` if there is no side-by-side run.
     beside: Option<u64>,
@@ -67,12 +70,18 @@ pub(super) struct PlaybackTurn {
 impl TurnsKey {
     fn of(run: &Run, reader: &ReaderState, beside: &SideBySide) -> Self {
         let branch = run.branch();
+        let layouts = reader.layouts(run, &branch.whole().timeline);
+        let layouts = Some(layouts).filter(Layouts::has_clients);
+        let own_part = layouts.is_some().then(|| {
+            let is_task = reader.task_start(run).is_some();
+            (is_task, reader.unplanned_from(run), reader.own_from(run))
+        });
         Self {
             lesson: run.lesson().cloned(),
             branch: run.shown(),
             uses_script_names: reader.uses_script_names,
-            layouts: Some(reader.layouts(run, &branch.whole().timeline))
-                .filter(Layouts::has_clients),
+            layouts,
+            own_part,
             digest: branch.whole().timeline.world().digest(),
             beside: beside.is_shown().then(|| branch.timeline.len()),
         }
@@ -177,12 +186,12 @@ impl Turns {
         stops.order();
         stops.dedup();
         let story = input.stage_story(&whole.timeline);
-        let stage = Stage::in_layouts(
+        let stage = Stage::of(
             &whole.timeline,
             &whole.index.notes,
             span.clone(),
             &stops,
-            (story, &input.reader.layouts(input.run, &whole.timeline)),
+            story,
         );
         let mut turns = Self {
             source: TurnsKey::of(input.run, input.reader, input.beside),
@@ -369,12 +378,12 @@ impl Turns {
                 places[0]..places[places.len() - 1],
                 input.stage_story(&branch.timeline),
             );
-            self.other = Some(Stage::in_layouts(
+            self.other = Some(Stage::of(
                 &branch.timeline,
                 &branch.index.notes,
                 span,
                 &places,
-                (story, &input.reader.layouts(input.run, &branch.timeline)),
+                story,
             ));
         }
         if let Some(other) = &mut self.other {

@@ -52,7 +52,7 @@ fn moves(lab: &Lab, stride: usize) -> Vec<(Shot, Option<World>)> {
     let span = timeline.recording().beats[0].at_step..timeline.len();
     let stops: Vec<u64> = span.clone().step_by(stride).chain([span.end]).collect();
     let story = Story {
-        shows_vault: true,
+        is_sandbox: true,
         ..Story::default()
     };
     let stage = Stage::of(timeline, &branch.index.notes, span, &stops, story);

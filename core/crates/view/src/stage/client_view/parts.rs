@@ -50,9 +50,7 @@ impl Sheet<'_> {
     /// Highlights a client or a server at the chapter that names it.
     fn point_at(&mut self, name: &str, place: Area) {
         let (scene, story) = (self.content.scene, &self.content.shot.outline.story);
-        if story.pointed.iter().any(|(at, _)| *at == scene.steps)
-            && story.points_at(scene.steps, name)
-        {
+        if story.chapters_at(scene.steps).next().is_some() && story.points_at(scene.steps, name) {
             let mark = self.add(
                 &format!("pointed/{name}"),
                 (Layer::Highlight, place.inset(-4.0, -4.0)),

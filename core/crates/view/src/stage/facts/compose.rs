@@ -165,7 +165,7 @@ pub(crate) fn scenes(
         if let Some(restore) = scene.restore.as_mut().filter(|it| it.is_done) {
             restore.outage = restore.outage.or(found.outage);
         }
-        if story.is_sandbox() {
+        if story.is_sandbox {
             scene.slots = before.slots.in_next(&scene);
         }
         for person in &mut scene.people {

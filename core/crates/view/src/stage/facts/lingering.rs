@@ -19,12 +19,10 @@ pub(crate) fn add(scenes: &mut [Arc<Scene>], story: &Story, config: &Config) {
         if (story.focus.elections || scene.draws_all_messages) && !story.is_bare {
             keep_ballots(scene, before, &mut first_votes, config);
         }
-        let next = story
-            .pointed
-            .iter()
-            .find(|(steps, _)| scene.steps <= *steps);
-        if let Some((_, words)) = next.filter(|_| !before.is_stop) {
-            keep_messages(scene, before, words);
+        let mut pointing = story.chapters.iter().filter(|it| !it.pointed.is_empty());
+        let next = pointing.find(|it| scene.steps <= it.steps);
+        if let Some(chapter) = next.filter(|_| !before.is_stop) {
+            keep_messages(scene, before, &chapter.pointed);
         }
     }
 }

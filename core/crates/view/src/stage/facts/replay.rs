@@ -21,7 +21,7 @@ use crate::facts::incidents::is_stale_reply;
 use crate::facts::servers::files::FileCache;
 use crate::facts::servers::log_index::LogIndex;
 use crate::facts::writes::{Notes, Writes};
-use crate::stage::story::Story;
+use crate::stage::story::{Story, StoryChapter};
 use crate::telling::moves::{Move, MoveKind, MovePosition, RestorePart, acts, recovery};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::Decision;
@@ -81,8 +81,8 @@ pub(crate) struct StageReplay<'a> {
     /// The most recently read state of the vault.
     pub(crate) vault: Arc<VaultFacts>,
     listed: Option<ServerId>,
-    /// The entries of [`Story::pointed`] that ask for the bytes of a record.
-    close_ups: Vec<(u64, Vec<String>)>,
+    /// The chapters that ask for the bytes of a record.
+    close_ups: Vec<StoryChapter>,
     /// The most recently read state of each server.
     last: LiteMap<ServerId, Arc<Server>>,
     /// The ids of the messages so far that carry a stale answer.
@@ -92,8 +92,11 @@ pub(crate) struct StageReplay<'a> {
 
 impl<'a> StageReplay<'a> {
     pub(crate) fn new(timeline: &'a Timeline, notes: &'a Notes, story: &Story) -> Self {
-        let mut close_ups = story.pointed.clone();
-        close_ups.retain(|(_, words)| words.iter().any(|it| it.eq_ignore_ascii_case(Story::BYTES)));
+        let is_bytes = |word: &String| word.eq_ignore_ascii_case(Story::BYTES);
+        let asking = story
+            .chapters
+            .iter()
+            .filter(|it| it.pointed.iter().any(is_bytes));
         Self {
             timeline,
             notes,
@@ -102,7 +105,7 @@ impl<'a> StageReplay<'a> {
             named: story.records(timeline),
             vault: Arc::default(),
             listed: story.lists_files_of,
-            close_ups,
+            close_ups: asking.cloned().collect(),
             last: LiteMap::new(),
             stale_replies: Vec::new(),
             traffic: Traffic::default(),
@@ -152,9 +155,9 @@ impl<'a> StageReplay<'a> {
                 if let (0, Some(state)) = (index, &mut found[index].whole) {
                     state.vault.keep_deleted(&earlier_vault, false);
                 }
-                let chapters = self.close_ups.iter().filter(|(at, _)| *at == walk.at());
+                let chapters = self.close_ups.iter().filter(|it| it.steps == walk.at());
                 found[index].bytes = chapters
-                    .flat_map(|(_, words)| words)
+                    .flat_map(|it| &it.pointed)
                     .find_map(|it| RecordBytes::named(it, walk.world()))
                     .map(Arc::new);
                 let over = outage.filter(|(end, _)| *end <= walk.world().now());

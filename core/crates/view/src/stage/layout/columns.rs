@@ -72,7 +72,7 @@ pub(crate) enum Want {
 /// The servers that need more than an even share of the width. The result must not depend on the picture size, because the
 /// duration of a move is computed from it.
 pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
-    if outline.story.is_sandbox() {
+    if outline.story.is_sandbox {
         return Vec::new();
     }
     let opened = opened(scene, outline);
@@ -186,7 +186,7 @@ impl StageColumns {
         let order = outline.drawn_in(scene);
         let (m, count) = (&plan.metrics, order.len());
         let partings = partings(scene, outline);
-        let opening = match outline.story.is_sandbox() {
+        let opening = match outline.story.is_sandbox {
             true => 0.0,
             false => m.gap.min(20.0) + m.either(26.0, 10.0),
         };

@@ -110,7 +110,7 @@ impl Outline {
                 .filter(|it| !it.is_spare)
         };
         // Each action builds a sandbox anew, so it reserves from the start what most runs need.
-        let is_sandbox = story.is_sandbox();
+        let is_sandbox = story.is_sandbox;
         let parted = states().find(|it| it.sides.len() > 1 && !is_sandbox);
         let mut order: Vec<ServerId> = parted.map_or_else(
             || world.hosts().iter().map(|it| it.id).collect(),
@@ -151,7 +151,7 @@ impl Outline {
         let counts = || activities().flat_map(|it| &it.counts);
         let recovers = activities().any(|it| it.disk_work == Some(DiskActivity::EndsRecovery));
         let has_backups = states().any(|it| !it.vault.backups.is_empty());
-        let has_vault = story.shows_vault || has_backups;
+        let has_vault = is_sandbox || has_backups;
         let has_saved_tree = scenes
             .iter()
             .flat_map(|it| it.chained().next())
@@ -301,7 +301,7 @@ impl Outline {
     pub(crate) fn naming_chapter(&self, stop: usize) -> Option<&Scene> {
         let end = self.stops.get(stop)?;
         let (story, steps) = (&self.story, end.steps);
-        let is_chapter = story.mentions.iter().any(|(at, _)| *at == steps);
+        let is_chapter = story.chapters_at(steps).next().is_some();
         let names =
             !story.mentioned_at(steps).is_empty() || story.pointed_at(steps).next().is_some();
         (is_chapter && names && !story.is_bare && end.bytes.is_none()).then_some(end)
@@ -317,7 +317,7 @@ impl Outline {
         let is_drawn = |id: &ServerId| scene.state.in_service().any(|it| it.id == *id);
         let mut drawn: Vec<ServerId> = self.order.iter().copied().filter(is_drawn).collect();
         // No single order suits all the partitions that a reader may try.
-        if self.story.is_sandbox() && self.sites.is_empty() && scene.state.sides.len() <= 3 {
+        if self.story.is_sandbox && self.sites.is_empty() && scene.state.sides.len() <= 3 {
             let side = |id: &ServerId| scene.state.sides.iter().position(|it| it.contains(id));
             drawn.order_by_key(|id| self.order.iter().position(|it| side(it) == side(id)));
         }
@@ -358,7 +358,7 @@ impl Outline {
         }
         self.stops.clear();
         (self.rows, self.has_counts, self.has_far_clients) = (LIVE_ROWS, true, true);
-        (self.has_comparisons, self.has_epochs) = (false, self.story.is_sandbox());
+        (self.has_comparisons, self.has_epochs) = (false, self.story.is_sandbox);
         self.settled = Zxid::new(
             self.settled.epoch(),
             self.settled.counter().saturating_sub(LIVE_ROWS as u32),
@@ -457,7 +457,7 @@ fn clients(
         }
         return sides;
     }
-    if story.is_sandbox() {
+    if story.is_sandbox {
         found.order_by_key(|(_, place)| *place);
     }
     let side = |(id, place): &(ClientId, usize)| {

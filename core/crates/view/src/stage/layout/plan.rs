@@ -315,7 +315,7 @@ impl StagePlan {
         let (width, height) = (width / zoom, height / zoom);
         let (is_upright, is_compact) = (design == UPRIGHT, design == COMPACT);
         let m = adjusted(design, outline, width, lang);
-        let (servers, is_sandbox) = (outline.order.len() as f32, outline.story.is_sandbox());
+        let (servers, is_sandbox) = (outline.order.len() as f32, outline.story.is_sandbox);
         let side = match outline.has_vault || outline.has_store {
             // A vault that stays empty fits below a client.
             true if !outline.has_backups && !outline.has_store => match width < 500.0 {
@@ -642,7 +642,7 @@ fn adjusted(mut m: Metrics, outline: &Outline, width: f32, lang: Lang) -> Metric
     if outline.has_vault {
         (m.row, m.memory.1, m.gap) = ((20.0, 28.0), 130.0, 10.0);
     }
-    if outline.story.is_sandbox() {
+    if outline.story.is_sandbox {
         (m.token, m.tag) = (m.token.min(TIGHT.token), m.tag.min(TIGHT.tag));
         (m.lane, m.font) = (m.lane.min(TIGHT.lane), m.small);
     }

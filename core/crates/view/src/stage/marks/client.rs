@@ -124,7 +124,7 @@ impl MarkCollector<'_> {
                     .collect()
             };
             let is_idle =
-                person.is_connected && person.does.is_empty() && self.outline.story.is_sandbox();
+                person.is_connected && person.does.is_empty() && self.outline.story.is_sandbox;
             let does = match person.server.filter(|_| is_idle) {
                 Some(server) => fitting(
                     regular(m.small),

@@ -319,7 +319,7 @@ impl MarkCollector<'_> {
             bold(m.small).fitting(column.width - 12.0, &texts),
             m.small + m.either(11.0, 4.0),
         );
-        let lower = if server.disk_fault.is_some() && !self.outline.story.is_sandbox() {
+        let lower = if server.disk_fault.is_some() && !self.outline.story.is_sandbox {
             m.small / 2.0
         } else {
             m.either(1.0, 2.5)
@@ -344,7 +344,7 @@ impl MarkCollector<'_> {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
         let newest = self.scene.state.servers.iter().map(|it| it.accepted).max();
         let is_changing = self.outline.has_hints
-            && !(self.outline.story.is_sandbox() && server.role.is_down())
+            && !(self.outline.story.is_sandbox && server.role.is_down())
             && self.scene.state.servers.iter().any(|it| {
                 Some(it.current) != newest && it.disk_fault != Some(DiskCondition::Empty)
             });

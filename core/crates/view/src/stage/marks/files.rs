@@ -58,7 +58,8 @@ impl MarkCollector<'_> {
     fn width_of_named_values(&self, server: &Server) -> f32 {
         let m = &self.plan.metrics;
         let tree = server.files.newest().and_then(|it| it.tree.as_ref());
-        let named = self.outline.story.mentions.iter().flat_map(|it| &it.1);
+        let chapters = self.outline.story.chapters.iter();
+        let named = chapters.flat_map(|it| &it.mentioned);
         let znodes = named.filter_map(|path| ZnodeFacts::of(tree?, path));
         let widths = znodes.map(|it| regular(m.small).width(&self.znode_texts(&it)[0]));
         widths.fold(0.0, f32::max) + 2.0 * m.either(9.0, 4.0) + 0.5

@@ -243,8 +243,8 @@ fn collected<'a>(
         sheet.listing(server, most);
     }
     sheet.margins();
-    for (steps, words) in &outline.story.pointed {
-        if *steps == scene.steps && (scene.is_stop || scene.is_first) {
+    if scene.is_stop || scene.is_first {
+        for words in outline.story.chapters_at(scene.steps).map(|it| &it.pointed) {
             // If a chapter points at all servers, none is highlighted.
             let has_all = columns
                 .servers

@@ -150,7 +150,7 @@ impl MarkCollector<'_> {
         let card = match () {
             () if !plan.shows_memory() => 0.0,
             // The label carries the round, which matters more than the details of a vote.
-            () if self.outline.story.shows_rounds() => 0.0,
+            () if self.outline.story.shows_rounds => 0.0,
             // During a reconfiguration, reserve room for the quorum counts of both member lists. They matter more than the role
             // label, since the name square shows the role too.
             () if activity.comparison.is_none() && activity.counts.iter().any(Count::is_joint) => {
@@ -235,7 +235,7 @@ impl MarkCollector<'_> {
             ShownRole::Follower | ShownRole::Observer | ShownRole::Peer => "text-quiet",
             _ => "",
         };
-        if let Some(round) = server.round.filter(|_| self.outline.story.shows_rounds()) {
+        if let Some(round) = server.round.filter(|_| self.outline.story.shows_rounds) {
             let round = words::round(round, lang);
             texts = [
                 say!(lang, "{role}, {round}", "{role}，{round}"; role = texts[1], round),

@@ -185,8 +185,7 @@ impl MarkCollector<'_> {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let mut middle = point(place.center().x, place.center().y + m.small);
         // The whole vault opens its menu, which an empty box would not suggest.
-        if self.plan.is_interactive && self.outline.story.is_sandbox() && place.height > 3.4 * m.tag
-        {
+        if self.plan.is_interactive && self.outline.story.is_sandbox && place.height > 3.4 * m.tag {
             let button = area(
                 place.x + 5.0,
                 place.bottom() - m.tag - 7.0,
