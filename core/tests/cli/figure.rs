@@ -5,7 +5,7 @@ use std::fs;
 use std::process::Command;
 
 use zablab_core::base::Lang;
-use zablab_core::lab::{Action, Direction, HandoutPart, Lab};
+use zablab_core::lab::{Action, Direction, Handout, HandoutChapter, Lab};
 use zablab_tests::{Extent, sweep};
 
 use crate::program::program;
@@ -158,7 +158,7 @@ fn no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_
         .filter(|it| Lab::open_story(Some(it.id)).story_view().questions > 0);
     for id in asking.map(|it| it.id) {
         let mut lab = Lab::open_story(Some(id));
-        let handout = lab.handout();
+        let handout = Handout::of(&lab, false).chapters;
         assert_eq!(handout.len(), lab.story_view().chapters.len(), "{id}");
         let asked: Vec<_> = handout.iter().flat_map(|it| &it.question).collect();
         assert_eq!(asked.len(), lab.story_view().questions, "{id}");
@@ -176,13 +176,17 @@ fn no_moment_passes_an_open_question_and_a_handout_has_every_chapter_without_an_
         assert!(recent.moves.iter().all(|it| is_seen(it.shot.scene().steps)));
         let mut later = lab.clone();
         later.dispatch(Action::Go(format!("t={}", lab.transport().step + 1)));
-        let texts = |parts: &[HandoutPart]| -> Vec<_> {
+        let texts = |parts: &[HandoutChapter]| -> Vec<_> {
             parts
                 .iter()
                 .map(|it| (it.moment.text.clone(), it.question.clone()))
                 .collect()
         };
-        assert_eq!(texts(&later.handout()), texts(&handout), "{id}");
+        assert_eq!(
+            texts(&Handout::of(&later, false).chapters),
+            texts(&handout),
+            "{id}"
+        );
         let printed = handout.iter().map(|it| &it.moment);
         for text in printed.chain([&moment]).map(|it| &it.text.en) {
             let mut reasons = asked.iter().flat_map(|it| &it.answers);

@@ -20,8 +20,8 @@ fn same_pictures(release: &Release, path: &str, then: &Value) -> Result<(), Stri
     let lesson = Arc::new(lessons::read(release, path)?);
     let played = Handout::of_lesson(&lesson, None).ok_or("it does not run")?;
     for (chapter, setting) in then["pictures"].as_object().expect("it is an object") {
-        let details = played.details.iter().find(|it| it.id == *chapter);
-        let still = details.and_then(|it| it.still.as_ref());
+        let printed = played.chapters.iter().find(|it| it.id == *chapter);
+        let still = printed.and_then(|it| it.still.as_ref());
         let still = still.ok_or_else(|| format!("{chapter} has no picture"))?;
         let fits = match setting.as_str() {
             Some("end") => still.kind == Still::AtRest,
@@ -58,8 +58,8 @@ fn each_word_of_draw_changes_what_is_drawn() {
         let lesson = Arc::new(Lesson::read(files).expect("it can be read"));
         assert_eq!(lesson.warnings(), [], "{setting}");
         let played = Handout::of_lesson(&lesson, None).expect("it runs");
-        let moves = Vec::from_iter(played.details.iter().map(|it| it.moves.len()));
-        let shots = played.chapters.iter().map(|(it, _)| &it.moment.shot);
+        let moves = Vec::from_iter(played.chapters.iter().map(|it| it.moves.len()));
+        let shots = played.chapters.iter().map(|it| &it.moment.shot);
         let pictures = shots.map(|it| it.animation(1_220, 600, Lang::En).at(u32::MAX));
         (moves, Vec::from_iter(pictures))
     };

@@ -119,7 +119,7 @@ pub use features::demonstration::{ActionChapter, Demonstration};
 pub use features::disks::export::{DiskFile, Download};
 pub use features::disks::import::{ImportId, ImportView, USUAL_RELEASE, Unread};
 pub use lab::{Button, Buttons, ScreenKind, Series, Surroundings};
-pub use lab::{FIGURE_MOVES_MAX, Handout, HandoutPart, Lab, RecentMoves};
+pub use lab::{FIGURE_MOVES_MAX, Handout, HandoutChapter, HandoutMap, Lab, RecentMoves};
 pub use playing::beside::{Beside, Parting};
 pub use playing::consequence::{Consequence, OwnRun};
 pub use playing::controls::phases::PhaseAction;

@@ -420,7 +420,6 @@ fn epochs_do_not_betray_a_lost_write_in_practice_either() {
         let case = Case::new(PracticeKind::Survival, 1, seed);
         let handout = Handout::of_lesson(&Arc::new(case.lesson()), Some(0)).expect("it runs");
         let stage = handout.chapters[0]
-            .0
             .moment
             .shot
             .animation(696, 316, Lang::En);

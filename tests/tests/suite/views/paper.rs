@@ -24,14 +24,18 @@ fn assert_paper_follows_screen(mut lab: Lab, name: &str) {
     assert_eq!(whole.chapters.len(), lab.story_view().chapters.len());
     assert_eq!(whole.task.as_deref(), lab.lesson().and_then(|it| it.task()));
     let mut scored = Handout::of(&lab, true);
-    for (at, (part, prose)) in whole.chapters.iter().enumerate() {
+    for (at, part) in whole.chapters.iter().enumerate() {
         let story = lab.story_view();
-        assert_eq!((story.number, &story.prose), (at + 1, prose), "{name}");
+        assert_eq!(
+            (story.number, &story.prose),
+            (at + 1, &part.prose),
+            "{name}"
+        );
         if lab.is_asking() {
             assert_eq!(part.question, story.question, "{name}");
             assert_eq!(scored.chapters.len(), at + 1, "{name}");
             assert!(scored.awaits_answer && scored.task.is_none() && scored.ending.is_none());
-            let printed = scored.chapters.into_iter().map(|it| it.0.moment);
+            let printed = scored.chapters.into_iter().map(|it| it.moment);
             let saved = lab.recent_moves().moves;
             for moment in printed.chain(saved).chain([lab.present_moment()]) {
                 assert!(moment.shot.scene().steps <= lab.transport().step, "{name}");

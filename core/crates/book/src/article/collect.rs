@@ -11,7 +11,7 @@ use zablab_view::figure::FigureMoment;
 use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
 
-use super::content::{Article, Blocks, Chapter, Exercise, FailureMap, Picture};
+use super::content::{Article, Blocks, Chapter, Exercise, Picture};
 use super::names::Names;
 
 /// Nobody reads a longer list, and a script can have thousands of moves in one chapter.
@@ -127,51 +127,46 @@ fn restore_order(chapter: &mut Chapter, text: &QuestionText) {
 fn chapters(handout: &Handout) -> Vec<Chapter> {
     let mut chapters = Vec::new();
     let (mut last_stage, mut consoles) = (None, &[][..]);
-    for (at, ((part, prose), details)) in handout.chapters.iter().zip(&handout.details).enumerate()
-    {
-        let (still, shown, is_chosen) = match &details.still {
+    for chapter in &handout.chapters {
+        let prose = &chapter.prose;
+        let (still, shown, is_chosen) = match &chapter.still {
             Some(it) => (it.kind, &it.moment, it.is_authored),
-            None => (Still::LastMove, &part.moment, false),
+            None => (Still::LastMove, &chapter.moment, false),
         };
-        let (question, mut moment) = (part.question.as_ref(), shown.clone());
+        let (question, mut moment) = (chapter.question.as_ref(), shown.clone());
         let moves = if question.is_some() {
             &[]
         } else {
-            &details.moves[..]
+            &chapter.moves[..]
         };
-        if moves.is_empty() || still == Still::AtRest || moment.line == part.moment.text {
+        if moves.is_empty() || still == Still::AtRest || moment.line == chapter.moment.text {
             moment.line = Text::default();
         }
-        let map = handout.maps.iter().find(|map| map.0 == at);
-        let mut map = map.map(|(_, title, view)| FailureMap {
-            title: title.clone(),
-            view: view.clone(),
-            outcome_names: details.outcome_names.clone(),
-        });
-        let predicted_map = map.take_if(|_| details.predicts_map);
+        let mut map = chapter.map.clone();
+        let predicted_map = map.take_if(|_| chapter.predicts_map);
         let picture = if let Some(map) = map {
             Some(Picture::Map(Box::new(map)))
         } else {
             // A single move may only say that time passes.
             let is_known = !is_chosen
-                && details.moves.len() <= usize::from(moment.beside.is_none())
+                && chapter.moves.len() <= usize::from(moment.beside.is_none())
                 && question.is_none_or(|question| question.joins.is_empty())
                 && last_stage.is_some_and(|last| looks_alike(last, &moment));
             last_stage = Some(shown);
             (!is_known).then_some(Picture::Stage(moment))
         };
         // A chapter without a text of its own borrows a move's sentence, which names nothing.
-        let own_text = (!prose.is_empty()).then_some(&part.moment.text);
+        let own_text = (!prose.is_empty()).then_some(&chapter.moment.text);
         let earlier_moves = moves.len().saturating_sub(MOVES_MAX);
         chapters.push(Chapter {
-            id: details.id.clone(),
-            name: part.name.clone(),
-            prose: Blocks::of(prose, &part.moment.text),
+            id: chapter.id.clone(),
+            name: chapter.name.clone(),
+            prose: Blocks::of(prose, &chapter.moment.text),
             is_authored: !prose.is_empty(),
             passage: Prose::default(),
             is_replaced: false,
             point: [None; 2],
-            button: details.button.clone(),
+            button: chapter.button.clone(),
             question: question.cloned(),
             context: Prose::default(),
             explanation: Prose::default(),
@@ -179,19 +174,19 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
             picture,
             still,
             names: Names::of(&[
-                &part.name.en,
+                &chapter.name.en,
                 own_text.map_or("", |it| &it.en),
                 own_text.map_or("", |it| &it.zh),
                 question.map_or("", |it| &it.stem.en),
-                &details.shown,
+                &chapter.shown,
             ]),
             predicted_map,
             moves: moves[earlier_moves..].to_vec(),
             earlier_moves,
-            consoles: printed_since(consoles, &details.consoles),
+            consoles: printed_since(consoles, &chapter.consoles),
         });
-        if !details.consoles.is_empty() {
-            consoles = &details.consoles;
+        if !chapter.consoles.is_empty() {
+            consoles = &chapter.consoles;
         }
     }
     chapters

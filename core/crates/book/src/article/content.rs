@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use zablab_lab::explore::{MapView, OutcomeNames};
 use zablab_lab::lesson::{Element, Lesson, Node, Prose};
 use zablab_lab::task::Task;
-use zablab_lab::{ConsoleLine, Question, Still};
+use zablab_lab::{ConsoleLine, HandoutMap, Question, Still};
 use zablab_view::figure::FigureMoment;
 use zablab_view::{Lang, Text};
 
@@ -66,7 +65,7 @@ pub(crate) struct Chapter {
     pub(crate) still: Still,
     pub(crate) names: Names,
     /// The map that the question predicts. It is folded away like the replies.
-    pub(crate) predicted_map: Option<FailureMap>,
+    pub(crate) predicted_map: Option<HandoutMap>,
     /// The last moves that lead here. Beside a question there are none, as they may hint at the
     /// answer.
     pub(crate) moves: Vec<FigureMoment>,
@@ -83,13 +82,7 @@ pub(crate) struct Chapter {
 pub(crate) enum Picture {
     /// Its `line` is the caption, which is empty at rest and beside a question.
     Stage(FigureMoment),
-    Map(Box<FailureMap>),
-}
-
-pub(crate) struct FailureMap {
-    pub(crate) title: Text,
-    pub(crate) view: MapView,
-    pub(crate) outcome_names: OutcomeNames,
+    Map(Box<HandoutMap>),
 }
 
 /// What the reader can do after the last chapter.

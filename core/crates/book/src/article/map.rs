@@ -1,15 +1,15 @@
 //! A failure map as a table. On a phone, the style sheet transposes it, so that moments are rows.
 
+use zablab_lab::HandoutMap;
 use zablab_lab::explore::figure::{self, Labels};
 use zablab_lab::explore::{MapCell, MapColumn, MapRow, Outcome, OutcomeNames, RowServer};
 use zablab_store::text;
 use zablab_view::Lang;
 
-use super::content::FailureMap;
 use super::writer::{div, scrolling, symbol};
 use crate::tree::{Element, element};
 
-pub(crate) fn map(shown: &FailureMap, lang: Lang) -> Element {
+pub(crate) fn map(shown: &HandoutMap, lang: Lang) -> Element {
     let (map, names) = (&shown.view, &shown.outcome_names);
     let labels = Labels::of_script(map, names);
     let corner = element("th")

@@ -155,9 +155,9 @@ fn the_text_of_every_chapter_is_there_once_and_in_order() {
         let lab = Lab::open_story(Some(id));
         let (article, parts) = (Article::of(&lab, false), Handout::of(&lab, false).chapters);
         for lang in [Lang::En, Lang::Zh] {
-            let words = parts.iter().map(|(part, text)| {
+            let words = parts.iter().map(|part| {
                 let shown: String = part.moment.text.get(lang).split_whitespace().collect();
-                let folded = element("div").children(formatted(text.why(lang)));
+                let folded = element("div").children(formatted(part.prose.why(lang)));
                 shown + &prose(&folded, true)
             });
             assert_eq!(
@@ -213,7 +213,7 @@ fn answers_are_lettered_in_the_players_order() {
         .expect("it is bundled");
     let handout = Handout::of_lesson(&lesson, None).expect("it runs");
     let (html, mut is_mixed) = (bundled("three-ways"), false);
-    for question in handout.chapters.iter().flat_map(|(part, _)| &part.question) {
+    for question in handout.chapters.iter().flat_map(|part| &part.question) {
         let order = lesson.answer_order(question);
         is_mixed |= !order.is_sorted();
         for (letter, at) in ('A'..).zip(order) {
@@ -413,10 +413,7 @@ fn the_player_omits_passages_and_one_below_a_question_is_reported() {
     };
     let lesson = Arc::new(read(with_passages()));
     let played = Handout::of_lesson(&lesson, None).expect("it runs").chapters;
-    let played: String = played
-        .iter()
-        .map(|(part, _)| &*part.moment.text.en)
-        .collect();
+    let played: String = played.iter().map(|part| &*part.moment.text.en).collect();
     assert!(played.contains("Set-up.") && played.contains("Written."));
     assert!(
         !["problem", "reason", "paper"]

@@ -26,40 +26,34 @@ const MAP_STEPS_MAX: u64 = 1_000_000;
 /// An explorer returns after each of its phases, so it cannot be given all steps at once.
 const MAP_SLICE: u64 = 10_000;
 
-/// One chapter of a printed handout.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HandoutPart {
-    /// The name of the chapter, or empty for a position between chapters.
-    pub name: Text,
-    /// The chapter's picture, and its text without the question.
-    pub moment: FigureMoment,
-    /// The question that is asked at this chapter.
-    pub question: Option<Question>,
-}
-
 /// A lesson as it is printed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Handout {
-    /// Each chapter as it looks before its question is answered, with the author's formatted text.
-    pub chapters: Vec<(HandoutPart, Prose)>,
+    /// Each chapter as it looks before its question is answered.
+    pub chapters: Vec<HandoutChapter>,
     /// Whether the handout ends at a scored question that is still open. It then has neither `ending` nor `task`.
     pub awaits_answer: bool,
     /// The story view at the end of the lesson, which has its closing notes.
     pub ending: Option<StoryView>,
     /// The exercise that follows the last chapter.
     pub task: Option<Arc<Task>>,
-    /// The failure maps that are printed in place of the stage, each with the index of its chapter and its title.
-    pub maps: Vec<(usize, Text, MapView)>,
-    /// One for each of `chapters`.
-    pub details: Vec<ChapterDetails>,
     /// The id of a bundled lesson.
     pub lesson_id: Option<String>,
 }
 
-/// What an article shows of a chapter beyond its [`HandoutPart`].
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ChapterDetails {
+/// One chapter of a handout.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HandoutChapter {
+    /// The name of the chapter in the script.
     pub id: String,
+    /// The title of the chapter, or empty for a position between chapters.
+    pub name: Text,
+    /// The chapter's picture, and its plain text without the question.
+    pub moment: FigureMoment,
+    /// The author's formatted text.
+    pub prose: Prose,
+    /// The question that is asked at this chapter.
+    pub question: Option<Question>,
     /// The author's label for the main button at this chapter.
     pub button: Text,
     /// The moves since the previous chapter.
@@ -70,10 +64,40 @@ pub struct ChapterDetails {
     /// The words of the setting `show`.
     pub shown: String,
     pub consoles: Vec<ClientConsole>,
+    /// The failure map that is printed in place of the stage.
+    pub map: Option<HandoutMap>,
     /// Whether the chapter's map would give away the answer to its question.
     pub predicts_map: bool,
-    /// What the chapter's map calls its outcomes.
+}
+
+/// A failure map whose runs have all been played.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HandoutMap {
+    pub title: Text,
+    pub view: MapView,
+    /// What the map calls its outcomes.
     pub outcome_names: OutcomeNames,
+}
+
+impl HandoutChapter {
+    /// The only chapter of a run that has none of its own.
+    fn at_present(board: &Storyboard) -> Self {
+        Self {
+            id: String::new(),
+            name: Text::default(),
+            moment: board.present(),
+            prose: Prose::default(),
+            question: None,
+            button: Text::default(),
+            moves: Vec::new(),
+            topics: Vec::new(),
+            still: None,
+            shown: String::new(),
+            consoles: board.lab.consoles(),
+            map: None,
+            predicts_map: false,
+        }
+    }
 }
 
 impl Handout {
@@ -95,21 +119,12 @@ impl Handout {
     }
 
     /// `answered` is the number of questions that the reader has answered or skipped, or `None` if answers are not scored.
-    pub(super) fn collect(mut board: Storyboard, answered: Option<usize>) -> Self {
+    fn collect(mut board: Storyboard, answered: Option<usize>) -> Self {
         let (mut handout, player) = (Self::default(), &mut board.lab.player);
         let main = player.run.branch().whole();
         let beats = main.timeline.recording().beats.clone();
         if main.source.is_none() || beats.is_empty() {
-            let part = HandoutPart {
-                name: Text::default(),
-                moment: board.present(),
-                question: None,
-            };
-            handout.chapters.push((part, Prose::default()));
-            handout.details.push(ChapterDetails {
-                consoles: board.lab.consoles(),
-                ..ChapterDetails::default()
-            });
+            handout.chapters.push(HandoutChapter::at_present(&board));
             return handout;
         }
         let open = answered.and_then(|count| player.reader.questions().nth(count));
@@ -122,42 +137,35 @@ impl Handout {
         for beat in &beats {
             (board.lab).dispatch(Action::Go(format!("beat:{}", beat.name)));
             let story = board.lab.story_view();
-            let part = HandoutPart {
-                name: board.lab.player.reader.title_of(beat),
-                moment: FigureMoment {
-                    text: story.text,
-                    ..board.present()
-                },
-                question: story.question,
-            };
             let (lesson, is_open) = (board.lab.lesson(), open.as_ref() == Some(&beat.name));
             let block = lesson.and_then(|lesson| lesson.map_at(&beat.name));
             let predicts_map =
-                part.question.is_some() && block.is_some_and(|block| !block.is_always_visible);
-            let mut outcome_names = OutcomeNames::default();
-            if !(predicts_map && is_open)
-                && let Some((title, map, names)) =
-                    lesson.and_then(|lesson| map_of(lesson, &beat.name))
-            {
-                handout.maps.push((handout.chapters.len(), title, map));
-                outcome_names = names;
-            }
-            handout.chapters.push((part, story.prose));
+                story.question.is_some() && block.is_some_and(|block| !block.is_always_visible);
+            let map = lesson
+                .filter(|_| !(predicts_map && is_open))
+                .and_then(|lesson| map_of(lesson, &beat.name));
             let since = previous
                 .replace(beat.at_step)
                 .filter(|step| *step < beat.at_step);
             let chapter = board.lab.player.reader.chapter(&beat.name);
             let way = board.lab.player.staging().zip(since);
-            handout.details.push(ChapterDetails {
+            handout.chapters.push(HandoutChapter {
                 id: beat.name.clone(),
+                name: board.lab.player.reader.title_of(beat),
+                moment: FigureMoment {
+                    text: story.text,
+                    ..board.present()
+                },
+                prose: story.prose,
+                question: story.question,
                 button: story.next,
                 still: board.lab.clone().show_still(),
                 shown: chapter.map(|it| it.spotlight.clone()).unwrap_or_default(),
                 moves: way.map_or_else(Vec::new, |(staging, step)| staging.moves_after(step)),
                 topics: way.map_or_else(Vec::new, |(staging, step)| staging.topics_after(step)),
                 consoles: board.lab.consoles(),
+                map,
                 predicts_map,
-                outcome_names,
             });
             if is_open {
                 handout.awaits_answer = true;
@@ -172,12 +180,16 @@ impl Handout {
     }
 }
 
-fn map_of(lesson: &Lesson, chapter: &str) -> Option<(Text, MapView, OutcomeNames)> {
+fn map_of(lesson: &Lesson, chapter: &str) -> Option<HandoutMap> {
     let mut explorer = lesson.map_at(chapter)?.explorer();
     for _ in 0..MAP_STEPS_MAX / MAP_SLICE {
         explorer.advance(MAP_SLICE);
     }
-    let map = lesson.with_wording(|it| explorer.view(it))?;
-    let names = lesson.with_wording(|it| explorer.outcome_names(it));
-    (!explorer.is_busy()).then(|| (figure::title(&map, explorer.compared()), map, names))
+    let view = lesson.with_wording(|it| explorer.view(it))?;
+    let outcome_names = lesson.with_wording(|it| explorer.outcome_names(it));
+    (!explorer.is_busy()).then(|| HandoutMap {
+        title: figure::title(&view, explorer.compared()),
+        view,
+        outcome_names,
+    })
 }

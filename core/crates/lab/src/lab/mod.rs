@@ -50,7 +50,7 @@ use crate::run::compare::ComparedBranches;
 
 pub use self::buttons::{Button, Buttons, ScreenKind, Series, Surroundings};
 pub use self::figure::{FIGURE_MOVES_MAX, RecentMoves};
-pub use self::handout::{Handout, HandoutPart};
+pub use self::handout::{Handout, HandoutChapter, HandoutMap};
 
 /// A run and everything that a user can do with it.
 #[derive(Clone, Debug)]

@@ -24,7 +24,6 @@ use zablab_view::{Frame, Lang, Target};
 
 use super::Lab;
 use super::figure::{RecentMoves, Storyboard};
-use super::handout::{Handout, HandoutPart};
 use crate::base::anchor::{Anchor, AnchorOffer};
 use crate::base::notice::Notice;
 use crate::base::unit::Unit;
@@ -673,13 +672,6 @@ impl Lab {
     /// at the previous chapter.
     pub fn moves_since(&self, name: Option<&str>) -> Result<Vec<FigureMoment>, Text> {
         Storyboard::of(self).moves_since(name)
-    }
-
-    /// All chapters for a printed handout, each as it looks before its question is answered. If the user has left the lesson's
-    /// scripted run, the handout has only the current position. [`Handout::of`] adds the formatted texts and the task.
-    pub fn handout(&self) -> Vec<HandoutPart> {
-        let chapters = Handout::collect(Storyboard::of(self), None).chapters;
-        chapters.into_iter().map(|(part, _)| part).collect()
     }
 }
 

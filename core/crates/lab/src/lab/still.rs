@@ -7,7 +7,7 @@ use zablab_view::figure::FigureMoment;
 
 use super::Lab;
 use super::figure::present;
-use super::handout::{ChapterDetails, Handout};
+use super::handout::{Handout, HandoutChapter};
 use crate::content::lesson::article_text::PictureSetting;
 use crate::content::lesson::{Lesson, LessonProblem, named_topic};
 use crate::playing::controls::{self, moves};
@@ -76,33 +76,30 @@ impl Handout {
             .first()
             .or(text.bytes.first())
             .and_then(|_| Self::of_lesson(&Arc::new(lesson.clone()), None));
-        let chapters = played
-            .iter()
-            .flat_map(|it| it.chapters.iter().zip(&it.details));
-        let problems = chapters.filter_map(|((part, _), details)| {
-            let setting = text.picture_of(&details.id)?;
-            let what = match &details.still {
+        let chapters = played.map(|it| it.chapters).unwrap_or_default();
+        let problems = chapters.iter().filter_map(|chapter| {
+            let setting = text.picture_of(&chapter.id)?;
+            let what = match &chapter.still {
                 Some(still) if still.is_authored => return None,
-                _ if part.question.is_some() => text!(
+                _ if chapter.question.is_some() => text!(
                     "A question's picture shows the moment that it asks about. Write “end” or “last”.",
                     "问题旁的图只能是提问的那一刻。请写 end 或 last。"
                 ),
-                _ => no_move(&setting.words, details),
+                _ => no_move(&setting.words, chapter),
             };
             Some(LessonProblem { in_translation: false, line: setting.line, is_error: false, what })
         });
-        let details = played.as_ref().map_or(&[][..], |it| &it.details);
         let bytes = text
             .bytes
             .iter()
-            .filter_map(|it| bytes_problem(it, details));
+            .filter_map(|it| bytes_problem(it, &chapters));
         problems.chain(bytes).collect()
     }
 }
 
-fn bytes_problem(setting: &PictureSetting, all: &[ChapterDetails]) -> Option<LessonProblem> {
+fn bytes_problem(setting: &PictureSetting, all: &[HandoutChapter]) -> Option<LessonProblem> {
     let at = all.iter().position(|it| it.id == setting.chapter)?;
-    let shot = |it: &ChapterDetails| it.still.as_ref().map(|it| Arc::clone(&it.moment.shot));
+    let shot = |it: &HandoutChapter| it.still.as_ref().map(|it| Arc::clone(&it.moment.shot));
     // Chapters with no step between them are one moment of the run, which has one picture.
     let first = all[..=at].iter().rposition(|it| !it.moves.is_empty());
     let later = all[at + 1..].iter().take_while(|it| it.moves.is_empty());
@@ -128,7 +125,7 @@ fn bytes_problem(setting: &PictureSetting, all: &[ChapterDetails]) -> Option<Les
     })
 }
 
-fn no_move(words: &str, chapter: &ChapterDetails) -> Text {
+fn no_move(words: &str, chapter: &HandoutChapter) -> Text {
     let mut what = text!(
         "No step of this chapter fits “{words}”. Write “end”, “last”, or a step's topic or words.",
         "这一章没有哪一步符合“{words}”。请写 end、last，或照抄某一步的主题或几个字。";

@@ -75,8 +75,6 @@ pub struct StoryView {
     pub tool_buttons: Vec<ToolButton>,
     /// Whether the main button sends a write. It does so in a sandbox while a server is serving.
     pub writes: bool,
-    /// Whether the objects on the stage open their menus.
-    pub has_hands: bool,
     /// Whether the lesson tracks a particular write. The client of that write is shown as "you".
     pub lesson: bool,
     /// Whether the reader is free to experiment, which is true in two cases:
@@ -260,7 +258,6 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         own,
         plays,
         writes: is_sandbox && serves,
-        has_hands: player.mode().opens_menus(),
         tool_buttons: if plays {
             tool_buttons(player)
         } else {

@@ -149,7 +149,7 @@ impl Exam {
 fn picture_of(case: &Case) -> FigureMoment {
     let handout = Handout::of_lesson(&Arc::new(case.lesson_without_outcome()), None);
     let asked = handout.and_then(|mut handout| handout.chapters.pop());
-    let moment = asked.expect("generated lessons are tested").0.moment;
+    let moment = asked.expect("generated lessons are tested").moment;
     FigureMoment {
         shot: Arc::new(moment.shot.without_hints()),
         text: case.situation().clone(),

@@ -39,10 +39,15 @@ fn line_with(text: &str, words: &str) -> u32 {
         + 1
 }
 
+fn printed_maps(lab: &Lab) -> usize {
+    let chapters = Handout::of(lab, true).chapters;
+    chapters.iter().filter(|it| it.map.is_some()).count()
+}
+
 #[test]
 fn a_visible_map_stays_through_all_questions_of_its_chapter() {
     let mut lab = at_map(LESSON);
-    assert_eq!(Handout::of(&lab, true).maps.len(), 1);
+    assert_eq!(printed_maps(&lab), 1);
     for _ in 0..2 {
         let map = Arc::clone(lab.map().expect("it is visible"));
         lab.dispatch(Action::Map(MapAction::Watch { watch: false }));
@@ -64,9 +69,9 @@ fn a_visible_map_stays_through_all_questions_of_its_chapter() {
 fn a_predicted_map_is_neither_shown_nor_printed_before_a_scored_answer() {
     for setting in ["", "visible: after-answer"] {
         let mut lab = at_map(&LESSON.replace(VISIBLE, setting));
-        assert!(lab.map().is_none() && Handout::of(&lab, true).maps.is_empty());
+        assert!(lab.map().is_none() && printed_maps(&lab) == 0);
         lab.dispatch(Action::Give(Given::Answer(0)));
-        assert!(lab.map().is_some() && Handout::of(&lab, true).maps.len() == 1);
+        assert!(lab.map().is_some() && printed_maps(&lab) == 1);
         lab.dispatch(Action::Next { watch: false });
         assert!(lab.is_asking() && lab.map().is_none());
     }

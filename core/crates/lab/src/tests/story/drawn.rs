@@ -27,7 +27,7 @@ fn lesson(settings: &str, script: &str, text: &str) -> Arc<Lesson> {
 
 fn picture(settings: &str, text: &str) -> Picture {
     let handout = Handout::of_lesson(&lesson(settings, DELETION, text), None).expect("it runs");
-    let (part, _) = handout.chapters.last().expect("it has chapters");
+    let part = handout.chapters.last().expect("it has chapters");
     part.moment.shot.animation(1220, 600, Lang::En).at(u32::MAX)
 }
 
@@ -57,7 +57,7 @@ fn the_setting_unfolds_what_the_group_would_fold() {
     let shows_discovery = |settings: &str| {
         let lesson = lesson(settings, "restart 1\nuntil quiet", "S1 gets a DIFF.");
         let handout = Handout::of_lesson(&lesson, None).expect("it runs");
-        let mut topics = handout.details.iter().flat_map(|it| &it.topics);
+        let mut topics = handout.chapters.iter().flat_map(|it| &it.topics);
         topics.any(|it| it.has(MoveEvent::Discovery))
     };
     assert!(!shows_discovery("group: disks"));

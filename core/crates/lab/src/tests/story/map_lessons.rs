@@ -121,9 +121,16 @@ fn a_create_without_an_ok_may_exist_and_the_safe_retry_always_leaves_one() {
 #[ignore = "slow"]
 fn a_handout_has_the_maps_unless_they_answer_an_open_question() {
     let lab = Lab::open_story(Some("every-moment"));
-    assert_eq!(Handout::of(&lab, true).maps, []);
-    let maps = Handout::of(&lab, false).maps;
+    let printed = |is_scored| {
+        let chapters = Handout::of(&lab, is_scored)
+            .chapters
+            .into_iter()
+            .enumerate();
+        Vec::from_iter(chapters.filter_map(|(at, it)| Some((at, it.map?))))
+    };
+    assert_eq!(printed(true), []);
+    let maps = printed(false);
     assert_eq!(maps.iter().map(|it| it.0).collect::<Vec<_>>(), [3, 4]);
-    assert_eq!(maps[0].2, map("every-moment", "map"));
-    assert!(maps[1].1.en.ends_with("force-sync=no"));
+    assert_eq!(maps[0].1.view, map("every-moment", "map"));
+    assert!(maps[1].1.title.en.ends_with("force-sync=no"));
 }

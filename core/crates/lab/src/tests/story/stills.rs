@@ -28,7 +28,7 @@ fn lesson(heading: &str, setting: &str, question: &str) -> Arc<Lesson> {
 /// The kind of the second chapter's picture, and the names of the messages in it.
 fn shown(lesson: &Arc<Lesson>) -> (Still, Vec<&'static str>) {
     let mut handout = Handout::of_lesson(lesson, None).expect("it runs");
-    let still = handout.details.remove(1).still.expect("it is a chapter");
+    let still = handout.chapters.remove(1).still.expect("it is a chapter");
     (
         still.kind,
         still
@@ -91,22 +91,22 @@ fn a_topic_names_a_move_in_any_spelling() {
 #[test]
 fn a_quote_wins_over_a_topic_and_no_other_choice_reads_a_sentence() {
     let lesson = lesson("S1 replays its log", "", "");
-    let mut details = Handout::of_lesson(&lesson, None)
+    let mut chapter = Handout::of_lesson(&lesson, None)
         .expect("it runs")
-        .details
+        .chapters
         .remove(1);
     let mut choices = |first_line: Text| {
-        details
+        chapter
             .moves
             .iter_mut()
             .for_each(|it| it.line = Text::default());
-        details.moves[0].line = first_line;
+        chapter.moves[0].line = first_line;
         let candidates = Candidates {
-            chapter: &lesson.chapters[&details.id],
+            chapter: &lesson.chapters[&chapter.id],
             question: None,
-            moves: &details.moves,
-            topics: &details.topics,
-            end: details.moves.last().expect("it has moves"),
+            moves: &chapter.moves,
+            topics: &chapter.topics,
+            end: chapter.moves.last().expect("it has moves"),
         };
         (candidates.named("replay"), candidates.best())
     };
@@ -152,18 +152,18 @@ fn the_stills_of_the_courses_are_those_of_the_live_stage(extent: Extent) {
         let lesson = library.lesson(&card.id).expect("it is bundled");
         let handout = Handout::of_lesson(&lesson, None).expect("it runs");
         let opened = Lab::open_story(Some(&card.id));
-        for ((part, _), details) in handout.chapters.iter().zip(&handout.details) {
-            let place = format!("{}#{}", card.id, details.id);
-            let still = details.still.as_ref().expect(&place);
-            let setting = lesson.article_text().picture_of(&details.id);
+        for chapter in &handout.chapters {
+            let place = format!("{}#{}", card.id, chapter.id);
+            let still = chapter.still.as_ref().expect(&place);
+            let setting = lesson.article_text().picture_of(&chapter.id);
             assert_eq!(still.is_authored, setting.is_some(), "{place}");
             if let Still::Earlier(at) = still.kind {
-                assert!(part.question.is_none(), "{place}");
-                assert_eq!(still.moment.line, details.moves[at].line, "{place}");
+                assert!(chapter.question.is_none(), "{place}");
+                assert_eq!(still.moment.line, chapter.moves[at].line, "{place}");
                 earlier += 1;
             }
             let mut live = opened.clone();
-            live.dispatch(Action::Go(format!("beat:{}", details.id)));
+            live.dispatch(Action::Go(format!("beat:{}", chapter.id)));
             live.show_still();
             let shot = live.shot().expect(&place);
             let (live, drawn) = (shot.scene(), still.moment.shot.scene());
@@ -172,7 +172,7 @@ fn the_stills_of_the_courses_are_those_of_the_live_stage(extent: Extent) {
                 (drawn.steps, &drawn.sends),
                 "{place}"
             );
-            topics.extend(details.topics.iter().cloned());
+            topics.extend(chapter.topics.iter().cloned());
         }
     }
     assert!(earlier >= extent.pick(1, 10), "{earlier}");
@@ -201,13 +201,13 @@ fn bundled_lessons_name_topics_and_quote_no_sentence() {
         for setting in settings.filter(|it| !matches!(&*it.words, "end" | "last")) {
             let handout = Handout::of_lesson(&lesson, None).expect("it runs");
             let place = format!("{}#{}", card.id, setting.chapter);
-            let mut chapters = handout.details.iter();
-            let details = chapters.find(|it| it.id == setting.chapter).expect(&place);
-            let mut topics = details.topics.iter();
+            let mut chapters = handout.chapters.iter();
+            let chapter = chapters.find(|it| it.id == setting.chapter).expect(&place);
+            let mut topics = chapter.topics.iter();
             let named = topics.rposition(|it| named_topic::names(&setting.words, it));
-            let shown = match details.still.as_ref().expect(&place).kind {
+            let shown = match chapter.still.as_ref().expect(&place).kind {
                 Still::Earlier(at) => at,
-                _ => details.moves.len() - 1,
+                _ => chapter.moves.len() - 1,
             };
             assert_eq!(named, Some(shown), "{place}");
         }

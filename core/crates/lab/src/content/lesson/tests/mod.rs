@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use super::prose::plain;
 use super::{Element, LESSON_BYTES_MAX, Lesson, LessonFiles, LessonProblem, Node};
-use crate::{Action, Given, Lab};
+use crate::{Action, Given, Handout, Lab};
 use zablab_view::Lang;
 
 const EXAMPLE: &str = include_str!("../../../../../../../static/examples/two-disks.md");
@@ -302,8 +302,8 @@ fn chapters_and_questions_at_one_moment_come_one_by_one() {
     assert_eq!(lab.anchor().to_string(), "beat:c");
     lab.dispatch(Action::SeekBeat("a".to_owned()));
     assert_eq!(lab.story_view().text.en, "One.");
-    let handout: Vec<String> = lab
-        .handout()
+    let handout: Vec<String> = Handout::of(&lab, false)
+        .chapters
         .into_iter()
         .map(|it| it.moment.text.en)
         .collect();
