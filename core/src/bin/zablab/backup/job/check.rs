@@ -250,15 +250,9 @@ fn replay_onto(
 fn hash(db: &Database) -> u64 {
     let mut hasher = DefaultHasher::new();
     for (path, node) in db.tree.iter() {
-        let acl = db.tree.acl_of(node);
-        match node.digest() {
-            0 if is_local(path) => path.hash(&mut hasher),
-            0 => (path, &node.data, node.stat, acl).hash(&mut hasher),
-            // This checksum of the path, the data and the stat saves reading them again.
-            digest => {
-                let len = node.data.as_ref().map(|it| it.len());
-                (digest, len, acl).hash(&mut hasher);
-            }
+        path.hash(&mut hasher);
+        if !is_local(path) {
+            (&node.data, node.stat, db.tree.acl_of(node)).hash(&mut hasher);
         }
     }
     db.sessions.iter().for_each(|it| it.hash(&mut hasher));
