@@ -102,7 +102,7 @@ impl Looks {
             (None, Panel::Inspect) => self.panel = self.panel_before,
             (None, _) => {}
         }
-        let story = lab.story();
+        let story = lab.caption();
         let pointed = story.filter(|story| {
             story
                 .spotlight
@@ -116,7 +116,7 @@ impl Looks {
     /// Follows a change of chapter: selects the server that the new chapter highlights, and stops inspecting what the
     /// old one highlighted.
     pub(super) fn follow_story(&mut self, lab: &Lab) {
-        let story = lab.story();
+        let story = lab.caption();
         let now = story.as_ref().map(|story| story.number);
         if now.is_some() && now != self.chapter {
             let pointed = story.iter().flat_map(|story| &story.spotlight);

@@ -51,7 +51,6 @@ impl MenuList<'_> {
                     </details>
                 };
             }
-            _ => return Html::default(),
         };
         let command = match offer.map(|it| (&it.operation, &it.refusal)) {
             Some((Operation::Do(command), None)) => Some(command),

@@ -2,7 +2,7 @@
 
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
-use zablab_core::lab::task::{Judge, Outcome, TaskAction};
+use zablab_core::lab::task::{AttemptOutcome, Judge, TaskAction};
 use zablab_core::lab::{Action, Direction, Lab, Library};
 use zablab_core::view::inspect::{MenuItem, Operation};
 use zablab_core::view::{Lang, Target};
@@ -86,7 +86,7 @@ fn every_bundled_task_is_won_with_the_buttons_with_and_without_motion() {
             log.push(format!("{it:?} {done:?} {}", lab.story_view().text.en));
         }
         let task = lab.task().expect("it is still open");
-        let outcome = Outcome {
+        let outcome = AttemptOutcome {
             is_solved: true,
             faults: task.faults,
         };
@@ -301,7 +301,7 @@ fn after_random_presses_the_page_and_the_judge_agree(extent: Extent) {
                 lab.task().expect("no press leaves it"),
                 lab.attempt().expect("it is the learner's"),
             );
-            let shown = Outcome {
+            let shown = AttemptOutcome {
                 is_solved: task.is_solved,
                 faults: task.faults,
             };

@@ -264,7 +264,7 @@ fn a_wipe_is_blamed_only_until_the_disk_gets_a_backup() {
 /// The picture at a chapter, with all questions before it answered.
 fn chapter(id: &str, name: &str) -> Seen {
     let mut lab = unfolded(id);
-    while lab.story().is_none_or(|it| it.name.en != name) || !lab.story_view().here {
+    while lab.caption().is_none_or(|it| it.name.en != name) || !lab.story_view().here {
         assert!(super::stage::forward(&mut lab), "{id} has no {name:?}");
     }
     seen(&lab)
@@ -394,7 +394,7 @@ fn lesson_of_backups() -> Lab {
 fn a_chapter_points_at_a_backup_on_the_stage_and_in_the_full_view() {
     let lab = lesson_of_backups();
     assert_eq!(seen(&lab).states("pointed"), ["last-night"]);
-    let pointed = lab.story().expect("it is at a chapter").spotlight;
+    let pointed = lab.caption().expect("it is at a chapter").spotlight;
     assert_eq!(pointed[0].1, Target::Backup("last-night".to_owned()));
 }
 

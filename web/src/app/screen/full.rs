@@ -425,7 +425,10 @@ fn runs(lab: &Lab, frame: &Arc<Frame>, lang: Lang, beside: Option<Beside>) -> Ht
 
 /// The items, such as servers or log entries, that the current chapter highlights.
 fn spotlight(lab: &Lab) -> Vec<Target> {
-    let spotlight = lab.story().map(|story| story.spotlight).unwrap_or_default();
+    let spotlight = lab
+        .caption()
+        .map(|story| story.spotlight)
+        .unwrap_or_default();
     spotlight.into_iter().map(|(_, target)| target).collect()
 }
 
@@ -463,7 +466,9 @@ fn spoken(lab: &Lab, frame: &Frame, lang: Lang) -> String {
     if lesson.lesson || lab.is_course_or_teachers() {
         return lesson.plain().get(lang).to_owned();
     }
-    let authors = lab.story().map(|story| story.caption.get(lang).to_owned());
+    let authors = lab
+        .caption()
+        .map(|story| story.caption.get(lang).to_owned());
     let said = sentences(&frame.caption, lang, 3);
     authors
         .into_iter()

@@ -8,7 +8,7 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, FocusOptions, HtmlTextAreaElement};
 use yew::prelude::*;
-use zablab_lab::editor::{Edit, LineKind, first_claim, line_kinds};
+use zablab_lab::editor::{Edit, LineRole, first_claim, line_kinds};
 use zablab_lab::lesson::LessonProblem;
 use zablab_view::Lang;
 
@@ -44,7 +44,7 @@ pub(super) fn Field(props: &Props) -> Html {
     let problems: Vec<_> = problems
         .filter(|it| it.in_translation == props.is_translation)
         .collect();
-    let row = |(line, (text, kind)): (u32, (&str, &LineKind))| {
+    let row = |(line, (text, kind)): (u32, (&str, &LineRole))| {
         let here = problems.iter().filter(|it| it.line == line);
         let problem = here.min_by_key(|it| !it.is_error);
         let weight = problem.map(|it| {
@@ -93,21 +93,21 @@ pub(super) fn Field(props: &Props) -> Html {
     }
 }
 
-const fn class(kind: LineKind) -> Option<&'static str> {
+const fn class(kind: LineRole) -> Option<&'static str> {
     Some(match kind {
-        LineKind::Title | LineKind::Chapter | LineKind::Question => "is-heading",
-        LineKind::Fence => "is-fence",
-        LineKind::Script | LineKind::Check | LineKind::Setting | LineKind::Code => "is-code",
-        LineKind::Text | LineKind::Answer | LineKind::Reply => return None,
+        LineRole::Title | LineRole::Chapter | LineRole::Question => "is-heading",
+        LineRole::Fence => "is-fence",
+        LineRole::Script | LineRole::Check | LineRole::Setting | LineRole::Code => "is-code",
+        LineRole::Text | LineRole::Answer | LineRole::Reply => return None,
     })
 }
 
 /// Highlights the parts of a lesson's source line that are hidden from students: a chapter's id, and the `expect` conditions
 /// that decide whether an answer is right.
-fn marked(text: &str, kind: LineKind) -> Html {
+fn marked(text: &str, kind: LineRole) -> Html {
     let hidden = match kind {
-        LineKind::Chapter => text.rfind("{#"),
-        LineKind::Answer => first_claim(text),
+        LineRole::Chapter => text.rfind("{#"),
+        LineRole::Answer => first_claim(text),
         _ => None,
     };
     let (words, hidden) = text.split_at(hidden.unwrap_or(text.len()));

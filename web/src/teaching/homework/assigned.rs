@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use zablab_lab::Lab;
 use zablab_lab::answers::{HomeworkAnswers, ReaderEvent};
-use zablab_lab::homework::{GradeRow, Gradebook, Homework, Student, Work};
+use zablab_lab::homework::{Assignment, GradeRow, Gradebook, Homework, Student};
 use zablab_view::{Lang, Text};
 
 use super::Word;
@@ -82,7 +82,7 @@ impl Assigned {
     }
 
     /// The student's work, or `None` while the page still asks for the student's name.
-    pub(crate) fn work(&self) -> Option<&Rc<Work>> {
+    pub(crate) fn work(&self) -> Option<&Rc<Assignment>> {
         self.answers.as_ref().map(HomeworkAnswers::work)
     }
 
@@ -257,7 +257,7 @@ impl Assigned {
 
 /// The name of the file that a student submits. It is a `.txt`, because mail programs and learning platforms accept those
 /// and anybody can open them.
-pub(super) fn name_of_file(work: &Work, lang: Lang) -> String {
+pub(super) fn name_of_file(work: &Assignment, lang: Lang) -> String {
     let title = work.parts()[0].title().get(lang);
     let [student, lesson] = [work.student().name(), title].map(file_name);
     let stem = format!("hand-in-{student}-{lesson}");

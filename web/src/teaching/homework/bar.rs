@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_lab::homework::{Homework, Work};
+use zablab_lab::homework::{Assignment, Homework};
 use zablab_view::{Lang, Text};
 
 use super::assigned::{HostStorage, Receipt, name_of_file};
@@ -83,7 +83,7 @@ pub(crate) fn NameForm(props: &FormProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(crate) struct BarProps {
     /// `None` until the student has entered a name.
-    pub(crate) work: Option<Rc<Work>>,
+    pub(crate) work: Option<Rc<Assignment>>,
     pub(crate) part: usize,
     /// `None` if the browser stores the work.
     pub(crate) storage: Option<HostStorage>,
@@ -156,7 +156,7 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
 }
 
 /// The buttons that switch between the lesson and the practice questions, each with its progress.
-fn parts(lang: Lang, work: &Work, props: &BarProps) -> Html {
+fn parts(lang: Lang, work: &Assignment, props: &BarProps) -> Html {
     let progress = work.progress();
     let button = |id: &'static str, word: Word, (done, all): (usize, usize), part: usize| {
         let is_shown = (part == 0) == (props.part == 0);
@@ -193,7 +193,7 @@ fn parts(lang: Lang, work: &Work, props: &BarProps) -> Html {
     }
 }
 
-fn receipt(lang: Lang, work: &Work, props: &BarProps, node: NodeRef) -> Html {
+fn receipt(lang: Lang, work: &Assignment, props: &BarProps, node: NodeRef) -> Html {
     let progress = work.progress();
     let count = |word: Word, (done, all): (usize, usize)| {
         html! {

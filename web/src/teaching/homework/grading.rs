@@ -10,7 +10,7 @@ use web_sys::{File, HtmlDialogElement, HtmlInputElement};
 use yew::platform::time::sleep;
 use yew::prelude::*;
 use zablab_lab::homework::platform::{Submission, is_submission};
-use zablab_lab::homework::{Gradebook, HandIn, Homework, Row};
+use zablab_lab::homework::{GradeRow, Gradebook, HandIn, Homework};
 use zablab_lab::lesson::Lesson;
 use zablab_view::{Lang, Text};
 
@@ -112,7 +112,7 @@ pub(crate) struct Grading {
     files: Vec<Submission>,
     graded: usize,
     book: Option<Gradebook>,
-    rows: Rc<Vec<Row>>,
+    rows: Rc<Vec<GradeRow>>,
     /// Whether the teacher has said that no groups handed in.
     is_individual: bool,
     /// Why no lesson was found to grade against, or why the lesson file that the teacher added is not used.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 use zablab_lab::Given;
-use zablab_lab::homework::{Homework, Mark, Row, TaskResult};
+use zablab_lab::homework::{GradeRow, Homework, QuestionResult, TaskResult};
 use zablab_view::Lang;
 
 use super::player::AttemptPlayer;
@@ -22,7 +22,7 @@ enum GradeFilter {
 }
 
 impl GradeFilter {
-    fn shows(self, row: &Row) -> bool {
+    fn shows(self, row: &GradeRow) -> bool {
         match self {
             Self::All => true,
             Self::Solved => row.faults().is_some(),
@@ -34,7 +34,7 @@ impl GradeFilter {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) rows: Rc<Vec<Row>>,
+    pub(super) rows: Rc<Vec<GradeRow>>,
     pub(super) homework: Homework,
 }
 
@@ -44,7 +44,7 @@ pub(super) fn Table(props: &Props) -> Html {
     let filter = use_state_eq(|| GradeFilter::All);
     // The file and name of the row selected for replay, and the number of selections so far.
     let chosen = use_state(|| None::<((String, String), u32)>);
-    let id = |row: &Row| (row.file.clone(), row.name.clone());
+    let id = |row: &GradeRow| (row.file.clone(), row.name.clone());
     let playable = || rows.iter().filter(|it| it.replay.is_some());
     let asked = playable().find(|row| chosen.as_ref().is_some_and(|it| it.0 == id(row)));
     let watched = asked.or_else(|| playable().next());
@@ -65,7 +65,7 @@ pub(super) fn Table(props: &Props) -> Html {
             </button>
         }
     };
-    let line = |row: &Row| {
+    let line = |row: &GradeRow| {
         let watch = row
             .replay
             .as_ref()
@@ -172,7 +172,7 @@ fn head(lang: Lang, homework: &Homework, has_participants: bool) -> Html {
     }
 }
 
-fn cells(lang: Lang, row: &Row, homework: &Homework) -> Html {
+fn cells(lang: Lang, row: &GradeRow, homework: &Homework) -> Html {
     let task = homework.lesson().task();
     let faults = row
         .faults()
@@ -205,7 +205,7 @@ fn cells(lang: Lang, row: &Row, homework: &Homework) -> Html {
     }
 }
 
-fn mark(lang: Lang, mark: Mark) -> Html {
+fn mark(lang: Lang, mark: QuestionResult) -> Html {
     let (class, word, shown) = match mark.given {
         _ if mark.is_right => ("right", Word::Right, Icon::Tick.html()),
         Some(Given::Answer(_)) => (
@@ -224,7 +224,7 @@ fn mark(lang: Lang, mark: Mark) -> Html {
     }
 }
 
-fn outcome(lang: Lang, row: &Row) -> String {
+fn outcome(lang: Lang, row: &GradeRow) -> String {
     let result = match row.faults() {
         None => Word::NotSolved.get(lang).to_owned(),
         Some(0) => Word::Solved.get(lang).to_owned(),
@@ -233,9 +233,9 @@ fn outcome(lang: Lang, row: &Row) -> String {
     words::variant(lang, row.variant.unwrap_or(1)) + lang.pick(", ", "，") + &result
 }
 
-fn class_results(lang: Lang, rows: &[Row], homework: &Homework) -> Html {
+fn class_results(lang: Lang, rows: &[GradeRow], homework: &Homework) -> Html {
     let graded = || rows.iter().filter(|it| it.is_graded);
-    let bar = |name: String, marks: Vec<&Mark>| {
+    let bar = |name: String, marks: Vec<&QuestionResult>| {
         let (right, all) = (marks.iter().filter(|it| it.is_right).count(), marks.len());
         html! {
             <label>

@@ -1,7 +1,7 @@
 //! The one caption of the full view: a chapter's text, or else what has just happened.
 
 use yew::prelude::*;
-use zablab_lab::{Action, Lab, Story, StoryView};
+use zablab_lab::{Action, ChapterCaption, Lab, StoryView};
 use zablab_view::frame::{CaptionView, Frame};
 use zablab_view::{Lang, Target};
 
@@ -17,7 +17,7 @@ pub(crate) fn caption(
     story_view: &StoryView,
 ) -> Html {
     let lang = context.lang;
-    let story = lab.story().filter(|_| story_view.here);
+    let story = lab.caption().filter(|_| story_view.here);
     let moved = lab.shot().map(|it| it.line.get(lang).to_owned());
     let line = moved.filter(|it| !it.is_empty());
     // Offer to continue if playback is paused at a chapter and another one follows.
@@ -58,7 +58,7 @@ pub(crate) fn caption(
 
 /// The "Look at" buttons, one for each item (such as a server) that the chapter highlights. `goes_on` adds a "Continue"
 /// button.
-fn look_at(context: &PageContext, story: &Story, goes_on: bool) -> Html {
+fn look_at(context: &PageContext, story: &ChapterCaption, goes_on: bool) -> Html {
     let button = |(word, target): &(String, Target)| {
         let onclick = context.look_at(target.clone());
         let name = word.replace('/', " · ");

@@ -1,7 +1,7 @@
 //! Compares two branches side by side, from their first difference to their final state.
 
 use yew::prelude::*;
-use zablab_lab::compare::{End, Row};
+use zablab_lab::compare::{ComparisonRow, FinalState};
 use zablab_lab::{Action, EventLine};
 use zablab_view::Lang;
 
@@ -98,7 +98,7 @@ pub(crate) fn ComparePanel(props: &Props) -> Html {
     }
 }
 
-fn event_row(context: &PageContext, at: usize, row: &Row, pair: (usize, usize)) -> Html {
+fn event_row(context: &PageContext, at: usize, row: &ComparisonRow, pair: (usize, usize)) -> Html {
     let class = classes!(row.same.then_some("same"), (at == 0).then_some("first"));
     html! {
         <tr {class} data-kind="compared" data-id={at.to_string()}>
@@ -140,7 +140,7 @@ fn side(context: &PageContext, line: Option<&EventLine>, branch: usize) -> Html 
     }
 }
 
-fn end_row(lang: Lang, end: &End) -> Html {
+fn end_row(lang: Lang, end: &FinalState) -> Html {
     let word = if end.same() {
         Word::SameHere
     } else {

@@ -12,7 +12,9 @@ use zablab_core::base::Text;
 use zablab_core::lab::homework::platform::{
     Submission, ZIP_BYTES_MAX, is_from_platform, is_hidden, is_zip, unzip, zip_too_large,
 };
-use zablab_core::lab::homework::{Gradebook, HAND_IN_BYTES_MAX, Homework, Mark, Row, Variants};
+use zablab_core::lab::homework::{
+    GradeRow, Gradebook, HAND_IN_BYTES_MAX, Homework, QuestionResult, Variants,
+};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::{say, text};
 
@@ -91,8 +93,8 @@ struct AnswerJson {
 }
 
 impl<'a> Graded<'a> {
-    fn of(row: &'a Row, out_of: usize) -> Self {
-        let answer = |it: &Mark| AnswerJson {
+    fn of(row: &'a GradeRow, out_of: usize) -> Self {
+        let answer = |it: &QuestionResult| AnswerJson {
             given: it.sign(),
             right: it.is_right,
         };
@@ -268,14 +270,14 @@ fn submissions_in(path: &Path, name: &str) -> Result<Vec<Submission>, Text> {
     }
 }
 
-fn table(rows: &[Row], out_of: usize) -> String {
-    let marks = |marks: &[Mark]| {
+fn table(rows: &[GradeRow], out_of: usize) -> String {
+    let marks = |marks: &[QuestionResult]| {
         let shown = marks
             .iter()
             .map(|it| if it.is_right { '✓' } else { it.sign() });
         shown.map(String::from).collect::<Vec<_>>().join(" ")
     };
-    let cells = |row: &Row| {
+    let cells = |row: &GradeRow| {
         [
             row.name.clone(),
             row.participant().unwrap_or_default().to_owned(),
@@ -322,8 +324,8 @@ fn table(rows: &[Row], out_of: usize) -> String {
     lines.iter().map(line).collect()
 }
 
-fn totals(rows: &[Row], homework: &Homework) -> String {
-    let count = |is: fn(&Row) -> bool| rows.iter().filter(|it| is(it)).count();
+fn totals(rows: &[GradeRow], homework: &Homework) -> String {
+    let count = |is: fn(&GradeRow) -> bool| rows.iter().filter(|it| is(it)).count();
     let solved = homework.lesson().task().map(
         |_| text!(", {n} solved", "，{n} 份完成了任务"; n = count(|it| it.faults().is_some())),
     );

@@ -1,7 +1,7 @@
 //! The English and Chinese texts of the panel for the vault.
 
 use zablab_lab::ServerId;
-use zablab_lab::drill::{FinalServer, Outcome, Plan, TreeChange, Variation};
+use zablab_lab::drill::{FinalServer, Plan, TreeChange, TrialOutcome, Variation};
 use zablab_view::Lang;
 use zablab_view::cover::percent_copied;
 use zablab_view::frame::{GapView, Role, Zx};
@@ -113,7 +113,7 @@ pub(super) fn variation(lang: Lang, variation: Variation) -> String {
 /// Summarizes which writes a trial lost or brought back, such as `2 writes with OK are lost`. `declared` is the number of
 /// confirmed writes that the restore discards on purpose. If the trial lost exactly that many, they are called "given up"
 /// instead.
-pub(super) fn lost(lang: Lang, outcome: &Outcome, declared: Option<u64>) -> String {
+pub(super) fn lost(lang: Lang, outcome: &TrialOutcome, declared: Option<u64>) -> String {
     match (outcome.lost, outcome.back, outcome.still) {
         (0, 0, 0) => Word::NothingLost.get(lang).to_owned(),
         (0, 0, still) => stays_lost(lang, still),
@@ -130,7 +130,7 @@ pub(super) fn lost(lang: Lang, outcome: &Outcome, declared: Option<u64>) -> Stri
 }
 
 /// Says when service resumed in a trial restore: `served again after 2.140 s`.
-pub(super) fn serves(lang: Lang, outcome: &Outcome) -> String {
+pub(super) fn serves(lang: Lang, outcome: &TrialOutcome) -> String {
     match outcome.serves_after_us.map(crate::base::words::seconds) {
         Some(after) => say!(lang, "served again after {after}", "{after} 后恢复服务"; after),
         None => Word::NotServing.get(lang).to_owned(),

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_lab::drill::{DrillView, Outcome, Plan, TreeChange, Variation};
+use zablab_lab::drill::{DrillView, Plan, TreeChange, TrialOutcome, Variation};
 use zablab_lab::risk::Risk;
 use zablab_lab::{Action, Gather, Lab, ServerId};
 use zablab_view::frame::{ServerRow, Zx};
@@ -368,7 +368,7 @@ fn results(context: &PageContext, drill: &DrillView) -> Html {
     }
 }
 
-fn trial(context: &PageContext, at: usize, outcome: &Outcome, declared: Option<u64>) -> Html {
+fn trial(context: &PageContext, at: usize, outcome: &TrialOutcome, declared: Option<u64>) -> Html {
     let lang = context.lang;
     let planned = outcome.variation == Variation::None;
     let state = match (outcome.lost, outcome.red.is_empty()) {

@@ -113,8 +113,10 @@ pub(crate) fn action(command: &Command, guide: &Guide) -> Text {
     if let Some(name) = write_name(command, guide) {
         return text!("Write “{name}”", "写入“{name}”"; name);
     }
-    let mut wording = Wording::default();
-    wording.backups = &guide.backups;
+    let wording = Wording {
+        backups: &guide.backups,
+        ..Wording::default()
+    };
     match command {
         Command::Invoke { request, .. } => match &**request {
             Request::GetData { path, .. } => text!("Read {path}", "读取 {path}"; path),
