@@ -23,7 +23,7 @@ const WORDS_ALLOWANCE: usize = 256;
 const WORDS_BODY_MAX: usize = 16 << 10;
 
 #[derive(Clone, Debug)]
-pub struct Translator {
+pub(crate) struct Translator {
     handshake: Handshake,
     client: ClientId,
     conn: Option<ConnId>,
@@ -51,7 +51,7 @@ struct SentRequest {
 
 impl Translator {
     /// `client` has just performed the connect of `handshake`.
-    pub fn new(handshake: Handshake, client: &Client) -> Self {
+    pub(crate) fn new(handshake: Handshake, client: &Client) -> Self {
         Self {
             handshake,
             client: client.id,
@@ -63,16 +63,16 @@ impl Translator {
     }
 
     /// Whether the server reads requests. It does so from the confirmation of the session until a closeSession.
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         self.phase == ConnectionPhase::Open
     }
 
-    pub fn is_closed(&self, world: &World) -> bool {
+    pub(crate) fn is_closed(&self, world: &World) -> bool {
         self.client(world).connection() != self.conn
     }
 
     /// The number of unanswered requests, and their size in bytes.
-    pub fn unanswered(&self) -> (usize, usize) {
+    pub(crate) fn unanswered(&self) -> (usize, usize) {
         (self.unanswered.len(), self.unanswered_bytes)
     }
 
@@ -81,7 +81,7 @@ impl Translator {
     }
 
     /// The command for a request, which the caller must perform next. `None` if the frame is too short for a header.
-    pub fn command(&mut self, frame: &[u8], world: &World) -> Option<Command> {
+    pub(crate) fn command(&mut self, frame: &[u8], world: &World) -> Option<Command> {
         let (xid, op, body) = framing::split_request(frame)?;
         let request = outside::decode(op, body, world.config().tree_rules());
         let (client, body) = (self.client(world), Arc::<[u8]>::from(body));
@@ -111,7 +111,7 @@ impl Translator {
     }
 
     /// The frame that reaches this connection's program in `step`.
-    pub fn answer(&mut self, step: &Step, world: &World) -> Option<Vec<u8>> {
+    pub(crate) fn answer(&mut self, step: &Step, world: &World) -> Option<Vec<u8>> {
         let packet = match &step.cause {
             Cause::Delivered(message)
                 if Some(message.conn) == self.conn

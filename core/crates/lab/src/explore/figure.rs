@@ -120,7 +120,7 @@ pub fn mark_notes(map: &MapView) -> Vec<Text> {
 }
 
 /// The sentences about broken guarantees. A cell whose fault breaks one is marked with "!".
-pub fn guarantee_notes(map: &MapView) -> Vec<Text> {
+pub(crate) fn guarantee_notes(map: &MapView) -> Vec<Text> {
     let mut broken = Vec::new();
     for property in cells(map).flat_map(|it| &it.broken) {
         if !broken.contains(property) {

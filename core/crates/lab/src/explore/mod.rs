@@ -44,7 +44,7 @@ pub use self::view::{
 };
 
 /// The limit on rows times events.
-pub const CELLS_MAX: usize = 20_000;
+pub(crate) const CELLS_MAX: usize = 20_000;
 /// The number of runs after which a search gives up, by default.
 pub const SEARCH_BUDGET: usize = 2_000;
 /// How many other seeds and orders of repairs each cell gets on request.
@@ -229,7 +229,7 @@ impl Explorer {
         self.begin_search();
     }
 
-    pub fn end_search(&mut self) {
+    pub(crate) fn end_search(&mut self) {
         (self.asked, self.search) = (None, None);
     }
 
@@ -257,7 +257,7 @@ impl Explorer {
     }
 
     /// If the map is complete and has only one outcome, the sentence that says why.
-    pub fn only_outcome(&self) -> Option<Text> {
+    pub(crate) fn only_outcome(&self) -> Option<Text> {
         self.only_outcome_as(&self.outcome_names(&Wording::default()))
     }
 
@@ -288,7 +288,7 @@ impl Explorer {
     }
 
     /// The first repeat of a cell that has this outcome.
-    pub fn repeated_run(
+    pub(crate) fn repeated_run(
         &self,
         row: &str,
         event: &str,

@@ -13,7 +13,7 @@ use crate::playing::controls::{self, questions};
 use crate::playing::playback::{PictureTimer, reading_ms};
 
 /// The maximum number of moves in one exported chart or animation.
-pub const FIGURE_MOVES_MAX: usize = 60;
+pub(crate) const FIGURE_MOVES_MAX: usize = 60;
 
 /// The moves from which a reader chooses a range for a figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

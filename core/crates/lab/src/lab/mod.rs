@@ -49,7 +49,8 @@ use crate::run::ScriptRun;
 use crate::run::compare::ComparedBranches;
 
 pub use self::buttons::{Button, Buttons, ScreenKind, Series, Surroundings};
-pub use self::figure::{FIGURE_MOVES_MAX, RecentMoves};
+pub(crate) use self::figure::FIGURE_MOVES_MAX;
+pub use self::figure::RecentMoves;
 pub use self::handout::{Handout, HandoutChapter, HandoutMap};
 
 /// A run and everything that a user can do with it.

@@ -124,7 +124,7 @@ impl Lab {
     }
 
     /// Opens the questions of these chapters again, except those that the reader has passed.
-    pub fn ask_again(&mut self, chapters: &[String]) {
+    pub(crate) fn ask_again(&mut self, chapters: &[String]) {
         let passed = self.reached_chapter().map_or(0, |(number, _)| number - 1);
         let names = self.player.run.branches()[0].whole().beat_names();
         let mut given = self.player.reader.progress().given.clone();

@@ -60,7 +60,7 @@ impl Lab {
     }
 
     /// Whether the actions are somebody else's, and the reader has not added to them.
-    pub fn is_shared_run(&self) -> bool {
+    pub(crate) fn is_shared_run(&self) -> bool {
         self.player.shared_edition == Some(self.player.run.edition())
             && !self.commands_by_action().is_empty()
     }

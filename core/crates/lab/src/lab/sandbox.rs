@@ -22,7 +22,7 @@ impl Lab {
     }
 
     /// The layout that the reader has chosen instead of the lesson's.
-    pub const fn chosen_layout(&self) -> Option<StageLayout> {
+    pub(crate) const fn chosen_layout(&self) -> Option<StageLayout> {
         self.player.reader.chosen_layout
     }
 

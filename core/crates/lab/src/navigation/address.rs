@@ -151,7 +151,7 @@ impl Address {
         self.with_all(role, &Self::default())
     }
 
-    pub fn names_same_content(&self, other: &Self) -> bool {
+    pub(crate) fn names_same_content(&self, other: &Self) -> bool {
         Role::Content
             .keys()
             .all(|key| self.get(key) == other.get(key))

@@ -9,7 +9,7 @@
 ///   version=100000000                         └ what a client needs
 /// ```
 /// The real `zkCli.sh` lists the servers in hash order. Here they keep the order of the text.
-pub fn for_clients(text: &str) -> String {
+pub(crate) fn for_clients(text: &str) -> String {
     let pairs = || text.lines().filter_map(|line| line.split_once('='));
     let version = pairs().find(|(key, _)| key.trim() == "version");
     let version = version.map_or("", |(_, value)| value.trim());

@@ -46,10 +46,10 @@ pub enum ConsoleProblem {
     },
 }
 
-pub const NUMBER_FORMAT: &str = "java.lang.NumberFormatException";
-pub const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
-pub const INDEX_OUT_OF_BOUNDS: &str = "java.lang.ArrayIndexOutOfBoundsException";
-pub const NULL_POINTER: &str = "java.lang.NullPointerException";
+pub(crate) const NUMBER_FORMAT: &str = "java.lang.NumberFormatException";
+pub(crate) const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
+pub(crate) const INDEX_OUT_OF_BOUNDS: &str = "java.lang.ArrayIndexOutOfBoundsException";
+pub(crate) const NULL_POINTER: &str = "java.lang.NullPointerException";
 
 impl From<ConsoleProblem> for ConsoleError {
     fn from(problem: ConsoleProblem) -> Self {
@@ -73,18 +73,18 @@ impl ConsoleError {
     }
 
     /// An exception that `zkCli.sh` does not catch, so it exits.
-    pub fn uncaught(exception: &'static str, message: impl Into<String>) -> Self {
+    pub(crate) fn uncaught(exception: &'static str, message: impl Into<String>) -> Self {
         let message = message.into();
         ConsoleProblem::Uncaught { exception, message }.into()
     }
 
     /// An uncaught `NumberFormatException`.
-    pub fn no_number(text: &str) -> Self {
+    pub(crate) fn no_number(text: &str) -> Self {
         Self::uncaught(NUMBER_FORMAT, for_input(text))
     }
 
     /// An unknown command, with the most similar known one.
-    pub fn not_found(word: &str) -> Self {
+    pub(crate) fn not_found(word: &str) -> Self {
         let words = verbs::known_words();
         let same = words
             .iter()
@@ -179,7 +179,7 @@ fn counterpart(word: &str) -> Option<&'static str> {
 }
 
 /// The text that `help` prints after the command list of `zkCli.sh`. It lists the four-letter commands.
-pub fn help_advice() -> Text {
+pub(crate) fn help_advice() -> Text {
     let words = FOUR_LETTER_WORDS.join(", ");
     text!(
         "Four-letter words, with the number of a server behind them if wanted: {words}.",
@@ -189,7 +189,7 @@ pub fn help_advice() -> Text {
 }
 
 /// Java's message for a `NumberFormatException`.
-pub fn for_input(text: &str) -> String {
+pub(crate) fn for_input(text: &str) -> String {
     format!("For input string: \"{text}\"")
 }
 

@@ -20,30 +20,30 @@ use zablab_store::base::Gather;
 /// Parent of all quotas.
 pub const ROOT: &str = "/zookeeper/quota";
 /// Name of the node with the limits.
-pub const LIMITS: &str = "zookeeper_limits";
+pub(crate) const LIMITS: &str = "zookeeper_limits";
 
 /// The path of the znode whose children store the quota of `path`.
-pub fn quota_path(path: &str) -> String {
+pub(crate) fn quota_path(path: &str) -> String {
     format!("{ROOT}{path}")
 }
 
 /// The path of the znode that stores the limits of `path`.
-pub fn limit_path(path: &str) -> String {
+pub(crate) fn limit_path(path: &str) -> String {
     format!("{ROOT}{path}/{LIMITS}")
 }
 
 /// The znode with the current usage of `path`.
-pub fn stat_path(path: &str) -> String {
+pub(crate) fn stat_path(path: &str) -> String {
     format!("{ROOT}{path}/zookeeper_stats")
 }
 
 /// Limits or usage, by name. A missing value counts as -1, which means no limit.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Track(BTreeMap<String, i64>);
+pub(crate) struct Track(BTreeMap<String, i64>);
 
 impl Track {
     /// All four limits set to -1.
-    pub fn unlimited() -> Self {
+    pub(crate) fn unlimited() -> Self {
         Self::from_iter(
             [
                 Limit::Count,
@@ -56,7 +56,7 @@ impl Track {
     }
 
     /// A usage of zero znodes and zero bytes.
-    pub fn unused() -> Self {
+    pub(crate) fn unused() -> Self {
         Self::from_iter([Limit::Count, Limit::Bytes], 0)
     }
 
@@ -66,7 +66,7 @@ impl Track {
     }
 
     /// Parses a znode's data. Data that makes `zkCli.sh` crash gives an error.
-    pub fn read(data: Option<&[u8]>) -> Result<Self, ConsoleError> {
+    pub(crate) fn read(data: Option<&[u8]>) -> Result<Self, ConsoleError> {
         let Some(data) = data else {
             let said = "Cannot read the array length because \"bytes\" is null";
             return Err(ConsoleError::uncaught(NULL_POINTER, said));
@@ -94,18 +94,18 @@ impl Track {
     }
 
     /// The value of a limit, -1 for none.
-    pub fn get(&self, limit: Limit) -> i64 {
+    pub(crate) fn get(&self, limit: Limit) -> i64 {
         self.0.get(key(limit)).copied().unwrap_or(-1)
     }
 
     #[must_use]
-    pub fn with(mut self, limit: Limit, value: i64) -> Self {
+    pub(crate) fn with(mut self, limit: Limit, value: i64) -> Self {
         self.0.insert(key(limit).to_owned(), value);
         self
     }
 
     /// The warnings of `zkCli.sh` for those limits in `self` that the usage `used` already exceeds.
-    pub fn warnings(&self, used: &Self) -> Vec<String> {
+    pub(crate) fn warnings(&self, used: &Self) -> Vec<String> {
         let kinds = [
             ("count", Limit::Count, Limit::CountHard),
             ("bytes", Limit::Bytes, Limit::BytesHard),

@@ -83,7 +83,7 @@ pub fn exists(path: &str, watch: bool) -> Request {
     Request::Exists { path, watch }
 }
 
-pub fn get_children(path: &str, watch: bool) -> Request {
+pub(crate) fn get_children(path: &str, watch: bool) -> Request {
     let path = path.to_owned();
     Request::GetChildren { path, watch }
 }

@@ -25,7 +25,7 @@ impl Verb {
 }
 
 /// ZooKeeper's four-letter commands, which ask a server for its state.
-pub const FOUR_LETTER_WORDS: [&str; 11] = [
+pub(crate) const FOUR_LETTER_WORDS: [&str; 11] = [
     "conf", "cons", "dump", "isro", "mntr", "ruok", "srvr", "stat", "wchc", "wchp", "wchs",
 ];
 
@@ -33,7 +33,7 @@ pub const FOUR_LETTER_WORDS: [&str; 11] = [
 pub const HELP: &str = "help";
 
 /// The modes of `addWatch -m`.
-pub const WATCH_MODES: [&str; 2] = ["PERSISTENT", "PERSISTENT_RECURSIVE"];
+pub(crate) const WATCH_MODES: [&str; 2] = ["PERSISTENT", "PERSISTENT_RECURSIVE"];
 
 /// The command of that name.
 pub fn verb(name: &str) -> Option<&'static Verb> {
@@ -41,7 +41,7 @@ pub fn verb(name: &str) -> Option<&'static Verb> {
 }
 
 /// Every word that a line may start with, sorted.
-pub fn known_words() -> Vec<&'static str> {
+pub(crate) fn known_words() -> Vec<&'static str> {
     let names = VERBS.iter().map(|verb| verb.name);
     let mut words: Vec<_> = names.chain(FOUR_LETTER_WORDS).chain([HELP]).collect();
     words.order();

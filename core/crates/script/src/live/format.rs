@@ -11,7 +11,7 @@ use zablab_store::base::{Instant, Mix, Text};
 /// The number of the format that this program writes. It also reads the earlier ones.
 pub(super) const FORMAT: u64 = 2;
 pub const RUN_BYTES_MAX: u64 = 64 << 20;
-pub const RUN_STEPS_MAX: u64 = 8_000_000;
+pub(crate) const RUN_STEPS_MAX: u64 = 8_000_000;
 /// An `at` line cannot name an instant after 1,000 hours.
 pub(super) const LAST_INSTANT: Instant = Instant(1_000 * 3_600 * 1_000_000);
 

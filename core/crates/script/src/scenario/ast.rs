@@ -16,7 +16,7 @@ use zablab_store::base::{Duration, Instant, ServerId};
 use zablab_store::model::{Ensemble, Epoch, ErrorCode, EventKind, Request, Zxid};
 
 /// The placeholder for `version=last` in [`Action::WriteWithLastVersion`]. No znode has a negative version.
-pub const LAST_VERSION: i32 = i32::MIN;
+pub(crate) const LAST_VERSION: i32 = i32::MIN;
 
 /// A parsed script.
 #[derive(Clone, Debug, Default)]

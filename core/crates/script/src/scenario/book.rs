@@ -163,7 +163,7 @@ impl Book {
     }
 
     /// How a leader last synchronised this follower or observer.
-    pub fn sync_of(&self, learner: ServerId) -> Option<&SyncPlan> {
+    pub(crate) fn sync_of(&self, learner: ServerId) -> Option<&SyncPlan> {
         self.syncs.get(&learner)
     }
 }

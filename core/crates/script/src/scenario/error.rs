@@ -97,7 +97,7 @@ impl Problem {
     }
 
     /// The error that one of `words` was expected, but `found` was read.
-    pub fn expected_word<'a>(
+    pub(crate) fn expected_word<'a>(
         what: impl Into<Text>,
         found: Option<&str>,
         words: impl IntoIterator<Item = &'a str>,

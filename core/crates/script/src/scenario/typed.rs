@@ -10,7 +10,7 @@
 use std::borrow::Cow;
 
 /// Replaces typographic characters in a script by those that the parser knows.
-pub fn as_meant(text: &str) -> Cow<'_, str> {
+pub(crate) fn as_meant(text: &str) -> Cow<'_, str> {
     // Pasted text has not been through `decode`, and may still have its byte order mark.
     let text = text.trim_start_matches('\u{feff}');
     if text.is_ascii() && !text.contains('\r') {

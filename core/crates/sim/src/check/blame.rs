@@ -154,7 +154,7 @@ impl Monitor {
 
     /// Copies the causes of violations from `original`. This monitor must belong to a replay of the run that `original` has
     /// watched.
-    pub fn adopt_causes(&mut self, original: &Self) {
+    pub(crate) fn adopt_causes(&mut self, original: &Self) {
         self.findings.untested.clear();
         for known in original.verdicts().violations() {
             let cause = known.assumption.clone();

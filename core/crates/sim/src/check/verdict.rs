@@ -75,12 +75,12 @@ impl Property {
     }
 
     /// True for S9 to S12, which say what must be on disks.
-    pub const fn is_of_durability(self) -> bool {
+    pub(crate) const fn is_of_durability(self) -> bool {
         matches!(self, Self::S9 | Self::S10 | Self::S11 | Self::S12)
     }
 
     /// True for the properties that compare histories or the trees that result from them.
-    pub const fn is_of_history(self) -> bool {
+    pub(crate) const fn is_of_history(self) -> bool {
         matches!(
             self,
             Self::S1 | Self::S3 | Self::S5 | Self::S8 | Self::S9 | Self::S14 | Self::S15

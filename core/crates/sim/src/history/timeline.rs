@@ -14,13 +14,13 @@ use zablab_store::base::{Instant, StepId, StepLog};
 
 /// The maximum number of steps between two checkpoints when they are taken. Gaps grow once checkpoints are dropped to save
 /// memory.
-pub const INTERVAL: u64 = 1024;
+pub(crate) const INTERVAL: u64 = 1024;
 /// The distance in steps between the extra worlds that are cached near the viewed position.
 const CLOSE: u64 = 128;
 /// An idle period longer than this many ticks is collapsed in the space-time view.
 const FOLD_TICKS: u64 = 3;
 /// The memory budget for checkpoints, in bytes.
-pub const BUDGET: usize = 32 * 1024 * 1024;
+pub(crate) const BUDGET: usize = 32 * 1024 * 1024;
 
 /// What a timeline keeps besides its recording.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -167,7 +167,7 @@ impl Config {
     }
 
     /// True if the run has a machine for every member of `list`, and the list is within the limits of the simulation.
-    pub fn has_room_for(&self, list: &Ensemble) -> bool {
+    pub(crate) fn has_room_for(&self, list: &Ensemble) -> bool {
         let machines = ServerId(1)..=self.last_machine();
         list.servers().all(|id| machines.contains(&id))
             && list.voters.len() <= usize::from(VOTERS_MAX)

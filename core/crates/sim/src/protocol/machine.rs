@@ -263,7 +263,7 @@ impl Outbox {
     }
 
     /// Starts `timer` with an exact length.
-    pub fn arm(&mut self, timer: Timer, after: Duration) {
+    pub(crate) fn arm(&mut self, timer: Timer, after: Duration) {
         self.push(Effect::Arm {
             timer,
             at_least: after,

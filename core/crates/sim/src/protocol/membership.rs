@@ -20,7 +20,7 @@ pub struct Membership {
 
 impl Membership {
     /// The state of a server whose `zoo.cfg` names these members.
-    pub fn from_zoo_cfg(ensemble: Ensemble) -> Self {
+    pub(crate) fn from_zoo_cfg(ensemble: Ensemble) -> Self {
         let version = Zxid::ZERO;
         Self {
             active: Arc::new(Members { ensemble, version }),
@@ -47,7 +47,7 @@ impl Membership {
     }
 
     /// True if `id` votes in the pending list.
-    pub fn will_vote(&self, id: ServerId) -> bool {
+    pub(crate) fn will_vote(&self, id: ServerId) -> bool {
         self.pending
             .as_ref()
             .is_some_and(|list| list.ensemble.is_voter(id))

@@ -210,21 +210,21 @@ impl Profile {
 
     /// Whether an observer pauses before it looks for a new leader, as it does in real releases. The profile `zablab` does not
     /// pause (like `observer.election.DelayMs=0`), because stored scripts depend on that timing.
-    pub fn delays_observers(self) -> bool {
+    pub(crate) fn delays_observers(self) -> bool {
         self != Self::Zablab
     }
 
     /// Whether a server with a pending member list joins an established leader whose followers are not a quorum of that list. In
     /// real releases it does not. So if it is the only server that saw the proposed list, it can be locked out until the next
     /// election.
-    pub fn joins_despite_pending_list(self) -> bool {
+    pub(crate) fn joins_despite_pending_list(self) -> bool {
         self == Self::Zablab
     }
 
     /// Whether `zoo.cfg.dynamic.next`, the file with the pending member list, is kept when the server starts. Real releases
     /// read the file and delete it, so a second restart makes the server forget a change that it may have acknowledged.
     /// ZooKeeper: `QuorumPeer.setQuorumVerifier`.
-    pub fn keeps_pending_file(self) -> bool {
+    pub(crate) fn keeps_pending_file(self) -> bool {
         self == Self::Zablab
     }
 
@@ -241,7 +241,7 @@ impl Profile {
     /// Real releases do not reply. A server that missed the better vote must then wait until another server resends it. But
     /// the others resend only after a period of silence, and each vote that the waiting server repeats restarts their
     /// timers. If the quorum needs the waiting server, the election can take minutes.
-    pub fn answers_repeated_vote(self) -> bool {
+    pub(crate) fn answers_repeated_vote(self) -> bool {
         self == Self::Zablab
     }
 

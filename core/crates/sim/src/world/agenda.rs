@@ -9,7 +9,7 @@ use zablab_store::model::Record;
 use zablab_store::storage::SyncTicket;
 
 /// An event's key in the queue: its time and a sequence number.
-pub type EventKey = (Instant, u64);
+pub(crate) type EventKey = (Instant, u64);
 
 /// A scheduled event. It happens unless it is cancelled.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,40 +79,40 @@ pub enum Signal {
 
 /// The queue of scheduled events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Agenda {
+pub(crate) struct Agenda {
     events: Ordered<EventKey, Event>,
     planned: u64,
 }
 
 impl Agenda {
-    pub fn plan(&mut self, at: Instant, event: Event) -> EventKey {
+    pub(crate) fn plan(&mut self, at: Instant, event: Event) -> EventKey {
         self.planned += 1;
         let slot = (at, self.planned);
         self.events.insert(slot, event);
         slot
     }
 
-    pub fn cancel(&mut self, slot: EventKey) {
+    pub(crate) fn cancel(&mut self, slot: EventKey) {
         self.events.remove(&slot);
     }
 
     /// The time of the next event.
-    pub fn next_at(&self) -> Option<Instant> {
+    pub(crate) fn next_at(&self) -> Option<Instant> {
         self.events.first().map(|((at, _), _)| *at)
     }
 
     /// The next event and its time.
-    pub fn first(&self) -> Option<(Instant, &Event)> {
+    pub(crate) fn first(&self) -> Option<(Instant, &Event)> {
         self.events.first().map(|((at, _), event)| (*at, event))
     }
 
     /// Removes and returns the next event.
-    pub fn pop(&mut self) -> Option<(Instant, Event)> {
+    pub(crate) fn pop(&mut self) -> Option<(Instant, Event)> {
         self.events.pop_first().map(|((at, _), event)| (at, event))
     }
 
     /// Removes and returns, in order, the events at exactly `at` that match `wanted`.
-    pub fn take_due(&mut self, at: Instant, wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
+    pub(crate) fn take_due(&mut self, at: Instant, wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
         let due = self.events.iter().take_while(|((due, _), _)| *due <= at);
         let wanted = due.filter(|((due, _), e)| *due == at && wanted(e));
         let slots: Vec<EventKey> = wanted.map(|(slot, _)| *slot).collect();
@@ -121,7 +121,7 @@ impl Agenda {
     }
 
     /// All events in order.
-    pub fn iter(&self) -> impl Iterator<Item = &Event> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Event> {
         self.events.values()
     }
 
@@ -135,7 +135,7 @@ impl Agenda {
     }
 
     /// Removes and returns, in order, the events that match `wanted`.
-    pub fn take(&mut self, wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
+    pub(crate) fn take(&mut self, wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
         let found = self.events.iter().filter(|(_, event)| wanted(event));
         let slots: Vec<EventKey> = found.map(|(slot, _)| *slot).collect();
         let taken = slots.into_iter().filter_map(|s| self.events.remove(&s));
@@ -143,7 +143,7 @@ impl Agenda {
     }
 
     /// Removes and returns the messages in flight that match `lost`.
-    pub fn take_messages(&mut self, lost: impl Fn(&Message) -> bool) -> Vec<Arc<Message>> {
+    pub(crate) fn take_messages(&mut self, lost: impl Fn(&Message) -> bool) -> Vec<Arc<Message>> {
         let taken = self.take(|e| matches!(e, Event::Deliver(m) if lost(m)));
         let messages = taken.into_iter().filter_map(|e| match e {
             Event::Deliver(m) => Some(m),
@@ -153,7 +153,7 @@ impl Agenda {
     }
 
     /// Cancels the events that match `gone`.
-    pub fn drop_events(&mut self, gone: impl Fn(&Event) -> bool) {
+    pub(crate) fn drop_events(&mut self, gone: impl Fn(&Event) -> bool) {
         self.events.retain(|_, e| !gone(e));
     }
 }

@@ -50,7 +50,7 @@ pub const SET_WATCHES_XID: i32 = -8;
 /// The xid of a ping, as in ZooKeeper.
 pub const PING_XID: i32 = -2;
 /// The maximum number of simulated clients in a run.
-pub const CLIENTS_MAX: usize = 64;
+pub(crate) const CLIENTS_MAX: usize = 64;
 
 /// The state of a client's connection and session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

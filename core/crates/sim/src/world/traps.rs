@@ -38,7 +38,7 @@ pub type Sprung = CrashTrap;
 
 /// A loss or delay that waits for a matching packet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PacketTrap {
+pub(crate) struct PacketTrap {
     pub from: End,
     pub to: End,
     /// The name of the packet, as scripts write it.
@@ -52,7 +52,7 @@ pub struct PacketTrap {
 
 /// What a trap does to a packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TrapEffect {
+pub(crate) enum TrapEffect {
     /// The packet travels normally.
     Pass,
     Late(Duration),
@@ -120,7 +120,7 @@ impl Account {
 
 /// All traps that have not fired yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Traps {
+pub(crate) struct Traps {
     crashes: Vec<Armed<CrashTrap>>,
     packets: Vec<Armed<PacketTrap>>,
     pub(super) aimed: Vec<Armed<AimedFault>>,
@@ -128,11 +128,11 @@ pub struct Traps {
 }
 
 impl Traps {
-    pub fn set_crash(&mut self, trap: CrashTrap) {
+    pub(crate) fn set_crash(&mut self, trap: CrashTrap) {
         self.crashes.push(self.account.number(trap));
     }
 
-    pub fn set_packet(&mut self, trap: PacketTrap) {
+    pub(crate) fn set_packet(&mut self, trap: PacketTrap) {
         self.packets.push(self.account.number(trap));
     }
 
@@ -141,7 +141,7 @@ impl Traps {
     }
 
     /// Removes the crash traps of a server that has stopped or restarted.
-    pub fn clear_crashes(&mut self, server: ServerId) {
+    pub(crate) fn clear_crashes(&mut self, server: ServerId) {
         self.crashes.retain(|armed| armed.trap.server != server);
     }
 

@@ -92,7 +92,7 @@ impl<T: Clone> Queue<T> {
     }
 
     /// Removes and returns the newest item.
-    pub fn pop_back(&mut self) -> Option<T> {
+    pub(crate) fn pop_back(&mut self) -> Option<T> {
         let only = self.chunks.len() == 1;
         let chunk = self.chunks.back_mut()?;
         let item = Arc::make_mut(chunk).pop();

@@ -62,7 +62,7 @@ pub fn decode_txn(payload: &[u8]) -> Result<Txn, Corrupt> {
 }
 
 /// Decodes a payload. The reader `r` is told the name of each field, so that a file viewer can label the bytes.
-pub fn read_txn(r: &mut FieldReader<'_, '_>) -> Result<Txn, Corrupt> {
+pub(crate) fn read_txn(r: &mut FieldReader<'_, '_>) -> Result<Txn, Corrupt> {
     let header = read_header(r)?;
     let code = r.int(Name::Type)?;
     let body = match code {

@@ -195,7 +195,7 @@ impl Disk {
     }
 
     /// Directory changes that are not yet durable, oldest first.
-    pub fn pending_names(&self) -> impl Iterator<Item = &NameChange> {
+    pub(crate) fn pending_names(&self) -> impl Iterator<Item = &NameChange> {
         self.directory.pending()
     }
 
@@ -312,7 +312,7 @@ impl Disk {
     }
 
     /// Simulates a power loss. Durable data survives, along with a random prefix of the pending changes.
-    pub fn crash_power(&mut self, dice: &mut Dice) -> PowerLoss {
+    pub(crate) fn crash_power(&mut self, dice: &mut Dice) -> PowerLoss {
         self.crash_power_keeping(None, dice)
     }
 

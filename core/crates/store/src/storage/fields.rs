@@ -130,14 +130,14 @@ pub struct Field {
 
 /// The fields that a reader has recorded so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RecordedFields {
+pub(crate) struct RecordedFields {
     start: u64,
     fields: Vec<Field>,
 }
 
 impl RecordedFields {
     /// Starts empty, with the first field at `start`.
-    pub fn from(start: u64) -> Self {
+    pub(crate) fn from(start: u64) -> Self {
         Self {
             start,
             fields: Vec::new(),
@@ -145,12 +145,12 @@ impl RecordedFields {
     }
 
     /// Where the last field ends.
-    pub fn end(&self) -> u64 {
+    pub(crate) fn end(&self) -> u64 {
         self.fields.last().map_or(self.start, |field| field.at.end)
     }
 
     /// Adds a field from the end of the previous one up to `end`.
-    pub fn add(&mut self, name: Name, end: u64, value: Value) {
+    pub(crate) fn add(&mut self, name: Name, end: u64, value: Value) {
         let at = self.end()..end;
         if at.start < at.end {
             self.fields.push(Field { name, at, value });
@@ -158,24 +158,24 @@ impl RecordedFields {
     }
 
     /// Adds a field for any bytes before `end` that have no name yet.
-    pub fn cover(&mut self, name: Name, end: u64) {
+    pub(crate) fn cover(&mut self, name: Name, end: u64) {
         self.add(name, end, Value::Bytes);
     }
 
     /// Discards the recorded fields, so that parsing can be retried from the same position.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.fields.clear();
     }
 
     /// The fields, in order.
-    pub fn into_fields(self) -> Vec<Field> {
+    pub(crate) fn into_fields(self) -> Vec<Field> {
         self.fields
     }
 }
 
 /// A `Reader` that takes a field name with each read, and can record the name and byte range of each field.
 #[derive(Debug)]
-pub struct FieldReader<'a, 'n> {
+pub(crate) struct FieldReader<'a, 'n> {
     reader: Reader<'a>,
     /// The file offset of the reader's first byte.
     base: u64,
@@ -184,7 +184,7 @@ pub struct FieldReader<'a, 'n> {
 
 impl<'a, 'n> FieldReader<'a, 'n> {
     /// A reader that does not record the fields.
-    pub fn new(bytes: &'a [u8]) -> Self {
+    pub(crate) fn new(bytes: &'a [u8]) -> Self {
         Self {
             reader: Reader::new(bytes),
             base: 0,
@@ -193,7 +193,11 @@ impl<'a, 'n> FieldReader<'a, 'n> {
     }
 
     /// A reader that records its fields in `notes`, if given. `base` is the file offset of `bytes`.
-    pub fn noting(bytes: &'a [u8], base: u64, notes: Option<&'n mut RecordedFields>) -> Self {
+    pub(crate) fn noting(
+        bytes: &'a [u8],
+        base: u64,
+        notes: Option<&'n mut RecordedFields>,
+    ) -> Self {
         Self {
             reader: Reader::new(bytes),
             base,
@@ -203,7 +207,7 @@ impl<'a, 'n> FieldReader<'a, 'n> {
 
     /// Calls `read` on `bytes`, which this reader has just consumed, to split them into fields. Bytes that `read` leaves over
     /// are recorded as [`Name::Rest`].
-    pub fn inside<T>(
+    pub(crate) fn inside<T>(
         &mut self,
         bytes: &[u8],
         read: impl FnOnce(&mut FieldReader<'_, '_>) -> T,
@@ -219,66 +223,66 @@ impl<'a, 'n> FieldReader<'a, 'n> {
     }
 
     /// A copy of the reader at its current position, for looking ahead or for reporting an error.
-    pub fn here(&self) -> Reader<'a> {
+    pub(crate) fn here(&self) -> Reader<'a> {
         self.reader.clone()
     }
 
     /// The number of bytes left.
-    pub fn remaining(&self) -> usize {
+    pub(crate) fn remaining(&self) -> usize {
         self.reader.remaining()
     }
 
     /// The number of bytes consumed so far.
-    pub fn position(&self) -> usize {
+    pub(crate) fn position(&self) -> usize {
         self.reader.position()
     }
 
     /// Builds an error located at the current position.
-    pub fn refuse(&self, why: Why) -> Corrupt {
+    pub(crate) fn refuse(&self, why: Why) -> Corrupt {
         self.reader.refuse(why)
     }
 
     /// Reads the next `len` bytes as the field `name`.
-    pub fn take(&mut self, name: Name, len: usize) -> Result<&'a [u8], Corrupt> {
+    pub(crate) fn take(&mut self, name: Name, len: usize) -> Result<&'a [u8], Corrupt> {
         let bytes = self.reader.take(len)?;
         self.note(name, || Value::Data(Some(bytes.to_vec())));
         Ok(bytes)
     }
 
-    pub fn bool(&mut self, name: Name) -> Result<bool, Corrupt> {
+    pub(crate) fn bool(&mut self, name: Name) -> Result<bool, Corrupt> {
         let flag = self.reader.bool()?;
         self.note(name, || Value::Flag(flag));
         Ok(flag)
     }
 
-    pub fn int(&mut self, name: Name) -> Result<i32, Corrupt> {
+    pub(crate) fn int(&mut self, name: Name) -> Result<i32, Corrupt> {
         let number = self.reader.int()?;
         self.note(name, || Value::Number(number.into()));
         Ok(number)
     }
 
-    pub fn long(&mut self, name: Name) -> Result<i64, Corrupt> {
+    pub(crate) fn long(&mut self, name: Name) -> Result<i64, Corrupt> {
         let number = self.reader.long()?;
         self.note(name, || Value::Number(number));
         Ok(number)
     }
 
     /// Reads a checksum, and records it together with the expected value `computed`.
-    pub fn sum(&mut self, name: Name, computed: u32) -> Result<i64, Corrupt> {
+    pub(crate) fn sum(&mut self, name: Name, computed: u32) -> Result<i64, Corrupt> {
         let stored = self.reader.long()?;
         self.note(name, || Value::Sum(stored, computed));
         Ok(stored)
     }
 
     /// Reads a length-prefixed byte buffer. Returns `None` if it is null.
-    pub fn buffer(&mut self, name: Name) -> Result<Option<&'a [u8]>, Corrupt> {
+    pub(crate) fn buffer(&mut self, name: Name) -> Result<Option<&'a [u8]>, Corrupt> {
         let bytes = self.reader.buffer()?;
         self.note(name, || Value::Data(bytes.map(<[u8]>::to_vec)));
         Ok(bytes)
     }
 
     /// Reads a buffer but names only its length prefix. Use [`Self::inside`] to name its content.
-    pub fn counted(&mut self, name: Name) -> Result<Option<&'a [u8]>, Corrupt> {
+    pub(crate) fn counted(&mut self, name: Name) -> Result<Option<&'a [u8]>, Corrupt> {
         let bytes = self.reader.buffer()?;
         let size = bytes.map_or(0, <[u8]>::len);
         let end = self.base + (self.reader.position() - size) as u64;
@@ -290,27 +294,27 @@ impl<'a, 'n> FieldReader<'a, 'n> {
     }
 
     /// Reads a string. A null string is an error.
-    pub fn string(&mut self, name: Name) -> Result<String, Corrupt> {
+    pub(crate) fn string(&mut self, name: Name) -> Result<String, Corrupt> {
         let text = self.reader.string()?;
         self.note(name, || Value::Text(text.clone()));
         Ok(text)
     }
 
-    pub fn strings(&mut self, name: Name) -> Result<Vec<String>, Corrupt> {
+    pub(crate) fn strings(&mut self, name: Name) -> Result<Vec<String>, Corrupt> {
         let texts = self.reader.vector(Reader::string)?;
         self.note(name, || Value::Paths(texts.clone()));
         Ok(texts)
     }
 
     /// Reads an access control list.
-    pub fn acl(&mut self, name: Name) -> Result<Vec<Acl>, Corrupt> {
+    pub(crate) fn acl(&mut self, name: Name) -> Result<Vec<Acl>, Corrupt> {
         let list = self.reader.acl()?;
         self.note(name, || Value::Acl(list.clone()));
         Ok(list)
     }
 
     /// Reads a digest version and a digest, or returns `None` if too few bytes are left.
-    pub fn digest(&mut self, name: Name) -> Option<(i32, i64)> {
+    pub(crate) fn digest(&mut self, name: Name) -> Option<(i32, i64)> {
         let version = self.reader.int().ok()?;
         let digest = self.reader.long().ok()?;
         self.note(name, || Value::Digest(version, digest));

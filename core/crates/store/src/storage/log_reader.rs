@@ -27,7 +27,7 @@ use crate::model::{Record, Zxid};
 /// The size of a transaction header in bytes.
 const TXN_HEADER: u64 = 28;
 /// The size of the largest payload that is ever read.
-pub const RECORD_MAX: u64 = 256 << 20;
+pub(crate) const RECORD_MAX: u64 = 256 << 20;
 /// How many bytes of an incomplete record are decoded for display.
 const REMAINS: u64 = 4 << 10;
 /// The size of the read buffer.
@@ -284,7 +284,7 @@ impl LogFile {
     }
 
     /// Splits the file header into fields, even if it is incomplete.
-    pub fn header_fields(content: &Content) -> Vec<Field> {
+    pub(crate) fn header_fields(content: &Content) -> Vec<Field> {
         let bytes = content.read(0..HEADER_LEN);
         let mut notes = RecordedFields::default();
         let _ = read_header(&mut FieldReader::noting(&bytes, 0, Some(&mut notes)));

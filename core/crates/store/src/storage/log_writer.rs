@@ -20,7 +20,7 @@ use crate::model::{Record, Zxid};
 pub const HEADER_LEN: u64 = 16;
 pub const MAGIC: [u8; 4] = *b"ZKLG";
 /// The end-of-record byte, which follows each payload.
-pub const RECORD_END: u8 = 0x42;
+pub(crate) const RECORD_END: u8 = 0x42;
 /// The size of a record's framing: checksum, length and end byte.
 pub const RECORD_FRAME: u64 = 13;
 /// A file is extended when less preallocated space than this remains.
@@ -115,7 +115,7 @@ impl LogWriter {
 
     /// Returns the files that need an fsync: those appended to since the last call, even if `roll` has closed them since.
     /// Returns `None` if there are none.
-    pub fn sync_target(&mut self) -> Option<SyncTarget> {
+    pub(crate) fn sync_target(&mut self) -> Option<SyncTarget> {
         let files = std::mem::take(&mut self.unsynced);
         (!files.is_empty()).then_some(SyncTarget::Files(files))
     }
@@ -126,7 +126,7 @@ impl LogWriter {
     }
 
     /// Bytes of header and records in the open file; 0 when none is open.
-    pub fn bytes_in_file(&self) -> u64 {
+    pub(crate) fn bytes_in_file(&self) -> u64 {
         self.current.as_ref().map_or(0, |log| log.position)
     }
 }

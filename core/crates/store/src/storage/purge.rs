@@ -14,7 +14,7 @@ use crate::base::Order;
 use crate::model::Zxid;
 
 /// The smallest number of snapshots that a purge keeps.
-pub const RETAIN_MIN: usize = 3;
+pub(crate) const RETAIN_MIN: usize = 3;
 
 /// Which snapshots a purge counts as usable when it decides what to delete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

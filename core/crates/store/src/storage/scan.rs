@@ -135,12 +135,12 @@ impl LogScan {
     }
 
     /// Bytes read so far.
-    pub fn bytes_done(&self) -> u64 {
+    pub(crate) fn bytes_done(&self) -> u64 {
         self.passed + self.open.as_ref().map_or(0, LogFile::offset)
     }
 
     /// The unread bytes in all files, excluding preallocated space.
-    pub fn bytes_left(&self) -> u64 {
+    pub(crate) fn bytes_left(&self) -> u64 {
         let waiting = self.waiting.as_slice().iter();
         let open = self.open.as_ref();
         waiting.map(|(_, content)| content.data_end()).sum::<u64>()

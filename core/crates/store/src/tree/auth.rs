@@ -58,7 +58,7 @@ pub const NULL_ID: &str = "\0";
 
 /// The digest identity for `user:password`: the user name and a hash of the whole string. ZooKeeper:
 /// `DigestAuthenticationProvider.generateDigest`.
-pub fn digest_id(secret: &str) -> String {
+pub(crate) fn digest_id(secret: &str) -> String {
     let user = secret.split(':').next().unwrap_or_default();
     let hash = Sha1::from(secret.as_bytes()).digest().bytes();
     format!("{user}:{}", BASE64.encode(&hash))

@@ -132,7 +132,7 @@ impl DataTree {
     }
 
     /// The table of access control lists, to be filled from a snapshot before its nodes.
-    pub const fn acls_mut(&mut self) -> &mut AclTable {
+    pub(crate) const fn acls_mut(&mut self) -> &mut AclTable {
         &mut self.acls
     }
 
@@ -172,7 +172,7 @@ impl DataTree {
 
     /// Copies the ephemeral paths of each session and the highest ACL id from `given_up`, a tree whose snapshot failed to
     /// load. A real server also keeps these when it abandons a half-loaded snapshot.
-    pub fn keep_leftovers_of(&mut self, given_up: &Self) {
+    pub(crate) fn keep_leftovers_of(&mut self, given_up: &Self) {
         self.acls.reserve(given_up.acls.highest());
         for (session, paths) in &given_up.ephemerals {
             for path in paths {
@@ -187,7 +187,7 @@ impl DataTree {
     }
 
     /// Finishes loading a snapshot: removes unused ACLs and recomputes quota usage.
-    pub fn finish_load(&mut self, rules: TreeRules) {
+    pub(crate) fn finish_load(&mut self, rules: TreeRules) {
         if rules.reserve_acl_ids {
             let highest = self.nodes.values().map(|node| node.acl).max();
             self.acls.reserve(highest.unwrap_or_default());

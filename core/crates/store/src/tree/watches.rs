@@ -237,12 +237,12 @@ const ALL: Modes = Modes {
 
 impl Watches {
     /// A one-shot watch of data or of existence.
-    pub fn watch_data(&mut self, path: &str, conn: ConnId, rules: TreeRules) {
+    pub(crate) fn watch_data(&mut self, path: &str, conn: ConnId, rules: TreeRules) {
         self.data.add(path, conn, Modes::ONCE, rules);
     }
 
     /// A one-shot watch of the list of children.
-    pub fn watch_children(&mut self, path: &str, conn: ConnId, rules: TreeRules) {
+    pub(crate) fn watch_children(&mut self, path: &str, conn: ConnId, rules: TreeRules) {
         self.children.add(path, conn, Modes::ONCE, rules);
     }
 

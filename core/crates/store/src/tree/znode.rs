@@ -75,7 +75,7 @@ const TTL_MASK: i64 = !NodeOwner::TTL_MAX_MS;
 
 impl NodeOwner {
     /// The longest time to live in milliseconds.
-    pub const TTL_MAX_MS: i64 = (1 << 40) - 1;
+    pub(crate) const TTL_MAX_MS: i64 = (1 << 40) - 1;
 
     /// Decodes a stored `ephemeralOwner`.
     pub const fn decode(owner: i64) -> Self {

@@ -12,7 +12,7 @@ use zablab_script::scenario::{Options, Program, Progress, Runner, ScriptError};
 use zablab_store::base::Text;
 
 /// How many other seeds a lesson is played with.
-pub const OTHER_SEEDS: u64 = 20;
+pub(crate) const OTHER_SEEDS: u64 = 20;
 
 /// The `expect` claims of one answer. For the right answer all must hold, and for a wrong answer at least one must fail.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -51,7 +51,7 @@ impl Lesson {
     }
 
     /// Calls `word` with the lesson's names for its clients and backups.
-    pub fn with_wording<T>(&self, word: impl FnOnce(&Wording<'_>) -> T) -> T {
+    pub(crate) fn with_wording<T>(&self, word: impl FnOnce(&Wording<'_>) -> T) -> T {
         self.with_notation(Notation::Page, word)
     }
 

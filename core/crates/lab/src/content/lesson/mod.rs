@@ -48,7 +48,8 @@ use std::sync::Arc;
 
 pub(crate) use self::settings::{RULE_PREFIX, letters};
 use crate::content::group::Group;
-pub use check::{Checked, OTHER_SEEDS};
+pub use check::Checked;
+pub(crate) use check::OTHER_SEEDS;
 pub use file::{is_markdown, original_name, text_of, too_large, translation_names};
 #[cfg(feature = "embedded")]
 pub use folder::ConvertedFolder;

@@ -43,7 +43,7 @@ use zablab_store::base::Order;
 use zablab_view::Lang;
 
 /// The lesson that a new English draft begins with.
-pub const EXAMPLE: &str = include_str!("../../../../../../static/examples/two-disks.md");
+pub(crate) const EXAMPLE: &str = include_str!("../../../../../../static/examples/two-disks.md");
 
 /// The lesson that a new draft in this language begins with.
 pub const fn example(lang: Lang) -> &'static str {

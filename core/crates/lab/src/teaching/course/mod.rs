@@ -29,9 +29,9 @@ use zablab_store::base::Text;
 use zablab_view::Lang;
 
 /// The maximum number of lessons that a unit may list.
-pub const LESSONS_MAX: usize = 50;
+pub(crate) const LESSONS_MAX: usize = 50;
 /// The limit on the total size of the lesson files of a unit without their images, in bytes.
-pub const COURSE_BYTES_MAX: usize = 1024 * 1024;
+pub(crate) const COURSE_BYTES_MAX: usize = 1024 * 1024;
 /// The limit on the total size of their images.
 const IMAGES_BYTES_MAX: usize = 12 << 20;
 

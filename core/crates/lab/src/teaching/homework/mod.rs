@@ -73,7 +73,7 @@ impl Homework {
     }
 
     /// What is wrong with the lesson's `practice` line, if anything is.
-    pub fn practice_problem(lesson: &Lesson) -> Option<Text> {
+    pub(crate) fn practice_problem(lesson: &Lesson) -> Option<Text> {
         PracticeSetting::of(lesson).err()
     }
 

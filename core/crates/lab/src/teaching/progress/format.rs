@@ -109,7 +109,7 @@ impl Progress {
     }
 
     /// Takes over the finished lessons and the results of the built-in courses from 0.4.0.
-    pub fn migrated(cards: &[Card], stored: impl Fn(&str) -> Option<String>) -> Self {
+    pub(crate) fn migrated(cards: &[Card], stored: impl Fn(&str) -> Option<String>) -> Self {
         let courses = OLD_COURSES
             .map(|name| stored(name).unwrap_or_default())
             .join(",");

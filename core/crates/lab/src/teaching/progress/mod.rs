@@ -88,7 +88,7 @@ impl Progress {
     }
 
     /// The chapter of the question that is reviewed next in this lesson.
-    pub fn next_missed<'a>(&self, lesson: &'a Lesson) -> Option<&'a str> {
+    pub(crate) fn next_missed<'a>(&self, lesson: &'a Lesson) -> Option<&'a str> {
         let recorded = self
             .questions(lesson)
             .filter_map(|(question, at)| Some((at?, &*question.at)));

@@ -76,7 +76,7 @@ pub fn play_with_reconfigurations(seed: u64) -> (Runner, Option<ScriptError>) {
 
 /// Like [`play_with_reconfigurations`], but the operator also edits member lists by hand, which may split the ensemble in two.
 /// ZooKeeper must survive all the other faults, so any violated property must be due to these edits.
-pub fn play_with_edited_lists(seed: u64) -> (Runner, Option<ScriptError>) {
+pub(crate) fn play_with_edited_lists(seed: u64) -> (Runner, Option<ScriptError>) {
     play_with_operator(seed, Class::B)
 }
 

@@ -31,7 +31,7 @@ impl Piece {
     }
 
     /// An error at this piece: one of `words` was expected here.
-    pub fn expected_word<'a>(
+    pub(crate) fn expected_word<'a>(
         &self,
         what: impl Into<Text>,
         words: impl IntoIterator<Item = &'a str>,
@@ -41,7 +41,7 @@ impl Piece {
     }
 
     /// An error at this piece: the value is not within its bounds.
-    pub fn out_of_bounds(
+    pub(crate) fn out_of_bounds(
         &self,
         what: impl Into<Text>,
         lo: impl ToString,
@@ -149,7 +149,7 @@ impl Args {
     }
 
     /// The next positional argument, if there is one.
-    pub fn next_if_any(&mut self) -> Option<Piece> {
+    pub(crate) fn next_if_any(&mut self) -> Option<Piece> {
         self.positional.pop_front()
     }
 
@@ -178,14 +178,14 @@ impl Args {
     }
 
     /// Consumes the next positional argument if it is a bare word that satisfies `accept`.
-    pub fn next_word_if(&mut self, accept: impl Fn(&str) -> bool) -> Option<Piece> {
+    pub(crate) fn next_word_if(&mut self, accept: impl Fn(&str) -> bool) -> Option<Piece> {
         let piece = self.positional.front()?;
         let liked = !piece.quoted && accept(&piece.text);
         if liked { self.next_if_any() } else { None }
     }
 
     /// True when the next positional argument is data: quoted, or `hex:`.
-    pub fn data_is_next(&self) -> bool {
+    pub(crate) fn data_is_next(&self) -> bool {
         let next = self.positional.front();
         next.is_some_and(|p| p.quoted || p.text.starts_with("hex:"))
     }
@@ -211,7 +211,7 @@ impl Args {
     }
 
     /// Whether the line has `key=word`. It does not consume the pair.
-    pub fn has_pair(&self, key: &str, word: &str) -> bool {
+    pub(crate) fn has_pair(&self, key: &str, word: &str) -> bool {
         let is_word = |it: &TokenValue| matches!(it, TokenValue::Word(it) | TokenValue::Text(it) if it.eq_ignore_ascii_case(word));
         self.pairs
             .iter()

@@ -54,7 +54,7 @@ const READS: [&str; 2] = ["get", "ls"];
 const TIMEOUT: Duration = Duration::from_s(10);
 
 /// `client a server=2 timeout=10s`.
-pub fn declaration(args: &mut Args, scope: &mut Scope) -> Result<Action, ScriptError> {
+pub(crate) fn declaration(args: &mut Args, scope: &mut Scope) -> Result<Action, ScriptError> {
     let piece = args.word(expected::NEW_CLIENT)?;
     let name = fresh_name(&piece, expected::NEW_CLIENT)?;
     if scope.clients.contains(&name) {
@@ -210,7 +210,7 @@ pub fn reading(args: &mut Args) -> Result<Request, ScriptError> {
     }
 }
 
-pub fn multi_read(client: String, reads: Vec<Request>) -> Action {
+pub(crate) fn multi_read(client: String, reads: Vec<Request>) -> Action {
     invoke(client, Request::MultiRead(reads))
 }
 
@@ -344,13 +344,13 @@ fn data(args: &mut Args) -> Result<Option<Arc<[u8]>>, ScriptError> {
     Ok(Some(value::data(&piece)?.into()))
 }
 
-pub fn has_last_version(args: &Args) -> bool {
+pub(crate) fn has_last_version(args: &Args) -> bool {
     args.has_pair("version", "last")
 }
 
 /// Turns a write with `version=last` into an action that becomes a command only when the line runs, because the version is unknown
 /// until then.
-pub fn with_last_version(action: Action, has_last: bool) -> Action {
+pub(crate) fn with_last_version(action: Action, has_last: bool) -> Action {
     match &action {
         Action::Perform(command)
             if has_last && let Command::Invoke { client, request } = &**command =>

@@ -40,7 +40,8 @@ use zablab_store::base::{Duration, Gather, Instant, ServerId, Text};
 pub use self::client::VERBS as CLIENT_VERBS;
 pub use self::fact::{CLIENT_FACTS, FACTS};
 pub(crate) use self::outside::is_printable;
-pub use self::value::{parse_zxid, print_date};
+pub use self::value::parse_zxid;
+pub(crate) use self::value::print_date;
 
 /// Largest script, in bytes.
 pub const SCRIPT_BYTES_MAX: usize = 64 * 1024;
@@ -51,7 +52,7 @@ pub const COMMANDS_MAX: usize = 2_000;
 /// Largest number of steps of a run.
 pub const STEPS_MAX: u64 = 1_000_000;
 /// The version of the script format that this parser reads.
-pub const RULES_VERSION: u64 = 1;
+pub(crate) const RULES_VERSION: u64 = 1;
 
 /// The reserved verbs, which cannot name a client or a backup.
 pub const VERBS: [&str; 32] = [

@@ -8,7 +8,7 @@ use super::args::Piece;
 type Synonyms = &'static [(&'static [&'static str], &'static [&'static str])];
 
 /// Synonyms for the first word of a line.
-pub const OF_LINES: Synonyms = &[
+pub(crate) const OF_LINES: Synonyms = &[
     (
         &[
             "kill",
@@ -54,7 +54,7 @@ pub const OF_LINES: Synonyms = &[
 ];
 
 /// Synonyms for the word after a client's name.
-pub const OF_CLIENTS: Synonyms = &[
+pub(crate) const OF_CLIENTS: Synonyms = &[
     (&["read", "cat", "getdata"], &["get"]),
     (&["write", "put"], &["create", "set"]),
     (&["update", "setdata"], &["set"]),

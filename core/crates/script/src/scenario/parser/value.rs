@@ -84,7 +84,7 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
 }
 
 /// A duration that is not zero.
-pub fn positive_duration(piece: &Piece) -> Result<Duration, ScriptError> {
+pub(crate) fn positive_duration(piece: &Piece) -> Result<Duration, ScriptError> {
     match duration(piece)? {
         Duration::ZERO => {
             Err(piece.out_of_bounds(sentence!("this duration", "这个时长"), "1us", DURATION_MAX))
@@ -195,7 +195,7 @@ pub fn path(piece: Piece) -> Result<String, ScriptError> {
     Err(piece.expected(expected::PATH))
 }
 
-pub fn yes_no(piece: &Piece) -> Result<bool, ScriptError> {
+pub(crate) fn yes_no(piece: &Piece) -> Result<bool, ScriptError> {
     choice(piece, expected::YES_NO, &[("yes", true), ("no", false)])
 }
 
@@ -263,7 +263,7 @@ pub fn parse_date(text: &str) -> Option<i64> {
 }
 
 /// Formats milliseconds since 1970 as a date that the parser reads back.
-pub fn print_date(ms: i64) -> String {
+pub(crate) fn print_date(ms: i64) -> String {
     let DateTime {
         year,
         month,

@@ -116,7 +116,7 @@ fn with_watch(verb: &str, path: &str, watch: bool) -> String {
 }
 
 /// The script word for a kind of watch.
-pub const fn watch_kind(kind: WatchKind) -> &'static str {
+pub(crate) const fn watch_kind(kind: WatchKind) -> &'static str {
     match kind {
         WatchKind::Children => "children",
         WatchKind::Data => "data",

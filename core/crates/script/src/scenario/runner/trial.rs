@@ -17,7 +17,7 @@ impl Runner {
     }
 
     /// Finds by replay the cause of each violation that so far has only a suspected cause.
-    pub fn find_causes(&mut self) {
+    pub(crate) fn find_causes(&mut self) {
         let config = Arc::clone(self.world().config());
         let (program, images) = (&self.program, &self.images);
         self.timeline.find_causes(&|trial| {

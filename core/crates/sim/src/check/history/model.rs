@@ -52,7 +52,7 @@ impl ModelNode {
 
 /// The session and the zxid of a write that is applied to the model.
 #[derive(Clone, Copy, Debug)]
-pub struct OrderPosition {
+pub(crate) struct OrderPosition {
     pub session: SessionId,
     pub zxid: Zxid,
     /// If true, assumes that the leader still counts children that a session close removed, so that deleting their parent fails
@@ -61,7 +61,7 @@ pub struct OrderPosition {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Model {
+pub(crate) struct Model {
     nodes: BTreeMap<String, ModelNode>,
 }
 
@@ -73,7 +73,7 @@ impl Default for Model {
 
 impl Model {
     /// The tree of a new ensemble.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let root = ModelNode {
             data: Some(Data::from([])),
             changes: -1,
@@ -86,19 +86,19 @@ impl Model {
     }
 
     /// Every path but the root.
-    pub fn paths(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &str> {
         self.nodes.keys().map(String::as_str).filter(|p| *p != "/")
     }
 
     /// The zxid of the last change to the node at `path` or to its list of children. If the node does not exist, the zxid of
     /// the last change to its parent's list of children.
-    pub fn last_touch(&self, path: &str) -> Option<Zxid> {
+    pub(crate) fn last_touch(&self, path: &str) -> Option<Zxid> {
         let node = self.nodes.get(path).map(|n| n.set.max(n.touched));
         node.or_else(|| self.nodes.get(split(path).0).map(|n| n.touched))
     }
 
     /// Applies a write and returns the expected reply.
-    pub fn write(&mut self, place: OrderPosition, request: &Request) -> Answer {
+    pub(crate) fn write(&mut self, place: OrderPosition, request: &Request) -> Answer {
         let result = match request {
             Request::Multi(operations) => return (ErrorCode::Ok, self.multi(place, operations)),
             Request::CloseSession => {
@@ -115,7 +115,7 @@ impl Model {
     }
 
     /// Closes a session and removes its ephemerals.
-    pub fn close(&mut self, session: SessionId, zxid: Zxid) {
+    pub(crate) fn close(&mut self, session: SessionId, zxid: Zxid) {
         let owned = |n: &ModelNode| session.0 != 0 && n.owner == session.0;
         let nodes = self.nodes.iter().filter(|(_, n)| owned(n));
         let gone: Vec<String> = nodes.map(|(path, _)| path.clone()).collect();
@@ -128,7 +128,7 @@ impl Model {
     }
 
     /// Removes a node and updates its parent.
-    pub fn remove(&mut self, path: &str, zxid: Zxid) {
+    pub(crate) fn remove(&mut self, path: &str, zxid: Zxid) {
         let (parent, name) = split(path);
         self.nodes.remove(path);
         if let Some(parent) = self.nodes.get_mut(parent) {
@@ -260,7 +260,7 @@ impl Model {
     }
 
     /// The expected reply to a read, or `None` if the model does not support the request.
-    pub fn read(&self, session: SessionId, request: &Request) -> Option<Answer> {
+    pub(crate) fn read(&self, session: SessionId, request: &Request) -> Option<Answer> {
         let body = match request {
             // ZooKeeper takes the empty path for the root, though no client library sends it.
             _ if request.path() == Some("") => return None,

@@ -52,21 +52,21 @@ pub enum Then {
 
 /// The remaining disk steps of a job, and its continuation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DiskJob {
+pub(crate) struct DiskJob {
     steps: VecDeque<DiskStep>,
     then: Then,
 }
 
 /// The suspended jobs, keyed by the fsync that each is waiting for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DiskJobs {
+pub(crate) struct DiskJobs {
     waiting: LiteMap<FsyncId, DiskJob>,
     last_id: u64,
 }
 
 impl DiskJobs {
     /// True if there is no job that must finish before an election.
-    pub fn is_idle(&self) -> bool {
+    pub(crate) fn is_idle(&self) -> bool {
         let background =
             |job: &DiskJob| matches!(job.then, Then::SnapshotDone { .. } | Then::Nothing);
         self.waiting.values().all(background)

@@ -103,7 +103,11 @@ impl Peer {
     }
 
     /// Like [`Self::new`], but with the member lists (active and pending) that the process finds in the files beside its `zoo.cfg`.
-    pub fn with_membership(id: ServerId, config: Arc<Config>, membership: Membership) -> Self {
+    pub(crate) fn with_membership(
+        id: ServerId,
+        config: Arc<Config>,
+        membership: Membership,
+    ) -> Self {
         Self {
             id,
             membership,

@@ -36,7 +36,7 @@ impl Conn {
     }
 
     /// Whether server `me` has its end of the connection open.
-    pub fn is_open_at(&self, me: ServerId) -> bool {
+    pub(crate) fn is_open_at(&self, me: ServerId) -> bool {
         if self.learner == me {
             self.learner_open
         } else {
@@ -45,7 +45,7 @@ impl Conn {
     }
 
     /// Closes the end of the connection that belongs to server `me`.
-    pub fn close_at(&mut self, me: ServerId) {
+    pub(crate) fn close_at(&mut self, me: ServerId) {
         if self.learner == me {
             self.learner_open = false;
         } else {
@@ -168,7 +168,7 @@ impl Network {
     }
 
     /// Records whether two servers have an election channel.
-    pub fn set_votes(&mut self, a: ServerId, b: ServerId, open: bool) {
+    pub(crate) fn set_votes(&mut self, a: ServerId, b: ServerId, open: bool) {
         let key = (a.min(b), a.max(b));
         if open {
             self.without_votes.remove(&key);
@@ -178,13 +178,13 @@ impl Network {
     }
 
     /// Whether election notifications can currently get from `from` to `to`.
-    pub fn carries_votes(&self, from: ServerId, to: ServerId) -> bool {
+    pub(crate) fn carries_votes(&self, from: ServerId, to: ServerId) -> bool {
         !self.is_cut_from(End::Server(from), End::Server(to))
             && !self.without_votes.contains(&(from.min(to), from.max(to)))
     }
 
     /// Sets the extra latency of a link. Zero removes it.
-    pub fn set_slow(&mut self, a: End, b: End, by: Duration) {
+    pub(crate) fn set_slow(&mut self, a: End, b: End, by: Duration) {
         if by == Duration::ZERO {
             self.slow.remove(&pair(a, b));
         } else {
@@ -220,19 +220,19 @@ impl Network {
 
     /// Forgets the last arrival time in this direction, so that new messages do not wait for earlier ones that were lost or
     /// belong to an old connection.
-    pub fn forget_arrivals(&mut self, from: ServerId, to: ServerId, channel: Channel) {
+    pub(crate) fn forget_arrivals(&mut self, from: ServerId, to: ServerId, channel: Channel) {
         self.arrivals.remove(&direction(from, to, channel));
     }
 
     /// Resets both directions for a new connection, which starts with nothing in flight.
-    pub fn begin_anew(&mut self, a: ServerId, b: ServerId, channel: Channel) {
+    pub(crate) fn begin_anew(&mut self, a: ServerId, b: ServerId, channel: Channel) {
         self.forget_arrivals(a, b, channel);
         self.forget_arrivals(b, a, channel);
     }
 
     /// Marks the end of connection `id` at server `me` as open. This matters only for the leader, since the learner's end is
     /// open from the start. Returns false if the connection is broken or no longer known.
-    pub fn open_end(&mut self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
+    pub(crate) fn open_end(&mut self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         for key in [(me, peer), (peer, me)] {
             if let Some(conn) = self.conns.get_mut(&key).filter(|c| c.id == id && !c.dead) {
                 conn.leader_open |= conn.leader == me;
@@ -263,7 +263,7 @@ impl Network {
     }
 
     /// The quorum connection on which `from` may send to `to`.
-    pub fn open_conn(&self, from: ServerId, to: ServerId) -> Option<&Conn> {
+    pub(crate) fn open_conn(&self, from: ServerId, to: ServerId) -> Option<&Conn> {
         let open = |c: &&Conn| c.is_open_at(from);
         self.conns
             .get(&(from, to))

@@ -217,7 +217,7 @@ impl Standing {
 
 /// An input to a running recipe.
 #[derive(Clone, Copy, Debug)]
-pub enum ProgramEvent<'a> {
+pub(crate) enum ProgramEvent<'a> {
     Begin,
     /// A request was answered.
     Told {
@@ -251,7 +251,7 @@ pub enum ProgramEvent<'a> {
 
 /// An action that a running recipe asks its client to take.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ProgramEffect {
+pub(crate) enum ProgramEffect {
     /// Sends a request.
     Ask {
         /// The answer comes back with this tag.

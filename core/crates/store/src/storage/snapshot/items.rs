@@ -173,7 +173,7 @@ impl Items {
     }
 
     /// The fields of the item that was read last, or of as much of it as could be read.
-    pub fn into_fields(self) -> Vec<Field> {
+    pub(crate) fn into_fields(self) -> Vec<Field> {
         self.source.into_fields()
     }
 

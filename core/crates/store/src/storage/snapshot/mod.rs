@@ -67,7 +67,7 @@ impl SnapshotPolicy {
     };
 
     /// The snapshot that a ZooKeeper learner writes during synchronization: synced, then renamed.
-    pub const SYNCED: Self = Self {
+    pub(crate) const SYNCED: Self = Self {
         tmp: true,
         fsync: true,
         ..Self::IN_PLACE
@@ -206,7 +206,7 @@ impl SnapshotWriter {
     }
 
     /// Bytes written so far.
-    pub fn bytes_done(&self) -> u64 {
+    pub(crate) fn bytes_done(&self) -> u64 {
         self.offset
     }
 

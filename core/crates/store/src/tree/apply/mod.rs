@@ -131,7 +131,7 @@ impl Database {
 
     /// Applies only the first `operations` operations of a multi, to simulate a snapshot that sees a half-applied multi. Call
     /// this on a clone of the database.
-    pub fn apply_prefix(&mut self, txn: &Txn, operations: usize, rules: TreeRules) {
+    pub(crate) fn apply_prefix(&mut self, txn: &Txn, operations: usize, rules: TreeRules) {
         let TxnBody::Multi(all) = &txn.body else {
             return;
         };

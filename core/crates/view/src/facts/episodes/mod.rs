@@ -146,7 +146,7 @@ impl Episodes {
     }
 
     /// Whether a follower only tries once more in this step, and the failover gets no further.
-    pub fn is_retry(&self, step: StepId) -> bool {
+    pub(crate) fn is_retry(&self, step: StepId) -> bool {
         let steps = step.0 + 1;
         let last = self.retries.up_to(steps).last();
         last.is_some_and(|(at, _)| *at == steps) && self.entered(step).next().is_none()
@@ -164,7 +164,7 @@ impl Episodes {
     }
 
     /// The writes that overlap with this one, as far as they have begun within `steps` steps.
-    pub fn pipelined_with(&self, id: usize, steps: u64) -> impl Iterator<Item = usize> {
+    pub(crate) fn pipelined_with(&self, id: usize, steps: u64) -> impl Iterator<Item = usize> {
         let first = self.all[id].pipeline;
         let later = self.begun(steps).iter().enumerate().skip(first);
         let writes = later.filter(|(_, it)| it.kind == EpisodeKind::Write);
@@ -221,7 +221,7 @@ impl Episodes {
 
     /// The episodes with which a script's chapters begin after `start` steps. Overlapping episodes
     /// share a chapter, and so do repetitions.
-    pub fn chapter_heads(&self, start: u64) -> impl Iterator<Item = usize> {
+    pub(crate) fn chapter_heads(&self, start: u64) -> impl Iterator<Item = usize> {
         (0..self.all.len()).filter(move |id| {
             let episode = &self.all[*id];
             let mut earlier = self.all[..*id]

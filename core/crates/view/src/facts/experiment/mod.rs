@@ -29,7 +29,7 @@ use super::why::Answer;
 pub use probe::ReplayEnding;
 pub use suspects::ConfigChange;
 
-pub const TIMINGS: u8 = 5;
+pub(crate) const TIMINGS: u8 = 5;
 /// All replays for one answer take at most this many steps, which is about a second on the page.
 const STEPS_MAX: u64 = 100_000;
 

@@ -24,7 +24,7 @@ const LINGERS: Duration = Duration::from_s(1);
 
 /// The recorded decisions of a run.
 #[derive(Clone, Debug, Default)]
-pub struct PastDecisions {
+pub(crate) struct PastDecisions {
     cuts: Vec<Cut>,
     election_steps: Vec<ElectionStep>,
     plans: Vec<SyncDecision>,
@@ -98,7 +98,7 @@ pub struct Recall<'a> {
 impl PastDecisions {
     /// Records the decisions of a step. `world` is the state after that step. `notable` says that the step is a major event,
     /// which can end the display of truncated records (see `fade`).
-    pub fn note(&mut self, step: &Step, world: &World, notable: bool) {
+    pub(crate) fn note(&mut self, step: &Step, world: &World, notable: bool) {
         let at = step.id.0 + 1;
         self.fade(at, step, world, notable);
         self.note_losses(at, step);
@@ -220,7 +220,7 @@ impl PastDecisions {
 
     /// A copy with only the decisions of the first `steps` steps, for a fork of the run that continues differently from there.
     #[must_use]
-    pub fn before(&self, steps: u64) -> Self {
+    pub(crate) fn before(&self, steps: u64) -> Self {
         let mut kept = self.clone();
         kept.cuts.retain(|cut| cut.since <= steps);
         for cut in &mut kept.cuts {
@@ -237,7 +237,7 @@ impl PastDecisions {
     }
 
     /// The decisions known after `steps` steps.
-    pub const fn at(&self, steps: u64) -> Recall<'_> {
+    pub(crate) const fn at(&self, steps: u64) -> Recall<'_> {
         Recall {
             memory: self,
             at: steps,

@@ -36,8 +36,10 @@ pub use hindrance::{Hindrance, Obstacle, Transit};
 pub use last_write::{Author, LastWrite};
 pub(crate) use last_write::{disputed_path, is_retried};
 pub use refusal::{Ground, Refusal};
-pub use session_end::{Claim, ClaimKind, SessionEnd, SessionEndCause, ends_session};
-pub use watches::{GapKind, WatchGap, renews_watches};
+pub(crate) use session_end::ends_session;
+pub use session_end::{Claim, ClaimKind, SessionEnd, SessionEndCause};
+pub(crate) use watches::renews_watches;
+pub use watches::{GapKind, WatchGap};
 
 /// A request in the history of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]

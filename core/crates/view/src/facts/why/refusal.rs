@@ -73,7 +73,7 @@ impl Refusal {
     }
 
     /// The one of the two that has to stay outside.
-    pub const fn outsider(&self) -> End {
+    pub(crate) const fn outsider(&self) -> End {
         match self.ground {
             Ground::Epoch { .. } => End::Server(self.server),
             _ => self.party,

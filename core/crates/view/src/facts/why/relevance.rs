@@ -81,7 +81,7 @@ impl Wait {
     }
 
     /// Whether the protocol is simply at work, whatever has happened to servers that it can spare.
-    pub fn is_healthy(&self, world: &World) -> bool {
+    pub(crate) fn is_healthy(&self, world: &World) -> bool {
         let mut lasting = self.told();
         lasting.retain(|it| !it.obstacle.is_routine());
         !self.is_held_up_by(&lasting, world)

@@ -83,7 +83,7 @@ impl Claim {
 
 /// Whether a server ends a client's session in this step, or the client finds that it is over.
 /// `client` is from the world after the step.
-pub fn ends_session(step: &Step, client: &Client) -> bool {
+pub(crate) fn ends_session(step: &Step, client: &Client) -> bool {
     let has_closed = || (client.last()).is_some_and(|it| *it.request == Request::CloseSession);
     (expires(step, client.session) || gives_up(step, client.id) || is_turned_down(step, client.id))
         && !has_closed()

@@ -246,7 +246,7 @@ impl<'a> Watch<'a> {
 }
 
 /// The client that sets its watches again in this step, and the server that takes them.
-pub fn renews_watches(step: &Step) -> Option<(ClientId, ServerId)> {
+pub(crate) fn renews_watches(step: &Step) -> Option<(ClientId, ServerId)> {
     let Cause::Delivered(message) = &step.cause else {
         return None;
     };

@@ -140,7 +140,7 @@ impl Fate {
 
 impl WriteState {
     /// Whether the write is lost although its client got an OK. A lost `closeSession` does not count.
-    pub fn is_broken_promise(&self) -> bool {
+    pub(crate) fn is_broken_promise(&self) -> bool {
         let is_of_session = self
             .record
             .as_ref()

@@ -123,7 +123,12 @@ impl<'a> Writes<'a> {
     }
 
     /// The state of the request at `entry` of a client's history.
-    pub fn of_request(&self, client: ClientId, entry: u32, logs: &mut LogIndex) -> WriteState {
+    pub(crate) fn of_request(
+        &self,
+        client: ClientId,
+        entry: u32,
+        logs: &mut LogIndex,
+    ) -> WriteState {
         self.state(WriteId::request(client, entry), logs)
     }
 

@@ -345,7 +345,7 @@ impl FollowedView {
     }
 
     /// Whether a server shows other data, because a concurrent write overwrote this one.
-    pub fn is_displaced(&self, server: ServerId) -> bool {
+    pub(crate) fn is_displaced(&self, server: ServerId) -> bool {
         self.on(server).is_some_and(|place| place.displaced)
     }
 

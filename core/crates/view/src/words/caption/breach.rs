@@ -19,7 +19,7 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
 }
 
 /// Like [`what`], for any notation of zxids.
-pub fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
+pub(crate) fn what_phrase(what: &BreachDetail, world: &World) -> Phrase {
     let quorum = match world.config().ensemble.quorum {
         Quorum::Majority => phrase!("a majority", "过半"),
         _ => phrase!("a quorum", "达到法定人数"),

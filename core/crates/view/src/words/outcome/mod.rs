@@ -4,7 +4,8 @@ mod gone;
 mod service;
 mod write;
 
-pub use self::write::{OpenWrites, WriteOutcome};
+pub(crate) use self::write::OpenWrites;
+pub use self::write::WriteOutcome;
 pub use super::names::lasting;
 pub(crate) use super::names::server_names;
 pub use crate::facts::service::Service;

@@ -17,10 +17,10 @@ const NEWEST: usize = 24;
 /// The present state of the clients' writes that were undecided at an earlier moment, were sent after it, or have changed their
 /// fate since. The oldest comes first.
 #[derive(Clone, Debug)]
-pub struct OpenWrites(Vec<WriteState>);
+pub(crate) struct OpenWrites(Vec<WriteState>);
 
 impl OpenWrites {
-    pub fn between(then: &Writes<'_>, now: &Writes<'_>, logs: &mut LogIndex) -> Self {
+    pub(crate) fn between(then: &Writes<'_>, now: &Writes<'_>, logs: &mut LogIndex) -> Self {
         let mut asked = Vec::new();
         for client in now.world().clients() {
             let count = client.history.len();
@@ -52,7 +52,7 @@ impl OpenWrites {
 
     /// The write that a summary describes: the newest that was not simply confirmed, or else the newest. While the ensemble takes
     /// writes, one that is merely in progress comes last.
-    pub fn main(&self, service: Service) -> Option<&WriteState> {
+    pub(crate) fn main(&self, service: Service) -> Option<&WriteState> {
         self.0.iter().max_by_key(|it| {
             let is_in_progress = it.told == Told::Waiting && service.takes_writes();
             (
@@ -110,7 +110,7 @@ impl OpenWrites {
     }
 
     /// Counts the writes, if there are several.
-    pub fn tally(&self) -> Option<Phrase> {
+    pub(crate) fn tally(&self) -> Option<Phrase> {
         let is_committed = |it: &&WriteState| matches!(it.fate, Fate::Kept | Fate::AtRisk);
         let (n, all) = (self.0.iter().filter(is_committed).count(), self.0.len());
         (all > 1).then(|| {
@@ -248,7 +248,7 @@ impl<'a> WriteOutcome<'a> {
     }
 
     /// If this write has failed, but its client's previous write to the same path is still there, a verdict that tells them apart.
-    pub fn verdict_of_retry(&self, logs: &mut LogIndex) -> Option<Phrase> {
+    pub(crate) fn verdict_of_retry(&self, logs: &mut LogIndex) -> Option<Phrase> {
         let WriteId::Request { client, entry } = self.state.id else {
             return None;
         };

@@ -133,7 +133,7 @@ impl Filter {
 }
 
 /// The kind of the line that says a message is sent.
-pub fn of_message(payload: &Payload) -> Kind {
+pub(crate) fn of_message(payload: &Payload) -> Kind {
     match payload {
         p if is_background_message(p) => Kind::Detail,
         Payload::Peer(Packet::Notification { .. }) => Kind::Vote,
@@ -143,7 +143,7 @@ pub fn of_message(payload: &Payload) -> Kind {
 }
 
 /// The kind of the line that says a message is lost.
-pub fn of_lost(payload: &Payload) -> Kind {
+pub(crate) fn of_lost(payload: &Payload) -> Kind {
     match payload {
         p if is_background_message(p) => Kind::Detail,
         _ => Kind::Link,
@@ -152,7 +152,7 @@ pub fn of_lost(payload: &Payload) -> Kind {
 
 /// The kind of the line that prints a caption. `None` if the caption is not printed, because it repeats another line of the
 /// output or adds nothing.
-pub fn of_caption(caption: &Caption) -> Option<Kind> {
+pub(crate) fn of_caption(caption: &Caption) -> Option<Kind> {
     Some(match caption {
         Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => {
             match decision::kind(decision) {

@@ -164,7 +164,7 @@ pub fn session(lang: Lang, client: &str, message: &Message) -> Option<String> {
 }
 
 /// What a disk lost and kept in a power loss, one line per item.
-pub fn power_loss(lost: &PowerLoss) -> Vec<Text> {
+pub(crate) fn power_loss(lost: &PowerLoss) -> Vec<Text> {
     let files = lost.files.iter().map(file_loss);
     files.chain(lost.names.iter().map(name_loss)).collect()
 }

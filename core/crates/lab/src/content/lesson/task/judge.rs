@@ -20,7 +20,7 @@ use super::shortfall::Shortfall;
 use crate::content::lesson::Lesson;
 
 /// The maximum number of steps of an attempt. With only heartbeats, that is about a quarter of an hour of simulated time.
-pub const ATTEMPT_STEPS_MAX: u64 = 20_000;
+pub(crate) const ATTEMPT_STEPS_MAX: u64 = 20_000;
 /// How many simulated seconds to wait for a goal to come true by itself. This covers the longest session timeout, 40 seconds.
 const WAIT_S: u64 = 60;
 

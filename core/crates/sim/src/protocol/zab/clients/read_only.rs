@@ -44,7 +44,11 @@ impl Peer {
 
     /// The reason why this server, in read-only mode, would refuse a client, if any. `has_asked` says that the client accepts a
     /// read-only server, and `has_session` that it wants to resume a global session.
-    pub fn read_only_refusal(&self, has_asked: bool, has_session: bool) -> Option<ReadOnlyRefusal> {
+    pub(crate) fn read_only_refusal(
+        &self,
+        has_asked: bool,
+        has_session: bool,
+    ) -> Option<ReadOnlyRefusal> {
         match (has_asked, has_session) {
             (false, _) => Some(ReadOnlyRefusal::NotAsked),
             (true, true) => Some(ReadOnlyRefusal::EnsembleSession),

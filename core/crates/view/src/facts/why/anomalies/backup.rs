@@ -119,7 +119,7 @@ impl BackupFailure {
 
     /// The rules whose turn has brought no backup in the step that led to `world`. A skipped turn
     /// has no event of its own.
-    pub fn stalls(step: &Step, world: &World) -> Vec<Self> {
+    pub(crate) fn stalls(step: &Step, world: &World) -> Vec<Self> {
         if step.cause != Cause::Operator {
             return Vec::new();
         }
