@@ -104,12 +104,12 @@ impl Element {
         self.children([child])
     }
 
-    pub fn children(mut self, children: impl IntoIterator<Item = impl Into<Node>>) -> Self {
+    pub(crate) fn children(mut self, children: impl IntoIterator<Item = impl Into<Node>>) -> Self {
         self.children.extend(children.into_iter().map(Into::into));
         self
     }
 
-    pub fn widget(mut self, widget: Widget) -> Self {
+    pub(crate) fn widget(mut self, widget: Widget) -> Self {
         self.widget = Some(widget);
         self
     }
@@ -153,7 +153,7 @@ impl Element {
         self.tag.strip_prefix('h')?.parse().ok()
     }
 
-    pub fn attribute(&self, name: &str) -> Option<&str> {
+    pub(crate) fn attribute(&self, name: &str) -> Option<&str> {
         let (_, value) = self.attributes.iter().find(|(key, _)| *key == name)?;
         Some(value)
     }

@@ -35,7 +35,7 @@ impl Article {
 
     /// Returns `None` if the script cannot be run. `answered` is the number of closed questions, if
     /// answers are scored.
-    pub fn of_lesson(lesson: &Arc<Lesson>, answered: Option<usize>) -> Option<Self> {
+    pub(crate) fn of_lesson(lesson: &Arc<Lesson>, answered: Option<usize>) -> Option<Self> {
         let handout = Handout::of_lesson(lesson, answered)?;
         Some(Self::collect(handout, Some(lesson), lesson.title().clone()))
     }

@@ -141,7 +141,7 @@ impl Article {
     }
 
     /// Whether it ends at a scored question.
-    pub fn awaits_answer(&self) -> bool {
+    pub(crate) fn awaits_answer(&self) -> bool {
         self.awaits_answer
     }
 

@@ -180,7 +180,7 @@ impl Explorer {
         })
     }
 
-    pub fn alternatives(&self) -> Vec<Alternative> {
+    pub(crate) fn alternatives(&self) -> Vec<Alternative> {
         setting::alternatives(&self.program.config())
     }
 

@@ -38,7 +38,7 @@ impl Lab {
     }
 
     /// The action that leads to [`Activity::way_back`].
-    pub fn leaving(&self) -> Option<Action> {
+    pub(crate) fn leaving(&self) -> Option<Action> {
         match self.activity() {
             Activity::Lesson | Activity::Sandbox => None,
             Activity::OwnRun(_) | Activity::Task(_) | Activity::Recording(_) => {

@@ -152,7 +152,7 @@ impl Lab {
 #[cfg(feature = "embedded")]
 impl Lab {
     /// The built-in scenarios: ids and titles.
-    pub fn scenarios() -> Vec<(String, Text)> {
+    pub(crate) fn scenarios() -> Vec<(String, Text)> {
         let all = crate::content::gallery::scenarios::SCENARIOS.iter();
         all.map(|it| (it.id.to_owned(), it.title())).collect()
     }

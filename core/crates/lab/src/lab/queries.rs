@@ -118,7 +118,7 @@ impl Lab {
     }
 
     /// The last steps, oldest first.
-    pub fn events(&self) -> Vec<EventLine> {
+    pub(crate) fn events(&self) -> Vec<EventLine> {
         self.player.screen.events()
     }
 
@@ -401,7 +401,7 @@ impl Lab {
     }
 
     /// Whether a second run, with the demonstrated bug fixed, is shown beside this one; `None` if there is no such run.
-    pub fn compares(&self) -> Option<bool> {
+    pub(crate) fn compares(&self) -> Option<bool> {
         self.player.beside.shows_corrected(&self.player.run)
     }
 

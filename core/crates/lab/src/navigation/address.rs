@@ -147,7 +147,7 @@ impl Address {
     }
 
     #[must_use]
-    pub fn without(self, role: Role) -> Self {
+    pub(crate) fn without(self, role: Role) -> Self {
         self.with_all(role, &Self::default())
     }
 

@@ -115,7 +115,7 @@ pub struct Viewed {
 
 impl Viewed {
     /// Changes `here` into an address that opens this again, and keeps its other keys.
-    pub fn address(&self, here: &Address, embedding: &Embedding) -> Address {
+    pub(crate) fn address(&self, here: &Address, embedding: &Embedding) -> Address {
         let (overlay, saved) = (here.overlay(), &embedding.saved);
         let mut address = self.options.written_into(here.clone().or_saved(saved));
         if overlay.is_none() {

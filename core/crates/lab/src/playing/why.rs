@@ -106,7 +106,7 @@ pub struct WhyView {
 }
 
 impl WhyView {
-    pub fn opened(&self) -> Option<&WhyAnswer> {
+    pub(crate) fn opened(&self) -> Option<&WhyAnswer> {
         self.answers.get(self.open?)
     }
 }

@@ -130,7 +130,7 @@ fn written(player: &Player, branches: &[Arc<BranchState>], shown: usize) -> Stri
 
 impl LessonFiles {
     /// Encodes these files as they appear in the text of [`crate::Lab::saved`].
-    pub fn saved(&self) -> String {
+    pub(crate) fn saved(&self) -> String {
         let file = |key: &str, text: &str| format!("{key} {}\n{text}", text.split('\n').count());
         let lesson = file("lesson", &self.lesson);
         match &self.translation {

@@ -205,7 +205,7 @@ impl Limit {
     ];
 
     /// True for the limits on the number of znodes, and false for the limits on bytes.
-    pub const fn is_count(self) -> bool {
+    pub(crate) const fn is_count(self) -> bool {
         matches!(self, Self::Count | Self::CountHard)
     }
 }

@@ -68,7 +68,7 @@ impl From<OptionError> for ConsoleError {
 
 impl ConsoleError {
     /// An error that `zkCli.sh` reports in one line.
-    pub fn said(line: impl Into<String>) -> Self {
+    pub(crate) fn said(line: impl Into<String>) -> Self {
         ConsoleProblem::Said(vec![line.into()]).into()
     }
 
@@ -111,7 +111,7 @@ impl ConsoleError {
     }
 
     /// An explanation that only this console prints.
-    pub fn advice(&self) -> Option<Text> {
+    pub(crate) fn advice(&self) -> Option<Text> {
         self.problem.advice()
     }
 }
@@ -137,7 +137,7 @@ impl ConsoleProblem {
     }
 
     /// An explanation that only this console prints.
-    pub fn advice(&self) -> Option<Text> {
+    pub(crate) fn advice(&self) -> Option<Text> {
         match self {
             Self::TooLong { bytes } => Some(text!(
                 "A line has at most {it} bytes; this one has {bytes}.",

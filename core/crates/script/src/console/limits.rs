@@ -38,7 +38,7 @@ impl Limits {
         }
     }
 
-    pub fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
+    pub(crate) fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
         self.heard.extend(reply.cloned());
         let mut talk = Talk {
             heard: self.heard.iter(),

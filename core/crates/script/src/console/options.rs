@@ -55,7 +55,7 @@ impl ParsedOptions {
     }
 
     /// The non-option word at this index. Index 0 is the command.
-    pub fn word(&self, index: usize) -> Option<&str> {
+    pub(crate) fn word(&self, index: usize) -> Option<&str> {
         self.words.get(index).map(String::as_str)
     }
 }

@@ -19,7 +19,7 @@ pub struct Verb {
 
 impl Verb {
     /// Its usage line.
-    pub fn usage(&self) -> String {
+    pub(crate) fn usage(&self) -> String {
         format!("{} {}", self.name, self.operands)
     }
 }

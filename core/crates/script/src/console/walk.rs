@@ -67,7 +67,7 @@ impl RecursiveCommand {
         }
     }
 
-    pub fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
+    pub(crate) fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
         let error = reply.map_or(ErrorCode::Ok, |reply| reply.error);
         match (self.asked.clone(), error) {
             (WalkRequest::Nothing(root), _) => {
@@ -150,7 +150,7 @@ impl DeleteAll {
         }
     }
 
-    pub fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
+    pub(crate) fn turn(&mut self, reply: Option<&Reply>) -> TaskStep {
         let listing = (1..=self.nodes.len()).contains(&self.listed);
         match reply {
             Some(reply) if listing => {

@@ -348,7 +348,7 @@ pub enum BackupFileKind {
 
 impl BackupFileKind {
     /// The kind's name in scripts, which is also the prefix of such files' names.
-    pub const fn word(self) -> &'static str {
+    pub(crate) const fn word(self) -> &'static str {
         match self {
             Self::Snapshot => "snapshot",
             Self::Log => "log",
@@ -391,7 +391,7 @@ impl BackupState {
     ];
 
     /// The state's name in scripts.
-    pub const fn word(self) -> &'static str {
+    pub(crate) const fn word(self) -> &'static str {
         match self {
             Self::Taking => "taking",
             Self::Incomplete => "incomplete",

@@ -79,7 +79,7 @@ impl ScriptError {
 
 impl Problem {
     /// The error that `what` was expected, but `found` was read.
-    pub fn expected(what: impl Into<Text>, found: Option<&str>) -> Self {
+    pub(crate) fn expected(what: impl Into<Text>, found: Option<&str>) -> Self {
         Self::Expected {
             what: what.into(),
             found: found.map(shortened),
@@ -88,7 +88,7 @@ impl Problem {
     }
 
     /// The error that `what` was expected but `found` was read, with the suggestion that `word` was meant.
-    pub fn meant(what: impl Into<Text>, found: &str, word: &str) -> Self {
+    pub(crate) fn meant(what: impl Into<Text>, found: &str, word: &str) -> Self {
         Self::Expected {
             what: what.into(),
             found: Some(shortened(found)),

@@ -47,7 +47,7 @@ pub enum TokenValue {
 
 impl Token {
     /// The token's text for an error message.
-    pub fn shown(&self) -> &str {
+    pub(crate) fn shown(&self) -> &str {
         match &self.kind {
             TokenKind::Word(word) => word,
             TokenKind::Text(text) => text,

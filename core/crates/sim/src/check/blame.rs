@@ -129,7 +129,7 @@ impl Monitor {
     }
 
     /// For each violation whose cause is still only a guess, replaces the guess by the cause that replays confirm.
-    pub fn find_causes(&mut self, config: &Config, replay: Replay<'_>) {
+    pub(crate) fn find_causes(&mut self, config: &Config, replay: Replay<'_>) {
         for property in std::mem::take(&mut self.findings.untested) {
             let verdict = self.verdicts().of(property);
             let Some(violation) = verdict.violation() else {

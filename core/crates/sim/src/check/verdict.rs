@@ -199,7 +199,7 @@ impl Verdicts {
     }
 
     /// The short name, such as `S3`, and the verdict of every property.
-    pub fn properties(&self) -> Vec<(&'static str, Verdict)> {
+    pub(crate) fn properties(&self) -> Vec<(&'static str, Verdict)> {
         Property::ALL
             .iter()
             .map(|p| (p.name(), self.of(*p)))

@@ -53,7 +53,7 @@ impl Recording {
 
     /// The part of the recording that covers the first `steps` steps.
     #[must_use]
-    pub fn before(&self, steps: u64) -> Self {
+    pub(crate) fn before(&self, steps: u64) -> Self {
         let beats = |all: &[Beat]| {
             let early = all.iter().filter(|b| b.at_step <= steps);
             early.cloned().collect()

@@ -272,7 +272,7 @@ impl Outbox {
     }
 
     /// Records why the server acts as it does.
-    pub fn decide(&mut self, decision: Decision) {
+    pub(crate) fn decide(&mut self, decision: Decision) {
         self.push(Effect::Decide(decision));
     }
 

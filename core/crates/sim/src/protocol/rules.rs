@@ -61,7 +61,7 @@ impl Protocol {
     }
 
     /// True if the servers in `have` are enough to commit a write.
-    pub fn is_enough(self, ensemble: &Ensemble, have: &[ServerId]) -> bool {
+    pub(crate) fn is_enough(self, ensemble: &Ensemble, have: &[ServerId]) -> bool {
         match self {
             Self::Zab => ensemble.is_quorum(have.iter().copied()),
             Self::WaitForAll => ensemble.voters.iter().all(|voter| have.contains(voter)),

@@ -199,7 +199,7 @@ impl Profile {
     }
 
     /// Looks up a profile by its name.
-    pub fn from_name(name: &str) -> Option<Self> {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|p| p.name() == name)
     }
 

@@ -66,7 +66,7 @@ impl<K, V> Ordered<K, V> {
         self.iter().map(|(_, value)| value)
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         *self = Self::new();
     }
 }

@@ -43,7 +43,7 @@ impl<T> Queue<T> {
     }
 
     /// The newest item.
-    pub fn back(&self) -> Option<&T> {
+    pub(crate) fn back(&self) -> Option<&T> {
         self.chunks.back()?.last()
     }
 

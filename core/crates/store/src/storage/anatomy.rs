@@ -136,7 +136,7 @@ impl FileKind {
     }
 
     /// A snapshot, finished or not.
-    pub const fn is_snapshot(self) -> bool {
+    pub(crate) const fn is_snapshot(self) -> bool {
         matches!(self, Self::Snapshot | Self::UnfinishedSnapshot)
     }
 }

@@ -73,7 +73,7 @@ impl Content {
     }
 
     /// The number of stored chunks.
-    pub fn stored(&self) -> usize {
+    pub(crate) fn stored(&self) -> usize {
         self.chunks.size()
     }
 

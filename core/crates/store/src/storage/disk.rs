@@ -427,7 +427,7 @@ impl Disk {
     }
 
     /// Adds or replaces a file durably, as an operator would.
-    pub fn put(&mut self, name: FileName, content: Content) {
+    pub(crate) fn put(&mut self, name: FileName, content: Content) {
         self.delete(&name);
         let id = self.new_file(Inode::durable(content));
         self.removed.remove(&name);

@@ -52,12 +52,12 @@ impl<'a> Reader<'a> {
     }
 
     /// The bytes consumed so far.
-    pub fn taken(&self) -> &'a [u8] {
+    pub(crate) fn taken(&self) -> &'a [u8] {
         &self.bytes[..self.position]
     }
 
     /// Builds an error located at the current position.
-    pub fn refuse(&self, why: Why) -> Corrupt {
+    pub(crate) fn refuse(&self, why: Why) -> Corrupt {
         Corrupt::at(self.position as u64, why)
     }
 
@@ -69,7 +69,7 @@ impl<'a> Reader<'a> {
         Ok(taken)
     }
 
-    pub fn byte(&mut self) -> Result<u8, Corrupt> {
+    pub(crate) fn byte(&mut self) -> Result<u8, Corrupt> {
         Ok(self.take(1)?[0])
     }
 
@@ -121,7 +121,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads an access control list.
-    pub fn acl(&mut self) -> Result<Vec<Acl>, Corrupt> {
+    pub(crate) fn acl(&mut self) -> Result<Vec<Acl>, Corrupt> {
         self.vector(|r| {
             Ok(Acl {
                 perms: r.int()?,
@@ -198,7 +198,7 @@ impl Writer {
     }
 
     /// Writes an access control list.
-    pub fn acl(&mut self, acl: &[Acl]) -> &mut Self {
+    pub(crate) fn acl(&mut self, acl: &[Acl]) -> &mut Self {
         self.vector(acl, |w, entry| {
             w.int(entry.perms).string(&entry.scheme).string(&entry.id);
         })

@@ -223,7 +223,7 @@ impl LogFile {
     }
 
     /// Seeks to the start of a record.
-    pub const fn go_to(&mut self, offset: u64) {
+    pub(crate) const fn go_to(&mut self, offset: u64) {
         self.offset = offset;
     }
 
@@ -245,7 +245,7 @@ impl LogFile {
 
     /// Splits the record at `offset` into fields, even if it is invalid, and returns them with the result of reading
     /// it.
-    pub fn dissect(&mut self, offset: u64) -> (Vec<Field>, Read) {
+    pub(crate) fn dissect(&mut self, offset: u64) -> (Vec<Field>, Read) {
         self.offset = offset;
         let mut notes = RecordedFields::from(offset);
         if let Ok(RecordFrame::Whole {
@@ -271,7 +271,7 @@ impl LogFile {
     }
 
     /// Splits the remains of an incomplete record into fields.
-    pub fn remains(content: &Content, range: Range<u64>) -> Vec<Field> {
+    pub(crate) fn remains(content: &Content, range: Range<u64>) -> Vec<Field> {
         let mut notes = RecordedFields::from(range.start);
         let bytes = content.read(range.start..range.end.min(range.start + REMAINS));
         let mut named = FieldReader::noting(&bytes, range.start, Some(&mut notes));

@@ -83,7 +83,7 @@ impl AclTable {
     }
 
     /// Inserts a list under the id from a snapshot, with a reference count of 0.
-    pub fn insert_raw(&mut self, id: AclId, list: Arc<[Acl]>) {
+    pub(crate) fn insert_raw(&mut self, id: AclId, list: Arc<[Acl]>) {
         self.reserve(id);
         self.ids.insert_mut(list.clone(), id);
         self.lists.insert_mut(id, CountedAcl { list, uses: 0 });

@@ -127,7 +127,7 @@ impl DataTree {
     }
 
     /// The table of access control lists.
-    pub const fn acls(&self) -> &AclTable {
+    pub(crate) const fn acls(&self) -> &AclTable {
         &self.acls
     }
 

@@ -390,7 +390,7 @@ impl Watches {
     }
 
     /// Number of connections that watch, and of paths that are watched.
-    pub fn summary(&self) -> (usize, usize) {
+    pub(crate) fn summary(&self) -> (usize, usize) {
         let mut conns: BTreeSet<ConnId> = self.data.of.keys().copied().gather();
         conns.extend(self.children.of.keys().copied());
         let mut paths: BTreeSet<&Arc<str>> = self.data.paths.keys().gather();

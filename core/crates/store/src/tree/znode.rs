@@ -35,7 +35,7 @@ pub struct NodeStat {
 
 impl NodeStat {
     /// The statistics of a node that is created now.
-    pub fn created(zxid: Zxid, time_ms: i64, owner: NodeOwner) -> Self {
+    pub(crate) fn created(zxid: Zxid, time_ms: i64, owner: NodeOwner) -> Self {
         Self {
             czxid: zxid,
             mzxid: zxid,
@@ -78,7 +78,7 @@ impl NodeOwner {
     pub(crate) const TTL_MAX_MS: i64 = (1 << 40) - 1;
 
     /// Decodes a stored `ephemeralOwner`.
-    pub const fn decode(owner: i64) -> Self {
+    pub(crate) const fn decode(owner: i64) -> Self {
         match owner {
             0 => Self::Nobody,
             CONTAINER => Self::Container,
@@ -94,7 +94,7 @@ impl NodeOwner {
     }
 
     /// The number that is stored as `ephemeralOwner`.
-    pub const fn encode(self) -> i64 {
+    pub(crate) const fn encode(self) -> i64 {
         match self {
             Self::Nobody => 0,
             Self::Session(session) => session.0,

@@ -21,7 +21,7 @@ pub enum PlaySummary {
 impl PlaySummary {
     /// With `is_plain`, the sentence is for a reader who knows none of the protocol's terms yet.
     /// With `asks`, an open question lies ahead, and `None` leaves the move its own sentence.
-    pub fn sentence(self, is_plain: bool, asks: bool) -> Option<Text> {
+    pub(crate) fn sentence(self, is_plain: bool, asks: bool) -> Option<Text> {
         let (en, zh) = match self {
             // That the leader has lost its quorum is a conclusion, which a question may ask for.
             Self::Phase(_, EpisodePhase::Detection) if asks => return None,

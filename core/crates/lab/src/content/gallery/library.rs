@@ -67,7 +67,7 @@ impl Library {
     }
 
     /// Returns the lesson that the user most likely meant by a mistyped or truncated id.
-    pub fn nearest(&self, typed: &str) -> Option<Card> {
+    pub(crate) fn nearest(&self, typed: &str) -> Option<Card> {
         let typed = typed.to_ascii_lowercase();
         let typed = typed.trim_matches(|it: char| !it.is_ascii_alphanumeric());
         let cards = self.cards();

@@ -79,7 +79,7 @@ impl Card {
 
     /// Whether the scenario is part of a course, or has a `write` block (a write that the reader sends and tracks). If so, a link
     /// to a position in it opens the story view, the page's mode for lessons.
-    pub const fn is_lesson(&self) -> bool {
+    pub(crate) const fn is_lesson(&self) -> bool {
         self.has_write || self.group.is_course()
     }
 

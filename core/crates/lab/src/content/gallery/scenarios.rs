@@ -29,7 +29,7 @@ impl Scenario {
     }
 
     /// The default scenario, which is shown if no id or an unknown id is given.
-    pub fn first() -> &'static Self {
+    pub(crate) fn first() -> &'static Self {
         Self::find(USUAL_SCENARIO).unwrap_or(&SCENARIOS[0])
     }
 
@@ -70,7 +70,7 @@ impl Scenario {
     }
 
     /// Whether the scenario lets the reader send a write.
-    pub const fn is_lesson(&self) -> bool {
+    pub(crate) const fn is_lesson(&self) -> bool {
         self.has_write
     }
 

@@ -34,7 +34,7 @@ pub struct MapBlock {
 
 impl MapBlock {
     /// An explorer for this map that has not run anything yet.
-    pub fn explorer(&self) -> Explorer {
+    pub(crate) fn explorer(&self) -> Explorer {
         let mut explorer = Explorer::of_lesson(&self.program, Images::new(), self.request.clone());
         explorer.compare(self.compare.as_deref());
         explorer

@@ -252,7 +252,7 @@ impl Lesson {
     }
 
     /// The first paragraph below the title, without formatting.
-    pub const fn summary(&self) -> &Text {
+    pub(crate) const fn summary(&self) -> &Text {
         &self.source.summary
     }
 

@@ -27,7 +27,7 @@ pub enum Activity {
 }
 
 impl Activity {
-    pub const fn way_back(self) -> Option<ReaderPosition> {
+    pub(crate) const fn way_back(self) -> Option<ReaderPosition> {
         match self {
             Self::Lesson | Self::Sandbox => None,
             Self::OwnRun(place)

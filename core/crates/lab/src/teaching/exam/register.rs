@@ -27,7 +27,7 @@ pub struct PrintMark([u8; Self::LENGTH]);
 impl PrintMark {
     pub const LENGTH: usize = 5;
 
-    pub fn random(mut draw: impl FnMut() -> u32) -> Self {
+    pub(crate) fn random(mut draw: impl FnMut() -> u32) -> Self {
         Self(std::array::from_fn(|_| {
             SIGNS[draw() as usize % SIGNS.len()]
         }))

@@ -90,7 +90,7 @@ impl Variants {
     }
 
     /// Returns a warning if the lesson asks for variants but only the original numbering is usable.
-    pub fn warning(&self) -> Option<Text> {
+    pub(crate) fn warning(&self) -> Option<Text> {
         let why = self
             .left_out
             .values()

@@ -43,7 +43,7 @@ impl Student {
 
     /// The normalized name. It is the same for spellings that differ only in case, accents, spaces, punctuation or character
     /// width.
-    pub fn key(&self) -> &str {
+    pub(crate) fn key(&self) -> &str {
         &self.key
     }
 

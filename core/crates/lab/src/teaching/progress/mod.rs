@@ -97,7 +97,7 @@ impl Progress {
     }
 
     /// A look into a finished lesson does not replace the place in an unfinished one.
-    pub fn reach(&mut self, place: LastPlace) {
+    pub(crate) fn reach(&mut self, place: LastPlace) {
         self.move_on_route(&place.lesson);
         if self.is_finished(&place.lesson)
             && self
@@ -147,7 +147,7 @@ impl Progress {
         });
     }
 
-    pub fn solve(&mut self, lesson: &str) {
+    pub(crate) fn solve(&mut self, lesson: &str) {
         if !self.is_solved(lesson) {
             self.solved.push(lesson.to_owned());
         }
@@ -177,7 +177,7 @@ impl Progress {
         }
     }
 
-    pub fn start_again(&mut self, lesson: &str) {
+    pub(crate) fn start_again(&mut self, lesson: &str) {
         self.finished.retain(|id| id != lesson);
         self.solved.retain(|id| id != lesson);
         self.answers.retain(|answer| answer.lesson != lesson);

@@ -104,7 +104,7 @@ impl Progress {
     }
 
     /// A look into a finished step keeps the reader's place on the route.
-    pub fn take_up(&mut self, step: RouteStep) {
+    pub(crate) fn take_up(&mut self, step: RouteStep) {
         let kept = self.route.filter(|_| self.is_done(step));
         self.route = Some(RoutePlace {
             step: kept.map_or(step, |place| place.step),
@@ -129,14 +129,14 @@ impl Progress {
         self.has_joined_route() && self.open_steps().any(|step| step == RouteStep::Drill(kind))
     }
 
-    pub fn pass_drill(&mut self, kind: PracticeKind) {
+    pub(crate) fn pass_drill(&mut self, kind: PracticeKind) {
         if self.awaits_drill(kind) {
             self.drilled.push(kind);
         }
     }
 
     /// Its lessons are started again one by one, like those of a course.
-    pub fn forget_route(&mut self) {
+    pub(crate) fn forget_route(&mut self) {
         self.route = None;
         self.drilled.clear();
     }

@@ -72,7 +72,7 @@ impl Server {
     }
 
     /// Expires the session without telling the client.
-    pub fn expire(&mut self, client: &mut Client) {
+    pub(crate) fn expire(&mut self, client: &mut Client) {
         self.write(client, &Request::CloseSession);
         client.expired = true;
     }

@@ -205,7 +205,7 @@ impl ClaimContext<'_> {
     }
 
     /// Describes the actual state, for the message about a failed `until` or `expect`.
-    pub fn saw(&self, claim: &Claim) -> String {
+    pub(crate) fn saw(&self, claim: &Claim) -> String {
         self.reason(claim).en
     }
 

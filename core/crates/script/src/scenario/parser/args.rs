@@ -26,7 +26,7 @@ pub struct Piece {
 
 impl Piece {
     /// An error at this piece: `what` was expected here.
-    pub fn expected(&self, what: impl Into<Text>) -> ScriptError {
+    pub(crate) fn expected(&self, what: impl Into<Text>) -> ScriptError {
         ScriptError::new(self.at, Problem::expected(what, Some(&self.text)))
     }
 
@@ -134,7 +134,7 @@ impl Args {
     }
 
     /// An error at the end of the line: `what` is missing.
-    pub fn missing(&self, what: impl Into<Text>) -> ScriptError {
+    pub(crate) fn missing(&self, what: impl Into<Text>) -> ScriptError {
         ScriptError::new(self.position(self.end), Problem::expected(what, None))
     }
 
@@ -144,7 +144,7 @@ impl Args {
     }
 
     /// The positional argument after the next `skip`, without consuming any.
-    pub fn peek(&self, skip: usize) -> Option<&Piece> {
+    pub(crate) fn peek(&self, skip: usize) -> Option<&Piece> {
         self.positional.get(skip)
     }
 
@@ -154,7 +154,7 @@ impl Args {
     }
 
     /// Consumes the next positional argument, which must be an unquoted word.
-    pub fn word(&mut self, what: Phrase) -> Result<Piece, ScriptError> {
+    pub(crate) fn word(&mut self, what: Phrase) -> Result<Piece, ScriptError> {
         let piece = self.next(what)?;
         if piece.quoted {
             return Err(piece.expected(
@@ -165,7 +165,7 @@ impl Args {
     }
 
     /// The next positional argument as a keyword, in lower case.
-    pub fn keyword(&mut self, what: Phrase) -> Result<Piece, ScriptError> {
+    pub(crate) fn keyword(&mut self, what: Phrase) -> Result<Piece, ScriptError> {
         let mut piece = self.word(what)?;
         piece.text.make_ascii_lowercase();
         Ok(piece)
@@ -191,7 +191,7 @@ impl Args {
     }
 
     /// Consumes the pair with this `key` and returns its value, if the line has one.
-    pub fn option(&mut self, key: &'static str) -> Option<Piece> {
+    pub(crate) fn option(&mut self, key: &'static str) -> Option<Piece> {
         self.asked.push(key);
         let i = self.pairs.iter().position(|(k, ..)| k == key)?;
         let (_, value, _, column) = self.pairs.remove(i);
@@ -219,7 +219,7 @@ impl Args {
     }
 
     /// The value of `key`, which must be there.
-    pub fn required(&mut self, key: &'static str) -> Result<Piece, ScriptError> {
+    pub(crate) fn required(&mut self, key: &'static str) -> Result<Piece, ScriptError> {
         self.option(key)
             .ok_or_else(|| self.missing(Text::same(format!("{key}=..."))))
     }

@@ -92,7 +92,7 @@ impl Histories {
     }
 
     /// Like `of`, but no client is expected to read every node back at the end of the run.
-    pub fn told_in(world: &World, order: Option<ProposalOrder>) -> Self {
+    pub(crate) fn told_in(world: &World, order: Option<ProposalOrder>) -> Self {
         let stories = world.clients().iter().map(|client| ClientHistory {
             name: client.name.clone(),
             asked: client.history.iter().map(|i| (**i).clone()).collect(),

@@ -108,13 +108,13 @@ fn direction(from: ServerId, to: ServerId, channel: Channel) -> u32 {
 
 impl Network {
     /// Allocates the id of a new connection.
-    pub fn next_conn(&mut self) -> ConnId {
+    pub(crate) fn next_conn(&mut self) -> ConnId {
         self.last_conn += 1;
         ConnId(self.last_conn)
     }
 
     /// Cuts one direction. Returns false if it was already cut.
-    pub fn cut(&mut self, from: End, to: End) -> bool {
+    pub(crate) fn cut(&mut self, from: End, to: End) -> bool {
         self.cuts.insert((from, to))
     }
 
@@ -124,7 +124,7 @@ impl Network {
     }
 
     /// Heals both directions. Returns false if neither was cut.
-    pub fn heal(&mut self, a: End, b: End) -> bool {
+    pub(crate) fn heal(&mut self, a: End, b: End) -> bool {
         if let (End::Server(one), End::Server(other)) = (a, b)
             && self.is_cut(a, b)
         {
@@ -144,26 +144,26 @@ impl Network {
     }
 
     /// Removes the faults and the held events of all links of `end`.
-    pub fn forget(&mut self, end: End) {
+    pub(crate) fn forget(&mut self, end: End) {
         self.cuts.retain(|(a, b)| *a != end && *b != end);
         self.slow.retain(|(a, b), _| *a != end && *b != end);
         self.held.retain(|it| it.from != end && it.to != end);
     }
 
     /// All links that are cut in some direction.
-    pub fn cuts(&self) -> impl Iterator<Item = (End, End)> + '_ {
+    pub(crate) fn cuts(&self) -> impl Iterator<Item = (End, End)> + '_ {
         let first = |&(from, to): &(End, End)| from < to || !self.cuts.contains(&(to, from));
         let cuts = self.cuts.iter().copied().filter(first);
         cuts.map(|(from, to)| pair(from, to))
     }
 
     /// Whether the link between two ends is cut in at least one direction.
-    pub fn is_cut(&self, a: End, b: End) -> bool {
+    pub(crate) fn is_cut(&self, a: End, b: End) -> bool {
         self.is_cut_from(a, b) || self.is_cut_from(b, a)
     }
 
     /// Whether the direction from `from` to `to` is cut.
-    pub fn is_cut_from(&self, from: End, to: End) -> bool {
+    pub(crate) fn is_cut_from(&self, from: End, to: End) -> bool {
         !self.cuts.is_empty() && self.cuts.contains(&(from, to))
     }
 
@@ -193,7 +193,7 @@ impl Network {
     }
 
     /// The extra latency of a link.
-    pub fn slowness(&self, a: End, b: End) -> Duration {
+    pub(crate) fn slowness(&self, a: End, b: End) -> Duration {
         if self.slow.is_empty() {
             return Duration::ZERO;
         }
@@ -202,7 +202,7 @@ impl Network {
 
     /// Records and returns an arrival time. The transfer begins at `at`, or later if an earlier message on that channel arrives
     /// later.
-    pub fn arrive(
+    pub(crate) fn arrive(
         &mut self,
         from: ServerId,
         to: ServerId,
@@ -243,21 +243,21 @@ impl Network {
     }
 
     /// Whether connection `id` between `me` and `peer` exists and is not broken.
-    pub fn is_alive(&self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
+    pub(crate) fn is_alive(&self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         let both = [(me, peer), (peer, me)];
         let mut known = both.iter().filter_map(|key| self.conns.get(key));
         known.any(|conn| conn.id == id && !conn.dead)
     }
 
     /// Whether server `me` still has its end of connection `id` with `peer` open.
-    pub fn listens(&self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
+    pub(crate) fn listens(&self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         let both = [(me, peer), (peer, me)];
         let mut known = both.iter().filter_map(|key| self.conns.get(key));
         known.any(|conn| conn.id == id && conn.is_open_at(me))
     }
 
     /// Whether the connection between this learner and this leader is broken.
-    pub fn is_dead(&self, learner: ServerId, leader: ServerId) -> bool {
+    pub(crate) fn is_dead(&self, learner: ServerId, leader: ServerId) -> bool {
         let conn = self.conns.get(&(learner, leader));
         conn.is_some_and(|conn| conn.dead)
     }

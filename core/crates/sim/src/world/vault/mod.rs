@@ -152,7 +152,7 @@ impl Backup {
     }
 
     /// Whether the backup has failed and cannot be resumed.
-    pub const fn is_broken(&self) -> bool {
+    pub(crate) const fn is_broken(&self) -> bool {
         matches!(self.manifest.state, ManifestState::Broken(_))
     }
 

@@ -156,7 +156,7 @@ impl<S: Source> Assembling<S> {
     }
 
     /// The manifests, the full backup first.
-    pub fn manifests(&self) -> impl DoubleEndedIterator<Item = &Manifest> {
+    pub(crate) fn manifests(&self) -> impl DoubleEndedIterator<Item = &Manifest> {
         self.links.iter().map(|link| &link.manifest)
     }
 

@@ -132,7 +132,7 @@ impl<S: Source> Restoring<S> {
     /// Tolerates digest mismatches as [`Verifying::of_real_server`] does. Also writes no digest section if the backup has
     /// none, because release 3.9 cannot read one when digests are disabled.
     #[must_use]
-    pub const fn of_real_server(mut self) -> Self {
+    pub(crate) const fn of_real_server(mut self) -> Self {
         self.verifying.real_server = true;
         self
     }

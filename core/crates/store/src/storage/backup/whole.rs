@@ -21,7 +21,7 @@ use crate::storage::snapshot;
 
 impl Manifest {
     /// Describes these files as a full backup.
-    pub fn of_files(heading: Heading, files: &impl ReadFiles) -> Self {
+    pub(crate) fn of_files(heading: Heading, files: &impl ReadFiles) -> Self {
         let way = heading.way;
         let mut manifest = heading.manifest(BackupExtent::Full, None);
         // Reading from memory cannot fail.

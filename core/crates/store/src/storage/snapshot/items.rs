@@ -154,7 +154,7 @@ impl Items {
     }
 
     /// Resumes reading an uncompressed file at `place`, and records the fields that are read.
-    pub fn resume(content: Content, place: ItemCursor) -> Self {
+    pub(crate) fn resume(content: Content, place: ItemCursor) -> Self {
         Self {
             source: SnapshotInput::resume(content, place.at, place.sum),
             last_processed: true,
@@ -164,7 +164,7 @@ impl Items {
     }
 
     /// The current position of the reader.
-    pub fn place(&mut self) -> ItemCursor {
+    pub(crate) fn place(&mut self) -> ItemCursor {
         ItemCursor {
             at: self.source.position(),
             sum: self.source.checksum(),

@@ -86,7 +86,7 @@ impl SnapshotReader {
     }
 
     /// The length of the longest node data so far, in bytes.
-    pub const fn longest(&self) -> i32 {
+    pub(crate) const fn longest(&self) -> i32 {
         self.longest
     }
 

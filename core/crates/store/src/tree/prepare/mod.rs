@@ -144,7 +144,7 @@ impl Prep {
     }
 
     /// Drops all pending changes, when the server stops leading.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         *self = Self::default();
     }
 

@@ -206,7 +206,7 @@ impl Question {
     }
 
     /// The server or client that the question is about.
-    pub const fn subject(&self) -> Option<End> {
+    pub(crate) const fn subject(&self) -> Option<End> {
         match self {
             Self::Stale(it) | Self::Failed(it) | Self::Unanswered(it, _) | Self::Waiting(it) => {
                 Some(End::Client(it.client))

@@ -81,7 +81,7 @@ impl Refusal {
     }
 
     /// Whether the outsider still tries to get in, and the ground is still there.
-    pub fn lasts(&self, world: &World) -> bool {
+    pub(crate) fn lasts(&self, world: &World) -> bool {
         let Some(peer) = &world.host(self.server).process else {
             return false;
         };

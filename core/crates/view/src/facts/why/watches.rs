@@ -56,7 +56,7 @@ pub enum GapKind {
 }
 
 impl GapKind {
-    pub const fn is_missed(self) -> bool {
+    pub(crate) const fn is_missed(self) -> bool {
         !matches!(self, Self::Renewed | Self::SlowWay(_) | Self::SlowServer(_))
     }
 }
@@ -276,7 +276,7 @@ const fn closes_connection(outcome: &Outcome) -> bool {
 
 impl WatchGap {
     /// The notification that arrives in this step, if it is late. `writes` is from after the step.
-    pub fn late(step: &Step, timeline: &Timeline, writes: &Writes<'_>) -> Option<Self> {
+    pub(crate) fn late(step: &Step, timeline: &Timeline, writes: &Writes<'_>) -> Option<Self> {
         let (Cause::Delivered(message), Actor::Client(id)) = (&step.cause, step.actor) else {
             return None;
         };
@@ -322,7 +322,7 @@ impl WatchGap {
     }
 
     /// The watches of a client that have not told it of a change by the moment of `writes`.
-    pub fn missed(client: &Client, timeline: &Timeline, writes: &Writes<'_>) -> Vec<Self> {
+    pub(crate) fn missed(client: &Client, timeline: &Timeline, writes: &Writes<'_>) -> Vec<Self> {
         let (world, mut all) = (writes.world(), Vec::new());
         let mut newer: Vec<Watch<'_>> = Vec::new();
         for watch in Watch::all(client).take(CHECKED_WATCHES) {

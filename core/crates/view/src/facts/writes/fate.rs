@@ -321,7 +321,7 @@ impl<'a> Writes<'a> {
 
     /// The writes that were confirmed to a client. Only the newest `most` committed writes and the writes that a restore
     /// discarded are considered.
-    pub fn confirmed(&self, most: usize) -> Vec<WriteId> {
+    pub(crate) fn confirmed(&self, most: usize) -> Vec<WriteId> {
         let newest = self
             .notes
             .commit_order(self.steps())

@@ -87,7 +87,7 @@ impl<'a> Writes<'a> {
     }
 
     /// The servers' recorded decisions up to this moment, such as log truncations and vote changes.
-    pub fn recall(&self) -> Recall<'a> {
+    pub(crate) fn recall(&self) -> Recall<'a> {
         self.notes.recall(self.steps())
     }
 

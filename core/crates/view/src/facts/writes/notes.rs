@@ -327,7 +327,7 @@ impl Notes {
     }
 
     /// The servers' recorded decisions in the first `steps` steps, such as log truncations and vote changes.
-    pub const fn recall(&self, steps: u64) -> Recall<'_> {
+    pub(crate) const fn recall(&self, steps: u64) -> Recall<'_> {
         self.decisions.at(steps)
     }
 

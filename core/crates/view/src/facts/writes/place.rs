@@ -70,7 +70,7 @@ pub struct HeldWrite {
 
 impl WriteOnServer {
     /// The state of a write on a server that does not have it.
-    pub const fn missing(server: ServerId) -> Self {
+    pub(crate) const fn missing(server: ServerId) -> Self {
         Self {
             server,
             zxid: None,
@@ -89,7 +89,7 @@ impl WriteOnServer {
     }
 
     /// Whether a client can read the write from this server now.
-    pub fn is_served(&self, world: &World) -> bool {
+    pub(crate) fn is_served(&self, world: &World) -> bool {
         let peer = world.host(self.server).process.as_ref();
         let serves = |peer: &Peer| peer.status().phase == Phase::Broadcast || peer.is_read_only();
         self.in_data && peer.is_some_and(serves)
@@ -109,7 +109,7 @@ impl WriteOnServer {
     }
 
     /// Whether the server has the write, and no concurrent write has overwritten it.
-    pub fn stands(&self) -> bool {
+    pub(crate) fn stands(&self) -> bool {
         self.is_held() && !self.displaced
     }
 }

@@ -332,7 +332,7 @@ fn is_final(world: &World, write: &WriteState) -> bool {
 
 impl FollowedView {
     /// The write's cell in one server's row of the UI's table of logs.
-    pub fn cell(&self, row: &ServerRow) -> Cell {
+    pub(crate) fn cell(&self, row: &ServerRow) -> Cell {
         let told = self.told_by.map_or(Told::Nobody, Told::Ok);
         self.on(row.id)
             .map(|place| place.cell(told))
@@ -340,7 +340,7 @@ impl FollowedView {
     }
 
     /// The write's zxid on one server.
-    pub fn number(&self, server: ServerId) -> Option<Zx> {
+    pub(crate) fn number(&self, server: ServerId) -> Option<Zx> {
         self.on(server)?.zxid
     }
 

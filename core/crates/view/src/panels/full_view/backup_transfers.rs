@@ -64,7 +64,7 @@ pub enum Pace {
 }
 
 impl CargoView {
-    pub fn pace(&self) -> Pace {
+    pub(crate) fn pace(&self) -> Pace {
         match self.course {
             TransferDirection::Waits => Pace::Stands,
             _ if self.sent_us == self.due_us => Pace::AtOnce,

@@ -83,7 +83,7 @@ impl Strip {
 
     /// The layout for lessons: only the tracked write (column `followed`) is shown on its own, and all earlier writes are
     /// collapsed. If the write has no column yet, it gets an empty one.
-    pub fn around(columns: &Columns, followed: Option<usize>) -> Self {
+    pub(crate) fn around(columns: &Columns, followed: Option<usize>) -> Self {
         let skip = followed.unwrap_or(columns.shown.len());
         Self {
             fold: joined(columns.fold, &columns.shown[..skip]),

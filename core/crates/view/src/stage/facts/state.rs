@@ -235,7 +235,7 @@ impl RecordLook {
     }
 
     /// Whether the write is no longer on this server.
-    pub const fn is_gone(self) -> bool {
+    pub(crate) const fn is_gone(self) -> bool {
         matches!(self, Self::Lost | Self::Dropped | Self::Undone)
     }
 }

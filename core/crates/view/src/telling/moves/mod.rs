@@ -128,7 +128,7 @@ pub enum MoveKind {
 impl MoveKind {
     /// Whether the move shows an early stage of a simulation step, such as a timeout counting down. A later move completes that
     /// step.
-    pub const fn is_part(self) -> bool {
+    pub(crate) const fn is_part(self) -> bool {
         matches!(
             self,
             Self::Silence | Self::BeforeFault | Self::Recovery(_) | Self::Restore(_)

@@ -355,7 +355,7 @@ impl Caption {
     }
 
     /// The importance of the caption. For a decision or a recipe, [`classify`] supplies it.
-    pub fn weight(&self) -> Weight {
+    pub(crate) fn weight(&self) -> Weight {
         match self {
             Self::TimerFired(..) | Self::TickedAlone(_)
             | Self::Pinged(_)

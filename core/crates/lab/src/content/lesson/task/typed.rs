@@ -20,7 +20,7 @@ const WRITES: [(&str, &str); 6] = [
 
 impl Task {
     /// Whether the student has consoles (`consoles: yes`).
-    pub const fn is_typed(&self) -> bool {
+    pub(crate) const fn is_typed(&self) -> bool {
         self.is_typed
     }
 

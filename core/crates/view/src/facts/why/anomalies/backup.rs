@@ -139,7 +139,7 @@ impl BackupFailure {
         schedules(world).any(|it| *it.name == self.name && it.zxid(world) <= Some(self.zxid))
     }
 
-    pub const fn trouble(&self) -> BackupTrouble {
+    pub(crate) const fn trouble(&self) -> BackupTrouble {
         match self.fault {
             BackupFault::Stopped(_) => BackupTrouble::Stopped,
             BackupFault::Broken(_) => BackupTrouble::Broken,

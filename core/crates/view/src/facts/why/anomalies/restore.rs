@@ -37,7 +37,7 @@ pub enum RestoreFault {
 }
 
 impl FailedRestore {
-    pub const fn is_undone(&self) -> bool {
+    pub(crate) const fn is_undone(&self) -> bool {
         matches!(self.fault, RestoreFault::Undone { .. })
     }
 }
