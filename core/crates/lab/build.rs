@@ -3,7 +3,7 @@
 
 #![allow(clippy::disallowed_methods, reason = "a build script reads files")]
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::{env, fs};
 
 fn main() {
@@ -22,20 +22,16 @@ fn main() {
         .filter(|id| !id.contains('.'))
         .collect();
     ids.sort();
-    let all: String = ids.iter().map(|id| scenario(&home, id)).collect();
+    let all: String = ids.iter().map(|id| scenario(id)).collect();
     fs::write(out.join("scenarios.rs"), format!("&[\n{all}]\n"))
         .expect("the build folder can be written");
 }
 
-fn scenario(home: &Path, id: &str) -> String {
-    let lesson = fs::read_to_string(home.join(format!("{id}.md"))).expect("a lesson is UTF-8");
-    let has_write = lesson.contains("\n```write");
+fn scenario(id: &str) -> String {
     // The paths are resolved at compile time, because a build folder may be reused with another copy of the source tree.
     let [lesson, translation] = ["md", "zh.md"].map(|ending| {
         let place = format!("/../../../static/scenarios/{id}.{ending}");
         format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {place:?}))")
     });
-    format!(
-        "    Scenario {{ id: {id:?}, has_write: {has_write}, texts: [{lesson}, {translation}] }},\n"
-    )
+    format!("    Scenario {{ id: {id:?}, texts: [{lesson}, {translation}] }},\n")
 }

@@ -62,6 +62,7 @@ fn what_editors_do_to_a_file_does_not_matter() {
         windows.as_bytes(),
         &wide,
         remarks.as_bytes(),
+        format!("# Group 7\n{windows}").as_bytes(),
         file.trim_end().as_bytes(),
     ] {
         assert_says(same, "run x", 0, "as recorded");

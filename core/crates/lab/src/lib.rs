@@ -118,7 +118,6 @@ pub use features::console::{ClientConsole, Completed, ConsoleView};
 pub use features::demonstration::{ActionChapter, Demonstration};
 pub use features::disks::export::{DiskFile, Download};
 pub use features::disks::import::{ImportId, ImportView, USUAL_RELEASE, Unread};
-pub(crate) use lab::FIGURE_MOVES_MAX;
 pub use lab::{Button, Buttons, ScreenKind, Series, Surroundings};
 pub use lab::{Handout, HandoutChapter, HandoutMap, Lab, RecentMoves};
 pub use playing::beside::{Beside, Parting};

@@ -29,7 +29,6 @@ mod words;
 pub use facts::incidents;
 pub use facts::members::machines;
 pub use facts::servers::log_index::LogIndex;
-pub(crate) use facts::servers::past_decisions::PastDecisions;
 pub use facts::servers::{cover, log_index, past_decisions};
 pub use facts::writes;
 pub use panels::clients::followed;
@@ -60,7 +59,6 @@ pub mod episodes {
 
 /// The answers to "Why?", as facts and as sentences.
 pub mod why {
-    pub(crate) use crate::facts::experiment::TIMINGS;
     pub use crate::facts::experiment::{
         Blame, ConfigChange, Doubt, Experiment, Finding, OtherRun, ReplayEnding, Tally,
     };

@@ -20,7 +20,7 @@ pub(super) fn target(element: &Element, frame: &Frame) -> Option<(Element, Targe
 
 /// The inspectable item that an element with this `data-kind` and `data-id` represents.
 pub(super) fn named(kind: &str, id: &str, frame: &Frame) -> Option<Target> {
-    let id = id.strip_prefix("lens/").unwrap_or(id);
+    let id = id.trim_prefix("lens/");
     let (before, after) = id.split_once('/').unwrap_or((id, ""));
     Some(match kind {
         "server" | "disk" | "tree-server" => Target::Server(server(before)?),

@@ -140,11 +140,6 @@ impl Article {
             .rposition(|chapter| chapter.picture.is_some())
     }
 
-    /// Whether it ends at a scored question.
-    pub(crate) fn awaits_answer(&self) -> bool {
-        self.awaits_answer
-    }
-
     /// The explanations of the glossary's terms, in the order in which the texts use them.
     pub(crate) fn terms(&self, lang: Lang) -> Vec<&'static str> {
         let mut lines = Vec::new();

@@ -67,7 +67,7 @@ impl Anchor {
 
 /// Parses a zxid: `1.3`, `e1·3`, `e1.3` or hexadecimal.
 pub(crate) fn written_zxid(text: &str) -> Option<Zxid> {
-    let text = text.strip_prefix('e').unwrap_or(text).replace('·', ".");
+    let text = text.trim_prefix('e').replace('·', ".");
     parse_zxid(&text)
 }
 

@@ -256,11 +256,6 @@ impl Explorer {
         )
     }
 
-    /// If the map is complete and has only one outcome, the sentence that says why.
-    pub(crate) fn only_outcome(&self) -> Option<Text> {
-        self.only_outcome_as(&self.outcome_names(&Wording::default()))
-    }
-
     pub fn only_outcome_as(&self, names: &OutcomeNames) -> Option<Text> {
         let grid = self.grid()?;
         only_outcome::reason(grid, grid.cells() * self.rounds(), names)
@@ -288,6 +283,7 @@ impl Explorer {
     }
 
     /// The first repeat of a cell that has this outcome.
+    #[cfg(test)]
     pub(crate) fn repeated_run(
         &self,
         row: &str,

@@ -25,10 +25,7 @@ mod why;
 
 use std::sync::Arc;
 
-use zablab_script::scenario::ScriptError;
 #[cfg(feature = "embedded")]
-use zablab_store::base::Text;
-
 #[cfg(feature = "embedded")]
 use crate::content::gallery::Card;
 use crate::content::gallery::{Library, USUAL_SCENARIO, sandbox};
@@ -47,9 +44,9 @@ use crate::playing::player::Player;
 use crate::playing::rules::OpenRule;
 use crate::run::ScriptRun;
 use crate::run::compare::ComparedBranches;
+use zablab_script::scenario::ScriptError;
 
 pub use self::buttons::{Button, Buttons, ScreenKind, Series, Surroundings};
-pub(crate) use self::figure::FIGURE_MOVES_MAX;
 pub use self::figure::RecentMoves;
 pub use self::handout::{Handout, HandoutChapter, HandoutMap};
 
@@ -151,12 +148,6 @@ impl Lab {
 
 #[cfg(feature = "embedded")]
 impl Lab {
-    /// The built-in scenarios: ids and titles.
-    pub(crate) fn scenarios() -> Vec<(String, Text)> {
-        let all = crate::content::gallery::scenarios::SCENARIOS.iter();
-        all.map(|it| (it.id.to_owned(), it.title())).collect()
-    }
-
     /// The ids of the lessons, beginning with the course "Start here".
     pub fn lessons() -> Vec<String> {
         let lessons = Self::gallery().into_iter().filter(Card::is_lesson);

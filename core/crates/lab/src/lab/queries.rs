@@ -118,6 +118,7 @@ impl Lab {
     }
 
     /// The last steps, oldest first.
+    #[cfg(test)]
     pub(crate) fn events(&self) -> Vec<EventLine> {
         self.player.screen.events()
     }

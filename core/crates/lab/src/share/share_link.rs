@@ -49,7 +49,7 @@ impl Shared {
     pub fn read(fragment: &str, scenario: Option<String>) -> Option<Result<Self, Unreadable>> {
         let of = |key: &str| value(fragment, key);
         let script = decoded(of("run")?);
-        let at = of("at").and_then(|at| at.strip_prefix("t=").unwrap_or(at).parse().ok());
+        let at = of("at").and_then(|at| at.trim_prefix("t=").parse().ok());
         let digest = of("digest").and_then(|digest| u32::from_str_radix(digest, 16).ok());
         let read = || {
             Some(Self {
@@ -128,7 +128,7 @@ pub(crate) fn read_lesson_link(
     let Some(at) = at.as_deref().map(str::trim) else {
         return Ok(None);
     };
-    let step = at.strip_prefix("t=").unwrap_or(at).parse().ok();
+    let step = at.trim_prefix("t=").parse().ok();
     let arrival = match step.zip(digest) {
         Some((step, digest)) => LinkDestination::Step(step, digest),
         None => LinkDestination::Named(at.to_owned()),

@@ -150,8 +150,9 @@ fn the_script_of_an_edited_run_gives_the_same_run() {
 #[test]
 #[ignore = "slow"]
 fn every_built_in_scenario_runs_keeps_its_claims_and_opens_at_its_moment() {
-    for (id, title) in Lab::scenarios() {
-        let lab = Lab::open(Some(&id));
+    for scenario in scenarios::SCENARIOS {
+        let (id, title) = (scenario.id, scenario.title());
+        let lab = Lab::open(Some(id));
         assert_eq!(lab.notice(), None, "{id}");
         assert!(!title.en.is_empty() && !title.zh.is_empty(), "{id}");
         // A lesson normally opens after step 0. The exception is one whose first chapter comes before any server is started.

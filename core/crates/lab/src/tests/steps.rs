@@ -146,8 +146,8 @@ fn every_breakpoint_is_hit_in_some_scenario_and_stops_there() {
     let mut missing: Vec<String> = lab().breakpoints().into_iter().map(|b| b.id).collect();
     missing
         .extend(["fsync:1", "message:proposal", "message:reply", "commit:1.1"].map(str::to_owned));
-    for (id, _) in Lab::scenarios() {
-        let mut lab = Lab::open(Some(&id));
+    for id in scenarios::SCENARIOS.iter().map(|it| it.id) {
+        let mut lab = Lab::open(Some(id));
         for condition in missing.clone() {
             lab.dispatch(Action::Break(condition.clone(), true));
             let listed = lab.breakpoints();

@@ -238,7 +238,7 @@ impl OptionParser<'_> {
 
 /// Strips the double quotes around a value, unless it contains further ones.
 fn unquoted(value: &str) -> &str {
-    let inner = value.strip_prefix('"').and_then(|v| v.strip_suffix('"'));
+    let inner = value.strip_circumfix('"', '"');
     inner.filter(|v| !v.contains('"')).unwrap_or(value)
 }
 

@@ -454,7 +454,7 @@ fn decode(text: &str) -> Result<i32, ConsoleError> {
     }
     let (minus, rest) = match text.strip_prefix('-') {
         Some(rest) => ("-", rest),
-        None => ("", text.strip_prefix('+').unwrap_or(text)),
+        None => ("", text.trim_prefix('+')),
     };
     let hex = ["0x", "0X", "#"]
         .into_iter()

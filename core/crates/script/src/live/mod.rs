@@ -15,7 +15,6 @@ mod set_up;
 pub use self::cell_notes::{CellVerdict, add_verdict};
 pub use self::driver::{Answer, Live, Output, RunStatus};
 pub use self::driver::{Baseline, ListedRequest, Miss, RequestFault, RequestFinder};
-pub(crate) use self::format::RUN_STEPS_MAX;
 pub use self::format::{Limits, RUN_BYTES_MAX, RunFileEnding, has_last_line};
 pub use self::replay::{ReplayProgress, RunReplay};
 pub use self::set_up::{default_set_up, names_delays};

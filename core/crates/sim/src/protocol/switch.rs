@@ -198,11 +198,6 @@ impl Profile {
         }
     }
 
-    /// Looks up a profile by its name.
-    pub(crate) fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|p| p.name() == name)
-    }
-
     /// Whether TTL nodes are enabled by default. In real releases they are disabled by default.
     pub fn knows_extended_types(self) -> bool {
         self == Self::Zablab

@@ -65,10 +65,6 @@ impl<K, V> Ordered<K, V> {
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> {
         self.iter().map(|(_, value)| value)
     }
-
-    pub(crate) fn clear(&mut self) {
-        *self = Self::new();
-    }
 }
 
 impl<K: Ord, V> Ordered<K, V> {

@@ -85,6 +85,7 @@ impl Directory {
         &self.durable
     }
 
+    #[cfg(test)]
     pub(super) fn pending(&self) -> impl Iterator<Item = &NameChange> {
         self.unsynced[self.first_pending()..]
             .iter()

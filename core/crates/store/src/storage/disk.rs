@@ -195,6 +195,7 @@ impl Disk {
     }
 
     /// Directory changes that are not yet durable, oldest first.
+    #[cfg(test)]
     pub(crate) fn pending_names(&self) -> impl Iterator<Item = &NameChange> {
         self.directory.pending()
     }
@@ -312,6 +313,7 @@ impl Disk {
     }
 
     /// Simulates a power loss. Durable data survives, along with a random prefix of the pending changes.
+    #[cfg(test)]
     pub(crate) fn crash_power(&mut self, dice: &mut Dice) -> PowerLoss {
         self.crash_power_keeping(None, dice)
     }

@@ -162,11 +162,6 @@ impl RecordedFields {
         self.add(name, end, Value::Bytes);
     }
 
-    /// Discards the recorded fields, so that parsing can be retried from the same position.
-    pub(crate) fn clear(&mut self) {
-        self.fields.clear();
-    }
-
     /// The fields, in order.
     pub(crate) fn into_fields(self) -> Vec<Field> {
         self.fields

@@ -51,11 +51,6 @@ impl<'a> Reader<'a> {
         self.bytes.len() - self.position
     }
 
-    /// The bytes consumed so far.
-    pub(crate) fn taken(&self) -> &'a [u8] {
-        &self.bytes[..self.position]
-    }
-
     /// Builds an error located at the current position.
     pub(crate) fn refuse(&self, why: Why) -> Corrupt {
         Corrupt::at(self.position as u64, why)

@@ -6,14 +6,14 @@
 //! ```
 //!
 //! This is the writing side. A log file is named after the zxid of its first record and is never reopened for appending:
-//! after a start and after each roll, the next append creates a new file. Appended records become durable only through the
-//! fsync that [`LogWriter::sync_target`] asks for.
+//! after a start and after each roll, the next append creates a new file. Appended records become durable only through an
+//! fsync of their file.
 //!
 //! In ZooKeeper: `FileTxnLog`, `FilePadding`.
 
 use std::sync::Arc;
 
-use super::op::{FileName, FileOp, SyncTarget};
+use super::op::{FileName, FileOp};
 use crate::model::{Record, Zxid};
 
 /// The size of the file header in bytes.
@@ -115,9 +115,10 @@ impl LogWriter {
 
     /// Returns the files that need an fsync: those appended to since the last call, even if `roll` has closed them since.
     /// Returns `None` if there are none.
-    pub(crate) fn sync_target(&mut self) -> Option<SyncTarget> {
+    #[cfg(test)]
+    pub(crate) fn sync_target(&mut self) -> Option<super::SyncTarget> {
         let files = std::mem::take(&mut self.unsynced);
-        (!files.is_empty()).then_some(SyncTarget::Files(files))
+        (!files.is_empty()).then_some(super::SyncTarget::Files(files))
     }
 
     /// The file that the next record goes to, when one is open.
@@ -126,6 +127,7 @@ impl LogWriter {
     }
 
     /// Bytes of header and records in the open file; 0 when none is open.
+    #[cfg(test)]
     pub(crate) fn bytes_in_file(&self) -> u64 {
         self.current.as_ref().map_or(0, |log| log.position)
     }

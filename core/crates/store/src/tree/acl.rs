@@ -31,7 +31,7 @@ struct CountedAcl {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AclTable {
+pub(crate) struct AclTable {
     open: Arc<[Acl]>,
     lists: RedBlackTreeMapSync<AclId, CountedAcl>,
     ids: RedBlackTreeMapSync<Arc<[Acl]>, AclId>,
@@ -51,13 +51,13 @@ impl Default for AclTable {
 
 impl AclTable {
     /// A table without lists.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::default()
     }
 
     /// Looks up a list by id. It can be missing after a fuzzy snapshot is loaded, until replay
     /// finishes.
-    pub fn get(&self, id: AclId) -> Option<&Arc<[Acl]>> {
+    pub(crate) fn get(&self, id: AclId) -> Option<&Arc<[Acl]>> {
         if id == AclId::OPEN {
             return Some(&self.open);
         }
@@ -65,20 +65,17 @@ impl AclTable {
     }
 
     /// All lists in id order, as a snapshot stores them.
-    pub fn iter(&self) -> impl ExactSizeIterator<Item = (AclId, &Arc<[Acl]>)> {
+    pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = (AclId, &Arc<[Acl]>)> {
         self.lists.iter().map(|(id, entry)| (*id, &entry.list))
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.lists.size()
     }
 
-    pub fn is_empty(&self) -> bool {
-        self.lists.is_empty()
-    }
-
     /// The reference count of an id.
-    pub fn uses(&self, id: AclId) -> u32 {
+    #[cfg(test)]
+    pub(crate) fn uses(&self, id: AclId) -> u32 {
         self.lists.get(&id).map_or(0, |entry| entry.uses)
     }
 

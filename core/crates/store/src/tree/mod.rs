@@ -43,7 +43,7 @@ mod quota;
 #[cfg(test)]
 mod tests;
 
-pub use acl::{AclId, AclTable};
+pub use acl::AclId;
 pub use apply::{Applied, Change, NodeChange, is_poison};
 pub use auth::AuthId;
 pub(crate) use children::ChildName;

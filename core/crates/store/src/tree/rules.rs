@@ -20,9 +20,6 @@ pub struct TreeRules {
     pub raise_parent_pzxid: bool,
     /// A closeSession transaction lists the ephemerals to delete (ZOOKEEPER-3145).
     pub close_lists_paths: bool,
-    /// The last zxid advances after a whole multi is applied, not after its first operation
-    /// (ZOOKEEPER-3127).
-    pub multi_moves_zxid_last: bool,
     /// A `check` request outside of a multi is refused (ZOOKEEPER-2623).
     pub refuse_bare_check: bool,
     /// A version counter skips -1, which means "any version", and becomes 0 instead (ZOOKEEPER-4743).
@@ -64,7 +61,6 @@ impl TreeRules {
             reserve_acl_ids: true,
             raise_parent_pzxid: true,
             close_lists_paths: true,
-            multi_moves_zxid_last: true,
             refuse_bare_check: true,
             skip_version_minus_one: true,
             pending_acl_counts: true,

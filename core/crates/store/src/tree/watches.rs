@@ -388,15 +388,6 @@ impl Watches {
         };
         paths.into_iter().map(both).collect()
     }
-
-    /// Number of connections that watch, and of paths that are watched.
-    pub(crate) fn summary(&self) -> (usize, usize) {
-        let mut conns: BTreeSet<ConnId> = self.data.of.keys().copied().gather();
-        conns.extend(self.children.of.keys().copied());
-        let mut paths: BTreeSet<&Arc<str>> = self.data.paths.keys().gather();
-        paths.extend(self.children.paths.keys());
-        (conns.len(), paths.len())
-    }
 }
 
 #[cfg(test)]

@@ -34,7 +34,7 @@ pub(super) fn plain(
             let value = value.replace(['"', ','], "");
             let words = value.split(' ').map(|it| match it.starts_with("0.") {
                 true => &it[1..],
-                false => it.strip_suffix("px").unwrap_or(it),
+                false => it.trim_suffix("px"),
             });
             words.collect::<Vec<_>>().join(" ")
         }

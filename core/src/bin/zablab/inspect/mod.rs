@@ -115,7 +115,7 @@ impl<'a> InspectFilter<'a> {
             }
         };
         let session = options.session.as_deref().map(|word| {
-            let hex = word.strip_prefix("0x").unwrap_or(word);
+            let hex = word.trim_prefix("0x");
             let id = i64::from_str_radix(hex, 16).ok().map(SessionId);
             id.ok_or_else(|| expected("a session like 0x100001d11ab0000", word))
         });

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use super::Card;
-use super::USUAL_SCENARIO;
 pub use crate::content::lesson::LessonChapter;
 use crate::content::lesson::script::beat_of;
 use crate::content::lesson::{Flaw, Lesson, house_rules};
@@ -14,7 +13,6 @@ use zablab_store::base::Text;
 pub struct Scenario {
     /// The id by which links name the lesson.
     pub id: &'static str,
-    has_write: bool,
     /// The Markdown of the lesson and of its Chinese translation.
     pub(crate) texts: [&'static str; 2],
 }
@@ -26,11 +24,6 @@ impl Scenario {
     /// The scenario of that id.
     pub fn find(id: &str) -> Option<&'static Self> {
         SCENARIOS.iter().find(|scenario| scenario.id == id)
-    }
-
-    /// The default scenario, which is shown if no id or an unknown id is given.
-    pub(crate) fn first() -> &'static Self {
-        Self::find(USUAL_SCENARIO).unwrap_or(&SCENARIOS[0])
     }
 
     /// Parses the lesson with its script, chapters and questions.
@@ -67,11 +60,6 @@ impl Scenario {
 
     pub fn has_questions(&self) -> bool {
         self.lesson().guide.is_some()
-    }
-
-    /// Whether the scenario lets the reader send a write.
-    pub(crate) const fn is_lesson(&self) -> bool {
-        self.has_write
     }
 
     /// Checks the lesson against the stricter rules for bundled lessons, and returns the violations.

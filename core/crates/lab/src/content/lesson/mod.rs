@@ -252,6 +252,7 @@ impl Lesson {
     }
 
     /// The first paragraph below the title, without formatting.
+    #[cfg(test)]
     pub(crate) const fn summary(&self) -> &Text {
         &self.source.summary
     }

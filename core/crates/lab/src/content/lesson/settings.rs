@@ -153,7 +153,7 @@ impl Settings {
                 continue;
             }
             let value = value.trim();
-            let unquoted = value.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+            let unquoted = value.strip_circumfix('"', '"');
             self.0.push(Setting {
                 line,
                 key,

@@ -10,7 +10,6 @@ mod tests;
 pub use crate::content::lesson::task::Task;
 pub use crate::content::lesson::task::attempt::Attempt;
 pub(crate) use crate::content::lesson::task::attempt::request_arrival;
-pub(crate) use crate::content::lesson::task::judge::ATTEMPT_STEPS_MAX;
 pub use crate::content::lesson::task::judge::{AttemptOutcome, Judge};
 pub use crate::content::lesson::task::rules::is_fault;
 pub(crate) use menu::MenuFilter;

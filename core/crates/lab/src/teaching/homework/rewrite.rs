@@ -146,7 +146,7 @@ impl Rewriter<'_> {
             ("zab check" | "zab solution", _) => self.command(line),
             ("task", "goal" | "offer") | ("map", "fact") => {
                 let fact = line[key.len()..].trim_start_matches([':', '：']).trim();
-                let unquoted = fact.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+                let unquoted = fact.strip_circumfix('"', '"');
                 format!("{key}: {}", self.command(unquoted.unwrap_or(fact)))
             }
             ("write", "client" | "path" | "data") | ("map", "write" | "compare") => line.to_owned(),

@@ -208,7 +208,7 @@ fn comparable<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
 }
 
 fn masked(line: &str) -> String {
-    let line = line.strip_suffix('¶').unwrap_or(line);
+    let line = line.trim_suffix('¶');
     let zero = "Thu Jan 01 00:00:00 UTC 1970";
     // Sort the paths, because the real server returns the ephemerals of a session in hash order.
     if let Some(paths) = line.strip_prefix("[/") {

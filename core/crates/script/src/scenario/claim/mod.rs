@@ -204,11 +204,6 @@ impl ClaimContext<'_> {
         }
     }
 
-    /// Describes the actual state, for the message about a failed `until` or `expect`.
-    pub(crate) fn saw(&self, claim: &Claim) -> String {
-        self.reason(claim).en
-    }
-
     /// Like [`Self::saw`], in both languages. What a script would spell the same way stays as it is.
     pub fn reason(&self, claim: &Claim) -> Text {
         match &claim.fact {

@@ -392,7 +392,7 @@ fn declared(
 
 /// `10x`, or just `10`.
 fn factor(piece: &Piece) -> Result<u32, ScriptError> {
-    let digits = piece.text.strip_suffix('x').unwrap_or(&piece.text);
+    let digits = piece.text.trim_suffix('x');
     Ok(value::number(&piece.part(0, digits), FACTOR, 1, 10_000)? as u32)
 }
 

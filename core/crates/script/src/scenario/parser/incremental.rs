@@ -130,7 +130,8 @@ fn depth_change(line: &str) -> isize {
 /// Whether a file that begins with these bytes is a run file of any format, and so no script.
 pub fn is_run_file(start: &[u8]) -> bool {
     let text = decode_lossy(&start[..start.len().min(1024)]);
-    let mut lines = text.split(['\n', '\r']).map(str::trim);
+    // A file that was appended to another has its byte order mark in the middle.
+    let mut lines = (text.split(['\n', '\r'])).map(|it| it.trim_start_matches('\u{feff}').trim());
     let first = lines.find(|it| !it.is_empty() && !it.starts_with('#'));
     first.is_some_and(|it| it.split_whitespace().take(2).eq(["zablab", "live"]))
 }

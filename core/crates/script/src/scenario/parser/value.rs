@@ -50,7 +50,7 @@ pub fn version(piece: &Piece) -> Result<i32, ScriptError> {
         ))
     };
     let negative = piece.text.starts_with('-');
-    let digits = piece.text.strip_prefix('-').unwrap_or(&piece.text);
+    let digits = piece.text.trim_prefix('-');
     let n = decimal(digits).ok_or_else(error)?;
     let n = i64::try_from(n).map_err(|_| error())?;
     i32::try_from(if negative { -n } else { n }).map_err(|_| error())

@@ -155,11 +155,6 @@ impl<S: Source> Assembling<S> {
         (self.done, self.all)
     }
 
-    /// The manifests, the full backup first.
-    pub(crate) fn manifests(&self) -> impl DoubleEndedIterator<Item = &Manifest> {
-        self.links.iter().map(|link| &link.manifest)
-    }
-
     /// The files as they would be in `version-2`. Call this after [`Self::advance`] has returned true.
     pub fn finish(self) -> BTreeMap<FileName, Content> {
         self.files

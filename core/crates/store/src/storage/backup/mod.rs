@@ -35,7 +35,7 @@
 //!   taking    full, incremental, resumed        copying one file of it      look   finding a source's files
 //!   chain     from a backup to its base; its files put together
 //!   verify    can it be restored, and to where: what a trial recovery says (trial)
-//!   restore   a stopped server's files, at any point           whole  a manifest for copied files
+//!   restore   a stopped server's files, at any point
 //!   words     error messages, in both languages                writing  the restored files
 //! ```
 
@@ -51,7 +51,6 @@ mod source;
 mod taking;
 mod trial;
 mod verify;
-mod whole;
 mod words;
 mod writing;
 

@@ -129,14 +129,6 @@ impl<S: Source> Restoring<S> {
         }
     }
 
-    /// Tolerates digest mismatches as [`Verifying::of_real_server`] does. Also writes no digest section if the backup has
-    /// none, because release 3.9 cannot read one when digests are disabled.
-    #[must_use]
-    pub(crate) const fn of_real_server(mut self) -> Self {
-        self.verifying.real_server = true;
-        self
-    }
-
     /// The files of the chain, as they would be in `version-2`.
     pub fn files(&self) -> &BTreeMap<FileName, Content> {
         self.verifying.files()

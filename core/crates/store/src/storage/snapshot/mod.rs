@@ -206,6 +206,7 @@ impl SnapshotWriter {
     }
 
     /// Bytes written so far.
+    #[cfg(test)]
     pub(crate) fn bytes_done(&self) -> u64 {
         self.offset
     }

@@ -452,22 +452,3 @@ fn without_a_record_nothing_is_known_of_a_time_and_no_epoch_is_above_the_last() 
         Err(refused)
     );
 }
-
-#[test]
-fn files_copied_as_they_are_have_a_manifest_too() {
-    let server = server();
-    let files: Files = crate::storage::ReadFiles::names(&server.disk)
-        .into_iter()
-        .map(|name| {
-            let content = crate::storage::ReadFiles::content(&server.disk, &name);
-            (name.clone(), content.expect("listed").clone())
-        })
-        .collect();
-    let manifest = Manifest::of_files(heading("b1", Way::Cold), &files);
-    assert_eq!(manifest.zxid(), zxid(11));
-    let link = Link { manifest, files };
-    let rest = more("i1", &link.manifest, &server.disk).expect("its record stands there");
-    assert_eq!((rest.manifest.bytes(), rest.manifest.zxid()), (0, zxid(11)));
-    let range = verify(&[link, rest]).restorable.expect("nothing is wrong");
-    assert_eq!((range.last, range.last.epoch()), (zxid(11), Epoch(1)));
-}

@@ -129,21 +129,6 @@ impl Database {
         }
     }
 
-    /// Applies only the first `operations` operations of a multi, to simulate a snapshot that sees a half-applied multi. Call
-    /// this on a clone of the database.
-    pub(crate) fn apply_prefix(&mut self, txn: &Txn, operations: usize, rules: TreeRules) {
-        let TxnBody::Multi(all) = &txn.body else {
-            return;
-        };
-        let some = &all[..operations.min(all.len())];
-        if !has_failed(all) && !some.is_empty() {
-            self.multi(&txn.header, some, rules, &mut Vec::new());
-            if !rules.multi_moves_zxid_last {
-                self.last_zxid = self.last_zxid.max(txn.header.zxid);
-            }
-        }
-    }
-
     /// Deletes a session's ephemerals without a transaction. The changes are attributed to the last applied zxid.
     pub(super) fn kill(&mut self, session: SessionId) {
         self.close_without_txn(session, None);

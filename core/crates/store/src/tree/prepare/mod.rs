@@ -143,11 +143,6 @@ impl Prep {
         });
     }
 
-    /// Drops all pending changes, when the server stops leading.
-    pub(crate) fn clear(&mut self) {
-        *self = Self::default();
-    }
-
     /// The number of prepared changes to nodes that wait to be applied. One transaction can make several: a create changes
     /// both the node and its parent.
     pub fn len(&self) -> usize {

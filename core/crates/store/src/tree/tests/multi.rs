@@ -105,21 +105,3 @@ fn only_some_operations_may_stand_in_a_multi() {
     assert_eq!(empty.body, ReplyBody::Multi(Vec::new()));
     assert_eq!(leader.db.tree.stat("/m"), None);
 }
-
-#[test]
-fn a_half_applied_multi_moves_the_last_zxid_only_under_the_old_rule() {
-    let mut leader = Leader::new();
-    let txn = leader.prepare(ALICE, &Request::Multi(vec![create("/a"), create("/b")]));
-    let half = |rules| {
-        let mut db = leader.db.clone();
-        db.apply_prefix(&txn, 1, rules);
-        assert!(db.tree.stat("/a").is_some() && db.tree.stat("/b").is_none());
-        db.last_zxid == txn.header.zxid
-    };
-    assert!(!half(TreeRules::zablab()));
-    let old = TreeRules {
-        multi_moves_zxid_last: false,
-        ..TreeRules::zablab()
-    };
-    assert!(half(old));
-}

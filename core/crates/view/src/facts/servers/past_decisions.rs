@@ -90,7 +90,7 @@ struct Fuzzy {
 
 /// A view of the decisions recorded up to a given step.
 #[derive(Clone, Copy, Debug)]
-pub struct Recall<'a> {
+pub(crate) struct Recall<'a> {
     memory: &'a PastDecisions,
     at: u64,
 }

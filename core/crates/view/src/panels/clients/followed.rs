@@ -9,7 +9,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::facts::servers::log_index::LogIndex;
-use crate::facts::servers::server_row::{Cell, CellState, ServerRow};
+use crate::facts::servers::server_row::CellState;
 use crate::facts::writes::{Fate, Told, WriteId, WriteOnServer, WriteState, Writes};
 use crate::panels::clients::{OutcomeView, data, outcome, place};
 use crate::words::caption;
@@ -327,30 +327,6 @@ fn is_final(world: &World, write: &WriteState) -> bool {
         | Fate::Open
         | Fate::Lost(_)
         | Fate::Dropped(_) => false,
-    }
-}
-
-impl FollowedView {
-    /// The write's cell in one server's row of the UI's table of logs.
-    pub(crate) fn cell(&self, row: &ServerRow) -> Cell {
-        let told = self.told_by.map_or(Told::Nobody, Told::Ok);
-        self.on(row.id)
-            .map(|place| place.cell(told))
-            .unwrap_or_default()
-    }
-
-    /// The write's zxid on one server.
-    pub(crate) fn number(&self, server: ServerId) -> Option<Zx> {
-        self.on(server)?.zxid
-    }
-
-    /// Whether a server shows other data, because a concurrent write overwrote this one.
-    pub(crate) fn is_displaced(&self, server: ServerId) -> bool {
-        self.on(server).is_some_and(|place| place.displaced)
-    }
-
-    fn on(&self, server: ServerId) -> Option<&WriteOnServer> {
-        self.places.iter().find(|place| place.server == server)
     }
 }
 

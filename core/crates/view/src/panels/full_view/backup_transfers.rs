@@ -53,26 +53,6 @@ pub enum TransferDirection {
     Waits,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pace {
-    /// The transfer has not started.
-    Stands,
-    /// The transfer takes no time.
-    AtOnce,
-    /// The transfer is in progress.
-    Moves,
-}
-
-impl CargoView {
-    pub(crate) fn pace(&self) -> Pace {
-        match self.course {
-            TransferDirection::Waits => Pace::Stands,
-            _ if self.sent_us == self.due_us => Pace::AtOnce,
-            _ => Pace::Moves,
-        }
-    }
-}
-
 /// The id of the transfer that started in the step numbered `step`.
 pub const fn id(step: u64) -> u64 {
     CARGO | step

@@ -81,25 +81,6 @@ impl Strip {
         }
     }
 
-    /// The layout for lessons: only the tracked write (column `followed`) is shown on its own, and all earlier writes are
-    /// collapsed. If the write has no column yet, it gets an empty one.
-    pub(crate) fn around(columns: &Columns, followed: Option<usize>) -> Self {
-        let skip = followed.unwrap_or(columns.shown.len());
-        Self {
-            fold: joined(columns.fold, &columns.shown[..skip]),
-            columns: vec![followed.map_or_else(Zx::default, |at| columns.shown[at])],
-            later: None,
-            open: Vec::new(),
-            lost: Vec::new(),
-            given_up: Vec::new(),
-            lens: Some(0),
-            epochs: Vec::new(),
-            next_epoch: None,
-            skip,
-            older: columns.fold.is_some(),
-        }
-    }
-
     /// The cells of a server's row without the collapsed older ones. The first cell belongs to the first of `self.columns`.
     pub fn cells<'a>(&self, row: &'a ServerRow) -> &'a [Cell] {
         row.cells.get(self.skip..).unwrap_or_default()

@@ -79,7 +79,7 @@ impl Font {
             return self.shortened(room, text);
         }
         let end = &text[text.char_indices().nth_back(3).map_or(0, |(at, _)| at)..];
-        let end = end.strip_prefix("00").unwrap_or(end);
+        let end = end.trim_prefix("00");
         match self.shortened(room - self.width(end), text) {
             start if start.is_empty() => self.fitting(room, &[format!("…{end}")]),
             start => start + end,

@@ -230,7 +230,8 @@ fn disagreement(
         .then(|| Checked::Wrong("The server has no snapshot left to compare it with.".to_owned()))
 }
 
-/// Recovers from a snapshot of the server, unless that no longer has the length `len`.
+/// Recovers from a snapshot of the server, unless that no longer has the length `len`, or is too
+/// large for a tree in memory.
 fn replay_onto(
     path: &Path,
     name: &FileName,
@@ -239,7 +240,10 @@ fn replay_onto(
 ) -> Option<Recovery> {
     let end = data_dir::end_of(path, name).ok()?;
     let content = end.or_else(|| data_dir::content(path, &mut 0).ok());
-    files.insert(name.clone(), content.filter(|it| it.len() == len)?);
+    files.insert(
+        name.clone(),
+        content.filter(|it| it.len() == len && len <= data_dir::CONTENT_MAX)?,
+    );
     let mut work = Recovering::new(&files, &trial_options(None));
     work.stream_snapshot(name.clone(), Box::new(File::open(path).ok()?.take(len)));
     Some(layout::finish_with_progress(work))

@@ -204,7 +204,7 @@ pub fn port(text: &str) -> Option<u16> {
 
 /// Parses a host that is written as an IP address.
 pub fn literal(host: &str) -> Option<IpAddr> {
-    let bare = host.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+    let bare = host.strip_circumfix('[', ']');
     let without_zone = bare.unwrap_or(host).split('%').next()?;
     let six = without_zone.parse::<Ipv6Addr>().ok().map(IpAddr::from);
     six.or_else(|| host.parse().ok())

@@ -58,10 +58,16 @@ fn mistake(key: &str, entries: &Entries, beats: &[&str]) -> Option<String> {
         ["question", number, "en"] => ["at", "a.en", "b.en"]
             .iter()
             .find_map(|part| missing(&format!("question.{number}.{part}"))),
+        ["question", number, "a", "en"] => missing(&format!("question.{number}.en")),
         ["question", number, letter, "why", "en"] => {
             missing(&format!("question.{number}.{letter}.en"))
         }
         ["write", "client"] | ["write", _, "path"] => missing("write.path"),
+        ["end", "from" | "tools"] | ["free", _, "en"]
+            if let Some(what) = missing("end.challenge.en") =>
+        {
+            Some(what)
+        }
         ["end", "tools"] => {
             let unknown = value.lines().find(|word| Tool::named(word).is_none());
             unknown.map(|word| format!("expected {}, found {word:?}", Tool::words()))

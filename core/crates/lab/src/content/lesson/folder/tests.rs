@@ -166,6 +166,18 @@ fn a_mistake_in_the_texts_is_named_with_its_key() {
             "question.1.en",
             "b.en is missing",
         ),
+        (
+            "\nen = \"The power comes",
+            "\n# \"",
+            "question.1.a.en",
+            "question.1.en is missing",
+        ),
+        (
+            "challenge.",
+            "# ",
+            "free.1.en",
+            "end.challenge.en is missing",
+        ),
         ("truth-at", "truth-on", "question.1.truth-on", "no such key"),
         (
             "path = \"/order\"",
