@@ -9,7 +9,6 @@
 //! text says, and no property may be broken unless the script says that it must be.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -126,7 +125,7 @@ fn run(program: &Arc<Program>, show: &Show) -> Result<(String, Runner), String> 
     let mut text = String::new();
     let keep = |piece: &str| {
         text.push_str(piece);
-        Ok::<(), Infallible>(())
+        Ok::<(), !>(())
     };
     let Ok((runner, progress)) = tell(
         Runner::new(Arc::clone(program), Options::default()),

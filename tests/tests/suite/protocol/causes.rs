@@ -152,11 +152,11 @@ fn two_causes_that_each_break_a_guarantee_are_both_named() {
     else {
         panic!("one cause is not enough");
     };
-    assert!(matches!(
+    std::assert_matches!(
         &causes[..],
         [BrokenAssumption::Damaged(damage), BrokenAssumption::SwitchOff(Switch::FsyncBeforeAck)]
             if damage.kind == DamageKind::Lying
-    ));
+    );
 }
 
 #[test]

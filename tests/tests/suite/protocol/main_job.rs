@@ -70,13 +70,13 @@ fn each_return_is_synchronised_by_the_right_plan() {
     // S2 lacks the last ten transactions, which the leader still has in memory.
     let (peer, plan) = last(2);
     assert_eq!((plan.mode, plan.count), (SyncMode::Diff, 10));
-    assert!(matches!(plan.reason, SyncReason::InCommittedLog { min, .. } if min <= peer));
+    std::assert_matches!(plan.reason, SyncReason::InCommittedLog { min, .. } if min <= peer);
     // S1 lacks 600 transactions, but the leader keeps only 500 in memory.
     let (peer, plan) = last(1);
     assert_eq!((plan.mode, plan.count), (SyncMode::Snap, 0));
     assert_eq!(plan.zxid.counter(), 600);
     assert!(peer.epoch() < plan.zxid.epoch());
-    assert!(matches!(plan.reason, SyncReason::TooOld { min, .. } if min.counter() == 101));
+    std::assert_matches!(plan.reason, SyncReason::TooOld { min, .. } if min.counter() == 101);
 }
 
 #[test]

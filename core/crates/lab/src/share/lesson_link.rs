@@ -155,7 +155,7 @@ mod tests {
         let fragment = files("# Two disks of five: does the write survive?\n", None).fragment();
         for cut in "lesson=".len()..fragment.len() {
             let read = LessonFiles::from_fragment(&fragment[..cut]);
-            assert!(matches!(read, Some(Err(why)) if why.en.contains("cut off")));
+            std::assert_matches!(read, Some(Err(why)) if why.en.contains("cut off"));
         }
     }
 
@@ -238,13 +238,13 @@ mod tests {
     #[test]
     fn no_more_than_the_limit_is_unpacked() {
         let read = |len| LessonFiles::from_fragment(&files(&"a".repeat(len), None).fragment());
-        assert!(matches!(read(LESSON_BYTES_MAX), Some(Ok(_))));
+        std::assert_matches!(read(LESSON_BYTES_MAX), Some(Ok(_)));
         for len in [
             LESSON_BYTES_MAX + 1,
             8 * LESSON_BYTES_MAX,
             2 * FILE_BYTES_MAX,
         ] {
-            assert!(matches!(read(len), Some(Err(why)) if why.en.contains("256 KiB")));
+            std::assert_matches!(read(len), Some(Err(why)) if why.en.contains("256 KiB"));
         }
     }
 }

@@ -122,7 +122,7 @@ fn a_link_may_name_its_moment_and_needs_no_digest() {
     }
     let lost = opened(&format!("at=beat:nowhere&run={run}"), None);
     assert_eq!(lost.notice().map(|n| n.kind), Some(NoticeKind::Refused));
-    assert!(matches!(Shared::action("at=1&run=%4", None), Some(Err(_))));
+    std::assert_matches!(Shared::action("at=1&run=%4", None), Some(Err(_)));
 }
 
 #[test]

@@ -375,7 +375,7 @@ mod tests {
         content.write(HEADER_LEN, &frame(&[7; 40]));
         content.set_len(64 << 20);
         let mut log = LogFile::open("log.1".into(), content).expect("it has a header");
-        assert!(matches!(log.pass(), Ok(Ok(Passed { ended: true, .. }))));
+        std::assert_matches!(log.pass(), Ok(Ok(Passed { ended: true, .. })));
         assert_eq!(log.pass(), Ok(Err(StopWhy::Padding)));
         assert_eq!(log.window.at, HEADER_LEN, "one read is enough");
         assert!(log.window.bytes.len() < 100, "{}", log.window.bytes.len());

@@ -2,7 +2,6 @@
 //! `verify`, `restore` and `prune` all ask here, so they agree.
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::fmt;
 
 use zablab_core::model::Zxid;
@@ -210,7 +209,7 @@ pub fn until(files: &Files, chain: &Chain, zxid: Zxid) -> Result<Rebuilt, Refusa
     let Ok((recovery, exactness)) = exactness::by_fitting_rules(options.rules, |rules| {
         let recovery = layout::recover(files, &RecoverOptions { rules, ..options });
         let exactness = exactness::judge(files, &recovery, finished.as_slice());
-        Ok::<_, Infallible>((recovery, exactness))
+        Ok::<_, !>((recovery, exactness))
     });
     if matches!(recovery.outcome, Err(StartRefusal::Disorder(_)))
         && let Some(files) = without_repeats(files)

@@ -298,6 +298,6 @@ fn with_the_fsync_before_the_ack_the_same_power_loss_takes_nothing() {
     assert_eq!(histories.judge(), []);
     let last = histories.stories.iter().find(|story| story.last);
     let last = last.and_then(|story| story.asked.last()).expect("it asked");
-    assert!(matches!(*last.request, Request::GetData { .. }));
-    assert!(matches!(last.outcome, RequestOutcome::Told { .. }));
+    std::assert_matches!(*last.request, Request::GetData { .. });
+    std::assert_matches!(last.outcome, RequestOutcome::Told { .. });
 }

@@ -230,10 +230,7 @@ fn a_lost_write_keeps_its_verdicts_but_is_not_told_as_a_wrong_digest_or_recovery
         .of(Property::S15)
         .violation()
         .map(|it| it.what.clone());
-    assert!(matches!(
-        what,
-        Some(BreachDetail::ServesWithoutLostWrite { .. })
-    ));
+    std::assert_matches!(what, Some(BreachDetail::ServesWithoutLostWrite { .. }));
     assert_eq!(verdicts.of(Property::S14).as_bool(), Some(false));
     let told = moves_of(runner.timeline());
     let named = Vec::from_iter(incidents(&told).filter_map(|it| match it {

@@ -297,7 +297,7 @@ fn a_failover_ends_in_detection_if_the_leader_returns_in_time() {
     let failover = all.find(|it| it.kind == EpisodeKind::Failover);
     let state = failover.expect("a failover").at(u64::MAX);
     assert_eq!(state.phase, Some(EpisodePhase::Detection));
-    assert!(matches!(state.ending, Some(EpisodeEnding::StillLeads(id)) if id.0 == 3));
+    std::assert_matches!(state.ending, Some(EpisodeEnding::StillLeads(id)) if id.0 == 3);
 }
 
 #[test]
@@ -311,7 +311,7 @@ fn a_failover_ends_when_a_new_member_list_gives_the_leader_its_quorum_back() {
     let mut all = episodes.all().iter();
     let failover = all.find(|it| it.kind == EpisodeKind::Failover);
     let state = failover.expect("a failover").at(u64::MAX);
-    assert!(matches!(state.ending, Some(EpisodeEnding::StillLeads(id)) if id.0 == 4));
+    std::assert_matches!(state.ending, Some(EpisodeEnding::StillLeads(id)) if id.0 == 4);
 }
 
 #[test]

@@ -446,7 +446,7 @@ fn a_long_run_is_played_in_slices_and_only_so_far() {
     ));
     let slices = std::iter::from_fn(|| draft.work().then_some(())).count();
     assert!((50..200).contains(&slices) && draft.is_cut_short());
-    assert!(matches!(&draft.problems()[..], [it] if it.line == 7 && !it.is_error));
+    std::assert_matches!(&draft.problems()[..], [it] if it.line == 7 && !it.is_error);
     assert_eq!(
         draft.insert_chapter(&PreviewMoment::Chapter("a".to_owned())),
         None

@@ -152,10 +152,7 @@ fn own_places(frame: &Frame) -> Vec<(Option<u32>, bool)> {
 fn by_gossip_a_seat_has_two_owners_and_one_of_them_is_forgotten() {
     let mut lab = past_question("gossip", "split", "two-ok");
     let [here, there] = answers(&lab);
-    assert!(matches!(
-        here,
-        ClientOutcome::Asked(OutcomeView::Confirmed(..))
-    ));
+    std::assert_matches!(here, ClientOutcome::Asked(OutcomeView::Confirmed(..)));
     assert_eq!(there, ClientOutcome::Asked(OutcomeView::Pending));
     assert_eq!(
         own_places(&lab.frame()),
@@ -169,10 +166,7 @@ fn by_gossip_a_seat_has_two_owners_and_one_of_them_is_forgotten() {
     assert!(gone(&lab.frame()), "the newer booking stands everywhere");
     assert_eq!(lab.ledger().lost, 1);
     let [_, there] = answers(&lab);
-    assert!(matches!(
-        there,
-        ClientOutcome::Asked(OutcomeView::Failed(..))
-    ));
+    std::assert_matches!(there, ClientOutcome::Asked(OutcomeView::Failed(..)));
 }
 
 #[test]

@@ -242,7 +242,7 @@ fn a_lesson_turns_to_its_second_write_and_free_play_stays_with_the_first() {
     finish(&mut lab);
     assert!(lab.frame().step > kept.unsigned_abs());
     assert_eq!(told_about(&lab), "order 4");
-    assert!(matches!(followed(&lab).answer, ClientOutcome::Asked(_)));
+    std::assert_matches!(followed(&lab).answer, ClientOutcome::Asked(_));
 }
 
 #[test]

@@ -257,7 +257,7 @@ fn a_sandbox_maps_its_election_until_it_has_a_write() {
     act_on_stage(&mut lab, Operation::Write(ServerId(1)));
     let own = lab.saved();
     act(&mut lab, MapAction::Open(None));
-    assert!(matches!(shown(&lab).request.subject, Subject::Write(_)));
+    std::assert_matches!(shown(&lab).request.subject, Subject::Write(_));
     assert_watchable(&mut lab);
     lab.dispatch(Action::BackToLesson);
     assert_eq!(lab.saved(), own);

@@ -111,7 +111,7 @@ fn a_quote_wins_over_a_topic_and_no_other_choice_reads_a_sentence() {
         (candidates.named("replay"), candidates.best())
     };
     let replay = shown(&lesson).0;
-    assert!(matches!(replay, Still::Earlier(1..)));
+    std::assert_matches!(replay, Still::Earlier(1..));
     assert_eq!(choices(Text::default()), (Some(replay), replay));
     for line in [
         Text::new("It replays all.", ""),
@@ -136,7 +136,7 @@ fn a_setting_without_effect_is_reported_with_its_line() {
     ] {
         let lesson = lesson("All agree", setting, question);
         let problems = Handout::picture_problems(&lesson);
-        assert!(matches!(&problems[..], [it] if it.line == 10 && it.what.en.contains(advice)));
+        std::assert_matches!(&problems[..], [it] if it.line == 10 && it.what.en.contains(advice));
         assert_eq!(shown(&lesson).0, Still::AtRest);
     }
 }

@@ -51,7 +51,7 @@ fn an_overruled_write_that_is_still_on_a_disk_is_not_said_to_be_nowhere() {
     ));
     let frame = lab.frame();
     let write = frame.followed.as_ref().expect("there is a write");
-    assert!(matches!(write.fate, Fate::Dropped(Gone::Overruled { .. })));
+    std::assert_matches!(write.fate, Fate::Dropped(Gone::Overruled { .. }));
     assert_eq!(write.durable_on, [ServerId(3)]);
     assert!(
         said(&lab).contains("S3 logged the write but did not lead the new epoch"),

@@ -148,7 +148,7 @@ fn a_quota_command_says_what_failed() {
 fn a_task_asks_again_until_it_is_answered() {
     let mut task = task("get /a");
     let asked = task.next(None);
-    assert!(matches!(asked, Next::Ask(_)));
+    std::assert_matches!(asked, Next::Ask(_));
     assert_eq!(task.next(None), asked);
     let lost = failed(ErrorCode::ConnectionLoss);
     let said = vec!["KeeperErrorCode = ConnectionLoss for /a".to_owned()];

@@ -191,7 +191,7 @@ fn a_monitor_without_a_replay_names_no_correction() {
     let violation = verdict.violation().expect("two leaders");
     let named = BrokenAssumption::SwitchesUntried;
     assert_eq!(violation.assumption, Some(named));
-    assert!(matches!(violation.what, BreachDetail::TwoLeaders { .. }));
+    std::assert_matches!(violation.what, BreachDetail::TwoLeaders { .. });
 }
 
 #[test]

@@ -131,7 +131,7 @@ mod tests {
             ParsedFrame::End(StopWhy::Padding, 0..0)
         );
         assert_eq!(changed(52, 0), ParsedFrame::End(StopWhy::NoEndByte, 0..53));
-        assert!(matches!(changed(30, 1), ParsedFrame::Damaged(c) if c.offset == 100));
-        assert!(matches!(changed(8, 0x80), ParsedFrame::Damaged(c) if c.offset == 108));
+        std::assert_matches!(changed(30, 1), ParsedFrame::Damaged(c) if c.offset == 100);
+        std::assert_matches!(changed(8, 0x80), ParsedFrame::Damaged(c) if c.offset == 108);
     }
 }

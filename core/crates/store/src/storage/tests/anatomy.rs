@@ -147,7 +147,7 @@ fn a_flipped_bit_a_torn_tail_and_a_lost_end_byte_are_told_apart() {
     let sound = server.disk.clone();
     server.disk.flip(&name, at.start + 30, 0);
     let found = verdict(&server.disk, last);
-    assert!(matches!(found, PartStatus::Damaged(Why::Checksum { .. })));
+    std::assert_matches!(found, PartStatus::Damaged(Why::Checksum { .. }));
     server.disk = sound.clone();
     server.disk.zero(&name, at.start + 40..at.end);
     let PartStatus::Torn(kept) = verdict(&server.disk, last) else {
@@ -157,7 +157,7 @@ fn a_flipped_bit_a_torn_tail_and_a_lost_end_byte_are_told_apart() {
     server.disk = sound.clone();
     server.disk.zero(&name, at.start + 10..at.end);
     let found = verdict(&server.disk, last);
-    assert!(matches!(found, PartStatus::Torn(kept) if kept <= 10));
+    std::assert_matches!(found, PartStatus::Torn(kept) if kept <= 10);
     // Corrupt the end-of-record byte of the second-to-last record. The record after it must still be reported as intact.
     server.disk = sound;
     server.disk.flip(&name, at.start - 1, 1);
@@ -203,7 +203,7 @@ fn a_snapshot_is_its_items_and_the_first_wrong_seal_is_the_end() {
         .into_iter()
         .find(|part| matches!(spoiled.dissect(part).1, PartStatus::Damaged(_)));
     let seal = damaged.expect("a seal is wrong");
-    assert!(matches!(seal.kind, PartKind::Item(ItemKind::Seal, _)));
+    std::assert_matches!(seal.kind, PartKind::Item(ItemKind::Seal, _));
     let cut = Content::from(&bytes[..bytes.len() / 2]);
     let cut = anatomy(name, &cut, 50);
     assert_covers(&cut);

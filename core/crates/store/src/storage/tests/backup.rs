@@ -248,15 +248,15 @@ fn a_file_that_vanishes_breaks_a_backup_and_a_full_vault_only_stops_it() {
     };
     assert_eq!(stopped, Stopped::Fault(SourceFault::Full));
     let state = taking.manifest(9).state;
-    assert!(matches!(state, ManifestState::Taking { done, all } if done < all));
+    std::assert_matches!(state, ManifestState::Taking { done, all } if done < all);
     let links = vec![Link {
         manifest: taking.manifest(9),
         files: store.0.clone(),
     }];
-    assert!(matches!(
+    std::assert_matches!(
         verify(&links).restorable,
         Err(NotRestorable::Incomplete { .. })
-    ));
+    );
     // Once there is space again, the backup can continue where it stopped or resume from its manifest.
     store.1 = 9_000;
     let mut other = Small(store.0.clone(), store.1);
@@ -285,7 +285,7 @@ fn a_file_that_vanishes_breaks_a_backup_and_a_full_vault_only_stops_it() {
         why,
         Stopped::Broken(BrokenReason::Vanished("log.100000001".into()))
     );
-    assert!(matches!(racing.manifest(9).state, ManifestState::Broken(_)));
+    std::assert_matches!(racing.manifest(9).state, ManifestState::Broken(_));
 }
 
 #[test]
@@ -294,10 +294,10 @@ fn damage_in_the_source_is_no_end_of_the_log() {
     let mut disk = server.disk.clone();
     assert!(disk.flip("log.100000007", 40, 3));
     let taken = finish(Taking::full(heading("b1", SNAPSHOT_FIRST)), &disk);
-    assert!(matches!(
+    std::assert_matches!(
         taken.map(|link| link.manifest),
         Err(Stopped::Broken(BrokenReason::Damaged { offset: 16, .. }))
-    ));
+    );
     // A torn record ends the log.
     let mut torn = server.disk.clone();
     let end = torn.file("log.100000007").expect("there").data_end();
@@ -418,10 +418,7 @@ fn no_backup_jumps_over_the_end_of_an_epoch_within_one_log() {
     let parent = full("b1", &server.disk).manifest;
     let mut slow = Taking::full(heading("b2", SNAPSHOT_FIRST));
     let begun = slow.advance(&server.disk, &mut Files::new(), u64::MAX);
-    assert!(matches!(
-        begun,
-        Ok(CopyResult::Copied { finished: true, .. })
-    ));
+    std::assert_matches!(begun, Ok(CopyResult::Copied { finished: true, .. }));
     let (after, found) = (zxid(11), Zxid::new(Epoch(2), 1));
     server.run_at(found, &Request::CreateSession { timeout_ms: 4_000 });
     assert!(more("i1", &parent, &server.disk).is_ok());

@@ -152,7 +152,7 @@ fn damage_ends_a_scan() {
     assert_eq!(reason(0, b"XXXX"), Err((0, Why::Magic(*b"XXXX"))));
     assert_eq!(reason(24, &[0xFF; 4]), Err((24, Why::Length(-1))));
     assert_eq!(reason(24, &[0x7F; 4]), Err((24, Why::Length(0x7F7F_7F7F))));
-    assert!(matches!(reason(40, b"?"), Err((16, Why::Checksum { .. }))));
+    std::assert_matches!(reason(40, b"?"), Err((16, Why::Checksum { .. })));
     assert!(
         matches!(reason(4, b"????"), Ok(z) if z.len() == 4),
         "the version is not read"

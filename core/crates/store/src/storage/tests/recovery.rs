@@ -120,7 +120,7 @@ fn a_gap_right_after_the_snapshot_is_refused_by_us_alone() {
         assert_eq!(zxid_of(&recover(&server.disk, &options)), Some(zxid(6)));
     }
     let refused = recover(&server.disk, &ZABLAB).outcome;
-    assert!(matches!(&refused, Err(StartRefusal::Gap(g)) if g.after == Zxid::ZERO));
+    std::assert_matches!(&refused, Err(StartRefusal::Gap(g)) if g.after == Zxid::ZERO);
     let anyway = RecoverOptions {
         gaps: GapRule::Ignore,
         ..ZABLAB
@@ -154,7 +154,7 @@ fn a_lost_end_byte_in_the_middle_hides_good_records() {
     server.disk.delete("log.100000006");
     assert_eq!(zxid_of(&recover(&server.disk, &V3_8_0)), Some(zxid(1)));
     let refused = recover(&server.disk, &ZABLAB).outcome;
-    assert!(matches!(refused, Err(StartRefusal::Damaged(stop)) if stop.hides == Some(zxid(3))));
+    std::assert_matches!(refused, Err(StartRefusal::Damaged(stop)) if stop.hides == Some(zxid(3)));
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn a_flipped_bit_in_the_log_stops_every_release() {
         let Err(StartRefusal::Corrupt(corrupt)) = refused else {
             panic!("{refused:?}");
         };
-        assert!(matches!(corrupt.why, Why::Checksum { .. }));
+        std::assert_matches!(corrupt.why, Why::Checksum { .. });
     }
 }
 
@@ -184,7 +184,7 @@ fn bad_snapshots_fall_back_to_older_ones() {
             file: "snapshot.100000007".into()
         }
     );
-    assert!(matches!(&recovery.report[1], Finding::SnapshotCorrupt(_)));
+    std::assert_matches!(&recovery.report[1], Finding::SnapshotCorrupt(_));
     assert_eq!(recovery.outcome, Ok(server.db));
     server.disk.flip("snapshot.0", 100, 0);
     let refused = recover(&server.disk, &V3_8_0).outcome;
@@ -234,10 +234,10 @@ fn an_empty_disk_is_trusted_by_default_or_by_its_marker() {
 fn an_empty_newest_log_is_removed_since_3_9_3() {
     let mut server = three_logs();
     put(&mut server.disk, "log.100000007", b"");
-    assert!(matches!(
+    std::assert_matches!(
         recover(&server.disk, &V3_8_0).outcome,
         Err(StartRefusal::Corrupt(_))
-    ));
+    );
     let recovery = recover(&server.disk, &V3_9_4);
     assert_eq!(zxid_of(&recovery), Some(zxid(6)));
     assert_eq!(

@@ -99,7 +99,7 @@ fn the_example_is_played_from_its_set_up_to_its_takeaway() {
     let told = lab.story_view();
     assert!(told.is_end);
     let last = told.prose.get(Lang::En).last();
-    assert!(matches!(last, Some(Node::Element(Element::Takeaway, _))));
+    std::assert_matches!(last, Some(Node::Element(Element::Takeaway, _)));
     assert_eq!(
         lab.results(),
         [("two-disks", Some(false)), ("new-leader", Some(true))]

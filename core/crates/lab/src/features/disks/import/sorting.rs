@@ -502,6 +502,6 @@ mod tests {
         assert!(matches!(long, Err(Refused::Limit(_))), "{long:?}");
         let mut sorting = Sorting::default();
         let all = (0..=FILES_MAX).map(|i| sorting.file(&format!("log.{i}"), 0));
-        assert!(matches!(all.last(), Some(Err(Refused::Limit(_)))));
+        std::assert_matches!(all.last(), Some(Err(Refused::Limit(_))));
     }
 }
