@@ -20,7 +20,8 @@ fn released_vaults_are_listed_and_pruned() {
         assert_eq!(before["zxid"], chain["last"]["zxid"]);
 
         // The archive's directory has moved, and this machine's clock may be behind the release's.
-        run("full --from data/s1 --as today");
+        let today = "backup full --from data/s1 --to vault --as today --json";
+        printed_json(&release, today).expect(today);
         let path = release.root().join("vault/today/manifest.json");
         let bytes = fs::read(&path).expect("it was taken");
         let mut manifest: Value = serde_json::from_slice(&bytes).expect("it is JSON");

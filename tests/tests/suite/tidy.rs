@@ -123,8 +123,9 @@ fn modules_form_no_cycle() {
             let others = used.filter(|used| used != own);
             needs.entry((*own).to_owned()).or_default().extend(others);
         }
-        // The modules of `telling` happen to be independent of each other.
-        let has_imports = needs.values().any(|it| !it.is_empty()) || folder.ends_with("telling");
+        // The modules of these two happen to be independent of each other.
+        let is_independent = folder.ends_with("telling") || folder.ends_with("data_dir");
+        let has_imports = needs.values().any(|it| !it.is_empty()) || is_independent;
         assert!(needs.len() > 1 && has_imports, "{folder} is read");
         // Repeatedly remove a module whose dependencies have all been removed. Any modules that remain are in a cycle or
         // depend on one.

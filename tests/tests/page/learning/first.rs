@@ -4,6 +4,7 @@ use std::fs;
 
 use serde_json::json;
 use zablab_core::lab::Lab;
+use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser, temp_folder};
 use zablab_tests::{Extent, sweep};
 
@@ -61,10 +62,11 @@ fn the_loading_screen_knows_the_first_lesson_and_every_title() {
         let known = "JSON.parse(document.getElementById('first-lessons').textContent)";
         let known = page.value(known).await;
         assert_eq!(known["first"], Lab::lessons()[0]);
-        for (id, title) in Lab::scenarios() {
+        for scenario in SCENARIOS {
+            let (id, title) = (scenario.id, scenario.title());
             let has_article = dist().join(format!("read/en/{id}.html")).is_file();
             assert_eq!(
-                known["lessons"][&id],
+                known["lessons"][id],
                 json!([title.en, title.zh, has_article])
             );
         }

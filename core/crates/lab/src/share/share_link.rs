@@ -39,7 +39,7 @@ pub(crate) enum LinkDestination {
 
 impl Shared {
     /// Encodes the run as a URL fragment, without the `#`.
-    pub(crate) fn fragment(&self) -> String {
+    pub fn fragment(&self) -> String {
         let (at, digest) = (self.at, self.digest);
         format!("at={at}&digest={digest:08x}&run={}", encoded(&self.script))
     }

@@ -69,7 +69,8 @@ impl Vault {
     pub fn take(&mut self, verb: &str, ensemble: &Ensemble, on_disk: &[Entry]) -> bool {
         ensemble.export(&self.room.join("data/version-2"));
         let before = self.backups.last().cloned();
-        let done = self.run(&format!("{verb} --from data --log-dir data"));
+        let line = format!("{verb} --from data --log-dir data --to vault --json");
+        let done = told_in(&self.room, &line);
         self.note_new_backup(ensemble, on_disk);
         if let (0, Some(before), Some(new)) = (done.code, before, self.backups.last()) {
             assert_ne!(new.id, before.id, "{done:?}");
