@@ -194,7 +194,7 @@ pub enum Action {
     DeleteBranch(usize),
     /// Compares two branches. `None` ends the comparison.
     Compare(Option<(usize, usize)>),
-    /// Shows or hides a second run, with the bug fixed, next to a run that demonstrates a bug; see [`crate::Lab::compares`].
+    /// Shows or hides a second run, with the bug fixed, next to a run that demonstrates a bug; see `Lab::compares`.
     Beside(bool),
     /// Shows the present moment with the servers unfolded, or in the client's view.
     Layout(zablab_view::stage::StageLayout),

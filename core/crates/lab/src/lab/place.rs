@@ -10,7 +10,7 @@ use crate::features::action::Action;
 use crate::playing::reader::{Activity, Given};
 
 impl Lab {
-    /// How often [`Self::leaving`] leads back before the reader is in the lesson or the sandbox.
+    /// How often `leaving` leads back before the reader is in the lesson or the sandbox.
     pub fn detour_depth(&self) -> u8 {
         let below = self.maps.player_below(&self.player);
         let has_left = below.activity().way_back().is_some() && below.run.shown() != 0;

@@ -9,7 +9,7 @@ use crate::features::editor::Draft;
 use crate::lab::Handout;
 
 impl Lesson {
-    /// Runs the lesson with its own seed, and if all claims hold, with each of [`OTHER_SEEDS`]
+    /// Runs the lesson with its own seed, and if all claims hold, with each of `OTHER_SEEDS`
     /// other seeds. It also checks what articles and homework would make of the lesson.
     pub fn check(&self) -> Checked {
         self.check_within(u64::MAX)

@@ -72,7 +72,7 @@ pub enum ConsoleCommand {
     },
     /// Asks a server for its state.
     FourLetter {
-        /// One of [`super::verbs::FOUR_LETTER_WORDS`].
+        /// One of `FOUR_LETTER_WORDS`.
         word: &'static str,
         /// The server to ask. The default is the client's server.
         server: Option<ServerId>,

@@ -1,7 +1,7 @@
 //! The errors of the console.
 //!
 //! An error prints the same English lines as `zkCli.sh`. Where this console adds something or behaves differently,
-//! [`ConsoleError::advice`] says so in both languages.
+//! `ConsoleError::advice` says so in both languages.
 
 use super::options::OptionError;
 use super::verbs::{self, FOUR_LETTER_WORDS};

@@ -59,7 +59,7 @@ pub enum ShellAction {
     Quit,
     /// A server is asked for its state.
     FourLetter {
-        /// One of [`verbs::FOUR_LETTER_WORDS`].
+        /// One of `verbs::FOUR_LETTER_WORDS`.
         word: &'static str,
         /// The server to ask. The default is the client's server.
         server: Option<ServerId>,

@@ -40,7 +40,7 @@ pub enum Action {
     /// A command that is performed now.
     Perform(Arc<Command>),
     /// A client's write with `version=last`, which expects the version that the client last saw for that znode. The request holds
-    /// [`LAST_VERSION`] as a placeholder until the line runs.
+    /// `LAST_VERSION` as a placeholder until the line runs.
     WriteWithLastVersion {
         /// The client whose replies supply the last version.
         client: String,

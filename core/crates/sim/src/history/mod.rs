@@ -27,7 +27,7 @@
 //!
 //! # What it costs
 //!
-//! Checkpoints are [`timeline::INTERVAL`] steps apart, or closer when steps have many outcomes. Their
+//! Checkpoints are `timeline::INTERVAL` steps apart, or closer when steps have many outcomes. Their
 //! memory use is estimated ([`checkpoint`]), and older ones are dropped when it exceeds a budget. A few
 //! extra worlds are cached near the viewed position, so that stepping back replays only a few steps.
 

@@ -1,8 +1,8 @@
-//! Labels the bytes of a file with field names as they are parsed. A `Reader` only decodes values. [`FieldReader`] wraps one, and also
-//! records the name and byte range of each value in [`RecordedFields`].
+//! Labels the bytes of a file with field names as they are parsed. A `Reader` only decodes values. `FieldReader` wraps one, and also
+//! records the name and byte range of each value in `RecordedFields`.
 //!
-//! The UI's hex view of a file and crash recovery must never read the file differently, so both use [`FieldReader`]. The caller names
-//! every value that it reads, and the names are recorded only if the reader was given [`RecordedFields`]. Each field starts where the
+//! The UI's hex view of a file and crash recovery must never read the file differently, so both use `FieldReader`. The caller names
+//! every value that it reads, and the names are recorded only if the reader was given `RecordedFields`. Each field starts where the
 //! previous one ended, so there are no gaps or overlaps.
 //!
 //! This module makes no decisions, and costs nothing when no notes are taken.

@@ -55,7 +55,7 @@ impl Lesson {
         self.with_notation(Notation::Page, word)
     }
 
-    /// Like [`Self::with_wording`], for any notation of zxids.
+    /// Like `with_wording`, for any notation of zxids.
     pub fn with_notation<T>(&self, zxids: Notation, word: impl FnOnce(&Wording<'_>) -> T) -> T {
         let guide = self.guide.as_ref();
         let people = guide.map(|it| it.client_names()).unwrap_or_default();

@@ -204,7 +204,8 @@ impl ClaimContext<'_> {
         }
     }
 
-    /// Like [`Self::saw`], in both languages. What a script would spell the same way stays as it is.
+    /// Describes the actual state, for the message about a failed `until` or `expect`. What a
+    /// script would spell the same way is not translated.
     pub fn reason(&self, claim: &Claim) -> Text {
         match &claim.fact {
             Fact::Leader(_) => match self.leader() {

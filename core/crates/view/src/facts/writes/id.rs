@@ -6,8 +6,7 @@ use crate::facts::servers::stamp::Stamp;
 use zablab_store::base::ClientId;
 use zablab_store::model::Zxid;
 
-/// Identifies a write, from before it is sent until after it is lost. This is unrelated to
-/// [`zablab_store::base::WriteId`], which numbers fsyncs.
+/// Identifies a write, from before it is sent until after it is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WriteId {
     /// A client's request. Session and cxid cannot identify it, because it has neither before it is

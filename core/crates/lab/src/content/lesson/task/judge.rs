@@ -183,7 +183,7 @@ impl Judge {
     /// Replays an attempt up to its end, or up to the moment at which it has solved the task.
     ///
     /// # Errors
-    /// When a line cannot be read or carried out, is not allowed, or exceeds the budget or [`ATTEMPT_STEPS_MAX`].
+    /// When a line cannot be read or carried out, is not allowed, or exceeds the budget or `ATTEMPT_STEPS_MAX`.
     pub fn replay(&self, attempt: &Attempt) -> Result<AttemptOutcome, Text> {
         let JudgedRun { goals, problem, .. } = self.play(self.read(attempt)?, false);
         problem.map_or(Ok(()), Err)?;
