@@ -154,8 +154,8 @@ impl DataTree {
         self.reapable.iter()
     }
 
-    /// Inserts a node from a snapshot and adds it to its parent's children, so insert parents first. Call `finish_load`
-    /// after the last node.
+    /// Inserts a node from a snapshot and adds it to its parent's children, so insert parents first.
+    /// The snapshot's reader calls `finish_load` after the last node.
     ///
     /// `node` keeps any children that it already lists. Its ACL's reference count is incremented only if the ACL is in the table.
     /// The root is never indexed as an ephemeral, even if its stat names an owner.

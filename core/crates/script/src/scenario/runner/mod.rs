@@ -219,8 +219,8 @@ impl Runner {
 
     /// Appends a line and runs it, without ending the run. The random scenario generator uses this, and so does the check of
     /// a student's attempt at an exercise. All earlier lines must have run. After this call, the cause of a violation is no
-    /// longer searched for automatically, because that replays a script that is still growing. Call `find_causes`
-    /// for it.
+    /// longer searched for automatically, because that replays a script that is still growing.
+    /// The swarm searches for it once, when its scenario has ended.
     pub fn play(&mut self, action: Action, witness: &mut impl Witness) -> Result<(), ScriptError> {
         self.play_up_to(action, u64::MAX, witness)
     }
