@@ -163,6 +163,7 @@ pub(super) fn can_be_read(shot: &Shot, size: (u32, u32), lang: Lang) -> Result<(
         layout: shot.layout(),
         can_switch: shot.can_switch_layout(),
         consoles: Vec::new(),
+        highlighted: None,
     });
     check_layout(&alone, &shot.animation(size.0, size.1, lang), size, lang)?;
     if shot.layout() == StageLayout::Clients && alone != *shot {

@@ -35,6 +35,7 @@
 mod animation;
 mod buttons;
 mod change;
+mod chart;
 mod client_view;
 mod close_ups;
 mod contents;
@@ -59,6 +60,7 @@ mod words;
 pub use crate::words::summary::PlaySummary;
 pub use animation::Animation;
 pub use buttons::SiteButton;
+pub use chart::{ChartColumn, ChartControls};
 pub use client_view::{CONSOLE_COLUMNS, TreeScroll};
 pub use close_ups::{CloseUp, close_ups};
 pub use draw::definitions;

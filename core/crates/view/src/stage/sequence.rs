@@ -56,7 +56,7 @@ impl Stage {
         });
         for (part, layout) in story.layouts.parts(&span) {
             moves.extend(match layout {
-                StageLayout::Servers => {
+                StageLayout::Servers | StageLayout::Messages => {
                     let emphasis = moves::Emphasis {
                         focus: &story.focus,
                         episodes: notes.episodes(),
@@ -81,7 +81,7 @@ impl Stage {
             &writes,
         );
         lingering::add(&mut scenes, &story, timeline.world().config());
-        if story.layouts.has_clients() {
+        if story.layouts.has(StageLayout::Clients) {
             let positions: Vec<u64> = scenes.iter().map(|it| it.steps).collect();
             let sides = ClientScene::all(timeline, &positions, story.lock.as_deref());
             for (scene, side) in scenes.iter_mut().zip(sides) {
@@ -156,7 +156,7 @@ impl Stage {
             let chain = &mut Arc::make_mut(scene).chain;
             (chain.is_subject, chain.source) = (false, None);
         }
-        if story.layouts.has_clients() {
+        if story.layouts.has(StageLayout::Clients) {
             let earlier = before.and_then(|it| it.after.client_side.as_ref());
             let side = ClientScene::live(timeline, world, earlier, story.lock.as_deref());
             Arc::make_mut(&mut scenes[0]).client_side = earlier.cloned();

@@ -1,6 +1,7 @@
 //! The settings of the stage, most of which come from a lesson. Without a lesson, the defaults show
 //! everything with the names from the script.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -11,27 +12,33 @@ use zablab_sim::history::Timeline;
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Record, Zxid};
 
-/// The two ways in which the stage draws a run.
+/// The ways in which the stage draws a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum StageLayout {
     /// Every server with its memory and disk, and the messages between them.
     #[default]
     Servers,
+    /// A sequence chart, with a lane for each client and server.
+    Messages,
     /// The client's view: the committed tree and the clients, with the ensemble folded into a strip.
     Clients,
 }
 
 impl StageLayout {
+    /// In the order of the switch.
+    pub const ALL: [Self; 3] = [Self::Servers, Self::Messages, Self::Clients];
+
     /// The name in lessons, addresses and `data-` attributes.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Servers => "servers",
+            Self::Messages => "messages",
             Self::Clients => "clients",
         }
     }
 
     pub fn named(word: &str) -> Option<Self> {
-        let mut all = [Self::Servers, Self::Clients].into_iter();
+        let mut all = Self::ALL.into_iter();
         all.find(|it| it.word().eq_ignore_ascii_case(word))
     }
 }
@@ -52,12 +59,9 @@ impl Layouts {
         next.map_or(self.rest, |(_, it)| *it)
     }
 
-    pub fn has_clients(&self) -> bool {
-        self.rest == StageLayout::Clients
-            || self
-                .chapters
-                .iter()
-                .any(|(_, it)| *it == StageLayout::Clients)
+    /// Whether any step is shown in this layout.
+    pub fn has(&self, layout: StageLayout) -> bool {
+        self.rest == layout || self.chapters.iter().any(|(_, it)| *it == layout)
     }
 
     /// Splits `span` where the layout changes.
@@ -82,6 +86,9 @@ pub struct Presentation {
     pub can_switch: bool,
     /// The clients whose consoles are open below the picture.
     pub consoles: Vec<ClientId>,
+    /// The indices of the steps that a chart highlights, such as the causes of an event. It fades
+    /// all others.
+    pub highlighted: Option<Arc<BTreeSet<u64>>>,
 }
 
 /// What the text of one chapter refers to in the picture.

@@ -51,6 +51,7 @@ impl Player {
             } else {
                 Vec::new()
             },
+            highlighted: None,
         }
     }
 
