@@ -17,6 +17,7 @@ mod stage_named;
 mod stage_pictures;
 mod stage_summaries;
 mod stage_vault;
+mod stage_votes;
 mod stage_wires;
 mod standalone;
 mod telling;

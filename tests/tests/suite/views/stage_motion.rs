@@ -97,13 +97,7 @@ fn places(
     };
     let place = |tag| (id_of(tag), (middle(tag), heading(&groups, id_of(tag))));
     let drawn: BTreeMap<u64, (f32, f32)> = flying.map(place).collect();
-    let queue = |id: &u64| {
-        (
-            sent[id].from,
-            sent[id].to,
-            sent[id].payload.word() == "notification",
-        )
-    };
+    let queue = |id: &u64| (sent[id].from, sent[id].to);
     let mut places = drawn.clone();
     for marker in drawn.keys().filter(|_| ms == u32::MAX) {
         for id in animation.messages_with(*marker, false) {

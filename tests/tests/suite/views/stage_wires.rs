@@ -74,10 +74,9 @@ fn check_queues(animation: &Animation, steps: &[Step]) {
 /// middle in the direction of travel.
 fn places(animation: &Animation, steps: &[Step]) -> BTreeMap<u64, ((End, End), f32)> {
     let (targets, groups) = (animation.pressables(), animation.at(u32::MAX).groups);
-    let single = groups.iter().filter(|it| {
-        attribute(it, "data-count") == Some("1")
-            && attribute(it, "data-name") != Some("notification")
-    });
+    let single = groups
+        .iter()
+        .filter(|it| attribute(it, "data-count") == Some("1"));
     single
         .filter_map(|group| {
             let id: u64 = attribute(group, "data-id")?.parse().ok()?;
@@ -102,8 +101,10 @@ fn is_visible(message: &Message) -> bool {
     !classify::is_background_message(&message.payload)
 }
 
-sweep!(the_markers_add_up_to_the_messages_in_flight_and_cover_no_label);
-fn the_markers_add_up_to_the_messages_in_flight_and_cover_no_label(extent: Extent) {
+sweep!(the_markers_and_listed_votes_add_up_to_the_messages_in_flight_and_cover_no_label);
+fn the_markers_and_listed_votes_add_up_to_the_messages_in_flight_and_cover_no_label(
+    extent: Extent,
+) {
     let mut total = 0;
     for seed in seeds::or_fresh(0..extent.seeds(80)) {
         let mut dice = Dice::new(seed, Subject::Generator);
@@ -141,7 +142,10 @@ fn the_markers_add_up_to_the_messages_in_flight_and_cover_no_label(extent: Exten
                 }
                 let wanted = flying.values().filter(|it| **it).count();
                 let animation = drawn(stage, moves, SIZES[moves % 3]);
-                assert_eq!(marked(&animation), wanted, "{}\n{script}", shown.line.en);
+                let scene = stage.scene(moves);
+                let votes = scene.state.servers.iter().map(|it| scene.votes_to(it.id));
+                let offered = marked(&animation) + votes.flatten().count();
+                assert_eq!(offered, wanted, "{}\n{script}", shown.line.en);
                 let labels = animation.labels();
                 for (at, one) in labels.iter().enumerate() {
                     let covered = labels[..at].iter().find(|it| it.area.overlaps(one.area));

@@ -376,7 +376,24 @@ impl Lab {
         if self.has_run_file() {
             faults::keep_offered(&mut menu.items);
         }
+        if let Target::Server(server) = target
+            && let Some(votes) = self.votes_entry(*server)
+        {
+            let at = menu.items.iter().position(|it| it.id() == "more");
+            menu.items.insert(at.unwrap_or(menu.items.len()), votes);
+        }
         Some(menu)
+    }
+
+    /// The votes on their way to a server. The stage does not draw them, so none can be pressed.
+    fn votes_entry(&mut self, server: ServerId) -> Option<MenuItem> {
+        let mut ids = self.shot()?.scene().votes_to(server);
+        ids.retain(|id| self.has_menu(&Target::Message(*id)));
+        let mut page = self.menu_of_messages(&ids);
+        let title = text!("Votes on their way here", "发往这里的选票");
+        page.about = std::mem::replace(&mut page.title, title);
+        let effect = text!("Lose or delay one", "丢掉或延迟其中一张");
+        page.entry("votes", MenuIcon::Slow, effect)
     }
 
     /// The vault's menu as an entry of a server's, for a stage that has no room for an empty vault.
@@ -393,6 +410,7 @@ impl Lab {
             page.entry(&format!("message-{id}"), MenuIcon::Other, Text::default())
         };
         let title = match ids.len() {
+            1 => text!("1 message", "1 条消息"),
             n @ ..=LISTED => text!("{n} messages", "{n} 条消息"; n),
             n => {
                 text!("The first {most} of {n} messages", "{n} 条消息中的前 {most} 条"; n, most = LISTED)

@@ -84,6 +84,34 @@ fn serving(lab: &Lab) -> usize {
 }
 
 #[test]
+fn a_vote_in_flight_is_lost_or_delayed_from_the_menu_of_its_receiver() {
+    use crate::base::unit::Direction::Forward;
+    let receiver = Target::Server(ServerId(1));
+    for (verb, line) in [("what-if-lost", "lose"), ("what-if-late-200", "late")] {
+        let mut lab = Lab::open_story(Some("sandbox-5"));
+        assert!(!ids(&lab.menu_page(&receiver).expect("a menu")).contains(&"votes"));
+        choose(&mut lab, &Target::Server(ServerId(5)), &["crash-power"]);
+        let vote = (0..20).find_map(|_| {
+            let (direction, watch) = (Forward, false);
+            lab.dispatch(Action::Move { direction, watch });
+            lab.shot()?.scene().votes_to(ServerId(1)).pop()
+        });
+        let vote = vote.expect("a vote in flight");
+        let own = Target::Message(vote);
+        assert!(pressables(&lab).iter().all(|it| it.target != own));
+        let title = lab.menu_page(&own).expect("a menu").title.en;
+        assert!(title.starts_with("Vote S") && title.contains("→S1: for S"));
+
+        let entry = format!("message-{vote}");
+        choose(&mut lab, &receiver, &["votes", &entry, verb]);
+        finish(&mut lab);
+        let script = lab.script();
+        let is_it = |it: &str| it.starts_with(line) && it.contains(" 1 notification");
+        assert!(script.lines().any(is_it), "{script}");
+    }
+}
+
+#[test]
 fn a_deleted_znode_comes_back_from_a_full_and_an_incremental_backup() {
     let mut lab = sandbox();
     write(&mut lab);

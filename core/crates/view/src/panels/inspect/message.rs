@@ -7,7 +7,7 @@ use crate::words::describe::wire;
 use crate::words::names::wire_name;
 use crate::words::text::packet;
 use zablab_sim::history::{Arrival, MessageTrace};
-use zablab_sim::world::{End, Message, World};
+use zablab_sim::world::{End, Message, Payload, World};
 use zablab_store::base::Text;
 
 pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
@@ -17,7 +17,14 @@ pub(super) fn inspect(look: &InspectContext<'_>) -> Option<Inspection> {
     let word = wire_name(message.payload.word());
     let named = zxid.map_or_else(String::new, |z| format!(" {z}"));
     let (from, to) = (name(look.world, message.from), name(look.world, message.to));
-    let title = Text::same(format!("{word}{named} {from}→{to}"));
+    let title = match &message.payload {
+        // Only the candidate tells apart the votes on one link.
+        Payload::Peer(packet) if packet.is_election() => {
+            let what = wire::label(&message.payload);
+            text!("Vote {from}→{to}: {what}", "选票 {from}→{to}：{what}"; from, to, what)
+        }
+        _ => Text::same(format!("{word}{named} {from}→{to}")),
+    };
     let mut it = Inspection::new(title, about(trace, look.at));
     it.plain(text!("from", "发送者"), from);
     it.plain(text!("to", "接收者"), to);

@@ -151,6 +151,7 @@ pub(crate) fn scenes(
             named_zxids: Vec::new(),
             client_side: None,
             flights: std::mem::take(&mut found.flights),
+            votes: std::mem::take(&mut found.votes),
             arrived: std::mem::take(&mut found.arrived),
             draws_all_messages: found.is_unplanned,
             waiting: std::mem::take(&mut found.waiting),

@@ -10,7 +10,7 @@ use zablab_sim::world::{Cause, End, Message, Outcome, Step, World};
 use zablab_store::base::{Gather, Instant, Order};
 
 use super::replay::MoveFindings;
-use super::sends::{DeliveryState, Send, is_worth_drawing, joined};
+use super::sends::{DeliveryState, Send, is_vote, is_worth_drawing, joined};
 use super::state::State;
 
 /// No wire has room for more markers, so the last one takes all later messages.
@@ -47,9 +47,9 @@ impl InFlight {
         old.first_id == self.first_id || old.messages.iter().any(|it| it.id == self.send.id)
     }
 
-    /// Messages with the same value travel in one row. Votes have connections of their own.
-    pub(crate) const fn queue(&self) -> (End, End, bool) {
-        (self.send.from, self.send.to, self.send.round.is_some())
+    /// Messages with the same value travel in one row.
+    pub(crate) const fn queue(&self) -> (End, End) {
+        (self.send.from, self.send.to)
     }
 }
 
@@ -174,7 +174,8 @@ impl Flights {
     }
 
     /// Gives each move what it loses and what is in flight after it, oldest first. A message that
-    /// waits behind a delay is drawn there instead.
+    /// waits behind a delay is drawn there instead. Votes are too many to draw, so they are only
+    /// listed.
     pub(crate) fn hand_out(self, found: &mut [MoveFindings]) {
         let mut all = Vec::from_iter(self.over.iter().chain(self.open.values()));
         all.order_by_key(|it| it.first_id);
@@ -190,6 +191,10 @@ impl Flights {
             for index in start..=end.min(found.len() - 1) {
                 match index < end {
                     _ if delayed[index].contains(&flight.message.id) => {}
+                    true if is_vote(&flight.message) => {
+                        let vote = (!flight.is_held).then(|| Arc::clone(&flight.message));
+                        found[index].votes.extend(vote);
+                    }
                     true => {
                         let progress = flight.progress(found, index);
                         let is_new = index == start && index > 0;
@@ -223,11 +228,7 @@ impl Flight {
 
     fn join(&self, flights: &mut Vec<InFlight>, progress: f32, is_new: bool) {
         let message = &self.message;
-        let queue = (
-            message.from,
-            message.to,
-            message.payload.word() == "notification",
-        );
+        let queue = (message.from, message.to);
         let mut own = flights.iter_mut().filter(|it| it.queue() == queue);
         let ahead = own.by_ref().take(QUEUE_MAX - 1).count();
         if let Some(last) = own.next() {

@@ -45,6 +45,7 @@ pub(crate) struct MoveFindings {
     pub(crate) in_flight: Option<Vec<Arc<Message>>>,
     pub(crate) waiting: Vec<WaitingLine>,
     pub(crate) flights: Vec<InFlight>,
+    pub(crate) votes: Vec<Arc<Message>>,
     /// The messages that were in flight before the move, and that it loses or delivers.
     pub(crate) lost: Vec<Arc<Message>>,
     pub(crate) arrived: Vec<u64>,

@@ -29,7 +29,7 @@ use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::state;
 use zablab_sim::protocol::{Config, Decision};
-use zablab_sim::world::{Actor, Cause, Command, DiskFault, End, Payload, Step, World};
+use zablab_sim::world::{Actor, Cause, Command, DiskFault, End, Message, Payload, Step, World};
 use zablab_store::base::{ClientId, Order, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 
@@ -46,7 +46,9 @@ pub struct Scene {
     /// The messages to draw: those that arrive or are lost in this move, and those that are still in flight.
     pub sends: Vec<Send>,
     pub(crate) waiting: Vec<WaitingLine>,
-    /// The messages in flight, the oldest first.
+    /// The votes in flight, the oldest first. They are not drawn.
+    pub(crate) votes: Vec<Arc<Message>>,
+    /// The other messages in flight, the oldest first.
     pub(crate) flights: Vec<InFlight>,
     /// The ids of those that were in flight before the move, and arrive in it.
     pub(crate) arrived: Vec<u64>,
@@ -162,6 +164,13 @@ pub(crate) struct CaptionedSteps<'a> {
 }
 
 impl Scene {
+    /// The ids of the votes that are on their way to a server, the oldest first. A delayed one is
+    /// not among them, because the picture shows it.
+    pub fn votes_to(&self, server: ServerId) -> Vec<u64> {
+        let own = self.votes.iter().filter(|it| it.to == End::Server(server));
+        own.map(|it| it.id).collect()
+    }
+
     pub(crate) fn name_of(&self, end: End) -> String {
         match end {
             End::Server(id) => id.to_string(),

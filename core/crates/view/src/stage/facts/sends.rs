@@ -1,4 +1,7 @@
 //! Chooses the messages to draw for each move: those that arrive, are lost or are still in flight.
+//!
+//! Every server sends its vote to every other, again and again, and the ballots already show who
+//! votes for whom. So a vote is drawn only where a sentence tells of its arrival or its loss.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,10 +17,9 @@ use crate::telling::moves::{Move, MoveKind};
 use crate::words::names::wire_name;
 use zablab_sim::history::classify::is_background_message;
 use zablab_sim::protocol::zab::Packet;
-use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::{ClientPacket, Decision, ServerPacket};
 use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step};
-use zablab_store::base::{ServerId, StepId};
+use zablab_store::base::StepId;
 use zablab_store::model::{ErrorCode, Zxid};
 use zablab_store::phrase::{Phrase, ToPhrase};
 
@@ -69,8 +71,6 @@ pub struct Send {
     pub(crate) cargo: Option<Phrase>,
     /// The election round, if the message is a vote.
     pub(crate) round: Option<u64>,
-    /// The server that a vote is for.
-    pub(crate) candidate: Option<ServerId>,
     pub(crate) is_bad_news: bool,
     /// Whether this is the answer to a read.
     pub(crate) is_answer: bool,
@@ -234,17 +234,15 @@ impl Traffic {
             let hit = hit.filter(|it| is_worth_drawing(it) && self.is_lost(it, input));
             all.extend(hit.map(|it| (Arc::clone(it), DeliveryState::Lost, 0)));
         }
-        if input.kind == MoveKind::Plain {
-            let told = self
-                .told_losses
-                .iter()
-                .filter(|(index, _)| *index == input.index);
-            all.extend(told.map(|(_, it)| (Arc::clone(it), DeliveryState::Lost, later)));
-        }
+        let told = self.told_losses.iter().filter(|(index, it)| {
+            *index == input.index && (input.kind == MoveKind::Plain || is_vote(it))
+        });
+        all.extend(told.map(|(_, it)| (Arc::clone(it), DeliveryState::Lost, later)));
         let before = std::mem::take(&mut self.under_way);
         let newly = input.in_flight.unwrap_or_default().iter();
         let newly = newly.filter(|it| {
             is_worth_drawing(it)
+                && !is_vote(it)
                 && !self.untold.contains(&it.id)
                 && !before.iter().any(|old| old.id == it.id)
         });
@@ -286,8 +284,7 @@ impl Traffic {
     pub(crate) fn completes_broadcast(&self, message: &Message, index: usize) -> bool {
         let word = message.payload.word();
         let mut siblings = self.sent.get(&message.step).into_iter().flatten();
-        word != "notification"
-            && matches!(message.to, End::Server(_))
+        matches!(message.to, End::Server(_))
             && siblings.any(|it| {
                 it.to != message.to
                     && it.payload.word() == word
@@ -296,10 +293,8 @@ impl Traffic {
             })
     }
 
-    /// Whether to draw a message as lost. Votes to a server that is down are not, because they
-    /// repeat constantly and add no information.
+    /// Whether to draw a message as lost, although no sentence says so.
     fn is_lost(&self, message: &Message, input: &MoveInput<'_>) -> bool {
-        let is_vote = matches!(message.payload, Payload::Peer(Packet::Notification { .. }));
         let is_known = self
             .losses
             .get(&message.id)
@@ -309,12 +304,9 @@ impl Traffic {
             .get(&message.id)
             .is_some_and(|at| *at <= input.index);
         match input.state.is_down(message.to) {
-            true => !is_vote && !self.arrivals.contains_key(&message.id),
-            false => {
-                is_known
-                    && !has_arrived
-                    && (!is_vote || input.state.is_cut(message.from, message.to))
-            }
+            _ if is_vote(message) => false,
+            true => !self.arrivals.contains_key(&message.id),
+            false => is_known && !has_arrived,
         }
     }
 }
@@ -325,6 +317,10 @@ fn is_refused(send: &Send, input: &MoveInput<'_>) -> bool {
     let mut steps = input.told.iter();
     let step = steps.find(|it| matches!(&it.cause, Cause::Delivered(it) if it.id == send.id));
     step.is_some_and(|it| decisions(it).any(|it| matches!(it, Decision::RefusedStaleServer { .. })))
+}
+
+pub(super) const fn is_vote(message: &Message) -> bool {
+    matches!(&message.payload, Payload::Peer(packet) if packet.is_election())
 }
 
 pub(super) fn is_worth_drawing(message: &Message) -> bool {
@@ -401,11 +397,9 @@ pub(crate) fn joined(
                 && (it.word == word || carries(it))
         });
         let (name, about) = words::message(&message.payload);
-        let (round, candidate) = match message.payload {
-            Payload::Peer(Packet::Notification { round, vote, .. }) => {
-                (Some(round), (vote != Vote::NOBODY).then_some(vote.leader))
-            }
-            _ => (None, None),
+        let round = match message.payload {
+            Payload::Peer(Packet::Notification { round, .. }) => Some(round),
+            _ => None,
         };
         let write = write_of(&message.payload);
         match (
@@ -417,8 +411,7 @@ pub(crate) fn joined(
                     Some(range.map_or((zxid, zxid), |(low, high)| (low.min(zxid), high.max(zxid))));
             }
             (Some((send, _)), None) if word == "notification" => {
-                (send.name, send.about) = (name, about);
-                (send.round, send.candidate) = (round, candidate);
+                (send.name, send.about, send.round) = (name, about, round);
             }
             (Some((send, _)), None) if send.name != name => {
                 (send.name, send.write) = (Text::same(wire_name(word)), Phrase::default());
@@ -448,7 +441,6 @@ pub(crate) fn joined(
                     name,
                     about,
                     write,
-                    candidate,
                     cargo: None,
                     is_bad_news: is_bad_news(&message.payload),
                     is_answer: is_answer(&message.payload),

@@ -25,8 +25,8 @@ use zablab_store::base::Order;
 /// New markers set out when the move's own messages have arrived. They end within the time that
 /// the servers take to change, so they make no move longer.
 const FLIGHT_MS: f32 = 700.0;
-/// With more servers, the votes are too many for a label each.
-const SERVERS_WITH_ALL_VOTES: usize = 5;
+/// With more servers, the messages on arcs are too many for a label each.
+const SERVERS_WITH_ALL_LABELS: usize = 5;
 /// How many of its [`levels`] a marker may use in each form, from the longest to the shortest.
 const LEVELS_OF_FORM: [usize; texts::FORMS] = [4, 8, 9];
 
@@ -53,7 +53,7 @@ pub(super) fn placed<'a>(
         &plan.metrics,
         queues::spots(scene, plan, columns, |it| it.is_shown),
     );
-    // Votes can do without a label, so they choose last, the nearest to its receiver first.
+    // Those on arcs can do without a label, so they choose last, the nearest to its receiver first.
     spots.order_by_key(|it| {
         it.path
             .is_arc
@@ -86,12 +86,12 @@ pub(super) fn placed<'a>(
                     .map(|(_, it)| it)
             };
             let may_grow = if spot.path.is_arc {
-                let votes = || others().filter(|it| it.path.is_arc);
-                let is_first = !votes().any(|it| it.send().to == send.to);
+                let on_arcs = || others().filter(|it| it.path.is_arc);
+                let is_first = !on_arcs().any(|it| it.send().to == send.to);
                 levels = if is_first { levels } else { &levels[..1] };
                 match form {
                     0 => columns.servers.len() <= 3,
-                    _ => is_first || columns.servers.len() <= SERVERS_WITH_ALL_VOTES,
+                    _ => is_first || columns.servers.len() <= SERVERS_WITH_ALL_LABELS,
                 }
             } else {
                 // Nothing runs above the outermost wire, so a name can jut out there.
@@ -147,7 +147,7 @@ fn levels(spot: &Spot<'_>, all: &[Spot<'_>], scene: &Scene, m: &Metrics) -> Vec<
 }
 
 /// A dot is too small to press, so the nearest marker offers it, if possible one on its own link.
-/// For a vote, that is another vote to the same server.
+/// On an arc, that is another message to the same server.
 fn list_dots(markers: &mut [Marker<'_>]) {
     for at in 0..markers.len() {
         let dot = &markers[at];
@@ -169,14 +169,14 @@ fn list_dots(markers: &mut [Marker<'_>]) {
     }
 }
 
-fn size_of(text: &str, is_vote: bool, m: &Metrics) -> (f32, f32) {
-    let width = m.tag * 0.54 + icon_width(text, is_vote, m) + bold(m.small).width(text);
+fn size_of(text: &str, is_on_arc: bool, m: &Metrics) -> (f32, f32) {
+    let width = m.tag * 0.54 + icon_width(text, is_on_arc, m) + bold(m.small).width(text);
     (width, m.tag * MARKER_HEIGHT)
 }
 
-/// Votes are many and have little room, so a text takes the place of their icon.
-fn icon_width(text: &str, is_vote: bool, m: &Metrics) -> f32 {
-    match (text.is_empty(), is_vote) {
+/// Arcs are many and have little room, so a text takes the place of the icon there.
+fn icon_width(text: &str, is_on_arc: bool, m: &Metrics) -> f32 {
+    match (text.is_empty(), is_on_arc) {
         (true, _) => m.tag * 0.56,
         (false, true) => 0.0,
         (false, false) => m.tag * 0.62,

@@ -48,14 +48,8 @@ pub(super) fn of_marker(
     outline: &Outline,
 ) -> [String; FORMS] {
     let (send, more) = summary(flights);
-    // A number on the stage would be taken for a count of votes.
-    let more = if more > 0 && send.round.is_none() {
-        " …"
-    } else {
-        ""
-    };
+    let more = if more > 0 { " …" } else { "" };
     let [whole, short] = [LabelForm::Whole, LabelForm::Short]
         .map(|form| MessageLabel::in_form(&send, form, (plan, outline)).text + more);
-    let least = send.candidate.map(|it| it.to_string()).unwrap_or_default();
-    [whole, short, least]
+    [whole, short, String::new()]
 }

@@ -175,7 +175,7 @@ pub(crate) fn glyph(payload: &Payload) -> Glyph {
 }
 
 /// The short label beside the symbol. The zxid is drawn separately, below it.
-fn label(payload: &Payload) -> Text {
+pub(crate) fn label(payload: &Payload) -> Text {
     let Payload::Peer(packet) = payload else {
         return Text::default();
     };
