@@ -55,15 +55,18 @@ impl Stage {
             notes,
         });
         for (part, layout) in story.layouts.parts(&span) {
+            let of_protocol = |part, view| {
+                let emphasis = moves::Emphasis {
+                    focus: &story.focus,
+                    episodes: notes.episodes(),
+                    pictured: &story.pictured,
+                    view,
+                };
+                moves::of_span(timeline, part, stops, emphasis, unplanned)
+            };
             moves.extend(match layout {
-                StageLayout::Servers | StageLayout::Messages => {
-                    let emphasis = moves::Emphasis {
-                        focus: &story.focus,
-                        episodes: notes.episodes(),
-                        pictured: &story.pictured,
-                    };
-                    moves::of_span(timeline, part, stops, emphasis, unplanned)
-                }
+                StageLayout::Servers => of_protocol(part, moves::ViewDetail::SERVERS),
+                StageLayout::Messages => of_protocol(part, moves::ViewDetail::MESSAGES),
                 StageLayout::Clients => {
                     moves::client_side::moves(timeline, part, stops, story.is_task, unplanned)
                 }

@@ -11,6 +11,7 @@ mod completeness;
 mod improvised;
 mod outline;
 mod reading;
+mod views;
 mod why;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -19,6 +19,7 @@ use super::repetition::FirstOfKind;
 use super::restore::BackupReplay;
 use super::subject::{FoldableActivity, MoveSubject};
 use super::unplanned::{Unplanned, changes_tally};
+use super::view_detail::ViewDetail;
 use super::{Emphasis, Move, MoveKind, MovePlace, MoveTopic, line, together};
 use crate::facts::episodes::{EpisodePhase, Episodes};
 use crate::facts::incidents::{Incident, StepFacts};
@@ -27,8 +28,8 @@ use crate::facts::{decisions, vault_events};
 use crate::words::caption::{self, Caption};
 use crate::words::rules::ComparedPromise;
 use zablab_sim::history::classify;
-use zablab_sim::protocol::{Decision, Effect};
-use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, VaultEvent, World};
+use zablab_sim::protocol::{ClientPacket, Decision, Effect};
+use zablab_sim::world::{Actor, Cause, Command, Outcome, Payload, Step, VaultEvent, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
@@ -43,6 +44,7 @@ pub(super) struct Grouping<'a> {
     /// The number of steps in the set-up of a script.
     set_up: u64,
     pictured: &'a [Range<u64>],
+    view: ViewDetail,
     /// How much is shown of the present step.
     detail: Detail,
     subjects: Subjects,
@@ -64,6 +66,8 @@ pub(super) struct Grouping<'a> {
     places: LiteMap<StepId, PlaceInMove>,
     /// For each client, the last step in which a server closed its connection.
     closed_by: LiteMap<ClientId, CausingStep>,
+    /// The last call or reply of any client, if the view keeps their order.
+    last_exchange: Option<CausingStep>,
     /// For each step in which a server starts, the stages of its recovery, such as loading a snapshot.
     recoveries: LiteMap<StepId, Vec<RecoveryMove>>,
     replays: LiteMap<StepId, BackupReplay>,
@@ -93,6 +97,8 @@ struct PlaceInMove {
 struct WaitingStep {
     step: StepId,
     origin: Option<CausingStep>,
+    /// The call or reply that must not be shown later than this one.
+    follows: Option<CausingStep>,
 }
 
 /// The step of another server or client that caused a given step.
@@ -103,6 +109,8 @@ enum CausingStep {
     /// The other actor opened or closed a connection. The exact step is not recorded, so all earlier steps of that actor count as
     /// causes.
     Signalled(Actor, StepId),
+    /// The step only has to come first, so both may be told in one move.
+    Precedes(Actor, StepId),
 }
 
 impl<'a> Grouping<'a> {
@@ -113,6 +121,7 @@ impl<'a> Grouping<'a> {
             focus,
             episodes,
             pictured,
+            view,
         }: Emphasis<'a>,
         unplanned: Option<Unplanned<'a>>,
     ) -> Self {
@@ -121,6 +130,7 @@ impl<'a> Grouping<'a> {
             episodes,
             set_up,
             pictured,
+            view,
             detail: Detail::Lesson,
             subjects: Subjects::default(),
             incidents: IncidentLog::default(),
@@ -132,6 +142,7 @@ impl<'a> Grouping<'a> {
             waiting: LiteMap::new(),
             places: LiteMap::new(),
             closed_by: LiteMap::new(),
+            last_exchange: None,
             recoveries: LiteMap::new(),
             replays: LiteMap::new(),
             follows_restore: false,
@@ -176,9 +187,13 @@ impl<'a> Grouping<'a> {
                     .insert(*client, CausingStep::Sent(step.actor, step.id));
             }
         }
+        let actor = acts(step, world);
+        let is_ordered = self.view.keeps_order_of_clients && is_call_or_reply(step);
+        let exchange = is_ordered.then_some(CausingStep::Precedes(actor, step.id));
         let own = WaitingStep {
             step: step.id,
             origin: self.origin(step),
+            follows: exchange.and_then(|it| self.last_exchange.replace(it)),
         };
         let focus = self.detail.focus(self.focus);
         let mut reading = self.subjects.read(step, known, world, focus);
@@ -198,7 +213,6 @@ impl<'a> Grouping<'a> {
             self.put(earlier, place);
             self.tell(step, place);
         }
-        let actor = acts(step, world);
         self.waiting.entry(actor).or_default().push_back(own);
         let (taken, place) = match reading {
             StepDisplay::LeadsUp => return,
@@ -672,19 +686,23 @@ impl<'a> Grouping<'a> {
                 taken.push((actor, waiting.step));
                 earliest = earliest.max(self.last_move.get(&actor).copied().unwrap_or(0));
                 let is_told = waiting.step == step;
-                let (from, cause, first) = match waiting.origin {
-                    Some(CausingStep::Sent(from, sent)) => {
-                        let first =
-                            |it: &PlaceInMove| it.index + usize::from(it.is_told && is_told);
-                        (from, sent, self.places.get(&sent).map(first))
-                    }
-                    Some(CausingStep::Signalled(from, now)) => {
-                        (from, now, self.last_move.get(&from).copied())
-                    }
-                    None => continue,
-                };
-                earliest = earliest.max(first.unwrap_or(0));
-                wanted.push((from, cause));
+                for cause in waiting.origin.into_iter().chain(waiting.follows) {
+                    let (from, cause, first) = match cause {
+                        CausingStep::Sent(from, sent) => {
+                            let first =
+                                |it: &PlaceInMove| it.index + usize::from(it.is_told && is_told);
+                            (from, sent, self.places.get(&sent).map(first))
+                        }
+                        CausingStep::Signalled(from, now) => {
+                            (from, now, self.last_move.get(&from).copied())
+                        }
+                        CausingStep::Precedes(from, earlier) => {
+                            (from, earlier, self.places.get(&earlier).map(|it| it.index))
+                        }
+                    };
+                    earliest = earliest.max(first.unwrap_or(0));
+                    wanted.push((from, cause));
+                }
             }
         }
         (taken, earliest)
@@ -744,6 +762,23 @@ pub(crate) fn acts(step: &Step, world: &World) -> Actor {
             .map_or(step.actor, |client| Actor::Client(client.id)),
         _ => step.actor,
     }
+}
+
+/// Whether a client makes or sends a request in this step, or learns its outcome.
+fn is_call_or_reply(step: &Step) -> bool {
+    let is_call = matches!(&step.cause, Cause::Command(it) if it.client().is_some());
+    is_call
+        || step.outcomes.iter().any(|it| match it {
+            Outcome::Sent(message) | Outcome::Lost(message) => {
+                message.step == step.id
+                    && matches!(
+                        message.payload,
+                        Payload::ToServer(ClientPacket::Request { .. })
+                    )
+            }
+            Outcome::Told { .. } | Outcome::Unknown { .. } | Outcome::Expired { .. } => true,
+            _ => false,
+        })
 }
 
 /// How far apart in time the steps of one move may be: twice the sum of the longest message latency and the longest fsync.

@@ -44,6 +44,7 @@ mod subject;
 mod together;
 mod topic;
 mod unplanned;
+mod view_detail;
 
 use std::ops::Range;
 
@@ -59,6 +60,7 @@ pub use recovery::RecoveryPart;
 pub use restore::RestorePart;
 pub use topic::{MoveEvent, MoveTopic};
 pub(crate) use unplanned::Unplanned;
+pub(crate) use view_detail::ViewDetail;
 
 use crate::facts::episodes::Episodes;
 use crate::facts::incidents::{FactTracker, Incident};
@@ -159,6 +161,7 @@ pub(crate) struct Emphasis<'a> {
     pub(crate) episodes: &'a Episodes,
     /// The steps of the chapters whose picture a teacher has chosen.
     pub(crate) pictured: &'a [Range<u64>],
+    pub(crate) view: ViewDetail,
 }
 
 impl<'a> Emphasis<'a> {
@@ -167,6 +170,7 @@ impl<'a> Emphasis<'a> {
             focus,
             episodes,
             pictured: &[],
+            view: ViewDetail::SERVERS,
         }
     }
 }
