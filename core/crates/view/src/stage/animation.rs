@@ -6,6 +6,7 @@
 use litemap::LiteMap;
 
 use super::change::{MarkChange, drawn, paired};
+use super::chart::ChartPicture;
 use super::client_view::TreeScroll;
 use super::draw::Shape;
 use super::facts::scene::Scene;
@@ -34,6 +35,8 @@ pub struct Animation {
     pub(crate) wires: Vec<Wire>,
     /// The messages behind each clock.
     pub(crate) delayed: Vec<Vec<u64>>,
+    /// In the messages view, everything but the names of the lanes.
+    pub(super) chart: Option<ChartPicture>,
     pub(crate) scroll: Option<TreeScroll>,
     /// In the client's view, the part of the ensemble's strip that unfolds it.
     pub(crate) unfold: Option<Area>,
@@ -93,6 +96,7 @@ impl Animation {
             wires,
             delayed: Vec::from_iter(shot.after.waiting.iter().map(|it| it.labelled.clone())),
             plan: plan.clone(),
+            chart: None,
             scroll: None,
             unfold: None,
             columns,
@@ -149,6 +153,7 @@ impl Animation {
             changes,
             wires: Vec::new(),
             delayed: Vec::new(),
+            chart: None,
             scroll: None,
             unfold: None,
         }
@@ -164,13 +169,14 @@ impl Animation {
         let changes = self.changes.iter().map(|it| it.start + it.length);
         (changes
             .chain(self.wires.iter().map(Wire::end_time))
+            .chain(self.chart.iter().map(ChartPicture::duration_ms))
             .fold(0.0, f32::max)
             + self.pan_ms()) as u32
     }
 
     /// The picture at `ms` milliseconds into the move.
     pub fn at(&self, ms: u32) -> Picture {
-        let mut groups = Vec::new();
+        let mut groups = (self.chart.as_ref()).map_or_else(Vec::new, |it| it.at(ms as f32));
         let is_panning = (ms as f32) < self.pan_ms();
         let (changes, time) = if is_panning {
             (&self.pan, ms as f32)
@@ -227,6 +233,7 @@ impl Animation {
             .flat_map(|it| &it.labels);
         marks
             .chain(self.wires.iter().filter_map(Wire::label))
+            .chain(self.chart.iter().flat_map(|it| &it.labels))
             .cloned()
             .collect()
     }

@@ -43,7 +43,7 @@ pub struct CloseUp {
 /// One box for each place of which `stage` leaves out a znode that is named or that another
 /// server shows, and one for each backup whose name it cuts.
 pub fn close_ups(shot: &Shot, stage: &Animation, is_named: &dyn Fn(&str) -> bool) -> Vec<CloseUp> {
-    if shot.layout() == StageLayout::Clients {
+    if shot.layout() != StageLayout::Servers {
         return Vec::new();
     }
     let lang = stage.plan.lang;

@@ -6,6 +6,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use super::chart::Chart;
 use super::facts::client_side::ClientScene;
 use super::facts::replay::StageReplay;
 use super::facts::scene::Scene;
@@ -35,6 +36,8 @@ pub struct Stage {
     moves: Vec<Move>,
     scenes: Vec<Arc<Scene>>,
     outline: Arc<Outline>,
+    /// `None` if no part of the run is shown in the messages view.
+    chart: Option<Arc<Chart>>,
 }
 
 impl Stage {
@@ -91,6 +94,8 @@ impl Stage {
                 Arc::make_mut(scene).client_side = Some(side);
             }
         }
+        let chart = (story.layouts.has(StageLayout::Messages))
+            .then(|| Arc::new(Chart::of((timeline, notes), &span, &moves, &story)));
         let outline = Outline::of(&scenes, story, timeline, &span);
         for it in &mut moves {
             it.line = it.phrase.worded(&outline.wording());
@@ -100,6 +105,7 @@ impl Stage {
             moves,
             scenes,
             outline: Arc::new(outline),
+            chart,
         }
     }
 
@@ -165,6 +171,8 @@ impl Stage {
             Arc::make_mut(&mut scenes[0]).client_side = earlier.cloned();
             Arc::make_mut(&mut scenes[1]).client_side = Some(side);
         }
+        let chart = (story.layouts.has(StageLayout::Messages))
+            .then(|| Arc::new(Chart::of_newest((timeline, notes), &moves[0], &story)));
         let mut outline = Outline::of(&scenes, story, timeline, &span);
         outline.keep_steady(before.map(|it| &*it.outline));
         if !is_animated {
@@ -175,6 +183,7 @@ impl Stage {
             moves,
             scenes,
             outline: Arc::new(outline),
+            chart,
         })
     }
 
@@ -264,6 +273,7 @@ impl Stage {
             before: Arc::clone(&self.scenes[moves.saturating_sub(1)]),
             after: Arc::clone(&self.scenes[moves]),
             outline: Arc::clone(&self.outline),
+            chart: self.chart.clone().map(|it| (it, moves)),
             overlay,
             is_interactive: false,
             extra_memory: None,

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use zablab_sim::world::End;
 
 use super::animation::Animation;
+use super::chart::{Chart, ShotChart};
 use super::client_view::{self, ClientPicture, Overflow};
 use super::facts::scene::Scene;
 use super::facts::sends::DeliveryState;
@@ -29,6 +30,8 @@ pub struct Shot {
     pub(crate) before: Arc<Scene>,
     pub(crate) after: Arc<Scene>,
     pub(crate) outline: Arc<Outline>,
+    /// If the stage has a messages view: its chart, and the number of this move in it.
+    pub(super) chart: Option<(Arc<Chart>, usize)>,
     pub(crate) overlay: Overlay,
     pub(crate) is_interactive: bool,
     /// `None` if the picture must stay within its box.
@@ -61,12 +64,19 @@ impl Shot {
     }
 
     /// Like [`Self::animation`], but a tree that is too large scrolls. It begins with `first_row`, or else shows its last change.
+    /// For a chart, that is the first column.
     pub fn scrolled(&self, size: (u32, u32), lang: Lang, first_row: Option<usize>) -> Animation {
         self.laid_out(size, lang, Overflow::Scrolls(first_row))
     }
 
     fn laid_out(&self, (width, height): (u32, u32), lang: Lang, overflow: Overflow) -> Animation {
         let size = (width.max(1) as f32, height.max(1) as f32);
+        if let Some(chart) = ShotChart::of(self) {
+            return match overflow {
+                Overflow::Grows => chart.animation(size, lang, None),
+                Overflow::Scrolls(first) => chart.animation(size, lang, first),
+            };
+        }
         match self.client_picture(lang) {
             Some(picture) => picture.animation(size, overflow),
             None => Animation::of(self, size, lang),
@@ -178,9 +188,10 @@ impl Shot {
 
     /// The layout in which the move is drawn.
     pub fn layout(&self) -> StageLayout {
-        match self.after.client_side {
-            Some(_) => self.presentation.layout,
-            None => StageLayout::Servers,
+        match self.presentation.layout {
+            StageLayout::Messages if self.chart.is_some() => StageLayout::Messages,
+            StageLayout::Clients if self.after.client_side.is_some() => StageLayout::Clients,
+            _ => StageLayout::Servers,
         }
     }
 
@@ -191,6 +202,9 @@ impl Shot {
     /// The least height of a box of this width in which no label is smaller than 11 pixels. It is the same for all moves that
     /// lead to one chapter.
     pub fn min_height(&self, width: u32, lang: Lang) -> u32 {
+        if let Some(chart) = ShotChart::of(self) {
+            return chart.min_height(width.max(1) as f32) as u32 + 1;
+        }
         if let Some(picture) = self.client_picture(lang) {
             return picture.min_height(width.max(1) as f32) as u32 + 1;
         }
@@ -206,8 +220,8 @@ impl Shot {
     pub fn height_with_close_ups(&self, width: u32, lang: Lang) -> u32 {
         let least = self.min_height(width, lang);
         match self.layout() {
-            StageLayout::Clients => least,
-            _ => {
+            StageLayout::Messages | StageLayout::Clients => least,
+            StageLayout::Servers => {
                 let size = (width.max(1) as f32, least as f32);
                 least + self.close_ups_below((size, 0.0), lang).ceil() as u32
             }
@@ -258,6 +272,9 @@ impl Shot {
 
     /// Whether a box of this size shows the log rows that matter without shrinking the picture.
     pub fn fits(&self, width: u32, height: u32, lang: Lang) -> bool {
+        if let Some(chart) = ShotChart::of(self) {
+            return chart.fits(width, height);
+        }
         if self.layout() == StageLayout::Clients {
             return self.min_height(width, lang) <= height;
         }
@@ -304,6 +321,7 @@ impl Shot {
     pub fn motion_ms(&self) -> u32 {
         match self.is_still() {
             true => 0,
+            false if let Some(chart) = ShotChart::of(self) => chart.motion_ms() as u32,
             false if self.layout() == StageLayout::Clients => {
                 client_view::motion_ms(&self.after) as u32
             }
@@ -313,6 +331,9 @@ impl Shot {
 
     /// What the picture shows, for a screen reader.
     pub fn table(&self, lang: Lang) -> Table {
+        if let Some(chart) = ShotChart::of(self) {
+            return chart.table(lang);
+        }
         self.client_picture(lang)
             .map_or_else(|| table::of(self, lang), |it| it.table())
     }

@@ -196,7 +196,7 @@ pub(super) fn look(send: &Send) -> (&'static str, StageIcon) {
     look_of(send.word, send.is_bad_news, send.is_answer)
 }
 
-fn look_of(word: &str, is_bad_news: bool, is_answer: bool) -> (&'static str, StageIcon) {
+pub(super) fn look_of(word: &str, is_bad_news: bool, is_answer: bool) -> (&'static str, StageIcon) {
     match word {
         _ if is_bad_news => ("hue-loss", StageIcon::Cross),
         // An answer may be stale, so only a confirmed write gets a tick.

@@ -38,6 +38,8 @@ impl Animation {
             }
         }
         all.extend(self.messages());
+        let columns = self.chart_controls().into_iter().flat_map(|it| &it.columns);
+        all.extend(columns.flat_map(|it| it.messages.clone()));
         all.order_by_key(|it| {
             let is_inside = matches!(
                 it.target,

@@ -163,7 +163,7 @@ pub(crate) fn is_stale_reply(message: &Message, writes: &Writes<'_>) -> bool {
 
 /// The newest write that was committed before the step `sent`, in which a server answered a read,
 /// and that the answer lacks.
-fn missed_write(
+pub(crate) fn missed_write(
     request: &Request,
     reply: &Reply,
     sent: StepId,

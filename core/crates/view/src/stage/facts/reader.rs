@@ -260,7 +260,7 @@ fn sessions(peer: &Peer, world: &World) -> Vec<SessionTimer> {
     timers.collect()
 }
 
-fn role(host: &Host, world: &World) -> ShownRole {
+pub(crate) fn role(host: &Host, world: &World) -> ShownRole {
     let Some(peer) = &host.process else {
         return match &host.down {
             Some(DownReason::Power) => ShownRole::NoPower,
@@ -283,7 +283,7 @@ fn role(host: &Host, world: &World) -> ShownRole {
     }
 }
 
-pub(super) fn ballot(peer: &Peer) -> Option<VoteState> {
+pub(crate) fn ballot(peer: &Peer) -> Option<VoteState> {
     let election = peer.election()?;
     let lists = peer.membership();
     let heard = election.received.iter();

@@ -319,11 +319,11 @@ fn is_refused(send: &Send, input: &MoveInput<'_>) -> bool {
     step.is_some_and(|it| decisions(it).any(|it| matches!(it, Decision::RefusedStaleServer { .. })))
 }
 
-pub(super) const fn is_vote(message: &Message) -> bool {
+pub(crate) const fn is_vote(message: &Message) -> bool {
     matches!(&message.payload, Payload::Peer(packet) if packet.is_election())
 }
 
-pub(super) fn is_worth_drawing(message: &Message) -> bool {
+pub(crate) fn is_worth_drawing(message: &Message) -> bool {
     let is_libraries = match &message.payload {
         Payload::ToServer(ClientPacket::Request { cxid, .. })
         | Payload::ToClient(ServerPacket::Reply { cxid, .. }) => *cxid < 0,

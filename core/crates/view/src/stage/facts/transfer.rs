@@ -64,14 +64,18 @@ impl VaultTransfer {
 
     /// Whether the data goes from the vault to the server.
     pub(crate) const fn is_back(&self) -> bool {
-        matches!(
-            self.cargo,
-            Cargo::TreeBack | Cargo::FilesBack | Cargo::Restored
-        )
+        self.cargo.is_back()
     }
 }
 
-fn cargo(step: &Step) -> Option<(ServerId, Arc<str>, Cargo)> {
+impl Cargo {
+    pub(crate) const fn is_back(&self) -> bool {
+        matches!(self, Self::TreeBack | Self::FilesBack | Self::Restored)
+    }
+}
+
+/// What travels between a server and the vault in this step, and for which backup.
+pub(crate) fn cargo(step: &Step) -> Option<(ServerId, Arc<str>, Cargo)> {
     if let Cause::Command(command) = &step.cause
         && let Command::AdminRestore { name, to } = &**command
     {

@@ -1,0 +1,253 @@
+//! Builds a chart: replays the steps of a stage, and hands their events to the moves that show them.
+
+use std::ops::Range;
+
+use litemap::LiteMap;
+use zablab_sim::history::Timeline;
+use zablab_sim::world::{Actor, Cause, RequestOutcome, Step, World};
+use zablab_store::base::{Duration, StepId};
+
+use super::events::{Event, EventReader, is_vote_arrival};
+use super::model::{Band, Chart, Lane, SignKind, Subject, ValueAge, ZnodeValue};
+use super::placing::{MoveEvents, Placer, StepEvents};
+use crate::facts::episodes::Episodes;
+use crate::facts::incidents::FactTracker;
+use crate::facts::writes::{Notes, Writes};
+use crate::stage::story::Story;
+use crate::telling::moves::{self, Move, MoveKind, MovePosition};
+use crate::words::value;
+
+/// No shorter time is drawn as a wait, however quick the network is.
+const SHORTEST_WAIT: Duration = Duration::from_ms(100);
+/// Live playback shows at least this many steps, if they fit.
+const LIVE_STEPS: u64 = 96;
+
+impl Chart {
+    /// The chart of `moves`, which show the steps in `span`. A step that is in none of them goes to
+    /// the move that passes it.
+    pub(crate) fn of(
+        (timeline, notes): (&Timeline, &Notes),
+        span: &Range<u64>,
+        moves: &[Move],
+        story: &Story,
+    ) -> Self {
+        let episodes = notes.episodes();
+        let mut walk = timeline.walk(span.start);
+        while walk.at() < span.start && walk.next(timeline).is_some() {}
+        let start = walk.world().clone();
+        let (mut reader, initial) = EventReader::new(&start);
+        let mut tracker = FactTracker::new(timeline, None, &start);
+        let mut shown = ShownSteps::new(timeline, moves, span, episodes);
+        while walk.at() < span.end
+            && let Some(step) = walk.next(timeline)
+        {
+            let incidents = tracker.pass(&step, walk.world()).incidents;
+            let writes = Writes::at(walk.world(), timeline.monitor(), notes);
+            let events = reader.read(&step, &incidents, &writes);
+            shown.add(&step, moves::acts(&step, walk.world()), events);
+        }
+        let mut all = shown.finish();
+        let events = [initial, open_calls(&start), initial_values(&start, &all)].concat();
+        all[0].steps.push(StepEvents {
+            step: u64::MAX,
+            at: start.now(),
+            band: None,
+            is_told: false,
+            events,
+        });
+        let (latency, fsync) = start.delays();
+        let longest_gap = (latency.hi + fsync.hi).times(3).max(SHORTEST_WAIT);
+        let mut placer = Placer::new(start.now(), longest_gap);
+        all.into_iter().for_each(|it| placer.add_move(it));
+        let set_up = MovePosition::after(moves::set_up(timeline, episodes));
+        let set_up = moves.partition_point(|it| it.position <= set_up);
+        let is_script = story.chapters.is_empty() && set_up < moves.len();
+        Self {
+            client_names: Vec::from_iter(
+                timeline.world().clients().iter().map(|it| it.name.clone()),
+            ),
+            set_up: if is_script { set_up } else { 0 },
+            ..placer.finish()
+        }
+    }
+
+    /// The chart for live playback, whose one move `last` stands for many steps. It has the newest of
+    /// them, and no move is tinted or animated.
+    pub(crate) fn of_newest(run: (&Timeline, &Notes), last: &Move, story: &Story) -> Self {
+        let end = last.position.steps;
+        // The start moves in strides, so that successive pictures mostly agree on their columns.
+        let start = end.saturating_sub(LIVE_STEPS) / LIVE_STEPS * LIVE_STEPS;
+        let mut chart = Self::of(run, &(start..end), std::slice::from_ref(last), story);
+        chart.moves[0].end = chart.columns.len();
+        chart
+    }
+}
+
+/// Sorts the events of steps into moves.
+struct ShownSteps<'a> {
+    moves: &'a [Move],
+    episodes: &'a Episodes,
+    /// The first entry is for the state before the first move.
+    all: Vec<MoveEvents>,
+    move_of: LiteMap<StepId, usize>,
+    /// The last move that has an event of each actor.
+    last_move: LiteMap<Actor, usize>,
+    /// The last move that has a call or a reply.
+    last_exchange: usize,
+}
+
+impl<'a> ShownSteps<'a> {
+    fn new(
+        timeline: &Timeline,
+        moves: &'a [Move],
+        span: &Range<u64>,
+        episodes: &'a Episodes,
+    ) -> Self {
+        let mut all = vec![MoveEvents {
+            position: MovePosition::after(span.start),
+            ..MoveEvents::default()
+        }];
+        let mut move_of = LiteMap::new();
+        for (index, it) in (1..).zip(moves) {
+            for step in &it.steps {
+                move_of.insert(*step, index);
+            }
+            let told = || it.told.iter().filter_map(|step| timeline.index(step.0));
+            let mut actors = Vec::new();
+            for lane in told().filter_map(|it| it.actor.end()).map(Lane::from) {
+                actors.extend((!actors.contains(&lane)).then_some(lane));
+            }
+            let place = it.place.own.or(it.place.shown);
+            all.push(MoveEvents {
+                position: it.position,
+                band: place.map(|(id, phase)| (episodes.all()[id].kind, phase)),
+                waits_until: (told().next().map(|it| it.at))
+                    .filter(|_| it.kind == MoveKind::Silence),
+                actors,
+                ..MoveEvents::default()
+            });
+        }
+        Self {
+            moves,
+            episodes,
+            all,
+            move_of,
+            last_move: LiteMap::new(),
+            last_exchange: 0,
+        }
+    }
+
+    fn add(&mut self, step: &Step, actor: Actor, mut events: Vec<Event>) {
+        if events.is_empty() || self.moves.is_empty() {
+            return;
+        }
+        let passing = self
+            .moves
+            .partition_point(|it| it.position.steps <= step.id.0)
+            + 1;
+        let own = self.move_of.get(&step.id).copied();
+        let mut index = own.unwrap_or(passing.min(self.moves.len()));
+        // The moves of another view may have put a reply before a call that really came first. The
+        // chart then shows the later of the two, and all that follows from it, in a later move.
+        let is_exchange = |it: &Event| matches!(it, Event::Calls(..) | Event::Ends(_));
+        let has_exchange = events.iter().any(is_exchange);
+        if let Cause::Delivered(message) | Cause::Dropped(message) = &step.cause {
+            index = index.max(self.move_of.get(&message.step).copied().unwrap_or(0));
+        }
+        index = index.max(if has_exchange { self.last_exchange } else { 0 });
+        if own.is_some() || events.iter().any(|it| !matches!(it, Event::Sends(_))) {
+            index = index.max(self.last_move.get(&actor).copied().unwrap_or(0));
+            self.last_move.insert(actor, index);
+            self.move_of.insert(step.id, index);
+        }
+        if has_exchange {
+            self.last_exchange = index;
+        }
+        self.all[index].votes += usize::from(is_vote_arrival(step));
+        let is_told = |index: usize| self.moves[index - 1].told.binary_search(&step.id).is_ok();
+        let of = |index, events| StepEvents {
+            step: step.id.0,
+            at: step.at,
+            band: self.band(step),
+            is_told: is_told(index),
+            events,
+        };
+        let is_split =
+            index > 1 && self.moves[index - 2].kind == MoveKind::BeforeFault && is_told(index - 1);
+        let is_fault = |it: &Event| matches!(it, Event::Acts(_, Subject::Down(_), _));
+        let fault = events.iter().position(is_fault).filter(|_| is_split);
+        let before = fault.map(|fault| of(index - 1, events.drain(..fault).collect()));
+        let rest = of(index, events);
+        self.all[index - 1].steps.extend(before);
+        self.all[index].steps.push(rest);
+    }
+
+    fn band(&self, step: &Step) -> Option<Band> {
+        let episode = &self.episodes.all()[self.episodes.owner(step.id)?];
+        let begun = episode
+            .phases()
+            .filter(|(steps, _)| *steps <= step.id.0 + 1);
+        Some((episode.kind, begun.last().map(|(_, phase)| phase)))
+    }
+
+    /// A broadcast is lost for one server when it is sent, but reaches the others in the next move.
+    /// The loss is drawn with these, so that the broadcast has one column.
+    fn finish(mut self) -> Vec<MoveEvents> {
+        for index in 1..self.all.len().saturating_sub(1) {
+            let (earlier, later) = self.all.split_at_mut(index + 1);
+            for it in &mut earlier[index].steps {
+                it.events.retain(|event| {
+                    let Event::Lost(lost) = event else {
+                        return true;
+                    };
+                    let is_sibling = |other: &Event| {
+                        matches!(other, Event::Arrives(it) if it.message.step == lost.step
+                            && it.message.payload.word() == lost.payload.word())
+                    };
+                    let mut next = later[0].steps.iter_mut();
+                    let sibling = next.find(|it| it.events.iter().any(is_sibling));
+                    sibling.map(|it| it.events.push(event.clone())).is_none()
+                });
+            }
+        }
+        self.all
+    }
+}
+
+/// The requests that wait for their answers before the first move.
+fn open_calls(world: &World) -> Vec<Event> {
+    let mut calls = Vec::new();
+    for client in world.clients() {
+        let newest = (0..client.history.len()).rev();
+        let open = newest.take_while(|it| client.history[*it].outcome == RequestOutcome::Pending);
+        let first = calls.len();
+        calls.extend(open.map(|it| Event::Calls(client.id, it as u32, client.history[it].clone())));
+        calls[first..].reverse();
+    }
+    calls
+}
+
+/// What each server holds of the znode that the first request is for.
+fn initial_values(world: &World, moves: &[MoveEvents]) -> Vec<Event> {
+    let mut events = moves
+        .iter()
+        .flat_map(|it| &it.steps)
+        .flat_map(|it| &it.events);
+    let Some(path) = events.find_map(|it| match it {
+        Event::Calls(_, _, asked) => asked.request.path(),
+        _ => None,
+    }) else {
+        return Vec::new();
+    };
+    let values = world.hosts().iter().filter_map(|host| {
+        let node = host.process.as_ref()?.db().tree.node(path)?;
+        let data = node.data.as_deref().filter(|it| !it.is_empty())?;
+        let value = ZnodeValue {
+            path: path.into(),
+            data: Some(value::label(data)),
+            age: ValueAge::Initial,
+        };
+        Some(Event::Shows(Lane::Server(host.id), SignKind::Value(value)))
+    });
+    values.collect()
+}
