@@ -82,7 +82,7 @@
 //! // The picture of a run as SVG, on the page or as a file.
 //! use zablab_core::view::{figure, stage};
 //! // The data of the panels.
-//! use zablab_core::view::{disk, ledger, space_time, tree, vault};
+//! use zablab_core::view::{disk, ledger, tree, vault};
 //! # // The test of this example also guards the paths that the following sections name.
 //! # use zablab_core::check::{Monitor, verdict};
 //! # use zablab_core::history::{Recording, Timeline};

@@ -6,9 +6,10 @@ use std::ops::ControlFlow;
 use yew::html::Scope;
 use yew::prelude::*;
 use zablab_lab::map::MapAction;
-use zablab_lab::navigation::{Event, Key, Overlay, Ui};
+use zablab_lab::navigation::{Event, Key, Overlay, ServerDisplay, Ui};
 use zablab_lab::{Action, Activity, Given};
 use zablab_view::Target;
+use zablab_view::stage::StageLayout;
 
 use super::editing::EditorEffect;
 use super::framed::HostFrame;
@@ -82,6 +83,13 @@ impl App {
             Msg::Select(server) => self.looks.select(server),
             Msg::Inspect(target) => self.inspect(target),
             Msg::Show(panel) => self.looks.show(panel),
+            Msg::Highlight(wanted) => {
+                self.looks.choose_highlight(wanted, &session.lab.borrow());
+                if wanted.is_some() {
+                    self.dispatch(link, Msg::Picture(ServerDisplay::Stage));
+                    self.act(Action::Layout(StageLayout::Messages));
+                }
+            }
             Msg::Link if self.homework.is_open() => {}
             Msg::Link => {
                 let (lab, on_copied) = (session.lab.borrow(), link.callback(Msg::Copied));
@@ -231,6 +239,9 @@ impl App {
             self.act(Action::Compare(None));
         } else if self.looks.inspected().is_some() {
             self.inspect(None);
+        } else if self.highlight().is_some() {
+            self.looks
+                .choose_highlight(None, &self.session.lab.borrow());
         } else {
             keyboard::release_focus();
             return false;

@@ -63,7 +63,7 @@ impl LiveState {
             story,
             None,
             lang,
-            (session.time.stages(), screen.hands()),
+            (session.time.stages(), screen.hands(), true),
         );
         let live = LiveScreen {
             context,

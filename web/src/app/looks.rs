@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use zablab_lab::{Group, Lab, ServerId};
+use zablab_lab::{Group, Highlight, Lab, ServerId};
 use zablab_view::Target;
 
 use crate::views::panels::{DiskChoice, Panel, TreeChoice};
@@ -17,6 +17,8 @@ pub(super) struct Looks {
     pointed_in: Option<usize>,
     /// The chapter that was shown last.
     chapter: Option<usize>,
+    /// What the reader has chosen to highlight in the chart.
+    highlight: Option<Highlight>,
     panel: Panel,
     /// The panel that was shown before the inspector opened.
     panel_before: Panel,
@@ -35,6 +37,7 @@ impl Default for Looks {
             inspected: None,
             pointed_in: None,
             chapter: None,
+            highlight: None,
             panel: Panel::Caption,
             panel_before: Panel::Caption,
             tree: Rc::default(),
@@ -57,6 +60,28 @@ impl Looks {
         self.inspected.as_ref()
     }
 
+    /// What the chart highlights. An inspected event or write comes before the reader's choice.
+    pub(super) fn highlight(&self) -> Option<Highlight> {
+        self.inspected_highlight().or(self.highlight)
+    }
+
+    const fn inspected_highlight(&self) -> Option<Highlight> {
+        match self.inspected {
+            Some(Target::Step(step)) => Some(Highlight::CausesOf(step)),
+            Some(Target::Transaction(zx) | Target::Entry(_, zx)) => Some(Highlight::Life(zx)),
+            _ => None,
+        }
+    }
+
+    /// Closes the inspector if its object would take the place of this highlight.
+    pub(super) fn choose_highlight(&mut self, wanted: Option<Highlight>, lab: &Lab) {
+        let inspected = self.inspected_highlight();
+        if inspected.is_some() && inspected != wanted {
+            self.inspect(None, false, lab);
+        }
+        self.highlight = wanted.filter(|_| inspected != wanted);
+    }
+
     pub(super) const fn panel(&self) -> Panel {
         self.panel
     }
@@ -69,7 +94,7 @@ impl Looks {
     /// topic: a lesson on backups gets the backup panel, for example.
     pub(super) fn side_panel(&self, lab: &Lab) -> Panel {
         match self.panel {
-            Panel::Caption | Panel::Events | Panel::Time => match lab.group() {
+            Panel::Caption | Panel::Events => match lab.group() {
                 Some(Group::Backup | Group::Persistence) => Panel::Vault,
                 Some(Group::Recipes) => Panel::Tree,
                 _ => Panel::Ledger,

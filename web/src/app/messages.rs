@@ -5,7 +5,7 @@ use yew::prelude::*;
 use zablab_lab::answers::ArticleEvent;
 use zablab_lab::navigation::{Address, DropScreen, Entry, ServerDisplay};
 use zablab_lab::run_file::RunFileInput;
-use zablab_lab::{Action, ServerId};
+use zablab_lab::{Action, Highlight, ServerId};
 use zablab_view::Target;
 
 use super::App;
@@ -28,6 +28,8 @@ pub enum Msg {
     /// Inspects a target, or closes the inspector.
     Inspect(Option<Target>),
     Show(Panel),
+    /// Shows the chart with this highlight, or removes the highlight.
+    Highlight(Option<Highlight>),
     /// The page's visibility may have changed: its tab was hidden or shown, or it was scrolled out of view or back.
     Seen,
     /// Switches to the other language.
@@ -100,6 +102,7 @@ pub(super) struct Callbacks {
     pub(super) select: Callback<ServerId>,
     pub(super) inspect: Callback<Option<Target>>,
     pub(super) show: Callback<Panel>,
+    pub(super) highlight: Callback<Option<Highlight>>,
     pub(super) lang: Callback<MouseEvent>,
     pub(super) theme: Callback<MouseEvent>,
     pub(super) picture: Callback<ServerDisplay>,
@@ -133,6 +136,7 @@ impl Callbacks {
             select: link.callback(Msg::Select),
             inspect: link.callback(Msg::Inspect),
             show: link.callback(Msg::Show),
+            highlight: link.callback(Msg::Highlight),
             lang: link.callback(|_| Msg::Lang),
             theme: link.callback(|_| Msg::Theme),
             picture: link.callback(Msg::Picture),

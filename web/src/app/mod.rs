@@ -349,6 +349,7 @@ impl App {
         self.follow_map();
         self.follow_names();
         self.session.lab.borrow_mut().follow_rules();
+        self.session.lab.borrow_mut().highlight(self.highlight());
         self.report_place();
     }
 
@@ -363,6 +364,12 @@ impl App {
                 .offers(Button::HideTimeline);
         lab.borrow_mut()
             .use_script_names(has_timeline || self.session.place.ui.view() == "full");
+    }
+
+    /// Only the full view has the buttons that remove a highlight.
+    fn highlight(&self) -> Option<zablab_lab::Highlight> {
+        let is_full = self.session.place.ui == Ui::Full;
+        self.looks.highlight().filter(|_| is_full)
     }
 
     fn has_article(&self, lab: &Lab) -> bool {

@@ -128,7 +128,7 @@ impl Practising {
         let practice = self.shown_in(lab, context.ui)?.clone();
         let (story, on_story) = (lab.story_view(), &callbacks.story);
         let size = screen.size_class();
-        let stages = (session.time.stages(), None);
+        let stages = (session.time.stages(), None, false);
         let pictures = story::pictures(lab, &story, None, context.lang, stages);
         let is_embedded = context.ui == Ui::Embed;
         Some(html! {

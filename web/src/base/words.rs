@@ -10,8 +10,6 @@ use zablab_view::frame::{Cell, CellState, EnsembleView, Phase, Power, Role, Serv
 use zablab_view::rules::Rule;
 use zablab_view::strip::CellSplit;
 
-pub(crate) use zablab_view::space_time::labels::label_width;
-
 macro_rules! words {
     ($($variant:ident: $en:literal, $zh:literal;)*) => {
         /// A fixed text of the page.
@@ -141,7 +139,6 @@ words! {
     Event: "event", "事件";
     Who: "who", "对象";
     WhatChanged: "what changed", "变化";
-    Time: "Time", "时间";
     Script: "Script", "脚本";
     Disk: "Disk", "磁盘";
     NewestLog: "Newest log", "最新日志";
@@ -269,6 +266,13 @@ pub(crate) fn seconds(us: u64) -> String {
     }
     let hundredths = us / 10_000;
     format!("{}.{:02} s", hundredths / 100, hundredths % 100)
+}
+
+/// Estimates the width of a label in pixels. A Chinese character is about twice as wide as a Latin one.
+pub(crate) fn label_width(text: &str) -> u64 {
+    text.chars()
+        .map(|c| if c.is_ascii() { 7 } else { 13 })
+        .sum()
 }
 
 /// Seconds with three decimals, as in the event list: `1.256`.

@@ -1,6 +1,6 @@
 //! Throttles the rendering of expensive panes during playback.
 //!
-//! The server table, the caption and the invariants are rendered at every step. The space-time diagram, the event list, the
+//! The server table, the caption and the invariants are rendered at every step. The event list, the
 //! side panel and the controls are deferred: if they were rendered only a short time ago, they wait for a later step or for
 //! a timer.
 //!

@@ -1,5 +1,5 @@
 //! Makes the objects on the stage clickable. A click pauses playback and opens a menu. Closing the menu without a choice resumes
-//! playback.
+//! playback. In a chart, a heading goes to its move, and the arrows at the sides scroll.
 //!
 //! The targets are invisible rectangles in a second `<svg>` over the picture, which is measured in pixels. Together they form one
 //! tab stop. A mouse or a finger never leaves the focus on them, so that the arrow keys keep driving the lesson.
@@ -13,99 +13,42 @@ use zablab_lab::map::MapAction;
 use zablab_lab::navigation::Ui;
 use zablab_lab::{Action, Lab, ServerId, Tool, ToolButton};
 use zablab_view::inspect::Operation;
-use zablab_view::stage::{Animation, Area, Pressable, Shot, StageLayout};
+use zablab_view::stage::Area;
 use zablab_view::{Lang, Target};
 
-use super::buttons::StageButtons;
 use super::menu::{MenuChoice, StageMenu, is_sheet, map_entry};
 use super::scroller::{self, Scrolling};
+use super::spots::{Press, Spot, Spots};
 use super::whole;
 use crate::base::lab_handle::LabHandle;
+use crate::browser::document;
 use crate::browser::focus::focus;
 use crate::browser::listen::listen;
 use crate::widgets::context::use_page_context;
 use crate::widgets::popover::holds;
 use crate::widgets::progress::in_next_frame;
 
-/// The minimum width and height of a target, and the distance of its outline from the object, in pixels.
-const LEAST: f32 = 24.0;
-const MARGIN: f32 = 3.0;
-
 crate::base::words::words! {
     Things: "Things on the stage", "画面上的对象";
-}
-
-/// The clickable areas of the picture, in pixels relative to the element that contains it.
-#[derive(PartialEq)]
-pub(super) struct ClickAreas {
-    things: Vec<Pressable>,
-    /// The markers that stand for several messages, each with the ids of those.
-    lists: Vec<(Target, Vec<u64>)>,
-    hides_vault: bool,
-    buttons: StageButtons,
-}
-
-impl ClickAreas {
-    pub(super) fn of(shot: &Shot, animation: &Animation, width: u32, lab: &Lab) -> Self {
-        let picture = animation.area();
-        let zoom = width as f32 / picture.width;
-        let span = |start: f32, length: f32, limit: f32| {
-            let (middle, half) = (
-                (start + length / 2.0) * zoom,
-                (length * zoom).max(LEAST) / 2.0 + MARGIN,
-            );
-            let start = (middle - half).max(1.0);
-            (
-                start,
-                ((middle + half).min(limit * zoom - 1.0) - start).max(0.0),
-            )
-        };
-        let mut things = animation.pressables();
-        things.retain(|it| lab.has_menu(&it.target));
-        for it in &mut things {
-            let own = &mut it.area;
-            (own.x, own.width) = span(own.x, own.width, picture.width);
-            (own.y, own.height) = span(own.y, own.height, picture.height);
-            it.knob = it.knob.map(|(x, y)| (x * zoom, y * zoom + MARGIN));
-        }
-        let buttons = match shot.is_interactive() {
-            true => StageButtons::of(animation, zoom, lab),
-            false => StageButtons::default(),
-        };
-        let list = |it: &Pressable| match it.target {
-            Target::Message(id) => {
-                Some((it.target.clone(), animation.messages_with(id, is_sheet())))
-            }
-            _ => None,
-        };
-        let lists = things
-            .iter()
-            .filter_map(list)
-            .filter(|(_, ids)| ids.len() > 1)
-            .collect();
-        Self {
-            hides_vault: lab.is_sandbox()
-                && shot.layout() == StageLayout::Servers
-                && things.iter().all(|it| it.target != Target::Vault),
-            things,
-            lists,
-            buttons,
-        }
-    }
+    Chart: "Columns and messages of the chart", "图中的列与消息";
 }
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) lab: LabHandle<u64>,
-    pub(super) layout: Rc<ClickAreas>,
+    /// `None` if nothing has a menu.
+    pub(super) lab: Option<LabHandle<u64>>,
+    pub(super) layout: Rc<Spots>,
     /// What the lesson's tools do to each server. Power has a button that acts at once; the others are in the menu.
     pub(super) tools: Vec<ToolButton>,
     pub(super) scrolling: Option<Scrolling>,
+    pub(super) on_chart_scroll: Callback<usize>,
 }
 
 /// A menu that is open.
 #[derive(Clone, PartialEq)]
 struct OpenMenu {
+    /// The key of its [`Spot`].
+    key: String,
     target: Target,
     /// Whether the run was playing when the menu opened.
     resumes: bool,
@@ -118,17 +61,19 @@ struct OpenMenu {
 /// The buttons, and the open menu if there is one.
 #[component]
 pub(super) fn Hands(props: &Props) -> Html {
-    let (context, root, things) = (use_page_context(), use_node_ref(), &props.layout.things);
+    let (context, root, spots) = (use_page_context(), use_node_ref(), &props.layout.all);
     let open = use_state_eq(|| None::<OpenMenu>);
-    let current = use_state_eq(|| None::<Target>);
+    let current = use_state_eq(|| None::<String>);
     // The servers that the split under the pointer or the focus would cut off.
     let apart = use_state_eq(Vec::<ServerId>::new);
     let has_keyboard = use_mut_ref(|| false);
-    let (shown, playing) = props.lab.ask(|lab| (lab.shown(), lab.plays_on()));
-    let stop = things
+    let is_so = |test: fn(&Lab) -> bool| props.lab.as_ref().is_some_and(|lab| lab.ask(test));
+    let shown = props.lab.as_ref().map(|lab| lab.ask(Lab::shown));
+    let (playing, is_task) = (is_so(Lab::plays_on), is_so(|lab| lab.task().is_some()));
+    let stop = spots
         .iter()
-        .position(|it| current.as_ref() == Some(&it.target));
-    let stop = stop.unwrap_or(0);
+        .position(|it| current.as_ref() == Some(&it.key));
+    let stop = stop.unwrap_or_else(|| props.layout.first_stop());
 
     let set_open = open.setter();
     use_effect_with(shown, move |_| set_open.set(None));
@@ -166,31 +111,38 @@ pub(super) fn Hands(props: &Props) -> Html {
         });
     }
 
-    let press = callback!([open, current, close, context.act], move |(
-        target,
-        since,
-        is_pointer,
-    ): (
-        Target,
-        f64,
-        bool
-    )| {
-        current.set(Some(target.clone()));
-        if open.as_ref().is_some_and(|it| it.target == target) {
-            return close.emit(());
+    let on_chart_scroll = &props.on_chart_scroll;
+    let press = callback!(
+        [open, close, on_chart_scroll, context.act],
+        move |(spot, since, is_pointer): (Spot, f64, bool)| {
+            let target = match spot.press {
+                Press::Seek(position) => {
+                    open.set(None);
+                    return act.emit(Action::SeekMove(position));
+                }
+                Press::Scroll(row) => {
+                    close.emit(());
+                    return on_chart_scroll.emit(row);
+                }
+                Press::Menu(..) if open.as_ref().is_some_and(|it| it.key == spot.key) => {
+                    return close.emit(());
+                }
+                Press::Menu(thing, _) => thing.target,
+            };
+            let resumes = playing || open.as_ref().is_some_and(|it| it.resumes);
+            act.emit(Action::Hold);
+            let opener = gloo_utils::document()
+                .active_element()
+                .filter(|_| !is_pointer);
+            open.set(Some(OpenMenu {
+                key: spot.key,
+                target,
+                resumes,
+                since,
+                opener,
+            }));
         }
-        let resumes = playing || open.as_ref().is_some_and(|it| it.resumes);
-        act.emit(Action::Hold);
-        let opener = gloo_utils::document()
-            .active_element()
-            .filter(|_| !is_pointer);
-        open.set(Some(OpenMenu {
-            target,
-            resumes,
-            since,
-            opener,
-        }));
-    });
+    );
     let watch = !context.still;
     let on_choice = callback!([open, close, context.act, context.inspect], move |choice| {
         let opener = open.as_ref().and_then(|it| it.opener.clone());
@@ -213,11 +165,9 @@ pub(super) fn Hands(props: &Props) -> Html {
         open.set(None);
     });
     // In a lesson at rest, the last edit is the one that opened the lesson.
-    let can_undo = context.ui.view() == "full"
-        || props
-            .lab
-            .ask(|lab| lab.can_undo_own() || lab.task().is_some());
-    let is_lecture = context.ui == Ui::Present && props.lab.ask(|lab| lab.task().is_none());
+    let can_undo =
+        props.lab.is_some() && (context.ui.view() == "full" || is_so(Lab::can_undo_own) || is_task);
+    let is_lecture = context.ui == Ui::Present && !is_task;
     let onkeydown = callback!(
         [
             props.layout,
@@ -228,25 +178,20 @@ pub(super) fn Hands(props: &Props) -> Html {
             context.act
         ],
         move |event: KeyboardEvent| {
-            let (key, count) = (event.key(), layout.things.len().max(1));
+            let key = event.key();
             *has_keyboard.borrow_mut() = !matches!(&*key, "Tab" | "Escape");
-            let go = |to: usize| {
-                current.set(layout.things.get(to).map(|it| it.target.clone()));
-                focus_thing(&root, to);
-            };
+            let to = layout.after_key(stop, &key, layout.is_chart && !is_lecture);
             match &*key {
                 _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
                 // A lecture keeps the keys that its footer names and that a clicker sends.
                 " " | "ArrowRight" | "ArrowLeft" | "End" if is_lecture => return,
-                "ArrowRight" | "ArrowDown" => go((stop + 1) % count),
-                "ArrowLeft" | "ArrowUp" => go((stop + count - 1) % count),
-                "Home" => go(0),
-                "End" => go(count - 1),
-                "Enter" | " " => layout
-                    .things
-                    .get(stop)
-                    .into_iter()
-                    .for_each(|it| press.emit((it.target.clone(), event.time_stamp(), false))),
+                _ if let Some(to) = to => {
+                    current.set(layout.all.get(to).map(|it| it.key.clone()));
+                    focus_thing(&root, to);
+                }
+                "Enter" | " " if let Some(it) = layout.all.get(stop) => {
+                    press.emit((it.clone(), event.time_stamp(), false));
+                }
                 "z" | "Z" if can_undo => act.emit(Action::Undo),
                 _ => return,
             }
@@ -254,27 +199,21 @@ pub(super) fn Hands(props: &Props) -> Html {
         }
     );
 
-    let opened = open
-        .as_ref()
-        .and_then(|open| things.iter().find(|it| it.target == open.target));
+    let opened_spot = open.as_ref().and_then(|open| props.layout.find(&open.key));
+    let (opened, among) = match opened_spot.map(|it| &it.press) {
+        Some(Press::Menu(thing, among)) => (Some(thing), among.clone()),
+        _ => (None, Vec::new()),
+    };
     let menu = use_memo(
-        (opened.map(|it| it.target.clone()), shown),
-        |(target, _)| {
-            if let Some((_, ids)) = props
-                .layout
-                .lists
-                .iter()
-                .find(|(it, _)| Some(it) == target.as_ref())
-            {
-                return Some(Rc::new(
-                    props.lab.ask_mut(|lab: &mut Lab| lab.menu_of_messages(ids)),
-                ));
+        (opened.map(|it| it.target.clone()), among, shown),
+        |(target, among, _)| {
+            let lab = props.lab.as_ref()?;
+            if among.len() > 1 {
+                return Some(Rc::new(lab.ask_mut(|lab| lab.menu_of_messages(among))));
             }
-            let mut menu = props
-                .lab
-                .ask_mut(|lab: &mut Lab| lab.menu_page(target.as_ref()?))?;
+            let mut menu = lab.ask_mut(|lab| lab.menu_page(target.as_ref()?))?;
             if matches!(target, Some(Target::Server(_))) && props.layout.hides_vault {
-                menu.items.extend(props.lab.ask_mut(Lab::vault_entry));
+                menu.items.extend(lab.ask_mut(Lab::vault_entry));
             }
             if context.lesson.offers_map && matches!(target, Some(Target::Server(_))) {
                 menu.items.push(map_entry());
@@ -282,19 +221,48 @@ pub(super) fn Hands(props: &Props) -> Html {
             Some(Rc::new(menu))
         },
     );
-    let button = |(at, it): (usize, &Pressable)| {
-        let onclick = callback!(
-            [press, has_keyboard, it.target],
+    let on_click = |it: &Spot| {
+        let key = it.key.clone();
+        callback!(
+            [props.layout, press, current, has_keyboard],
             move |event: MouseEvent| {
+                let (Some(spot), is_pointer) = (layout.find(&key), event.detail() > 0) else {
+                    return;
+                };
                 *has_keyboard.borrow_mut() = false;
-                press.emit((target.clone(), event.time_stamp(), event.detail() > 0));
+                current.set(Some(key.clone()));
+                let is_finger =
+                    is_pointer && (is_sheet() || document::matches("(pointer: coarse)"));
+                let spot = if is_finger {
+                    layout.under_finger(spot)
+                } else {
+                    spot
+                };
+                press.emit((spot.clone(), event.time_stamp(), is_pointer));
             }
-        );
-        let onfocus = callback!([current, it.target], move |_| current
-            .set(Some(target.clone())));
-        let is_apart =
-            opened.is_some() && matches!(it.target, Target::Server(id) if apart.contains(&id));
-        let name = it.knob.map(|(x, bottom)| {
+        )
+    };
+    let body = |it: &Spot| {
+        html! {
+            <g
+                key={it.key.clone()}
+                class="column-body"
+                onclick={on_click(it)}
+                data-kind={it.kind}
+                data-id={it.id.clone()}
+                data-state={(opened_spot == Some(it)).then_some("open")}
+            >
+                { rect("outline", it.area) }
+            </g>
+        }
+    };
+    let button = |(at, it): (usize, &Spot)| {
+        let onfocus = callback!([current, it.key], move |_| current.set(Some(key.clone())));
+        let thing = it.thing();
+        let is_apart = opened
+            .and(thing)
+            .is_some_and(|it| matches!(it.target, Target::Server(id) if apart.contains(&id)));
+        let name = thing.and_then(|it| it.knob).map(|(x, bottom)| {
             let (y, size) = (it.area.y, bottom - it.area.y);
             rect(
                 "name",
@@ -308,15 +276,15 @@ pub(super) fn Hands(props: &Props) -> Html {
         });
         html! {
             <g
-                key={it.id.clone()}
+                key={it.key.clone()}
                 role="button"
                 tabindex={if at == stop { "0" } else { "-1" }}
                 aria-label={it.name.clone()}
-                aria-haspopup="menu"
-                aria-expanded={(opened == Some(it)).to_string()}
-                {onclick}
+                aria-haspopup={thing.map(|_| "menu")}
+                aria-expanded={thing.map(|_| (opened_spot == Some(it)).to_string())}
+                onclick={on_click(it)}
                 {onfocus}
-                data-kind="target"
+                data-kind={it.kind}
                 data-id={it.id.clone()}
                 data-state={is_apart.then_some("apart")}
             >
@@ -333,35 +301,45 @@ pub(super) fn Hands(props: &Props) -> Html {
     let on_preview = callback!([apart], move |servers| apart.set(servers));
     let is_of_vault =
         opened.is_some_and(|it| matches!(it.target, Target::Vault | Target::Backup(_)));
-    let left_of = things
+    let left_of = spots
         .iter()
+        .filter_map(Spot::thing)
         .find(|it| is_of_vault && it.target == Target::Vault)
         .map(|it| it.area.x);
     let mut tools = props.tools.clone();
     let is_open = |server| opened.is_some_and(|it| it.target == Target::Server(server));
     tools.retain(|it| it.tool != Tool::Power && is_open(it.server));
+    let name = match props.layout.is_chart {
+        true => Word::Chart,
+        false => Word::Things,
+    };
     let targets = html! {
         <svg
             role="toolbar"
-            aria-label={Word::Things.get(context.lang)}
+            aria-label={name.get(context.lang)}
             {onkeydown}
             onmousedown={keep_focus.clone()}
         >
-            { for things.iter().enumerate().map(button) }
+            { for spots.iter().enumerate().map(button) }
         </svg>
     };
     html! {
         <div class="hands" ref={root.clone()}>
+            if props.layout.is_chart {
+                <svg aria-hidden="true" onmousedown={keep_focus.clone()}>
+                    { for props.layout.bodies.iter().map(body) }
+                </svg>
+            }
             { scroller::around(props.scrolling.clone(), targets) }
             <svg role="none" onmousedown={keep_focus}>
                 { props.layout.buttons.html(&props.tools, opened.is_some(), context.lang, &perform) }
             </svg>
             if let Some((it, menu)) = opened.zip((*menu).clone()) {
                 <StageMenu
-                    key={it.id.clone()}
+                    key={open.as_ref().map_or("", |it| &it.key)}
                     {menu}
                     {tools}
-                    shows_costs={props.lab.ask(|lab| lab.task().is_some())}
+                    shows_costs={is_task}
                     thing={it.clone()}
                     {left_of}
                     has_keyboard={*has_keyboard.borrow()}
@@ -388,7 +366,7 @@ fn rect(part: &'static str, area: Area) -> Html {
 }
 
 fn focus_thing(root: &NodeRef, at: usize) {
-    let selector = format!("[data-kind=target]:nth-child({})", at + 1);
+    let selector = format!("[role=toolbar] > :nth-child({})", at + 1);
     let found = root
         .cast::<Element>()
         .and_then(|it| it.query_selector(&selector).ok()?);

@@ -18,7 +18,7 @@ mod menu;
 pub(crate) mod sandbox;
 mod scroller;
 pub(crate) mod server_table;
-pub(crate) mod space_time;
+mod spots;
 pub(crate) mod time;
 
 use std::cell::RefCell;
@@ -27,15 +27,17 @@ use std::sync::Arc;
 
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_lab::ToolButton;
 use zablab_lab::navigation::Ui;
+use zablab_lab::{Lab, ToolButton};
 use zablab_view::Lang;
-use zablab_view::stage::{Area, Shot, TreeScroll};
+use zablab_view::moves::MovePosition;
+use zablab_view::stage::{Area, Shot, StageLayout, Table, TreeScroll};
 
 use self::drawing::Drawing;
-use self::hands::{ClickAreas, Hands};
+use self::hands::Hands;
 use self::layout_button::LayoutButton;
 use self::scroller::Scrolling;
+use self::spots::{Allowed, Spots};
 use crate::base::lab_handle::LabHandle;
 use crate::widgets::context::{PageContext, window_size};
 use crate::widgets::motion::SizeObserver;
@@ -62,13 +64,16 @@ pub(crate) struct Props {
     /// A handle to the lab, if the objects in the picture are clickable.
     #[prop_or_default]
     pub(crate) hands: Option<LabHandle<u64>>,
+    /// The earliest move to which a heading of the chart leads, or `None` if none does.
+    #[prop_or_default]
+    pub(crate) seeks_from: Option<MovePosition>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.shot, &other.shot)
             && (&self.label, self.lang, &self.tools) == (&other.label, other.lang, &other.tools)
-            && self.hands == other.hands
+            && (&self.hands, self.seeks_from) == (&other.hands, other.seeks_from)
     }
 }
 
@@ -78,7 +83,7 @@ pub(crate) enum LayoutChange {
     Resized,
     /// The clickable areas have moved, or the box needs another minimum height.
     Outdated,
-    /// The reader has scrolled the tree to this row.
+    /// The reader has scrolled the tree to this row, or the chart to this column.
     Scrolled(usize),
 }
 
@@ -89,6 +94,7 @@ struct LaidOut {
     size: (u32, u32),
     lang: Lang,
     has_hands: bool,
+    seeks_from: Option<MovePosition>,
     first_row: Option<usize>,
 }
 
@@ -100,7 +106,7 @@ pub(crate) struct StageComponent {
     spacer: NodeRef,
     drawing: Option<Rc<RefCell<Drawing>>>,
     laid_out: Option<LaidOut>,
-    pressables: Option<Rc<ClickAreas>>,
+    pressables: Option<Rc<Spots>>,
     watcher: Option<SizeObserver>,
     scroll: Option<TreeScroll>,
     /// The row to which the reader has scrolled during this move.
@@ -137,7 +143,7 @@ impl Component for StageComponent {
             }
             LayoutChange::Resized => self.lay_out(ctx),
             LayoutChange::Outdated => true,
-            LayoutChange::Scrolled(row) if self.scroll.is_none_or(|it| it.first_row == row) => {
+            LayoutChange::Scrolled(row) if self.scroll.is_some_and(|it| it.first_row == row) => {
                 false
             }
             LayoutChange::Scrolled(row) => {
@@ -152,9 +158,15 @@ impl Component for StageComponent {
         let (props, keeps_writing) = (ctx.props(), |it: &LabHandle<u64>| {
             it.ask(|lab| lab.keeps_writing())
         });
-        if props.shot.scene().steps != old.shot.scene().steps
-            && !props.hands.as_ref().is_some_and(keeps_writing)
-        {
+        let is_next = match props.shot.layout() {
+            layout if layout != old.shot.layout() => true,
+            StageLayout::Messages => !std::ptr::eq(props.shot.scene(), old.shot.scene()),
+            _ => {
+                props.shot.scene().steps != old.shot.scene().steps
+                    && !props.hands.as_ref().is_some_and(keeps_writing)
+            }
+        };
+        if is_next {
             self.first_row = None;
         }
         true
@@ -179,8 +191,14 @@ impl Component for StageComponent {
                     aria-label={props.label.clone()}
                     data-kind="stage"
                 />
-                if let Some((lab, layout)) = props.hands.clone().zip(self.pressables.clone()) {
-                    <Hands {lab} {layout} tools={props.tools.clone()} {scrolling} />
+                if let Some(layout) = self.pressables.clone() {
+                    <Hands
+                        lab={props.hands.clone()}
+                        {layout}
+                        tools={props.tools.clone()}
+                        {scrolling}
+                        on_chart_scroll={ctx.link().callback(LayoutChange::Scrolled)}
+                    />
                 } else if scrolling.is_some() {
                     { scroller::around(scrolling, html! { <svg aria-hidden="true"></svg> }) }
                 }
@@ -194,7 +212,12 @@ impl Component for StageComponent {
                     height="0"
                     aria-hidden="true"
                 />
-                <div class="sr">{ table(&props.shot, props.lang) }</div>
+                <div class="sr">
+                    { table("stage-table", &props.shot.table(props.lang)) }
+                    if let Some(requests) = props.shot.requests_table(props.lang) {
+                        { table("requests-table", &requests) }
+                    }
+                </div>
             </div>
         }
     }
@@ -246,6 +269,7 @@ impl StageComponent {
             size,
             lang: props.lang,
             has_hands,
+            seeks_from: props.seeks_from,
             first_row: self.first_row,
         };
         let is_done = self.laid_out.as_ref() == Some(&wanted);
@@ -275,13 +299,19 @@ impl StageComponent {
                 width: it.width * zoom,
                 height: it.height * zoom,
             });
-        let layout = |lab: &LabHandle<u64>| {
-            lab.ask(|lab| ClickAreas::of(&props.shot, &animation, size.0, lab))
+        let spots = |lab: Option<&Lab>| {
+            let seeks_from = props.seeks_from;
+            let allowed = Allowed { lab, seeks_from };
+            Spots::of((&props.shot, &animation), size.0, props.lang, allowed)
         };
-        self.pressables = props.hands.as_ref().map(layout).map(Rc::new);
+        let spots = match &props.hands {
+            Some(lab) => Some(lab.ask(|lab| spots(Some(lab)))),
+            None => Some(spots(None)).filter(|it| !it.all.is_empty()),
+        };
+        let had_spots = std::mem::replace(&mut self.pressables, spots.map(Rc::new)).is_some();
         let mut drawing = drawing.borrow_mut();
         drawing.begin(animation, props.stages.moment_ms());
-        has_hands || before != (self.scroll, self.layout_button)
+        had_spots || self.pressables.is_some() || before != (self.scroll, self.layout_button)
     }
 }
 
@@ -320,8 +350,7 @@ fn whole(length: f32) -> String {
     (length as i32).to_string()
 }
 
-fn table(shot: &Shot, lang: Lang) -> Html {
-    let table = shot.table(lang);
+fn table(kind: &'static str, table: &Table) -> Html {
     let row = |cells: &Vec<String>| {
         let cell = |(at, cell): (usize, &String)| match at {
             0 => html! { <th scope="row">{ cell }</th> },
@@ -330,7 +359,7 @@ fn table(shot: &Shot, lang: Lang) -> Html {
         html! { <tr>{ for cells.iter().enumerate().map(cell) }</tr> }
     };
     html! {
-        <table data-kind="stage-table">
+        <table data-kind={kind}>
             <thead>
                 <tr>
                     { for table.head.iter().map(|head| html! { <th scope="col">{ head }</th> }) }

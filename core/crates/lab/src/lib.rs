@@ -123,6 +123,7 @@ pub use lab::{Handout, HandoutChapter, HandoutMap, Lab, RecentMoves};
 pub use playing::beside::{Beside, Parting};
 pub use playing::consequence::{Consequence, OwnRun};
 pub use playing::controls::phases::PhaseAction;
+pub use playing::highlight::Highlight;
 pub use playing::outline::ListedEpisode;
 pub use playing::reader::Given;
 pub use playing::reader::{Activity, ReaderPosition};

@@ -38,7 +38,7 @@ pub use panels::full_view::{backup_transfers, frame, lanes, phase, strip};
 pub use panels::inspect::target;
 pub use panels::inspect::target::Target;
 pub use panels::{difference, guarantee, import, ledger, status, tree, vault};
-pub use panels::{disk, inspect, space_time};
+pub use panels::{disk, inspect, life};
 pub use telling::moves;
 pub use telling::{live, result};
 pub use words::caption::breach;

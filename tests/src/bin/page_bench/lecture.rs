@@ -7,6 +7,8 @@ use super::counters::{self, cost};
 use super::figure::{Figure, median};
 
 const ROUNDS: usize = 5;
+/// How many moves before the end of a run are stepped through in each view.
+const STEPS: usize = 3;
 const BUDGET_MS: f64 = 100.0;
 /// A script is a sandbox only if it begins with the lines of a generated one.
 const SANDBOX: &str = "zablab 1\nensemble servers=3\n\
@@ -45,6 +47,9 @@ pub(crate) async fn figures(bench: &Bench) -> Vec<Figure> {
         let name = format!("{writes} single writes");
         figures.extend(after(bench, &name, &one_by_one(writes)).await);
     }
+    for writes in [10, 2_400] {
+        figures.extend(step_by_view(bench, writes).await);
+    }
     figures.push(third_sentence(bench, "a split of five servers", SPLIT).await);
     let long = [
         SANDBOX,
@@ -54,6 +59,45 @@ pub(crate) async fn figures(bench: &Bench) -> Vec<Figure> {
     .concat();
     figures.push(third_sentence(bench, "240 steady writes and two power losses", &long).await);
     figures
+}
+
+/// A step through one more write, on the servers and in the chart, which should be no slower.
+async fn step_by_view(bench: &Bench, writes: usize) -> [Figure; 2] {
+    let script = format!(
+        "{SANDBOX}a recipe write /n\nrun {}ms\na stop\nrun 1s\nb create /last\nrun 1s\n",
+        writes * 250
+    );
+    let mut medians = Vec::new();
+    for layout in ["servers", "messages"] {
+        let page = open_with(bench, &format!("ui=story&layout={layout}"), &script).await;
+        page.wait_until(&format!(
+            "document.querySelector('.stage-box[data-layout={layout}]') && {} && {}",
+            of("target", "S1"),
+            of("move", "back")
+        ))
+        .await;
+        counters::start(&page).await;
+        bench.slow_down(&page).await;
+        let mut times = Vec::new();
+        for _ in 0..ROUNDS {
+            for _ in 0..STEPS {
+                press(&page, "move", "back").await;
+            }
+            for _ in 0..STEPS {
+                times.push(
+                    press(&page, "move", "next")
+                        .await
+                        .expect("there is a next move"),
+                );
+            }
+        }
+        medians.push(median(&times));
+    }
+    let figure = |view, ms| Figure::new(format!("after {writes} writes: a step {view}"), ms, "ms");
+    [
+        figure("on the servers", medians[0]).within(BUDGET_MS, BUDGET_MS),
+        figure("in the messages view", medians[1]).within(BUDGET_MS, medians[0]),
+    ]
 }
 
 /// The time from pressing the first question until its replays have named the cause.
@@ -95,6 +139,10 @@ fn one_by_one(writes: usize) -> String {
 }
 
 async fn open(bench: &Bench, script: &str) -> Page {
+    open_with(bench, "ui=story", script).await
+}
+
+async fn open_with(bench: &Bench, query: &str, script: &str) -> Page {
     let hash = format!(
         "at=999999&run={}",
         script.replace(' ', "+").replace('\n', "~")
@@ -104,10 +152,7 @@ async fn open(bench: &Bench, script: &str) -> Page {
         reduced_motion: true,
         ..View::default()
     };
-    bench
-        .browser
-        .open(&bench.base, "ui=story", &hash, &view)
-        .await
+    bench.browser.open(&bench.base, query, &hash, &view).await
 }
 
 async fn after(bench: &Bench, name: &str, actions: &str) -> Vec<Figure> {

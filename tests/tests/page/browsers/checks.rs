@@ -161,15 +161,7 @@ fn assert_reload_and_back(page: &Visit) {
 fn full_view(page: &Visit) {
     page.open("?s=five-servers&ui=full&lang=zh-CN&theme=dark#at=t=455");
     page.assert_shown("[data-kind=server]", (30, 30));
-    page.wait_until("document.querySelector(`.msg[marker-end='url(#ah)']`)");
-    // The space-time diagram draws its row names and its lines in two separate SVGs, both positioned by percentages. They
-    // line up only if both SVGs have the same height.
-    page.wait_until(
-        "(([names, lines], { paddingTop, paddingBottom }) => lines.height > 80
-            && Math.abs(names.top + parseFloat(paddingTop) - lines.top) < 1
-            && Math.abs(names.bottom - parseFloat(paddingBottom) - lines.bottom) < 1
-        )(['.stnames', '.slab > .st'].map(probe.box), probe.style('.stnames'))",
-    );
+    page.wait_until("document.querySelector(`[marker-end='url(#ah)']`)");
     assert_stroked(page, "#ah path");
     page.assert_native_digest("five-servers");
     page.press("transport", "back");

@@ -17,7 +17,7 @@ const MOMENTS: [(&str, &str); 4] = [
 /// JavaScript that lists the main parts of the page that are missing, too small, or not wholly inside the window.
 const OUTSIDE: &str = "(() => {
     const parts = {
-        table: '.server-table', caption: '.caption', 'space-time': '.time, [data-kind=space-time]', events: '.events',
+        table: '.server-table', caption: '.caption', highlights: '.highlights', events: '.events',
         'disk pane': '[data-kind=tab][data-id=disk]', panel: '.side .pane', transport: '.transport', invariants: '.invariants',
     };
     return Object.entries(parts).filter(([, css]) => {
@@ -46,7 +46,7 @@ const SMALL: &str = "[...document.querySelectorAll('button, input, select, texta
     if (e.getClientRects().length === 0 || getComputedStyle(e).visibility === 'hidden') return false;
     const box = e.getBoundingClientRect();
     const seen = box.right > 0 && box.left < innerWidth && box.width > 2;
-    const least = e.closest('.server-table, .time') ? 23.5 : 43.5;
+    const least = e.closest('.server-table') ? 23.5 : 43.5;
     return seen && (box.width < least || box.height < least);
 }).map(e => {
     const box = e.getBoundingClientRect();

@@ -146,7 +146,7 @@ fn the_second_run_shows_its_own_messages() {
 }
 
 #[test]
-fn two_tables_leave_room_for_the_time_diagram_and_one_guarantee_is_red() {
+fn two_tables_leave_room_for_the_highlights_and_one_guarantee_is_red() {
     in_browser(async |site, browser| {
         let open = async |width, height| {
             let (query, view) = ("s=queued-history&ui=full", View::sized(width, height));
@@ -154,7 +154,7 @@ fn two_tables_leave_room_for_the_time_diagram_and_one_guarantee_is_red() {
                 .switch(&site.page(), query, "at=beat:back", &view)
                 .await;
             page.wait_until(
-                "document.querySelector('.time')?.getBoundingClientRect().bottom
+                "document.querySelector('.highlights')?.getBoundingClientRect().bottom
                     <= document.querySelector('.transport').getBoundingClientRect().top + 1",
             )
             .await;

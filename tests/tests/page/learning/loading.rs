@@ -13,7 +13,10 @@ fn the_page_loads_quietly_from_its_own_origin_and_breaks_no_accessibility_rule()
         assert_eq!(page.root("data-playback").await.as_deref(), Some("paused"));
         assert_eq!(page.count("[data-kind=server]").await, 4);
         assert_eq!(page.count("[data-kind=lamp]").await, 6);
-        assert_eq!(page.count("[data-kind=panel][data-id=time]").await, 1);
+        assert_eq!(
+            page.count("[data-kind=space-time][data-id=causes]").await,
+            1
+        );
         for tab in ["disk", "tree", "ledger"] {
             page.press("tab", tab).await;
             let panel = format!("[data-kind=panel][data-id={tab}]");

@@ -266,7 +266,7 @@ fn a_gif_can_be_cancelled_and_has_the_length_and_the_last_picture_of_its_animati
 }
 
 #[test]
-fn the_printed_full_view_has_its_picture_and_its_time_diagram_whole() {
+fn the_printed_full_view_has_its_picture_whole() {
     in_browser(async |site, browser| {
         for (picture, css) in [("table", ".server-table"), ("stage", "svg.stage")] {
             let query = format!("s=recipe-lock&ui=full&picture={picture}");
@@ -277,8 +277,8 @@ fn the_printed_full_view_has_its_picture_and_its_time_diagram_whole() {
             // A landscape A4 page has 1,016 by 688 pixels within its margins.
             let fits = format!(
                 "document.body.style.width = '1016px', getComputedStyle(document.querySelector('.app')).page == 'across'
-                && ['{css}', '.time'].map(it => document.querySelector(it).getBoundingClientRect())
-                    .every(it => it.height > 250 && it.height < 688 && it.right <= 1016)"
+                && (it => it.height > 250 && it.height < 688 && it.right <= 1016)
+                    (document.querySelector('{css}').getBoundingClientRect())"
             );
             assert_eq!(page.value(&fits).await, true, "{picture}");
         }

@@ -8,10 +8,11 @@ use std::sync::Arc;
 use yew::prelude::*;
 use zablab_lab::navigation::{ServerDisplay, Ui};
 use zablab_lab::{Beside, Lab, Transport};
-use zablab_view::frame::{EnsembleView, Frame};
+use zablab_view::frame::{EnsembleView, Frame, Zx};
+use zablab_view::stage::StageLayout;
 use zablab_view::{Lang, Target};
 
-use super::{RenderState, lens};
+use super::RenderState;
 use crate::app::looks::Looks;
 use crate::base::lab_handle::LabHandle;
 use crate::base::words::{self, Word};
@@ -23,8 +24,8 @@ use crate::views::help::hints::Hints;
 use crate::views::inspect::{ContextMenu, InspectPanel};
 use crate::views::invariants::invariants;
 use crate::views::panels::{
-    Actions, BreachCard, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs, TreePanel,
-    VaultPanel, WritesPanel, caption, sentences,
+    Actions, BreachCard, DiskPanel, Events, FilesPanel, Highlights, Panel, ScriptBox, Tabs,
+    TreePanel, VaultPanel, WritesPanel, caption, sentences,
 };
 use crate::views::story::{self, LessonCard};
 use crate::views::transport::{ComparePanel, TransportBar, edits};
@@ -138,7 +139,6 @@ impl FullView<'_> {
                         }
                     </div>
                     { self.picture(lab, beside) }
-                    { self.panel(Panel::Time, lab, frame) }
                     { self.panel(Panel::Events, lab, frame) }
                 </div>
                 <aside class="side">
@@ -188,7 +188,7 @@ impl FullView<'_> {
         if !self.screen.session.shows_stage() {
             return runs(lab, self.screen.frame, lang, beside);
         }
-        let stages = (self.screen.session.time.stages(), self.screen.hands());
+        let stages = (self.screen.session.time.stages(), self.screen.hands(), true);
         story::pictures(
             lab,
             &self.screen.controls.story,
@@ -318,7 +318,7 @@ impl FullView<'_> {
     fn inside(&self, panel: Panel, lab: &Lab, frame: &Frame) -> Html {
         match panel {
             Panel::Caption => Html::default(),
-            Panel::Events => events(lab, frame),
+            Panel::Events => html! { <>{ self.highlights(lab, frame) }{ events(lab, frame) }</> },
             Panel::Script => {
                 html! {
                     <ScriptBox
@@ -330,7 +330,6 @@ impl FullView<'_> {
                     />
                 }
             }
-            Panel::Time => self.screen.space_time(),
             Panel::Disk => {
                 html! {
                     <DiskPanel
@@ -382,6 +381,20 @@ impl FullView<'_> {
         }
     }
 
+    fn highlights(&self, lab: &Lab, frame: &Frame) -> Html {
+        let judged = frame.verdict.as_ref().map(|verdict| verdict.zxid);
+        let newest = frame.columns.shown.last().copied();
+        html! {
+            <Highlights
+                lab={self.moment()}
+                chosen={self.looks.highlight()}
+                offers={judged.or(lens(frame)).or(newest)}
+                shows_chart={lab.shot().is_some_and(|it| it.layout() == StageLayout::Messages)}
+                on_choice={&self.screen.callbacks.highlight}
+            />
+        }
+    }
+
     /// The playback controls, and the URL that appears on a printout.
     fn transport(&self, transport: Transport, to_ask: LabHandle<u64>, frame: &Frame) -> Html {
         let (lab, lang) = (self.screen.lab, self.screen.context.lang);
@@ -421,6 +434,12 @@ fn runs(lab: &Lab, frame: &Arc<Frame>, lang: Lang, beside: Option<Beside>) -> Ht
             </div>
         </>
     }
+}
+
+/// The zxid of the write that is highlighted in the server table's logs, because it is not yet known to be committed or
+/// lost.
+fn lens(frame: &Frame) -> Option<Zx> {
+    frame.columns.shown.get(frame.columns.lens?).copied()
 }
 
 /// The items, such as servers or log entries, that the current chapter highlights.

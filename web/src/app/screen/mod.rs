@@ -10,15 +10,13 @@ use yew::prelude::*;
 use zablab_lab::navigation::{ADDRESS_MAX, Ui};
 use zablab_lab::{Lab, StoryView};
 use zablab_view::Text;
-use zablab_view::frame::{Frame, Zx};
+use zablab_view::frame::Frame;
 
 use super::messages::Callbacks;
 use super::session::PageSession;
 use crate::base::lab_handle::LabHandle;
 use crate::menus::header::{Header, ShownRun};
 use crate::sources::link::{self, LinkOptions};
-use crate::stage::space_time::{DiagramHandle, SpaceTimeView};
-use crate::views::panels::Panel;
 use crate::views::story::{Controls, SizeClass};
 use crate::widgets::context::PageContext;
 
@@ -111,13 +109,6 @@ impl RenderState<'_> {
             .then(|| self.session.handle(Lab::version))
     }
 
-    /// The space-time diagram, throttled during playback.
-    fn timeline(&self) -> Html {
-        let (id, _) = Panel::Time.names();
-        let diagram = self.session.time.pane(id, || self.space_time());
-        html! { <>{ diagram }{ self.names_note() }</> }
-    }
-
     fn names_note(&self) -> Html {
         html! {
             if let Some(note) = self.lab.names_note() {
@@ -125,19 +116,4 @@ impl RenderState<'_> {
             }
         }
     }
-
-    fn space_time(&self) -> Html {
-        // Choose the transaction that the diagram offers to highlight: the one whose status is shown below the server table,
-        // or else the one highlighted in that table, or else the table's last one.
-        let judged = self.frame.verdict.as_ref().map(|verdict| verdict.zxid);
-        let last = self.frame.columns.shown.last().copied();
-        let offers = judged.or(lens(self.frame)).or(last);
-        html! { <SpaceTimeView run={DiagramHandle::of_shown(&self.session.lab)} {offers} /> }
-    }
-}
-
-/// The zxid of the write that is highlighted in the server table's logs, because it is not yet known to be committed or
-/// lost.
-fn lens(frame: &Frame) -> Option<Zx> {
-    frame.columns.shown.get(frame.columns.lens?).copied()
 }

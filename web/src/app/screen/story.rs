@@ -66,7 +66,7 @@ pub(in crate::app) fn story_view(
             story,
             beside.as_ref(),
             lang,
-            (session.time.stages(), screen.hands()),
+            (session.time.stages(), screen.hands(), true),
         ),
     };
 
@@ -130,10 +130,7 @@ pub(in crate::app) fn story_view(
             </div>
         };
     }
-    let timeline = controls
-        .buttons
-        .offers(Button::HideTimeline)
-        .then(|| screen.timeline());
+    let timeline = None::<Html>;
     let first = bundled::library()
         .cards()
         .first()

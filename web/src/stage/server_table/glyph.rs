@@ -36,10 +36,9 @@ pub(crate) fn Definitions() -> Html {
             <defs>
                 { hatch("h-dur", "hl-dur", "5", "45") }
                 { hatch("h-slate", "hl-slate", "6", "45") }
-                { hatch("h-slate2", "hl-rule", "6", "45") }
                 { hatch("h-copy", "hl-copy", "6", "-45") }
                 { hatch("h-loss", "hl-loss", "5", "45") }
-                { crate::stage::space_time::small_marks() }
+                <path id="ev-lost" class="lostx" d="M-5-5 5 5M5-5-5 5" />
                 <marker
                     id="ah"
                     viewBox="0 0 8 8"

@@ -135,7 +135,7 @@ pub(crate) fn LiveFigure(props: &Props) -> Html {
         &story,
         lab.beside().as_ref(),
         context.lang,
-        (time.stages(), hands),
+        (time.stages(), hands, !lab.is_asking()),
     );
     let kind = ScreenKind::Figure;
     let controls = Controls {

@@ -17,14 +17,15 @@ use crate::base::words::seconds;
 use crate::stage::{StageComponent, Stages};
 use crate::widgets::context::use_page_context;
 
+/// With `may_seek`, the headings of a chart lead to their moves.
 pub(crate) fn pictures(
     lab: &Lab,
     story: &StoryView,
     beside: Option<&Beside>,
     lang: Lang,
-    (stages, hands): (&Stages, Option<LabHandle<u64>>),
+    (stages, hands, may_seek): (&Stages, Option<LabHandle<u64>>, bool),
 ) -> Html {
-    let stage = |shot: Option<Arc<Shot>>, tools, hands: Option<LabHandle<u64>>| {
+    let stage = |shot: Option<Arc<Shot>>, tools, hands: Option<LabHandle<u64>>, seeks_from| {
         let Some(shot) = shot else {
             return Html::default();
         };
@@ -33,9 +34,11 @@ pub(crate) fn pictures(
             "" => story.plain().get(lang).to_owned(),
             line => line.to_owned(),
         };
-        html! { <StageComponent {shot} {label} {lang} stages={stages.clone()} {tools} {hands} /> }
+        let stages = stages.clone();
+        html! { <StageComponent {shot} {label} {lang} {stages} {tools} {hands} {seeks_from} /> }
     };
-    let here = stage(lab.shot(), story.tool_buttons.clone(), hands);
+    let seeks_from = may_seek.then(|| lab.earliest_move());
+    let here = stage(lab.shot(), story.tool_buttons.clone(), hands, seeks_from);
     let Some(beside) = beside else {
         return html! { <div class="pictures">{ here }<KeptValues run=0 /></div> };
     };
@@ -43,7 +46,7 @@ pub(crate) fn pictures(
     let parting = beside
         .parting
         .map(|it| say::first_difference(lang, &seconds(it.after_us)));
-    let there = stage(beside.shot.clone(), Vec::new(), None);
+    let there = stage(beside.shot.clone(), Vec::new(), None, None);
     html! { <Halves {names} {parting} {here} {there} /> }
 }
 

@@ -11,7 +11,6 @@ pub(crate) use clock::{AnimationClock, NextTick};
 pub(crate) use grow::grow;
 pub(crate) use sight::Sight;
 pub(crate) use size::SizeObserver;
-pub(crate) use transform::Shift;
 pub(crate) use wait_line::WaitLine;
 
 /// Whether the reader prefers reduced motion.

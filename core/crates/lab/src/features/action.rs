@@ -6,6 +6,7 @@ use zablab_sim::protocol::Profile;
 use zablab_sim::world::command::Command;
 use zablab_store::base::{ClientId, ServerId};
 use zablab_view::inspect::{Operation, PastChange};
+use zablab_view::moves::MovePosition;
 use zablab_view::rules::Rule;
 
 use crate::base::unit::Unit;
@@ -54,6 +55,8 @@ pub enum Action {
     Go(String),
     /// Shows the run as it was after this many steps.
     Seek(u64),
+    /// Pauses after the move that ends at this position.
+    SeekMove(MovePosition),
     /// Shows the beat (a named moment of the script) with this name, if there is one.
     SeekBeat(String),
     /// Shows the step in which a client got the reply to a request, or lost the connection while waiting for it. The request is

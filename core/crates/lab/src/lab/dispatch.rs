@@ -96,6 +96,7 @@ impl Lab {
             }
             Action::Next { watch } => task::step(player, Direction::Forward, watch),
             Action::Move { direction, watch } => task::step(player, direction, watch),
+            Action::SeekMove(position) => task::seek_move(player, position),
             Action::NextChapter => player.jump(u64::MAX),
             Action::Again { watch } => task::again(player, watch),
 
@@ -149,6 +150,7 @@ impl Lab {
             Action::Play | Action::Pause | Action::Hold | Action::Move { .. } if is_loaded => {
                 self.as_usual(action)
             }
+            Action::SeekMove(position) if is_loaded => recording::seek_move(player, position.steps),
             Action::NextChapter if is_loaded => recording::go_to_now(player),
             Action::Layout(layout) if is_loaded => recording::switch_layout(player, layout),
             Action::Act { operation, .. } if let Some(file) = &mut self.run_file => {
@@ -200,6 +202,7 @@ impl Lab {
             Action::StepBookmark(direction) => places::seek_bookmark(player, direction),
             Action::Go(anchor) => places::go(player, &anchor),
             Action::Seek(step) => places::seek(player, step),
+            Action::SeekMove(position) => moves::seek(player, position),
             Action::SeekBeat(name) => places::seek_chapter(player, &name),
             Action::SeekTold(client, entry) => {
                 if let Some(step) = step_told(&player.run, client, entry) {

@@ -110,6 +110,11 @@ impl Lab {
         controls::show_stage(&mut self.player, shown);
     }
 
+    /// Chooses what the messages view highlights. The other views ignore it.
+    pub fn highlight(&mut self, wanted: Option<crate::Highlight>) {
+        controls::highlight(&mut self.player, wanted);
+    }
+
     /// Makes the stage and its sentences say `a` and `e1·6`, as the panels and the timeline do,
     /// where the open lesson would say `You` and `6`.
     pub fn use_script_names(&mut self, uses: bool) {

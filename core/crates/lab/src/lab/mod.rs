@@ -35,7 +35,6 @@ use crate::features::console::Consoles;
 use crate::features::disks::DiskCache;
 use crate::features::disks::import::Imports;
 use crate::features::inspect::Inspector;
-use crate::features::inspect::space_time::SpaceTimes;
 use crate::features::jobs::LabJobs;
 use crate::features::map::Maps;
 use crate::features::run_file::RunFile;
@@ -59,7 +58,6 @@ pub struct Lab {
     consoles: Consoles,
     inspector: Inspector,
     compared: ComparedBranches,
-    space_times: SpaceTimes,
     disks: DiskCache,
     imports: Imports,
     drills: Drills,
@@ -82,7 +80,6 @@ impl Lab {
             consoles: Consoles::default(),
             inspector: Inspector::default(),
             compared: ComparedBranches::default(),
-            space_times: SpaceTimes::default(),
             disks: DiskCache::default(),
             imports: Imports::default(),
             drills: Drills::default(),
@@ -173,9 +170,5 @@ impl Lab {
 
     pub(crate) const fn run(&self) -> &crate::run::Run {
         &self.player.run
-    }
-
-    pub(crate) const fn run_mut(&mut self) -> &mut crate::run::Run {
-        &mut self.player.run
     }
 }

@@ -2,7 +2,6 @@
 //! a query is about the step that is shown.
 
 use std::collections::BTreeSet;
-use std::ops::Range;
 use std::sync::Arc;
 
 use zablab_store::base::{ServerId, Text};
@@ -13,9 +12,8 @@ use zablab_view::figure::FigureMoment;
 use zablab_view::frame::{InvariantView, Zx};
 use zablab_view::inspect::{Inspection, MenuIcon, MenuItem, MenuPage, Offer, Offers};
 use zablab_view::ledger::LedgerView;
+use zablab_view::life::Life;
 use zablab_view::moves::MovePosition;
-
-use zablab_view::space_time::{ConeView, Life, SpaceTime};
 use zablab_view::stage::Shot;
 use zablab_view::tree::TreeView;
 use zablab_view::vault::VaultView;
@@ -39,10 +37,11 @@ use crate::features::disks::export::{DiskFile, Download};
 use crate::features::disks::import::{ImportView, Imports};
 use crate::features::disks::{self, export};
 use crate::features::editor;
-use crate::features::inspect::{InspectInput, panels, space_time};
+use crate::features::inspect::{InspectInput, panels};
 use crate::features::run_file::faults;
 use crate::playing::beside::Beside;
 use crate::playing::controls::task;
+use crate::playing::highlight;
 use crate::playing::player::Player;
 use crate::playing::reader::Given;
 use crate::playing::screen::{Breach, EventFilter, EventPage};
@@ -349,6 +348,13 @@ impl Lab {
             && (!self.has_run_file() || self.player.takes_live_faults())
     }
 
+    /// The earliest position to which [`crate::Action::SeekMove`] leads. A task does not go back
+    /// before its start.
+    pub fn earliest_move(&self) -> MovePosition {
+        let Player { run, reader, .. } = &self.player;
+        MovePosition::after(reader.task_start(run).unwrap_or(0))
+    }
+
     /// Whether a task or the tools of free play limit what the reader may do.
     pub fn limits_actions(&self) -> bool {
         menu_filter(&self.player).is_some()
@@ -487,29 +493,9 @@ impl Lab {
         self.compared.first_difference(&self.player.run)
     }
 
-    /// The tiles (fixed-width sections) that cover the range `cells` on the time axis of a space-time diagram. `number` is
-    /// the index of the branch to draw. Each call does a limited amount of work, so while the result is incomplete, the
-    /// caller should ask again in the next frame. If two branches are being compared, `differs_from` is the first step in
-    /// which they differ.
-    pub fn space_time(
-        &mut self,
-        number: usize,
-        cells: Range<u64>,
-        differs_from: Option<u64>,
-    ) -> SpaceTime {
-        let Player { run, screen, .. } = &self.player;
-        self.space_times
-            .window(run, screen.frame(), number, cells, differs_from)
-    }
-
-    /// The causes and effects of a step.
-    pub fn cone(&self, branch: usize, step: u64) -> Option<ConeView> {
-        space_time::cone(&self.player.run, branch, step)
-    }
-
     /// The steps that concern one write in a branch, from the client's request onward.
     pub fn life(&self, branch: usize, zx: Zx) -> Option<Life> {
-        space_time::life(&self.player.run, branch, zx)
+        highlight::life(self.player.run.branches().get(branch)?, zx)
     }
 
     // Disks and backups.

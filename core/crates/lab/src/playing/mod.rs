@@ -5,11 +5,13 @@
 //!   story outline                          the texts and the phase of the present moment
 //!   player                                 the shared core: show, jump, perform
 //!   staging beside reader screen playback  the parts of the player
+//!   highlight                              the steps that the chart highlights
 //! ```
 
 pub(crate) mod beside;
 pub mod consequence;
 pub(crate) mod controls;
+pub(crate) mod highlight;
 pub(crate) mod outline;
 pub mod playback;
 pub(crate) mod player;

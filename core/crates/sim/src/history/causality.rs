@@ -24,14 +24,12 @@ pub struct Cone {
 
 impl Cone {
     /// True if the actor's step is in this causal past. Valid only on a result of [`past`].
-    #[cfg(test)]
-    pub(crate) fn has_before(&self, actor: Actor, step: u64) -> bool {
+    pub fn has_before(&self, actor: Actor, step: u64) -> bool {
         self.edge.get(&actor).is_some_and(|last| step <= *last)
     }
 
     /// True if the actor's step is in this causal future. Valid only on a result of [`future`].
-    #[cfg(test)]
-    pub(crate) fn has_after(&self, actor: Actor, step: u64) -> bool {
+    pub fn has_after(&self, actor: Actor, step: u64) -> bool {
         self.edge.get(&actor).is_some_and(|first| step >= *first)
     }
 }

@@ -4,7 +4,6 @@
 //! ```text
 //!   Decision, Outcome, Cause ──table──► Topic, Weight ──► step sizes, playback     (lab)
 //!                                                    ──► list of events, breakpoints (lab)
-//!                                                    ──► columns of the space-time view
 //!                                                    ──► the order of sentences      (view)
 //! ```
 //! Background steps are routine activity: pings and their replies, timers that only trigger another ping,

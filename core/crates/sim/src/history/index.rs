@@ -2,18 +2,13 @@
 //! to its send, without replaying anything.
 //!
 //! The index is stored in chunks of steps, so that runs that branch from one another share the chunks of their common past.
-//!
-//! The index also lays out the space-time view, a diagram of the messages between servers over time. Its time axis is divided
-//! into cells. A background step, such as a ping, takes no cell. Every other step is called "loud" and takes one. If a long idle
-//! period precedes the step, that period is collapsed ("folded") into one extra cell. Converting between a step and its cell
-//! scans one chunk.
 
 use std::sync::Arc;
 
 use super::classify::is_background;
 use crate::world::command::{Command, Endpoint};
 use crate::world::{Actor, Cause, Outcome, Step};
-use zablab_store::base::{ClientId, Duration, Instant, ServerId};
+use zablab_store::base::{ClientId, Instant, ServerId};
 
 /// Steps in a chunk.
 const CHUNK: usize = 1024;
@@ -54,10 +49,8 @@ pub struct StepBrief {
     pub milestone: bool,
     /// If a message arrived in this step, the step that sent it.
     pub sender: Option<u64>,
-    /// False for a background step, such as a ping. The space-time diagram draws only the loud steps.
+    /// False for a background step, such as a ping.
     pub loud: bool,
-    /// True if a long idle period precedes this step. The space-time diagram shrinks that period to one slot on its time axis.
-    pub folded: bool,
 }
 
 /// One step, packed into sixteen bytes.
@@ -75,7 +68,6 @@ struct PackedStep {
 const DIED: u8 = 1;
 const MILESTONE: u8 = 2;
 const LOUD: u8 = 4;
-const FOLDED: u8 = 8;
 const ACTOR_CLIENT: u16 = 1 << 14;
 const ACTOR_WORLD: u16 = 1 << 15;
 
@@ -83,12 +75,7 @@ const ACTOR_WORLD: u16 = 1 << 15;
 #[derive(Clone, Debug, Default)]
 pub struct StepIndex {
     full: Vec<Arc<[PackedStep]>>,
-    /// For each full chunk, the running total of cells (slots on the time axis of the space-time diagram) up to the end of
-    /// that chunk.
-    cells: Vec<u64>,
     open: Vec<PackedStep>,
-    /// The time of the last step that was not background activity.
-    loud_at: Option<Instant>,
 }
 
 impl StepIndex {
@@ -120,7 +107,7 @@ impl StepIndex {
         lo
     }
 
-    pub(super) fn push(&mut self, step: &Step, fold: Duration) {
+    pub(super) fn push(&mut self, step: &Step) {
         let sender = match &step.cause {
             Cause::Delivered(m) | Cause::Dropped(m) => Some(m.step.0 as u32),
             _ => None,
@@ -150,9 +137,7 @@ impl StepIndex {
             flags |= MILESTONE;
         }
         if !is_background(step) {
-            let silent = self.loud_at.map(|last| step.at.since(last));
-            flags |= LOUD | silent.map_or(0, |silent| if silent > fold { FOLDED } else { 0 });
-            self.loud_at = Some(step.at);
+            flags |= LOUD;
         }
         self.open.push(PackedStep {
             at_us: step.at.0,
@@ -162,7 +147,6 @@ impl StepIndex {
             flags,
         });
         if self.open.len() == CHUNK {
-            self.cells.push(self.cells());
             self.full.push(std::mem::take(&mut self.open).into());
             self.open.reserve_exact(CHUNK);
         }
@@ -174,61 +158,16 @@ impl StepIndex {
         let full = self.full[..(steps / CHUNK).min(self.full.len())].to_vec();
         let rest = steps - full.len() * CHUNK;
         let source = self.full.get(full.len()).map_or(&self.open[..], |c| &c[..]);
-        let mut before = Self {
+        Self {
             open: source[..rest].to_vec(),
-            cells: self.cells[..full.len()].to_vec(),
             full,
-            loud_at: None,
-        };
-        let last = before.cells().checked_sub(1);
-        let last = last.and_then(|cell| before.step_at(before.step_at_cell(cell)?));
-        before.loud_at = last;
-        before
-    }
-
-    /// The length of the space-time diagram's time axis, in cells. A cell holds one step or one collapsed idle period.
-    pub fn cells(&self) -> u64 {
-        self.cells.last().copied().unwrap_or(0) + count(&self.open)
-    }
-
-    /// The number of slots (cells) that the steps before `step` take on the time axis of the space-time diagram.
-    pub fn cells_before(&self, step: u64) -> u64 {
-        let (chunk, rest) = (step as usize / CHUNK, step as usize % CHUNK);
-        if chunk > self.full.len() {
-            return self.cells();
         }
-        let before = chunk.checked_sub(1).map_or(0, |last| self.cells[last]);
-        let steps = self.full.get(chunk).map_or(&self.open[..], |c| &c[..]);
-        before + count(&steps[..rest.min(steps.len())])
-    }
-
-    /// The position of `step` on the time axis of the space-time diagram, or `None` for a background step, which is not drawn.
-    pub fn cell(&self, step: u64) -> Option<u64> {
-        let packed = self.packed(step).filter(|p| p.flags & LOUD != 0)?;
-        Some(self.cells_before(step) + packed.cells() - 1)
-    }
-
-    /// The step at position `cell` on the time axis of the space-time diagram. For a collapsed idle period, the step that follows
-    /// it.
-    pub fn step_at_cell(&self, cell: u64) -> Option<u64> {
-        let chunk = self.cells.partition_point(|cells| *cells <= cell);
-        let mut before = chunk.checked_sub(1).map_or(0, |last| self.cells[last]);
-        let steps = self.full.get(chunk).map_or(&self.open[..], |c| &c[..]);
-        let inside = steps.iter().position(|packed| {
-            before += packed.cells();
-            before > cell
-        })?;
-        Some((chunk * CHUNK + inside) as u64)
-    }
-
-    fn step_at(&self, step: u64) -> Option<Instant> {
-        self.packed(step).map(|packed| Instant(packed.at_us))
     }
 
     /// The approximate memory use of the index in bytes.
     pub fn bytes(&self) -> usize {
         let packed = self.full.len() * CHUNK + self.open.capacity();
-        packed * size_of::<PackedStep>() + self.cells.len() * 8
+        packed * size_of::<PackedStep>()
     }
 
     fn packed(&self, step: u64) -> Option<&PackedStep> {
@@ -240,17 +179,7 @@ impl StepIndex {
     }
 }
 
-fn count(steps: &[PackedStep]) -> u64 {
-    steps.iter().map(|packed| packed.cells()).sum()
-}
-
 impl PackedStep {
-    /// How many slots this step takes on the time axis of the space-time diagram: one if it is drawn, plus one if a long idle
-    /// period precedes it.
-    const fn cells(self) -> u64 {
-        (self.flags & LOUD != 0) as u64 + (self.flags & FOLDED != 0) as u64
-    }
-
     fn brief(self) -> StepBrief {
         StepBrief {
             at: Instant(self.at_us),
@@ -260,7 +189,6 @@ impl PackedStep {
             milestone: self.flags & MILESTONE != 0,
             sender: self.sender.checked_sub(1).map(u64::from),
             loud: self.flags & LOUD != 0,
-            folded: self.flags & FOLDED != 0,
         }
     }
 }

@@ -8,7 +8,7 @@
 //!       ▼
 //!   steps       0 ──────────────────────────────────────────► head   World + Monitor
 //!   checkpoints ■───────■───────■───────■───────■───────■─────┤      World + Monitor, shared structure
-//!   index       ················································     16 bytes a step, and its column
+//!   index       ················································     16 bytes a step
 //!   moment                              ■──·──·──▲                    the viewed position
 //! ```
 //!

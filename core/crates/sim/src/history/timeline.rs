@@ -17,8 +17,6 @@ use zablab_store::base::{Instant, StepId, StepLog};
 pub(crate) const INTERVAL: u64 = 1024;
 /// The distance in steps between the extra worlds that are cached near the viewed position.
 const CLOSE: u64 = 128;
-/// An idle period longer than this many ticks is collapsed in the space-time view.
-const FOLD_TICKS: u64 = 3;
 /// The memory budget for checkpoints, in bytes.
 pub(crate) const BUDGET: usize = 32 * 1024 * 1024;
 
@@ -353,8 +351,7 @@ impl Timeline {
             monitor.find_causes(&recording.config, &|it| trial::play(recording, end, it));
         }
         if self.keep == Keep::Everything {
-            let fold = self.recording.config.tick.times(FOLD_TICKS);
-            self.index.push(&step, fold);
+            self.index.push(&step);
             self.growth.count(&step);
             let since = self.checkpoints.last().map_or(0, |c| c.steps);
             if self.len() - since >= INTERVAL || self.growth.is_much() {

@@ -23,14 +23,6 @@ impl Walk {
         self.world.steps()
     }
 
-    /// Skips to the last stored world at or before `step`, if that is ahead of the cursor.
-    pub fn leap(&mut self, timeline: &Timeline, step: u64) {
-        let world = timeline.kept_before(step);
-        if world.steps() > self.at() {
-            self.world = world.clone();
-        }
-    }
-
     /// Replays the next step, or returns `None` at the end of the timeline.
     pub fn next(&mut self, timeline: &Timeline) -> Option<Step> {
         if self.at() >= timeline.len() {

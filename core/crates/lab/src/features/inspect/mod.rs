@@ -11,7 +11,6 @@ mod common_requests;
 mod forecast;
 pub(crate) mod panels;
 pub(crate) mod short_menu;
-pub(crate) mod space_time;
 
 use zablab_script::scenario::print;
 use zablab_sim::history::{MessageTrace, Timeline};

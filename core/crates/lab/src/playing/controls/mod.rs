@@ -32,6 +32,7 @@ mod writing;
 use zablab_sim::world::Command;
 
 use crate::base::notice::NoticeKind;
+use crate::playing::highlight::Highlight;
 use crate::playing::player::{Pace, Player};
 use crate::playing::story;
 
@@ -101,6 +102,13 @@ pub(crate) fn set_story(player: &mut Player, is_story: bool) {
 pub(crate) fn show_stage(player: &mut Player, shown: bool) {
     if player.want_stage(shown) {
         player.forget_stage();
+        player.status.mark_changed();
+        settle(player);
+    }
+}
+
+pub(crate) fn highlight(player: &mut Player, wanted: Option<Highlight>) {
+    if std::mem::replace(&mut player.highlighter.wanted, wanted) != wanted {
         player.status.mark_changed();
         settle(player);
     }

@@ -21,6 +21,16 @@ pub(crate) fn hold(player: &mut Player) {
     player.clock.finish_motion();
 }
 
+/// Pauses after the move that ends at this position.
+pub(crate) fn seek(player: &mut Player, position: MovePosition) {
+    // As after Back, the next action waits after its first step.
+    player.clock.stays_paused = true;
+    player.pause_at(position.steps);
+    if player.run.at() == position.steps {
+        player.stage_at(position);
+    }
+}
+
 /// Animates the steps from position `from` to step `end`. Outside the story view, it stops earlier at a breakpoint or a violated
 /// invariant.
 pub(super) fn play(player: &mut Player, from: MovePosition, end: u64) {

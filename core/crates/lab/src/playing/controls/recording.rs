@@ -42,11 +42,16 @@ pub(crate) fn seek(player: &mut Player, offset: u64) {
     show_still(player, number, steps);
 }
 
-/// Shows the move that tells of the last of these steps.
-pub(crate) fn go_to_step(player: &mut Player, steps: u64) {
+/// Shows the first move that reaches this number of steps.
+pub(crate) fn seek_move(player: &mut Player, steps: u64) {
     player.pause();
     let passage = state(player).passages.reaching(steps);
     show_still(player, passage, steps);
+}
+
+/// Shows the move that tells of the last of these steps.
+pub(crate) fn go_to_step(player: &mut Player, steps: u64) {
+    seek_move(player, steps);
     let last = steps.saturating_sub(1);
     if let Some(number) = player.staging().and_then(|it| it.move_telling(last)) {
         show_move(player, number, false);

@@ -38,6 +38,10 @@ pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     }
 }
 
+pub(crate) fn seek_move(player: &mut Player, position: MovePosition) {
+    moves::seek(player, position.max(MovePosition::after(start(player))));
+}
+
 pub(crate) fn play(player: &mut Player) {
     if !player.run.is_at_head() {
         moves::play(

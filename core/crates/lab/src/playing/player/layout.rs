@@ -36,7 +36,7 @@ impl Player {
         open.map(|it| it.named.clone()).unwrap_or_default()
     }
 
-    pub(super) fn presentation(&self) -> Presentation {
+    pub(super) fn presentation(&mut self) -> Presentation {
         let is_authored = self
             .run
             .lesson()
@@ -51,7 +51,10 @@ impl Player {
             } else {
                 Vec::new()
             },
-            highlighted: None,
+            highlighted: match self.layout() {
+                StageLayout::Messages => self.highlighter.steps(&self.run),
+                _ => None,
+            },
         }
     }
 

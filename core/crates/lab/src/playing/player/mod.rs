@@ -33,6 +33,7 @@ use crate::content::group::Group;
 use crate::content::lesson::Lesson;
 use crate::playing::beside::SideBySide;
 use crate::playing::consequence::RunResult;
+use crate::playing::highlight::Highlighter;
 use crate::playing::playback::PlaybackClock;
 use crate::playing::reader::ReaderState;
 use crate::playing::screen::Screen;
@@ -63,6 +64,7 @@ pub(crate) struct Player {
     pub(crate) beside: SideBySide,
     pub(crate) consoles: ConsoleChoice,
     pub(crate) draft: WriteDraft,
+    pub(crate) highlighter: Highlighter,
     pub(crate) clock: PlaybackClock,
     pub(crate) breakpoints: Breakpoints,
     pub(crate) status: CurrentNotice,
@@ -101,6 +103,7 @@ impl Player {
             beside: SideBySide::default(),
             consoles: ConsoleChoice::default(),
             draft: WriteDraft::default(),
+            highlighter: Highlighter::default(),
             clock: PlaybackClock::default(),
             breakpoints: Breakpoints::default(),
             status: CurrentNotice::default(),

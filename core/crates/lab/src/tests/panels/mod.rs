@@ -4,9 +4,9 @@ mod clients;
 mod disks;
 mod events;
 mod explain;
+mod highlights;
 mod server_table;
 mod service;
-mod space_time;
 mod status;
 
 use super::*;

@@ -3,6 +3,7 @@
 mod activities;
 mod answers;
 mod beside;
+mod chart_input;
 mod class;
 mod class_asks;
 mod drawn;

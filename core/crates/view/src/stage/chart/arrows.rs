@@ -151,7 +151,9 @@ impl Sheet<'_> {
                 .with("data-name", message.payload.word());
                 self.offer(arrow, message, shape, &shapes);
             }
-            if !(self.is_highlighted)(arrow.step) {
+            // A message that merely arrives at an effect of an event is no effect of it.
+            let sent = arrow.message.as_ref().map_or(arrow.step, |it| it.step.0);
+            if ![sent, arrow.step].into_iter().all(self.is_highlighted) {
                 group = group.faded(FADED);
             }
             self.add_above(group, self.flight(arrow, shape));

@@ -3,7 +3,7 @@
 /// The mark of a leader. Its lower edge is at the origin.
 pub const CROWN: &str = r#"<path d="M-11 0-12-11-5.5-6 0-13 5.5-6 12-11 11 0Z"/>"#;
 
-/// An icon. The icons for messages match their symbols in the space-time diagram.
+/// An icon. The icons for messages match their symbols in the table of servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageIcon {
     Square,

@@ -8,9 +8,6 @@
 //! A *station* on this path is a step of the run, together with what that step did for the write. The caller finds the steps, and
 //! this module describes them.
 
-use std::collections::BTreeSet;
-
-use super::Arrow;
 use crate::panels::full_view::frame::Zx;
 use crate::words::describe::wire::name;
 use zablab_sim::protocol::zab::packet::Packet;
@@ -24,8 +21,8 @@ use zablab_store::model::Zxid;
 pub struct Life {
     pub zxid: Zx,
     pub stations: Vec<Station>,
-    /// The ids of the messages that carried the write before it had a zxid.
-    pub messages: BTreeSet<u64>,
+    /// The steps in which a message about the write arrives. Some are no station, such as a late ACK.
+    pub arrivals: Vec<u64>,
 }
 
 /// A step of the run that did something for the write, such as proposing or applying it.
@@ -64,14 +61,10 @@ pub enum StationKind {
 }
 
 impl Life {
-    /// Whether this message carries the write's request or refers to its zxid, as a proposal, ACK or commit does.
-    pub fn has_arrow(&self, arrow: &Arrow) -> bool {
-        arrow.zxid == Some(self.zxid) || self.messages.contains(&arrow.id)
-    }
-
-    /// Whether this step did something for the write.
-    pub fn has(&self, step: u64) -> bool {
-        self.stations.iter().any(|station| station.step == step)
+    /// The stations' steps and the arrivals, in no order.
+    pub fn steps(&self) -> impl Iterator<Item = u64> {
+        let stations = self.stations.iter().map(|station| station.step);
+        stations.chain(self.arrivals.iter().copied())
     }
 
     /// Adds a step before the proposal, in which the request travels towards the leader.
@@ -83,7 +76,6 @@ impl Life {
         let Some(request) = requests.next_back() else {
             return;
         };
-        self.messages.insert(request.id);
         let (from, to) = (name(request.from, world), name(request.to, world));
         let (kind, text) = match request.from {
             End::Client(_) => (
@@ -106,6 +98,11 @@ impl Life {
             Actor::Server(id) => id,
             Actor::Client(_) | Actor::World => ServerId(0),
         };
+        if let Cause::Delivered(message) | Cause::Dropped(message) = &step.cause
+            && is_about(message, zxid)
+        {
+            self.arrivals.push(step.id.0);
+        }
         if let Cause::Synced { records, .. } = &step.cause
             && records.iter().any(|record| record.zxid() == zxid)
         {
@@ -196,6 +193,17 @@ fn is_request(message: &Message) -> bool {
         &message.payload,
         Payload::Peer(Packet::Request { .. }) | Payload::ToServer(ClientPacket::Request { .. })
     )
+}
+
+/// Votes and pings carry a zxid too, but they do nothing for that write.
+fn is_about(message: &Message, zxid: Zxid) -> bool {
+    let is_broadcast = matches!(
+        &message.payload,
+        Payload::Peer(
+            Packet::Proposal(_) | Packet::Ack { .. } | Packet::Commit { .. } | Packet::Inform(..)
+        )
+    );
+    is_broadcast && message.payload.zxid() == Some(zxid)
 }
 
 fn is_ack(message: &Message, zxid: Zxid) -> bool {
