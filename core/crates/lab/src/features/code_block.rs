@@ -1,11 +1,11 @@
 //! The script that shows a run in a code block of another page.
 
 use zablab_script::scenario::{Action, print, recorded};
+use zablab_view::moves::OPENING_BEAT;
 
 use crate::content::lesson::script::verb_of;
 use crate::features::demonstration::first_own_step;
 use crate::playing::player::Player;
-use crate::run::OPENING_BEAT;
 
 /// A block needs this line to be recognised where its page drops the name of the language.
 const HEADER: &str = "zablab 1\n";

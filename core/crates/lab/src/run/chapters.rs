@@ -1,13 +1,10 @@
 //! The chapters of a run: its beats, and for a plain script those that follow from its episodes.
 
-use zablab_view::moves::{ScriptChapter, set_up};
+use zablab_view::moves::{OPENING_BEAT, ScriptChapter, opening};
 
 use super::{Origin, Run};
 use crate::base::anchor::Anchor;
 use crate::content::lesson::script::verb_of;
-
-/// A plain script opens at its first beat if that has this name, and what comes before is set-up.
-pub(crate) const OPENING_BEAT: &str = "start";
 
 impl Run {
     /// The chapters after a script's last beat. A fork has those of its past.
@@ -47,10 +44,7 @@ impl Run {
     /// The step at which a plain script opens, which is after its set-up.
     pub(crate) fn script_opening(&self) -> Option<u64> {
         let main = &self.branches()[0];
-        let end = || match main.timeline.recording().beats.first() {
-            Some(first) if first.name == OPENING_BEAT => first.at_step,
-            _ => set_up(&main.timeline, main.index.notes.episodes()),
-        };
+        let end = || opening(&main.timeline, main.index.notes.episodes());
         (self.origin() == Origin::Script).then(end)
     }
 

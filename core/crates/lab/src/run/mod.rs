@@ -42,7 +42,6 @@ pub use self::bookmarks::Bookmark;
 pub(crate) use self::bookmarks::tidy_name;
 pub(crate) use self::branch::BranchState;
 pub(crate) use self::branch_index::BranchIndex;
-pub(crate) use self::chapters::OPENING_BEAT;
 pub(crate) use self::coverage::CopySpan;
 pub(crate) use self::departure::DEPARTURE_NOTE;
 pub(crate) use self::disk_names::with_aliases;

@@ -122,3 +122,8 @@ pub(crate) fn two_ensembles(world: &World) -> Option<[ServerId; 2]> {
     let second = leaders.find(|host| host.ensemble() != first.ensemble())?;
     Some([first.id, second.id])
 }
+
+/// Whether the run has a single machine so far.
+pub(crate) fn has_one_server(world: &World) -> bool {
+    world.hosts().iter().filter(|it| !it.is_spare).count() == 1
+}

@@ -130,15 +130,18 @@ fn incidents(moves: &[Move]) -> impl Iterator<Item = &Incident> + Clone {
 
 /// Checks a whole run, and adds the kinds of incident and sentence that it has checked to `seen`.
 fn check(timeline: &Timeline, seen: &mut BTreeSet<&'static str>) -> Verdict {
-    let (run, told) = (Played::of(timeline), moves_of(timeline));
-    for shown in &told {
+    check_moves(&Played::of(timeline), &moves_of(timeline), seen)
+}
+
+fn check_moves(run: &Played<'_>, told: &[Move], seen: &mut BTreeSet<&'static str>) -> Verdict {
+    for shown in told {
         let place = |why| format!("{:?} {}\n{why}", shown.at, shown.line.en);
         for incident in &shown.incidents {
-            seen.insert(claims::check(&run, shown, incident).map_err(place)?);
+            seen.insert(claims::check(run, shown, incident).map_err(place)?);
         }
-        reading::check(&run, shown, seen).map_err(place)?;
+        reading::check(run, shown, seen).map_err(place)?;
     }
-    completeness::check(&run, &told)
+    completeness::check(run, told)
 }
 
 fn seeds(count: u64) -> std::ops::Range<u64> {

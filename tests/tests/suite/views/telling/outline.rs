@@ -109,7 +109,9 @@ fn phases_have_moves(timeline: &Timeline, episodes: &Episodes, told: &[Move]) ->
     let own = BTreeSet::from_iter(told.iter().filter_map(|it| it.place.own));
     let all = told.iter().filter(|it| it.kind != MoveKind::Folded);
     let described = BTreeSet::from_iter(all.flat_map(|it| it.told.iter().copied()));
-    let mut writes_in_a_row = 0;
+    let faults = told.iter().filter(|it| it.kind == MoveKind::Fault);
+    let faults = BTreeSet::from_iter(faults.map(|it| it.told[0].0));
+    let (mut writes_in_a_row, mut has_written) = (0, false);
     for (id, episode) in episodes.all().iter().enumerate() {
         writes_in_a_row = match episode.kind {
             EpisodeKind::Write => writes_in_a_row + 1,
@@ -117,6 +119,14 @@ fn phases_have_moves(timeline: &Timeline, episodes: &Episodes, told: &[Move]) ->
             _ => 0,
         };
         if episode.begins < set_up || episodes.is_repetition(id) || writes_in_a_row > 4 {
+            continue;
+        }
+        // A later write is one move, unless a fault comes before its answer.
+        if episode.kind == EpisodeKind::Write
+            && std::mem::replace(&mut has_written, true)
+            && let Some(ends) = episode.ends()
+            && faults.range(episode.begins..ends).next().is_none()
+        {
             continue;
         }
         let ends = episode.phases().skip(1).map(|(steps, _)| Some(steps - 1));
@@ -346,9 +356,11 @@ fn an_expiry_that_kills_the_leader_tells_of_its_death() {
 fn a_single_voter_that_dies_as_it_is_elected_begins_no_second_attempt() {
     let script = "crash 1 process\nrun 1s\nrestart 1\ncrash 1 process at=before-epoch\nrun 3s\n\
         restart 1\nrun 3s";
-    let found = headings(1, script);
+    // Without the observer, there would be no failover at all.
+    let runner = play(&format!("ensemble servers=1 observers=1\n{SET_UP}{script}"));
+    let found = moves::outlined_transcript(runner.timeline(), Lang::En);
     assert!(
-        found.contains("Broadcast") && !found.contains("attempt"),
+        found.contains("## Broadcast") && !found.contains("attempt"),
         "{found}"
     );
 }

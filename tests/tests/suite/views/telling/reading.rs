@@ -215,7 +215,7 @@ fn words_for(kind: &str) -> &'static [&'static str] {
         "expired" => &["is over"],
         "backup" => &["ackup"],
         "claim" => &["lient"],
-        "won" => &["is elected"],
+        "won" => &["is elected", "without a contest"],
         "two leaders" => &["claim to lead"],
         "backup stalled" => &[" stall."],
         "restore" => &["restore"],

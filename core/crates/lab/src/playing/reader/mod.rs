@@ -119,7 +119,7 @@ impl ReaderState {
     pub(crate) fn title_of(&self, beat: &Beat) -> Text {
         match self.chapter(&beat.name) {
             Some(chapter) => chapter.name.clone(),
-            None if beat.name == crate::run::OPENING_BEAT => text!("Start", "开始"),
+            None if beat.name == zablab_view::moves::OPENING_BEAT => text!("Start", "开始"),
             None => Text::same(&*beat.name),
         }
     }

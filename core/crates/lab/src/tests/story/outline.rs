@@ -3,6 +3,7 @@
 use zablab_store::base::rng::{Dice, Subject};
 use zablab_view::episodes::{EpisodePhase, PhaseProgress};
 use zablab_view::inspect::Operation;
+use zablab_view::stage::StageLayout;
 
 use super::moves::labels;
 use super::*;
@@ -128,7 +129,7 @@ fn an_episode_or_a_phase_names_the_moment_of_its_last_move() {
         notice.unwrap_or_else(|| format!("{} | {}", strip(&lab), lab.story_view().text.en))
     };
     let found = at("Discovery");
-    assert!(found.contains("[Discovery e2] | ACKEPOCH"), "{found}");
+    assert!(found.contains("[Discovery e2] | S2 offers"), "{found}");
     assert_eq!(at("phase:discovery"), found);
     assert!(at("episode:failover").contains("[Broadcast]"));
     assert!(at("reply#2").starts_with("Read: Request, [Reply]"));
@@ -136,30 +137,91 @@ fn an_episode_or_a_phase_names_the_moment_of_its_last_move() {
 }
 
 #[test]
+fn every_kind_of_moment_can_be_named_in_every_view() {
+    let text = "until quiet\nclient a server=1\nuntil quiet\nbeat start\na create /x\nuntil quiet\n\
+        a create /y\nuntil quiet\nbeat written\ncrash 3 power\nrun 4s\nrestart 3\nrun 1s\n\
+        a get /x\nuntil quiet\nbackup full from=2 as=b rate=1K\nrun 9s\nrestore b to=1,2,3\nrun 2s";
+    let whole = script(text);
+    let episodes = whole.run().branch().index.notes.episodes();
+    let end = whole.run().branch().timeline.len();
+    // Each name has the steps within which the run must stand, or none if they are the same in
+    // every view.
+    let fixed = [
+        "beat:start",
+        "beat:written",
+        "commit:1.3",
+        "crash:S3#1",
+        "t=100",
+        "5s",
+    ];
+    let mut names = Vec::from_iter(fixed.map(|it| (it.to_owned(), None)));
+    let mut words = Vec::new();
+    for episode in episodes
+        .all()
+        .iter()
+        .filter(|it| it.begins >= episodes.set_up())
+    {
+        let phases = episode
+            .phases()
+            .map(|(from, it)| ("phase", it.word(), from));
+        let own = ("episode", episode.kind.word(), episode.begins + 1);
+        for (prefix, word, from) in phases.chain(episode.phases().next().map(|_| own)) {
+            words.push(word);
+            let nth = words.iter().filter(|it| **it == word).count();
+            let until = episodes
+                .all()
+                .iter()
+                .map(|it| it.begins)
+                .find(|it| *it > from && episode.ends().is_some_and(|ends| *it > ends + 1));
+            let steps = episode.begins..=until.unwrap_or(end);
+            names.push((format!("{prefix}:{word}#{nth}"), Some(steps)));
+        }
+    }
+    assert!(names.len() > 40);
+    for (name, steps) in names {
+        let reached = StageLayout::ALL.map(|layout| {
+            let mut lab = whole.clone();
+            lab.dispatch(Action::Layout(layout));
+            lab.dispatch(Action::Go(name.clone()));
+            assert!(
+                lab.notice().is_none() && lab.shot().is_some(),
+                "{name} {layout:?}"
+            );
+            lab.position().steps
+        });
+        let steps = steps.unwrap_or(reached[0]..=reached[0]);
+        assert!(
+            reached.iter().all(|it| steps.contains(it)),
+            "{name}: {reached:?} {steps:?}"
+        );
+    }
+}
+
+#[test]
 fn pressing_a_phase_plays_it_from_its_beginning_and_pauses_at_its_end() {
     let mut lab = failover(7);
     let mut shown = Vec::new();
-    play_phase(&mut lab, EpisodePhase::Discovery, true);
+    play_phase(&mut lab, EpisodePhase::Election, true);
     while lab.is_playing() {
         shown.extend(lab.player().move_line().map(|it| it.en));
-        assert!(strip(&lab).contains("[Discovery"));
+        assert!(strip(&lab).contains("[Election"));
         lab.advance(600_000_000);
     }
     assert!(
-        shown[0].contains("report to S6") && shown.len() >= 3,
+        shown[0].contains("to S5: same epoch") && shown.len() >= 3,
         "{shown:#?}"
     );
     lab.dispatch(STEP);
-    assert!(strip(&lab).contains("[Synchronization"));
+    assert!(strip(&lab).contains("[Discovery"));
     play_phase(&mut lab, EpisodePhase::Election, false);
     assert!(lab.story_view().text.en.starts_with("S6 is elected"));
 }
 
 #[test]
-fn a_crash_between_ackepoch_and_newleader_begins_a_second_attempt() {
+fn a_crash_between_discovery_and_synchronization_begins_a_second_attempt() {
     let mut lab = failover(5);
     play_phase(&mut lab, EpisodePhase::Discovery, false);
-    assert!(lab.story_view().text.en.contains("ACKEPOCH"));
+    assert!(lab.story_view().text.en.contains("LEADERINFO"));
     act(&mut lab, crash(4, CrashKind::Process));
     assert_eq!(strip(&lab), "Failover, attempt 2: [Detection]");
     play_phase(&mut lab, EpisodePhase::Broadcast, false);

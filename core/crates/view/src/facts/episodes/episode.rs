@@ -207,7 +207,7 @@ pub struct Episode {
     /// How many writes in a row there have been, up to and including this episode.
     pub(crate) nth_write: u32,
     /// The first of the writes that overlap with this one.
-    pub(super) pipeline: usize,
+    pub(crate) pipeline: usize,
     pub(super) changes: Vec<(u64, EpisodeChange)>,
 }
 

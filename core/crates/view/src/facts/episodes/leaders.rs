@@ -13,7 +13,7 @@ use zablab_store::base::ServerId;
 use super::{
     ATTEMPTS_IN_DETAIL, EpisodeChange, EpisodeEnding, EpisodeKind, EpisodePhase, Episodes,
 };
-use crate::facts::service::{leads, reached, runs, stays_leader};
+use crate::facts::service::{has_one_server, leads, reached, runs, stays_leader};
 use crate::facts::{decisions, interrupts, vault_events};
 
 impl Episodes {
@@ -31,9 +31,9 @@ impl Episodes {
         } else if had_leader && leader_with_quorum(world).is_none() {
             self.led.push((step.id.0 + 1, false));
             self.interrupt_all(step);
-            failover = self.begin_failover(step, EpisodePhase::Detection);
+            failover = self.begin_failover(step, EpisodePhase::Detection, world);
         } else if !had_leader && is_looking(step.after) && !recovers(step) {
-            failover = self.begin_failover(step, EpisodePhase::Election);
+            failover = self.begin_failover(step, EpisodePhase::Election, world);
         }
         if !self.has_leader()
             && let Some(leader) = leader_with_quorum(world)
@@ -62,8 +62,9 @@ impl Episodes {
     }
 
     /// A restore stops the servers on purpose, so its failover begins only when they vote again.
-    fn begin_failover(&mut self, step: &Step, phase: EpisodePhase) -> Option<usize> {
-        if declares_restore(step) {
+    /// A lone server has nobody to fail over to, so it only crashes and restarts.
+    fn begin_failover(&mut self, step: &Step, phase: EpisodePhase, world: &World) -> Option<usize> {
+        if declares_restore(step) || has_one_server(world) && !self.led.is_empty() {
             return None;
         }
         let kind = match self.led.is_empty() {

@@ -24,7 +24,7 @@ pub use self::episode::{
 };
 pub(crate) use self::requests::entry_of;
 
-/// This many consecutive writes are shown phase by phase. The later ones repeat them.
+/// At most this many consecutive writes are shown phase by phase. The later ones repeat them.
 pub(crate) const WRITES_IN_DETAIL: u32 = 4;
 /// An attempt repeats a loop once this many earlier ones went the same way.
 const ATTEMPTS_IN_DETAIL: usize = 2;

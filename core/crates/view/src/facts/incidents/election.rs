@@ -22,6 +22,7 @@ pub struct Victory {
     /// Its voters with weight 0, who cannot win whatever they have.
     pub weightless: Vec<ServerId>,
     pub defeat: Option<Defeat>,
+    pub is_only_voter: bool,
 }
 
 /// A server's part in its latest election.
@@ -131,6 +132,7 @@ impl Elections {
             absent,
             weightless,
             defeat: Defeat::of(peer, world),
+            is_only_voter: peer.ensemble().voters.len() == 1,
         })
     }
 }

@@ -231,12 +231,18 @@ impl<'a> StageReplay<'a> {
             }
             if let (Cause::Boot, Actor::Server(id), true) = (&step.cause, step.actor, first < index)
             {
-                let parts = recovery::parts(walk.world().host(id), walk.world().config());
-                for (found, part) in found[first..index].iter_mut().zip(parts) {
+                let (host, config) = (walk.world().host(id), walk.world().config());
+                let parts = recovery::parts(host, config, recovery::SINGLY);
+                for (found, shown) in found[first..index].iter_mut().zip(&moves[first - 1..]) {
+                    let Some(part) = parts.iter().find(|part| {
+                        matches!(shown.kind, MoveKind::Recovery(it) if it.ends_like(part.what))
+                    }) else {
+                        continue;
+                    };
                     found
                         .paths
                         .extend(part.last.iter().flat_map(|it| znodes::written_by(it)));
-                    found.tree = Some(part.tree);
+                    found.tree = Some(part.tree.clone());
                 }
             }
             if is_told {

@@ -8,6 +8,9 @@ use zablab_store::base::Text;
 use crate::facts::episodes::{Episode, EpisodeKind, Episodes};
 use crate::words::episode::writes;
 
+/// A plain script opens at its first beat if that has this name, and what comes before is set-up.
+pub const OPENING_BEAT: &str = "start";
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptChapter {
     /// The number of steps after which the chapter's episodes have been shown.
@@ -21,6 +24,14 @@ pub fn set_up(timeline: &Timeline, episodes: &Episodes) -> u64 {
     episodes
         .set_up()
         .min(first.map_or(u64::MAX, |it| it.at_step))
+}
+
+/// The number of steps before the moment at which a plain script opens.
+pub fn opening(timeline: &Timeline, episodes: &Episodes) -> u64 {
+    match timeline.recording().beats.first() {
+        Some(first) if first.name == OPENING_BEAT => first.at_step,
+        _ => set_up(timeline, episodes),
+    }
 }
 
 /// Without a `beat`, the first chapter is the end of the set-up.
@@ -43,6 +54,10 @@ pub fn script_chapters(timeline: &Timeline, episodes: &Episodes) -> Vec<ScriptCh
             .get(end)
             .map_or(timeline.len(), |next| match next.is_ordered {
                 true => next.begins,
+                // A recipe makes its next request in the step that brings the last reply.
+                false if all[*first..end].iter().any(|it| ends_in(it, next.begins)) => {
+                    next.begins + 1
+                }
                 false => episodes
                     .active_until(next.begins)
                     .max(all[*first].begins + 1),
@@ -53,6 +68,10 @@ pub fn script_chapters(timeline: &Timeline, episodes: &Episodes) -> Vec<ScriptCh
         });
     }
     chapters
+}
+
+fn ends_in(request: &Episode, step: u64) -> bool {
+    request.kind.is_request() && request.ends() == Some(step + 1)
 }
 
 /// A chapter of overlapping episodes is named after the one that changes most.

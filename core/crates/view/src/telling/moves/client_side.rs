@@ -3,20 +3,25 @@
 //! Replication makes no move here. Steps keep their order, so every move ends at a moment that the run really had.
 //!
 //! A request and its reply are one move. In a task, the request, its commit and its reply are three.
+//!
+//! Outside a lesson, a failover is one move, and restarts, snapshots and backups get one only if
+//! nothing else happens.
 
 use std::ops::Range;
 
 use super::classifying::{decided, expired, interruption};
 use super::{Move, MoveKind, MovePlace, MovePosition, MoveRules, MoveTopic, Unplanned, line};
 use crate::facts::committed::Committed;
+use crate::facts::episodes::{EpisodeKind, OtherEvent};
 use crate::facts::incidents::{Discard, FactTracker, Incident};
 use crate::facts::interrupts;
+use crate::facts::service::has_one_server;
 use crate::words::caption::{self, Caption, SubjectNames};
 use crate::words::incident;
 use crate::words::text::znode::owner_of;
 use zablab_sim::history::{Timeline, classify};
 use zablab_sim::protocol::{ClientPacket, Decision};
-use zablab_sim::world::{Cause, End, Payload, Recipe, Step, World};
+use zablab_sim::world::{Cause, End, Payload, Recipe, Step, VaultEvent, World};
 use zablab_store::base::{ClientId, Instant, StepId};
 use zablab_store::model::{Record, Request, TxnBody};
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -54,11 +59,25 @@ struct Event {
     told: Vec<StepId>,
     clients: Vec<End>,
     commits: usize,
+    notifications: usize,
     phrase: Phrase,
     topic: MoveTopic,
     incidents: Vec<Incident>,
     /// How many of the last incidents are of the step that `phrase` describes.
     said: usize,
+    need: Need,
+}
+
+/// When an event gets a sentence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Need {
+    Always,
+    /// A client loses its connection, which a new leader's sentence covers.
+    UnlessFailover,
+    /// A client connects, which whatever follows implies.
+    IfLast,
+    /// No client notices this work of servers or operators.
+    IfAlone,
 }
 
 /// The moves of the steps in `span`, with their sentences. With `is_detailed`, a request, its commit and its reply are three
@@ -88,7 +107,10 @@ pub(crate) fn moves(
             continue;
         }
         let way = std::iter::from_fn(|| events.next_if(|it| it.told[0].0 < stop)).collect();
-        let mut way = folded(way, is_detailed, timeline.world());
+        let mut way = folded(needed(way), is_detailed, timeline.world());
+        if unplanned.is_some_and(|it| it.from <= start && !it.is_task) {
+            way = with_notifications_summed(way, timeline.world());
+        }
         if way.is_empty() {
             way.push(Event::quiet(time_after(start), time_after(stop)));
         }
@@ -191,7 +213,7 @@ fn events(
         timeline.walk(span.start),
     );
     let mut tracker = unplanned.map(|it| FactTracker::new(timeline, Some(it.notes), walk.world()));
-    let mut repeated: Vec<Caption> = Vec::new();
+    let (mut repeated, mut full_disks) = (Vec::<Caption>::new(), Vec::new());
     while walk.at() < span.end
         && let Some(step) = walk.next(timeline)
     {
@@ -199,6 +221,15 @@ fn events(
         let mut incidents = known.unwrap_or_default().incidents;
         incidents
             .retain(|it| concerns_clients(it) && unplanned.is_some_and(|it| it.from <= step.id.0));
+        // A full disk refuses every further write too.
+        incidents.retain(|it| match it {
+            Incident::DiskFull(server, _) => {
+                let is_new = !full_disks.contains(server);
+                full_disks.extend(is_new.then_some(*server));
+                is_new
+            }
+            _ => true,
+        });
         if step.id.0 < span.start || classify::is_background(&step) && incidents.is_empty() {
             continue;
         }
@@ -220,9 +251,20 @@ fn events(
         let record = written.last().map(|it| &***it);
         let only_incidents =
             || (!incidents.is_empty()).then(|| (EventKind::Incident, None, Phrase::default()));
-        let event = described(&step, &said, record, world).or_else(only_incidents);
+        let stops_backup = |it: &Incident| {
+            matches!((it, interruption(&said)),
+                (Incident::BackupStopped(own), Some(Caption::Vault(event))) if own == event)
+        };
+        let event = described(&step, &said, record, world)
+            .filter(|_| !incidents.iter().any(stops_backup))
+            .or_else(only_incidents);
         events.extend(event.map(|(kind, client, phrase)| Event {
             topic: MoveTopic::for_clients(&kind, &step, &said, record, world),
+            need: match unplanned.filter(|_| incidents.is_empty()) {
+                Some(unplanned) => need(&kind, &step, &said, unplanned),
+                None => Need::Always,
+            },
+            notifications: usize::from(matches!(kind, EventKind::Notified(_))),
             kind,
             at: step.at,
             told: vec![step.id],
@@ -236,21 +278,82 @@ fn events(
     (events, steps)
 }
 
+/// The others only say how the servers fare under a fault that has its own sentence.
 fn concerns_clients(incident: &Incident) -> bool {
     match incident {
-        Incident::Struck(_, it) => !matches!(it.payload, Payload::Peer(_)),
-        Incident::SessionEnded(_) | Incident::LateNotification(_) => true,
-        Incident::RefusedAgain(_) | Incident::WatchesRenewed(..) => false,
+        Incident::Struck(fault, it) => fault.is_aimed() || !matches!(it.payload, Payload::Peer(_)),
         Incident::Discarded(it) => matches!(it.how, Discard::Gone(_) | Discard::UndoneOn(_)),
-        Incident::Breach { .. } | Incident::BadAnswer(_) => true,
-        Incident::DiskFull(..)
+        Incident::SessionEnded(_)
+        | Incident::LateNotification(_)
+        | Incident::Breach { .. }
+        | Incident::BadAnswer(_)
+        | Incident::DiskFull(..)
+        | Incident::Stalled(_)
+        | Incident::TwoLeaders(_)
         | Incident::BackupStopped(_)
+        | Incident::BackupStalled(_)
+        | Incident::RestoreFailed(_) => true,
+        Incident::RefusedAgain(_)
+        | Incident::WatchesRenewed(..)
         | Incident::ClaimLost(..)
         | Incident::Won(_)
-        | Incident::Stalled(_)
         | Incident::OldNews(..) => false,
-        Incident::TwoLeaders(_) | Incident::BackupStalled(_) | Incident::RestoreFailed(_) => false,
     }
+}
+
+fn need(kind: &EventKind, step: &Step, said: &[Caption], unplanned: Unplanned<'_>) -> Need {
+    use EpisodeKind::{Backup, Other, Restart};
+    let is_own = unplanned.own_from <= step.id.0 && matches!(step.cause, Cause::Command(_));
+    if unplanned.is_task || step.id.0 < unplanned.from || is_own {
+        return Need::Always;
+    }
+    let episodes = unplanned.notes.episodes();
+    let episode = episodes.owner(step.id).map(|id| episodes.all()[id].kind);
+    let only_disconnects = |it: &Caption| match it {
+        Caption::Unknown { requests, .. } => requests.is_empty(),
+        Caption::Disconnected(_) => true,
+        _ => false,
+    };
+    match (kind, interruption(said)) {
+        (EventKind::Connected, _) => Need::IfLast,
+        (EventKind::News, _) if said.iter().any(only_disconnects) => {
+            let mut news = said.iter().filter(|it| kind_of(it).is_some());
+            match news.all(only_disconnects) {
+                true => Need::UnlessFailover,
+                false => Need::Always,
+            }
+        }
+        (EventKind::Fault, Some(Caption::Died { .. } | Caption::Halted(..))) => Need::Always,
+        (EventKind::Fault, Some(Caption::Vault(VaultEvent::Staged { .. }))) => Need::IfAlone,
+        (EventKind::Fault, _) => match episode {
+            Some(Backup | Restart | Other(OtherEvent::Snapshot)) => Need::IfAlone,
+            _ => Need::Always,
+        },
+        _ => Need::Always,
+    }
+}
+
+/// The events between two stops that get a sentence. The steps of the others join a neighbour.
+fn needed(mut way: Vec<Event>) -> Vec<Event> {
+    if way.iter().all(|it| it.need == Need::IfAlone) {
+        return way.pop().into_iter().collect();
+    }
+    let mut kept: Vec<Event> = Vec::new();
+    for next in way.into_iter().filter(|it| it.need != Need::IfAlone) {
+        let is_covered = |last: &mut Event| match last.need {
+            Need::UnlessFailover => next.kind == EventKind::NewLeader,
+            Need::IfLast => next.need != Need::IfLast,
+            Need::Always | Need::IfAlone => false,
+        };
+        while kept.pop_if(is_covered).is_some() {}
+        let ends_failover = kept
+            .last()
+            .is_some_and(|it| it.kind == EventKind::NewLeader);
+        if !(ends_failover && next.need == Need::IfLast) {
+            kept.push(next);
+        }
+    }
+    kept
 }
 
 /// The kind of event that a step is, the client that it concerns, and its sentence.
@@ -275,10 +378,13 @@ fn described(
         .iter()
         .any(|it| matches!(decided(it), Some(Decision::Established { .. })))
     {
-        let phrase = phrase!(
-            "The ensemble has a new leader, and can serve clients.",
-            "集群选出了新的 Leader，可以服务客户端了。"
-        );
+        let phrase = match has_one_server(world) {
+            true => phrase!("The server can serve clients.", "服务器可以服务客户端了。"),
+            false => phrase!(
+                "The ensemble has a new leader, and can serve clients.",
+                "集群选出了新的 Leader，可以服务客户端了。"
+            ),
+        };
         return Some((EventKind::NewLeader, None, phrase));
     }
     if let Some(record) = written {
@@ -342,6 +448,7 @@ fn folded(way: Vec<Event>, is_detailed: bool, world: &World) -> Vec<Event> {
         next.at.since(it.at).as_ms() <= TOGETHER_MS
             && match (&it.kind, &next.kind) {
                 (Connected | Notified(_) | EventKind::Incident, _) => it.kind == next.kind,
+                (EventKind::News, _) => [it.need, next.need] == [Need::UnlessFailover; 2],
                 (Request, Request) => !is_detailed,
                 (Request | Commit, Commit | Reply | Progress) => {
                     !is_detailed && it.clients == next.clients
@@ -363,6 +470,20 @@ fn folded(way: Vec<Event>, is_detailed: bool, world: &World) -> Vec<Event> {
         });
     }
     way
+}
+
+/// Outside a lesson, a way that is still long sums up its writes with their notifications.
+fn with_notifications_summed(way: Vec<Event>, world: &World) -> Vec<Event> {
+    use EventKind::{Commit, Notified, Reply, Request};
+    let is_routine = |it: &Event| {
+        matches!(it.kind, Request | Commit | Reply | Notified(_)) && it.incidents.is_empty()
+    };
+    match way.len() > WAY_MAX && way.iter().any(|it| it.notifications > 0) {
+        true => joined(way, world, &|it, next| {
+            it.commits > 0 && is_routine(it) && is_routine(next)
+        }),
+        false => way,
+    }
 }
 
 fn joined(
@@ -397,9 +518,11 @@ impl Event {
             told: Vec::new(),
             clients: Vec::new(),
             commits: 0,
+            notifications: 0,
             topic: MoveTopic::default(),
             incidents: Vec::new(),
             said: 0,
+            need: Need::Always,
             phrase,
         }
     }
@@ -412,11 +535,20 @@ impl Event {
         self.incidents.extend(next.incidents);
         self.said = 0;
         self.commits += next.commits;
+        self.notifications += next.notifications;
         let (who, are_several) = (
             SubjectNames::of(&self.clients, world).text,
             self.clients.len() > 1,
         );
         self.phrase = match &next.kind {
+            _ if self.commits > 1 && self.notifications > 1 => phrase!(
+                "{n} writes take effect, one after the other, and {count} notifications arrive.",
+                "{n} 次写入依次生效，其间送达 {count} 条通知。";
+                n = self.commits, count = self.notifications
+            ),
+            EventKind::News if are_several => {
+                phrase!("{who} have lost their connections.", "{who}的连接都断了。"; who)
+            }
             EventKind::Connected if are_several => {
                 phrase!("{who} connect, each with its own session.", "{who}连上集群，各有各的会话。"; who)
             }

@@ -15,7 +15,7 @@ use zablab_sim::protocol::zab::{Packet, Phase};
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket};
 use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step};
 use zablab_store::base::{Instant, Order, ServerId};
-use zablab_store::model::{Ensemble, Epoch, Record, Request, Zxid};
+use zablab_store::model::{Ensemble, Epoch, ErrorCode, Record, Request, TxnBody, Zxid};
 
 /// The facts from which the sentence that describes a move is made.
 #[derive(Clone, Debug, Default)]
@@ -78,6 +78,18 @@ pub(super) struct MoveFacts {
     pub(super) is_unplanned: bool,
     /// Whether an earlier move there has told the same of other servers.
     pub(super) is_remainder: bool,
+    /// Whether the move adds too little for a sentence, so that its steps join a neighbour.
+    pub(super) is_minor: bool,
+    /// Whether a server that starts has to skip a snapshot or drop a part of its log.
+    pub(super) meets_damage: bool,
+    /// The last write for which a client gets OK, with that client.
+    pub(super) confirmed: Option<(End, Zxid)>,
+    /// The number of watch notifications that arrive, and the clients that get them.
+    pub(super) notifications: usize,
+    pub(super) notified: Vec<End>,
+    /// The server at which the last of the `connected` clients gets its session.
+    pub(super) host: Option<End>,
+    pub(super) closes_session: bool,
     /// Whether a server becomes the leader, and writes the snapshot with which that begins.
     pub(super) has_leaders_snapshot: bool,
     /// Whether the move is a leader's own fsync, and no PROPOSAL of that write has arrived yet.
@@ -174,6 +186,10 @@ impl MoveFacts {
                     self.add_proposal(record);
                 }
                 (Outcome::Effect(Effect::Apply(record)), _) => self.add_record(record),
+                (Outcome::Notified { .. }, _) => {
+                    self.notifications += 1;
+                    note(&mut self.notified, step.actor.end());
+                }
                 _ => {}
             }
         }
@@ -220,9 +236,15 @@ impl MoveFacts {
                 self.has_reads |= !request.is_write();
                 self.request = Some(Arc::clone(request));
             }
-            Payload::ToClient(ServerPacket::Reply { txn, .. }) => self.has_reads |= txn.is_none(),
+            Payload::ToClient(ServerPacket::Reply { txn, reply, .. }) => {
+                self.has_reads |= txn.is_none();
+                if let Some(zxid) = txn.filter(|_| reply.outcome() == ErrorCode::Ok) {
+                    self.confirmed = Some((message.to, zxid));
+                }
+            }
             Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) if *timeout_ms > 0 => {
                 note(&mut self.connected, Some(message.to));
+                self.host = Some(message.from);
             }
             Payload::Peer(Packet::Proposal(record)) => self.add_proposal(record),
             Payload::Peer(Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) => {
@@ -239,6 +261,7 @@ impl MoveFacts {
 
     fn add_record(&mut self, record: &Record) {
         self.records = widened(self.records, Some((record.zxid(), record.zxid())));
+        self.closes_session |= matches!(record.txn.body, TxnBody::CloseSession { .. });
         // Closing a session that owns ephemeral znodes counts as a data change.
         match record.txn.body.is_of_session() && record.txn.body.paths().is_empty() {
             true => self.has_sessions = true,
@@ -292,6 +315,16 @@ impl MoveFacts {
         })
     }
 
+    pub(super) fn is_at_clients(&self) -> bool {
+        self.actors.iter().all(|it| matches!(it, End::Client(_)))
+    }
+
+    /// Whether a write to the tree is proposed, committed or notified in the move.
+    pub(super) const fn changes_data(&self) -> bool {
+        self.has_data && (self.numbered.is_some() || self.committed.is_some())
+            || self.notifications > 0
+    }
+
     /// Whether the move happens before the first write, when there is nothing to catch up on.
     pub(super) fn is_of_first_epoch(&self) -> bool {
         let status = self.first.as_ref().and_then(|it| it.after);
@@ -322,6 +355,7 @@ impl MoveFacts {
             (&mut self.committers, &later.committers),
             (&mut self.refusers, &later.refusers),
             (&mut self.looking, &later.looking),
+            (&mut self.notified, &later.notified),
         ] {
             more.iter().for_each(|end| note(ends, Some(*end)));
         }
@@ -357,6 +391,9 @@ impl MoveFacts {
             self.sides.clone_from(&later.sides);
         }
         self.choices.extend(&later.choices);
+        self.notifications += later.notifications;
+        self.confirmed = later.confirmed.or(self.confirmed);
+        self.host = later.host.or(self.host);
         self.has_incidents |= later.has_incidents;
         self.is_decisive |= later.is_decisive;
         self.begins_phase |= later.begins_phase;

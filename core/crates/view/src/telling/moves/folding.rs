@@ -1,6 +1,6 @@
 //! Shortens playback by merging ("folding") moves. A lesson folds what is not its subject. Outside
-//! a lesson every phase keeps its moves, except in the set-up. Both fold repetitions: the attempts
-//! of a loop, many writes in a row, and scheduled backups.
+//! a lesson, the set-up and the later writes are folded, and minor moves join a neighbour. Both fold
+//! repetitions: the attempts of a loop, many writes in a row, and scheduled backups.
 //!
 //! How many moves there are never decides what is folded. Only consecutive moves are joined, so
 //! folding cannot put an effect before its cause.
@@ -11,10 +11,13 @@
 use super::facts::MoveWrites;
 use super::open_move::OpenMove;
 use super::repetition::{
-    add_repetitions_of_lesson, attempts, is_read_request, repetitions, with_short_backups,
+    add_repetitions_of_lesson, attempts, is_read_request, repetitions, with_short_disk_work,
 };
 use super::subject::{FoldableActivity, MoveSubject};
+use super::view_detail::ViewDetail;
+use super::{minor, recovery};
 use crate::facts::episodes::Episodes;
+use zablab_store::base::Duration;
 use zablab_store::model::Zxid;
 
 /// Which parts of a run are shown message by message. Any part that is not selected here is merged into a single move.
@@ -67,6 +70,14 @@ impl Detail {
             Self::ByPhase => &BY_PHASE,
         }
     }
+
+    /// How many of the last records of a replay get a move each.
+    pub(super) const fn records_replayed_singly(self) -> usize {
+        match self {
+            Self::Lesson | Self::Pictured | Self::SetUp => recovery::SINGLY,
+            Self::ByPhase => 0,
+        }
+    }
 }
 
 /// Whether a move is shown as it is, merged with its neighbours, or skipped.
@@ -74,7 +85,7 @@ impl Detail {
 pub(super) enum Treatment {
     Shown,
     Folded(FoldableActivity),
-    /// The move is not shown, and its steps are added to the next move.
+    /// The move is not shown, and its steps are added to a neighbouring move.
     Skipped,
 }
 
@@ -162,26 +173,39 @@ impl Focus {
     }
 }
 
-/// Merges the moves that are not shown in detail. `way` holds the moves between two points at
-/// which playback stops. In a script, the writes before those points count as well.
-pub(super) fn fold(
-    way: Vec<OpenMove>,
-    (focus, episodes): (&Focus, &Episodes),
-    is_scripted: bool,
-) -> Vec<OpenMove> {
-    let way = with_short_backups(way, episodes);
-    let mut repeated = repetitions(&way, episodes, is_scripted);
-    if !focus.is_strict {
-        add_repetitions_of_lesson(&mut repeated, &way, (focus, episodes));
+/// What decides how the moves between two points at which playback stops are merged.
+#[derive(Clone, Copy)]
+pub(super) struct Folding<'a> {
+    pub(super) focus: &'a Focus,
+    pub(super) episodes: &'a Episodes,
+    pub(super) view: ViewDetail,
+    /// How far apart in time the steps of one move may be.
+    pub(super) spread: Duration,
+    /// In a script, the number of steps before it opens. Its writes are counted from there, whereas
+    /// those of a lesson or of the reader are counted anew on each way.
+    pub(super) opening: Option<u64>,
+}
+
+impl Folding<'_> {
+    /// Merges the moves that are not shown in detail.
+    pub(super) fn fold(self, way: Vec<OpenMove>) -> Vec<OpenMove> {
+        let way = with_short_disk_work(way, self);
+        let way = minor::marked(way, self.view, self.spread);
+        let mut repeated = repetitions(&way, self);
+        if !self.focus.is_strict {
+            add_repetitions_of_lesson(&mut repeated, &way, (self.focus, self.episodes));
+        }
+        joined(grouped(&way, self.focus, &repeated), way, self)
     }
-    joined(grouped(&way, focus, &repeated), way, episodes)
 }
 
 /// Merges each group into one move. A group is given as its treatment and its number of consecutive moves in `way`.
 fn joined(
     groups: Vec<(Treatment, usize)>,
     way: Vec<OpenMove>,
-    episodes: &Episodes,
+    Folding {
+        episodes, spread, ..
+    }: Folding<'_>,
 ) -> Vec<OpenMove> {
     let (mut drafts, mut moves) = (way.into_iter(), Vec::<OpenMove>::new());
     let mut skipped: Option<OpenMove> = None;
@@ -205,10 +229,19 @@ fn joined(
                 Treatment::Shown | Treatment::Skipped => FoldableActivity::Write,
             });
         }
-        skipped
-            .take()
-            .into_iter()
-            .for_each(|earlier| first.take_steps(earlier));
+        match (skipped.take(), moves.last_mut()) {
+            // What ends an activity stays with it, unless the next one follows at once.
+            (Some(earlier), Some(last))
+                if earlier.facts.detail == Detail::ByPhase
+                    && !last.is_fault()
+                    && earlier.at <= last.facts.until + spread
+                    && earlier.facts.until + spread < first.at =>
+            {
+                last.take_steps(earlier);
+            }
+            (Some(earlier), _) => first.take_steps(earlier),
+            (None, _) => {}
+        }
         match treatment {
             // The next move may be seconds later, which would misdate the incidents.
             Treatment::Skipped if first.facts.has_incidents => {
@@ -237,7 +270,10 @@ fn grouped(
     let mut proposed = None;
     for (at, draft) in way.iter().enumerate() {
         let focus = draft.facts.detail.focus(focus);
-        let treatment = repeated[at].unwrap_or_else(|| focus.treatment(way, at, proposed));
+        let treatment = match repeated[at].unwrap_or_else(|| focus.treatment(way, at, proposed)) {
+            Treatment::Shown if draft.facts.is_minor => Treatment::Skipped,
+            treatment => treatment,
+        };
         if matches!(draft.subject, MoveSubject::Proposal(_)) {
             proposed = proposed.max(draft.facts.writes().map(|it| it.last));
         }
@@ -269,6 +305,7 @@ fn grouped(
             it.facts.numbered.is_some()
                 || it.facts.committed.is_some()
                 || !it.facts.connected.is_empty()
+                || it.facts.detail == Detail::ByPhase && it.facts.notifications > 0
         };
         if *treatment == Treatment::Folded(FoldableActivity::Write)
             && !way[start..start + *count].iter().any(is_news)
@@ -287,5 +324,37 @@ fn grouped(
         }
         start += *count;
     }
+    skip_connections(&mut groups, way);
     groups
+}
+
+/// Outside a lesson, a client that connects gets a move only if nothing follows. One that only
+/// reconnects gets none even then, if the move before it is about the servers.
+fn skip_connections(groups: &mut [(Treatment, usize)], way: &[OpenMove]) {
+    let last_shown = groups.iter().rposition(|it| it.0 != Treatment::Skipped);
+    let (mut start, mut can_join_earlier) = (0, false);
+    for (at, (treatment, count)) in groups.iter_mut().enumerate() {
+        let own = &way[start..start + *count];
+        start += *count;
+        let is_routine = own.iter().all(|it| {
+            it.facts.detail == Detail::ByPhase
+                && !(it.facts.has_incidents || it.facts.closes_session)
+        });
+        let has_later = Some(at) < last_shown;
+        let is_skipped = match treatment {
+            Treatment::Folded(FoldableActivity::Session) => has_later || can_join_earlier,
+            Treatment::Folded(FoldableActivity::Write) => {
+                has_later && own.iter().all(|it| !it.facts.changes_data())
+            }
+            _ => false,
+        };
+        if is_routine && is_skipped {
+            *treatment = Treatment::Skipped;
+        } else if *treatment != Treatment::Skipped {
+            // The picture of a client's loss must not show it connected again.
+            let facts = &own[0].facts;
+            can_join_earlier =
+                !(own[0].is_fault() || facts.is_at_clients() || facts.broken_by.is_some());
+        }
+    }
 }

@@ -10,7 +10,7 @@ use litemap::LiteMap;
 
 use super::classifying::{self, StepDisplay, Subjects};
 use super::facts::MoveFacts;
-use super::folding::{self, Detail, Focus};
+use super::folding::{Detail, Focus, Folding};
 use super::incidents::{Importance, IncidentLog};
 use super::lighting::Lighting;
 use super::open_move::{OpenMove, positions};
@@ -19,7 +19,7 @@ use super::repetition::FirstOfKind;
 use super::restore::BackupReplay;
 use super::subject::{FoldableActivity, MoveSubject};
 use super::unplanned::{Unplanned, changes_tally};
-use super::view_detail::ViewDetail;
+use super::view_detail::{DiskWorkDetail, ViewDetail};
 use super::{Emphasis, Move, MoveKind, MovePlace, MoveTopic, line, together};
 use crate::facts::episodes::{EpisodePhase, Episodes};
 use crate::facts::incidents::{Incident, StepFacts};
@@ -43,6 +43,8 @@ pub(super) struct Grouping<'a> {
     episodes: &'a Episodes,
     /// The number of steps in the set-up of a script.
     set_up: u64,
+    /// The number of steps before a script opens, which may hide more than its set-up.
+    opening: u64,
     pictured: &'a [Range<u64>],
     view: ViewDetail,
     /// How much is shown of the present step.
@@ -116,7 +118,7 @@ enum CausingStep {
 impl<'a> Grouping<'a> {
     /// Starts grouping at the point in the run where `steps` steps have already happened.
     pub(super) fn new(
-        (steps, set_up): (u64, u64),
+        (steps, set_up, opening): (u64, u64, u64),
         Emphasis {
             focus,
             episodes,
@@ -129,6 +131,7 @@ impl<'a> Grouping<'a> {
             focus,
             episodes,
             set_up,
+            opening,
             pictured,
             view,
             detail: Detail::Lesson,
@@ -381,6 +384,7 @@ impl<'a> Grouping<'a> {
             // Only the recovery of a single server can be shown phase by phase.
             let replays = |step: &Step| self.enters(step, EpisodePhase::Replay);
             let is_split = self.detail == Detail::ByPhase
+                && self.shows_phases_of_recovery(*it)
                 && (replays(step) || self.drafts[*it].facts.first.as_ref().is_some_and(replays));
             !is_split && (!self.is_unplanned || self.incidents.are_alike(first, step.id))
         });
@@ -414,6 +418,16 @@ impl<'a> Grouping<'a> {
         (taken, place)
     }
 
+    /// Of the servers that start at one instant outside a lesson, only the first shows how.
+    fn shows_phases_of_recovery(&self, place: usize) -> bool {
+        let (earlier, draft) = (self.drafts[..place].last(), &self.drafts[place]);
+        let is_further = earlier.is_some_and(|it| {
+            it.at == draft.at && matches!(it.subject, MoveSubject::Recovered { .. })
+        });
+        draft.facts.detail != Detail::ByPhase
+            || self.view.disk_work == DiskWorkDetail::EachPhase && !is_further
+    }
+
     /// If the step begins a move, stores what that move needs to know about the other servers.
     /// `world` must be the state right after the step.
     pub(super) fn note_ensemble(&mut self, step: &Step, world: &World) {
@@ -444,15 +458,25 @@ impl<'a> Grouping<'a> {
             step.actor,
             self.detail.focus(self.focus).recoveries,
         ) {
-            let parts = recovery::parts(world.host(id), world.config());
-            self.recoveries.insert(step.id, parts);
+            let singly = self.detail.records_replayed_singly();
+            let parts = recovery::parts(world.host(id), world.config(), singly);
+            let meets_damage = parts.iter().any(|it| it.what.is_of_damage());
+            let Some(place) = self.places.get(&step.id).map(|it| it.index) else {
+                return;
+            };
+            self.drafts[place].facts.meets_damage |= meets_damage;
+            if meets_damage || self.shows_phases_of_recovery(place) {
+                self.recoveries.insert(step.id, parts);
+            }
         }
     }
 
     /// Stores what the sentences about a backup need from the vault. `world` must be the state
     /// right after the step, because the backup may be deleted later.
     pub(super) fn note_vault(&mut self, step: &Step, world: &World) {
-        if let Some(replay) = BackupReplay::of(step, world) {
+        let has_parts =
+            self.detail != Detail::ByPhase || self.view.disk_work == DiskWorkDetail::EachPhase;
+        if has_parts && let Some(replay) = BackupReplay::of(step, world) {
             self.replays.insert(step.id, replay);
         }
         let backup = vault_events(step).find_map(|it| world.vault().get(it.backup()));
@@ -548,7 +572,14 @@ impl<'a> Grouping<'a> {
                     .last()
                     .is_some_and(|it| it.facts.is_unplanned && !is_own(it));
                 let way = std::mem::take(&mut way);
-                let folded = folding::fold(way, (self.focus, self.episodes), is_scripted);
+                let folding = Folding {
+                    focus: self.focus,
+                    episodes: self.episodes,
+                    view: self.view,
+                    spread: spread(world),
+                    opening: is_scripted.then_some(self.opening),
+                };
+                let folded = folding.fold(way);
                 let mut firsts = FirstOfKind::of(&folded);
                 for mut draft in folded {
                     let repeats = !self.focus.is_strict && firsts.repeats(&draft, self.episodes);

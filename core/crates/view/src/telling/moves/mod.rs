@@ -8,7 +8,7 @@
 //!
 //! - `classifying` gives each step its kind of event. Steps of the same kind can share a move.
 //! - `grouping` assigns each step to a move, so that no step is shown before its causes.
-//! - `folding` merges what `repetition` finds, and the moves that the [`Focus`] does not show in detail.
+//! - `folding` merges what `minor` and `repetition` find, and the moves that the [`Focus`] does not show in detail.
 //! - `line` writes the sentence for each move.
 //! - `lighting` chooses the rule of ZAB that each move lights.
 //! - `topic` says what each move is about, for code that chooses between moves.
@@ -18,7 +18,8 @@
 //! each server and client keeps the order of its own steps, and no message arrives before it is sent. A step that only sends
 //! something goes into the first move that shows one of its effects. Heartbeats and other background steps
 //! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
-//! Outside a lesson, `unplanned` limits this reordering, and every incident gets a sentence.
+//! Outside a lesson, `unplanned` limits this reordering, and every incident gets a sentence. There
+//! `view_detail` says how finely each view tells a run.
 //!
 //! A single step can also take several moves to show. For example, a starting server loads a snapshot in one move and replays its
 //! log in the next. A [`MovePosition`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
@@ -34,6 +35,7 @@ mod headings;
 mod incidents;
 mod lighting;
 mod line;
+mod minor;
 pub(crate) mod notation;
 mod open_move;
 mod outline;
@@ -48,7 +50,7 @@ mod view_detail;
 
 use std::ops::Range;
 
-pub use chapters::{ScriptChapter, script_chapters, set_up};
+pub use chapters::{OPENING_BEAT, ScriptChapter, opening, script_chapters, set_up};
 pub(crate) use classifying::{dropped, expired};
 pub use client_side::{ClientNews, client_news};
 pub use folding::Focus;
@@ -214,7 +216,12 @@ pub(crate) fn of_span(
     unplanned: Option<Unplanned<'_>>,
 ) -> Vec<Move> {
     let world = timeline.world();
-    let start = (span.start, set_up(timeline, emphasis.episodes));
+    let episodes = emphasis.episodes;
+    let start = (
+        span.start,
+        set_up(timeline, episodes),
+        opening(timeline, episodes),
+    );
     let mut grouping = Grouping::new(start, emphasis, unplanned);
     let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
     let first = span.start.saturating_sub(LEAD_IN);

@@ -5,7 +5,7 @@ use zablab_store::model::Zxid;
 use zablab_store::phrase::Phrase;
 
 use super::facts::MoveFacts;
-use super::recovery::{self, RecoveryMove};
+use super::recovery::RecoveryMove;
 use super::restore::BackupReplay;
 use super::subject::{FoldableActivity, MoveSubject};
 use super::{Focus, MoveKind, MovePosition};
@@ -50,6 +50,11 @@ impl OpenMove {
     /// Whether this move shows a fault, or the message or fsync that a server was handling when it failed.
     pub(super) const fn is_fault(&self) -> bool {
         matches!(self.kind, MoveKind::Fault | MoveKind::BeforeFault)
+    }
+
+    pub(super) fn shares_actor_with(&self, other: &Self) -> bool {
+        let mut actors = self.facts.actors.iter();
+        actors.any(|it| other.facts.actors.contains(it))
     }
 
     /// The topic under which the move can be merged with others, or `None` if it is never merged, as for a fault, a read or
@@ -99,10 +104,9 @@ impl OpenMove {
 
     /// The moves of a replay, to be played before `self`.
     pub(super) fn replay(&self, replay: &BackupReplay, focus: &Focus) -> Vec<Self> {
-        let singly = if focus.is_strict {
-            usize::MAX
-        } else {
-            recovery::SINGLY
+        let singly = match self.facts.detail {
+            _ if focus.is_strict => usize::MAX,
+            detail => detail.records_replayed_singly(),
         };
         let parts = replay.parts(singly).into_iter();
         parts

@@ -4,9 +4,10 @@
 //! The files used, the number of replayed records and the end of the log come from the report of
 //! the server's own recovery. Only the intermediate trees are computed here, from the same bytes.
 //!
-//! There is one move for each snapshot that is skipped or loaded, one for the older log records, one for each of the newest three
-//! records, and one for a torn tail. More than 10,000 znodes or records make a single move. A story shows these moves if it is about
-//! disks, or mentions snapshots, checksums or replay. Servers that start together and find the same data share one move.
+//! There is one move for each snapshot that is skipped or loaded, one for the log records, and one
+//! for a torn tail. A lesson gives each of the newest three records its own move. More than 10,000
+//! znodes or records make a single move. A story shows these moves if it is about disks, or mentions
+//! snapshots, checksums or replay. Servers that start together and find the same data share one move.
 
 use std::sync::Arc;
 
@@ -40,6 +41,20 @@ pub enum RecoveryPart {
     DropsTail(Zxid),
 }
 
+impl RecoveryPart {
+    pub(super) const fn is_of_damage(self) -> bool {
+        matches!(self, Self::SkipsSnapshot | Self::DropsTail(_))
+    }
+
+    /// Whether both parts leave the same tree.
+    pub(crate) fn ends_like(self, other: Self) -> bool {
+        match (self, other) {
+            (Self::Replays(_, own), Self::Replays(_, other)) => own == other,
+            _ => self == other,
+        }
+    }
+}
+
 /// One move of a recovery, with the tree after it.
 #[derive(Clone, Debug)]
 pub(crate) struct RecoveryMove {
@@ -51,7 +66,8 @@ pub(crate) struct RecoveryMove {
 }
 
 /// The stages of the recovery that `host` has just run, such as loading a snapshot. If it failed, only those before the failure.
-pub(crate) fn parts(host: &Host, config: &Config) -> Vec<RecoveryMove> {
+/// The last `singly` records get a move each, and the older ones share one.
+pub(crate) fn parts(host: &Host, config: &Config, singly: usize) -> Vec<RecoveryMove> {
     let report = host.recovery.as_deref().map_or(&[][..], Vec::as_slice);
     let is_loaded = |it: &Finding| matches!(it, Finding::SnapshotLoaded { .. });
     let (skipped, used) = report.split_at(report.iter().rposition(is_loaded).unwrap_or(0));
@@ -86,9 +102,10 @@ pub(crate) fn parts(host: &Host, config: &Config) -> Vec<RecoveryMove> {
             .map_while(Result::ok)
             .take(replayed as usize)
             .collect();
-        let (older, newest) = records.split_at(records.len().saturating_sub(SINGLY));
-        for run in [older].into_iter().chain(newest.chunks(1)) {
-            recovery.replay(run);
+        let (older, newest) = records.split_at(records.len().saturating_sub(singly));
+        recovery.replay(older, newest.is_empty());
+        for run in newest.chunks(1) {
+            recovery.replay(run, false);
         }
         // Show a torn record being dropped only if it is in the newest log file, because an earlier recovery already dropped
         // any in older files. A failed recovery drops nothing.
@@ -141,15 +158,26 @@ impl RecoveryMoves<'_> {
         self.add(RecoveryPart::LoadsSnapshot, line);
     }
 
-    fn replay(&mut self, records: &[Found]) {
+    /// With `is_all`, no later move can tell of a record that a fuzzy snapshot has already.
+    fn replay(&mut self, records: &[Found], is_all: bool) {
         let (Some(first), Some(last)) = (records.first(), records.last()) else {
             return;
         };
         let (s, body) = (self.server, &last.record.txn.body);
         let (from, to) = (first.record.zxid(), last.record.zxid());
         let what = caption::subject(body.word(), body.path());
-        let node = body.path().and_then(|it| self.database.tree.node(it));
-        let line = match node.is_some_and(|it| it.stat.mzxid == to) {
+        let is_in_snapshot = |found: &Found| {
+            let path = found.record.txn.body.path();
+            let node = path.and_then(|it| self.database.tree.node(it));
+            node.is_some_and(|it| it.stat.mzxid == found.record.zxid())
+        };
+        let line = match is_in_snapshot(last) {
+            _ if is_all && records.len() > 1 && records.iter().any(is_in_snapshot) => phrase!(
+                "{s} replays {from} to {to}, in order. The snapshot had some of them already, and \
+                 to apply those twice does no harm.",
+                "{s} 按顺序重放 {from} 至 {to}。其中有些写入快照里已经有了，再应用一次也没有影响。";
+                s, from = z(from), to = z(to)
+            ),
             _ if records.len() > 1 => phrase!(
                 "The log has what came after the snapshot, so {s} replays {from} to {to}, in order.",
                 "快照之后的写入都在事务日志里，所以 {s} 按顺序重放 {from} 至 {to}。";

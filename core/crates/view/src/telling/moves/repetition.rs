@@ -1,23 +1,26 @@
-//! Finds the moves that only repeat earlier ones: the attempts of a loop, many writes in a row, and
-//! the episodes of a lesson's chapter that go the same way.
+//! Finds the moves that only repeat earlier ones: the attempts of a loop, the writes after the first,
+//! and the episodes of a lesson's chapter that go the same way.
 
 use std::ops::RangeInclusive;
 
 use super::facts::MoveWrites;
-use super::folding::{Focus, Treatment};
+use super::folding::{Detail, Focus, Folding, Treatment};
+use super::minor::is_held_up;
 use super::open_move::OpenMove;
 use super::subject::{FoldableActivity, MoveSubject};
-use crate::facts::episodes::{EpisodeKind, Episodes, WRITES_IN_DETAIL};
+use super::together::SharedEvent;
+use super::view_detail::DiskWorkDetail;
+use crate::facts::episodes::{EpisodeEnding, EpisodeKind, Episodes, WRITES_IN_DETAIL};
 use crate::words::caption::Caption;
-use zablab_sim::world::VaultEvent;
+use zablab_sim::protocol::Decision;
+use zablab_sim::world::{Command, VaultEvent};
 use zablab_store::base::Order;
 
-/// How each move is treated if it begins a phase, or belongs to a loop or to many writes in a row.
-pub(super) fn repetitions(
-    way: &[OpenMove],
-    episodes: &Episodes,
-    is_scripted: bool,
-) -> Vec<Option<Treatment>> {
+/// How each move is treated if it begins a phase, or belongs to a loop or to a later write.
+pub(super) fn repetitions(way: &[OpenMove], folding: Folding<'_>) -> Vec<Option<Treatment>> {
+    let (episodes, is_scripted) = (folding.episodes, folding.opening.is_some());
+    let later_writes = later_writes(way, folding);
+    let mut is_amid_writes = false;
     let mut detailed: Vec<usize> = Vec::new();
     let (mut is_in_loop, mut first_attempt) = (false, None);
     let mut treatment = |draft: &OpenMove| {
@@ -42,7 +45,23 @@ pub(super) fn repetitions(
             Some((_, episode)) => is_in_loop && episode.kind == EpisodeKind::Session,
             None => is_in_loop,
         };
+        let is_by_phase = draft.facts.detail == Detail::ByPhase;
+        let is_later = draft
+            .episode
+            .is_some_and(|id| later_writes.binary_search(&id).is_ok());
+        // A notification keeps its move unless that would split a write, or one of many.
+        is_amid_writes = match episode {
+            _ if draft.is_fault() => false,
+            Some(_) if is_many => true,
+            Some(_) if is_later && draft.facts.numbered.is_some() => true,
+            _ => is_amid_writes && draft.facts.committed.is_none(),
+        };
         match draft.topic() {
+            Some(FoldableActivity::Write)
+                if is_by_phase && is_later && !is_in_loop && !is_held_up(draft, folding.spread) =>
+            {
+                Some(Treatment::Folded(FoldableActivity::Write))
+            }
             _ if draft.facts.begins_phase => Some(Treatment::Shown),
             _ if is_in_loop && !draft.facts.is_decisive => {
                 Some(Treatment::Folded(FoldableActivity::Repetition))
@@ -51,6 +70,9 @@ pub(super) fn repetitions(
                 Some(Treatment::Folded(FoldableActivity::Write))
             }
             None if is_many && is_read_request(draft) => Some(Treatment::Skipped),
+            None if is_by_phase && is_amid_writes && is_plain_notification(draft) => {
+                Some(Treatment::Folded(FoldableActivity::Write))
+            }
             _ => None,
         }
     };
@@ -65,6 +87,53 @@ pub(super) fn repetitions(
         }
     }
     all
+}
+
+/// The episodes, in ascending order, of the writes on this way that are one move outside a lesson.
+/// Those are all but the first, those that overlap it or meet a fault, and the reader's own.
+fn later_writes(way: &[OpenMove], folding: Folding<'_>) -> Vec<usize> {
+    let (episodes, steps) = (folding.episodes, steps_of(way));
+    let from = folding.opening.unwrap_or(*steps.start());
+    let mut since = episodes.all().iter().skip(episodes.begun(from).len());
+    let first = since.find(|it| it.kind == EpisodeKind::Write);
+    let faults = way.iter().filter(|it| it.is_fault());
+    let faults = Vec::from_iter(faults.filter_map(|it| it.told.first()).map(|it| it.0));
+    // An error in the reply has its own move, and does not change how the write travels.
+    let is_struck = |it: &&OpenMove| it.facts.is_decisive && !it.facts.is_at_clients();
+    let struck = Vec::from_iter(way.iter().filter(is_struck).filter_map(|it| it.episode));
+    let mut all = Vec::from_iter(way.iter().filter_map(|it| it.episode));
+    all.order();
+    all.dedup();
+    all.retain(|id| {
+        let write = &episodes.all()[*id];
+        let Some(ends) = write.ends().filter(|_| write.kind == EpisodeKind::Write) else {
+            return false;
+        };
+        let mut replication = write.phases().skip(1);
+        let is_whole = steps.contains(&ends) && replication.all(|it| it.0 > *steps.start());
+        let is_answered = matches!(
+            write.at(ends).ending,
+            Some(EpisodeEnding::Done | EpisodeEnding::Refused)
+        );
+        let meets_fault = !is_answered
+            || struck.contains(id)
+            || faults.iter().any(|it| (write.begins..ends).contains(it));
+        let is_first = first.is_some_and(|it| it.pipeline == write.pipeline)
+            || folding.opening.is_none() && write.is_ordered;
+        ends <= *steps.start() || is_whole && !meets_fault && !is_first
+    });
+    all
+}
+
+/// The numbers of completed steps from before the way to after it.
+fn steps_of(way: &[OpenMove]) -> RangeInclusive<u64> {
+    let steps = || way.iter().flat_map(|it| &it.steps).map(|step| step.0);
+    steps().min().unwrap_or(0)..=steps().max().map_or(0, |last| last + 1)
+}
+
+const fn is_plain_notification(draft: &OpenMove) -> bool {
+    matches!(draft.subject, MoveSubject::Alone(Caption::Notified { .. }))
+        && !draft.facts.has_incidents
 }
 
 /// A lesson's chapter shows only the first of the episodes that go the same way, and the writes
@@ -96,10 +165,9 @@ pub(super) struct FirstOfKind {
 
 impl FirstOfKind {
     pub(super) fn of(way: &[OpenMove]) -> Self {
-        let steps = || way.iter().flat_map(|it| &it.steps).map(|step| step.0);
         Self {
             shown: Vec::new(),
-            steps: steps().min().unwrap_or(0)..=steps().max().map_or(0, |last| last + 1),
+            steps: steps_of(way),
         }
     }
 
@@ -127,16 +195,22 @@ pub(super) const fn is_read_request(draft: &OpenMove) -> bool {
     matches!(draft.subject, MoveSubject::Request(_)) && draft.facts.has_reads
 }
 
-/// Merges the moves of each backup that repeats an earlier one, under the last move's sentence.
-pub(super) fn with_short_backups(way: Vec<OpenMove>, episodes: &Episodes) -> Vec<OpenMove> {
+/// Merges the moves of each backup that repeats an earlier one, under the last move's sentence. A
+/// view may ask the same for every backup, snapshot and restart.
+pub(super) fn with_short_disk_work(way: Vec<OpenMove>, folding: Folding<'_>) -> Vec<OpenMove> {
     let (mut moves, mut firsts) = (Vec::<OpenMove>::new(), FirstOfKind::of(&way));
+    let episodes = folding.episodes;
     for draft in way {
-        let repeats = firsts.repeats(&draft, episodes);
+        let repeats = firsts.repeats(&draft, episodes)
+            || draft.episode.is_some_and(|id| episodes.is_repetition(id));
+        let is_one_move = draft.facts.detail == Detail::ByPhase
+            && folding.view.disk_work == DiskWorkDetail::OneMove;
         match moves.last_mut() {
             Some(last)
                 if last.episode == draft.episode
                     && copies_on(&last.subject, &draft.subject)
-                    && (repeats || draft.episode.is_some_and(|id| episodes.is_repetition(id))) =>
+                    && (repeats || is_one_move)
+                    || is_one_move && !last.facts.has_incidents && completes(last, &draft) =>
             {
                 last.subject = draft.subject.clone();
                 last.facts.first.clone_from(&draft.facts.first);
@@ -146,6 +220,27 @@ pub(super) fn with_short_backups(way: Vec<OpenMove>, episodes: &Episodes) -> Vec
         }
     }
     moves
+}
+
+/// Whether `next` ends the restart or the snapshot that `first` begins.
+fn completes(first: &OpenMove, next: &OpenMove) -> bool {
+    use MoveSubject::{Alone, Recovered, Together};
+    match (&first.subject, &next.subject) {
+        (_, Recovered { .. }) if next.facts.meets_damage => false,
+        (Alone(Caption::Command(command)), Recovered { .. }) => {
+            matches!(**command, Command::Restart(_)) && first.episode == next.episode
+        }
+        (Together(SharedEvent::Restart, _), Recovered { .. }) => first.episode == next.episode,
+        (
+            Alone(Caption::Decided(server, Decision::SnapshotBegun { .. })),
+            Alone(Caption::Decided(same, Decision::SnapshotDone { .. })),
+        ) => server == same,
+        (
+            Together(SharedEvent::BeginSnapshot(_), servers),
+            Together(SharedEvent::EndSnapshot(_), same),
+        ) => servers.iter().all(|it| same.contains(it)),
+        _ => false,
+    }
 }
 
 const fn copies_on(first: &MoveSubject, next: &MoveSubject) -> bool {

@@ -37,6 +37,10 @@ pub(super) fn sentence(victory: &Victory, count: usize, world: &World) -> Phrase
             "{wins}. It beats {rival}: {why}{values}.", "{wins}。它胜过 {rival}：{why}{values}。";
             wins, rival = it.worse.leader, why = because(it.by, world), values = values(it)
         ),
+        None if victory.is_only_voter => phrase!(
+            "{leader} is the only voter, so it leads without a contest.",
+            "{leader} 是唯一的投票服务器，所以直接担任 Leader。"; leader
+        ),
         None => phrase!("{wins}. It needed to beat nobody.", "{wins}。这次没有竞争对手。"; wins),
     };
     // A reader expects the highest id to win, even if another server came closer.

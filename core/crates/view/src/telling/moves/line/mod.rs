@@ -134,6 +134,12 @@ impl LineContext<'_> {
                 "{actors}按请求的顺序收到 {senders} 的 {n} 个响应。";
                 actors, n, senders
             ),
+            MoveSubject::Alone(Caption::Notified { event, .. }) if self.actors.is_plural => {
+                phrase!(
+                    "{actors} are notified: {event}.", "{actors}收到通知：{event}。";
+                    actors, event = caption::subject(event.kind.name(), Some(&event.path))
+                )
+            }
             MoveSubject::Connect if self.senders.is_plural => phrase!(
                 "{n} clients ask {actors} for their sessions, because every request needs one.",
                 "每个请求都需要会话，所以 {n} 个客户端向 {actors} 申请会话。";
@@ -180,16 +186,17 @@ impl LineContext<'_> {
                 .any(|it| it.before.is_some() && changes_tally(it, None))
     }
 
+    fn voters(&self) -> usize {
+        let lists = self.facts.lists.as_ref();
+        let list = lists.map(|it| &it.after.active.ensemble);
+        list.unwrap_or(self.world.ensemble()).voters.len()
+    }
+
     fn of_writes(&self, subject: &MoveSubject) -> Option<Phrase> {
         let (actors, senders) = (&self.actors.text, &self.senders.text);
         let writes = self.facts.zxids.map(span).unwrap_or_default();
         let it = them(self.facts.zxids);
-        let list = self
-            .facts
-            .lists
-            .as_ref()
-            .map(|it| &it.after.active.ensemble);
-        let voters = list.unwrap_or(self.world.ensemble()).voters.len();
+        let voters = self.voters();
         Some(match (subject, self.facts.committed) {
             (MoveSubject::Forward(leader), _) if self.opens_session() => phrase!(
                 "A new session is a write too, so {senders} forwards it to the leader, {leader}.",
@@ -355,6 +362,15 @@ impl LineContext<'_> {
     fn of_epochs(&self, subject: &MoveSubject) -> Option<Phrase> {
         let (actors, senders) = (&self.actors, &self.senders);
         Some(match (subject, self.facts.established) {
+            (MoveSubject::Alone(_), Some(epoch))
+                if self.facts.is_unplanned && self.voters() == 1 =>
+            {
+                phrase!(
+                    "{leader} needs no follower, so epoch e{epoch} begins, and its whole log is committed.",
+                    "{leader} 不需要 Follower，epoch e{epoch} 随即开始，整个日志都已提交。";
+                    leader = actors.text, epoch
+                )
+            }
             // By its weight, a leader can be a quorum without any follower.
             (MoveSubject::Alone(_), Some(epoch))
                 if self.world.ensemble().quorum != Quorum::Majority =>
@@ -466,6 +482,9 @@ impl LineContext<'_> {
         };
         let writes = self.facts.writes();
         Some(match topic {
+            FoldableActivity::Write if self.facts.notifications > 0 && self.is_by_phase() => {
+                self.folded_notifications()
+            }
             FoldableActivity::Write if writes.is_some_and(|it| !it.are_of_sessions) => {
                 self.folded_writes()?
             }
@@ -501,6 +520,28 @@ impl LineContext<'_> {
         }
     }
 
+    fn is_by_phase(&self) -> bool {
+        self.facts.detail == Detail::ByPhase
+    }
+
+    fn folded_notifications(&self) -> Phrase {
+        let facts = self.facts;
+        let is_news = facts.numbered.is_some() || facts.committed.is_some();
+        let who = SubjectNames::of(&facts.notified, self.world).text;
+        let notified = match (facts.notified.len(), facts.notifications) {
+            (_, 1) => phrase!("{who} gets a notification.", "{who}收到一条通知。"; who),
+            (1, n) => phrase!("{who} gets {n} notifications.", "{who}收到 {n} 条通知。"; who, n),
+            (clients, n) => phrase!(
+                "{clients} clients get {n} notifications.",
+                "{clients} 个客户端共收到 {n} 条通知。"; clients, n
+            ),
+        };
+        match self.folded_writes().filter(|_| is_news) {
+            Some(writes) => phrase!("{writes} {notified}", "{writes}{notified}"; writes, notified),
+            None => notified,
+        }
+    }
+
     fn folded_writes(&self) -> Option<Phrase> {
         let facts = self.facts;
         let committed = facts.committed.map(|(first, last, _)| (first, last));
@@ -520,6 +561,17 @@ impl LineContext<'_> {
         let it = them(Some((first, last)));
         let writes = self.proposals((first, last));
         Some(match committed {
+            Some((_, done))
+                if self.is_by_phase()
+                    && (first, done) == (last, last)
+                    && let Some((client, _)) = facts.confirmed.filter(|it| it.1 == last) =>
+            {
+                phrase!(
+                    "{leader} proposes {writes} and commits it. {client} gets OK.",
+                    "{leader} 发出{writes}并提交，{client}收到 OK。";
+                    leader, writes, client = SubjectNames::of(&[client], self.world).text
+                )
+            }
             Some((_, done)) if done >= last => phrase!(
                 "{leader} proposes {writes}. Enough servers store {it}, so {leader} commits {it}.",
                 "{leader} 发出{writes}。足够多的服务器保存了{it}，于是 {leader} 提交。";
@@ -549,6 +601,13 @@ impl LineContext<'_> {
                 "A client asks for its session, because every request needs one.",
                 "每个请求都需要会话，所以客户端先申请会话。"
             ),
+            1 if let Some(End::Server(server)) = self.facts.host.filter(|_| self.is_by_phase()) => {
+                phrase!(
+                    "{client} connects to {server} and gets its session there.",
+                    "{client}连上 {server}，并在那里得到会话。";
+                    client = clients.text, server
+                )
+            }
             1 => phrase!(
                 "{client} connects to a server and gets its session there.",
                 "{client}连上一台服务器，并在那里得到会话。";
