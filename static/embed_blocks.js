@@ -61,12 +61,12 @@
     const lines = textOf(pre).trimEnd().split(/\r?\n/);
     const first = lines.find(isCommand) ?? '';
     const head = lines.findIndex(line => isCommand(line) && !HEADER.test(line));
-    const comment = name => {
+    const comments = name => {
       const pattern = new RegExp(`^\\s*#\\s*${name}\\s*[:：](.*)`, 'i');
-      const at = lines.slice(0, head < 0 ? undefined : head).findIndex(it => pattern.test(it));
-      return at < 0 ? undefined : { line: at + 1, text: lines[at].match(pattern)[1].trim() };
+      return lines.slice(0, head < 0 ? undefined : head).flatMap((it, at) =>
+        pattern.test(it) ? [{ line: at + 1, text: it.match(pattern)[1].trim() }] : []);
     };
-    const options = comment('zablab');
+    const [options] = comments('zablab');
     const written = options?.text.toLowerCase().split(/[\s,]+/).filter(Boolean) ?? [];
     // Several other words are an ordinary comment, but a single one is taken for a typing mistake.
     const hasOptions = written.length > 0
@@ -77,8 +77,9 @@
     }
     const begins = !words.includes('continue')
       && (HEADER.test(first) || /^\s*ensemble(\s|$)/i.test(first));
-    const title = comment('title')?.text;
-    return { box: boxes.at(-1), lines, begins, title, words, optionsLine: options?.line };
+    const title = comments('title')[0]?.text;
+    const layouts = comments('layout').map(({ text }) => text);
+    return { box: boxes.at(-1), lines, begins, title, layouts, words, optionsLine: options?.line };
   };
 
   // Showing a block
@@ -104,8 +105,11 @@
     const [earlier, own] = [run.slice(0, -1).flatMap(commandsOf), commandsOf(block)];
     // A beat at the block's top would be a second chapter at the same moment.
     const top = own.find(({ text }) => isCommand(text));
+    // The first of these comments that names a view counts, so the nearest block comes first.
+    const layouts = run.toReversed().flatMap(part => part.layouts);
     return [
       title,
+      ...layouts.map(text => added(`# layout: ${text}`)),
       ...earlier.filter(line => !isBeat(line) && !isExpectation(line)),
       added('beat start'),
       ...own.filter(line => line !== top || !isBeat(line)),

@@ -65,6 +65,33 @@ fn every_kind_needs_nothing_else_and_has_only_greys_on_request() {
     }
 }
 
+#[test]
+fn the_option_layout_wins_over_the_scripts_own_and_a_wrong_one_lists_them_all() {
+    let commands = "ensemble servers=3\nuntil quiet\nclient a\na create /x\nuntil quiet\n";
+    let svg = |head: &str, options: &str| {
+        let (code, svg, _) = figure(&format!("{head}\n{commands}"), &format!("own.zab{options}"));
+        assert_eq!(code, Some(0), "{head} {options}");
+        svg
+    };
+    let words = ["servers", "messages", "clients"];
+    let named = words.map(|word| svg(&format!("# layout: {word}"), ""));
+    assert_eq!(named[0], svg("# layout: two racks", ""));
+    for (index, word) in words.iter().enumerate() {
+        let chosen = svg("# layout: clients", &format!(" --layout {word}"));
+        let same = named.iter().map(|it| *it == chosen);
+        assert!(same.eq((0..3).map(|it| it == index)), "{word}");
+    }
+    let (code, _, complaints) = figure(commands, "own.zab --layout chart");
+    assert_eq!(code, Some(2));
+    assert!(
+        words.iter().all(|it| complaints.contains(it)),
+        "{complaints}"
+    );
+    let (code, _, complaints) = figure(commands, "own.zab --layout clients --chart");
+    assert_eq!(code, Some(2));
+    assert!(complaints.contains("--animate"), "{complaints}");
+}
+
 /// LibreOffice paints a stroke over the letters, and aligns each `<tspan>` by itself.
 #[test]
 fn a_halo_lies_behind_its_label_and_a_centred_label_is_one_piece() {

@@ -63,9 +63,12 @@ const MOMENTS: [Moment; 20] = [
     ),
     story("story-end", "at=beat:returned", &[]),
     story(
-        "story-timeline",
+        "story-messages",
         "at=beat:new-leader",
-        &["[data-kind=story][data-id=more]"],
+        &[
+            "[data-kind=popover][data-id=layout]",
+            "[data-kind=layout][data-id=messages]",
+        ],
     ),
     at("happy-path", "s=happy-path", "at=beat:in-flight"),
     at("power-loss", "s=leader-power-loss", "at=beat:power-loss"),

@@ -252,6 +252,15 @@ impl Page {
         if matches!(kind, "tool" | "gallery" | "share") && self.count(&in_fold).await > 0 {
             self.click(&in_fold).await;
         }
+        // The switch keeps its entries in the document while it is closed.
+        let in_switch = format!(".pop:has(> [hidden] .layout-entries {thing}) > button");
+        if matches!(kind, "layout" | "picture") || (kind, id) == ("story", "full") {
+            self.wait_until(&format!("!!document.querySelector(\"{thing}\")"))
+                .await;
+            if self.count(&in_switch).await > 0 {
+                self.click(&in_switch).await;
+            }
+        }
         self.click(&thing).await;
     }
 

@@ -75,11 +75,8 @@ impl App {
                 session.place.theme = session.place.theme.toggled(is_system_dark);
                 self.prefer(Key::Theme, self.session.place.theme.word());
             }
-            Msg::Picture(picture) => {
-                session.place.picture = picture;
-                self.prefer(Key::Picture, picture.word());
-                self.session.fit_room();
-            }
+            Msg::Picture(picture) => self.show_picture(picture),
+            Msg::NextLayout => self.show_next_layout(),
             Msg::Select(server) => self.looks.select(server),
             Msg::Inspect(target) => self.inspect(target),
             Msg::Show(panel) => self.looks.show(panel),
@@ -171,6 +168,32 @@ impl App {
             let fine = self.session.lab.borrow().notice().is_none();
             self.looks
                 .show(if fine { Panel::Caption } else { Panel::Script });
+        }
+    }
+
+    fn show_picture(&mut self, picture: ServerDisplay) {
+        self.session.place.picture = picture;
+        self.prefer(Key::Picture, picture.word());
+        self.session.fit_room();
+    }
+
+    /// In the full view, the table stands between the last layout and the first.
+    fn show_next_layout(&mut self) {
+        let (ui, shown) = (
+            self.session.place.ui,
+            self.controls(&self.session.lab.borrow()).layout,
+        );
+        let Some(shown) = shown.filter(|_| ui != Ui::Min) else {
+            return;
+        };
+        let [first, ..] = StageLayout::ALL;
+        match (ui, shown.next()) {
+            (Ui::Full, _) if !self.session.shows_stage() => {
+                self.act(Action::Layout(first));
+                self.show_picture(ServerDisplay::Stage);
+            }
+            (Ui::Full, None) => self.show_picture(ServerDisplay::Table),
+            (_, next) => self.act(Action::Layout(next.unwrap_or(first))),
         }
     }
 

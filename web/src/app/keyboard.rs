@@ -105,6 +105,7 @@ pub(super) fn message(shortcut: Shortcut, event: &KeyboardEvent, lab: &Lab, ui: 
         Shortcut::Help => Msg::Help,
         Shortcut::Link => Msg::Link,
         Shortcut::Go => Msg::Go,
+        Shortcut::Layout => Msg::NextLayout,
         Shortcut::Lang => Msg::Lang,
         Shortcut::Theme => Msg::Theme,
         Shortcut::Story(request) => Msg::Story(request),

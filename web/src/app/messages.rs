@@ -38,6 +38,8 @@ pub enum Msg {
     Theme,
     /// Chooses whether the full view shows the servers as a stage or as a table.
     Picture(ServerDisplay),
+    /// Chooses the next entry of the switch between the views of a run.
+    NextLayout,
     Resized,
     /// Another tab has changed local storage.
     Stored,

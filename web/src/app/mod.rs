@@ -46,7 +46,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use zablab_lab::answers::{Presses, ReaderRecord};
 use zablab_lab::navigation::{Address, Entry, Event, History, LabOptions, Ui};
-use zablab_lab::{Action, Activity, Button, Lab, ScreenKind, Series, Shared, Surroundings};
+use zablab_lab::{Action, Activity, Lab, ScreenKind, Series, Shared, Surroundings};
 
 use self::bundled_lesson::AwaitedLesson;
 use self::drops::Drops;
@@ -168,7 +168,7 @@ impl Component for App {
         let mut app = Self {
             autosave: Autosave::new(&lab, disks.clone()),
             session: PageSession::new(lab, place, complaints, on_step, on_sight),
-            story: StoryState::remembered(),
+            story: StoryState::default(),
             map: MapState::default(),
             live: LiveState::default(),
             awaited_options: Some(options),
@@ -353,17 +353,10 @@ impl App {
         self.report_place();
     }
 
-    /// The panels and the timeline know only the script's names, so the stage follows them.
+    /// The panels know only the script's names, so the stage follows them.
     fn follow_names(&self) {
-        let lab = &self.session.lab;
-        let has_timeline = self.story.shows_timeline()
-            && self.session.place.ui == Ui::Story
-            && self
-                .controls(&lab.borrow())
-                .buttons
-                .offers(Button::HideTimeline);
-        lab.borrow_mut()
-            .use_script_names(has_timeline || self.session.place.ui.view() == "full");
+        let is_full = self.session.place.ui.view() == "full";
+        self.session.lab.borrow_mut().use_script_names(is_full);
     }
 
     /// Only the full view has the buttons that remove a highlight.
@@ -461,7 +454,6 @@ impl App {
             is_preview: self.editing.is_open(),
             has_moved: self.story.has_moved(),
             has_chosen_answer: chosen.is_some(),
-            shows_timeline: self.story.shows_timeline(),
             offers_map: self.offers_map(lab),
             has_record: progress.has_begun(&id),
             is_task_solved: progress.is_solved(&id)
@@ -471,6 +463,7 @@ impl App {
         Controls {
             buttons: lab.buttons(&story, around),
             strip: lab.phase_strip(),
+            layout: lab.map().is_none().then(|| lab.layout()),
             story,
             activity: lab.activity(),
             has_record: around.has_record,

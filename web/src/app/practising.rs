@@ -112,7 +112,7 @@ impl Practising {
             Shortcut::Story(StoryRequest::Next) if lab.story_view().is_at_last_chapter() => {
                 Some(PracticeRequest::Next(None))
             }
-            Shortcut::Story(StoryRequest::More | StoryRequest::Less) => None,
+            Shortcut::Layout => None,
             _ => return ControlFlow::Continue(()),
         })
     }

@@ -10,7 +10,6 @@ use zablab_lab::{Action, Activity, Button, Direction, Lab, ScreenKind, StoryView
 
 use crate::browser::focus::focus_on;
 use crate::browser::scheduler::now_ms;
-use crate::browser::storage;
 use crate::views::story::{Controls, scroll_text};
 use crate::widgets::motion::{grow, is_still};
 use crate::widgets::requests::{StoryRequest, action_for, lasting_pause};
@@ -21,7 +20,6 @@ const LATE_PRESS_MS: f64 = 400.0;
 
 #[derive(Default)]
 pub(super) struct StoryState {
-    timeline: bool,
     chosen: Option<usize>,
     sure: Option<usize>,
     /// Whether the reader has moved away from the position in the run at which the page opened.
@@ -63,17 +61,6 @@ pub(super) enum StoryEffect {
 }
 
 impl StoryState {
-    pub(super) fn remembered() -> Self {
-        Self {
-            timeline: storage::remembered("more").as_deref() == Some("timeline"),
-            ..Self::default()
-        }
-    }
-
-    pub(super) const fn shows_timeline(&self) -> bool {
-        self.timeline
-    }
-
     pub(super) const fn has_moved(&self) -> bool {
         self.moved
     }
@@ -97,11 +84,6 @@ impl StoryState {
 
     pub(super) const fn forget_choice(&mut self) {
         (self.chosen, self.sure) = (None, None);
-    }
-
-    fn show_timeline(&mut self, shown: bool) {
-        self.timeline = shown;
-        storage::remember("more", if shown { "timeline" } else { "nothing" });
     }
 
     /// Called after the clock has advanced. Records when playback stops by itself.
@@ -238,13 +220,6 @@ impl StoryState {
                 self.sure = (self.sure != Some(sure)).then_some(sure);
                 StoryEffect::Render
             }
-            StoryRequest::More if self.timeline => {
-                StoryEffect::Replace(StoryRequest::View(Ui::Full))
-            }
-            StoryRequest::More | StoryRequest::Less => {
-                self.show_timeline(request == StoryRequest::More);
-                StoryEffect::Render
-            }
             StoryRequest::View(ui) => StoryEffect::ShowView(ui),
             StoryRequest::Home => {
                 self.moved = false;
@@ -319,7 +294,7 @@ fn jump_target(request: StoryRequest, lab: &Lab, story: &StoryView) -> Option<us
 
 /// The requests that mean something else on a map or in a recording.
 fn in_detour(request: StoryRequest, controls: &Controls) -> Option<StoryEffect> {
-    use StoryRequest::{AllLessons, Back, Less, Map, More, Next, PlayOrPause, Previous, View};
+    use StoryRequest::{AllLessons, Back, Map, Next, PlayOrPause, Previous, View};
     let is_lecture = controls.kind == ScreenKind::Lecture;
     let on_map = |action| StoryEffect::Act(Action::Map(action));
     Some(match (controls.activity, request) {
@@ -329,9 +304,7 @@ fn in_detour(request: StoryRequest, controls: &Controls) -> Option<StoryEffect> 
         (Activity::Map(_), Back | Previous) if is_lecture => on_map(MapAction::Close),
         (Activity::Map(_), View(_) | AllLessons | StoryRequest::StartAgain) => return None,
         // The lesson under a map stays where the reader has left it, and a recording has no panels.
-        (Activity::Map(_), _) | (Activity::Recording(_), View(Ui::Full) | More | Less) => {
-            StoryEffect::Ignore
-        }
+        (Activity::Map(_), _) | (Activity::Recording(_), View(Ui::Full)) => StoryEffect::Ignore,
         (Activity::Recording(_), Next) => {
             StoryEffect::Replace(StoryRequest::Move(Direction::Forward))
         }

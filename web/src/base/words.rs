@@ -8,6 +8,7 @@ use zablab_lab::{LINK_MAX, ServerId, Work, WorkKind};
 use zablab_view::Lang;
 use zablab_view::frame::{Cell, CellState, EnsembleView, Phase, Power, Role, ServerRow, Zx};
 use zablab_view::rules::Rule;
+use zablab_view::stage::StageLayout;
 use zablab_view::strip::CellSplit;
 
 macro_rules! words {
@@ -428,9 +429,9 @@ pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
         Complaint::Rule(id) => Rule::unknown(id).get(lang).to_owned(),
         Complaint::Layout(word) => say!(
             lang,
-            "“layout={word}” is unknown. It can be clients or servers.",
-            "“layout={word}”无法识别，可用 clients 和 servers。";
-            word
+            "“layout={word}” is unknown. It can be one of {words}.",
+            "“layout={word}”无法识别，可用 {words}。";
+            word, words = StageLayout::words().get(lang).to_owned()
         ),
         Complaint::Picture(word) => say!(
             lang,

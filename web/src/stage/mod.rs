@@ -13,7 +13,6 @@ pub(crate) mod console;
 mod deferred_render;
 mod drawing;
 mod hands;
-mod layout_button;
 mod menu;
 pub(crate) mod sandbox;
 mod scroller;
@@ -35,7 +34,6 @@ use zablab_view::stage::{Area, Shot, StageLayout, Table, TreeScroll};
 
 use self::drawing::Drawing;
 use self::hands::Hands;
-use self::layout_button::LayoutButton;
 use self::scroller::Scrolling;
 use self::spots::{Allowed, Spots};
 use crate::base::lab_handle::LabHandle;
@@ -111,7 +109,6 @@ pub(crate) struct StageComponent {
     scroll: Option<TreeScroll>,
     /// The row to which the reader has scrolled during this move.
     first_row: Option<usize>,
-    layout_button: Option<Area>,
 }
 
 impl Component for StageComponent {
@@ -129,7 +126,6 @@ impl Component for StageComponent {
             watcher: None,
             scroll: None,
             first_row: None,
-            layout_button: None,
         }
     }
 
@@ -201,9 +197,6 @@ impl Component for StageComponent {
                     />
                 } else if scrolling.is_some() {
                     { scroller::around(scrolling, html! { <svg aria-hidden="true"></svg> }) }
-                }
-                if let Some(area) = self.layout_button {
-                    <LayoutButton shown={props.shot.layout()} {area} />
                 }
                 <svg
                     class="spacer"
@@ -284,21 +277,7 @@ impl StageComponent {
             false => size,
         };
         let animation = props.shot.scrolled(drawn, props.lang, self.first_row);
-        let (zoom, before) = (
-            size.0 as f32 / animation.area().width,
-            (self.scroll, self.layout_button),
-        );
-        self.scroll = animation.scroll();
-        self.layout_button = props
-            .shot
-            .can_switch_layout()
-            .then(|| animation.layout_button())
-            .map(|it| Area {
-                x: it.x * zoom,
-                y: it.y * zoom,
-                width: it.width * zoom,
-                height: it.height * zoom,
-            });
+        let before = std::mem::replace(&mut self.scroll, animation.scroll());
         let spots = |lab: Option<&Lab>| {
             let seeks_from = props.seeks_from;
             let allowed = Allowed { lab, seeks_from };
@@ -311,7 +290,7 @@ impl StageComponent {
         let had_spots = std::mem::replace(&mut self.pressables, spots.map(Rc::new)).is_some();
         let mut drawing = drawing.borrow_mut();
         drawing.begin(animation, props.stages.moment_ms());
-        had_spots || self.pressables.is_some() || before != (self.scroll, self.layout_button)
+        had_spots || self.pressables.is_some() || before != self.scroll
     }
 }
 

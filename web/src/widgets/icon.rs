@@ -45,7 +45,10 @@ pub(crate) enum Icon {
     Disk,
     Slow,
     Trash,
-    Tree,
+    Servers,
+    Messages,
+    Client,
+    Outward,
     Grid,
     Dash,
     Copy,
@@ -106,7 +109,10 @@ impl Icon {
             Self::Disk => {
                 "M3 4.500C3 2 13 2 13 4.500S3 7 3 4.500V11.500C3 14 13 14 13 11.500V4.500"
             }
-            Self::Tree => "M6 2h4V5H6ZM2 11H6v3H2ZM10 11h4v3H10ZM8 5V8M4 11V8h8v3",
+            Self::Servers => "M2 3.5H14V12.5H2ZM6 3.5V12.5M10 3.5V12.5",
+            Self::Messages => "M2.5 5H13.5M11 2.5 13.5 5 11 7.5M13.5 11H2.5M5 8.5 2.5 11 5 13.5",
+            Self::Client => "M2.5 3H13.5V11H8.5L6 13.5V11H2.5Z",
+            Self::Outward => "M4.5 11.5 11.5 4.5M6 4.5H11.5V10",
             Self::Slow => "M4 2.500H12L4 13.500H12Z",
             Self::Trash => {
                 "M3 4.500H13M6.500 4.500V2.500H9.500V4.500M4.500 4.500 5 13.500H11L11.500 4.500"

@@ -40,10 +40,6 @@ pub enum StoryRequest {
     Answer,
     /// Skips the question.
     Skip,
-    /// Shows the timeline, or the full view if the timeline is already shown.
-    More,
-    /// Hides the timeline.
-    Less,
     /// Switches to another view.
     View(Ui),
     /// Leaves the lesson's script, so that the reader can act on the servers, freely or in the
@@ -84,7 +80,7 @@ pub enum StoryRequest {
 
 impl StoryRequest {
     pub(crate) const fn changes_view(self) -> bool {
-        matches!(self, Self::More | Self::Less | Self::View(_))
+        matches!(self, Self::View(_))
     }
 
     pub(crate) const fn removes_its_button(self) -> bool {

@@ -45,6 +45,9 @@ pub fn run(options: &FigureOptions) -> Result<bool, CliError> {
     }
     let last = whole.beats().pop().map(|it| format!("beat:{it}"));
     let end = format!("t={}", whole.transport().total);
+    if let Some(layout) = options.layout {
+        lab.dispatch(Action::KeepLayout(layout));
+    }
     lab.dispatch(Action::Go(options.at.clone().or(last).unwrap_or(end)));
 
     let figure = Figure {

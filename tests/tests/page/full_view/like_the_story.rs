@@ -73,35 +73,6 @@ fn the_stage_and_the_panels_agree_on_names(extent: Extent) {
             assert_eq!(page.value(others).await, false);
             page.press("tool", "story").await;
             shows(you, "6").await;
-            page.press("story", "more").await;
-            shows("a", "e1·6").await;
-            page.press("story", "less").await;
-            shows(you, "6").await;
-        }
-    });
-}
-
-/// JavaScript for whether any wire passes under the button that leads to the client's view.
-const COVERS_A_WIRE: &str =
-    "(box => [...document.querySelectorAll('.stage .connection')].some(wire =>
-    Array.from({ length: wire.getTotalLength() }, (_, at) => wire.getPointAtLength(at))
-        .map(it => it.matrixTransform(wire.getScreenCTM()))
-        .some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom))
-)(document.querySelector('[data-kind=layout]').getBoundingClientRect())";
-
-sweep!(on_a_low_stage_the_button_for_the_clients_view_covers_no_wire);
-fn on_a_low_stage_the_button_for_the_clients_view_covers_no_wire(extent: Extent) {
-    in_browser(async |site, browser| {
-        for query in extent.only(&[0], ["s=sandbox-5&ui=story", "s=playground-5&ui=story"]) {
-            let view = without_motion(View::sized(1366, 768));
-            let page = browser.open(&site.page(), query, "", &view).await;
-            page.press("story", "more").await;
-            page.wait_until("document.querySelector('.stage').viewBox.baseVal.height < 400")
-                .await;
-            page.wait_until(&format!("!{COVERS_A_WIRE}")).await;
-            page.press("story", "less").await;
-            page.wait_until("!document.querySelector('.timeline')")
-                .await;
         }
     });
 }

@@ -1,10 +1,11 @@
-//! Tests of the client's view: folding and unfolding, its menus, and a tree that scrolls.
+//! Tests of the client's view: the way to the servers, its menus, and a tree that scrolls.
 
 use serde_json::json;
 use zablab_tests::browser::{View, in_browser};
 use zablab_tests::{Extent, sweep};
 
 use super::hands::wait_for;
+use super::layouts::switch_to;
 use super::story::without_motion;
 use crate::layout::fit::OVERPRINTED;
 use crate::teaching::teachers_lesson::carried;
@@ -12,8 +13,8 @@ use crate::{assert_sound, of};
 
 const HOME: &str = "\u{e011}";
 
-sweep!(one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it);
-fn one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it(extent: Extent) {
+sweep!(the_switch_shows_the_servers_at_the_same_moment_and_the_address_keeps_it);
+fn the_switch_shows_the_servers_at_the_same_moment_and_the_address_keeps_it(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height, lang) in extent.only(&[1], [(1366, 768, "en"), (390, 664, "zh-CN")]) {
             let view = without_motion(View::sized(width, height).lang(lang));
@@ -36,9 +37,8 @@ fn one_press_unfolds_the_servers_at_the_same_moment_and_the_address_keeps_it(ext
             assert_eq!(page.value(OVERPRINTED).await, "");
             assert_sound(&page, &site).await;
             let step = page.root("data-step").await;
-            for (layout, other) in [("servers", "clients"), ("clients", "servers")] {
-                page.press("layout", layout).await;
-                wait_for(&page, "layout", other).await;
+            for layout in ["servers", "clients"] {
+                switch_to(&page, layout).await;
                 assert_eq!(page.root("data-step").await, step);
                 assert_eq!(
                     page.count("[data-kind=entry]").await > 0,

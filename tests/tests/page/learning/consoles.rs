@@ -5,6 +5,7 @@ use zablab_tests::browser::{Page, View, in_browser};
 use zablab_tests::tasks::typed_ways;
 use zablab_tests::{Extent, sweep};
 
+use super::layouts::switch_to;
 use super::story::without_motion;
 use crate::teaching::teachers_lesson::complete;
 use crate::{assert_sound, focused, of, reload};
@@ -134,8 +135,8 @@ fn keys_recall_complete_and_leave_and_undo_takes_back_a_line() {
     });
 }
 
-sweep!(every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline);
-fn every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline(extent: Extent) {
+sweep!(every_console_can_be_read_and_used_under_a_question_in_every_view);
+fn every_console_can_be_read_and_used_under_a_question_in_every_view(extent: Extent) {
     in_browser(async |site, browser| {
         for (width, height, ui) in extent.only(
             &[3],
@@ -157,13 +158,10 @@ fn every_console_can_be_read_and_used_under_a_question_and_beside_the_timeline(e
             assert_eq!(page.count("#stem").await, 1);
             assert_in_sight(&page).await;
             if ui == "story" {
-                page.press("story", "more").await;
-                page.wait_until("document.querySelector('.timeline') !== null")
-                    .await;
-                assert_in_sight(&page).await;
-                page.press("story", "less").await;
-                page.wait_until("document.querySelector('.timeline') === null")
-                    .await;
+                for layout in ["messages", "servers", "clients"] {
+                    switch_to(&page, layout).await;
+                    assert_in_sight(&page).await;
+                }
             }
             enter(&page, "c", "ls /").await;
             wait_for_output(&page, "c", "[busy, lock, zookeeper]").await;

@@ -18,9 +18,9 @@
   };
   const found = [];
 
-  const controls = all('.act :is(button, a), .opt, .stopbar button, .lecture-option, .lecture-key, .open-whole');
+  const controls = all('.act :is(button, a), .opt, .stopbar button, .lecture-option, .lecture-key, .open-whole, .layout-switch, .layout-row button');
   if (!controls.some(e => e.matches('[data-kind=next], [data-kind=hall]'))) found.push('no main button');
-  if (all('.reader').length !== all('.open-whole').length) found.push('no way out of the frame');
+  if (all('.reader').length !== document.querySelectorAll('[data-kind=tool][data-id=open]').length) found.push('no way out of the frame');
   for (const control of controls) {
     if (!isWhole(control)) found.push(`${name(control)} is hidden`);
     if (control.scrollHeight > control.clientHeight + 2) found.push(`${name(control)} is too low for its words`);

@@ -7,6 +7,7 @@ use zablab_tests::browser::{Browser, Page, View, in_browser, temp_folder};
 use zablab_tests::live::{Live, program};
 use zablab_tests::rig::cell_file;
 
+use super::layouts::{switch_to, wait_for_layout};
 use crate::{assert_sound, dist, of, open_at, reload, step, wait_for_state};
 
 const ARROW_LEFT: &str = "\u{e012}";
@@ -103,11 +104,10 @@ fn the_reader_pauses_a_live_ensemble_steps_through_its_past_and_returns_to_now()
 fn a_live_page_survives_a_reload_and_tells_of_a_wrong_token_and_of_the_end() {
     in_browser(async |_, browser| {
         let (mut live, page) = watch(&browser, &View::sized(720, 450)).await;
-        page.press("layout", "clients").await;
+        switch_to(&page, "messages").await;
         reload(&page).await;
         wait_for_mode(&page, "following").await;
-        page.wait_until(&format!("{} !== null", of("layout", "servers")))
-            .await;
+        wait_for_layout(&page, "messages").await;
 
         page.value("location.hash = 'live=wrong'").await;
         wait_for_mode(&page, "failed").await;

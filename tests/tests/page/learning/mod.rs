@@ -8,6 +8,7 @@ pub(crate) mod download;
 mod first;
 mod gallery;
 mod hands;
+mod layouts;
 mod lessons;
 mod lit_rule;
 mod live;

@@ -3,6 +3,7 @@
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use zablab_tests::{Extent, sweep};
 
+use super::layouts::switch_to;
 use crate::layout::fit::OVERPRINTED;
 use crate::{assert_sound, digest, focused, of, reload, step};
 
@@ -355,12 +356,9 @@ fn no_rule_is_broken_in_any_state_of_the_lesson() {
                     .await;
                 judge("task").await;
                 page.press("story", "lesson").await;
-                page.press("story", "more").await;
-                judge("timeline").await;
-                // Hide the timeline again, because the page would remember it in the next round of this loop.
-                page.press("story", "less").await;
-                page.wait_until(&format!("{} === null", of("story", "less")))
-                    .await;
+                switch_to(&page, "messages").await;
+                judge("messages").await;
+                switch_to(&page, "servers").await;
             }
         }
         assert!(wrong.is_empty(), "{wrong:#?}");

@@ -95,6 +95,33 @@ fn each_generators_markup_shows_a_run_and_its_continuation() {
 }
 
 #[test]
+fn a_block_inherits_the_view_of_the_nearest_block_above_that_names_one() {
+    in_browser(async |_, browser| {
+        let notes = Notes::served_by(Site::new);
+        let first = format!("# layout: clients\n{}", example()[0]);
+        let scripts = [
+            &*first,
+            "# zablab: continue\n# layout: as it was\nuntil quiet",
+            "# zablab: continue\n# Layout：Messages\nuntil quiet",
+            "# zablab: continue\nuntil quiet",
+            example()[0],
+        ];
+        let body = blocks(Generator::ALL[0], &scripts);
+        let page = notes.open(&browser, SCRIPT, &body).await;
+        let layouts = ["clients", "clients", "messages", "messages", "servers"];
+        for (index, layout) in layouts.into_iter().enumerate() {
+            page.wait_until(&format!(
+                "(block => (block?.scrollIntoView(), block?.querySelector('iframe')?.contentDocument
+                    ?.querySelector('.stage-box')?.dataset.layout === '{layout}')
+                )(document.querySelectorAll('.zablab-block')[{index}])"
+            ))
+            .await;
+        }
+        assert_eq!(page.count(".zablab-mistake").await, 0);
+    });
+}
+
+#[test]
 fn the_manuals_html_for_any_other_site_is_shown() {
     in_browser(async |_, browser| {
         let notes = Notes::served_by(Site::new);

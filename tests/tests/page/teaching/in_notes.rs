@@ -168,7 +168,7 @@ fn frames_keep_their_own_scripts_when_the_reader_has_acted_in_each() {
             );
             let key = "new KeyboardEvent('keydown', { key: 'x', bubbles: true })";
             page.value(&format!("{server}.dispatchEvent({key})")).await;
-            let link = format!("{}.querySelector('.open-whole').href", inside(index));
+            let link = format!("{}.querySelector('[data-id=open]').href", inside(index));
             page.wait_until(&format!("{link}.includes('crash+1')"))
                 .await;
         }

@@ -155,7 +155,11 @@ fn opened(text: &str) -> Lab {
 
 #[test]
 fn one_write_is_told_move_by_move_in_both_layouts_and_pings_leave_its_last_sentence() {
-    for (layout, least) in [(StageLayout::Servers, 5), (StageLayout::Clients, 1)] {
+    for (layout, least) in [
+        (StageLayout::Servers, 5),
+        (StageLayout::Messages, 5),
+        (StageLayout::Clients, 1),
+    ] {
         let mut watched = Watched::start(Limits::default());
         assert_eq!(
             watched.view().command.as_deref(),
@@ -389,7 +393,7 @@ fn a_cell_opens_where_its_fault_strikes_and_both_layouts_lead_back_there() {
             let first = view(&lab);
             assert!(first.fault.is_some_and(|it| it.abs_diff(first.offset) < 10));
             assert!(first.has_next && !first.is_playing && first.warnings.is_empty());
-            for layout in [StageLayout::Clients, StageLayout::Servers] {
+            for layout in StageLayout::ALL.into_iter().rev() {
                 lab.dispatch(Action::Layout(layout));
                 lab.tell_run_file(RunFileInput::Now);
                 lab.tell_run_file(RunFileInput::Fault);
@@ -431,7 +435,7 @@ fn binary_counters_differ_on_every_stage() {
             rig.pass(100);
             opened(&rig.saved())
         });
-        for layout in [StageLayout::Servers, StageLayout::Clients] {
+        for layout in StageLayout::ALL {
             for (width, height) in [(378, 330), (700, 260), (1200, 500)] {
                 let [one, two] = labs.each_mut().map(|lab| {
                     lab.dispatch(Action::Layout(layout));

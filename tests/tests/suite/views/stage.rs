@@ -161,7 +161,6 @@ pub(super) fn forward(lab: &mut Lab) -> bool {
 pub(super) fn can_be_read(shot: &Shot, size: (u32, u32), lang: Lang) -> Result<(), String> {
     let alone = shot.clone().presented(Presentation {
         layout: shot.layout(),
-        can_switch: shot.can_switch_layout(),
         consoles: Vec::new(),
         highlighted: None,
     });

@@ -11,7 +11,7 @@ use zablab_core::scenario::generate::{self, Class};
 use zablab_core::tree::{Database, TreeRules};
 use zablab_core::view::figure::{Figure, Style};
 use zablab_core::view::inspect::Operation;
-use zablab_core::view::stage::StageLayout::{Clients, Servers};
+use zablab_core::view::stage::StageLayout::{Clients, Messages, Servers};
 use zablab_core::view::stage::{Overlay, Presentation, Shot, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{End, World};
@@ -353,7 +353,7 @@ fn assert_switch_keeps_the_moment(lab: &Lab) {
         )
     };
     let mut switched = lab.clone();
-    for layout in [Servers, Clients, Servers] {
+    for layout in [Servers, Messages, Clients, Messages, Servers] {
         switched.dispatch(Action::Layout(layout));
         let shot = switched.shot().expect("it has a stage");
         assert_eq!(
@@ -368,7 +368,7 @@ fn assert_switch_keeps_the_moment(lab: &Lab) {
 #[test]
 #[ignore = "slow"]
 fn a_switch_keeps_the_moment_in_a_lesson_and_in_a_run_of_ones_own() {
-    for layout in [Clients, Servers] {
+    for layout in [Clients, Messages, Servers] {
         let mut lab = Lab::open_story(Some("lock-with-fencing"));
         lab.dispatch(Action::Layout(layout));
         while forward(&mut lab) {

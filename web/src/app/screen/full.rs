@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_lab::navigation::{ServerDisplay, Ui};
+use zablab_lab::navigation::Ui;
 use zablab_lab::{Beside, Lab, Transport};
 use zablab_view::frame::{EnsembleView, Frame, Zx};
 use zablab_view::stage::StageLayout;
@@ -160,26 +160,9 @@ impl FullView<'_> {
     }
 
     fn picture_switch(&self) -> Html {
-        let lang = self.screen.context.lang;
-        let button = |picture: ServerDisplay, name: &'static str| {
-            html! {
-                <button
-                    type="button"
-                    aria-pressed={(self.screen.session.place.picture == picture).to_string()}
-                    onclick={self.screen.callbacks.picture.reform(move |_| picture)}
-                    data-kind="picture"
-                    data-id={picture.word()}
-                >
-                    { name }
-                </button>
-            }
-        };
-        html! {
-            <div class="conf" role="group" aria-label={lang.pick("Picture", "画面")}>
-                { button(ServerDisplay::Stage, lang.pick("Stage", "画面")) }
-                { button(ServerDisplay::Table, lang.pick("Table", "表格")) }
-            </div>
-        }
+        let screen = self.screen;
+        let shown = screen.session.shows_stage().then(|| screen.lab.layout());
+        story::layout_switch::with_table(screen.context, shown, &screen.callbacks.picture)
     }
 
     /// The stage or the server table, whichever the reader has chosen.

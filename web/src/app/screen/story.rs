@@ -13,9 +13,12 @@ use crate::sources::lesson_source::bundled;
 use crate::stage::console::{self, ConsoleRow};
 use crate::stage::sandbox;
 use crate::views::map::MapScreen;
-use crate::views::story::{self, Present, Story, rules};
+use crate::views::story::{self, Present, SizeClass, Story, rules};
 use crate::views::task::TaskScreen;
 use crate::widgets::live_region::LiveRegion;
+
+/// In a narrower window, a row of buttons for the views would take the room of the phases.
+const VIEW_ROW_FROM: u32 = 1240;
 
 pub(in crate::app) fn story_view(
     screen: &RenderState,
@@ -130,7 +133,8 @@ pub(in crate::app) fn story_view(
             </div>
         };
     }
-    let timeline = None::<Html>;
+    let has_view_row =
+        sandbox.is_some() && !embedded && size != SizeClass::Frame && width >= VIEW_ROW_FROM;
     let first = bundled::library()
         .cards()
         .first()
@@ -158,7 +162,7 @@ pub(in crate::app) fn story_view(
                     {whole}
                 />
             } else {
-                <Story controls={controls.clone()} {pictures} {timeline} {whole} {sandbox} />
+                <Story controls={controls.clone()} {pictures} {whole} {sandbox} {has_view_row} />
             }
             { screen.notice() }
             { spoken }

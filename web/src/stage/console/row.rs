@@ -140,15 +140,19 @@ fn news(context: &PageContext, console: &ClientConsole) -> Html {
 /// The button that shows or hides the consoles of a sandbox.
 pub(crate) fn switch(context: &PageContext, lab: &Lab) -> Html {
     let label = Word::Consoles.get(context.lang);
+    let shown = lab.layout();
     let show = |is_shown: bool| {
+        // Unlike the servers, the client's view has room for the whole names that the reader types.
+        // A reader who has chosen any other view keeps it.
+        let (from, to) = match is_shown {
+            true => (StageLayout::Servers, StageLayout::Clients),
+            false => (StageLayout::Clients, StageLayout::Servers),
+        };
         callback!([context.act], move |_: MouseEvent| {
             act.emit(Action::ShowConsoles(is_shown));
-            // Only the client's view has room for the whole names that the reader types.
-            act.emit(Action::Layout(if is_shown {
-                StageLayout::Clients
-            } else {
-                StageLayout::Servers
-            }));
+            if shown == from {
+                act.emit(Action::Layout(to));
+            }
         })
     };
     html! {

@@ -9,7 +9,7 @@ use web_sys::Element;
 /// Selects what the copy leaves out: controls that need the page's code, announcements for screen
 /// readers, and the progress of the reader who saves it.
 const GONE: &str = "dialog, .top > :not(.brand), .tools, .resume, .act > *, .more, .keys, .hands, \
-    .layout-button, .tree-scroll, .sr, [data-way], [data-kind=story], [role=status]";
+    .layout-switch, .layout-row, .tree-scroll, .sr, [data-way], [data-kind=story], [role=status]";
 
 /// The current story view as static HTML. It is empty in any other view.
 pub(crate) fn still() -> String {

@@ -140,6 +140,7 @@ pub(crate) fn LiveFigure(props: &Props) -> Html {
     let kind = ScreenKind::Figure;
     let controls = Controls {
         strip: None,
+        layout: None,
         buttons: lab.buttons(
             &story,
             Surroundings {

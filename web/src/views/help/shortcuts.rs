@@ -50,6 +50,8 @@ pub(crate) enum Shortcut {
     Freeze,
     Undo,
     Redo,
+    /// Chooses the next entry of the switch between the views of a run.
+    Layout,
     /// Switches to the other language.
     Lang,
     /// Switches to the other theme.
@@ -155,6 +157,7 @@ keys! {
     Plain ["f", "F"], "F" => Shortcut::FullScreen, "full screen", "全屏";
     Plain ["l", "L"], "L" => Shortcut::Lang, "the other language", "切换语言";
     Plain ["t", "T"], "T" => Shortcut::Theme, "light or dark", "切换明暗";
+    Plain ["m", "M"], "M" => Shortcut::Layout, "the next view of the run", "切换到下一个视角";
     Plain ["v", "V"], "V" => Shortcut::Story(StoryRequest::View(Ui::Story)), "story view", "故事视图";
     Any ["?"], "?" => Shortcut::Help, "this help", "打开帮助";
     Any ["Escape"], "Esc" => Shortcut::Leave, "close; then leave the page's keys", "关闭；再按则释放键盘焦点";
@@ -173,8 +176,7 @@ keys! {
     Plain ["a", "A"], "A–H" => Shortcut::Story(StoryRequest::Choose(0)), "the answer of that letter", "选择对应字母的答案";
     Plain ["Enter"], "Enter" => Shortcut::Story(StoryRequest::Answer), "answer", "作答";
     Plain ["w", "W"], "W" => Shortcut::Story(StoryRequest::Again), "watch the last steps again", "重看刚才的几步";
-    Plain ["m", "M"], "M" => Shortcut::Story(StoryRequest::More), "show more: the timeline", "显示更多：时间线";
-    Shift ["M", "m"], "Shift + M" => Shortcut::Story(StoryRequest::Less), "show less", "收起";
+    Plain ["m", "M"], "M" => Shortcut::Layout, "the next view of the run", "切换到下一个视角";
     Plain ["v", "V"], "V" => Shortcut::Story(StoryRequest::View(Ui::Full)), "full view", "完整视图";
     Plain ["p", "P"], "P" => Shortcut::Story(StoryRequest::View(Ui::Present)), "for a lecture hall: Space shows the answer, “.” makes the screen black", "课堂投影：按空格显示答案，按“.”黑屏";
     Plain ["x", "X"], "X" => Shortcut::Crash, "on a server: cut its power", "在服务器上：断电";

@@ -91,7 +91,11 @@ impl LiveScreen<'_> {
                 data-id="page"
                 data-state={view.state.word()}
             >
-                <div class="title-row">{ title }{ self.connect_string() }</div>
+                <div class="title-row">
+                    { title }
+                    { self.connect_string() }
+                    { self.controls.switch_in_frame(self.context, None) }
+                </div>
                 if is_lecture {
                     { text }
                     { verdict }
@@ -207,6 +211,7 @@ impl LiveScreen<'_> {
                 </span>
                 if self.controls.kind != ScreenKind::Lecture {
                     { self.controls.steps(context) }
+                    { self.controls.switch_in_bar(context, None) }
                 }
             </footer>
         }

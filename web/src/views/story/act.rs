@@ -5,6 +5,7 @@ use yew::prelude::*;
 use zablab_lab::{Activity, Button, Buttons, Lab, Question, ScreenKind, StoryView};
 use zablab_view::Text;
 use zablab_view::episodes::PhaseStrip;
+use zablab_view::stage::StageLayout;
 
 use super::erase::EraseLessonLink;
 use super::faces::{Face, main_id};
@@ -24,6 +25,8 @@ pub(crate) struct Controls {
     pub(crate) story: StoryView,
     pub(crate) buttons: Buttons,
     pub(crate) strip: Option<PhaseStrip>,
+    /// The view that is shown, or `None` where there is no stage to switch.
+    pub(crate) layout: Option<StageLayout>,
     pub(crate) activity: Activity,
     pub(crate) kind: ScreenKind,
     pub(crate) has_record: bool,

@@ -6,7 +6,7 @@
 //!   Story    title as a question, or the strip of phases
 //!            the stage, in all the room that is left
 //!            text (left)          answers          main button (right): always at the same place
-//!   Stops    a dot for each chapter and a tick for each move; back and forward; timeline; full view
+//!   Stops    a dot for each chapter and a tick for each move; back and forward; the switch; full view
 //! ```
 //! A long text stands beside the stage instead. The stage and the main button are always visible, and the text scrolls.
 //!
@@ -19,6 +19,7 @@ mod ending;
 pub(crate) mod erase;
 mod faces;
 mod image;
+pub(crate) mod layout_switch;
 mod own_actions;
 mod phases;
 mod pictures;
@@ -136,12 +137,12 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
 pub(crate) struct Props {
     pub(crate) controls: Controls,
     pub(crate) pictures: Html,
-    /// The space-time diagram, if the reader has opened it.
-    pub(crate) timeline: Option<Html>,
     /// In an embedded page, the URL that opens the full page.
     pub(crate) whole: Option<String>,
     /// In a sandbox, the choice of its size and of its consoles.
     pub(crate) sandbox: Option<Html>,
+    /// Whether the row of the title has room for a button for each view.
+    pub(crate) has_view_row: bool,
 }
 
 /// Everything below the top bar.
@@ -155,6 +156,7 @@ pub(crate) fn Story(props: &Props) -> Html {
             { lesson.texts.line(story.title.get(lang)) }
         </h1>
     };
+    let in_row = controls.layout.filter(|_| props.has_view_row);
     html! {
         <main class={classes!("page", props.sandbox.is_some().then_some("sandbox"))}>
             <div class="title-row">
@@ -179,16 +181,12 @@ pub(crate) fn Story(props: &Props) -> Html {
                         <span>{ Word::CompareWithFix.get(lang) }</span>
                     </button>
                 }
+                { for in_row.map(|shown| layout_switch::row(&context, shown)) }
                 { for props.sandbox.clone() }
                 { rules::back_link(&context) }
-                { open_whole(lang, props.whole.as_deref()) }
+                { controls.switch_in_frame(&context, props.whole.as_deref()) }
             </div>
-            <div class="views">
-                { props.pictures.clone() }
-                if let Some(timeline) = props.timeline.clone() {
-                    <section class="timeline">{ timeline }</section>
-                }
-            </div>
+            <div class="views">{ props.pictures.clone() }</div>
             <section class="tell" data-kind={end(story)}>
                 <div class="read" data-kind="caption" data-id="story">
                     { read::read(lang, lesson, story, ending::ending(&context, story)) }
@@ -196,7 +194,7 @@ pub(crate) fn Story(props: &Props) -> Html {
                 { controls.answers(&context) }
                 { controls.act(&context) }
             </section>
-            { stops::bar(&context, controls) }
+            { stops::bar(&context, controls, in_row.is_none()) }
             <rules::RulesColumn />
         </main>
     }

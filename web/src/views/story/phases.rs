@@ -9,6 +9,7 @@ use yew::prelude::*;
 use zablab_lab::{Action, Lab, ListedEpisode, PhaseAction, WhyAction};
 use zablab_view::Lang;
 use zablab_view::episodes::{PhaseProgress, PhaseStrip, ResultKind, StripPhase};
+use zablab_view::stage::StageLayout;
 
 use super::Controls;
 use crate::base::lab_handle::LabHandle;
@@ -34,6 +35,8 @@ pub(super) fn over_title(context: &PageContext, controls: &Controls, title: Html
     let name = strip.title.get(lang);
     let face = html! { <><span aria-hidden="true">{ name }</span>{ Icon::Down.at(12) }</> };
     let phase = |(index, phase)| button(context, index, phase);
+    // A chart names the phases itself, above its columns.
+    let has_phases = !strip.phases.is_empty() && controls.layout != Some(StageLayout::Messages);
     html! {
         <div class="under-strip">
             { title }
@@ -47,7 +50,7 @@ pub(super) fn over_title(context: &PageContext, controls: &Controls, title: Html
                     <EpisodeList lab={controls.lab.clone()} shown={strip.episode} />
                 </Popover>
                 <div class={classes!("phase-room", (strip.phases.len() < 4).then_some("few"))}>
-                    if !strip.phases.is_empty() {
+                    if has_phases {
                         <ol>{ for strip.phases.iter().enumerate().map(phase) }</ol>
                     }
                     { why(context, controls, strip) }

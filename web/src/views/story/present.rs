@@ -193,6 +193,7 @@ pub(crate) fn lecture_keys(
                 class="i"
                 keeps_children=true
             >
+                { controls.switch_in_lecture(context) }
                 { for others.into_iter().map(other) }
             </Popover>
             <Help summons={help} />

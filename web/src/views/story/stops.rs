@@ -1,4 +1,4 @@
-//! The bar at the bottom of a lesson: a dot for each chapter, the back and forward buttons, and links to other views.
+//! The bar at the bottom of a lesson: a dot for each chapter, the back and forward buttons, and the ways to other views.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -10,12 +10,14 @@ use super::own_actions;
 use super::story_words::Word;
 use super::{Controls, story_words as say};
 use crate::browser::focus::focus;
-use crate::widgets::context::PageContext;
+use crate::widgets::context::{Layout, PageContext};
+use crate::widgets::icon::Icon;
+use crate::widgets::popover::Item;
 use crate::widgets::requests::StoryRequest;
 
 const DERIVED_DOTS: usize = 7;
 
-pub(super) fn bar(context: &PageContext, controls: &Controls) -> Html {
+pub(super) fn bar(context: &PageContext, controls: &Controls, has_switch: bool) -> Html {
     let (story, buttons, lang) = (&controls.story, &controls.buttons, context.lang);
     let returns = buttons.returns.iter().map(|&button| {
         controls.button(
@@ -35,6 +37,19 @@ pub(super) fn bar(context: &PageContext, controls: &Controls) -> Html {
     let actions = controls.lab.ask(Lab::own_actions);
     let is_other_run = controls.lab.ask(Lab::shows_other_run);
     let quiet = |button| controls.button(context, button, "btn quiet");
+    // The bar of a phone has room for only one of these, so there the menu takes the others in.
+    let is_in_menu = context.layout == Layout::Phone && controls.layout.is_some();
+    let (in_menu, views): (Vec<Button>, Vec<Button>) = views.iter().partition(|_| is_in_menu);
+    let item = |&button: &Button| {
+        let face = controls.face(context, button);
+        html! {
+            <Item kind={face.kind} id={face.id} onclick={face.onclick}>
+                { for face.icon.map(Icon::html) }
+                { face.label }
+            </Item>
+        }
+    };
+    let last = (!in_menu.is_empty()).then(|| in_menu.iter().map(item).collect());
     html! {
         <footer class="stopbar">
             if buttons.has_transport() && controls.lab.ask(Lab::stays_paused) && !is_other_run {
@@ -61,6 +76,9 @@ pub(super) fn bar(context: &PageContext, controls: &Controls) -> Html {
             </div>
             if !buttons.has_transport() {
                 { controls.steps(context) }
+            }
+            if has_switch {
+                { controls.switch_in_bar(context, last) }
             }
             <div class="more">{ for views.into_iter().map(quiet) }</div>
             // At the edge, no other button can push these aside.

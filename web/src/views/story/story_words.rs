@@ -36,8 +36,6 @@ crate::base::words::words! {
     Again: "Watch again", "再看一遍";
     WatchAgain: "See the last steps again", "重看刚才的几步";
     Hidden: "hidden until you answer", "回答后显示后续内容";
-    ShowTimeline: "Show more: timeline", "显示更多：时间线";
-    ShowLess: "Show less", "收起";
     FullView: "Full view", "完整视图";
     SpaceKey: "Space", "空格";
     ShowAnswer: "show the answer", "显示答案";

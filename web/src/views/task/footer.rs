@@ -43,6 +43,7 @@ pub(super) fn footer(context: &PageContext, props: &Props) -> Html {
                     </ol>
                 }
             </div>
+            { props.controls.switch_in_bar(context, None) }
             <div class="more">{ for props.controls.buttons.views.iter().map(quiet) }</div>
         </footer>
     }

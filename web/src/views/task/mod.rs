@@ -20,9 +20,7 @@ use zablab_view::{Lang, Target};
 
 use self::words::Word;
 use crate::browser::styles;
-use crate::views::story::{
-    Controls, ScrollingText, formatted, open_whole, result_details, what_if,
-};
+use crate::views::story::{Controls, ScrollingText, formatted, result_details, what_if};
 use crate::widgets::context::{PageContext, set_to, toggle, use_page_context};
 use crate::widgets::icon::Icon;
 
@@ -76,7 +74,7 @@ pub(crate) fn TaskScreen(props: &Props) -> Html {
                         { task.title.get(context.lang) }
                     </span>
                 </h1>
-                { open_whole(context.lang, props.whole.as_deref()) }
+                { props.controls.switch_in_frame(&context, props.whole.as_deref()) }
                 { status::status(&context, task) }
             </div>
             <div class="views">{ props.pictures.clone() }</div>

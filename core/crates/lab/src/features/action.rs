@@ -199,8 +199,11 @@ pub enum Action {
     Compare(Option<(usize, usize)>),
     /// Shows or hides a second run, with the bug fixed, next to a run that demonstrates a bug; see `Lab::compares`.
     Beside(bool),
-    /// Shows the present moment with the servers unfolded, or in the client's view.
+    /// Shows the present moment in this layout. If it is the author's for this moment, the later
+    /// chapters of a lesson choose theirs again.
     Layout(zablab_view::stage::StageLayout),
+    /// Like [`Action::Layout`], but for every chapter, as an address asks for it.
+    KeepLayout(zablab_view::stage::StageLayout),
     /// Scrolls the table of the servers' logs by this many columns, towards older transactions if negative. With `None`, the
     /// table follows the newest transaction again.
     Columns(Option<i32>),

@@ -2,10 +2,12 @@
 
 use zablab_script::scenario::{Action, print, recorded};
 use zablab_view::moves::OPENING_BEAT;
+use zablab_view::stage::StageLayout;
 
 use crate::content::lesson::script::verb_of;
 use crate::features::demonstration::first_own_step;
 use crate::playing::player::Player;
+use crate::run::script_head;
 
 /// A block needs this line to be recognised where its page drops the name of the language.
 const HEADER: &str = "zablab 1\n";
@@ -13,6 +15,22 @@ const HEADER: &str = "zablab 1\n";
 /// A plain script as it was written, or the reader's own run as it was recorded. The latter opens
 /// before the reader's first action. An unchanged lesson has none, because its texts would be lost.
 pub(crate) fn script(player: &Player) -> Option<String> {
+    Some(with_layout(&commands(player)?, player.layout()))
+}
+
+/// Makes the script name this layout, unless it is shown in it anyway.
+fn with_layout(script: &str, layout: StageLayout) -> String {
+    let mut lines: Vec<&str> = script.split_inclusive('\n').collect();
+    let comment = format!("# layout: {}\n", layout.word());
+    match script_head::layout(script) {
+        Some((index, named)) if named != layout => lines[index] = &comment,
+        None if layout != StageLayout::default() => lines.insert(0, &comment),
+        _ => {}
+    }
+    lines.concat()
+}
+
+fn commands(player: &Player) -> Option<String> {
     let branch = player.run.branch();
     if let (None, Some(source)) = (player.run.lesson(), &branch.source) {
         let has_header = source.lines().find_map(verb_of).as_deref() == Some("zablab");

@@ -7,9 +7,10 @@ use zablab_script::scenario::{Action, print, recorded};
 use zablab_sim::world::{Command, Endpoint};
 use zablab_store::base::{Lang, Text};
 use zablab_view::machines;
+use zablab_view::stage::StageLayout;
 
 use crate::content::gallery::Library;
-use crate::content::lesson::{LessonFiles, escaped};
+use crate::content::lesson::{LessonFiles, escaped, layout_setting};
 use crate::features::editor::{CHAPTERS_MAX, heading, shortened};
 use crate::playing::consequence::Consequence;
 use crate::playing::player::{Pace, Player};
@@ -20,7 +21,7 @@ use crate::share::slides::SlideStep;
 #[derive(Clone, Debug)]
 pub struct Demonstration {
     set_up: String,
-    shows_clients: bool,
+    layout: StageLayout,
     pub chapters: Vec<ActionChapter>,
     /// The number of the chapter that the sender is in, or 0 before their first action.
     shown: usize,
@@ -76,7 +77,7 @@ impl Demonstration {
         }
         Some(Self {
             set_up,
-            shows_clients: sender.shows_clients_view(),
+            layout: sender.layout(),
             shown: chapters.partition_point(|chapter| chapter.first_step < sender.run.at()),
             chapters,
         })
@@ -88,11 +89,7 @@ impl Demonstration {
             "This is a recorded run. Each chapter shows one action and what came of it.",
             "这是一段录好的演示，每一章是一次操作和它的结果。",
         );
-        let layout = if self.shows_clients {
-            "layout: clients\n"
-        } else {
-            ""
-        };
+        let layout = layout_setting(self.layout);
         let title = escaped(title.trim());
         // Braces at the end of the title could be read as its id, unless another id follows.
         let id = if title.ends_with('}') {

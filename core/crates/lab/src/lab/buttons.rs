@@ -52,8 +52,6 @@ pub enum Button {
     NextReview,
     StartAgain,
     Home,
-    ShowTimeline,
-    HideTimeline,
     FullView,
     Blank,
     LeaveLecture,
@@ -126,7 +124,6 @@ pub struct Surroundings {
     /// Whether the reader has left the moment at which the page opened.
     pub has_moved: bool,
     pub has_chosen_answer: bool,
-    pub shows_timeline: bool,
     pub offers_map: bool,
     /// Whether the reader's progress record has something of this lesson.
     pub has_record: bool,
@@ -368,16 +365,8 @@ impl Screen<'_> {
         if around.is_embedded {
             return those(&[(Button::Home, around.has_moved)]);
         }
-        let has_room =
-            !around.is_preview && !self.lab.player.beside.is_shown() && self.lab.map().is_none();
-        those(&[
-            (Button::HideTimeline, has_room && around.shows_timeline),
-            (Button::ShowTimeline, has_room && !around.shows_timeline),
-            (
-                Button::FullView,
-                !matches!(around.series, Series::Homework { .. }),
-            ),
-        ])
+        let is_homework = matches!(around.series, Series::Homework { .. });
+        those(&[(Button::FullView, !is_homework)])
     }
 
     /// A presenter's remote control has only "next" and "previous". So "next" reveals an answer and

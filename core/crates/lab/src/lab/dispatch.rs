@@ -152,13 +152,13 @@ impl Lab {
             }
             Action::SeekMove(position) if is_loaded => recording::seek_move(player, position.steps),
             Action::NextChapter if is_loaded => recording::go_to_now(player),
-            Action::Layout(layout) if is_loaded => recording::switch_layout(player, layout),
             Action::Act { operation, .. } if let Some(file) = &mut self.run_file => {
                 file.send(player, &operation)
             }
             Action::Stop if self.imports.is_busy() => self.imports.stop(),
             Action::Stop | Action::BackToLesson => self.close_run_file(),
             Action::Layout(_)
+            | Action::KeepLayout(_)
             | Action::Open(_)
             | Action::OpenLesson(_)
             | Action::Load(_)
@@ -219,7 +219,11 @@ impl Lab {
             Action::FreePlay => task::begin_or_resume(player),
             Action::ReplayAttempt(attempt) => task::replay_attempt(player, &attempt),
             Action::BackToLesson => returning::to_lesson(player),
-            Action::Layout(layout) => player.switch_layout(layout),
+            Action::Layout(layout) => {
+                let chosen = player.choice_for(layout);
+                controls::switch_layout(player, chosen)
+            }
+            Action::KeepLayout(layout) => controls::switch_layout(player, Some(layout)),
             Action::Beside(wanted) => {
                 player.beside.want_corrected(wanted);
                 player.show(player.run.at());

@@ -21,9 +21,14 @@ impl Lab {
         self.player.layout()
     }
 
-    /// The layout that the reader has chosen instead of the lesson's.
-    pub(crate) const fn chosen_layout(&self) -> Option<StageLayout> {
-        self.player.reader.chosen_layout
+    /// The layout that a link has to name, because its lesson or its script does not. The script
+    /// of the reader's own run is printed anew, without comments.
+    pub(crate) fn linked_layout(&self) -> Option<StageLayout> {
+        let run = &self.player.run;
+        let dropped = run
+            .script_layout()
+            .filter(|_| run.branch().source.is_none());
+        self.player.reader.chosen_layout.or(dropped)
     }
 
     /// Whether a client keeps writing, so that playback has no end.

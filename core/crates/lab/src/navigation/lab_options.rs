@@ -21,7 +21,7 @@ impl LabOptions {
     pub fn of(lab: &Lab) -> Self {
         Self {
             is_beside: lab.compares() == Some(true),
-            layout: lab.chosen_layout(),
+            layout: lab.linked_layout(),
             has_consoles: lab.wants_consoles() == Some(true),
             rule: lab.open_rule(),
         }
@@ -73,7 +73,7 @@ impl LabOptions {
         };
         missing.apply_at_start(lab);
         if let Some(layout) = self.layout {
-            lab.dispatch(Action::Layout(layout));
+            lab.dispatch(Action::KeepLayout(layout));
         }
         if self.rule.is_some() {
             lab.dispatch(Action::OpenRule(self.rule));

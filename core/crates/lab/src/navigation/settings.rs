@@ -154,7 +154,7 @@ pub enum Complaint {
     Ui(String),
     /// `?picture=` is neither `stage` nor `table`.
     Picture(String),
-    /// `?layout=` is neither `clients` nor `servers`.
+    /// `?layout=` names no layout.
     Layout(String),
     Rule(String),
     /// There is no such practice question; the text explains why.

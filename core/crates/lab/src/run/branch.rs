@@ -8,6 +8,7 @@ use zablab_sim::history::Timeline;
 use zablab_sim::world::{Command, Refusal, Step, World};
 use zablab_store::base::{Instant, Text};
 use zablab_view::moves::ScriptChapter;
+use zablab_view::stage::StageLayout;
 use zablab_view::writes::Writes;
 
 use super::BranchIndex;
@@ -36,6 +37,8 @@ pub(crate) struct BranchState {
     pub(crate) foreseen: Option<u64>,
     /// The chapters that the loaded script's episodes make. Only a plain script uses them.
     pub(crate) script_chapters: Arc<[ScriptChapter]>,
+    /// The layout that the loaded script names. Unlike `source`, it outlasts the user's commands.
+    pub(crate) script_layout: Option<StageLayout>,
 }
 
 impl BranchState {
@@ -57,6 +60,7 @@ impl BranchState {
             rest: None,
             foreseen: None,
             script_chapters: Arc::default(),
+            script_layout: None,
         }
     }
 
@@ -107,6 +111,7 @@ impl BranchState {
             from: self.from,
             parent: self.parent.clone(),
             script_chapters: Arc::clone(&self.script_chapters),
+            script_layout: self.script_layout,
             ..self.fork(steps, self.name.clone())
         }
     }

@@ -1,10 +1,10 @@
 //! The chapters of a run: its beats, and for a plain script those that follow from its episodes.
 
 use zablab_view::moves::{OPENING_BEAT, ScriptChapter, opening};
+use zablab_view::stage::StageLayout;
 
-use super::{Origin, Run};
+use super::{Origin, Run, script_head};
 use crate::base::anchor::Anchor;
-use crate::content::lesson::script::verb_of;
 
 impl Run {
     /// The chapters after a script's last beat. A fork has those of its past.
@@ -58,12 +58,12 @@ impl Run {
 
     /// The text of a comment `# title: TEXT` above a plain script's commands.
     pub(crate) fn script_title(&self) -> Option<&str> {
-        let lines = self.branches()[0].source.as_deref()?.lines();
-        let mut head = lines.take_while(|line| verb_of(line).is_none_or(|verb| verb == "zablab"));
-        head.find_map(|line| {
-            let (key, title) = line.trim().strip_prefix('#')?.split_once([':', '：'])?;
-            let is_title = key.trim().eq_ignore_ascii_case("title");
-            Some(title.trim()).filter(|text| is_title && !text.is_empty())
-        })
+        script_head::title(self.branches()[0].source.as_deref()?)
+    }
+
+    /// The layout that a plain script names in a comment `# layout: WORD`.
+    pub(crate) fn script_layout(&self) -> Option<StageLayout> {
+        let named = self.branches()[0].script_layout;
+        named.filter(|_| self.lesson().is_none())
     }
 }

@@ -38,8 +38,6 @@ pub struct Animation {
     /// In the messages view, everything but the names of the lanes.
     pub(super) chart: Option<ChartPicture>,
     pub(crate) scroll: Option<TreeScroll>,
-    /// In the client's view, the part of the ensemble's strip that unfolds it.
-    pub(crate) unfold: Option<Area>,
 }
 
 impl Animation {
@@ -98,7 +96,6 @@ impl Animation {
             plan: plan.clone(),
             chart: None,
             scroll: None,
-            unfold: None,
             columns,
         };
         if shot.after.shown_bytes(overlay).is_some() {
@@ -155,7 +152,6 @@ impl Animation {
             delayed: Vec::new(),
             chart: None,
             scroll: None,
-            unfold: None,
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::animation::Animation;
 use super::draw::Shape;
-use super::layout::geometry::{Area, Point, Route, area, point, within};
+use super::layout::geometry::{Area, Point, area, point, within};
 use crate::Lang;
 use zablab_sim::world::{Command, SiteChange};
 use zablab_store::base::ServerId;
@@ -111,66 +111,6 @@ impl Animation {
                     .any(|label| label.area.overlaps(it.inset(-3.0, 1.0)))
         };
         Some(places.into_iter().find(is_free).unwrap_or(places[2]))
-    }
-
-    /// The button that leads to the other layout. Above the servers it has room for a label, or else it is a square.
-    pub fn layout_button(&self) -> Area {
-        if let Some(unfold) = self.unfold {
-            return unfold;
-        }
-        let (plan, size) = (&self.plan, 28.0 / self.plan.zoom);
-        let mut taken: Vec<Area> = self.labels().iter().map(|it| it.area).collect();
-        taken.extend(self.pressables().iter().map(|it| it.area.inset(-4.0, -4.0)));
-        taken.extend(self.repair_button());
-        let fixed = match plan.has_no_margin() {
-            true => area((plan.width - size) / 2.0, 0.0, size, size),
-            false => {
-                let width = Some(plan.left - 4.1)
-                    .filter(|it| *it > size * 4.0)
-                    .unwrap_or(size);
-                area(0.0, plan.disk_bottom + plan.metrics.rim - size, width, size)
-            }
-        };
-        if plan.znode_rows.is_some() && !taken.iter().any(|it| it.overlaps(fixed)) {
-            return fixed;
-        }
-        let wires = self.wire_areas();
-        let corner = |width: f32, (left, down): (u8, u8)| {
-            area(
-                plan.width - width - size * f32::from(left),
-                size / 2.0 * f32::from(down),
-                width,
-                size,
-            )
-        };
-        let squares = (0..10).flat_map(|left| (0..8).map(move |down| corner(size, (left, down))));
-        let places = [corner(size * 4.6, (0, 0))].into_iter().chain(squares);
-        let misses = |place: &Area, all: &[Area]| !all.iter().any(|it| it.overlaps(*place));
-        let mut free = places.filter(|place| misses(place, &taken));
-        let clear = free.clone().find(|place| misses(place, &wires));
-        clear
-            .or_else(|| free.next())
-            .unwrap_or(corner(size, (0, 0)))
-    }
-
-    /// Where the connections and the arrows of messages run.
-    fn wire_areas(&self) -> Vec<Area> {
-        let mut all = Vec::new();
-        for mark in self.final_marks() {
-            if let Shape::Link { lane, .. } = mark.shape {
-                let route = Route {
-                    from: point(mark.area.x, mark.area.y),
-                    to: point(mark.area.right(), mark.area.bottom()),
-                    lane,
-                    radius: 0.0,
-                };
-                all.extend(route.covered());
-            }
-        }
-        for wire in &self.wires {
-            all.extend(wire.path.route.covered());
-        }
-        all
     }
 
     fn place_site_buttons(&self, free: &mut ButtonPlaces) -> Vec<SiteButton> {

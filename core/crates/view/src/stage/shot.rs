@@ -195,10 +195,6 @@ impl Shot {
         }
     }
 
-    pub const fn can_switch_layout(&self) -> bool {
-        self.presentation.can_switch
-    }
-
     /// The least height of a box of this width in which no label is smaller than 11 pixels. It is the same for all moves that
     /// lead to one chapter.
     pub fn min_height(&self, width: u32, lang: Lang) -> u32 {

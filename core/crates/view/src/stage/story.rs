@@ -41,6 +41,16 @@ impl StageLayout {
         let mut all = Self::ALL.into_iter();
         all.find(|it| it.word().eq_ignore_ascii_case(word))
     }
+
+    /// All names, for a message about a wrong one.
+    pub fn words() -> Text {
+        Text::list(Self::ALL.map(Self::word))
+    }
+
+    /// The one that follows in the switch, unless this is the last.
+    pub fn next(self) -> Option<Self> {
+        Self::ALL.into_iter().skip_while(|it| *it != self).nth(1)
+    }
 }
 
 /// Which steps of a run are grouped into the moves of which layout.
@@ -82,8 +92,6 @@ impl Layouts {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
     pub layout: StageLayout,
-    /// Whether the page offers a button that leads to the other layout.
-    pub can_switch: bool,
     /// The clients whose consoles are open below the picture.
     pub consoles: Vec<ClientId>,
     /// The indices of the steps that a chart highlights, such as the causes of an event. It fades

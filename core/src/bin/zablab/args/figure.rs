@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{ArgAction, Args};
 use zablab_core::base::Lang;
+use zablab_core::view::stage::StageLayout;
 
 use super::values;
 
@@ -38,6 +39,9 @@ pub struct FigureOptions {
     /// Where the moves begin (default: the beat before)
     #[arg(long, value_name = "MOMENT")]
     pub from: Option<String>,
+    /// The view to draw (default: that of the lesson or the script)
+    #[arg(long, value_name = "VIEW", value_parser = values::layout(), ignore_case = true)]
+    pub layout: Option<StageLayout>,
     /// The language: en or zh-CN
     #[arg(long, default_value = "en", value_parser = values::lang)]
     pub lang: Lang,
@@ -67,6 +71,10 @@ impl FigureOptions {
         check_svg_name(&self.out)?;
         if self.chart && self.animate {
             Err("choose one of --chart and --animate")
+        } else if self.kind() == FigureKind::Chart
+            && self.layout.is_some_and(|it| it != StageLayout::Messages)
+        {
+            Err("a chart shows the messages; for another --layout, use --animate or only --at")
         } else {
             Ok(())
         }

@@ -14,6 +14,7 @@ use zablab_core::protocol::Profile;
 use zablab_core::scenario::generate::Class;
 use zablab_core::scenario::parser::value::{parse_date, parse_duration, parse_zxid};
 use zablab_core::storage::backup::CopyOrder;
+use zablab_core::view::stage::StageLayout;
 use zablab_core::view::text::Kind;
 
 use crate::server_files::release::Release;
@@ -103,6 +104,11 @@ pub struct LangOption {
 
 pub fn lang(tag: &str) -> Parsed<Lang> {
     Lang::from_tag(tag).ok_or("expected a language, en or zh-CN")
+}
+
+pub fn layout() -> impl TypedValueParser<Value = StageLayout> {
+    let words = PossibleValuesParser::new(StageLayout::ALL.map(StageLayout::word));
+    words.map(|word| StageLayout::named(&word).unwrap_or_default())
 }
 
 pub fn runs(word: &str) -> Parsed<usize> {

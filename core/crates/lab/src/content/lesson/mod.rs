@@ -46,7 +46,7 @@ mod translation;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub(crate) use self::settings::{RULE_PREFIX, letters};
+pub(crate) use self::settings::{RULE_PREFIX, layout_setting, letters};
 use crate::content::group::Group;
 pub use check::Checked;
 pub(crate) use check::OTHER_SEEDS;

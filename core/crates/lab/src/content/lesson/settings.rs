@@ -212,7 +212,10 @@ impl Settings {
         let setting = self.get("layout")?;
         let layout = StageLayout::named(&setting.value);
         if layout.is_none() {
-            let what = text!("Write clients or servers.", "请写 clients 或 servers。");
+            let what = text!(
+                "Write one of {words}.", "请写以下之一：{words}。";
+                words = StageLayout::words()
+            );
             problems.warn(setting.line, what);
         }
         layout
@@ -269,5 +272,13 @@ fn unknown(key: &str, place: SettingScope) -> Text {
         None => {
             text!("There is no key “{key}”. Here you can use: {keys}.", "没有“{key}”这个键。这里可以用：{keys}。"; key, keys = Text::list(place.keys()))
         }
+    }
+}
+
+/// The line that names a layout in a lesson. The usual one needs none.
+pub(crate) fn layout_setting(layout: StageLayout) -> String {
+    match layout == StageLayout::default() {
+        true => String::new(),
+        false => format!("layout: {}\n", layout.word()),
     }
 }

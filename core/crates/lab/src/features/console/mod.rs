@@ -72,6 +72,7 @@ impl Consoles {
             Action::Pause | Action::Hold => self.is_held = true,
             Action::Console(_)
             | Action::Layout(_)
+            | Action::KeepLayout(_)
             | Action::StayPaused
             | Action::ChooseWriter(_)
             | Action::Dismiss

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::waits::with_waits_for_facts;
 use crate::content::lesson::guide::Guide;
 use crate::content::lesson::task::words;
-use crate::content::lesson::{LessonFiles, escaped};
+use crate::content::lesson::{LessonFiles, escaped, layout_setting};
 use crate::playing::reader::ReaderState;
 use crate::run::Run;
 use zablab_script::scenario::runner::CALM;
@@ -69,7 +69,11 @@ pub(crate) fn as_lesson(run: &Run, reader: &ReaderState, lang: Lang) -> LessonFi
         "# My lesson\n\nSay what this lesson is about.",
         "# 我的课程\n\n在这里写下这节课要讲什么。",
     );
-    let mut lesson = format!("{top}\n\n```zab\n{set_up}```\n");
+    let settings = match layout_setting(reader.layout_of(run, None)) {
+        none if none.is_empty() => none,
+        setting => format!("```lesson\n{setting}```\n\n"),
+    };
+    let mut lesson = format!("{top}\n\n{settings}```zab\n{set_up}```\n");
     // Trailing `expect` lines are kept out of the chapters. Some of them are checked only at the very end of a run, so they must
     // not be followed by the `beat` (pause marker) that ends a chapter.
     let last = story

@@ -30,6 +30,7 @@ pub(crate) mod task;
 mod writing;
 
 use zablab_sim::world::Command;
+use zablab_view::stage::StageLayout;
 
 use crate::base::notice::NoticeKind;
 use crate::playing::highlight::Highlight;
@@ -150,4 +151,12 @@ pub(crate) fn say_quiet(player: &mut Player) {
         "之后不会再有事发生。可以写入数据，也可以弄坏或修复一台服务器。"
     );
     player.status.say(NoticeKind::Done, text);
+}
+
+/// Shows the present moment in the chosen layout, or with `None` in the author's.
+pub(crate) fn switch_layout(player: &mut Player, chosen: Option<StageLayout>) {
+    match player.pace() {
+        Pace::Recording => recording::switch_layout(player, chosen),
+        _ => player.switch_layout(chosen),
+    }
 }

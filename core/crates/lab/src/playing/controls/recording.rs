@@ -82,8 +82,8 @@ pub(super) fn step(player: &mut Player, direction: Direction, watch: bool) {
     }
 }
 
-pub(crate) fn switch_layout(player: &mut Player, layout: StageLayout) {
-    player.reader.chosen_layout = (layout != StageLayout::default()).then_some(layout);
+pub(super) fn switch_layout(player: &mut Player, chosen: Option<StageLayout>) {
+    player.reader.chosen_layout = chosen;
     let next = player.staging().and_then(Staging::next_move);
     let steps = next.map_or(u64::MAX, |_| player.run.at());
     let (passage, clock) = (state(player).shown, player.clock.clone());

@@ -1,4 +1,4 @@
-//! Switches the stage between the servers and the client's view, without leaving the moment that it shows.
+//! Switches the stage to another layout, without leaving the moment that it shows.
 
 use zablab_sim::world::End;
 use zablab_view::moves::MovePosition;
@@ -37,15 +37,8 @@ impl Player {
     }
 
     pub(super) fn presentation(&mut self) -> Presentation {
-        let is_authored = self
-            .run
-            .lesson()
-            .is_some_and(|it| it.layout == StageLayout::Clients || !it.chapter_layouts.is_empty());
         Presentation {
             layout: self.layout(),
-            can_switch: is_authored
-                || self.reader.chosen_layout.is_some()
-                || self.mode().is_sandbox(),
             consoles: if self.shows_consoles() {
                 self.open_consoles()
             } else {
@@ -74,11 +67,18 @@ impl Player {
         }
     }
 
-    pub(crate) fn switch_layout(&mut self, layout: StageLayout) {
-        // Choosing the lesson's own layout lets its later chapters choose again.
-        let before = self.reader.chosen_layout.take();
-        self.reader.chosen_layout = Some(layout).filter(|it| *it != self.layout());
-        if self.reader.chosen_layout == before || self.staging().is_none() {
+    /// What to store when the reader picks this layout. Picking the author's own stores nothing,
+    /// which lets the later chapters choose again.
+    pub(crate) fn choice_for(&mut self, layout: StageLayout) -> Option<StageLayout> {
+        let chosen = self.reader.chosen_layout.take();
+        let authored = self.layout();
+        self.reader.chosen_layout = chosen;
+        (layout != authored).then_some(layout)
+    }
+
+    pub(crate) fn switch_layout(&mut self, chosen: Option<StageLayout>) {
+        let before = std::mem::replace(&mut self.reader.chosen_layout, chosen);
+        if chosen == before || self.staging().is_none() {
             return;
         }
         let is_between_stops =

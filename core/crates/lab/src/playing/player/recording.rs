@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use zablab_store::base::Text;
-use zablab_view::stage::{Overlay, Presentation};
+use zablab_view::stage::Overlay;
 
 use super::{Passages, Player};
 use crate::base::unit::Direction;
@@ -62,10 +62,7 @@ impl Player {
 
     /// Shows a move of the passage, and returns the duration of its motion.
     pub(crate) fn show_passage_move(&mut self, number: usize) -> u32 {
-        let presentation = Presentation {
-            can_switch: true,
-            ..self.presentation()
-        };
+        let presentation = self.presentation();
         let named = self.named_by_answer();
         let Some(staging) = &mut self.staging else {
             return 0;

@@ -1,4 +1,5 @@
-//! Decides which steps are shown in which layout. The reader's choice comes first, then the chapter's, then the lesson's.
+//! Decides which steps are shown in which layout. The choice of the reader or the address
+//! comes first, then the chapter's, then that of the lesson or the script.
 
 use zablab_sim::history::{Beat, Timeline};
 use zablab_view::stage::{Layouts, StageLayout};
@@ -15,6 +16,7 @@ impl ReaderState {
                 .find(|(id, _)| chapter.is_some_and(|it| it.name == *id));
             own.map_or(lesson.layout, |(_, it)| *it)
         });
+        let authored = authored.or_else(|| run.script_layout());
         self.chosen_layout.or(authored).unwrap_or_default()
     }
 

@@ -11,6 +11,7 @@ mod firing;
 mod firing_truth;
 mod free_play;
 mod improvising;
+mod layouts;
 mod lesson;
 mod lesson_check;
 mod long_lecture;

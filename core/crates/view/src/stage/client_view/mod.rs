@@ -24,7 +24,6 @@ pub use regions::CONSOLE_COLUMNS;
 use super::animation::Animation;
 use super::change::{drawn, paired};
 use super::facts::scene::Scene;
-use super::layout::geometry::Area;
 use super::layout::plan::{StagePlan, WIDTH_MIN};
 use super::marks::{Entrance, Mark, role_words, store_words};
 use super::shot::Shot;
@@ -98,10 +97,10 @@ impl<'a> ClientPicture<'a> {
             Overflow::Grows => None,
             Overflow::Scrolls(row) => row,
         };
-        let (plan, (after, scroll, unfold)) = loop {
+        let (plan, (after, scroll)) = loop {
             let plan = StagePlan::without_servers((width / zoom, height / zoom), zoom, lang);
             match (marks(&self.0, &plan, first_row), overflow) {
-                ((_, Some(_), _), Overflow::Grows) => height *= 1.15,
+                ((_, Some(_)), Overflow::Grows) => height *= 1.15,
                 (found, _) => break (plan, found),
             }
         };
@@ -130,7 +129,7 @@ impl<'a> ClientPicture<'a> {
             };
         }
         let mut animation = Animation::of_changes(plan, changes);
-        (animation.scroll, animation.unfold) = (scroll, Some(unfold));
+        animation.scroll = scroll;
         animation
     }
 
@@ -199,12 +198,12 @@ impl<'a> ClientPicture<'a> {
     }
 }
 
-/// The marks of a scene, how far its tree is scrolled, and the place of the button that unfolds the servers.
+/// The marks of a scene, and how far its tree is scrolled.
 fn marks(
     content: &Content,
     plan: &StagePlan,
     first_row: Option<usize>,
-) -> (Vec<Mark>, Option<TreeScroll>, Area) {
+) -> (Vec<Mark>, Option<TreeScroll>) {
     let (side, znodes, regions) = (content.side, &content.znodes(), &Regions::of(content, plan));
     let mut watched = side
         .clients
@@ -246,7 +245,7 @@ fn marks(
         tree,
         marks: Vec::new(),
     };
-    let unfold = sheet.ensemble();
+    sheet.ensemble();
     sheet.znodes();
     regions.store.into_iter().for_each(|it| sheet.store(it));
     regions.seats.iter().for_each(|it| sheet.client(it));
@@ -257,5 +256,5 @@ fn marks(
     if !content.shot.overlay.is_quiet {
         sheet.lines();
     }
-    (sheet.marks, tree.scroll, unfold)
+    (sheet.marks, tree.scroll)
 }

@@ -1,7 +1,7 @@
 //! Draws what stands still in the client's view: the znodes, the clients, the ensemble and the external store.
 
 use super::content::{Content, Status, Znode, ZnodeLook};
-use super::regions::{CHEVRON, Regions, Seat};
+use super::regions::{Regions, STRIP_END, Seat};
 use super::tree::{COUNTER, PlacedTree};
 use crate::stage::draw::{Shape, Trail, Words};
 use crate::stage::facts::people::StatusTone;
@@ -134,8 +134,8 @@ impl Sheet<'_> {
         self.label("others", (place.center(), TextAnchor::Middle), words);
     }
 
-    /// Draws the strip, and returns the part of it that is free for the button.
-    pub(super) fn ensemble(&mut self) -> Area {
+    /// Draws the strip of servers.
+    pub(super) fn ensemble(&mut self) {
         let (&Regions { strip, pitch, .. }, Content { shot, scene, .. }) =
             (self.regions, *self.content);
         let (status, mut x) = (self.content.ensemble(), strip.x + 5.0);
@@ -171,14 +171,13 @@ impl Sheet<'_> {
         let words = words(
             &status,
             regular(self.plan.metrics.small),
-            strip.right() - x - CHEVRON,
+            strip.right() - x - STRIP_END,
         );
         self.label(
             "ensemble/status",
             (point(x + 5.0, strip.center().y + 1.0), TextAnchor::Start),
             words,
         );
-        area(x, strip.y, strip.right() - x, strip.height)
     }
 
     pub(super) fn store(&mut self, place: Area) {

@@ -13,7 +13,8 @@ use zablab_store::base::Order;
 
 const WIDE_FROM: f32 = 520.0;
 const STRIP: f32 = 38.0;
-pub(super) const CHEVRON: f32 = 30.0;
+/// The space after the last server of the strip, or after its words.
+pub(super) const STRIP_END: f32 = 10.0;
 /// The least height of the tree: one znode of two lines, and the line that says how many there are.
 const TREE_MIN: f32 = 58.0;
 /// The least width of a client in a row, and its least height in a column.
@@ -62,12 +63,12 @@ impl<'a> Regions<'a> {
 
     fn with_store(content: &Content<'a>, plan: &StagePlan, store_lines: Option<f32>) -> Self {
         let servers = content.shot.outline.order.len() as f32;
-        let pitch = ((plan.width - CHEVRON - 8.0) / servers).min(31.0);
+        let pitch = ((plan.width - STRIP_END - 8.0) / servers).min(31.0);
         let has_words =
             plan.width >= 900.0 || plan.width >= 600.0 && !content.shot.outline.has_store;
         let width = 5.0
             + pitch * servers
-            + CHEVRON
+            + STRIP_END
             + if has_words {
                 plan.metrics.small * 8.0
             } else {

@@ -153,20 +153,6 @@ impl Route {
             .map(move |(a, b)| (a, b, length(a, b)))
     }
 
-    /// A box around each straight piece.
-    pub(crate) fn covered(&self) -> Vec<Area> {
-        let around = |(a, b, _): (Point, Point, f32)| {
-            area(
-                a.x.min(b.x),
-                a.y.min(b.y),
-                (a.x - b.x).abs(),
-                (a.y - b.y).abs(),
-            )
-            .inset(-3.0, -3.0)
-        };
-        self.pieces().map(around).collect()
-    }
-
     /// The route with small waves along its horizontal part.
     pub(crate) fn wavy(&self) -> Vec<Point> {
         const WAVE: [f32; 6] = [0.0, 1.7, 1.7, 0.0, -1.7, -1.7];
