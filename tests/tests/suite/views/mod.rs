@@ -10,6 +10,7 @@ mod service;
 mod stage;
 mod stage_backups;
 mod stage_bytes;
+mod stage_chart;
 mod stage_clients;
 mod stage_members;
 mod stage_motion;

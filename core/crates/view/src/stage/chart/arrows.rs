@@ -2,13 +2,14 @@
 
 use zablab_sim::world::{Message, Payload};
 
-use super::model::{Arrow, Fate, Lane, Spot, Subject};
+use super::model::{Arrow, Fate, Horizon, Lane, Spot, Subject};
 use super::sheet::{PieceTiming, Sheet};
 use super::signs::FADED;
-use super::subjects::{self, ChartWords};
+use super::subjects::ChartWords;
 use crate::facts::incidents::MessageFault;
 use crate::panels::inspect::target::Target;
 use crate::stage::draw::StageIcon;
+use crate::stage::facts::sends::is_vote;
 use crate::stage::layout::geometry::{Area, Point, area, mix, point};
 use crate::stage::layout::width::bold;
 use crate::stage::svg::Canvas;
@@ -86,23 +87,17 @@ const fn between(from: Point, to: Point, share: f32) -> Point {
 
 impl Arrow {
     pub(super) fn is_arrived_vote(&self) -> bool {
-        let is_vote = self
-            .message
-            .as_deref()
-            .and_then(subjects::candidate)
-            .is_some();
-        is_vote && matches!(self.end, Some((_, Fate::Arrives)))
+        self.message.as_deref().is_some_and(is_vote) && matches!(self.end, Some((_, Fate::Arrives)))
     }
 
-    /// Its end, if that is before this column.
-    pub(super) fn end_before(&self, column: usize) -> Option<(Spot, Fate)> {
-        self.end.filter(|(it, _)| it.column < column)
+    pub(super) fn end_by(&self, horizon: Horizon) -> Option<(Spot, Fate)> {
+        self.end.filter(|(it, _)| horizon.has(*it))
     }
 
-    /// The spot at which a reader learns of the message, if that is before this column.
-    pub(super) fn known_before(&self, column: usize) -> Option<Spot> {
-        let held = self.held.map(|(it, _)| it).filter(|it| it.column < column);
-        self.end_before(column).map(|(it, _)| it).or(held)
+    /// The last spot at which a reader has learnt something of the message.
+    pub(super) fn known_by(&self, horizon: Horizon) -> Option<Spot> {
+        let held = self.held.map(|(it, _)| it).filter(|it| horizon.has(*it));
+        self.end_by(horizon).map(|(it, _)| it).or(held)
     }
 }
 
@@ -128,9 +123,9 @@ impl Sheet<'_> {
         let (frame, chart) = (self.frame, self.frame.scale.chart());
         let (mut shapes, mut rails) = (Vec::new(), Vec::new());
         for (index, arrow) in chart.arrows.iter().enumerate() {
-            let is_drawn = match arrow.end_before(frame.window.end) {
+            let is_drawn = match arrow.end_by(frame.horizon()) {
                 Some((spot, _)) => frame.shows(spot),
-                None => arrow.known_before(frame.window.end).is_some(),
+                None => arrow.known_by(frame.horizon()).is_some(),
             };
             let shape = is_drawn.then(|| self.shape(arrow, &mut rails)).flatten();
             shapes.extend(shape.map(|it| (index, it)));
@@ -163,16 +158,20 @@ impl Sheet<'_> {
 
     fn flight(&self, arrow: &Arrow, shape: &ArrowShape) -> PieceTiming {
         let (first, last) = (shape.corners[0], shape.corners[shape.corners.len() - 1]);
-        let was_held = arrow.held.is_some_and(|(it, _)| !self.moves(it.column));
-        if was_held && self.moves(self.frame.window.end - 1) && self.time(last.x) > 0.0 {
+        let was_held = arrow.held.is_some_and(|(it, _)| !self.moves(it));
+        if was_held && self.is_animated() && self.time(last.x) > 0.0 {
             // The line of a held message is there already, up to where the move begins.
-            let edge = self.frame.x(Spot::entry(self.fresh));
+            let mut fresh = self
+                .frame
+                .drawn_columns()
+                .filter(|it| self.fresh.contains(&it.0));
+            let edge = fresh.next().map_or(first.x, |it| it.2.x.max(first.x));
             let share = ((edge - first.x) / (last.x - first.x).max(1.0)).min(0.99);
             let end = self.time(last.x);
             return PieceTiming::Flies(-end * share / (1.0 - share), end, shape.clone());
         }
-        let known = arrow.known_before(self.frame.window.end);
-        if !known.is_some_and(|it| self.moves(it.column)) {
+        let known = arrow.known_by(self.frame.horizon());
+        if !known.is_some_and(|it| self.moves(it)) {
             return PieceTiming::Always;
         }
         let end = self.time(last.x).max(FLIGHT_MIN);
@@ -183,7 +182,7 @@ impl Sheet<'_> {
     fn shape(&self, arrow: &Arrow, rails: &mut Vec<Area>) -> Option<ArrowShape> {
         let (frame, chart) = (self.frame, self.frame.scale.chart());
         let (from_y, to_y) = (frame.y(arrow.from)?, frame.y(arrow.to)?);
-        let (toward, end) = ((to_y - from_y).signum(), arrow.end_before(frame.window.end));
+        let (toward, end) = ((to_y - from_y).signum(), arrow.end_by(frame.horizon()));
         let mut from = point(frame.departure(arrow.from, arrow.start), from_y);
         let mut to = point(
             end.map_or(frame.end(), |(it, _)| frame.x(it)).max(from.x),
@@ -202,7 +201,7 @@ impl Sheet<'_> {
         }
         let near = to_y - toward * frame.pitch / 2.0;
         if let Some((spot, Fate::Lost)) = end {
-            let sides = chart.sides.iter().rfind(|(it, _)| *it <= spot);
+            let sides = chart.sides.iter().rfind(|(it, _)| it.column <= spot.column);
             let cuts = sides
                 .map(|(_, it)| frame.partitions(it))
                 .unwrap_or_default();
@@ -236,7 +235,7 @@ impl Sheet<'_> {
                 ],
             };
         }
-        let known = arrow.known_before(frame.window.end)?;
+        let known = arrow.known_by(frame.horizon())?;
         let hue = match (&arrow.message, chart.columns[known.column].subject) {
             (_, subject @ Subject::NewLeaderAck) if end.is_some() => subject.hue(),
             (Some(message), _) => message_name(&message.payload).1,
@@ -246,7 +245,7 @@ impl Sheet<'_> {
             corners,
             fate: end.map(|(_, fate)| fate),
             hue,
-            weight: match known.column >= self.fresh {
+            weight: match self.is_fresh(known) {
                 _ if arrow.is_minor => "chart-thin",
                 true => "chart-thick",
                 false => "",
@@ -263,7 +262,7 @@ impl Sheet<'_> {
         all: &[(usize, ArrowShape)],
     ) {
         let (frame, words) = (self.frame, self.frame.scale.words);
-        let column = |it: &Arrow| it.end_before(frame.window.end).map(|(it, _)| it.column);
+        let column = |it: &Arrow| it.end_by(frame.horizon()).map(|(it, _)| it.column);
         let others = all.iter().map(|(index, _)| &words.chart.arrows[*index]);
         let mates = others.filter(|it| column(it) == column(arrow));
         let shares =
@@ -347,7 +346,7 @@ impl Sheet<'_> {
             );
             self.taken.push(place);
             let group = self.group(format!("chart/held{index}"), c);
-            self.add_above(group, self.appearance(since.column, place.x));
+            self.add_above(group, self.appearance(since, place.x));
         }
     }
 }

@@ -1,16 +1,17 @@
 //! Reads from each step of a run what a chart draws of it. `placing` then finds the columns.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use litemap::LiteMap;
 use zablab_sim::protocol::zab::election::Vote;
-use zablab_sim::protocol::zab::{Packet, state};
+use zablab_sim::protocol::zab::state;
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket};
 use zablab_sim::world::client::{Client, ClientState};
 use zablab_sim::world::{
     Actor, Cause, End, Host, Invocation, Message, Outcome, Payload, Step, World,
 };
-use zablab_store::base::{ClientId, ServerId};
+use zablab_store::base::{ClientId, ServerId, StepId};
 use zablab_store::model::{Record, ReplyBody, Request, TxnBody, Zxid};
 use zablab_store::phrase::ToPhrase;
 
@@ -27,7 +28,7 @@ use crate::facts::votes::VoteComparison;
 use crate::facts::writes::Writes;
 use crate::stage::draw::StageIcon;
 use crate::stage::facts::reader;
-use crate::stage::facts::sends::is_worth_drawing;
+use crate::stage::facts::sends::{is_vote, is_worth_drawing};
 use crate::stage::facts::state::ShownRole;
 use crate::stage::facts::transfer;
 use crate::telling::moves::acts;
@@ -87,6 +88,8 @@ struct ServerNotes {
     catch_up: Option<&'static str>,
     /// The newest record that no fsync has covered.
     unforced: Option<Zxid>,
+    /// The step in which UPTODATE arrived. The ACK that answers it has no effect.
+    up_to_date: Option<StepId>,
 }
 
 /// What has to be remembered between steps to tell what each one changes.
@@ -96,8 +99,8 @@ pub(super) struct EventReader {
     /// The length of each client's history.
     calls: LiteMap<ClientId, usize>,
     cuts: Vec<(End, End)>,
-    /// The ids of the messages that a fault has held up.
-    held: Vec<u64>,
+    /// The messages that a fault has hit, by their ids, until they arrive.
+    held: BTreeMap<u64, Arc<Message>>,
     history: History,
     events: Vec<Event>,
 }
@@ -110,7 +113,7 @@ impl EventReader {
             looks: LiteMap::new(),
             calls: LiteMap::new(),
             cuts: world.cuts().collect(),
-            held: Vec::new(),
+            held: BTreeMap::new(),
             history: History::default(),
             events: vec![Event::Sides(cover::groups(world))],
         };
@@ -178,20 +181,35 @@ impl EventReader {
                 self.events.push(Event::Lost(Arc::clone(message)));
             }
         }
+        if let Cause::Delivered(message) = &step.cause {
+            self.held.remove(&message.id);
+        }
+        if is_global {
+            self.note_unread(world);
+        }
         std::mem::take(&mut self.events)
+    }
+
+    /// What a frozen server has not read is lost when it stops, although no outcome says so.
+    fn note_unread(&mut self, world: &World) {
+        let unread = self.held.extract_if(.., |id, message| {
+            matches!(message.to, End::Server(to) if !world.host(to).is_up())
+                && !world.in_flight().any(|it| it.id == *id)
+        });
+        self.events.extend(unread.map(|(_, it)| Event::Lost(it)));
     }
 
     /// Votes and CONNECTs are repeated until one gets through, so the loss of one matters only if a
     /// fault was aimed at it.
     fn has_fate_drawn(&self, message: &Message) -> bool {
         let is_repeated = matches!(message.payload.word(), "notification" | "connect");
-        self.held.contains(&message.id) || is_worth_drawing(message) && !is_repeated
+        self.held.contains_key(&message.id) || is_worth_drawing(message) && !is_repeated
     }
 
     fn note_cause(&mut self, step: &Step, world: &World) {
         let lane = step.actor.end().map(Lane::from);
         match &step.cause {
-            Cause::Delivered(message) if subjects::candidate(message).is_none() => {
+            Cause::Delivered(message) if !is_vote(message) => {
                 self.note_arrival(message, step, world);
             }
             Cause::Dropped(message) if self.has_fate_drawn(message) => {
@@ -242,9 +260,15 @@ impl EventReader {
                     it.status().phase != state::Phase::Broadcast && !it.is_read_only()
                 })
         };
+        let answers_up_to_date = |id| {
+            self.servers
+                .get(&id)
+                .is_some_and(|it| it.up_to_date == Some(message.step))
+        };
         let is_noise = !is_worth_drawing(message)
+            || word == "ack" && matches!(message.from, End::Server(id) if answers_up_to_date(id))
             || matches!(message.to, End::Server(id) if is_turned_away(id));
-        if is_noise && !self.held.contains(&message.id) {
+        if is_noise && !self.held.contains_key(&message.id) {
             return;
         }
         let (mut subject, detail) = subjects::of_message(message);
@@ -254,7 +278,11 @@ impl EventReader {
             false => ArrivalWeight::Usual,
         };
         if let End::Server(id) = message.to {
-            let catch_up = &mut self.server(id).catch_up;
+            let notes = self.server(id);
+            if word == "uptodate" {
+                notes.up_to_date = Some(step.id);
+            }
+            let catch_up = &mut notes.catch_up;
             match (word, *catch_up) {
                 ("diff" | "trunc" | "snap", _) => *catch_up = Some(word),
                 ("proposal" | "commit" | "inform", Some(first)) => {
@@ -277,7 +305,7 @@ impl EventReader {
         let earlier = std::mem::replace(&mut self.server(id).vote, vote);
         let changed = vote.filter(|it| earlier.map(|it| it.leader) != Some(it.leader));
         let arrived = match &step.cause {
-            Cause::Delivered(it) if subjects::candidate(it).is_some() => Some(it),
+            Cause::Delivered(it) if is_vote(it) => Some(it),
             _ => None,
         };
         let begins_round = decisions(step).any(|it| {
@@ -290,7 +318,7 @@ impl EventReader {
             self.server(id).undrawn.clear();
         }
         match arrived {
-            Some(message) if changed.is_some() || self.held.contains(&message.id) => {
+            Some(message) if changed.is_some() || self.held.contains_key(&message.id) => {
                 let compared = changed.zip(earlier);
                 let compared = compared.map(|(a, b)| VoteComparison::of(a, b, world.config()));
                 let reason = compared.filter(|it| it.holds()).map(|it| it.by);
@@ -335,6 +363,9 @@ impl EventReader {
                     self.draw_votes(id, Subject::Leads(*leader), *leader);
                 }
                 Decision::Elected { leader, .. } | Decision::SkippedElection { leader } => {
+                    if arrived.is_some() && *leader != id {
+                        self.draw_votes(id, Subject::Leads(*leader), *leader);
+                    }
                     let subject = Subject::Elected(*leader);
                     let event = Event::Acts(Some(lane), subject, Detail::None);
                     self.events.push(event);
@@ -386,13 +417,17 @@ impl EventReader {
             Outcome::Effect(Effect::Apply(record)) => Some((index, applied_value(record)?)),
             _ => None,
         });
+        // The messages of a step leave behind all its signs.
+        let mut sends = Vec::new();
         for (index, outcome) in step.outcomes.iter().enumerate() {
             match (outcome, step.actor) {
                 (Outcome::Sent(message) | Outcome::Lost(message), _) if message.step == step.id => {
                     self.show_outdated_value(message, step, writes);
-                    self.events.push(Event::Sends(Arc::clone(message)));
+                    sends.push(Event::Sends(Arc::clone(message)));
                 }
-                (Outcome::Struck { message, .. }, _) => self.held.push(message.id),
+                (Outcome::Struck { message, .. }, _) => {
+                    _ = self.held.insert(message.id, Arc::clone(message))
+                }
                 (
                     Outcome::Unknown { client, entries } | Outcome::Expired { client, entries },
                     _,
@@ -429,11 +464,13 @@ impl EventReader {
                 _ => {}
             }
         }
+        self.events.append(&mut sends);
         for incident in incidents {
             if let Incident::Struck(fault, message) = incident
                 && !fault.is_loss()
                 && *fault != MessageFault::Cut
             {
+                self.held.insert(message.id, Arc::clone(message));
                 self.events.push(Event::Held(Arc::clone(message), *fault));
             }
         }
@@ -459,6 +496,13 @@ impl EventReader {
             Decision::Truncated { .. } => {
                 let sign = SignKind::Icon(StageIcon::Scissors, "hue-loss");
                 self.events.push(Event::Shows(lane, sign));
+            }
+            Decision::DroppedLearner { learner, .. } => {
+                self.act(
+                    Some(lane),
+                    Action::Drop,
+                    Detail::Lanes(vec![Lane::Server(*learner)]),
+                );
             }
             Decision::SnapshotBegun { walk: true, .. } => {
                 self.act(Some(lane), Action::Snapshot, Detail::None);
@@ -590,10 +634,4 @@ fn applied_value(record: &Record) -> Option<ZnodeValue> {
         data,
         age: ValueAge::Applied,
     })
-}
-
-/// Whether a vote arrives in the step.
-pub(super) fn is_vote_arrival(step: &Step) -> bool {
-    matches!(&step.cause, Cause::Delivered(it)
-        if matches!(it.payload, Payload::Peer(Packet::Notification { .. })))
 }

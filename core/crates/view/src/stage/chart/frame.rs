@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use zablab_store::base::Order;
 
-use super::model::{Chart, Column, Lane, Run, Spot, Subject};
+use super::model::{Chart, Column, Horizon, Lane, Run, Spot, Subject};
 use super::subjects::ChartWords;
 use super::{requests, signs};
 use crate::Lang;
@@ -53,6 +53,8 @@ pub(super) struct PlacedColumn {
 pub(super) struct Frame<'a> {
     pub(super) scale: Scale<'a>,
     pub(super) window: Range<usize>,
+    /// The number of moves that are shown.
+    pub(super) moves: usize,
     pub(super) columns: Vec<PlacedColumn>,
     /// From top to bottom, each with its y.
     pub(super) lanes: Vec<(Lane, f32)>,
@@ -238,7 +240,7 @@ impl<'a> Frame<'a> {
     /// The lanes begin at `top`. Without a `height`, the picture takes as much as reads well.
     pub(super) fn new(
         scale: Scale<'a>,
-        window: Range<usize>,
+        (window, moves): (Range<usize>, usize),
         (top, height): (f32, Option<f32>),
     ) -> Self {
         let mut x = scale.left;
@@ -272,12 +274,20 @@ impl<'a> Frame<'a> {
         Self {
             scale,
             window,
+            moves,
             columns,
             lanes: lanes.into_iter().zip(ys).collect(),
             pitch,
             top,
             height: height.unwrap_or(top + pitch * count + FOOTER),
             missing_clients,
+        }
+    }
+
+    pub(super) const fn horizon(&self) -> Horizon {
+        Horizon {
+            column: self.window.end,
+            moves: self.moves,
         }
     }
 
@@ -307,7 +317,9 @@ impl<'a> Frame<'a> {
 
     /// Whether what happens at a spot is drawn.
     pub(super) fn shows(&self, spot: Spot) -> bool {
-        self.window.contains(&spot.column) && !self.scale.chart().columns[spot.column].is_omitted
+        spot.column >= self.window.start
+            && self.horizon().has(spot)
+            && !self.scale.chart().columns[spot.column].is_omitted
     }
 
     /// The columns that take room, each with its index.

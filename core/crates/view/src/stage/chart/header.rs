@@ -3,7 +3,7 @@
 
 use super::controls::ChartColumn;
 use super::frame::{BANDS, HEADER, LINE};
-use super::model::{Arrow, Band, Subject};
+use super::model::{Arrow, Band, ChartMove, Subject};
 use super::sheet::{PieceTiming, Sheet};
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
@@ -24,7 +24,7 @@ struct BandRun {
 
 impl Sheet<'_> {
     /// The runs of columns in one phase. Where a phase has no room for its name, its episode is named.
-    fn band_runs(&self) -> Vec<BandRun> {
+    fn band_runs(&self, is_present: bool) -> Vec<BandRun> {
         let (frame, mut runs) = (self.frame, Vec::<BandRun>::new());
         for (first, column, placed) in frame.drawn_columns() {
             let (left, right) = (placed.x, placed.x + placed.width);
@@ -48,8 +48,12 @@ impl Sheet<'_> {
         let mut joined = Vec::new();
         let mut index = 0;
         for episode in runs.chunk_by_mut(|a, b| a.band.0 == b.band.0) {
-            // The first band may have scrolled partly out.
-            let is_cut = |nth: usize| index + nth == 0 && count > 1 && frame.window.start > 0;
+            // The edges of the window may cut a band, but the present one must have a name.
+            let is_cut = |nth: usize| match index + nth {
+                _ if count == 1 => false,
+                0 => frame.window.start > 0,
+                nth => nth + 1 == count && !is_present,
+            };
             let mut all = episode.iter().enumerate();
             let fits = all.all(|(nth, it)| is_cut(nth) || it.right - it.left >= needed(it));
             index += episode.len();
@@ -68,12 +72,15 @@ impl Sheet<'_> {
 
     /// `is_present` says whether the last band is the one that the reader is in.
     pub(super) fn draw_bands(&mut self, is_present: bool) {
-        let (frame, runs) = (self.frame, self.band_runs());
+        let (frame, runs) = (self.frame, self.band_runs(is_present));
         let mut back = Canvas::default();
-        let fresh = frame.drawn_columns().find(|it| it.0 >= self.fresh);
-        if let Some((_, _, first)) = fresh {
-            let (top, width) = (HEADER - 2.0, frame.end() - first.x);
-            let place = area(first.x, top, width, frame.bottom() + 8.0 - top);
+        let fresh = frame
+            .drawn_columns()
+            .filter(|it| self.fresh.contains(&it.0));
+        let fresh: Vec<_> = fresh.map(|(_, _, it)| (it.x, it.x + it.width)).collect();
+        for part in fresh.chunk_by(|a, b| b.0 - a.1 < 0.5) {
+            let (left, right, top) = (part[0].0, part[part.len() - 1].1, HEADER - 2.0);
+            let place = area(left, top, right - left, frame.bottom() + 8.0 - top);
             back.rect(place, 4.0, "chart-fresh");
         }
         for (nth, run) in runs.iter().enumerate() {
@@ -106,7 +113,8 @@ impl Sheet<'_> {
                 class,
             );
             let group = self.group(format!("chart/band{}", run.first), c);
-            self.add_above(group, self.appearance(run.first, run.left));
+            let entry = frame.scale.chart().entry(run.first);
+            self.add_above(group, self.appearance(entry, run.left));
         }
         let group = self.group("chart/back".to_owned(), back);
         self.add_below(group, PieceTiming::Always);
@@ -130,7 +138,7 @@ impl Sheet<'_> {
             let below = quiet.shortened(room, &detail);
             c.centered(point(x, y + LINE), &below, quiet, "text-quiet");
             let group = self.group(format!("chart/heading{index}"), c);
-            self.add_above(group, self.appearance(index, placed.x));
+            self.add_above(group, self.appearance(scale.chart().entry(index), placed.x));
             if !is_break && column.subject != Subject::Start {
                 self.picture.controls.columns.push(ChartColumn {
                     name: format!("{name} {detail}").trim_end().to_owned(),
@@ -144,25 +152,29 @@ impl Sheet<'_> {
         }
     }
 
-    /// Numbers the moves from `first` on, each above its first column in the window.
+    /// Numbers the moves from `first` on, each above the first column to which it adds something.
     pub(super) fn draw_numbers(&mut self, first: usize) {
-        let (frame, mut c, mut last) = (self.frame, Canvas::default(), None);
-        for (_, column, placed) in frame.drawn_columns().filter(|it| it.1.of_move >= first) {
-            let y = HEADER + NUMBERS / 2.0 - 1.0;
-            let is_first = last.replace(column.of_move) != Some(column.of_move);
-            let left = placed.x + if is_first { 4.0 } else { -4.0 };
-            let ends = [point(left, y), point(placed.x + placed.width - 4.0, y)];
-            c.line(&ends, "connection");
-            if is_first {
-                let (number, font) = ((column.of_move + 1 - first).to_string(), bold(12.0));
-                let place = area(
-                    left - 2.0,
-                    y - 9.0,
-                    (font.width(&number) + 6.0).max(18.0),
-                    18.0,
-                );
+        let (frame, mut c, font) = (self.frame, Canvas::default(), bold(12.0));
+        let moves = &frame.scale.chart().moves[first..=frame.moves];
+        for (index, column, placed) in frame.drawn_columns() {
+            let begins = |it: &ChartMove| it.columns.first() == Some(&index);
+            let mut numbers: Vec<usize> = (1..)
+                .zip(moves)
+                .filter(|it| begins(it.1))
+                .map(|it| it.0)
+                .collect();
+            // A move that goes on from the row above is numbered again.
+            if numbers.is_empty() && index == frame.window.start {
+                numbers.extend((column.of_move + 1).checked_sub(first).filter(|it| *it > 0));
+            }
+            let all = Vec::from_iter(numbers.iter().map(usize::to_string));
+            let short = all.first().map(|it| format!("{it}…")).unwrap_or_default();
+            let text = font.fitting(placed.width - 8.0, &[all.join(", "), short]);
+            if !text.is_empty() {
+                let center = point(placed.x + placed.width / 2.0, HEADER + NUMBERS / 2.0 - 1.0);
+                let place = Area::around(center, (font.width(&text) + 7.0).max(18.0), 18.0);
                 c.rect(place, 9.0, "fill-ink");
-                c.centered(place.center(), &number, font, "text-reverse");
+                c.centered(center, &text, font, "text-reverse");
             }
         }
         let group = self.group("chart/numbers".to_owned(), c);
@@ -192,15 +204,15 @@ impl Sheet<'_> {
         let (frame, chart) = (self.frame, self.frame.scale.chart());
         let (lang, mut c) = (frame.scale.words.lang, Canvas::default());
         let font = regular(frame.scale.font.min(13.0));
-        let mut columns = frame.drawn_columns().map(|it| it.1.of_move);
-        let first = columns.next().unwrap_or_default();
-        let moves = first..=columns.last().unwrap_or(first);
+        let opened = frame.drawn_columns().next().map_or(0, |it| it.1.of_move);
+        let next = chart
+            .columns
+            .get(frame.window.end)
+            .map(|it| it.of_move.saturating_sub(1));
+        let moves = opened..=next.unwrap_or(usize::MAX).min(frame.moves).max(opened);
         let all: usize = chart.moves[moves.clone()].iter().map(|it| it.votes).sum();
         let is_drawn = |it: &&Arrow| {
-            it.is_arrived_vote()
-                && it
-                    .end
-                    .is_some_and(|(end, _)| moves.contains(&chart.columns[end.column].of_move))
+            it.is_arrived_vote() && it.end.is_some_and(|(end, _)| moves.contains(&end.of_move))
         };
         let drawn = chart.arrows.iter().filter(is_drawn).count();
         let is_of_votes = |it: Subject| matches!(it, Subject::Vote(_) | Subject::Quorum(_));

@@ -5,7 +5,7 @@ use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
 use super::frame::Frame;
-use super::model::{Lane, LaneLook, Spot, Subject};
+use super::model::{Horizon, Lane, LaneLook, Spot, Subject};
 use super::sheet::{PieceTiming, Sheet};
 use crate::stage::draw::{ServerToken, Shape};
 use crate::stage::facts::state::{ShownRole, State};
@@ -19,8 +19,8 @@ impl Frame<'_> {
     /// and ends there.
     fn stretches<'t, T>(&self, changes: &'t [(Spot, T)]) -> Vec<(f32, f32, &'t T)> {
         let first = changes.partition_point(|(it, _)| it.column < self.window.start);
-        let end = changes.partition_point(|(it, _)| it.column < self.window.end);
-        let stretches = (first.saturating_sub(1)..end).map(|index| {
+        let end = changes.partition_point(|(it, _)| self.horizon().has(*it));
+        let stretches = (first.min(end).saturating_sub(1)..end).map(|index| {
             let (from, what) = &changes[index];
             let to = changes[..end].get(index + 1).map(|(it, _)| self.x(*it));
             let from = if index == 0 {
@@ -46,13 +46,13 @@ impl Frame<'_> {
         parted.map(|pair| pair[0].1.midpoint(pair[1].1)).collect()
     }
 
-    /// The names on the left, as the servers and clients are at `spot`. `state` has what a lane
-    /// does not show, and `is_now` says whether it is the state at that spot.
-    pub(super) fn names(&self, spot: Spot, state: &State, is_now: bool) -> Vec<Mark> {
+    /// The names on the left, as the servers and clients are at `horizon`. `state` has what a lane
+    /// does not show, and `is_now` says whether it is the state there.
+    pub(super) fn names(&self, horizon: Horizon, state: &State, is_now: bool) -> Vec<Mark> {
         let (scale, chart) = (&self.scale, self.scale.chart());
         let (size, room) = (within(self.pitch * 0.62, 21.0, 36.0), scale.left - 10.0);
         let mark = |&(lane, y): &(Lane, f32)| {
-            let (look, center) = (chart.look(lane, spot), point(1.0 + room / 2.0, y));
+            let (look, center) = (chart.look(lane, horizon), point(1.0 + room / 2.0, y));
             let (owner, place, shape, data) = match lane {
                 Lane::Server(id) => {
                     let server = state.server(id)?;
@@ -189,7 +189,8 @@ impl Sheet<'_> {
                     _ => continue,
                 };
                 if font.width(text) + 8.0 < to - from {
-                    let center = [(from.midpoint(to), y)];
+                    // Messages leave a client's lane at the end of such a stretch.
+                    let center = [(from.midpoint(to).min(from + font.width(text)), y)];
                     self.caption(&mut c, &center, &[text.to_owned()], (font, class));
                 }
             }

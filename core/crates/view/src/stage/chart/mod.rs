@@ -45,7 +45,7 @@ use super::story::StageLayout;
 use super::{Animation, Shot, Table};
 use crate::Lang;
 use frame::{Frame, HEADER, Scale};
-use model::Spot;
+use model::Horizon;
 use sheet::{FADE, Sheet};
 use subjects::ChartWords;
 
@@ -103,11 +103,11 @@ impl<'a> ShotChart<'a> {
     }
 
     pub(super) fn motion_ms(&self) -> f32 {
-        sheet::motion_ms(self.columns(1).len())
+        sheet::motion_ms(self.chart.moves[self.moves].columns.len())
     }
 
     pub(super) fn table(&self, lang: Lang) -> Table {
-        self.words(lang).messages(self.columns(0).end)
+        self.words(lang).messages(self.moves)
     }
 
     /// The picture begins with the column `first`, or else ends with the present move.
@@ -120,24 +120,33 @@ impl<'a> ShotChart<'a> {
         let zoom = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
         let zoom = (zoom.min(width / WIDTH_MIN)).min(height / self.min_height(WIDTH_MIN));
         let scale = Scale::of(self.words(lang), width / zoom);
-        let (kept, fresh) = (self.columns(MOVES_KEPT), self.columns(1));
+        let (kept, opened) = (self.columns(MOVES_KEPT), self.columns(1));
+        let fresh = &self.chart.moves[self.moves].columns[..];
         // A script opens on the end of its set-up, with a chart that is still empty.
         let start = self
             .chart
             .first_column(self.moves + usize::from(self.shot.is_still()));
         let newest = scale.last_of(start.max(kept.start)..kept.end);
-        let scrolled = first.filter(|it| *it < newest.start);
-        let window = match scrolled {
+        // A move that only adds to older columns brings them into view.
+        let older = fresh
+            .first()
+            .copied()
+            .filter(|_| opened.is_empty() && !self.shot.is_still());
+        let window = match first.or(older).filter(|it| *it < newest.start) {
             Some(first) => scale.first_of(first.max(kept.start)..kept.end),
             None => newest,
         };
-        let frame = Frame::new(scale, window.clone(), (HEADER, Some(height / zoom)));
+        let frame = Frame::new(
+            scale,
+            (window.clone(), self.moves),
+            (HEADER, Some(height / zoom)),
+        );
         let highlighted = self.shot.presentation.highlighted.as_deref();
         let is_highlighted = |step| highlighted.is_none_or(|it| it.contains(&step));
         let mut sheet = self.sheet(&frame, &is_highlighted);
-        sheet.fresh = fresh.start.max(1);
-        if scrolled.is_none() && !self.shot.is_still() {
-            let before = scale.last_of(start.min(fresh.start)..fresh.start);
+        sheet.fresh = if self.moves > 0 { fresh } else { &[] };
+        if first.is_none() && !self.shot.is_still() {
+            let before = scale.last_of(start.min(opened.start)..opened.start);
             let gone = before.start..window.start.min(before.end);
             sheet.animate(gone.map(|it| scale.width(it)).sum());
         }
@@ -161,8 +170,7 @@ impl<'a> ShotChart<'a> {
         Sheet {
             frame,
             overlay: &self.shot.overlay,
-            fresh: usize::MAX,
-            known: self.columns(0).end,
+            fresh: &[],
             is_highlighted,
             picture: ChartPicture::default(),
             taken: Vec::new(),
@@ -175,17 +183,24 @@ impl<'a> ShotChart<'a> {
         let size = (scale.right + 2.0, frame.height);
         let mut plan = StagePlan::without_servers(size, zoom, scale.words.lang);
         plan.metrics.font = scale.font;
-        let names = |end: usize| {
-            let spot = Spot {
-                column: end.saturating_sub(1),
-                slot: usize::MAX,
+        let is_now = frame.window.end == self.columns(0).end;
+        let names = |moves: usize| {
+            let horizon = Horizon {
+                moves,
+                ..frame.horizon()
             };
-            let marks = frame.names(spot, &self.shot.after.state, end == sheet.known);
-            drawn(marks, &plan)
+            drawn(
+                frame.names(
+                    horizon,
+                    &self.shot.after.state,
+                    is_now && moves == self.moves,
+                ),
+                &plan,
+            )
         };
-        let after = names(frame.window.end);
-        let before = match sheet.moves(frame.window.end) {
-            true => names(sheet.fresh),
+        let after = names(self.moves);
+        let before = match sheet.is_animated() {
+            true => names(self.moves - 1),
             false => after.clone(),
         };
         let (mut changes, picture) = (paired(before, after), sheet.finish());
@@ -222,13 +237,20 @@ impl Shot {
         };
         let moves = moves.min(shown.moves);
         let mut rest = shown.columns(moves + usize::from(moves == shown.moves));
+        let own = &shown.chart.moves[shown.moves + 1 - moves..=shown.moves];
+        rest.start =
+            (own.iter().filter_map(|it| it.columns.first())).fold(rest.start, |a, b| a.min(*b));
         let width = (width as f32).max(WIDTH_MIN);
         let scale = Scale::for_columns(shown.words(lang), width, rest.clone());
         let mut rows = Vec::new();
         while !rest.is_empty() {
             let window = scale.first_of(rest.clone());
             rest.start = window.end;
-            let frame = Frame::new(scale, window, (HEADER + header::NUMBERS, None));
+            let frame = Frame::new(
+                scale,
+                (window, shown.moves),
+                (HEADER + header::NUMBERS, None),
+            );
             let mut sheet = shown.sheet(&frame, &|_| true);
             draw(&mut sheet, false);
             sheet.draw_numbers(shown.moves + 1 - moves);
@@ -240,9 +262,7 @@ impl Shot {
     /// The clients' requests for a screen reader, if the move is drawn as a chart.
     pub fn requests_table(&self, lang: Lang) -> Option<Table> {
         let shown = ShotChart::of(self)?;
-        shown
-            .words(lang)
-            .requests(shown.columns(0).end, &self.overlay)
+        shown.words(lang).requests(shown.moves, &self.overlay)
     }
 }
 

@@ -16,8 +16,7 @@ use crate::stage::draw::StageIcon;
 use crate::stage::facts::state::ShownRole;
 use crate::telling::moves::MovePosition;
 
-/// The chart of all moves of a stage. The picture after a move shows the columns up to that move's
-/// last, and whatever lies in them.
+/// The chart of all moves of a stage. The picture after a move leaves out what later moves add.
 #[derive(Debug, Default)]
 pub(crate) struct Chart {
     pub(super) columns: Vec<Column>,
@@ -39,8 +38,10 @@ pub(crate) struct Chart {
     pub(super) set_up: usize,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Debug, Default)]
 pub(super) struct ChartMove {
+    /// The columns to which the move adds something, in ascending order.
+    pub(super) columns: Vec<usize>,
     /// The number of columns up to and including this move.
     pub(super) end: usize,
     pub(super) position: MovePosition,
@@ -53,6 +54,15 @@ pub(super) struct ChartMove {
 pub(super) struct Spot {
     pub(super) column: usize,
     pub(super) slot: usize,
+    /// The move that draws what happens here. It may be later than the one that opened the column.
+    pub(super) of_move: usize,
+}
+
+/// How much of a chart is looked at: what lies before a column, after so many moves.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Horizon {
+    pub(super) column: usize,
+    pub(super) moves: usize,
 }
 
 /// The lanes are drawn in this order.
@@ -92,7 +102,7 @@ pub(super) struct Column {
     pub(super) subject: Subject,
     pub(super) detail: Detail,
     pub(super) band: Option<Band>,
-    /// The index in [`Chart::moves`].
+    /// The move that opens the column, as an index in [`Chart::moves`].
     pub(super) of_move: usize,
     pub(super) last_step: u64,
     pub(super) slots: Vec<Slot>,
@@ -125,7 +135,7 @@ pub(super) enum Run {
 /// An episode's kind, and the phase in it.
 pub(super) type Band = (EpisodeKind, Option<EpisodePhase>);
 
-/// What a column is about. Events of one move share a column if they have the same subject.
+/// What a column is about. Events share a column only if they have the same subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
     /// The state before the first move.
@@ -182,6 +192,8 @@ pub(super) enum Action {
     Backup,
     Restore,
     Expiry,
+    /// A leader drops followers.
+    Drop,
     Store,
 }
 
@@ -201,6 +213,13 @@ pub(super) enum Detail {
 }
 
 impl Detail {
+    /// Whether adding `other` would change nothing.
+    pub(super) fn covers(&self, other: &Self) -> bool {
+        let mut both = self.clone();
+        both.add(other.clone());
+        both == *self && both != Self::Mixed
+    }
+
     pub(super) fn add(&mut self, other: Self) {
         match (&mut *self, other) {
             (_, Self::None) => {}
@@ -259,6 +278,8 @@ pub(super) enum SignKind {
     Quorum(Quorum),
     Crown,
     Icon(StageIcon, &'static str),
+    /// The move is about this lane, but nothing else is drawn of it.
+    Dot,
 }
 
 #[derive(Clone, Debug)]
@@ -323,16 +344,32 @@ impl RequestEnd {
 }
 
 impl Chart {
-    /// How a lane looks at a spot.
-    pub(super) fn look(&self, lane: Lane, spot: Spot) -> Option<LaneLook> {
+    /// How a lane looks at the end of what is looked at.
+    pub(super) fn look(&self, lane: Lane, horizon: Horizon) -> Option<LaneLook> {
         let all = self.looks.get(&lane)?;
-        let known = all.partition_point(|(from, _)| *from <= spot);
+        let known = all.partition_point(|(from, _)| horizon.has(*from));
         Some(all[known.checked_sub(1)?].1)
+    }
+
+    /// The left edge of a column.
+    pub(super) fn entry(&self, column: usize) -> Spot {
+        Spot {
+            column,
+            slot: 0,
+            of_move: self.columns[column].of_move,
+        }
     }
 }
 
-impl Spot {
-    pub(super) const fn entry(column: usize) -> Self {
-        Self { column, slot: 0 }
+impl Horizon {
+    pub(super) const fn after(moves: usize) -> Self {
+        Self {
+            column: usize::MAX,
+            moves,
+        }
+    }
+
+    pub(super) const fn has(self, spot: Spot) -> bool {
+        spot.column < self.column && spot.of_move <= self.moves
     }
 }

@@ -1,8 +1,10 @@
-//! Gives each event a spot in a column of its move.
+//! Gives each event a spot in a column.
 //!
-//! An event joins an earlier column with its subject if it can, and otherwise opens a new one. Three
-//! rules limit that. Each lane keeps the order of its events, a message arrives after it was sent,
-//! and calls and replies keep their real order across all clients.
+//! An event joins an earlier column with its subject if it can, and otherwise opens a new one. So a
+//! late ACK or the last arrival of a broadcast stands with the others, although a later move tells
+//! it. Four rules limit that. Each lane keeps the order of its events, a message arrives after it
+//! was sent, nothing passes a fault or a wait, and calls and replies keep their real order across
+//! all clients.
 
 use std::sync::Arc;
 
@@ -20,18 +22,24 @@ use crate::facts::episodes::EpisodeKind;
 use crate::facts::incidents::MessageFault;
 use crate::telling::moves::MovePosition;
 
-/// How many of the newest columns an event may join.
-const LOOK_BACK: usize = 12;
+/// How many of the newest columns an event may join, and how many of these in earlier moves.
+const LOOK_BACK: (usize, usize) = (12, 4);
 /// A column takes no further event once this slot is used, so that it fits on a phone.
 const SLOTS_MAX: usize = 7;
 /// A move with many columns keeps this many at either end.
 const KEPT_COLUMNS: usize = 16;
 
+/// A band with the index of its episode.
+pub(super) type EpisodeBand = (usize, Band);
+
+/// The number of a step, its time and its band.
+type StepPlace = (u64, Instant, Option<EpisodeBand>);
+
 /// The events of one step.
 pub(super) struct StepEvents {
     pub(super) step: u64,
     pub(super) at: Instant,
-    pub(super) band: Option<Band>,
+    pub(super) band: Option<EpisodeBand>,
     /// Whether the move's sentence is about the step.
     pub(super) is_told: bool,
     pub(super) events: Vec<Event>,
@@ -42,10 +50,10 @@ pub(super) struct StepEvents {
 pub(super) struct MoveEvents {
     pub(super) steps: Vec<StepEvents>,
     pub(super) position: MovePosition,
-    pub(super) band: Option<Band>,
+    pub(super) band: Option<EpisodeBand>,
     pub(super) votes: usize,
-    /// If the move shows a timeout running down, the time at which it expires.
-    pub(super) waits_until: Option<Instant>,
+    /// The time of the first step that the move's sentence is about.
+    pub(super) at: Option<Instant>,
     /// The lanes that the move's sentence is about.
     pub(super) actors: Vec<Lane>,
 }
@@ -73,12 +81,17 @@ pub(super) struct Placer {
     /// A longer time between two events is drawn as a break.
     longest_gap: Duration,
     now: Instant,
-    /// The step whose events are being placed, with its time and band.
-    step: (u64, Instant, Option<Band>),
-    /// No event joins a column before this one.
+    /// The step whose events are being placed.
+    step: StepPlace,
+    /// The first column that the present move opens, and all those to which it has added something.
+    first: usize,
+    touched: Vec<usize>,
+    /// No event joins a column before this one, which follows the newest wait or fault.
     floor: usize,
-    /// The newest column that is a wait.
-    last_wait: usize,
+    /// The episode of the newest column.
+    episode: Option<usize>,
+    /// The spot of the newest cross, which the next one must not cover.
+    last_loss: Spot,
     lanes: LiteMap<Lane, LaneEnd>,
     departures: LiteMap<Departure, Spot>,
     /// The index of the newest arrow of each message.
@@ -113,11 +126,7 @@ impl Placer {
     /// The first call is for the state before the first move.
     pub(super) fn add_move(&mut self, shown: MoveEvents) {
         let first = self.chart.moves.last().map_or(0, |it| it.end);
-        self.floor = first;
-        if let Some(at) = shown.waits_until {
-            self.step = (self.step.0, at, shown.band);
-            self.note_wait();
-        }
+        self.first = first;
         let mut idle_votes = Vec::new();
         for it in shown.steps {
             self.step = (it.step, it.at, it.band.or(shown.band));
@@ -128,8 +137,9 @@ impl Placer {
                 }
             }
         }
-        if self.chart.columns.len() == first {
-            self.add_idle_move(idle_votes, shown.band, shown.actors);
+        if self.touched.is_empty() {
+            self.step = (self.step.0, shown.at.unwrap_or(self.now), shown.band);
+            self.add_idle_move(idle_votes, &shown.actors);
         }
         let own = &mut self.chart.columns[first..];
         if let Some(last) = own.len().checked_sub(KEPT_COLUMNS)
@@ -138,21 +148,19 @@ impl Placer {
             let middle = &mut own[KEPT_COLUMNS..last];
             middle.iter_mut().for_each(|it| it.is_omitted = true);
         }
+        self.touched.order();
         self.chart.moves.push(ChartMove {
+            columns: std::mem::take(&mut self.touched),
             end: self.chart.columns.len(),
             position: shown.position,
             votes: shown.votes,
         });
     }
 
-    /// Every move gets a column, so that a reader who steps always sees where its sentence belongs.
-    fn add_idle_move(
-        &mut self,
-        votes: Vec<((u64, Instant, Option<Band>), Arc<Message>)>,
-        band: Option<Band>,
-        actors: Vec<Lane>,
-    ) {
-        let count = self.chart.columns.len();
+    /// Every move draws something, so that a reader who steps sees where its sentence belongs. For a
+    /// timeout that runs down, that is the wait.
+    fn add_idle_move(&mut self, votes: Vec<(StepPlace, Arc<Message>)>, actors: &[Lane]) {
+        self.note_wait();
         for (step, message) in votes {
             self.step = step;
             let (subject, detail) = subjects::of_message(&message);
@@ -163,10 +171,12 @@ impl Placer {
                 weight: ArrivalWeight::Minor,
             });
         }
-        if self.chart.columns.len() == count {
-            self.step.2 = band;
-            let spot = self.place(None, Subject::Other, Detail::Lanes(actors.clone()));
-            self.chart.columns[spot.column].lanes = actors;
+        if self.touched.is_empty() {
+            self.place(None, Subject::Other, Detail::None);
+            for lane in actors {
+                self.place(Some(*lane), Subject::Other, Detail::Lanes(vec![*lane]));
+                self.show(*lane, SignKind::Dot);
+            }
         }
     }
 
@@ -194,7 +204,13 @@ impl Placer {
                     None => self.advance(lane, self.newest()),
                 };
                 let looks = self.chart.looks.entry(lane).or_default();
-                looks.push((spot, look));
+                looks.push((
+                    Spot {
+                        of_move: self.chart.moves.len(),
+                        ..spot
+                    },
+                    look,
+                ));
             }
             Event::Sides(sides) => self.chart.sides.push((self.newest(), sides)),
             Event::Calls(client, entry, asked) => {
@@ -203,7 +219,7 @@ impl Placer {
                 let after = self.last(lane).max(self.last_exchange);
                 let spot = match self.chart.moves.is_empty() {
                     true => Spot::default(),
-                    false => self.find(&[subject], after, 0),
+                    false => self.find((&[subject], &detail), after, 0),
                 };
                 self.last_exchange = self.occupy(Some(lane), spot, detail);
                 self.requests
@@ -220,8 +236,9 @@ impl Placer {
             Event::Copies(from, to, action, detail) => {
                 let subject = Subject::Action(action);
                 if !self.has_just(to, subject) || !self.has_just(from, subject) {
-                    let spot = self.find(&[subject], self.last(from).max(self.last(to)), 1);
-                    let start = self.advance(from, Spot::entry(spot.column));
+                    let after = self.last(from).max(self.last(to));
+                    let spot = self.find((&[subject], &detail), after, 1);
+                    let start = self.advance(from, self.chart.entry(spot.column));
                     self.occupy(Some(to), spot, detail);
                     self.add_arrow(None, (from, to), start).end = Some((spot, Fate::Arrives));
                     self.make_room(from, start, spot);
@@ -243,28 +260,62 @@ impl Placer {
     /// Whether the lane's last event is in this move, and in a column with this subject.
     fn has_just(&self, lane: Lane, subject: Subject) -> bool {
         let column = self.last(lane).column;
-        column >= self.floor && self.chart.columns[column].subject == subject
+        column >= self.floor.max(self.first) && self.chart.columns[column].subject == subject
     }
 
     /// The last slot of the last column.
     fn newest(&self) -> Spot {
         let column = self.chart.columns.len() - 1;
         let slot = self.chart.columns[column].slots.len() - 1;
-        Spot { column, slot }
+        self.spot(column, slot)
+    }
+
+    const fn spot(&self, column: usize, slot: usize) -> Spot {
+        Spot {
+            column,
+            slot,
+            of_move: self.chart.moves.len(),
+        }
+    }
+
+    /// The band of a new column. The phases of an episode never go back, although a straggler may
+    /// belong to an earlier one.
+    fn band(&mut self, subject: Subject) -> Option<Band> {
+        let before = self.chart.columns.last().and_then(|it| it.band);
+        let (episode, (kind, phase)) = match (subject, before) {
+            (Subject::Wait(_) | Subject::NoAnswer, Some(_)) => return before,
+            _ if subject.is_of_session() => return Some((EpisodeKind::Session, None)),
+            _ => self.step.2?,
+        };
+        let is_same = self.episode.replace(episode) == Some(episode);
+        let reached = before
+            .filter(|it| is_same && it.0 == kind)
+            .and_then(|it| it.1);
+        let own = subject
+            .phase()
+            .filter(|it| kind.phases().contains(it))
+            .or(phase);
+        Some(match (kind, subject) {
+            // A read is too short for two bands.
+            (EpisodeKind::Read, _) => (kind, None),
+            // A leader may answer before its followers hear of the commit, or have its own record on disk
+            // before they get it.
+            (EpisodeKind::Write, Subject::Packet("proposal" | "commit") | Subject::Reply(..)) => {
+                (kind, own)
+            }
+            _ => (kind, own.max(reached)),
+        })
     }
 
     fn open(&mut self, subject: Subject) -> usize {
-        let before = self.chart.columns.last().and_then(|it| it.band);
-        let band = match (subject, self.step.2) {
-            (Subject::Wait(_), own) => before.or(own),
-            // A read is too short for two bands.
-            (_, Some((EpisodeKind::Read, _))) => Some((EpisodeKind::Read, None)),
-            (_, Some((kind, phase))) => {
-                let own = subject.phase().filter(|it| kind.phases().contains(it));
-                Some((kind, own.or(phase)))
-            }
-            (_, None) => None,
-        };
+        let band = self.band(subject);
+        if matches!(
+            subject,
+            Subject::Wait(_) | Subject::Down(_) | Subject::Action(_)
+        ) {
+            self.floor = self.chart.columns.len();
+        }
+        self.touched.push(self.chart.columns.len());
         self.chart.columns.push(Column {
             subject,
             detail: Detail::None,
@@ -283,34 +334,46 @@ impl Placer {
         let at = self.step.1.max(self.now);
         let gap = at.since(std::mem::replace(&mut self.now, at));
         if gap > self.longest_gap {
-            self.last_wait = self.open(Subject::Wait(gap));
-            self.floor = self.last_wait + 1;
+            self.open(Subject::Wait(gap));
         }
     }
 
     /// The first free spot behind `after` in a column with one of `subjects`, or else in a new column
     /// with the first of them. Its slot is at least `least`.
-    fn find(&mut self, subjects: &[Subject], after: Spot, least: usize) -> Spot {
+    fn find(
+        &mut self,
+        (subjects, detail): (&[Subject], &Detail),
+        after: Spot,
+        least: usize,
+    ) -> Spot {
         self.note_wait();
         let columns = &self.chart.columns;
-        let first = (self.floor.max(after.column)).max(columns.len().saturating_sub(LOOK_BACK));
-        let joined = (first..columns.len()).find_map(|column| {
+        let earliest = match subjects[0].may_straggle() {
+            true => self.first.saturating_sub(LOOK_BACK.1),
+            false => self.first,
+        };
+        let first = (self.floor.max(after.column).max(earliest))
+            .max(columns.len().saturating_sub(LOOK_BACK.0));
+        let joined = (first..columns.len()).find_map(|index| {
             // Calls that follow each other at once share the left edge.
-            let is_behind = column == after.column && (least, after.slot) != (0, 0);
-            let slot = if is_behind { after.slot + 1 } else { least };
-            (subjects.contains(&columns[column].subject) && slot <= SLOTS_MAX)
-                .then_some(Spot { column, slot })
+            let is_behind = index == after.column && (least, after.slot) != (0, 0);
+            let (column, slot) = (
+                &columns[index],
+                if is_behind { after.slot + 1 } else { least },
+            );
+            // The heading of an earlier move must not tell what comes later.
+            let fits = subjects.contains(&column.subject)
+                && (index >= self.first || column.detail.covers(detail));
+            (fits && slot <= SLOTS_MAX).then_some((index, slot))
         });
-        joined.unwrap_or_else(|| Spot {
-            column: self.open(subjects[0]),
-            slot: least,
-        })
+        let (column, slot) = joined.unwrap_or_else(|| (self.open(subjects[0]), least));
+        self.spot(column, slot)
     }
 
     /// Moves the end of a lane to `spot`, unless it is further on. Returns that end.
     fn advance(&mut self, lane: Lane, spot: Spot) -> Spot {
         let own = self.lanes.entry(lane).or_default();
-        let entry = own.last.max(Spot::entry(spot.column));
+        let entry = own.last.max(self.chart.entry(spot.column));
         for departure in own.unplaced.drain(..) {
             self.departures.insert(departure, entry);
         }
@@ -320,6 +383,16 @@ impl Placer {
 
     /// Records that an event of the present step is at `spot`.
     fn occupy(&mut self, lane: Option<Lane>, spot: Spot, detail: Detail) -> Spot {
+        let spot = self.spot(spot.column, spot.slot);
+        if !self
+            .touched
+            .iter()
+            .rev()
+            .take(2 * LOOK_BACK.0)
+            .any(|it| *it == spot.column)
+        {
+            self.touched.push(spot.column);
+        }
         let column = &mut self.chart.columns[spot.column];
         column.detail.add(detail);
         column.last_step = column.last_step.max(self.step.0);
@@ -350,7 +423,7 @@ impl Placer {
         if subject == Subject::NoAnswer {
             after = after.max(self.last_exchange);
         }
-        let spot = self.find(&[subject], after, 1);
+        let spot = self.find((&[subject], &detail), after, 1);
         self.occupy(lane, spot, detail)
     }
 
@@ -369,7 +442,7 @@ impl Placer {
         if is_taken || spot.slot == 0 || matches!(kind, SignKind::Value(_)) {
             spot.slot += 1;
         }
-        self.occupy(Some(lane), spot, Detail::None);
+        let spot = self.occupy(Some(lane), spot, Detail::None);
         let slot = &mut self.chart.columns[spot.column].slots[spot.slot];
         slot.signs.push(self.chart.signs.len());
         self.chart.signs.push(Sign {
@@ -403,11 +476,11 @@ impl Placer {
         let can_wait = matches!(lane, Lane::Server(_))
             && sent == self.last(lane)
             && sent.column + 1 < column
-            && sent.column > self.last_wait;
+            && sent.column > self.floor;
         if !is_unplaced && !can_wait {
             return sent;
         }
-        let start = self.advance(lane, Spot::entry(column));
+        let start = self.advance(lane, self.chart.entry(column));
         self.departures.insert(key, start);
         start
     }
@@ -487,7 +560,7 @@ impl Placer {
             after = after.max(self.last_exchange);
             subjects.extend(self.open_read(client));
         }
-        let spot = self.find(&subjects, after, 1);
+        let spot = self.find((&subjects, &arrival.detail), after, 1);
         let column = &self.chart.columns[spot.column];
         let is_quorum = |it: &usize| matches!(self.chart.signs[*it].kind, SignKind::Quorum(_));
         let mut earlier = column.slots.iter().take(spot.slot).flat_map(|it| &it.signs);
@@ -500,7 +573,7 @@ impl Placer {
 
     /// The subject of a client's last call, if that is a read. Its answer may share its column.
     fn open_read(&self, client: ClientId) -> Option<Subject> {
-        let mut newest = self.chart.requests.iter().rev().take(LOOK_BACK);
+        let mut newest = self.chart.requests.iter().rev().take(LOOK_BACK.0);
         let request = &newest.find(|it| it.client == client)?.asked.request;
         (!request.is_write()).then(|| Subject::Request(request.word()))
     }
@@ -509,7 +582,7 @@ impl Placer {
         if self.arrow_of(&message).is_some() {
             return;
         }
-        if self.chart.columns.len() <= self.floor {
+        if self.touched.is_empty() {
             let (subject, detail) = subjects::of_message(&message);
             self.place(None, subject, detail);
         }
@@ -524,8 +597,12 @@ impl Placer {
             return;
         }
         let (subject, detail) = subjects::of_message(&message);
-        let spot = self.find(&[subject], self.sent_after(&message), 1);
-        self.occupy(None, spot, detail);
+        let mut after = self.sent_after(&message);
+        if self.chart.columns[self.last_loss.column].subject == subject {
+            after = after.max(self.last_loss);
+        }
+        let spot = self.find((&[subject], &detail), after, 1);
+        self.last_loss = self.occupy(None, spot, detail);
         self.take_part(message.to.into(), spot.column);
         self.end_arrow(message, spot, Fate::Lost);
     }
@@ -536,6 +613,7 @@ impl Placer {
             Some(spot) => spot,
             None => self.place(Some(lane), Subject::NoAnswer, Detail::None),
         };
+        let spot = self.spot(spot.column, spot.slot);
         self.last_exchange = spot;
         let Some(&index) = self.requests.get(&(client, entry)) else {
             return;

@@ -7,12 +7,13 @@ use zablab_sim::history::Timeline;
 use zablab_sim::world::{Actor, Cause, RequestOutcome, Step, World};
 use zablab_store::base::{Duration, StepId};
 
-use super::events::{Event, EventReader, is_vote_arrival};
-use super::model::{Band, Chart, Lane, SignKind, Subject, ValueAge, ZnodeValue};
-use super::placing::{MoveEvents, Placer, StepEvents};
+use super::events::{Event, EventReader};
+use super::model::{Chart, Lane, SignKind, Subject, ValueAge, ZnodeValue};
+use super::placing::{EpisodeBand, MoveEvents, Placer, StepEvents};
 use crate::facts::episodes::Episodes;
 use crate::facts::incidents::FactTracker;
 use crate::facts::writes::{Notes, Writes};
+use crate::stage::facts::sends::is_vote;
 use crate::stage::story::Story;
 use crate::telling::moves::{self, Move, MoveKind, MovePosition};
 use crate::words::value;
@@ -37,7 +38,7 @@ impl Chart {
         let start = walk.world().clone();
         let (mut reader, initial) = EventReader::new(&start);
         let mut tracker = FactTracker::new(timeline, None, &start);
-        let mut shown = ShownSteps::new(timeline, moves, span, episodes);
+        let mut shown = ShownSteps::new(moves, span, episodes);
         while walk.at() < span.end
             && let Some(step) = walk.next(timeline)
         {
@@ -46,7 +47,7 @@ impl Chart {
             let events = reader.read(&step, &incidents, &writes);
             shown.add(&step, moves::acts(&step, walk.world()), events);
         }
-        let mut all = shown.finish();
+        let mut all = shown.all;
         let events = [initial, open_calls(&start), initial_values(&start, &all)].concat();
         all[0].steps.push(StepEvents {
             step: u64::MAX,
@@ -79,6 +80,7 @@ impl Chart {
         let start = end.saturating_sub(LIVE_STEPS) / LIVE_STEPS * LIVE_STEPS;
         let mut chart = Self::of(run, &(start..end), std::slice::from_ref(last), story);
         chart.moves[0].end = chart.columns.len();
+        chart.moves[1].columns.clear();
         chart
     }
 }
@@ -97,12 +99,7 @@ struct ShownSteps<'a> {
 }
 
 impl<'a> ShownSteps<'a> {
-    fn new(
-        timeline: &Timeline,
-        moves: &'a [Move],
-        span: &Range<u64>,
-        episodes: &'a Episodes,
-    ) -> Self {
+    fn new(moves: &'a [Move], span: &Range<u64>, episodes: &'a Episodes) -> Self {
         let mut all = vec![MoveEvents {
             position: MovePosition::after(span.start),
             ..MoveEvents::default()
@@ -112,18 +109,10 @@ impl<'a> ShownSteps<'a> {
             for step in &it.steps {
                 move_of.insert(*step, index);
             }
-            let told = || it.told.iter().filter_map(|step| timeline.index(step.0));
-            let mut actors = Vec::new();
-            for lane in told().filter_map(|it| it.actor.end()).map(Lane::from) {
-                actors.extend((!actors.contains(&lane)).then_some(lane));
-            }
             let place = it.place.own.or(it.place.shown);
             all.push(MoveEvents {
                 position: it.position,
-                band: place.map(|(id, phase)| (episodes.all()[id].kind, phase)),
-                waits_until: (told().next().map(|it| it.at))
-                    .filter(|_| it.kind == MoveKind::Silence),
-                actors,
+                band: place.map(|(id, phase)| (id, (episodes.all()[id].kind, phase))),
                 ..MoveEvents::default()
             });
         }
@@ -138,7 +127,7 @@ impl<'a> ShownSteps<'a> {
     }
 
     fn add(&mut self, step: &Step, actor: Actor, mut events: Vec<Event>) {
-        if events.is_empty() || self.moves.is_empty() {
+        if self.moves.is_empty() {
             return;
         }
         let passing = self
@@ -147,6 +136,20 @@ impl<'a> ShownSteps<'a> {
             + 1;
         let own = self.move_of.get(&step.id).copied();
         let mut index = own.unwrap_or(passing.min(self.moves.len()));
+        // A step that takes several moves to show is told by each of them.
+        let is_told = |index: usize| self.moves[index - 1].told.binary_search(&step.id).is_ok();
+        for telling in (1..=index).rev().take_while(|it| is_told(*it)) {
+            let shown = &mut self.all[telling];
+            shown.at.get_or_insert(step.at);
+            let lane = actor
+                .end()
+                .map(Lane::from)
+                .filter(|it| !shown.actors.contains(it));
+            shown.actors.extend(lane);
+        }
+        if events.is_empty() {
+            return;
+        }
         // The moves of another view may have put a reply before a call that really came first. The
         // chart then shows the later of the two, and all that follows from it, in a later move.
         let is_exchange = |it: &Event| matches!(it, Event::Calls(..) | Event::Ends(_));
@@ -163,8 +166,8 @@ impl<'a> ShownSteps<'a> {
         if has_exchange {
             self.last_exchange = index;
         }
-        self.all[index].votes += usize::from(is_vote_arrival(step));
-        let is_told = |index: usize| self.moves[index - 1].told.binary_search(&step.id).is_ok();
+        let brings_vote = matches!(&step.cause, Cause::Delivered(it) if is_vote(it));
+        self.all[index].votes += usize::from(brings_vote);
         let of = |index, events| StepEvents {
             step: step.id.0,
             at: step.at,
@@ -182,35 +185,13 @@ impl<'a> ShownSteps<'a> {
         self.all[index].steps.push(rest);
     }
 
-    fn band(&self, step: &Step) -> Option<Band> {
-        let episode = &self.episodes.all()[self.episodes.owner(step.id)?];
+    fn band(&self, step: &Step) -> Option<EpisodeBand> {
+        let id = self.episodes.owner(step.id)?;
+        let episode = &self.episodes.all()[id];
         let begun = episode
             .phases()
             .filter(|(steps, _)| *steps <= step.id.0 + 1);
-        Some((episode.kind, begun.last().map(|(_, phase)| phase)))
-    }
-
-    /// A broadcast is lost for one server when it is sent, but reaches the others in the next move.
-    /// The loss is drawn with these, so that the broadcast has one column.
-    fn finish(mut self) -> Vec<MoveEvents> {
-        for index in 1..self.all.len().saturating_sub(1) {
-            let (earlier, later) = self.all.split_at_mut(index + 1);
-            for it in &mut earlier[index].steps {
-                it.events.retain(|event| {
-                    let Event::Lost(lost) = event else {
-                        return true;
-                    };
-                    let is_sibling = |other: &Event| {
-                        matches!(other, Event::Arrives(it) if it.message.step == lost.step
-                            && it.message.payload.word() == lost.payload.word())
-                    };
-                    let mut next = later[0].steps.iter_mut();
-                    let sibling = next.find(|it| it.events.iter().any(is_sibling));
-                    sibling.map(|it| it.events.push(event.clone())).is_none()
-                });
-            }
-        }
-        self.all
+        Some((id, (episode.kind, begun.last().map(|(_, phase)| phase))))
     }
 }
 

@@ -7,7 +7,7 @@ use zablab_store::model::Request;
 use zablab_store::phrase::Phrase;
 
 use super::frame::Scale;
-use super::model::{Chart, Lane, RequestBar, RequestEnd};
+use super::model::{Chart, Horizon, Lane, RequestBar, RequestEnd};
 use super::sheet::{PieceTiming, Sheet};
 use super::subjects::{ChartWords, path_label};
 use crate::stage::facts::people::{self, StatusTone};
@@ -81,8 +81,8 @@ impl Chart {
 }
 
 impl RequestBar {
-    pub(super) fn end_before(&self, column: usize) -> Option<&RequestEnd> {
-        self.end.as_ref().filter(|it| it.spot.column < column)
+    pub(super) fn end_by(&self, horizon: Horizon) -> Option<&RequestEnd> {
+        self.end.as_ref().filter(|it| horizon.has(it.spot))
     }
 }
 
@@ -111,9 +111,9 @@ impl ChartWords<'_> {
         ]
     }
 
-    /// A request as it is before this column. An open question hides whether an answer is old.
-    pub(super) fn bar(&self, bar: &RequestBar, column: usize, overlay: &Overlay) -> BarContent {
-        let (end, lang) = (bar.end_before(column), self.lang);
+    /// A request as it is after so many moves. An open question hides whether an answer is old.
+    pub(super) fn bar(&self, bar: &RequestBar, moves: usize, overlay: &Overlay) -> BarContent {
+        let (end, lang) = (bar.end_by(Horizon::after(moves)), self.lang);
         let invocation = end.map_or(&bar.asked, |it| &it.answered);
         let (mut result, tone) = people::status(invocation, false, &self.outline.story);
         // A third form would only say that an answer came.
@@ -147,11 +147,8 @@ impl ChartWords<'_> {
     }
 
     /// Overlapping requests of one client share a bar.
-    fn shared_bar(&self, bars: &[&RequestBar], column: usize, overlay: &Overlay) -> BarContent {
-        let mut all: Vec<BarContent> = bars
-            .iter()
-            .map(|it| self.bar(it, column, overlay))
-            .collect();
+    fn shared_bar(&self, bars: &[&RequestBar], moves: usize, overlay: &Overlay) -> BarContent {
+        let mut all: Vec<BarContent> = bars.iter().map(|it| self.bar(it, moves, overlay)).collect();
         let (lang, n) = (self.lang, all.len());
         let each = |form: usize| Vec::from_iter(all.iter().map(|it| &*it.asked[form])).join(", ");
         let mut asked = if n <= 4 {
@@ -243,7 +240,8 @@ impl Sheet<'_> {
                 .filter(|it| Lane::Client(it.client) == lane)
                 .peekable();
             while let Some(first) = own.next() {
-                let end_of = |it: &RequestBar| it.end_before(self.known).map(|it| it.spot);
+                let end_of =
+                    |it: &RequestBar| it.end_by(Horizon::after(frame.moves)).map(|it| it.spot);
                 let (mut bars, mut end) = (vec![first], end_of(first));
                 while let Some(next) = own.next_if(|it| end.is_none_or(|end| it.call < end)) {
                     end = end.zip(end_of(next)).map(|(a, b)| a.max(b));
@@ -263,17 +261,11 @@ impl Sheet<'_> {
 
     fn draw_request(&mut self, bars: &[&RequestBar], place: Area) {
         let (scale, first) = (&self.frame.scale, bars[0]);
-        let content = scale.words.shared_bar(bars, self.known, self.overlay);
-        let ends = bars
-            .iter()
-            .filter_map(|it| it.end_before(self.frame.window.end));
-        let timing = match ends
-            .map(|it| it.spot)
-            .max()
-            .filter(|it| self.moves(it.column))
-        {
+        let content = scale.words.shared_bar(bars, self.frame.moves, self.overlay);
+        let ends = bars.iter().filter_map(|it| it.end_by(self.frame.horizon()));
+        let timing = match ends.map(|it| it.spot).max().filter(|it| self.moves(*it)) {
             Some(spot) => {
-                let earlier = scale.words.shared_bar(bars, spot.column, self.overlay);
+                let earlier = scale.words.shared_bar(bars, spot.of_move - 1, self.overlay);
                 let earlier = draw_bar(scale, place, &earlier).content();
                 PieceTiming::Changes(self.time(self.frame.x(spot)), earlier)
             }
@@ -302,7 +294,7 @@ impl Sheet<'_> {
             .filter(|_| !self.overlay.asks)
         {
             let Some(end) = read
-                .end_before(frame.window.end)
+                .end_by(frame.horizon())
                 .filter(|it| frame.shows(it.spot))
             else {
                 continue;
@@ -343,7 +335,7 @@ impl Sheet<'_> {
                 look,
             );
             let group = self.group(format!("chart/tie{index}"), c);
-            self.add_above(group, self.appearance(end.spot.column, frame.x(end.spot)));
+            self.add_above(group, self.appearance(end.spot, frame.x(end.spot)));
         }
     }
 }

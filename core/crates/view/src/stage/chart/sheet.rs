@@ -1,13 +1,15 @@
 //! Collects the SVG groups of a chart, keeps its texts apart, and plays its motion.
 //!
 //! A move first scrolls the chart if it needs room. Then its columns are uncovered from left to
-//! right, and each arrow, sign and heading appears when the uncovered part reaches it.
+//! right, and each arrow, sign and heading appears when the uncovered part reaches it. What the move
+//! adds to older columns comes before that.
 
 use std::rc::Rc;
 
 use super::arrows::ArrowShape;
 use super::controls::ChartControls;
 use super::frame::{BANDS, Frame};
+use super::model::Spot;
 use crate::stage::layout::geometry::{Area, Coarse, area, mix, point, within};
 use crate::stage::layout::width::Font;
 use crate::stage::story::Overlay;
@@ -45,6 +47,8 @@ pub(crate) struct ChartPicture {
 struct Sweep {
     from: f32,
     to: f32,
+    /// The time for the older columns, and then for those that are uncovered.
+    lead: f32,
     ms: f32,
 }
 
@@ -70,10 +74,8 @@ pub(super) enum PieceTiming {
 pub(super) struct Sheet<'a> {
     pub(super) frame: &'a Frame<'a>,
     pub(super) overlay: &'a Overlay,
-    /// The columns that the move adds begin with this one. On paper there are none.
-    pub(super) fresh: usize,
-    /// The number of columns that the reader has seen, which may reach beyond the window.
-    pub(super) known: usize,
+    /// The columns to which the present move adds something. On paper there are none.
+    pub(super) fresh: &'a [usize],
     pub(super) is_highlighted: &'a dyn Fn(u64) -> bool,
     pub(super) picture: ChartPicture,
     /// The places that no further text may cover.
@@ -83,31 +85,58 @@ pub(super) struct Sheet<'a> {
 impl Sheet<'_> {
     /// Makes the fresh columns appear one after another, after the chart has scrolled so far.
     pub(super) fn animate(&mut self, scroll: f32) {
-        let fresh = || self.frame.drawn_columns().filter(|it| it.0 >= self.fresh);
-        if let Some((_, _, first)) = fresh().next() {
-            self.picture.scroll = scroll;
-            self.picture.sweep = Sweep {
-                from: first.x,
-                to: self.frame.end(),
-                ms: (COLUMN * fresh().count() as f32).min(SWEEP_MAX),
-            };
-        }
+        let frame = self.frame;
+        let fresh = || {
+            frame
+                .drawn_columns()
+                .filter(|it| self.fresh.contains(&it.0))
+        };
+        let opened = || fresh().filter(|it| it.1.of_move == frame.moves);
+        let lead = if opened().count() < fresh().count() {
+            COLUMN
+        } else {
+            0.0
+        };
+        self.picture.scroll = scroll;
+        self.picture.sweep = Sweep {
+            from: opened().next().map_or(frame.end(), |it| it.2.x),
+            to: frame.end(),
+            lead,
+            ms: (COLUMN * opened().count() as f32).min(SWEEP_MAX - lead),
+        };
     }
 
-    /// When the uncovered part reaches this x.
+    /// When the move reaches this x.
     pub(super) fn time(&self, x: f32) -> f32 {
-        let Sweep { from, to, ms } = self.picture.sweep;
-        within((x - from) / (to - from).max(1.0), 0.0, 1.0) * ms
+        let Sweep { from, to, lead, ms } = self.picture.sweep;
+        if x >= from && ms > 0.0 {
+            return lead + within((x - from) / (to - from).max(1.0), 0.0, 1.0) * ms;
+        }
+        let mut older = self
+            .frame
+            .drawn_columns()
+            .filter(|it| self.fresh.contains(&it.0));
+        let own = older.find(|(_, _, it)| (it.x..=it.x + it.width).contains(&x));
+        own.map_or(0.0, |(_, _, it)| (x - it.x) / it.width * lead)
     }
 
-    /// Whether the move animates what is in this column.
-    pub(super) fn moves(&self, column: usize) -> bool {
-        column >= self.fresh && self.picture.sweep.ms > 0.0
+    pub(super) const fn is_animated(&self) -> bool {
+        self.picture.duration_ms() > 0.0
     }
 
-    /// The timing of something at this x in a column.
-    pub(super) fn appearance(&self, column: usize, x: f32) -> PieceTiming {
-        match self.moves(column) {
+    /// Whether the present move draws what is at this spot.
+    pub(super) const fn is_fresh(&self, spot: Spot) -> bool {
+        spot.of_move == self.frame.moves && !self.fresh.is_empty()
+    }
+
+    /// Whether what is at this spot is in motion.
+    pub(super) const fn moves(&self, spot: Spot) -> bool {
+        self.is_fresh(spot) && self.is_animated()
+    }
+
+    /// The timing of something that belongs to `spot`, and begins at this x.
+    pub(super) fn appearance(&self, spot: Spot, x: f32) -> PieceTiming {
+        match self.moves(spot) {
             true => PieceTiming::Appears(self.time(x)),
             false => PieceTiming::Always,
         }
@@ -182,11 +211,11 @@ impl ChartPicture {
 
     /// When the last column is uncovered.
     pub(super) const fn swept_ms(&self) -> f32 {
-        self.scroll_ms() + self.sweep.ms
+        self.scroll_ms() + self.sweep.lead + self.sweep.ms
     }
 
     pub(crate) const fn duration_ms(&self) -> f32 {
-        if self.sweep.ms > 0.0 {
+        if self.swept_ms() > 0.0 {
             self.swept_ms() + FADE
         } else {
             0.0
@@ -196,12 +225,9 @@ impl ChartPicture {
     pub(crate) fn at(&self, ms: f32) -> Vec<SvgGroup> {
         let rest = 1.0 - within(ms / SCROLL, 0.0, 1.0);
         let (shift, time) = (self.scroll * rest * rest, ms - self.scroll_ms());
-        let Sweep {
-            from,
-            to,
-            ms: length,
-        } = self.sweep;
-        let edge = (time < length).then(|| mix(from, to, (time / length).max(0.0)) + shift);
+        let (Sweep { from, to, lead, .. }, length) = (self.sweep, self.sweep.ms);
+        let share = within((time - lead) / length.max(1.0), 0.0, 1.0);
+        let edge = (length > 0.0 && share < 1.0).then(|| mix(from, to, share) + shift);
         let shown = |piece: &Piece| {
             let group = piece.group.clone();
             let group = match &piece.timing {

@@ -42,6 +42,7 @@ pub(super) fn width(scale: &Scale<'_>, sign: usize) -> f32 {
     match (kind, text(scale, kind)) {
         (_, Some((text, font))) => font.width(&text) + 13.0,
         (SignKind::Quorum(Quorum { of, .. }), _) if !matches!(of, Decided::Commit(_)) => 11.0,
+        (SignKind::Dot, _) => 9.0,
         _ => 19.0,
     }
 }
@@ -97,7 +98,10 @@ impl Sheet<'_> {
                 }
                 _ => false,
             };
-            let top = frame.y(*lane).filter(|_| !is_hidden)? - scale.pill() / 2.0;
+            let top = frame
+                .y(*lane)
+                .filter(|_| !is_hidden && frame.shows(*spot))?
+                - scale.pill() / 2.0;
             Some((
                 index,
                 area(frame.x(*spot), top, width(scale, index), scale.pill()),
@@ -153,7 +157,7 @@ impl Sheet<'_> {
                     .with("fill-opacity", FADED)
                     .with("stroke-opacity", FADED);
             }
-            self.add_above(group, self.appearance(sign.spot.column, place.x - 6.0));
+            self.add_above(group, self.appearance(sign.spot, place.x - 6.0));
         }
     }
 }
@@ -194,6 +198,7 @@ fn draw_symbol(c: &mut Canvas, place: Area, kind: &SignKind) {
             c.circle(center, 10.5, &format!("server-badge {hue}"));
             c.icon(icon.markup(), center, 16.0, "hue-paper");
         }
+        SignKind::Dot => c.circle(center, 5.5, "server-badge hue-slate"),
         _ => c.circle(center, 6.5, "server-badge hue-lead"),
     }
 }

@@ -80,7 +80,7 @@ impl Action {
     pub(super) const fn icon(self) -> Option<(StageIcon, &'static str)> {
         let icon = match self {
             Self::Freeze => StageIcon::Pause,
-            Self::DiskFault => StageIcon::Cross,
+            Self::DiskFault | Self::Drop => StageIcon::Cross,
             Self::Wipe => StageIcon::Empty,
             Self::Snapshot => StageIcon::Tree,
             Self::Purge => StageIcon::Scissors,
@@ -116,12 +116,33 @@ impl Action {
             Self::Backup => lang.pick("backup", "备份"),
             Self::Restore => lang.pick("restore", "恢复"),
             Self::Expiry => lang.pick("expiry", "会话过期"),
+            Self::Drop => lang.pick("dropped", "被断开"),
             Self::Store => lang.pick("store", "外部存储"),
         }
     }
 }
 
 impl Subject {
+    /// Whether an event may join a column that an earlier move has opened.
+    pub(super) const fn may_straggle(self) -> bool {
+        matches!(
+            self,
+            Self::Packet(_)
+                | Self::NewLeaderAck
+                | Self::Fsync
+                | Self::Looking { .. }
+                | Self::Vote(_)
+                | Self::Elected(_)
+        )
+    }
+
+    pub(super) fn is_of_session(self) -> bool {
+        matches!(
+            self,
+            Self::Packet("connect" | "connected" | "revalidate" | "revalidated")
+        )
+    }
+
     /// The phase in which a lecture would draw it. The run's outline enters a phase one event
     /// earlier, for example with the arrival of the request that is then proposed.
     pub(super) fn phase(self) -> Option<EpisodePhase> {

@@ -2,7 +2,7 @@
 
 use zablab_store::base::Order;
 
-use super::model::{Arrow, Fate, Lane, Spot};
+use super::model::{Arrow, Fate, Horizon, Lane, Spot};
 use super::subjects::ChartWords;
 use crate::stage::story::Overlay;
 use crate::stage::table::Table;
@@ -18,17 +18,17 @@ impl ChartWords<'_> {
             .into()
     }
 
-    /// The messages before this column, in the order in which the chart shows them.
-    pub(super) fn messages(&self, column: usize) -> Table {
-        let (chart, lang) = (self.chart, self.lang);
+    /// The messages after so many moves, in the order in which the chart shows them.
+    pub(super) fn messages(&self, moves: usize) -> Table {
+        let (chart, lang, horizon) = (self.chart, self.lang, Horizon::after(moves));
         let arrows = chart.arrows.iter().rev();
-        let known = arrows.filter_map(|it| Some((it.known_before(column)?, it)));
+        let known = arrows.filter_map(|it| Some((it.known_by(horizon)?, it)));
         let mut newest: Vec<(Spot, &Arrow)> = known.take(MESSAGES).collect();
         newest.reverse();
         newest.order_by_key(|(spot, _)| *spot);
         let row = |(spot, arrow): (Spot, &Arrow)| {
             let own = &chart.columns[spot.column];
-            let fate = match arrow.end_before(column) {
+            let fate = match arrow.end_by(horizon) {
                 Some((_, Fate::Arrives)) => lang.pick("arrived", "已到达"),
                 Some((_, Fate::Lost)) => lang.pick("lost", "已丢失"),
                 None => lang.pick("on its way", "在途中"),
@@ -61,27 +61,27 @@ impl ChartWords<'_> {
         }
     }
 
-    /// The requests before this column. Calls and replies are numbered in their order, which is what
+    /// The requests after so many moves. Calls and replies are numbered in their order, which is what
     /// the bars show. It is `None` if there are none.
-    pub(super) fn requests(&self, column: usize, overlay: &Overlay) -> Option<Table> {
-        let all = &self.chart.requests;
-        let known = &all[..all.partition_point(|it| it.call.column < column)];
+    pub(super) fn requests(&self, moves: usize, overlay: &Overlay) -> Option<Table> {
+        let (all, horizon) = (&self.chart.requests, Horizon::after(moves));
+        let known = &all[..all.partition_point(|it| horizon.has(it.call))];
         let newest = &known[known.len().saturating_sub(REQUESTS)..];
         let ends = newest
             .iter()
-            .filter_map(|it| Some(it.end_before(column)?.spot));
+            .filter_map(|it| Some(it.end_by(horizon)?.spot));
         let mut spots: Vec<Spot> = newest.iter().map(|it| it.call).chain(ends).collect();
         spots.order();
         spots.dedup();
         let rank = |spot: Spot| (spots.partition_point(|it| *it < spot) + 1).to_string();
         let rows = newest.iter().map(|it| {
-            let mut content = self.bar(it, column, overlay);
+            let mut content = self.bar(it, moves, overlay);
             vec![
                 self.lane(Lane::Client(it.client)),
                 content.asked.swap_remove(0),
                 content.result.swap_remove(0),
                 rank(it.call),
-                it.end_before(column)
+                it.end_by(horizon)
                     .map(|it| rank(it.spot))
                     .unwrap_or_default(),
             ]
