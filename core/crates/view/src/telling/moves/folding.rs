@@ -181,6 +181,8 @@ pub(super) struct Folding<'a> {
     pub(super) view: ViewDetail,
     /// How far apart in time the steps of one move may be.
     pub(super) spread: Duration,
+    /// The steps of the faults, also on other ways.
+    pub(super) faults: &'a [u64],
     /// In a script, the number of steps before it opens. Its writes are counted from there, whereas
     /// those of a lesson or of the reader are counted anew on each way.
     pub(super) opening: Option<u64>,

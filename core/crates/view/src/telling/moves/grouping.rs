@@ -531,6 +531,8 @@ impl<'a> Grouping<'a> {
         let (mut drafts, mut way) = (Vec::<OpenMove>::new(), Vec::<OpenMove>::new());
         let own_from = self.unplanned.map_or(0, |it| it.own_from);
         let is_own = |draft: &OpenMove| draft.told.first().is_some_and(|it| it.0 >= own_from);
+        let faults = self.drafts.iter().filter(|it| it.is_fault());
+        let faults = Vec::from_iter(faults.filter_map(|it| Some(it.told.first()?.0)));
         let mut all = self.drafts.into_iter().peekable();
         while let Some(draft) = all.next() {
             // The reader's actions are folded one by one, so that none counts as a repetition.
@@ -577,6 +579,7 @@ impl<'a> Grouping<'a> {
                     episodes: self.episodes,
                     view: self.view,
                     spread: spread(world),
+                    faults: &faults,
                     opening: is_scripted.then_some(self.opening),
                 };
                 let folded = folding.fold(way);

@@ -10,7 +10,9 @@ use super::open_move::OpenMove;
 use super::subject::{FoldableActivity, MoveSubject};
 use super::together::SharedEvent;
 use super::view_detail::DiskWorkDetail;
-use crate::facts::episodes::{EpisodeEnding, EpisodeKind, Episodes, WRITES_IN_DETAIL};
+use crate::facts::episodes::{
+    EpisodeEnding, EpisodeKind, EpisodePhase, Episodes, WRITES_IN_DETAIL,
+};
 use crate::words::caption::Caption;
 use zablab_sim::protocol::Decision;
 use zablab_sim::world::{Command, VaultEvent};
@@ -46,9 +48,9 @@ pub(super) fn repetitions(way: &[OpenMove], folding: Folding<'_>) -> Vec<Option<
             None => is_in_loop,
         };
         let is_by_phase = draft.facts.detail == Detail::ByPhase;
-        let is_later = draft
-            .episode
-            .is_some_and(|id| later_writes.binary_search(&id).is_ok());
+        // One move can advance several writes, and is folded only if all of them are.
+        let is_later = episode.is_some()
+            && episodes_of(draft, episodes).all(|id| later_writes.binary_search(&id).is_ok());
         // A notification keeps its move unless that would split a write, or one of many.
         is_amid_writes = match episode {
             _ if draft.is_fault() => false,
@@ -96,12 +98,10 @@ fn later_writes(way: &[OpenMove], folding: Folding<'_>) -> Vec<usize> {
     let from = folding.opening.unwrap_or(*steps.start());
     let mut since = episodes.all().iter().skip(episodes.begun(from).len());
     let first = since.find(|it| it.kind == EpisodeKind::Write);
-    let faults = way.iter().filter(|it| it.is_fault());
-    let faults = Vec::from_iter(faults.filter_map(|it| it.told.first()).map(|it| it.0));
     // An error in the reply has its own move, and does not change how the write travels.
     let is_struck = |it: &&OpenMove| it.facts.is_decisive && !it.facts.is_at_clients();
     let struck = Vec::from_iter(way.iter().filter(is_struck).filter_map(|it| it.episode));
-    let mut all = Vec::from_iter(way.iter().filter_map(|it| it.episode));
+    let mut all = Vec::from_iter(way.iter().flat_map(|it| episodes_of(it, episodes)));
     all.order();
     all.dedup();
     all.retain(|id| {
@@ -117,12 +117,22 @@ fn later_writes(way: &[OpenMove], folding: Folding<'_>) -> Vec<usize> {
         );
         let meets_fault = !is_answered
             || struck.contains(id)
-            || faults.iter().any(|it| (write.begins..ends).contains(it));
+            || folding
+                .faults
+                .iter()
+                .any(|it| (write.begins..ends).contains(it));
         let is_first = first.is_some_and(|it| it.pipeline == write.pipeline)
             || folding.opening.is_none() && write.is_ordered;
         ends <= *steps.start() || is_whole && !meets_fault && !is_first
     });
     all
+}
+
+/// The move's own episode, and those that it takes beyond their request.
+fn episodes_of(draft: &OpenMove, episodes: &Episodes) -> impl Iterator<Item = usize> {
+    let entered = draft.told.iter().flat_map(|step| episodes.entered(*step));
+    let advanced = entered.filter(|(_, phase)| *phase != EpisodePhase::Request);
+    draft.episode.into_iter().chain(advanced.map(|(id, _)| id))
 }
 
 /// The numbers of completed steps from before the way to after it.
