@@ -72,10 +72,7 @@ impl Shot {
     fn laid_out(&self, (width, height): (u32, u32), lang: Lang, overflow: Overflow) -> Animation {
         let size = (width.max(1) as f32, height.max(1) as f32);
         if let Some(chart) = ShotChart::of(self) {
-            return match overflow {
-                Overflow::Grows => chart.animation(size, lang, None),
-                Overflow::Scrolls(first) => chart.animation(size, lang, first),
-            };
+            return chart.animation(size, lang, overflow);
         }
         match self.client_picture(lang) {
             Some(picture) => picture.animation(size, overflow),

@@ -13,7 +13,6 @@ use zablab_sim::world::{
 };
 use zablab_store::base::{ClientId, ServerId, StepId};
 use zablab_store::model::{Record, ReplyBody, Request, TxnBody, Zxid};
-use zablab_store::phrase::ToPhrase;
 
 use super::history::History;
 use super::model::{
@@ -161,7 +160,7 @@ impl EventReader {
         }
         self.note_outcomes(step, incidents, writes);
         if let Some((server, backup, cargo)) = transfer::cargo(step) {
-            let (server, detail) = (Lane::Server(server), Detail::Words(backup.phrase()));
+            let (server, detail) = (Lane::Server(server), Detail::Backup(backup));
             self.events.push(match cargo.is_back() {
                 true => Event::Copies(Lane::Vault, server, Action::Restore, detail),
                 false => Event::Copies(server, Lane::Vault, Action::Backup, detail),
@@ -455,7 +454,7 @@ impl EventReader {
                     self.events.push(Event::Shows(lane, sign));
                 }
                 (Outcome::Effect(effect), Actor::Server(id)) => {
-                    self.note_effect(id, effect, world);
+                    self.note_effect(id, effect, step, world);
                     if let Some((_, value)) = applied.as_ref().filter(|(at, _)| *at == index) {
                         let sign = SignKind::Value(value.clone());
                         self.events.push(Event::Shows(Lane::Server(id), sign));
@@ -476,15 +475,20 @@ impl EventReader {
         }
     }
 
-    fn note_effect(&mut self, id: ServerId, effect: &Effect, world: &World) {
+    fn note_effect(&mut self, id: ServerId, effect: &Effect, step: &Step, world: &World) {
         let lane = Lane::Server(id);
         let decision = match effect {
             Effect::Append { record, .. } => return self.server(id).unforced = Some(record.zxid()),
             Effect::Decide(decision) => decision,
             _ => return,
         };
+        // A crash can cut a step short between the count of the ACKs and the commit.
+        let commits = |zxid| {
+            step.outcomes
+                .contains(&Outcome::Effect(Effect::Commit(zxid)))
+        };
         match decision {
-            Decision::QuorumOfAcks { zxid, acks } => {
+            Decision::QuorumOfAcks { zxid, acks } if commits(*zxid) => {
                 self.show_quorum(id, Decided::Commit(*zxid), Some(count(acks, id, world)));
             }
             Decision::ProposedEpoch { .. } | Decision::EpochAgreed { .. } => {

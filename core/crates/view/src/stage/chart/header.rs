@@ -220,8 +220,8 @@ impl Sheet<'_> {
             0 if all > drawn && frame.drawn_columns().any(|it| is_of_votes(it.1.subject)) => vec![
                 say!(
                     lang,
-                    "{drawn} of {all} votes are drawn: those that decide something.",
-                    "{all} 张选票中只画出起作用的 {drawn} 张。"; drawn, all
+                    "{drawn} of {all} votes are drawn; the others decide nothing.",
+                    "{all} 张选票中画出了 {drawn} 张，其余的不起作用。"; drawn, all
                 ),
                 say!(lang, "{drawn} of {all} votes", "{all} 张选票中的 {drawn} 张"; drawn, all),
             ],

@@ -40,6 +40,7 @@ pub(super) use model::Chart;
 pub(super) use sheet::ChartPicture;
 
 use super::change::{drawn, paired};
+use super::client_view::Overflow;
 use super::layout::plan::{StagePlan, WIDTH_MIN};
 use super::story::StageLayout;
 use super::{Animation, Shot, Table};
@@ -110,13 +111,17 @@ impl<'a> ShotChart<'a> {
         self.words(lang).messages(self.moves)
     }
 
-    /// The picture begins with the column `first`, or else ends with the present move.
+    /// The picture ends with the present move, unless the reader has scrolled to an earlier column.
     pub(super) fn animation(
         &self,
         (width, height): (f32, f32),
         lang: Lang,
-        first: Option<usize>,
+        overflow: Overflow,
     ) -> Animation {
+        let (can_scroll, first) = match overflow {
+            Overflow::Grows => (false, None),
+            Overflow::Scrolls(first) => (true, first),
+        };
         let zoom = (width / LARGEST.0).min(height / LARGEST.1).max(1.0);
         let zoom = (zoom.min(width / WIDTH_MIN)).min(height / self.min_height(WIDTH_MIN));
         let scale = Scale::of(self.words(lang), width / zoom);
@@ -156,10 +161,12 @@ impl<'a> ShotChart<'a> {
             .last_of(kept.start..(window.start + 1).min(window.end))
             .start;
         let earlier = earlier.min(window.start.saturating_sub(1));
-        sheet.draw_scrolling(
-            (window.start > kept.start.max(1)).then_some(earlier),
-            (window.end < kept.end).then(|| (window.end - 1).max(window.start + 1)),
-        );
+        if can_scroll {
+            sheet.draw_scrolling(
+                (window.start > kept.start.max(1)).then_some(earlier),
+                (window.end < kept.end).then(|| (window.end - 1).max(window.start + 1)),
+            );
+        }
         self.finish(sheet, zoom)
     }
 

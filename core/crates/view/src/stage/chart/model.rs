@@ -185,6 +185,7 @@ pub(super) enum Action {
     Lose,
     Delay,
     SlowLink,
+    SlowDisk,
     DiskFault,
     Wipe,
     Snapshot,
@@ -204,6 +205,7 @@ pub(super) enum Detail {
     None,
     Zxids(Zxid, Zxid),
     Path(Arc<str>),
+    Backup(Arc<str>),
     Lanes(Vec<Lane>),
     /// Why a vote has beaten the one before.
     Reason(Criterion),

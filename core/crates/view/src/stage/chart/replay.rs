@@ -179,7 +179,11 @@ impl<'a> ShownSteps<'a> {
             index > 1 && self.moves[index - 2].kind == MoveKind::BeforeFault && is_told(index - 1);
         let is_fault = |it: &Event| matches!(it, Event::Acts(_, Subject::Down(_), _));
         let fault = events.iter().position(is_fault).filter(|_| is_split);
-        let before = fault.map(|fault| of(index - 1, events.drain(..fault).collect()));
+        // The step belongs to the episode of the fault, but what comes before the fault does not.
+        let before = fault.map(|fault| StepEvents {
+            band: None,
+            ..of(index - 1, events.drain(..fault).collect())
+        });
         let rest = of(index, events);
         self.all[index - 1].steps.extend(before);
         self.all[index].steps.push(rest);

@@ -21,6 +21,8 @@ use crate::words::{caption, value};
 const INSET: f32 = 6.0;
 /// The most characters of a value.
 const VALUE_MAX: usize = 16;
+/// A shared bar names its requests one by one up to this number.
+const LISTED_MAX: usize = 4;
 
 /// What a bar says and how it looks. Its texts come in several lengths, the longest first.
 pub(super) struct BarContent {
@@ -151,7 +153,7 @@ impl ChartWords<'_> {
         let mut all: Vec<BarContent> = bars.iter().map(|it| self.bar(it, moves, overlay)).collect();
         let (lang, n) = (self.lang, all.len());
         let each = |form: usize| Vec::from_iter(all.iter().map(|it| &*it.asked[form])).join(", ");
-        let mut asked = if n <= 4 {
+        let mut asked = if n <= LISTED_MAX {
             vec![each(0), each(1)]
         } else {
             Vec::new()
@@ -161,6 +163,7 @@ impl ChartWords<'_> {
             .iter()
             .filter(|it| it.state == BarState::Waiting)
             .count();
+        let results = Vec::from_iter(all.iter().filter_map(|it| it.result.last().cloned()));
         let worst = (0..n).max_by_key(|it| all[*it].state).unwrap_or(0);
         let mut shared = all.swap_remove(worst);
         if n > 1 {
@@ -175,6 +178,9 @@ impl ChartWords<'_> {
                 .iter()
                 .map(|it| format!("{count} × {it}"))
                 .collect();
+            if alike < n && n <= LISTED_MAX {
+                shared.result.insert(0, results.join(", "));
+            }
             shared.asked = asked;
         }
         shared

@@ -92,12 +92,7 @@ impl Sheet<'_> {
             let Sign {
                 lane, spot, kind, ..
             } = &scale.chart().signs[index];
-            let is_hidden = match kind {
-                SignKind::Value(it) => {
-                    self.overlay.is_quiet || self.overlay.asks && it.age == ValueAge::Outdated
-                }
-                _ => false,
-            };
+            let is_hidden = self.overlay.is_quiet && matches!(kind, SignKind::Value(_));
             let top = frame
                 .y(*lane)
                 .filter(|_| !is_hidden && frame.shows(*spot))?
@@ -122,7 +117,13 @@ impl Sheet<'_> {
             match text(scale, &sign.kind) {
                 // A column that is wider than the picture is squeezed, and loses some pills.
                 Some(_) if !self.is_free(place.inset(0.5, 1.0)) => {}
-                Some(text) => draw_pill(&mut c, place, &sign.kind, text, is_beaten),
+                Some(text) => {
+                    let is_plain = match &sign.kind {
+                        SignKind::Value(it) => self.overlay.asks && it.age == ValueAge::Outdated,
+                        _ => is_beaten,
+                    };
+                    draw_pill(&mut c, place, &sign.kind, text, is_plain);
+                }
                 None => draw_symbol(&mut c, place, &sign.kind),
             }
             self.taken.push(place.inset(0.5, 1.0));
@@ -162,17 +163,18 @@ impl Sheet<'_> {
     }
 }
 
-/// `is_beaten` says whether the lane has a later vote.
-fn draw_pill(c: &mut Canvas, place: Area, kind: &SignKind, text: (String, Font), is_beaten: bool) {
+/// A vote is plain once its lane has a later one, and an old value while a question is open.
+fn draw_pill(c: &mut Canvas, place: Area, kind: &SignKind, text: (String, Font), is_plain: bool) {
     let (radius, shape, class) = match kind {
         SignKind::Records(..) => (3.0, "record record-durable", "text-on-durable"),
         SignKind::Value(ZnodeValue { data: None, .. }) => (11.0, "znode znode-gone", "text-struck"),
         SignKind::Value(ZnodeValue { age, .. }) => match age {
+            _ if is_plain => (11.0, "znode", ""),
             ValueAge::Initial => (11.0, "znode", ""),
             ValueAge::Applied => (11.0, "record record-committed", ""),
             ValueAge::Outdated => (11.0, "znode znode-orphan", ""),
         },
-        _ if is_beaten => (3.0, "ballot ballot-beaten", "text-quiet"),
+        _ if is_plain => (3.0, "ballot ballot-beaten", "text-quiet"),
         _ => (3.0, "fill-hue hue-lead", "text-reverse"),
     };
     c.rect(place, radius, shape);

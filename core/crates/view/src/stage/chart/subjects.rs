@@ -3,7 +3,7 @@
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::{Packet, state};
 use zablab_sim::protocol::{ClientPacket, ServerPacket};
-use zablab_sim::world::{Command, Message, Payload};
+use zablab_sim::world::{Command, DiskFault, Message, Payload};
 use zablab_store::base::ServerId;
 use zablab_store::model::{ErrorCode, Request};
 use zablab_store::phrase::Phrase;
@@ -68,6 +68,10 @@ pub(super) fn of_command(command: &Command) -> Option<(Action, Option<ServerId>,
         Command::Lose(it) | Command::LoseAfterEarlier(it) => (Action::Lose, None, packet(&it.word)),
         Command::Late { packet: it, .. } => (Action::Delay, None, packet(&it.word)),
         Command::Slow { by, .. } => (Action::SlowLink, None, Detail::Words(names::exactly(*by))),
+        Command::Disk {
+            server,
+            fault: DiskFault::Slow { .. },
+        } => (Action::SlowDisk, Some(*server), Detail::None),
         Command::Disk { server, .. } => (Action::DiskFault, Some(*server), Detail::None),
         Command::Wipe(server) => (Action::Wipe, Some(*server), Detail::None),
         Command::Purge { server, .. } => (Action::Purge, Some(*server), Detail::None),
@@ -84,7 +88,7 @@ impl Action {
             Self::Wipe => StageIcon::Empty,
             Self::Snapshot => StageIcon::Tree,
             Self::Purge => StageIcon::Scissors,
-            Self::Expiry => StageIcon::Clock,
+            Self::Expiry | Self::SlowDisk => StageIcon::Clock,
             _ => return None,
         };
         Some((icon, self.hue()))
@@ -109,6 +113,7 @@ impl Action {
             Self::Lose => lang.pick("to lose", "将丢弃"),
             Self::Delay => lang.pick("to delay", "将延迟"),
             Self::SlowLink => lang.pick("slow link", "链路变慢"),
+            Self::SlowDisk => lang.pick("disk speed", "磁盘速度"),
             Self::DiskFault => lang.pick("disk", "磁盘"),
             Self::Wipe => lang.pick("wiped", "清空磁盘"),
             Self::Snapshot => lang.pick("snapshot", "快照"),
@@ -262,6 +267,10 @@ impl ChartWords<'_> {
             Detail::None | Detail::Mixed => String::new(),
             Detail::Zxids(first, last) => self.label(&words::range((*first, *last))),
             Detail::Path(path) => path_label(path),
+            Detail::Backup(id) => {
+                let named = self.outline.story.backup_name(id);
+                named.map_or(&**id, |it| it.get(lang)).to_owned()
+            }
             Detail::Lanes(lanes) if lanes.len() > 3 => String::new(),
             Detail::Lanes(lanes) => Vec::from_iter(lanes.iter().map(|it| self.lane(*it))).join(" "),
             Detail::Reason(Criterion::Epoch) => lang.pick("higher epoch", "epoch 更大").to_owned(),
