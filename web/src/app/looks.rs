@@ -94,7 +94,7 @@ impl Looks {
     /// topic: a lesson on backups gets the backup panel, for example.
     pub(super) fn side_panel(&self, lab: &Lab) -> Panel {
         match self.panel {
-            Panel::Caption | Panel::Events => match lab.group() {
+            Panel::Caption | Panel::Events | Panel::Highlights => match lab.group() {
                 Some(Group::Backup | Group::Persistence) => Panel::Vault,
                 Some(Group::Recipes) => Panel::Tree,
                 _ => Panel::Ledger,

@@ -122,6 +122,7 @@ words! {
     NextNotable: "Next notable step", "下一个要点";
     PreviousNotable: "Previous notable step", "上一个要点";
     FirstStep: "First step", "第一步";
+    Highlight: "Highlight", "突出显示";
     Timeline: "Timeline", "时间线";
     Speed: "Speed", "速度";
     Branch: "Branch", "分支";

@@ -16,12 +16,11 @@ use zablab_view::inspect::Operation;
 use zablab_view::stage::Area;
 use zablab_view::{Lang, Target};
 
-use super::menu::{MenuChoice, StageMenu, is_sheet, map_entry};
+use super::menu::{MenuChoice, StageMenu, map_entry};
 use super::scroller::{self, Scrolling};
 use super::spots::{Press, Spot, Spots};
 use super::whole;
 use crate::base::lab_handle::LabHandle;
-use crate::browser::document;
 use crate::browser::focus::focus;
 use crate::browser::listen::listen;
 use crate::widgets::context::use_page_context;
@@ -221,8 +220,8 @@ pub(super) fn Hands(props: &Props) -> Html {
             Some(Rc::new(menu))
         },
     );
-    let on_click = |it: &Spot| {
-        let key = it.key.clone();
+    let on_click = |key: &str| {
+        let key = key.to_owned();
         callback!(
             [props.layout, press, current, has_keyboard],
             move |event: MouseEvent| {
@@ -231,9 +230,7 @@ pub(super) fn Hands(props: &Props) -> Html {
                 };
                 *has_keyboard.borrow_mut() = false;
                 current.set(Some(key.clone()));
-                let is_finger =
-                    is_pointer && (is_sheet() || document::matches("(pointer: coarse)"));
-                let spot = if is_finger {
+                let spot = if is_pointer {
                     layout.under_finger(spot)
                 } else {
                     spot
@@ -247,13 +244,25 @@ pub(super) fn Hands(props: &Props) -> Html {
             <g
                 key={it.key.clone()}
                 class="column-body"
-                onclick={on_click(it)}
+                onclick={on_click(&it.key)}
                 data-kind={it.kind}
                 data-id={it.id.clone()}
                 data-state={(opened_spot == Some(it)).then_some("open")}
             >
                 { rect("outline", it.area) }
             </g>
+        }
+    };
+    let arrow = |(key, points): &(String, String)| {
+        html! {
+            <polyline
+                class="arrow-line"
+                points={points.clone()}
+                onclick={on_click(key)}
+                data-kind="arrow"
+                data-id={key.clone()}
+                data-state={opened_spot.filter(|it| it.key == *key).map(|_| "open")}
+            />
         }
     };
     let button = |(at, it): (usize, &Spot)| {
@@ -282,7 +291,7 @@ pub(super) fn Hands(props: &Props) -> Html {
                 aria-label={it.name.clone()}
                 aria-haspopup={thing.map(|_| "menu")}
                 aria-expanded={thing.map(|_| (opened_spot == Some(it)).to_string())}
-                onclick={on_click(it)}
+                onclick={on_click(&it.key)}
                 {onfocus}
                 data-kind={it.kind}
                 data-id={it.id.clone()}
@@ -327,7 +336,8 @@ pub(super) fn Hands(props: &Props) -> Html {
         <div class="hands" ref={root.clone()}>
             if props.layout.is_chart {
                 <svg aria-hidden="true" onmousedown={keep_focus.clone()}>
-                    { for props.layout.bodies.iter().map(body) }
+                    <g>{ for props.layout.bodies.iter().map(body) }</g>
+                    <g>{ for props.layout.arrows.iter().map(arrow) }</g>
                 </svg>
             }
             { scroller::around(props.scrolling.clone(), targets) }

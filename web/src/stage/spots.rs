@@ -7,6 +7,8 @@ use zablab_view::{Lang, Target};
 
 use super::buttons::StageButtons;
 use super::menu::is_sheet;
+use super::whole;
+use crate::browser::document;
 
 /// The minimum width and height of a target, and the distance of its outline from the object, in pixels.
 const LEAST: f32 = 24.0;
@@ -45,7 +47,9 @@ pub(super) struct Spot {
 pub(super) struct Spots {
     /// In the order of the keyboard.
     pub(super) all: Vec<Spot>,
-    /// The columns of a chart, each of which offers all its messages. The keyboard needs none.
+    /// For a mouse, the whole arrows of a chart: the key of each one's spot, and its points.
+    pub(super) arrows: Vec<(String, String)>,
+    /// For a finger, the columns of a chart, each of which offers all its messages.
     pub(super) bodies: Vec<Spot>,
     pub(super) is_chart: bool,
     pub(super) hides_vault: bool,
@@ -159,6 +163,7 @@ impl Spots {
 
     fn add_chart(&mut self, chart: &ChartControls, scale: Scale, lang: Lang, allowed: Allowed) {
         self.is_chart = true;
+        let is_finger = is_sheet() || document::matches("(pointer: coarse)");
         let arrow = |id: &str, word: Word, column, (area, row): (Area, usize)| Spot {
             key: id.to_owned(),
             kind: "chart-scroll",
@@ -196,7 +201,7 @@ impl Spots {
             for message in &messages {
                 self.all.push(scale.target(message, Vec::new(), at + 2));
             }
-            if let Some(&first) = messages.first() {
+            if let Some(&first) = messages.first().filter(|_| is_finger) {
                 let area = scale.exact(it.body);
                 let among = messages.iter().filter_map(|it| message_of(it)).collect();
                 let thing = Pressable {
@@ -213,6 +218,13 @@ impl Spots {
                 });
             }
         }
+        for (id, corners) in chart.arrows.iter().filter(|_| !is_finger) {
+            let is_own = |it: &&Spot| it.thing().and_then(message_of) == Some(*id);
+            let pixels = corners.iter().flat_map(|&(x, y)| [x, y]);
+            let points = Vec::from_iter(pixels.map(|it| whole(it * scale.zoom))).join(" ");
+            let own = self.all.iter().find(is_own);
+            self.arrows.extend(own.map(|it| (it.key.clone(), points)));
+        }
         let last = chart.columns.len() + 2;
         self.all
             .extend(chart.later.map(|it| arrow("later", Word::Later, last, it)));
@@ -223,6 +235,7 @@ impl Spots {
     }
 
     /// A finger cannot aim at one arrow of a chart, so it chooses among all in the column.
+    /// With a mouse, this is the spot itself.
     pub(super) fn under_finger<'a>(&'a self, spot: &'a Spot) -> &'a Spot {
         let mut bodies = self.bodies.iter().filter(|_| spot.kind == "target");
         bodies.find(|it| it.column == spot.column).unwrap_or(spot)

@@ -161,7 +161,6 @@ fn assert_reload_and_back(page: &Visit) {
 fn full_view(page: &Visit) {
     page.open("?s=five-servers&ui=full&lang=zh-CN&theme=dark#at=t=455");
     page.assert_shown("[data-kind=server]", (30, 30));
-    page.wait_until("document.querySelector(`[marker-end='url(#ah)']`)");
     assert_stroked(page, "#ah path");
     page.assert_native_digest("five-servers");
     page.press("transport", "back");

@@ -59,14 +59,14 @@ fn the_life_of_a_write_has_stations_that_lead_to_their_steps() {
 }
 
 #[test]
-fn a_narrow_window_has_the_highlights_above_its_events() {
+fn a_narrow_window_has_the_highlights_in_a_tab() {
     in_browser(async |site, browser| {
         for (width, height) in [(390, 844), (800, 500)] {
             let view = View::sized(width, height).lang("zh-CN");
             let page = browser
                 .open(&site.page(), "s=leader-power-loss&ui=full", "", &view)
                 .await;
-            page.press("tab", "events").await;
+            page.press("tab", "highlights").await;
             page.press("space-time", "life").await;
             page.wait_until(&format!("{IN_CHART} && {STATIONS} >= 3"))
                 .await;

@@ -2,6 +2,7 @@
 
 mod answers;
 mod beside;
+mod chart;
 mod clients_view;
 pub(crate) mod consoles;
 pub(crate) mod download;

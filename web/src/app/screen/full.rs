@@ -139,6 +139,7 @@ impl FullView<'_> {
                         }
                     </div>
                     { self.picture(lab, beside) }
+                    { self.panel(Panel::Highlights, lab, frame) }
                     { self.panel(Panel::Events, lab, frame) }
                 </div>
                 <aside class="side">
@@ -301,7 +302,8 @@ impl FullView<'_> {
     fn inside(&self, panel: Panel, lab: &Lab, frame: &Frame) -> Html {
         match panel {
             Panel::Caption => Html::default(),
-            Panel::Events => html! { <>{ self.highlights(lab, frame) }{ events(lab, frame) }</> },
+            Panel::Events => events(lab, frame),
+            Panel::Highlights => self.highlights(lab, frame),
             Panel::Script => {
                 html! {
                     <ScriptBox

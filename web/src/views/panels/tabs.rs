@@ -11,6 +11,7 @@ pub enum Panel {
     Caption,
     Events,
     Script,
+    Highlights,
     Disk,
     Tree,
     Ledger,
@@ -22,13 +23,14 @@ pub enum Panel {
 
 impl Panel {
     /// All panels in tab order.
-    const ALL: [Self; 10] = [
+    const ALL: [Self; 11] = [
         Self::Caption,
         Self::Ledger,
         Self::Tree,
         Self::Disk,
         Self::Events,
         Self::Vault,
+        Self::Highlights,
         Self::Script,
         Self::Console,
         Self::Files,
@@ -41,6 +43,7 @@ impl Panel {
             Self::Caption => ("caption", Word::Caption),
             Self::Events => ("events", Word::Events),
             Self::Script => ("script", Word::Script),
+            Self::Highlights => ("highlights", Word::Highlight),
             Self::Disk => ("disk", Word::Disk),
             Self::Tree => ("tree", Word::Tree),
             Self::Ledger => ("ledger", Word::Ledger),
@@ -70,9 +73,9 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Tabs(props: &Props) -> Html {
     let (context, all) = (use_page_context(), use_state(|| false));
-    // In the widest layout, the caption and the event list are always visible and need no tab.
+    // In the widest layout, the caption, the event list and the highlights are always visible and need no tab.
     let is_widescreen = context.layout == Layout::Widescreen;
-    let own_place = |it: &Panel| matches!(it, Panel::Caption | Panel::Events);
+    let own_place = |it: &Panel| matches!(it, Panel::Caption | Panel::Events | Panel::Highlights);
     let panels = Panel::ALL
         .into_iter()
         .filter(|it| !is_widescreen || !own_place(it));

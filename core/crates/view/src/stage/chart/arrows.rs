@@ -292,6 +292,8 @@ impl Sheet<'_> {
             area: Area::around(center, 16.0, 16.0),
             knob: None,
         };
+        let corners = shape.corners.iter().map(|it| (it.x, it.y)).collect();
+        self.picture.controls.arrows.push((message.id, corners));
         // A message that a cut has stopped and that is sent again has two arrows.
         let columns = &mut self.picture.controls.columns;
         for it in columns.iter_mut() {

@@ -8,6 +8,8 @@ use crate::telling::moves::MovePosition;
 pub struct ChartControls {
     /// From left to right. A wait is not among them.
     pub columns: Vec<ChartColumn>,
+    /// The id of each message in the columns, with the corners of its arrow.
+    pub arrows: Vec<(u64, Vec<(f32, f32)>)>,
     /// If columns have scrolled out to the left: the place of the drawn arrow that brings them
     /// back, and the value for [`Shot::scrolled`](crate::stage::Shot::scrolled) that does so.
     pub earlier: Option<(Area, usize)>,
