@@ -356,7 +356,10 @@ fn a_read_is_stale_only_if_the_write_had_returned_before_it_began() {
         drawn.states("request"),
         ["confirmed", "confirmed", "outdated"]
     );
-    assert!(drawn.texts("chart/tie").is_empty());
+    assert_eq!(
+        drawn.texts("chart/tie"),
+        ["old value, but the write had not ended yet"]
+    );
 
     let asks = Overlay {
         asks: true,

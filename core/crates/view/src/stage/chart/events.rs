@@ -16,7 +16,8 @@ use zablab_store::model::{Record, ReplyBody, Request, TxnBody, Zxid};
 
 use super::history::History;
 use super::model::{
-    Action, Decided, Detail, Lane, LaneLook, Quorum, SignKind, Subject, ValueAge, ZnodeValue,
+    Action, Decided, Detail, Freshness, Lane, LaneLook, Quorum, SignKind, Subject, ValueAge,
+    ZnodeValue,
 };
 use super::subjects;
 use crate::facts::decisions;
@@ -73,7 +74,7 @@ pub(super) struct Ending {
     pub(super) client: ClientId,
     pub(super) entry: u32,
     pub(super) answered: Arc<Invocation>,
-    pub(super) is_outdated: bool,
+    pub(super) freshness: Freshness,
     /// The client and entry of a write that had returned before the call, and that the answer lacks.
     pub(super) missed: Option<(ClientId, u32)>,
 }
@@ -160,7 +161,7 @@ impl EventReader {
         }
         self.note_outcomes(step, incidents, writes);
         if let Some((server, backup, cargo)) = transfer::cargo(step) {
-            let (server, detail) = (Lane::Server(server), Detail::Backup(backup));
+            let (server, detail) = (Lane::Server(server), Detail::Files(backup, cargo.clone()));
             self.events.push(match cargo.is_back() {
                 true => Event::Copies(Lane::Vault, server, Action::Restore, detail),
                 false => Event::Copies(server, Lane::Vault, Action::Backup, detail),
@@ -605,7 +606,7 @@ impl EventReader {
         let (action, detail) = match new[..] {
             [] if cuts.len() == before.len() => return,
             [] => (Action::Heal, Detail::None),
-            [(a, b)] => (Action::Cut, Detail::Lanes(vec![(*a).into(), (*b).into()])),
+            [(a, b)] => (Action::Cut, Detail::Link((*a).into(), (*b).into())),
             _ if sides.len() > 1 => (Action::Split, Detail::None),
             _ => (Action::Cut, Detail::None),
         };

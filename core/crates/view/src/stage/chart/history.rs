@@ -9,6 +9,7 @@ use zablab_store::base::{ClientId, Instant, StepId};
 use zablab_store::model::{ErrorCode, Zxid};
 
 use super::events::Ending;
+use super::model::Freshness;
 use crate::facts::incidents::missed_write;
 use crate::facts::writes::Writes;
 
@@ -49,7 +50,7 @@ impl History {
             client,
             entry,
             answered: answered.clone(),
-            is_outdated: false,
+            freshness: Freshness::Current,
             missed: None,
         };
         let (RequestOutcome::Told { reply, txn, at, .. }, Cause::Delivered(message)) =
@@ -66,9 +67,11 @@ impl History {
             });
         }
         let missed_at = |step| missed_write(&answered.request, reply, step, writes);
-        ending.is_outdated = missed_at(message.step).is_some();
+        let Some(newest) = missed_at(message.step) else {
+            return Some(ending);
+        };
         // A write that commits while the answer is on its way can make that answer right again.
-        if ending.is_outdated && missed_at(step.id).is_some() {
+        if missed_at(step.id).is_some() {
             let earlier =
                 self.confirmed.iter().rev().filter(|it| {
                     call.is_some_and(|call| it.step <= call) && it.at <= answered.invoked
@@ -77,6 +80,13 @@ impl History {
             let missed = earlier.find(|it| missed_at(it.step) == Some(it.zxid));
             ending.missed = missed.map(|it| it.request);
         }
+        let mut requests = writes.world().clients().iter().flat_map(|it| &it.history);
+        let had_returned = requests.any(|it| matches!(it.outcome, RequestOutcome::Told { txn: Some(zxid), at, .. } if zxid > reply.zxid && zxid <= newest && at <= answered.invoked));
+        ending.freshness = match ending.missed {
+            Some(_) => Freshness::Stale,
+            None if had_returned => Freshness::Outdated,
+            None => Freshness::Overlapping,
+        };
         Some(ending)
     }
 }

@@ -167,7 +167,7 @@ impl<'a> ShotChart<'a> {
                 (window.end < kept.end).then(|| (window.end - 1).max(window.start + 1)),
             );
         }
-        self.finish(sheet, zoom)
+        self.finish(sheet, zoom, window.end)
     }
 
     fn sheet<'s>(&self, frame: &'s Frame<'s>, is_highlighted: &'s dyn Fn(u64) -> bool) -> Sheet<'s>
@@ -184,18 +184,16 @@ impl<'a> ShotChart<'a> {
         }
     }
 
-    /// Adds the names of the lanes, which are marks like those of the other views.
-    fn finish(&self, sheet: Sheet<'_>, zoom: f32) -> Animation {
+    /// Adds the names of the lanes, as they are before `column`. They are marks like those of the
+    /// other views.
+    fn finish(&self, sheet: Sheet<'_>, zoom: f32, column: usize) -> Animation {
         let (frame, scale) = (sheet.frame, &sheet.frame.scale);
         let size = (scale.right + 2.0, frame.height);
         let mut plan = StagePlan::without_servers(size, zoom, scale.words.lang);
         plan.metrics.font = scale.font;
-        let is_now = frame.window.end == self.columns(0).end;
+        let is_now = column == self.columns(0).end;
         let names = |moves: usize| {
-            let horizon = Horizon {
-                moves,
-                ..frame.horizon()
-            };
+            let horizon = Horizon { column, moves };
             drawn(
                 frame.names(
                     horizon,
@@ -261,7 +259,8 @@ impl Shot {
             let mut sheet = shown.sheet(&frame, &|_| true);
             draw(&mut sheet, false);
             sheet.draw_numbers(shown.moves + 1 - moves);
-            rows.push(shown.finish(sheet, 1.0));
+            // The names stand beside the start of a row, and show the state there.
+            rows.push(shown.finish(sheet, 1.0, frame.window.start.max(1)));
         }
         rows
     }

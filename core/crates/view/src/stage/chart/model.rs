@@ -14,6 +14,7 @@ use crate::facts::episodes::{EpisodeKind, EpisodePhase};
 use crate::facts::incidents::MessageFault;
 use crate::stage::draw::StageIcon;
 use crate::stage::facts::state::ShownRole;
+use crate::stage::facts::transfer::Cargo;
 use crate::telling::moves::MovePosition;
 
 /// The chart of all moves of a stage. The picture after a move leaves out what later moves add.
@@ -205,7 +206,9 @@ pub(super) enum Detail {
     None,
     Zxids(Zxid, Zxid),
     Path(Arc<str>),
-    Backup(Arc<str>),
+    /// A backup, and what travels for it.
+    Files(Arc<str>, Cargo),
+    Link(Lane, Lane),
     Lanes(Vec<Lane>),
     /// Why a vote has beaten the one before.
     Reason(Criterion),
@@ -332,11 +335,21 @@ pub(super) struct RequestEnd {
     pub(super) spot: Spot,
     /// The request with its outcome.
     pub(super) answered: Arc<Invocation>,
-    /// Whether the answer lacks a write that was committed when the server gave it.
-    pub(super) is_outdated: bool,
-    /// The index of a write that the answer lacks, although it had returned before this call. The
-    /// history is then not linearizable.
+    pub(super) freshness: Freshness,
+    /// If the answer is stale, the index of the write that it has missed.
     pub(super) missed: Option<usize>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Freshness {
+    /// The answer lacks no write that was committed when the server gave it.
+    Current,
+    /// It lacks such a write, but that had not returned before the call.
+    Overlapping,
+    /// It lacks such a write, and the chart cannot tell what that means for the history.
+    Outdated,
+    /// It lacks a write that had returned before the call, so the history is not linearizable.
+    Stale,
 }
 
 impl RequestEnd {

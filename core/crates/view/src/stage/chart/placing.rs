@@ -235,7 +235,11 @@ impl Placer {
             Event::Ends(ending) => self.end_request(ending),
             Event::Copies(from, to, action, detail) => {
                 let subject = Subject::Action(action);
-                if !self.has_just(to, subject) || !self.has_just(from, subject) {
+                // A file travels in many pieces, but has one arrow.
+                let is_drawn = self.has_just(to, subject)
+                    && self.has_just(from, subject)
+                    && self.chart.columns[self.last(to).column].detail == detail;
+                if !is_drawn {
                     let after = self.last(from).max(self.last(to));
                     let spot = self.find((&[subject], &detail), after, 1);
                     let start = self.advance(from, self.chart.entry(spot.column));
@@ -363,7 +367,8 @@ impl Placer {
             );
             // The heading of an earlier move must not tell what comes later.
             let fits = subjects.contains(&column.subject)
-                && (index >= self.first || column.detail.covers(detail));
+                && (index >= self.first && !matches!(detail, Detail::Files(..))
+                    || column.detail.covers(detail));
             (fits && slot <= SLOTS_MAX).then_some((index, slot))
         });
         let (column, slot) = joined.unwrap_or_else(|| (self.open(subjects[0]), least));
@@ -625,7 +630,7 @@ impl Placer {
         requests[index].end = Some(RequestEnd {
             spot,
             answered: ending.answered,
-            is_outdated: ending.is_outdated,
+            freshness: ending.freshness,
             missed: ending.missed.and_then(|it| self.requests.get(&it).copied()),
         });
     }

@@ -7,7 +7,7 @@ use zablab_store::model::Request;
 use zablab_store::phrase::Phrase;
 
 use super::frame::Scale;
-use super::model::{Chart, Horizon, Lane, RequestBar, RequestEnd};
+use super::model::{Chart, Freshness, Horizon, Lane, RequestBar, RequestEnd};
 use super::sheet::{PieceTiming, Sheet};
 use super::subjects::{ChartWords, path_label};
 use crate::stage::facts::people::{self, StatusTone};
@@ -38,7 +38,7 @@ enum BarState {
     Failed,
     Unanswered,
     Waiting,
-    /// The answer lacks a committed write, but one that had not returned before the call.
+    /// The answer lacks a committed write, which alone does not break linearizability.
     Outdated,
     Stale,
 }
@@ -64,7 +64,8 @@ impl BarState {
             Self::Failed => ("record-wrong", "text-hue hue-loss"),
             Self::Unanswered => ("record-wrong card-open", "text-hue hue-loss"),
             Self::Waiting => ("znode card-open", "text-quiet"),
-            Self::Outdated | Self::Stale => ("chart-stale", ""),
+            Self::Outdated => ("record-wrong", ""),
+            Self::Stale => ("chart-stale", ""),
         }
     }
 }
@@ -113,9 +114,9 @@ impl ChartWords<'_> {
         ]
     }
 
-    /// A request as it is after so many moves. An open question hides whether an answer is old.
-    pub(super) fn bar(&self, bar: &RequestBar, moves: usize, overlay: &Overlay) -> BarContent {
-        let (end, lang) = (bar.end_by(Horizon::after(moves)), self.lang);
+    /// A request as it is at `horizon`. An open question hides whether an answer is old.
+    pub(super) fn bar(&self, bar: &RequestBar, horizon: Horizon, overlay: &Overlay) -> BarContent {
+        let (end, lang) = (bar.end_by(horizon), self.lang);
         let invocation = end.map_or(&bar.asked, |it| &it.answered);
         let (mut result, tone) = people::status(invocation, false, &self.outline.story);
         // A third form would only say that an answer came.
@@ -124,7 +125,7 @@ impl ChartWords<'_> {
         let state = match end {
             None => BarState::Waiting,
             Some(end) if end.missed.is_some() && !overlay.asks => BarState::Stale,
-            Some(end) if end.is_outdated && !overlay.asks => BarState::Outdated,
+            Some(end) if end.freshness != Freshness::Current && !overlay.asks => BarState::Outdated,
             Some(end) if !end.is_answered() => BarState::Unanswered,
             Some(_) if tone == StatusTone::Bad => BarState::Failed,
             Some(_) if bar.asked.request.is_write() => BarState::Confirmed,
@@ -149,8 +150,11 @@ impl ChartWords<'_> {
     }
 
     /// Overlapping requests of one client share a bar.
-    fn shared_bar(&self, bars: &[&RequestBar], moves: usize, overlay: &Overlay) -> BarContent {
-        let mut all: Vec<BarContent> = bars.iter().map(|it| self.bar(it, moves, overlay)).collect();
+    fn shared_bar(&self, bars: &[&RequestBar], horizon: Horizon, overlay: &Overlay) -> BarContent {
+        let mut all: Vec<BarContent> = bars
+            .iter()
+            .map(|it| self.bar(it, horizon, overlay))
+            .collect();
         let (lang, n) = (self.lang, all.len());
         let each = |form: usize| Vec::from_iter(all.iter().map(|it| &*it.asked[form])).join(", ");
         let mut asked = if n <= LISTED_MAX {
@@ -190,7 +194,9 @@ impl ChartWords<'_> {
 /// The width that the bar of a request needs for its texts.
 pub(super) fn width(scale: &Scale<'_>, request: usize) -> f32 {
     let bar = &scale.chart().requests[request];
-    let content = scale.words.bar(bar, usize::MAX, &Overlay::default());
+    let content = scale
+        .words
+        .bar(bar, Horizon::after(usize::MAX), &Overlay::default());
     let result = content
         .result
         .last()
@@ -246,8 +252,7 @@ impl Sheet<'_> {
                 .filter(|it| Lane::Client(it.client) == lane)
                 .peekable();
             while let Some(first) = own.next() {
-                let end_of =
-                    |it: &RequestBar| it.end_by(Horizon::after(frame.moves)).map(|it| it.spot);
+                let end_of = |it: &RequestBar| it.end_by(frame.horizon()).map(|it| it.spot);
                 let (mut bars, mut end) = (vec![first], end_of(first));
                 while let Some(next) = own.next_if(|it| end.is_none_or(|end| it.call < end)) {
                     end = end.zip(end_of(next)).map(|(a, b)| a.max(b));
@@ -266,12 +271,30 @@ impl Sheet<'_> {
     }
 
     fn draw_request(&mut self, bars: &[&RequestBar], place: Area) {
-        let (scale, first) = (&self.frame.scale, bars[0]);
-        let content = scale.words.shared_bar(bars, self.frame.moves, self.overlay);
+        let (frame, scale, first) = (self.frame, &self.frame.scale, bars[0]);
+        let content_at = |moves| {
+            let mut content = scale.words.shared_bar(
+                bars,
+                Horizon {
+                    moves,
+                    ..frame.horizon()
+                },
+                self.overlay,
+            );
+            if first.call.column < frame.window.start {
+                // The bar must not look as if the call were at the edge of the window.
+                content
+                    .asked
+                    .iter_mut()
+                    .for_each(|it| it.insert_str(0, "… "));
+            }
+            content
+        };
+        let content = content_at(frame.moves);
         let ends = bars.iter().filter_map(|it| it.end_by(self.frame.horizon()));
         let timing = match ends.map(|it| it.spot).max().filter(|it| self.moves(*it)) {
             Some(spot) => {
-                let earlier = scale.words.shared_bar(bars, spot.of_move - 1, self.overlay);
+                let earlier = content_at(spot.of_move - 1);
                 let earlier = draw_bar(scale, place, &earlier).content();
                 PieceTiming::Changes(self.time(self.frame.x(spot)), earlier)
             }
@@ -291,7 +314,8 @@ impl Sheet<'_> {
         self.add_below(group.with("data-state", content.state.word()), timing);
     }
 
-    /// Draws a line from the end of a write to the call of each read that has missed it.
+    /// Draws a line from the end of a write to the call of each read that has missed it. A read that
+    /// overlaps the write gets only a caption.
     pub(super) fn tie_stale_reads(&mut self) {
         let (frame, scale, chart) = (self.frame, &self.frame.scale, self.frame.scale.chart());
         let lang = scale.words.lang;
@@ -305,35 +329,51 @@ impl Sheet<'_> {
             else {
                 continue;
             };
-            let write = end.missed.map(|it| &chart.requests[it]);
-            let returned = write.and_then(|it| Some((it.client, it.end.as_ref()?.spot)));
-            let (Some((writer, returned)), Some(y)) =
-                (returned, frame.y(Lane::Client(read.client)))
-            else {
+            let Some(y) = frame.y(Lane::Client(read.client)) else {
                 continue;
             };
-            let (left, call, mut c) = (frame.x(returned), frame.x(read.call), Canvas::default());
-            let above = frame
-                .y(Lane::Client(writer))
-                .filter(|_| frame.shows(returned));
-            let start = above.map_or(y, |it| it + (y - it).signum() * scale.pill() / 2.0);
-            c.line(
-                &[point(left, start), point(left, y), point(call, y)],
-                "chart-tie",
-            );
-            let texts = [
-                lang.pick(
-                    "stale: the write had ended before this read began",
-                    "已过时：读取开始前，写入就已完成",
-                ),
-                lang.pick("stale: the write had ended", "已过时：写入早已完成"),
-                lang.pick("stale", "已过时"),
-            ];
+            let (call, mut c) = (frame.x(read.call), Canvas::default());
+            let write = end.missed.map(|it| &chart.requests[it]);
+            let (texts, class) = match write.and_then(|it| Some((it.client, it.end.as_ref()?.spot)))
+            {
+                Some((writer, returned)) => {
+                    let other = frame
+                        .y(Lane::Client(writer))
+                        .filter(|_| frame.shows(returned));
+                    let start = other.map_or(y, |it| it + (y - it).signum() * scale.pill() / 2.0);
+                    let left = frame.x(returned);
+                    c.line(
+                        &[point(left, start), point(left, y), point(call, y)],
+                        "chart-tie",
+                    );
+                    let texts = [
+                        lang.pick(
+                            "stale: the write had ended before this read began",
+                            "已过时：读取开始前，写入就已完成",
+                        ),
+                        lang.pick("stale: the write had ended", "已过时：写入早已完成"),
+                        lang.pick("stale", "已过时"),
+                    ];
+                    (texts, "text-hue hue-loss")
+                }
+                None if end.freshness == Freshness::Overlapping => {
+                    let texts = [
+                        lang.pick(
+                            "old value, but the write had not ended yet",
+                            "读到旧值，但写入当时还没有完成",
+                        ),
+                        lang.pick("overlaps the write", "与写入重叠"),
+                        lang.pick("old value", "旧值"),
+                    ];
+                    (texts, "text-quiet")
+                }
+                None => continue,
+            };
             let (x, away) = (
                 call.midpoint(frame.x(end.spot)),
                 scale.pill() / 2.0 + scale.font * 0.8,
             );
-            let look = (regular(scale.font), "text-hue hue-loss");
+            let look = (regular(scale.font), class);
             self.caption(
                 &mut c,
                 &[(x, y - away), (x, y + away)],

@@ -12,6 +12,7 @@ use super::model::{Action, Band, Chart, Column, Detail, Lane, ReplyKind, Subject
 use crate::Lang;
 use crate::facts::episodes::EpisodePhase;
 use crate::stage::draw::StageIcon;
+use crate::stage::facts::transfer::Cargo;
 use crate::stage::layout::outline::Outline;
 use crate::stage::{tag, words};
 use crate::words::names;
@@ -255,6 +256,14 @@ impl ChartWords<'_> {
                 return [lang.pick("elected", "当选").to_owned(), id.to_string()];
             }
             Subject::Down(role) => words::role(role, lang)[0],
+            Subject::Action(action) if let Detail::Files(id, _) = &column.detail => {
+                let named = self.outline.story.backup_name(id);
+                &format!(
+                    "{} {}",
+                    action.name(lang),
+                    named.map_or(&**id, |it| it.get(lang))
+                )
+            }
             Subject::Action(action) => action.name(lang),
             Subject::Other => &self.band(column).to_lowercase(),
         };
@@ -267,10 +276,12 @@ impl ChartWords<'_> {
             Detail::None | Detail::Mixed => String::new(),
             Detail::Zxids(first, last) => self.label(&words::range((*first, *last))),
             Detail::Path(path) => path_label(path),
-            Detail::Backup(id) => {
-                let named = self.outline.story.backup_name(id);
-                named.map_or(&**id, |it| it.get(lang)).to_owned()
+            Detail::Files(_, Cargo::File(name)) => name.to_string(),
+            Detail::Files(_, Cargo::Tree | Cargo::TreeBack) => {
+                lang.pick("tree", "数据树").to_owned()
             }
+            Detail::Files(..) => lang.pick("all files", "全部文件").to_owned(),
+            Detail::Link(one, other) => format!("{}–{}", self.lane(*one), self.lane(*other)),
             Detail::Lanes(lanes) if lanes.len() > 3 => String::new(),
             Detail::Lanes(lanes) => Vec::from_iter(lanes.iter().map(|it| self.lane(*it))).join(" "),
             Detail::Reason(Criterion::Epoch) => lang.pick("higher epoch", "epoch 更大").to_owned(),

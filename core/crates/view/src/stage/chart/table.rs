@@ -75,7 +75,7 @@ impl ChartWords<'_> {
         spots.dedup();
         let rank = |spot: Spot| (spots.partition_point(|it| *it < spot) + 1).to_string();
         let rows = newest.iter().map(|it| {
-            let mut content = self.bar(it, moves, overlay);
+            let mut content = self.bar(it, horizon, overlay);
             vec![
                 self.lane(Lane::Client(it.client)),
                 content.asked.swap_remove(0),
