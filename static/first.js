@@ -109,15 +109,10 @@
     next?.click();
   }).observe(root, { attributeFilter: ['data-ready'] });
 
-  // The stage as the player opens it: without the marks of a reply, a chart or a corrected run.
+  // The stage as the player opens it: without the marks of a reply or a corrected run.
   const stageIn = drawing => {
     const stage = drawing.querySelector('svg');
-    const belowChart = stage.querySelector('.ink-chart + svg');
-    if (belowChart) {
-      const [y, height] = ['y', 'height'].map(name => belowChart.getAttribute(name));
-      stage.setAttribute('viewBox', `0 ${y} ${stage.viewBox.baseVal.width} ${height}`);
-    }
-    for (const extra of stage.querySelectorAll('.ink-answered, .ink-chart')) extra.remove();
+    for (const extra of stage.querySelectorAll('.ink-answered')) extra.remove();
     stage.classList.add(...drawing.classList);
     return stage;
   };

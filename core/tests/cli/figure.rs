@@ -59,7 +59,12 @@ fn every_kind_needs_nothing_else_and_has_only_greys_on_request() {
             let colours = svg.split("=\"#").skip(1).map(|it| &it[..6]);
             let hues = colours.filter(|it| it[..2] != it[2..4] || it[..2] != it[4..]);
             assert_eq!(hues.count() == 0, is_grey, "{kind}");
-            assert!(words(&svg).contains("no power"), "{kind}");
+            let event = if kind == "--chart" {
+                "timeout"
+            } else {
+                "no power"
+            };
+            assert!(words(&svg).contains(event), "{kind}");
             assert_eq!(svg.contains("@keyframes"), kind == "--animate");
         }
     }
@@ -118,13 +123,16 @@ fn a_halo_lies_behind_its_label_and_a_centred_label_is_one_piece() {
 fn a_chart_numbers_the_moves_in_its_rows_and_in_its_legend() {
     let chart = "leader-dies --from your-write --at power-loss";
     let rows = words(&drawn(&format!("{chart} --no-caption")));
-    let told =
-        "create 1 REQUEST 2 PROPOSAL 6 PROPOSAL 6 3 fsync fsync 4 fsync 5 ACK 6 6 no power ACK 6 7";
-    assert!(rows.contains(told), "{rows}");
+    let mut rest = &*rows;
+    for heading in ["create", "REQUEST", "PROPOSAL", "fsync", "ACK", "no power"] {
+        (_, rest) = rest.split_once(heading).expect(&rows);
+    }
     for lang in [Lang::En, Lang::Zh] {
-        let mut lab = Lab::open_story(Some("leader-dies"));
+        let mut lab = Lab::open_story(Some("leader-dies")).charted();
         lab.dispatch(Action::Go("power-loss".to_owned()));
         let moves = lab.moves_since(Some("your-write")).expect("it is a range");
+        let numbers = Vec::from_iter((1..=moves.len()).map(|it| it.to_string()));
+        assert!(rows.contains(&numbers.join(" ")), "{rows}");
         let numbered = |(nth, it): (usize, _)| format!("{}{it}", nth + 1);
         let lines = moves.iter().map(|it| it.line.get(lang));
         let legend: String = lines.enumerate().map(numbered).collect();

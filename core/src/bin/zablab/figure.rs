@@ -48,6 +48,9 @@ pub fn run(options: &FigureOptions) -> Result<bool, CliError> {
     if let Some(layout) = options.layout {
         lab.dispatch(Action::KeepLayout(layout));
     }
+    if options.kind() == FigureKind::Chart {
+        lab = lab.charted();
+    }
     lab.dispatch(Action::Go(options.at.clone().or(last).unwrap_or(end)));
 
     let figure = Figure {

@@ -97,7 +97,7 @@ fn a_picture_is_that_of_the_library_and_looks_the_same_in_rsvg(extent: Extent) {
     in_browser(async |site, browser| {
         let mut lab = Lab::open_story(Some("leader-dies"));
         lab.dispatch(Action::Go("no-answer".to_owned()));
-        let recent = lab.recent_moves();
+        let recent = lab.charted().recent_moves();
         for (lang, view) in extent.only(&[1], [(Lang::En, "story"), (Lang::Zh, "full")]) {
             let query = format!("s=leader-dies&ui={view}&lang={}", lang.tag());
             let dark = View::default().theme("dark");

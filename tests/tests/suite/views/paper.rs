@@ -8,10 +8,14 @@ use zablab_core::lab::practice::{Case, PracticeKind};
 use zablab_core::lab::{Action, Given, Handout, Lab};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::view::figure::{Figure, FigureMoment, Style};
-use zablab_core::view::stage::{Overlay, Stage, Story};
+use zablab_core::view::moves::MoveKind;
+use zablab_core::view::stage::{
+    Animation, DeliveryState, Overlay, Stage, StageLayout, Story, SvgGroup,
+};
 use zablab_core::view::writes::Notes;
-use zablab_core::world::End;
 use zablab_tests::{Extent, seeds, sweep};
+
+use super::stage_wires::attribute;
 
 /// Two questions at one moment, a chapter that answers them, and a task.
 const HOMEWORK: &str = include_str!("../../../../static/examples/homework.md");
@@ -36,7 +40,8 @@ fn assert_paper_follows_screen(mut lab: Lab, name: &str) {
             assert_eq!(scored.chapters.len(), at + 1, "{name}");
             assert!(scored.awaits_answer && scored.task.is_none() && scored.ending.is_none());
             let printed = scored.chapters.into_iter().map(|it| it.moment);
-            let saved = lab.recent_moves().moves;
+            let saved = [lab.recent_moves(), lab.charted().recent_moves()];
+            let saved = saved.into_iter().flat_map(|it| it.moves);
             for moment in printed.chain(saved).chain([lab.present_moment()]) {
                 assert!(moment.shot.scene().steps <= lab.transport().step, "{name}");
             }
@@ -101,58 +106,83 @@ fn assert_unit_is_printed_as_far_as_it_is_answered(homework: &str) {
     assert_eq!(in_task.chapters.len(), 4);
 }
 
-/// The arrows of a chart, each as the x of its start, its y, and the x at which its head begins. An arrow starts with a dot.
-fn arrows(svg: &str) -> Vec<[f32; 3]> {
-    let chart = svg.split("<svg y=").next().unwrap_or_default();
-    let arrow = |after_dot: &str| {
-        let path = after_dot.split_once("d=\"M")?.1;
-        let mut numbers = path.split([' ', 'L']).map_while(|it| it.parse().ok());
-        Some([numbers.next()?, numbers.next()?, numbers.next()?])
-    };
-    let dots = chart.split(r#"rx="4.5" ry="4.5""#).skip(1);
-    dots.map(|it| arrow(it).expect("a line follows")).collect()
+/// The text of an SVG file, without its title and description, and without spaces.
+fn letters(svg: &str) -> String {
+    let body = svg.split_once("</desc>").map_or("", |it| it.1);
+    let texts = body.split('<').filter_map(|it| it.split_once('>'));
+    texts.flat_map(|it| it.1.split_whitespace()).collect()
 }
 
-fn lifeline(svg: &str, end: End) -> Option<f32> {
-    let End::Server(id) = end else {
-        return None;
+/// The first path of each arrow in a chart, with the id of its message.
+fn arrows(rows: &[Animation]) -> Vec<(u64, String)> {
+    let groups = rows.iter().flat_map(|it| it.at(u32::MAX).groups);
+    let messages = groups.filter(|it| attribute(it, "data-kind") == Some("message"));
+    let arrow = |it: SvgGroup| {
+        let path = it.content.split(" d=\"").nth(1)?.split('"').next()?;
+        Some((attribute(&it, "data-id")?.parse().ok()?, path.to_owned()))
     };
-    let name = svg.split_once(&format!(">{id}</text>"))?.0;
-    name.rsplit_once(" x=\"")?.1.split('"').next()?.parse().ok()
+    messages.map(|it| arrow(it).expect("an arrow")).collect()
 }
 
-sweep!(in_a_chart_of_a_random_run_each_message_has_its_own_arrow);
-fn in_a_chart_of_a_random_run_each_message_has_its_own_arrow(extent: Extent) {
-    let mut figure = Figure::new(Text::default(), Lang::En, Style::of(""));
-    figure.has_caption = false;
-    let mut broadcasts = 0;
+sweep!(in_a_saved_chart_of_a_random_run_each_message_has_its_own_arrow);
+fn in_a_saved_chart_of_a_random_run_each_message_has_its_own_arrow(extent: Extent) {
+    let figure = Figure::new(Text::default(), Lang::En, Style::of(""));
+    let (mut messages, mut wrapped) = (0, 0);
     for seed in seeds::or_fresh(1..=extent.seeds(12)) {
         let (runner, _) = generate::play(seed, [Class::A, Class::B][seed as usize % 2]);
-        let (run, story) = (runner.timeline(), Story::default());
+        let (run, mut story) = (runner.timeline(), Story::default());
+        story.layouts.rest = StageLayout::Messages;
         let stage = Stage::of(run, &Notes::of(run), 0..run.len(), &[], story);
-        for nth in 1..=stage.moves().len() {
-            let moments = [FigureMoment {
-                shot: Arc::new(stage.shot(nth, Overlay::default())),
-                beside: None,
-                line: Text::default(),
-                text: Text::default(),
-                hold_ms: 0,
-            }];
-            let svg = figure.chart(&moments).expect("there is a move").text;
-            let (mut arrows, place) = (arrows(&svg), format!("seed {seed}, move {nth}"));
-            assert!(arrows.is_sorted_by(|a, b| a[1] + 20.0 < b[1]), "{place}");
-            let sends = moments[0].shot.scene().sends.iter();
-            let sends: Vec<_> = sends.filter(|it| !it.is_earlier).collect();
-            assert!(arrows.len() >= sends.len(), "{place}");
-            for send in &sends {
-                if let [Some(from), Some(to)] = [send.from, send.to].map(|it| lifeline(&svg, it)) {
-                    let joins = |it: &[f32; 3]| (it[0] - from).abs() + (it[2] - to).abs() < 13.0;
-                    let own = arrows.iter().position(joins);
-                    arrows.remove(own.unwrap_or_else(|| panic!("{place}: {send:?}")));
+        let moment = |nth| FigureMoment {
+            shot: Arc::new(stage.shot(nth, Overlay::default())),
+            beside: None,
+            line: Text::default(),
+            text: Text::default(),
+            hold_ms: 0,
+        };
+        let all = Vec::from_iter((1..=stage.moves().len()).map(moment));
+        for (nth, moments) in all.chunks(20).enumerate() {
+            let svg = figure.chart(moments).expect("there are moves").text;
+            let (last, place) = (moments.len() - 1, format!("seed {seed}, part {nth}"));
+            let rows = (moments[last].shot).chart_rows(moments.len(), 1_220, Lang::En);
+            let arrows = arrows(&rows);
+            assert!(arrows.iter().all(|it| svg.contains(&it.1)), "{place}");
+            for (moment, shown) in moments.iter().zip(&stage.moves()[nth * 20..]) {
+                // The chart chooses among the votes, and shortens what a move sums up.
+                let sends = moment.shot.scene().sends.iter().filter(|it| {
+                    it.course == DeliveryState::Arrives
+                        && it.word != "notification"
+                        && shown.kind == MoveKind::Plain
+                });
+                for send in sends {
+                    let is_drawn = arrows.iter().any(|it| it.0 == send.id);
+                    assert!(is_drawn, "{place}: {} {send:?}", shown.line.en);
+                    messages += 1;
                 }
             }
-            broadcasts += usize::from(sends.windows(2).any(|it| it[0].from == it[1].from));
+            wrapped += usize::from(rows.len() > 1);
         }
     }
-    assert!(broadcasts > 5, "{broadcasts}");
+    assert!(messages > 20 && wrapped > 0, "{messages} {wrapped}");
+}
+
+#[test]
+fn a_chart_that_reaches_beyond_the_moves_at_hand_still_draws_every_one() {
+    let writes = (0..30).map(|nth| format!("a create /n{nth}\nuntil quiet\na get /n{nth}\n"));
+    let writes = String::from_iter(writes.map(|it| it + "until quiet\n"));
+    let script = format!("zablab 1\nuntil quiet\nclient a server=3\nuntil quiet\n{writes}");
+    let mut lab = Lab::new(&script).expect("it runs");
+    lab.dispatch(Action::Seek(u64::MAX));
+    let moves = lab.charted().recent_moves().moves;
+    let mut figure = Figure::new(Text::default(), Lang::En, Style::of(""));
+    figure.has_caption = false;
+    let drawn = letters(&figure.chart(&moves).expect("there are moves").text);
+    let paths = Vec::from_iter((10..30).map(|nth| format!("/n{nth}")));
+    let is_told = |path: &&String| moves.iter().any(|it| it.line.en.contains(*path));
+    let told = Vec::from_iter(paths.iter().filter(is_told));
+    let newest = &moves.last().expect("there are moves").shot;
+    let rows = newest.chart_rows(moves.len(), 1_220, Lang::En);
+    let mut at_hand = rows.iter().flat_map(Animation::labels);
+    assert!(at_hand.all(|it| !it.text.contains(told[0])), "{told:?}");
+    assert!(told.iter().all(|it| drawn.contains(*it)), "{drawn}");
 }

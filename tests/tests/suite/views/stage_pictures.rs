@@ -399,13 +399,13 @@ fn a_chapter_points_at_a_backup_on_the_stage_and_in_the_full_view() {
 }
 
 #[test]
-fn a_chart_has_arrows_for_files_and_notes_for_a_recovery() {
+fn a_chart_has_a_lane_for_the_vault_and_columns_for_backups_and_a_restart() {
     let lab = lesson_of_backups();
     let mut figure = Figure::new(lab.title(), Lang::En, Style::of(""));
     figure.has_caption = false;
-    let chart = figure.chart(&lab.recent_moves().moves);
+    let chart = figure.chart(&lab.charted().recent_moves().moves);
     let svg = chart.expect("there are moves").text;
-    for word in ["snapshot.0", "all files", "↑ load"] {
+    for word in ["vault", "backup", "no power", "start"] {
         assert!(svg.contains(&format!(">{word}<")), "{word}");
     }
 }

@@ -57,6 +57,8 @@ struct Material {
     style: Style,
     moment: FigureMoment,
     recent: RecentMoves,
+    /// The same part of the run in the moves of the messages view.
+    charted: RecentMoves,
     /// The map that stands in place of the stage.
     map: Option<Arc<ShownMap>>,
 }
@@ -68,13 +70,22 @@ impl Material {
             style: Style::of(&own_files::rules()),
             moment: lab.present_moment(),
             recent: lab.recent_moves(),
+            charted: lab.charted().recent_moves(),
             map: lab.map().filter(|it| it.view.is_some()).cloned(),
         }
     }
 
+    fn recent(&self, chosen: FigureChoice) -> &RecentMoves {
+        match chosen.kind {
+            FigureForm::Chart => &self.charted,
+            _ => &self.recent,
+        }
+    }
+
     fn range(&self, chosen: FigureChoice) -> (usize, usize) {
-        let last = self.recent.moves.len().saturating_sub(1);
-        chosen.range.unwrap_or((self.recent.chapter_start, last))
+        let recent = self.recent(chosen);
+        let last = recent.moves.len().saturating_sub(1);
+        chosen.range.unwrap_or((recent.chapter_start, last))
     }
 
     fn make(&self, chosen: FigureChoice, lang: Lang) -> Option<RenderedFigure> {
@@ -84,7 +95,8 @@ impl Material {
             ..Figure::new(self.title.clone(), lang, self.style.clone())
         };
         let (first, last) = self.range(chosen);
-        let moves = self.recent.moves.get(first..=last).unwrap_or_default();
+        let moves = self.recent(chosen).moves.get(first..=last);
+        let moves = moves.unwrap_or_default();
         let (svg, film) = match chosen.kind {
             FigureForm::Moment if let Some(it) = &self.map => (map::svg(it, lang)?, None),
             FigureForm::Moment => (figure.still(&self.moment), None),
@@ -131,7 +143,12 @@ pub(crate) fn Chooser(props: &Props) -> Html {
             all.iter().map(one).collect(),
         )
     };
-    let kind = |kind| FigureChoice { kind, ..chosen };
+    // Each kind counts its own moves, so a range does not carry over.
+    let kind = |kind| FigureChoice {
+        kind,
+        range: chosen.range.filter(|_| kind == chosen.kind),
+        ..chosen
+    };
     let grey = |is_grey| FigureChoice { is_grey, ..chosen };
     let caption = |has_caption| FigureChoice {
         has_caption,
@@ -139,7 +156,7 @@ pub(crate) fn Chooser(props: &Props) -> Html {
     };
     let (first, last) = material.range(chosen);
     let end = |word: Word, id: &'static str, is_first: bool| {
-        let moves = material.recent.moves.iter().enumerate();
+        let moves = material.recent(chosen).moves.iter().enumerate();
         let options: Vec<_> = moves
             .map(|(nth, it)| (nth.to_string(), it.line.get(lang).to_owned()))
             .collect();
@@ -155,7 +172,7 @@ pub(crate) fn Chooser(props: &Props) -> Html {
         // Choosing one end of the range can move the other end, but a `<select>` that the user has changed ignores the
         // `selected` attribute. So each `<select>` has the other end as its key, which makes Yew recreate it whenever that
         // end changes.
-        let key = if is_first { last } else { first };
+        let key = format!("{:?}{}", chosen.kind, if is_first { last } else { first });
         html! {
             <>
                 <span>{ word.get(lang) }</span>
@@ -192,7 +209,7 @@ pub(crate) fn Chooser(props: &Props) -> Html {
                     { group(Word::Colours, &[("colour", Word::Colour, grey(false)), ("grey", Word::Grey, grey(true))]) }
                     { group(Word::Caption, &[("caption", Word::With, caption(true)), ("bare", Word::Without, caption(false))]) }
                 }
-                if chosen.kind != FigureForm::Moment && !material.recent.moves.is_empty() {
+                if chosen.kind != FigureForm::Moment && !material.recent(chosen).moves.is_empty() {
                     <div class="shrange">
                         { end(Word::From, "figure-from", true) }
                         { end(Word::To, "figure-to", false) }

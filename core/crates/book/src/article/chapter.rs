@@ -71,7 +71,7 @@ impl Sections<'_> {
         let previous = chapters[..at].last();
         let blocks = chapter.prose.get(lang);
         let (told, point) = blocks.split_at(chapter.point[lang as usize].unwrap_or(blocks.len()));
-        let (figure, is_chart) = self.figure(chapter, previous).unzip();
+        let figure = self.figure(chapter, previous);
         let consoles = chapter
             .consoles
             .iter()
@@ -85,7 +85,7 @@ impl Sections<'_> {
         let mut more = Vec::from_iter(moves(
             writer,
             chapter,
-            needs_moves || is_chart == Some(true),
+            needs_moves || needs_numbers(chapter),
         ));
         if let Some(asked) = &chapter.question
             && let Some(lesson) = &self.article.lesson
@@ -190,10 +190,9 @@ impl Sections<'_> {
         }
     }
 
-    /// Also returns whether the figure is a sequence chart.
-    fn figure(&mut self, chapter: &Chapter, previous: Option<&Chapter>) -> Option<(Element, bool)> {
+    fn figure(&mut self, chapter: &Chapter, previous: Option<&Chapter>) -> Option<Element> {
         let (writer, id) = (self.writer, &chapter.id);
-        let (lang, mut is_chart) = (writer.lang, false);
+        let lang = writer.lang;
         let mut figure = element("figure")
             .class("book-figure")
             .with("data-chapter", id);
@@ -211,17 +210,15 @@ impl Sections<'_> {
             }
             Picture::Stage(moment) => {
                 for painter in &mut self.painters {
-                    let painting = painter.paint(chapter, moment);
-                    is_chart |= painting.is_chart;
-                    picture = picture.child(painting.element);
+                    picture = picture.child(painter.paint(chapter, moment));
                 }
                 if let Still::Earlier(_) = chapter.still {
                     caption = caption.child(lang.pick("On the way: ", "途中的一步："));
                 }
-                caption = caption.child(if is_chart {
+                caption = caption.child(if chapter.charted_moves > 1 {
                     lang.pick(
-                        "Time runs downwards, and ends at the servers.",
-                        "时间自上而下，最下方是各服务器此刻的状态。",
+                        "Time runs from left to right, row by row.",
+                        "时间从左到右，逐行向下。",
                     )
                 } else if previous.is_none() && moment.shot.layout() == StageLayout::Servers {
                     lang.pick(
@@ -254,7 +251,7 @@ impl Sections<'_> {
         let icon = symbol("0 0 16 16", PLAY);
         let run = run.map(|link| link.child(icon).child(label));
         let caption = element("figcaption").child(caption).children(run);
-        Some((figure.child(picture).child(caption), is_chart))
+        Some(figure.child(picture).child(caption))
     }
 
     fn main_button(&self, at: usize) -> &str {
@@ -280,6 +277,22 @@ fn length(nodes: &[Block]) -> usize {
         _ => 2,
     };
     nodes.iter().map(of).sum()
+}
+
+/// Whether the picture is understood only with the list of its moves. A chart refers to them by
+/// number, and of a short exchange of messages, the servers show only the last.
+fn needs_numbers(chapter: &Chapter) -> bool {
+    let Some(Picture::Stage(moment)) = &chapter.picture else {
+        return false;
+    };
+    let moves = chapter.moves.iter();
+    let sending = moves.filter(|it| !it.shot.scene().sends.is_empty());
+    chapter.charted_moves > 0
+        || moment.shot.layout() == StageLayout::Servers
+            && moment.beside.is_none()
+            && chapter.still == Still::LastMove
+            && matches!(chapter.moves.len(), 3 | 4)
+            && sending.count() >= 2
 }
 
 /// A single move needs no list, because it is the figure's caption.

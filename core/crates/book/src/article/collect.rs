@@ -5,10 +5,11 @@ use std::sync::Arc;
 use zablab_lab::course::{Course, UnitRecord};
 use zablab_lab::lesson::{Element, Lesson, Node, Prose};
 use zablab_lab::{
-    ArticleText, ClientConsole, ConsoleLine, Handout, Lab, QuestionText, Still, StoryView,
+    ArticleText, ClientConsole, ConsoleLine, Handout, HandoutChapter, Lab, QuestionText, Still,
+    StoryView,
 };
 use zablab_view::figure::FigureMoment;
-use zablab_view::stage::Shot;
+use zablab_view::stage::{Shot, StageLayout};
 use zablab_view::{Lang, Text};
 
 use super::content::{Article, Blocks, Chapter, Exercise, Picture};
@@ -16,6 +17,8 @@ use super::names::Names;
 
 /// Nobody reads a longer list, and a script can have thousands of moves in one chapter.
 const MOVES_MAX: usize = 30;
+/// A chart of fewer moves, such as one of a single read, has nothing to compare them with.
+const CHARTED_MIN: usize = 4;
 
 impl Article {
     /// What `lab` shows, as with [`Handout::of`]. Where answers are scored, it ends at the first
@@ -127,18 +130,19 @@ fn restore_order(chapter: &mut Chapter, text: &QuestionText) {
 fn chapters(handout: &Handout) -> Vec<Chapter> {
     let mut chapters = Vec::new();
     let (mut last_stage, mut consoles) = (None, &[][..]);
-    for chapter in &handout.chapters {
+    for (at, chapter) in handout.chapters.iter().enumerate() {
         let prose = &chapter.prose;
         let (still, shown, is_chosen) = match &chapter.still {
             Some(it) => (it.kind, &it.moment, it.is_authored),
             None => (Still::LastMove, &chapter.moment, false),
         };
         let (question, mut moment) = (chapter.question.as_ref(), shown.clone());
-        let moves = if question.is_some() {
-            &[]
-        } else {
-            &chapter.moves[..]
+        let is_chart = shown.shot.layout() == StageLayout::Messages && shown.beside.is_none();
+        let way = match is_chart {
+            true => charted_way(&handout.chapters[..=at]),
+            false => chapter.moves.clone(),
         };
+        let moves = if question.is_some() { &[] } else { &way[..] };
         if moves.is_empty() || still == Still::AtRest || moment.line == chapter.moment.text {
             moment.line = Text::default();
         }
@@ -158,6 +162,14 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
         // A chapter without a text of its own borrows a move's sentence, which names nothing.
         let own_text = (!prose.is_empty()).then_some(&chapter.moment.text);
         let earlier_moves = moves.len().saturating_sub(MOVES_MAX);
+        let after_picture = match still {
+            Still::Earlier(nth) => chapter.moves.len() - 1 - nth,
+            _ => 0,
+        };
+        let charted_moves = match is_chart {
+            true => way.len().min(MOVES_MAX).saturating_sub(after_picture),
+            false => 0,
+        };
         chapters.push(Chapter {
             id: chapter.id.clone(),
             name: chapter.name.clone(),
@@ -183,6 +195,7 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
             predicted_map,
             moves: moves[earlier_moves..].to_vec(),
             earlier_moves,
+            charted_moves,
             consoles: printed_since(consoles, &chapter.consoles),
         });
         if !chapter.consoles.is_empty() {
@@ -190,6 +203,18 @@ fn chapters(handout: &Handout) -> Vec<Chapter> {
         }
     }
     chapters
+}
+
+/// The moves of the last chapter, after those of as many earlier chapters as its chart needs.
+fn charted_way(chapters: &[HandoutChapter]) -> Vec<FigureMoment> {
+    let mut way = Vec::new();
+    for chapter in chapters.iter().rev() {
+        way.splice(..0, chapter.moves.iter().cloned());
+        if way.len() >= CHARTED_MIN {
+            break;
+        }
+    }
+    way
 }
 
 /// One moment can have two pictures, because a question hides a part or the layout changes.

@@ -71,6 +71,9 @@ pub(crate) struct Chapter {
     pub(crate) moves: Vec<FigureMoment>,
     /// How many moves came before those.
     pub(crate) earlier_moves: usize,
+    /// How many moves the picture has, if it is a chart of one run. They begin with the first of
+    /// `moves`, unless those are withheld.
+    pub(crate) charted_moves: usize,
     /// Each client's name, with what its console has printed since the previous chapter.
     pub(crate) consoles: Vec<(String, Vec<ConsoleLine>)>,
 }

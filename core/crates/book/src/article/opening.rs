@@ -42,7 +42,7 @@ fn key_figure(article: &Article, writer: &Writer) -> Option<Element> {
         Picture::Stage(moment) => {
             for width in [WIDE, NARROW] {
                 let mut painter = Painter::new(slice::from_ref(chapter), width, lang);
-                picture = picture.child(painter.paint(chapter, moment).element);
+                picture = picture.child(painter.paint(chapter, moment));
             }
             figure = figure
                 .with("data-key-chapter", id)

@@ -1,10 +1,10 @@
 //! Draws the stage of each chapter at one width. What has not changed since the previous picture
 //! recedes, so that similar pictures differ.
 
-use zablab_lab::{Question, ServerId, Still};
+use zablab_lab::{Question, ServerId};
 use zablab_view::Lang;
 use zablab_view::figure::FigureMoment;
-use zablab_view::figure::drawing::ChartParts;
+use zablab_view::figure::drawing::{area, stacked};
 use zablab_view::stage::{Animation, Shot, StageLayout, SvgGroup, close_ups};
 
 use super::content::{Chapter, Picture};
@@ -20,7 +20,6 @@ const HEIGHT_MAX: u32 = 460;
 const SPARE: u32 = 60;
 /// The heights by which the memories may grow, so that they show the znodes that the text names.
 const EXTRA_MEMORY: [u32; 5] = [0, 24, 48, 72, 104];
-const CHART_HEIGHT_MAX: f32 = 300.0;
 
 pub(crate) struct Painter {
     width: u32,
@@ -33,11 +32,6 @@ pub(crate) struct Painter {
     /// What the article's key has to explain.
     pub(super) painted: Vec<Animation>,
     pub(super) has_faded: bool,
-}
-
-pub(crate) struct Painting {
-    pub(crate) element: Element,
-    pub(crate) is_chart: bool,
 }
 
 impl Painter {
@@ -74,28 +68,22 @@ impl Painter {
             .unwrap_or_else(|| with(0))
     }
 
-    pub(crate) fn paint(&mut self, chapter: &Chapter, moment: &FigureMoment) -> Painting {
+    pub(crate) fn paint(&mut self, chapter: &Chapter, moment: &FigureMoment) -> Element {
         let mut whole = if self.width == WIDE {
             div("at-wide")
         } else {
             div("at-narrow").role(Role::Decoration)
         };
         let Some((names, other)) = &moment.beside else {
-            let stage = self.complete(chapter, &moment.shot);
-            let chart = self.chart(chapter, &moment.shot, &stage);
-            let is_chart = chart.is_some();
-            let element = whole.child(self.drawn(chapter, (0, &moment.shot), stage, chart));
-            return Painting { element, is_chart };
+            let chart = self.chart(chapter, &moment.shot);
+            return whole.child(chart.unwrap_or_else(|| self.drawn(chapter, (0, &moment.shot))));
         };
         for (side, shot) in [&moment.shot, other].into_iter().enumerate() {
             let name = element("p").child(names[side].get(self.lang));
-            let drawn = self.drawn(chapter, (side, shot), self.complete(chapter, shot), None);
+            let drawn = self.drawn(chapter, (side, shot));
             whole = whole.child(div("figure-half").child(name).child(drawn));
         }
-        Painting {
-            element: whole,
-            is_chart: false,
-        }
+        whole
     }
 
     pub(super) fn forget_previous(&mut self) {
@@ -127,7 +115,7 @@ impl Painter {
         let least = shot.min_height(self.width, self.lang);
         let at = |height: u32| shot.animation(self.width, height.max(least), self.lang);
         let usual = at(self.height);
-        if self.width == WIDE || shot.layout() == StageLayout::Servers {
+        if self.width == WIDE || shot.layout() != StageLayout::Clients {
             return usual;
         }
         // A small tree would leave most of a narrow picture empty.
@@ -136,47 +124,39 @@ impl Painter {
         lower.find(says_all).unwrap_or(usual)
     }
 
-    /// Three or four moves that exchange messages become a sequence chart.
-    fn chart(&self, chapter: &Chapter, shot: &Shot, stage: &Animation) -> Option<ChartParts> {
-        let shots: Vec<&Shot> = chapter.moves.iter().map(|moment| &*moment.shot).collect();
-        let sending = shots.iter().filter(|shot| !shot.scene().sends.is_empty());
-        let is_exchange = chapter.still == Still::LastMove
-            && matches!(shots.len(), 3 | 4)
-            && sending.count() >= 2;
-        if self.width != WIDE || shot.layout() != StageLayout::Servers || !is_exchange {
-            return None;
+    /// The chart of the chapter's moves, in as many rows as it needs.
+    fn chart(&mut self, chapter: &Chapter, shot: &Shot) -> Option<Node> {
+        let moves = Some(chapter.charted_moves).filter(|it| *it > 0)?;
+        let rows = shot.chart_rows(moves, self.width, self.lang);
+        rows.first()?;
+        let (transforms, height) = stacked(&rows, area(0.0, 0.0, self.width as f32, 0.0));
+        let mut body = String::new();
+        for (transform, row) in transforms.iter().zip(&rows) {
+            body.extend([r#"<g class="ink-chart" transform=""#, transform, r#"">"#]);
+            let mut groups = row.at(u32::MAX).groups;
+            // The numbers refer to the list of moves, which a question withholds.
+            groups.retain(|it| chapter.moves.len() > 1 || &*it.key != "chart/numbers");
+            body.extend(groups.iter().map(without_data));
+            body.push_str("</g>");
         }
-        // The chart takes the place of the network, and would hide that it is cut.
-        if stage.divides_network() {
-            return None;
-        }
-        ChartParts::within(stage, &shots).filter(|chart| chart.height <= CHART_HEIGHT_MAX)
+        // The next picture of the servers has nothing to be compared with.
+        self.previous = Default::default();
+        self.painted.extend(rows);
+        Some(Node::Stage(Stage {
+            width: self.width,
+            height: height.ceil() as u32,
+            description: description(shot, self.lang),
+            body,
+        }))
     }
 
-    fn drawn(
-        &mut self,
-        chapter: &Chapter,
-        (side, shot): (usize, &Shot),
-        stage: Animation,
-        chart: Option<ChartParts>,
-    ) -> Node {
-        let node = self.svg(chapter, (side, shot), &stage, chart);
-        self.painted.push(stage);
-        node
-    }
-
-    fn svg(
-        &mut self,
-        chapter: &Chapter,
-        (side, shot): (usize, &Shot),
-        stage: &Animation,
-        chart: Option<ChartParts>,
-    ) -> Node {
+    fn drawn(&mut self, chapter: &Chapter, (side, shot): (usize, &Shot)) -> Node {
+        let stage = self.complete(chapter, shot);
         let (groups, area) = (stage.at(u32::MAX).groups, stage.area());
-        let (width, mut height) = (area.width.round() as u32, area.height.round() as u32);
+        let (width, height) = (area.width.round() as u32, area.height.round() as u32);
         let question = chapter.question.as_ref();
         let mut ink = Ink {
-            stage,
+            stage: &stage,
             has_faded: false,
             previous: &self.previous[side],
             names: &chapter.names,
@@ -185,25 +165,15 @@ impl Painter {
                 .filter(|_| side == 0)
                 .and_then(|question| self.with_bracket(chapter, shot, question)),
         };
-        let inside = match chart {
-            Some(chart) => {
-                let (top, cut) = (chart.height as u32, chart.cut as u32);
-                let rest = height.saturating_sub(cut);
-                height = top + rest;
-                let (rows, servers) = (chart.rows, ink.markup(&chart.servers));
-                let place =
-                    format!(r#"y="{top}" height="{rest}" viewBox="0 {cut} {width} {rest}""#);
-                format!(r#"<g class="ink-chart">{rows}</g><svg {place}>{servers}</svg>"#)
-            }
-            None => ink.markup(&groups),
-        };
+        let body = ink.markup(&groups);
         self.has_faded |= ink.has_faded;
         self.previous[side] = groups;
+        self.painted.push(stage);
         Node::Stage(Stage {
             width,
             height,
             description: description(shot, self.lang),
-            body: inside,
+            body,
         })
     }
 

@@ -259,9 +259,7 @@ impl Front<'_> {
         };
         let pictures = [(WIDE, "front-wide"), (NARROW, "front-narrow")].map(|(width, class)| {
             let painting = Painter::new(slice::from_ref(shown), width, lang).paint(shown, moment);
-            element("div")
-                .class(class)
-                .children(painting.element.children)
+            element("div").class(class).children(painting.children)
         });
         let run = link(links.play(chapter)?)
             .class("figure-run")

@@ -180,7 +180,7 @@ impl Summary<'_> {
             Picture::Stage(moment) => {
                 let picture = |(width, class)| {
                     let mut painter = Painter::new(slice::from_ref(chapter), width, lang);
-                    div(class).children(painter.paint(chapter, moment).element.children)
+                    div(class).children(painter.paint(chapter, moment).children)
                 };
                 element("figure").children([(WIDE, "at-wide"), (NARROW, "at-narrow")].map(picture))
             }

@@ -14,7 +14,7 @@ use zablab_view::inspect::{Inspection, MenuIcon, MenuItem, MenuPage, Offer, Offe
 use zablab_view::ledger::LedgerView;
 use zablab_view::life::Life;
 use zablab_view::moves::MovePosition;
-use zablab_view::stage::Shot;
+use zablab_view::stage::{Shot, StageLayout};
 use zablab_view::tree::TreeView;
 use zablab_view::vault::VaultView;
 use zablab_view::znode::ZnodeView;
@@ -665,6 +665,14 @@ impl Lab {
     /// The current picture and its text, to be exported as a figure.
     pub fn present_moment(&self) -> FigureMoment {
         Storyboard::of(self).present()
+    }
+
+    /// A paused copy in the messages view. A chart is drawn from its moves.
+    #[must_use]
+    pub fn charted(&self) -> Self {
+        let mut copy = self.clone();
+        copy.player.reader.chosen_layout = Some(StageLayout::Messages);
+        Storyboard::of(&copy).lab
     }
 
     /// The moves that lead to the current chapter. Between two chapters, and at the first chapter, they lead to the next chapter

@@ -60,6 +60,10 @@ impl Candidates<'_> {
     }
 
     pub(crate) fn best(&self) -> Still {
+        // A chart keeps the earlier moves in sight.
+        if self.end.shot.layout() == StageLayout::Messages {
+            return Still::LastMove;
+        }
         let LessonChapter {
             name,
             caption,

@@ -17,6 +17,7 @@ const NAME: f32 = 32.0;
 /// The size of the picture of a single run. `HALF` is the size of each picture when two runs are shown side by side.
 pub(super) const STAGE: (f32, f32) = (1_220.0, 600.0);
 const HALF: (f32, f32) = (700.0, 360.0);
+const ROW_GAP: f32 = 16.0;
 
 /// A font size for the title and the running text.
 #[derive(Clone, Copy)]
@@ -86,19 +87,19 @@ impl FigureLayout {
             false => (STAGE, 1, 0.0),
             true => (HALF, 2, NAME + 12.0),
         };
-        // A file cannot scroll, so it is as high as the largest tree needs.
+        // A file cannot scroll, so it is as high as the largest tree or chart needs.
         let shots = moments.iter().flat_map(|it| {
             [&it.shot]
                 .into_iter()
                 .chain(it.beside.iter().map(|(_, shot)| shot))
         });
-        let trees = shots
-            .filter(|it| it.layout() == StageLayout::Clients)
+        let growing = shots
+            .filter(|it| it.layout() != StageLayout::Servers)
             .map(|it| {
                 it.animation(width as u32, height as u32, figure.lang)
                     .area()
             });
-        let height = trees
+        let height = growing
             .map(|it| (it.height * width / it.width).ceil())
             .fold(height, f32::max);
         let whole = MARGIN + (width + MARGIN) * count as f32;
@@ -164,6 +165,19 @@ impl Placed {
         }
         parts
     }
+}
+
+/// Puts the rows of a chart below each other, from the top of `place` and in its width. Returns the
+/// transform of each row, and the height of all.
+pub fn stacked(rows: &[Animation], place: Area) -> (Vec<String>, f32) {
+    let (mut transforms, mut y) = (Vec::new(), place.y);
+    for own in rows.iter().map(Animation::area) {
+        y += if transforms.is_empty() { 0.0 } else { ROW_GAP };
+        let (corner, scale) = (point(place.x, y), place.width / own.width);
+        transforms.push(format!("translate({corner}) scale({})", Fine(scale)));
+        y += own.height * scale;
+    }
+    (transforms, y - place.y)
 }
 
 /// The parts as SVG elements.

@@ -1,16 +1,16 @@
 //! Figures are self-contained SVG files that show the stage.
 //!
-//! There are three kinds: a still picture of one moment (`layout`), a sequence chart of a part of the run (`chart`), and an
+//! There are three kinds: a still picture of one moment (`layout`), a sequence chart of a part of the run (`numbered`), and an
 //! animation (`film` and `keyframes`). Each first produces SVG with the stage's CSS classes, which `standalone` turns into a
 //! file.
 //!
 //! The caller passes in the page's style sheets, so a figure has no colours of its own. Their rules
 //! are converted to attributes, because many SVG viewers support little CSS and no variables.
 
-mod chart;
 mod film;
 mod keyframes;
 mod layout;
+mod numbered;
 mod standalone;
 mod style;
 mod value;
@@ -27,8 +27,7 @@ pub use style::Style;
 
 /// What a higher layer needs to draw a figure of its own in the same style.
 pub mod drawing {
-    pub use super::chart::ChartParts;
-    pub use super::layout::MARGIN;
+    pub use super::layout::{MARGIN, stacked};
     pub use super::wrap::{lines, lines_fitting};
     pub use crate::stage::draw::icon::{CROWN, StageIcon};
     pub use crate::stage::layout::geometry::{Point, area, point};
@@ -94,10 +93,11 @@ impl Figure {
         self.file(layout.size, text, &layout::markup(&groups))
     }
 
-    /// Draws moves as a numbered sequence chart, above a picture of the servers after the last move. If two runs are compared,
-    /// only the first is drawn. Returns `None` if there is no move to draw.
+    /// Draws consecutive moves of the messages view as a numbered sequence chart. If two runs are
+    /// compared, only the first is drawn. Returns `None` if there is no move to draw, or if the
+    /// moves were built for another view.
     pub fn chart(&self, moves: &[FigureMoment]) -> Option<Svg> {
-        chart::of(self, moves)
+        numbered::of(self, moves)
     }
 
     /// Animates the moves one after another, each with the sentence that describes it. Returns `None` if there are no moves.

@@ -6,12 +6,6 @@ use super::draw::Shape;
 use super::svg::SvgGroup;
 
 impl Animation {
-    /// Whether the picture has a cut link, a partition or the frame of a site.
-    pub fn divides_network(&self) -> bool {
-        self.final_marks()
-            .any(|it| matches!(it.shape, Shape::Arc(_) | Shape::Partition | Shape::Site(_)))
-    }
-
     /// Whether the group is a record, a znode, a snapshot, or a card such as that of a file.
     pub fn shows_data(&self, group: &SvgGroup) -> bool {
         use Shape::{Card, Copy, Entry, Node, Snapshot, ZnodeCard};

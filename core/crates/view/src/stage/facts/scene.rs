@@ -17,13 +17,11 @@ use super::state::VoteState;
 use super::state::{RecordLook, Server, ServerWrite, ShownRole, State};
 use super::transfer::VaultTransfer;
 use super::znodes::{self, ZnodeFacts};
-use crate::Lang;
 use crate::facts::decisions;
 use crate::facts::servers::ranges::ZxidRanges;
 use crate::facts::votes::VoteComparison;
 use crate::facts::writes::WriteId;
 use crate::stage::story::Overlay;
-use crate::stage::words;
 use crate::telling::moves::{self, MoveKind, RecoveryPart};
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::Vote;
@@ -326,11 +324,6 @@ impl Scene {
 }
 
 impl Activity {
-    /// The label for the server's disk work, which is shown on the top edge of the disk.
-    pub(crate) fn disk_work_word(&self, lang: Lang) -> Option<&'static str> {
-        Some(words::disk_work(self.disk_work?, lang)?[0])
-    }
-
     /// What a server did between two scenes. `gone` are the records that it lost meanwhile.
     pub(crate) fn of(
         (before, earlier): (&Server, &Self),

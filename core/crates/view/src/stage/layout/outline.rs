@@ -66,6 +66,8 @@ pub(crate) struct Outline {
     pub(crate) has_epochs: bool,
     /// Whether the newest epoch stands out, and a hole in the vault says what is missing.
     pub(crate) has_hints: bool,
+    /// The number of steps before the first move.
+    pub(crate) start: u64,
     pub(crate) has_counts: bool,
     pub(crate) has_comparisons: bool,
     pub(crate) has_disk_faults: bool,
@@ -214,6 +216,7 @@ impl Outline {
                     .any(|a| all.clone().any(|b| a.id < b.id && a.shares_link(b)))
             }),
             has_hints: true,
+            start: span.start,
             has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
             has_comparisons: activities().any(|it| it.comparison.is_some()),
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
