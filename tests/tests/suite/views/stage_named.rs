@@ -194,7 +194,8 @@ impl Drawn {
             for (path, value) in named.znodes(tree) {
                 let is_shown = match shot.layout() {
                     StageLayout::Clients => self.has_card(&path) || self.scrolls && shows_one,
-                    _ => self.has_znode(server, &path, &value),
+                    StageLayout::Messages => self.has_word(&path),
+                    StageLayout::Servers => self.has_znode(server, &path, &value),
                 };
                 require(is_shown, format!("{} lacks {path}: {value}", server.id));
             }
@@ -205,10 +206,11 @@ impl Drawn {
         for word in &named.words {
             let mut records = servers.iter().flat_map(|it| &it.records);
             if records.any(|it| it.zxid.on_page().to_string() == *word) {
-                require(
-                    self.has_record(word),
-                    format!("no record is labelled {word}"),
-                );
+                let is_shown = match shot.layout() {
+                    StageLayout::Messages => self.has_word(word),
+                    _ => self.has_record(word),
+                };
+                require(is_shown, format!("no record is labelled {word}"));
             }
             if is_data_file(word) {
                 // A narrow list labels a snapshot with its zxid.
@@ -236,6 +238,12 @@ impl Drawn {
         }
         faults.extend(servers.iter().filter_map(|it| self.unmarked_omission(it)));
         faults
+    }
+
+    /// A chart has no trees and logs. It names a znode or a write in a heading, a bar or a pill.
+    fn has_word(&self, word: &str) -> bool {
+        let mut all = self.groups.iter().flat_map(texts);
+        all.any(|text| text.split([' ', ':', ',', '–']).any(|it| it == word))
     }
 
     /// In the client's view, the picture has one tree.

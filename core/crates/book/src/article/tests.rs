@@ -243,17 +243,40 @@ fn only_a_lesson_with_a_drill_and_the_end_of_a_course_with_cases_link_to_practic
 }
 
 #[test]
-fn moves_become_a_chart_but_are_not_told_beside_a_question() {
+fn a_short_exchange_lists_its_moves_but_a_question_does_not() {
     let html = bundled("leader-dies");
     let sections: Vec<&str> = html.split("<section").collect();
     let (first, _) = sections[1]
         .split_once("</figure>")
         .expect("it has a picture");
     assert!(!first.contains("ink-same") && sections[3].contains("ink-same"));
-    assert_eq!(sections[2].matches("ink-chart").count(), 1);
+    assert!(sections[2].contains(r#"class="chapter-moves" open"#));
     assert!(sections[3].contains("book-question") && !sections[3].contains("before it commits"));
     assert!(sections[4].contains("data-veil") && sections[6].contains("book-remember"));
     assert!(sections[7].contains("Faults allowed: 1") && !html.contains("reached no disk"));
+}
+
+#[test]
+fn a_chapter_in_the_messages_view_is_a_chart_that_reaches_back_to_what_it_needs() {
+    let section = |lesson: &str, id: &str| {
+        let html = bundled(lesson);
+        let mut all = html.split("<section");
+        let own = all.find(|it| it.contains(&format!(r#"id="ch-{id}""#)));
+        own.expect(id).to_owned()
+    };
+    let stale = section("stale-read", "stale");
+    let (wide, narrow) = stale.split_once("at-narrow").expect("it has two pictures");
+    let rows = |html: &str| html.matches("ink-chart").count();
+    assert!(0 < rows(wide) && rows(wide) < rows(narrow));
+    // The write is in the chapter before.
+    for part in [wide, narrow] {
+        assert!(part.contains(">setData<") && part.contains("chart-stale"));
+    }
+    assert!(stale.contains(r#"class="chapter-moves" open"#) && wide.contains(">1</text>"));
+    let asking = section("guarantees", "local");
+    assert!(rows(&asking) > 1 && !asking.contains("chapter-moves"));
+    assert!(!asking.contains(">1</text>"));
+    assert_eq!(rows(&section("stale-read", "ready")), 0);
 }
 
 #[test]
