@@ -24,6 +24,7 @@ const PICTURES: &[(&str, &str)] = &[
     ("images/vault.svg", "figure full-and-incremental --at gap"),
     ("images/restore.svg", "figure undo-a-delete --animate --at restored --lang en"),
     ("images/restore.zh-CN.svg", "figure undo-a-delete --animate --at restored --lang zh-CN"),
+    ("images/messages.svg", "figure stale-read --at stale"),
     ("images/clients.svg", "figure lock-by-hand --at waiting"),
     ("images/story.png", "--query s=leader-dies&ui=story --hash at=beat:power-loss"),
     ("images/story.zh-CN.png", "--lang zh-CN --query s=leader-dies&ui=story --hash at=beat:power-loss"),

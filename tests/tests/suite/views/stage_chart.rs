@@ -21,12 +21,16 @@ use super::stage_wires;
 const ENDLESS: u32 = 2_000_000;
 
 fn shots(timeline: &Timeline, overlay: &Overlay) -> Vec<Shot> {
+    shots_from(0, timeline, overlay)
+}
+
+fn shots_from(start: u64, timeline: &Timeline, overlay: &Overlay) -> Vec<Shot> {
     let mut story = Story {
         unplanned_from: Some(0),
         ..Story::default()
     };
     story.layouts.rest = StageLayout::Messages;
-    let (notes, span) = (Notes::of(timeline), 0..timeline.len());
+    let (notes, span) = (Notes::of(timeline), start..timeline.len());
     let stage = Stage::of(timeline, &notes, span, &[], story);
     let presentation = Presentation {
         layout: StageLayout::Messages,
@@ -372,6 +376,20 @@ fn a_read_is_stale_only_if_the_write_had_returned_before_it_began() {
         ["confirmed", "confirmed", "answered"]
     );
     assert!(drawn.texts("chart/tie").is_empty());
+}
+
+#[test]
+fn a_read_is_stale_also_if_the_missed_write_returned_before_the_first_move() {
+    let write = format!("{READY}late 3 1 commit 1s\na set /x \"2\"\nrun 100ms\n");
+    let (start, timeline) = (
+        played(&write).len(),
+        played(&format!("{write}b get /x\nrun 50ms\n")),
+    );
+    let last = shots_from(start, &timeline, &Overlay::default())
+        .pop()
+        .expect("there is one");
+    let drawn = Drawn::of(&last.animation(1_220, 500, Lang::En));
+    assert_eq!(drawn.states("request"), ["stale"]);
 }
 
 #[test]

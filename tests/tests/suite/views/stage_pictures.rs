@@ -405,7 +405,7 @@ fn a_chart_has_a_lane_for_the_vault_and_columns_for_backups_and_a_restart() {
     figure.has_caption = false;
     let chart = figure.chart(&lab.charted().recent_moves().moves);
     let svg = chart.expect("there are moves").text;
-    for word in ["vault", "backup", "no power", "start"] {
+    for word in ["vault", "snapshot.0", "all files", "no power", "start"] {
         assert!(svg.contains(&format!(">{word}<")), "{word}");
     }
 }

@@ -24,6 +24,7 @@
 //! ```
 //!
 //! `client_view` is a second layout of the same shots, with one tree and the clients instead of the servers.
+//! `chart` is a third, a sequence chart of the messages.
 //!
 //! Text is measured with a table of widths, so the same run gives the same picture everywhere. A label uses the longest of its
 //! forms that fits, and is omitted if none does. The classes of the SVG are styled in `static/stage.css`.

@@ -160,6 +160,10 @@ impl Shot {
 
     /// Whether the move shows this message with a cross, or behind a clock.
     pub fn shows_fault_of(&self, message: u64) -> bool {
+        let layout = self.outline.story.layouts.at(self.after.steps);
+        if let (Some((chart, moves)), StageLayout::Messages) = (&self.chart, layout) {
+            return chart.shows_fault_of(message, *moves);
+        }
         let mut lost = self
             .after
             .sends

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use zablab_sim::protocol::ServerPacket;
 use zablab_sim::world::{Cause, End, Invocation, Message, Outcome, Payload, RequestOutcome, Step};
 use zablab_store::base::{ClientId, Order, ServerId, StepId};
-use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
+use zablab_store::model::{ErrorCode, Record, Reply, ReplyBody, Request, Zxid};
 
 use crate::facts::why::{Author, LastWrite, is_retried};
 use crate::facts::writes::{WriteId, Writes};
@@ -161,39 +161,51 @@ pub(crate) fn is_stale_reply(message: &Message, writes: &Writes<'_>) -> bool {
     missing().is_some()
 }
 
-/// The newest write that was committed before the step `sent`, in which a server answered a read,
-/// and that the answer lacks.
-pub(crate) fn missed_write(
+/// The newest of the [`missed_writes`].
+fn missed_write(
     request: &Request,
     reply: &Reply,
     sent: StepId,
     writes: &Writes<'_>,
 ) -> Option<Zxid> {
+    Some(missed_writes(request, reply, sent, writes).next()?.zxid())
+}
+
+/// The writes that were committed before the step `sent`, in which a server answered a read, and
+/// that the answer lacks. The newest comes first.
+pub(crate) fn missed_writes<'a>(
+    request: &'a Request,
+    reply: &'a Reply,
+    sent: StepId,
+    writes: &'a Writes<'_>,
+) -> impl Iterator<Item = &'a Record> {
     let reads = match (request, &reply.body) {
         (Request::MultiRead(parts), ReplyBody::Multi(results)) => parts
             .iter()
             .zip(results)
             .map(|(part, (error, body))| (part, *error, body))
             .collect(),
-        _ if request.is_write() => return None,
+        _ if request.is_write() => Vec::new(),
         (_, body) => vec![(request, reply.error, body)],
     };
+    let later = (!reads.is_empty()).then(|| writes.committed_after(reply.zxid, sent.0));
     // A later delete undoes what came before it, and a later create undoes a delete.
     let mut decided: Vec<&str> = Vec::new();
-    for record in writes.committed_after(reply.zxid, sent.0) {
+    let records = later.into_iter().flatten().map(|it| -> &Record { it });
+    records.filter(move |record| {
         for (path, change) in changes(&record.txn.body).into_iter().rev() {
             let differs = reads
                 .iter()
                 .filter_map(|it| would_differ(*it, path, change))
                 .max();
             match differs.filter(|_| !decided.contains(&path) && writes.takes_effect(record)) {
-                Some(true) => return Some(record.zxid()),
+                Some(true) => return true,
                 Some(false) => decided.push(path),
                 None => {}
             }
         }
-    }
-    None
+        false
+    })
 }
 
 /// Whether a read's result disagrees with a change of a znode, or `None` if they are unrelated.

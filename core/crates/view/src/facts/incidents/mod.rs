@@ -30,7 +30,7 @@ use super::why::{Refusal, SessionEnd, Wait, WatchGap};
 pub(crate) use super::departures::FaultyMessage;
 pub use super::votes::VoteComparison;
 pub use answers::{AnswerFlaw, BadAnswer};
-pub(crate) use answers::{is_stale_reply, missed_write, of as bad_answers};
+pub(crate) use answers::{is_stale_reply, missed_writes, of as bad_answers};
 pub(crate) use discards::LeadersCopy;
 pub use discards::{Discard, DiscardedWrite};
 pub use election::Victory;

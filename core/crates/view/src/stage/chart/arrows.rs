@@ -1,5 +1,6 @@
 //! Draws the messages as arrows from lane to lane.
 
+use litemap::LiteMap;
 use zablab_sim::world::{Message, Payload};
 
 use super::model::{Arrow, Fate, Horizon, Lane, Spot, Subject};
@@ -18,6 +19,8 @@ use crate::words::names;
 
 /// The width of the slanted ends of a message that is held up.
 const SLANT: f32 = 22.0;
+/// Of the messages that wait on one link, only the first few have room.
+const WAITING_MAX: usize = 3;
 /// The least time that an arrow takes, in milliseconds.
 const FLIGHT_MIN: f32 = 200.0;
 
@@ -122,10 +125,16 @@ impl Sheet<'_> {
     pub(super) fn draw_arrows(&mut self) -> Vec<(usize, ArrowShape)> {
         let (frame, chart) = (self.frame, self.frame.scale.chart());
         let (mut shapes, mut rails) = (Vec::new(), Vec::new());
+        let mut waiting = LiteMap::<(Lane, Lane), usize>::new();
         for (index, arrow) in chart.arrows.iter().enumerate() {
             let is_drawn = match arrow.end_by(frame.horizon()) {
                 Some((spot, _)) => frame.shows(spot),
-                None => arrow.known_by(frame.horizon()).is_some(),
+                None if arrow.known_by(frame.horizon()).is_some() => {
+                    let count = waiting.entry((arrow.from, arrow.to)).or_default();
+                    *count += 1;
+                    *count <= WAITING_MAX
+                }
+                None => false,
             };
             let shape = is_drawn.then(|| self.shape(arrow, &mut rails)).flatten();
             shapes.extend(shape.map(|it| (index, it)));

@@ -8,6 +8,7 @@ use super::sheet::{PieceTiming, Sheet};
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::svg::Canvas;
+use crate::telling::moves::MovePosition;
 
 /// The depth of the notch in a band.
 const NOTCH: f32 = 7.0;
@@ -143,7 +144,10 @@ impl Sheet<'_> {
                 self.picture.controls.columns.push(ChartColumn {
                     name: format!("{name} {detail}").trim_end().to_owned(),
                     last_step: column.last_step,
-                    position: scale.chart().moves[column.of_move].position,
+                    position: match scale.chart().is_live {
+                        true => MovePosition::after(column.last_step + 1),
+                        false => scale.chart().moves[column.of_move].position,
+                    },
                     heading: area(placed.x, BANDS + 2.0, placed.width, HEADER - BANDS - 4.0),
                     body: area(placed.x, HEADER, placed.width, frame.bottom() - HEADER),
                     messages: Vec::new(),

@@ -33,6 +33,8 @@ pub(crate) struct Chart {
     /// The lanes of the clients that take part in any column.
     pub(super) clients: Vec<Lane>,
     pub(super) has_vault: bool,
+    /// Whether one move stands for the newest steps of live playback.
+    pub(super) is_live: bool,
     /// The names in the script, by client id.
     pub(super) client_names: Vec<String>,
     /// The number of moves in a script's set-up, which later pictures leave out on the left.
@@ -183,8 +185,6 @@ pub(super) enum Action {
     Split,
     Cut,
     Heal,
-    Lose,
-    Delay,
     SlowLink,
     SlowDisk,
     DiskFault,
@@ -336,7 +336,8 @@ pub(super) struct RequestEnd {
     /// The request with its outcome.
     pub(super) answered: Arc<Invocation>,
     pub(super) freshness: Freshness,
-    /// If the answer is stale, the index of the write that it has missed.
+    /// If the answer is stale, the index of the write that it has missed, unless that ended before
+    /// the first move.
     pub(super) missed: Option<usize>,
 }
 
@@ -346,8 +347,6 @@ pub(super) enum Freshness {
     Current,
     /// It lacks such a write, but that had not returned before the call.
     Overlapping,
-    /// It lacks such a write, and the chart cannot tell what that means for the history.
-    Outdated,
     /// It lacks a write that had returned before the call, so the history is not linearizable.
     Stale,
 }
@@ -364,6 +363,19 @@ impl Chart {
         let all = self.looks.get(&lane)?;
         let known = all.partition_point(|(from, _)| horizon.has(*from));
         Some(all[known.checked_sub(1)?].1)
+    }
+
+    /// Whether this move draws a message as lost or held up.
+    pub(crate) fn shows_fault_of(&self, message: u64, of_move: usize) -> bool {
+        let own = self
+            .arrows
+            .iter()
+            .filter(|it| it.message.as_ref().is_some_and(|it| it.id == message));
+        let mut faults = own.flat_map(|it| {
+            let lost = it.end.filter(|(_, fate)| *fate == Fate::Lost);
+            [lost.map(|(spot, _)| spot), it.held.map(|(spot, _)| spot)]
+        });
+        faults.any(|spot| spot.is_some_and(|it| it.of_move == of_move))
     }
 
     /// The left edge of a column.

@@ -138,7 +138,9 @@ impl Placer {
             }
         }
         if self.touched.is_empty() {
-            self.step = (self.step.0, shown.at.unwrap_or(self.now), shown.band);
+            let MovePosition { steps, part } = shown.position;
+            let step = steps.saturating_sub(u64::from(part == 0));
+            self.step = (step, shown.at.unwrap_or(self.now), shown.band);
             self.add_idle_move(idle_votes, &shown.actors);
         }
         let own = &mut self.chart.columns[first..];

@@ -81,6 +81,7 @@ impl Chart {
         let mut chart = Self::of(run, &(start..end), std::slice::from_ref(last), story);
         chart.moves[0].end = chart.columns.len();
         chart.moves[1].columns.clear();
+        chart.is_live = true;
         chart
     }
 }

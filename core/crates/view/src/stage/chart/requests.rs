@@ -124,7 +124,7 @@ impl ChartWords<'_> {
         let mut result: Vec<String> = result.iter().map(|it: &Phrase| self.label(it)).collect();
         let state = match end {
             None => BarState::Waiting,
-            Some(end) if end.missed.is_some() && !overlay.asks => BarState::Stale,
+            Some(end) if end.freshness == Freshness::Stale && !overlay.asks => BarState::Stale,
             Some(end) if end.freshness != Freshness::Current && !overlay.asks => BarState::Outdated,
             Some(end) if !end.is_answered() => BarState::Unanswered,
             Some(_) if tone == StatusTone::Bad => BarState::Failed,
@@ -334,14 +334,13 @@ impl Sheet<'_> {
             };
             let (call, mut c) = (frame.x(read.call), Canvas::default());
             let write = end.missed.map(|it| &chart.requests[it]);
-            let (texts, class) = match write.and_then(|it| Some((it.client, it.end.as_ref()?.spot)))
-            {
-                Some((writer, returned)) => {
-                    let other = frame
-                        .y(Lane::Client(writer))
-                        .filter(|_| frame.shows(returned));
+            let returned = write.and_then(|it| Some((it.client, it.end.as_ref()?.spot)));
+            let (texts, class) = match end.freshness {
+                Freshness::Stale => {
+                    let returned = returned.filter(|(_, spot)| frame.shows(*spot));
+                    let other = returned.and_then(|(writer, _)| frame.y(Lane::Client(writer)));
                     let start = other.map_or(y, |it| it + (y - it).signum() * scale.pill() / 2.0);
-                    let left = frame.x(returned);
+                    let left = returned.map_or(scale.left, |(_, spot)| frame.x(spot));
                     c.line(
                         &[point(left, start), point(left, y), point(call, y)],
                         "chart-tie",
@@ -356,7 +355,7 @@ impl Sheet<'_> {
                     ];
                     (texts, "text-hue hue-loss")
                 }
-                None if end.freshness == Freshness::Overlapping => {
+                Freshness::Overlapping => {
                     let texts = [
                         lang.pick(
                             "old value, but the write had not ended yet",
@@ -367,7 +366,7 @@ impl Sheet<'_> {
                     ];
                     (texts, "text-quiet")
                 }
-                None => continue,
+                Freshness::Current => continue,
             };
             let (x, away) = (
                 call.midpoint(frame.x(end.spot)),

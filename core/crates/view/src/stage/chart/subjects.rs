@@ -62,12 +62,10 @@ pub(super) fn of_message(message: &Message) -> (Subject, Detail) {
     (subject, detail)
 }
 
-/// The commands that change nothing else in a chart, each with the server that it acts on.
+/// The commands that change nothing else in a chart, each with the server that it acts on. One that
+/// only schedules a fault is left out, so that the reader does not learn of it early.
 pub(super) fn of_command(command: &Command) -> Option<(Action, Option<ServerId>, Detail)> {
-    let packet = |word: &str| Detail::Words(names::kind(word));
     Some(match command {
-        Command::Lose(it) | Command::LoseAfterEarlier(it) => (Action::Lose, None, packet(&it.word)),
-        Command::Late { packet: it, .. } => (Action::Delay, None, packet(&it.word)),
         Command::Slow { by, .. } => (Action::SlowLink, None, Detail::Words(names::exactly(*by))),
         Command::Disk {
             server,
@@ -111,8 +109,6 @@ impl Action {
             Self::Split => lang.pick("split", "分区"),
             Self::Cut => lang.pick("cut", "断开"),
             Self::Heal => lang.pick("healed", "恢复连接"),
-            Self::Lose => lang.pick("to lose", "将丢弃"),
-            Self::Delay => lang.pick("to delay", "将延迟"),
             Self::SlowLink => lang.pick("slow link", "链路变慢"),
             Self::SlowDisk => lang.pick("disk speed", "磁盘速度"),
             Self::DiskFault => lang.pick("disk", "磁盘"),

@@ -21,7 +21,7 @@ use crate::words::incident;
 use crate::words::text::znode::owner_of;
 use zablab_sim::history::{Timeline, classify};
 use zablab_sim::protocol::{ClientPacket, Decision};
-use zablab_sim::world::{Cause, End, Payload, Recipe, Step, VaultEvent, World};
+use zablab_sim::world::{Cause, Command, End, Payload, Recipe, Step, VaultEvent, World};
 use zablab_store::base::{ClientId, Instant, StepId};
 use zablab_store::model::{Record, Request, TxnBody};
 use zablab_store::phrase::{Phrase, ToPhrase};
@@ -221,7 +221,12 @@ fn events(
         let mut incidents = known.unwrap_or_default().incidents;
         incidents
             .retain(|it| concerns_clients(it) && unplanned.is_some_and(|it| it.from <= step.id.0));
-        // A full disk refuses every further write too.
+        // A full disk refuses every further write too, until someone changes it.
+        if let Cause::Command(command) = &step.cause
+            && let Command::Disk { server, .. } = **command
+        {
+            full_disks.retain(|it| *it != server);
+        }
         incidents.retain(|it| match it {
             Incident::DiskFull(server, _) => {
                 let is_new = !full_disks.contains(server);
