@@ -75,6 +75,8 @@ fn an_arrow_of_an_earlier_move_can_be_lost_and_a_heading_goes_to_its_move() {
         wait_for(&page, "verb", "what-if-late-200").await;
         assert_sound(&page, &site).await;
         page.press("verb", "what-if-lost").await;
+        // The run goes on to its result, which pushes the lost message out to the left.
+        page.press("chart-scroll", "earlier").await;
         wait_until_lost(&page, &proposals[0]).await;
         page.press("story", "undo").await;
         page.wait_until(&format!(
