@@ -178,7 +178,7 @@ pub(crate) fn missed_writes<'a>(
     reply: &'a Reply,
     sent: StepId,
     writes: &'a Writes<'_>,
-) -> impl Iterator<Item = &'a Record> {
+) -> impl Iterator<Item = &'a Arc<Record>> {
     let reads = match (request, &reply.body) {
         (Request::MultiRead(parts), ReplyBody::Multi(results)) => parts
             .iter()
@@ -191,8 +191,7 @@ pub(crate) fn missed_writes<'a>(
     let later = (!reads.is_empty()).then(|| writes.committed_after(reply.zxid, sent.0));
     // A later delete undoes what came before it, and a later create undoes a delete.
     let mut decided: Vec<&str> = Vec::new();
-    let records = later.into_iter().flatten().map(|it| -> &Record { it });
-    records.filter(move |record| {
+    later.into_iter().flatten().filter(move |record| {
         for (path, change) in changes(&record.txn.body).into_iter().rev() {
             let differs = reads
                 .iter()
