@@ -132,7 +132,8 @@ fn a_chart_numbers_the_moves_in_its_rows_and_in_its_legend() {
         lab.dispatch(Action::Go("power-loss".to_owned()));
         let moves = lab.moves_since(Some("your-write")).expect("it is a range");
         let numbers = Vec::from_iter((1..=moves.len()).map(|it| it.to_string()));
-        assert!(rows.contains(&numbers.join(" ")), "{rows}");
+        // Moves that add to one column share a list above it.
+        assert!(rows.replace(',', "").contains(&numbers.join(" ")), "{rows}");
         let numbered = |(nth, it): (usize, _)| format!("{}{it}", nth + 1);
         let lines = moves.iter().map(|it| it.line.get(lang));
         let legend: String = lines.enumerate().map(numbered).collect();

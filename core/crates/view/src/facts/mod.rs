@@ -17,4 +17,4 @@ pub mod why;
 pub mod writes;
 mod znode_changes;
 
-pub(crate) use step::{decisions, interrupts, vault_events};
+pub(crate) use step::{commits, decisions, interrupts, vault_events};

@@ -2,6 +2,7 @@
 
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Cause, Command, Outcome, Step, VaultEvent};
+use zablab_store::model::Zxid;
 
 pub(crate) fn decisions(step: &Step) -> impl Iterator<Item = &Decision> {
     step.outcomes.iter().filter_map(|outcome| match outcome {
@@ -42,4 +43,11 @@ pub(crate) fn interrupts(step: &Step) -> bool {
         Cause::Operator => true,
         _ => false,
     }
+}
+
+/// Whether a leader commits `zxid` in this step. A crash can cut the step short after the leader
+/// has counted its quorum.
+pub(crate) fn commits(step: &Step, zxid: Zxid) -> bool {
+    step.outcomes
+        .contains(&Outcome::Effect(Effect::Commit(zxid)))
 }

@@ -8,6 +8,7 @@
 //! A *station* on this path is a step of the run, together with what that step did for the write. The caller finds the steps, and
 //! this module describes them.
 
+use crate::facts::commits;
 use crate::panels::full_view::frame::Zx;
 use crate::words::describe::wire::name;
 use zablab_sim::protocol::zab::packet::Packet;
@@ -114,6 +115,7 @@ impl Life {
         for outcome in &step.outcomes {
             done.extend(station(outcome, zxid, server, world));
         }
+        done.retain(|(kind, _)| *kind != StationKind::Committed || commits(step, zxid));
         if cuts(step, zxid) {
             done.push((
                 StationKind::Cut,

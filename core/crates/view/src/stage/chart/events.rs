@@ -20,12 +20,12 @@ use super::model::{
     ZnodeValue,
 };
 use super::subjects;
-use crate::facts::decisions;
 use crate::facts::incidents::{Incident, MessageFault, is_stale_reply};
 use crate::facts::members::quorum;
 use crate::facts::servers::cover;
 use crate::facts::votes::VoteComparison;
 use crate::facts::writes::Writes;
+use crate::facts::{commits, decisions};
 use crate::stage::draw::StageIcon;
 use crate::stage::facts::reader;
 use crate::stage::facts::sends::{is_vote, is_worth_drawing};
@@ -483,13 +483,8 @@ impl EventReader {
             Effect::Decide(decision) => decision,
             _ => return,
         };
-        // A crash can cut a step short between the count of the ACKs and the commit.
-        let commits = |zxid| {
-            step.outcomes
-                .contains(&Outcome::Effect(Effect::Commit(zxid)))
-        };
         match decision {
-            Decision::QuorumOfAcks { zxid, acks } if commits(*zxid) => {
+            Decision::QuorumOfAcks { zxid, acks } if commits(step, *zxid) => {
                 self.show_quorum(id, Decided::Commit(*zxid), Some(count(acks, id, world)));
             }
             Decision::ProposedEpoch { .. } | Decision::EpochAgreed { .. } => {

@@ -11,8 +11,9 @@ use crate::Lang;
 use crate::stage::layout::geometry::within;
 use crate::stage::layout::width::{bold, regular};
 
-/// The height of the bands that name the phases.
-pub(super) const BANDS: f32 = 22.0;
+/// Where the bands that name the phases begin, clear of the title above them, and where they end.
+pub(super) const BANDS_TOP: f32 = 5.0;
+pub(super) const BANDS: f32 = BANDS_TOP + 22.0;
 /// The distance between the two lines of a heading.
 pub(super) const LINE: f32 = 16.0;
 /// The height of the bands and the headings together.

@@ -2,7 +2,7 @@
 //! present move, and on paper the numbers of the moves.
 
 use super::controls::ChartColumn;
-use super::frame::{BANDS, HEADER, LINE};
+use super::frame::{BANDS, BANDS_TOP, HEADER, LINE};
 use super::model::{Arrow, Band, ChartMove, Subject};
 use super::sheet::{PieceTiming, Sheet};
 use crate::stage::layout::geometry::{Area, area, point};
@@ -89,12 +89,13 @@ impl Sheet<'_> {
                 let ends = [BANDS + 4.0, frame.bottom() + 8.0].map(|y| point(run.left, y));
                 back.line(&ends, "chart-rule");
             }
-            let (left, right, middle) = (run.left + 1.0, run.right - 1.0, BANDS / 2.0);
+            let (left, right, middle) =
+                (run.left + 1.0, run.right - 1.0, BANDS_TOP.midpoint(BANDS));
             let notch = if nth == 0 { 0.0 } else { NOTCH };
             let tip = (right + NOTCH - 1.0).min(frame.scale.right + 2.0);
             let corners = [
-                (left, 0.0),
-                (tip - NOTCH, 0.0),
+                (left, BANDS_TOP),
+                (tip - NOTCH, BANDS_TOP),
                 (tip, middle),
                 (tip - NOTCH, BANDS),
                 (left, BANDS),
@@ -197,8 +198,8 @@ impl Sheet<'_> {
             place
         };
         let controls = &mut self.picture.controls;
-        controls.earlier = earlier.map(|column| (arrow(0.0, 26.0, -1.0), column));
-        controls.later = later.map(|column| (arrow(30.0, 26.0, 1.0), column));
+        controls.earlier = earlier.map(|column| (arrow(3.0, 26.0, -1.0), column));
+        controls.later = later.map(|column| (arrow(33.0, 26.0, 1.0), column));
         let group = self.group("chart/scrolling".to_owned(), c);
         self.add_above(group, PieceTiming::Fixed);
     }

@@ -283,10 +283,12 @@ impl Sheet<'_> {
             );
             if first.call.column < frame.window.start {
                 // The bar must not look as if the call were at the edge of the window.
+                let shortest = content.asked.last().cloned();
                 content
                     .asked
                     .iter_mut()
                     .for_each(|it| it.insert_str(0, "… "));
+                content.asked.extend(shortest);
             }
             content
         };
