@@ -124,7 +124,8 @@ impl Sheet<'_> {
         }
         for (from, to, sides) in frame.stretches(&chart.sides) {
             for y in frame.partitions(sides) {
-                let teeth = (0..).map(|nth: u16| (from + f32::from(nth) * 6.0, nth % 2 == 0));
+                let teeth =
+                    (0..).map(|nth: u16| (from + f32::from(nth) * 6.0, nth.is_multiple_of(2)));
                 let teeth = teeth.take_while(|(x, _)| *x <= to);
                 let corners = teeth.map(|(x, is_up)| point(x, y + if is_up { -3.0 } else { 3.0 }));
                 c.line(&Vec::from_iter(corners), "pen hue-loss");
